@@ -15,7 +15,7 @@ import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createLesson } from './play/lesson.ts'
+import { lesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
 import { createStory } from './play/story.ts'
 import { drawTraitorsInPosition } from './positions/setups.ts'
@@ -82,7 +82,7 @@ export const createMission = (t: ByzantineText, kit: KitText): Mission<Byzantine
       involvedFacts,
     },
     buttons: createButtons(t.buttons),
-    lesson: createLesson(t.lesson),
+    lesson,
     view: createView(t),
     play: createPlay(t),
     story: createStory({ ...t.story, orders: t.view.orders }),

@@ -15,7 +15,6 @@ import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createLesson } from './play/lesson.ts'
 import { createStory } from './play/story.ts'
 import { protocol, versionVectorOf } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -78,7 +77,9 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
       },
     },
     buttons: createButtons(t.buttons),
-    lesson: createLesson(t.lesson),
+    lesson: {
+      questionFacts: ['unpaid', 'fresh-or-marked', 'marked', 'chat-open', 'no-overdraft', 'reply-after-parent'],
+    },
     view: createView(t),
     play: createPlay(t),
     story: createStory(t.story),

@@ -14,7 +14,6 @@ import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
@@ -54,7 +53,7 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
       couldCause,
     },
     buttons: createButtons(t.buttons),
-    lesson: createLesson(t.lesson),
+    lesson: { questionFacts: ['add-wins', 'convergence', 'read-your-writes'] },
     view: createView(t),
     play: createPlay(t),
     story: createStory(t),

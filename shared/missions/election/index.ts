@@ -14,7 +14,6 @@ import { leaderTracker, metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createLesson } from './play/lesson.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -57,7 +56,7 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
       replicationProgress: { unit: t.progressUnit, of: disk => disk.term },
     },
     buttons: createButtons(t.buttons),
-    lesson: createLesson(t.lesson),
+    lesson: { questionFacts: ['two-believe', 'one-vote', 'leaderless', 'no-stale-serve', 'no-stale-serve'] },
     view: createView(t, kit),
     play: createPlay(t, kit),
     story: createStory({ ...t.story, raft: kit.raft.story }),

@@ -14,7 +14,6 @@ import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createLesson } from './play/lesson.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -54,7 +53,9 @@ export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<Exactly
       involvedFacts,
     },
     buttons: createButtons(t.buttons),
-    lesson: createLesson(t.lesson),
+    lesson: {
+      questionFacts: ['no-lost-payment', 'no-double-charge', 'charges', 'no-double-charge', 'no-double-charge'],
+    },
     view: createView(t),
     play: createPlay(t),
     story: createStory(t.story),

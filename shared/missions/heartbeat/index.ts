@@ -20,7 +20,6 @@ import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createLesson } from './play/lesson.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -68,7 +67,7 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
       involvedFacts,
     },
     buttons: createButtons(t.buttons),
-    lesson: createLesson(t.lesson),
+    lesson: { questionFacts: ['mistake-time', 'detection', 'accuracy', 'suspicion-earned'] },
     view: createView(t),
     play: createPlay(t),
     story: createStory(t.story),

@@ -21,7 +21,7 @@ import type { MessageModel, ActionModel, ProtocolModel } from '../../sim/model/m
 import type { ChallengeText, StagesDefinition } from '../../sim/model/stages.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import type { InboxMessage, MissionTypes, NodeEvent, PendingRequest, Self, TimingsOf } from '../../sim/model/types.ts'
-import type { Lesson, TimedText } from '../../sim/model/view/screen.ts'
+import type { Cue, Lesson, TimedText } from '../../sim/model/view/screen.ts'
 import { mapValues } from '../../util/map-values.ts'
 import type { MetricDefinition } from './checks.ts'
 import { defaultSpeed } from './defaults.ts'
@@ -41,14 +41,25 @@ export interface InvariantEntry extends Omit<InvariantText, 'sentence' | 'proof'
 }
 
 /** The parts of a lesson that join its text with numbers and facts. */
-export type LessonPlan = Pick<Lesson, 'cues' | 'questions'>
+export interface LessonPlan {
+  /** The id of the invariant or metric that each question of the debrief is about, in the catalogue's order. */
+  questionFacts: readonly string[]
+  /** The rows of each cue that has a table. */
+  cueRows?: ById<CueTable['rows']>
+}
+
+type CueTable = NonNullable<Cue['table']>
+
+interface LessonText<Timings> extends Omit<Lesson<Timings>, 'cues' | 'questions' | 'glossary'> {
+  cues: ById<Omit<Cue, 'table'> & { table?: Omit<CueTable, 'rows'> }>
+  questions: readonly { question: string; answers: readonly string[] }[]
+  glossary: ById<{ term: string; definition: string }>
+}
 
 /** What every mission's catalogue has. The tables use the ids of the rules, misconceptions and metrics. */
 interface MissionText<S extends MissionTypes, M extends Mistake> {
   title: string
-  lesson: Omit<Lesson<TimingsOf<S>>, keyof LessonPlan | 'glossary'> & {
-    glossary: ById<{ term: string; definition: string }>
-  }
+  lesson: LessonText<TimingsOf<S>>
   refusals: TextTable<S['refusal'], 'code'>
   mistakes: MistakeTable<M>
   /** What harmed clients say, by the code of the anomaly. */
@@ -119,14 +130,13 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
 ): Mission<S> {
   const model = defineModel<S>({ ...parts, setup, protocol, scoring })
   const describeMistake = createMistakeDescriber(text.mistakes, kit)
-  const glossary = Object.values(text.lesson.glossary).map(({ term, definition }) => [term, definition])
   const textOf = <T>(table: ById<T>, id: string): T => table[id] ?? fail(`mission ${parts.id} has no text for "${id}"`)
   return {
     ...parts,
     stages: { ...parts.stages, challenge: { ...parts.stages.challenge, ...text.challenge } },
     title: text.title,
     catalogues: { [`missions/${parts.id}`]: text, 'missions/kit': kit },
-    lesson: { ...text.lesson, ...lesson, glossary: Object.fromEntries(glossary) },
+    lesson: completeLesson(text.lesson, lesson),
     view: {
       ...view,
       describeMistake,
@@ -176,6 +186,18 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
     },
   }
 }
+
+const completeLesson = (text: LessonText<never>, { questionFacts, cueRows }: LessonPlan): Lesson => ({
+  ...text,
+  cues: mapValues(text.cues, ({ table, ...cue }, id) =>
+    table ? { ...cue, table: { ...table, rows: cueRows?.[id] ?? fail(`the cue "${id}" has no rows`) } } : cue,
+  ),
+  questions: text.questions.map((question, index) => ({
+    ...question,
+    facts: questionFacts[index] ?? fail(`questionFacts has no entry for "${question.question}"`),
+  })),
+  glossary: Object.fromEntries(Object.values(text.glossary).map(({ term, definition }) => [term, definition])),
+})
 
 /** The engine holds a mission's values as plain JSON, without the types that its messages expect. */
 const toFormatter =

@@ -16,6 +16,14 @@ export const actionOption = <const Choice extends { kind: string }>(label: strin
 /** Returns the option of a card with which the student decides to wait. */
 export const waitOption = (label: string) => ({ id: 'wait', label, choice: 'wait' }) as const
 
+/** Returns the event and the times of a card about a request. It is due when the client would give up. */
+export const aboutRequest = <Request extends PendingRequest>(request: Request) =>
+  ({ event: { on: 'request', request }, sinceMs: request.atMs, deadlineMs: request.deadlineAtMs }) as const
+
+/** Returns the event and the times of a card about a message, which has no deadline. */
+export const aboutMessage = <Message extends InboxMessage>(message: Message) =>
+  ({ event: { on: 'message', message }, sinceMs: message.atMs, deadlineMs: null }) as const
+
 /** Returns the kind of a reviewed action, or `nothing` if the student took none. */
 export const kindOf = <Kind extends string>(action: { kind: Kind } | 'nothing'): Kind | 'nothing' =>
   action === 'nothing' ? action : action.kind

@@ -21,7 +21,7 @@ import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createLesson } from './play/lesson.ts'
+import { lesson } from './play/lesson.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -57,7 +57,7 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
       involvedFacts,
     },
     buttons: createButtons(t.buttons),
-    lesson: createLesson(t.lesson),
+    lesson,
     view: createView(t),
     play: createPlay(t),
     story: createStory(t),

@@ -17,7 +17,6 @@ import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createLesson } from './play/lesson.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -120,7 +119,7 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
       involvedFacts,
     },
     buttons: createButtons(t.buttons),
-    lesson: createLesson(t.lesson),
+    lesson: { questionFacts: ['lease-kept', 'fencing-monotonic', 'no-lost-update', 'one-holder'] },
     view: createView(t),
     play: createPlay(t),
     story: createStory(t.story),

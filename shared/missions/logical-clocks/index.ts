@@ -14,7 +14,6 @@ import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createLesson } from './play/lesson.ts'
 import { createTrafficChart } from './play/traffic.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
@@ -53,7 +52,7 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
       replicationProgress: { unit: t.progressUnit, of: disk => disk.log.length },
     },
     buttons: createButtons(t.buttons),
-    lesson: createLesson(t.lesson),
+    lesson: { questionFacts: ['right-answer', 'clock-condition', 'causal-delivery', 'settled'] },
     view: { ...createView(t), chart: createTrafficChart(t.play.traffic) },
     play: createPlay(t),
     story: createStory(t.story),

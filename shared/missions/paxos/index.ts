@@ -14,7 +14,6 @@ import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
@@ -55,7 +54,7 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
       exposedBy: { tooFewPromises: ['unheard'], notPersisted: ['forgotten'] },
     },
     buttons: createButtons(t.buttons),
-    lesson: createLesson(t.lesson),
+    lesson: { questionFacts: ['adopt-highest', 'chosen-before-said', 'agreement', 'tries'] },
     view: createView(t),
     play: createPlay(t),
     story: createStory({ ...t.story, gates: t.play.gates }),

@@ -14,7 +14,6 @@ import { leaderTracker, metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
@@ -57,7 +56,7 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
       replicationProgress: { unit: t.progressUnit, of: disk => disk.log.length },
     },
     buttons: createButtons(t.buttons),
-    lesson: createLesson(t.lesson),
+    lesson: { questionFacts: ['cut-off', 'leader-completeness', 'no-lost-commit', 'linearizable'] },
     view: createView(t, kit),
     play: createPlay(t),
     story: createStory({ ...t.story, command: t.view.command, raft: kit.raft.story }),

@@ -14,7 +14,6 @@ import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createLesson } from './play/lesson.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -51,7 +50,7 @@ export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTy
       couldCause,
     },
     buttons: createButtons(t.buttons),
-    lesson: createLesson(t.lesson),
+    lesson: { questionFacts: ['busiest', 'p95', 'no-old-owner', 'hops'] },
     view: createView(t, kit),
     play: {
       ...createPlay(t),

@@ -18,7 +18,6 @@ import { metrics } from './metrics.ts'
 import { createButtons } from './play/cards.ts'
 import { createView } from './play/describe.ts'
 import { createPlay } from './play/index.ts'
-import { createLesson } from './play/lesson.ts'
 import { createPositions } from './play/positions.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
@@ -75,7 +74,7 @@ export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTy
       exposedBy: { 'bounded-drift': [{ find: findClockChange }], 'true-masters': [{ find: findClockChange }] },
     },
     buttons: createButtons(t),
-    lesson: createLesson(t.lesson),
+    lesson: { questionFacts: ['external-consistency', 'snapshot-read', 'write-time'] },
     view: createView(t),
     play: createPlay(t),
     story: createStory(t.story),

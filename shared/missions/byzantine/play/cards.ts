@@ -5,7 +5,7 @@ import type { ButtonsText, PlayText } from '#text/missions/byzantine'
 import { formatText } from '../../../i18n/message.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
-import { waitOption } from '../../kit/play.ts'
+import { aboutRequest, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import { draftOf, nextSuggestionOf, silentPlanOf } from '../lies.ts'
 import {
@@ -100,9 +100,7 @@ function decideCard(self: Self, request: Self['requests'][number], t: Text): Car
           .map(({ status }) => status)
           .join()}`
       : '',
-    event: { on: 'request', request },
-    sinceMs: request.atMs,
-    deadlineMs: request.deadlineAtMs,
+    ...aboutRequest(request),
     facts: t.armyAsks({ due: isCounting ? tally.due : 0 }),
     subject: t.armyAsks({ due: 0 }),
     rule: isTraitor(self) ? t.traitorDecideRule : formatText(t.decideRules[basisOf(self)], tally),

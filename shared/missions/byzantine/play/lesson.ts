@@ -1,6 +1,5 @@
 // The table of a cue, and what the questions of the debrief are about.
 
-import type { LessonText } from '#text/missions/byzantine'
 import type { LessonPlan } from '../../kit/define-mission.ts'
 
 /** Each row has a number of traitors, and the generals and rounds of messages that it takes without signatures. */
@@ -10,11 +9,7 @@ const COST_BY_TRAITORS = [
   ['f', '3f + 1', 'f + 1'],
 ]
 
-export const createLesson = ({ cues, questions }: LessonText): LessonPlan => ({
-  cues: { ...cues, partition: { ...cues.partition, table: { ...cues.partition.table, rows: COST_BY_TRAITORS } } },
-  questions: [
-    { ...questions[0], facts: 'agreement' },
-    { ...questions[1], facts: 'validity' },
-    { ...questions[2], facts: 'termination' },
-  ],
-})
+export const lesson: LessonPlan = {
+  questionFacts: ['agreement', 'validity', 'termination'],
+  cueRows: { partition: COST_BY_TRAITORS },
+}

@@ -19,6 +19,7 @@ import {
   circle,
   client,
   ellipse,
+  line,
   mark,
   nodeMark,
   partitionLine,
@@ -231,13 +232,7 @@ function withdrawalMarks(frame: Frame, { withdrawal, lender, shares }: Picture):
   const { coin, clientX, clientPx, largePx } = frame
   const y = heightY(frame, coinCount(withdrawal) - 1) - coin.height
   const ownX = columnX(frame, 0)
-  const level = polyline(
-    [
-      [0.8 * clientPx, 0],
-      [ownX - coin.radiusX - clientX, 0],
-    ],
-    { stroke: 'ink', dash: 'dashed' },
-  )
+  const level = line([0.8 * clientPx, 0], [ownX - coin.radiusX - clientX, 0], { stroke: 'ink', dash: 'dashed' })
   const amount = text([0, -clientPx], String(withdrawal), strong(largePx))
   const clientMark = mark('client', [clientX, y], [level, ...client(clientPx), amount])
   const column = shares.findIndex(({ id }) => id === lender)

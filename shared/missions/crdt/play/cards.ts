@@ -3,7 +3,7 @@
 
 import type { ButtonsText, PlayText } from '#text/missions/crdt'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
-import { waitOption } from '../../kit/play.ts'
+import { aboutRequest, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import { tagName } from '../or-set.ts'
 import { canMerge, isReadable, openQuestion, questionKey } from '../protocol.ts'
@@ -55,9 +55,7 @@ function requestCards(self: Self, request: Request, { cards: t, items }: PlayTex
   const common = {
     key: `request ${n}`,
     revision: String(isReadable(self, request)),
-    event: { on: 'request', request },
-    sinceMs: request.atMs,
-    deadlineMs: request.deadlineAtMs,
+    ...aboutRequest(request),
   } as const
   if (operation.kind === 'book') {
     const options = [option('sell', t.sell), option('refuse-sale', t.refuseSale)]

@@ -4,7 +4,7 @@ import type { ButtonsText, PlayText } from '#text/missions/election'
 import type { KitText } from '#text/missions/kit'
 import type { InboxMessage, NodeId, PendingRequest } from '../../../sim/model/types.ts'
 import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { actionOption, waitOption } from '../../kit/play.ts'
+import { aboutMessage, aboutRequest, actionOption, waitOption } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -51,9 +51,7 @@ function requestCard(self: Self, request: PendingRequest<ElectionTypes['operatio
   return {
     key: `request ${request.n}`,
     revision: `${role} ${holdsLease(self)} ${knowsLeader(self) ? leader?.id : ''}${waitingCount}`,
-    event: { on: 'request', request },
-    sinceMs: request.atMs,
-    deadlineMs: request.deadlineAtMs,
+    ...aboutRequest(request),
     facts,
     subject: facts,
     rule: isLeader(self) ? t.leaseRule : t.redirectRule,
@@ -82,9 +80,7 @@ function openVoteRequests(self: Self): InboxMessage<Message>[] {
 const voteCard = (self: Self, message: InboxMessage<Message>, t: CardText): Card => ({
   key: `vote ${message.from} ${message.body.term}`,
   revision: `${message.n} ${message.handled}`,
-  event: { on: 'message', message },
-  sinceMs: message.atMs,
-  deadlineMs: null,
+  ...aboutMessage(message),
   facts: t.voteRequested({ node: message.from, term: message.body.term }),
   subject: t.voteRequested({ node: message.from, term: message.body.term }),
   unblocks: true,

@@ -1,15 +1,9 @@
 import type { BoardColor, Point, Shape } from '../../../sim/model/view/board.ts'
-import { polygon, polyline } from '../../../sim/model/view/shapes.ts'
+import { line, polygon } from '../../../sim/model/view/shapes.ts'
 
 /** Returns the sign for a leader, given the foot of its pole. It is as wide as it is high. */
 export const pennant = ([x, y]: Point, heightPx: number, color: BoardColor): Shape[] => [
-  polyline(
-    [
-      [x, y],
-      [x, y - heightPx],
-    ],
-    { stroke: color },
-  ),
+  line([x, y], [x, y - heightPx], { stroke: color }),
   polygon(
     [
       [x, y - heightPx],

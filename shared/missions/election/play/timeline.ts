@@ -7,6 +7,7 @@ import type { Board, BoardColor, BoardMark, BoardSize } from '../../../sim/model
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import {
   circle,
+  line,
   mark,
   nodeMark,
   packet,
@@ -177,27 +178,13 @@ function leaseMarks(self: Self, layout: Layout, { size, isUnguided }: Context, t
   const spans = Array.from({ length: count }, (_, row) =>
     rect([0, yOf(row) - height / 2], width, height, { fill: 'accent' }, 0),
   )
-  const end = polyline(
-    [
-      [width, layout.top],
-      [width, y],
-    ],
-    { stroke: 'accent-ink' },
-  )
+  const end = line([width, layout.top], [width, y], { stroke: 'accent-ink' })
   return [
     ...(width > 0 ? [mark('lease', [nowX, 0], [...spans, end])] : []),
     mark(
       'lease majority',
       [0, y],
-      [
-        polyline(
-          [
-            [size.isCompact ? 6 : left - 54, 0],
-            [right, 0],
-          ],
-          { stroke: 'ink', strokeWidth: size.isCompact ? 2 : 3 },
-        ),
-      ],
+      [line([size.isCompact ? 6 : left - 54, 0], [right, 0], { stroke: 'ink', strokeWidth: size.isCompact ? 2 : 3 })],
     ),
     ...(size.isCompact ? [] : [mark('lease majority label', [left + 90, y], tag(t.majority, strong(size.fontPxMin)))]),
   ]
@@ -299,13 +286,7 @@ export function drawTimeline(self: Self, context: Context, t: BoardText): Board 
         'now',
         [nowX, 0],
         [
-          polyline(
-            [
-              [0, top - 2],
-              [0, bottom + 2],
-            ],
-            { stroke: 'ink' },
-          ),
+          line([0, top - 2], [0, bottom + 2], { stroke: 'ink' }),
           text([0, bottom + 0.75 * size.fontPxMin], t.now, strong(size.fontPxMin)),
         ],
       ),

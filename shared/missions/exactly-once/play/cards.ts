@@ -4,7 +4,7 @@
 import type { ExactlyOnceText, PlayText } from '#text/missions/exactly-once'
 import type { InboxMessage, PendingRequest } from '../../../sim/model/types.ts'
 import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { actionOption, requestOnCard, waitOption } from '../../kit/play.ts'
+import { aboutMessage, aboutRequest, actionOption, requestOnCard, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   awaitsAdmission,
@@ -76,9 +76,7 @@ function paymentCard(self: Self, payment: Payment, t: CardText): Card {
     revision: isConfirmed
       ? `confirmed ${keys.length}`
       : `${keys.length} ${timerStartedAtMs} ${hasTimedOut} ${isLeaving}`,
-    event: { on: 'request', request },
-    sinceMs: request.atMs,
-    deadlineMs: request.deadlineAtMs,
+    ...aboutRequest(request),
     facts: paymentFacts(self, payment, t),
     subject: t.payment({ key: purchaseId(request.operation) }),
     rule: isAboutRetry ? retryRule : t.replyRule,
@@ -114,9 +112,7 @@ function headCard({ memory }: Self, { key, client, amount }: Charge, t: PlayText
 const admissionCard = (self: Self, message: InboxMessage<Message>, t: CardText): Card => ({
   key: `admission ${message.from} ${message.body.key}`,
   revision: String(message.n),
-  event: { on: 'message', message },
-  sinceMs: message.atMs,
-  deadlineMs: null,
+  ...aboutMessage(message),
   facts: t.arrival({ till: message.from, key: message.body.key, waiting: waitingCount(self) }),
   subject: t.admission({ till: message.from }),
   rule: t.admissionRule({ capacity: self.disk.queueCapacity }),

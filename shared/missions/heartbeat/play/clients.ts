@@ -5,7 +5,7 @@ import type { PlayText } from '#text/missions/heartbeat'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardColor, BoardMark, Shape } from '../../../sim/model/view/board.ts'
-import { centredRect, client, mark, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import { centredRect, client, line, mark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { assignmentOf } from '../jobs.ts'
 import { suspects } from '../protocol.ts'
 import type { Self } from '../state.ts'
@@ -29,15 +29,7 @@ function clientShapes(layout: Layout, progress: number): Shape[] {
 function drawSuspicion(peer: NodeId, layout: Layout, { size, focus }: StripOptions, t: PlayText): BoardMark {
   const width = widthOf(layout)
   const arm = layout.clientPx / 4
-  const cross = [-arm, arm].map(y =>
-    polyline(
-      [
-        [-arm, -y],
-        [arm, y],
-      ],
-      { stroke: 'ink-2', strokeWidth: 2.5 },
-    ),
-  )
+  const cross = [-arm, arm].map(y => line([-arm, -y], [arm, y], { stroke: 'ink-2', strokeWidth: 2.5 }))
   const label = text([width / 2 + 10, 0], t.board.suspected, { sizePx: layout.labelPx, anchor: 'start' })
   return mark(
     `suspected ${peer}`,

@@ -4,7 +4,7 @@ import type { PlayText } from '#text/missions/latency-budget'
 import { formatSeconds } from '../../../i18n/format.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardMark, BoardSize, Font, Paint, Shape } from '../../../sim/model/view/board.ts'
-import { mark, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import { line, mark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
 import { CLIENT_DEADLINE_MS, LATENCY_BUDGET_MS } from '../state.ts'
 
@@ -23,13 +23,7 @@ export const xOf = ({ left, right }: Plot, ms: number): number =>
   left + ((right - left) * clamp(ms, 0, CLIENT_DEADLINE_MS)) / CLIENT_DEADLINE_MS
 
 export const verticalLine = (x: number, top: number, bottom: number, paint: Paint): Shape =>
-  polyline(
-    [
-      [x, top],
-      [x, bottom],
-    ],
-    paint,
-  )
+  line([x, top], [x, bottom], paint)
 
 /** Returns a label for a mark at `x`. It is centred, unless it would then cross the left or right edge of `plot`. */
 export function labelWithin({ left, right }: Plot, x: number, y: number, content: string, font: Font): Shape {

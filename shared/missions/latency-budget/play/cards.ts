@@ -3,7 +3,7 @@
 
 import type { ButtonsText, PlayText } from '#text/missions/latency-budget'
 import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { requestOnCard, waitOption } from '../../kit/play.ts'
+import { aboutRequest, requestOnCard, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   BUSY_USEFUL_WITHIN_MS,
@@ -50,9 +50,7 @@ function pageCard(self: Self, request: PageRequest, t: CardText): Card {
   const common = {
     key: `request ${request.n}`,
     subject: t.pageSubject({ page }),
-    event: { on: 'request', request },
-    sinceMs: request.atMs,
-    deadlineMs: request.deadlineAtMs,
+    ...aboutRequest(request),
   } as const
   if (needsFanOut(self, request) && !shouldDegrade(self, request))
     return {

@@ -1,6 +1,5 @@
 // The table of a cue, and what the questions of the debrief are about.
 
-import type { LessonText } from '#text/missions/latency-budget'
 import type { LessonPlan } from '../../kit/define-mission.ts'
 
 /**
@@ -15,13 +14,7 @@ export const POLICY_RESULTS: readonly (readonly string[])[] = [
   ['2', '6', '60', '11.9', '23'],
 ]
 
-export const createLesson = ({ cues, questions }: LessonText): LessonPlan => ({
-  cues: { ...cues, policies: { ...cues.policies, table: { ...cues.policies.table, rows: POLICY_RESULTS } } },
-  questions: [
-    { ...questions[0], facts: 'p99' },
-    { ...questions[1], facts: 'asks' },
-    { ...questions[2], facts: 'short-line' },
-    { ...questions[3], facts: 'bounded-wait' },
-    { ...questions[4], facts: 'whole-means-whole' },
-  ],
-})
+export const lesson: LessonPlan = {
+  questionFacts: ['p99', 'asks', 'short-line', 'bounded-wait', 'whole-means-whole'],
+  cueRows: { policies: POLICY_RESULTS },
+}

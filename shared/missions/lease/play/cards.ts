@@ -5,7 +5,7 @@ import type { LeaseText, PlayText } from '#text/missions/lease'
 import type { ClockMs } from '../../../sim/model/types.ts'
 import type { PartialAction } from '../../../sim/model/view/board.ts'
 import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { actionOption, waitOption } from '../../kit/play.ts'
+import { aboutMessage, actionOption, waitOption } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -61,9 +61,7 @@ const onTimer = (name: string, dueMs: ClockMs) =>
 const onMessage = (message: ReceivedMessage) =>
   ({
     key: `${message.body.kind} ${message.from} ${subject(message.body)}`,
-    event: { on: 'message', message },
-    sinceMs: message.atMs,
-    deadlineMs: null,
+    ...aboutMessage(message),
     revision: '',
   }) as const
 

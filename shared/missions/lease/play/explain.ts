@@ -2,13 +2,13 @@
 
 import type { PlayText } from '#text/missions/lease'
 import { fail } from '../../../sim/model/assert.ts'
-import type { NodeEvent, NodeId } from '../../../sim/model/types.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { messageOfAction, messageOnCard } from '../../kit/play.ts'
+import { aboutMessage, messageOfAction, messageOnCard } from '../../kit/play.ts'
 import { remainingAtDecisionMs } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
 import {
@@ -340,8 +340,7 @@ function describeTruth(decision: Decision, t: DebriefText): string {
 function situationOf(decision: Decision): Context['situation'] {
   const message = messageOfDecision(decision)
   if (message === undefined) return decision.situation
-  const event: NodeEvent<LeaseTypes> = { on: 'message', message }
-  return { key: '', revision: '', event, sinceMs: message.atMs, deadlineMs: null, facts: '', rule: '', options: [] }
+  return { key: '', revision: '', ...aboutMessage(message), facts: '', rule: '', options: [] }
 }
 
 const REVIEWERS = { worker: reviewWorker, lock: reviewLockService, file: reviewFileServer }

@@ -5,7 +5,7 @@ import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
 import type { Level, PendingRequest } from '../../../sim/model/types.ts'
 import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { handlesMessagesManually } from '../../kit/defaults.ts'
-import { actionOption, waitOption } from '../../kit/play.ts'
+import { aboutMessage, aboutRequest, actionOption, waitOption } from '../../kit/play.ts'
 import type { MessageOf } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -74,9 +74,7 @@ function deliveryCard(self: Self, message: OperationMessage, level: Level, { car
     key: `operation ${entry.id}`,
     // The card returns when one cause is missing and when none is. From then on, it does whenever it blocks another.
     revision: missing > 0 ? `lacks ${missing > 1 ? 'several' : 'one'}` : `blocks ${blockedCount}`,
-    event: { on: 'message', message },
-    sinceMs: message.atMs,
-    deadlineMs: null,
+    ...aboutMessage(message),
     unblocks: blockedCount > 0,
     ...description,
     subject: level === 'L0' ? description.facts : t.received(entry),
@@ -100,9 +98,7 @@ function requestCards(self: Self, request: PendingRequest<Operation>, level: Lev
   const { n, operation } = request
   const common = {
     key: `request ${n}`,
-    event: { on: 'request', request },
-    sinceMs: request.atMs,
-    deadlineMs: request.deadlineAtMs,
+    ...aboutRequest(request),
   } as const
   if (operation.kind === 'read') {
     const options = [actionOption(t.showLog, { kind: 'show-log', request: n })]

@@ -7,9 +7,10 @@ import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardColor, BoardMark, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import {
   circle,
+  horizontalPartitionLine,
+  line,
   mark,
   nodeMark,
-  partitionLine,
   polyline,
   rect,
   strong,
@@ -143,14 +144,7 @@ function axisMarks({ diagram, layout, columns }: Scene, t: PlayText): BoardMark[
 /** A peer's lane is solid up to its last known event, and dotted after it. */
 function laneMarks({ diagram, layout, placed }: Scene, context: PictureContext, t: PlayText): BoardMark[] {
   const { nodeX, laneEndX, xOf, yOf, size } = layout
-  const segment = (fromX: number, toX: number, paint: Paint): Shape =>
-    polyline(
-      [
-        [fromX, 0],
-        [toX, 0],
-      ],
-      paint,
-    )
+  const segment = (fromX: number, toX: number, paint: Paint): Shape => line([fromX, 0], [toX, 0], paint)
   return diagram.lanes.flatMap((id, lane) => {
     const isOwn = id === diagram.ownId
     const known = placed.filter(({ origin, entry }) => origin === id && entry !== undefined)
@@ -367,13 +361,7 @@ function answerMarks(scene: Scene, t: PlayText): BoardMark[] {
   const labelX = Math.max(0, layout.xOf(1) - first[0] - dx)
   const labelY = Math.round((2 * dy) / layout.lanePitch) % 2 === 0 ? layout.lanePitch / 2 : 0
   const shapes = [
-    polyline(
-      [
-        [-dx, -dy],
-        [dx, dy],
-      ],
-      { stroke: answer.color, dash: 'dashed' },
-    ),
+    line([-dx, -dy], [dx, dy], { stroke: answer.color, dash: 'dashed' }),
     ...tag(t.cards.concurrent, strong(size.fontPxMin, answer.color)).map(shape =>
       'y' in shape ? { ...shape, x: shape.x + labelX, y: shape.y + labelY } : shape,
     ),
@@ -384,9 +372,7 @@ function answerMarks(scene: Scene, t: PlayText): BoardMark[] {
 function partitionMarks({ diagram: { partitionAfter }, layout: { nodeX, size, yOf } }: Scene): BoardMark[] {
   if (partitionAfter === undefined) return []
   const left = nodeX + 20
-  const horizontal = partitionLine(size.width - left - 4).map(shape =>
-    shape.kind === 'path' ? { ...shape, points: shape.points.map(([x, y]): Point => [y, x / 2]) } : shape,
-  )
+  const horizontal = horizontalPartitionLine(size.width - left - 4)
   return [mark('partition', [(left + size.width) / 2, yOf(partitionAfter - 0.5)], horizontal)]
 }
 

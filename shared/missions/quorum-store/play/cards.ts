@@ -3,7 +3,7 @@
 
 import type { ButtonsText, PlayText } from '#text/missions/quorum-store'
 import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { waitOption } from '../../kit/play.ts'
+import { aboutRequest, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   activeRequests,
@@ -70,9 +70,7 @@ export const listSituations = (self: Self, t: PlayText): Situation<QuorumStoreTy
     return {
       key: `request ${request.n}`,
       revision: [coordination.phase, responseCount(coordination), upToDateCount(coordination), isOverdue].join(' '),
-      event: { on: 'request', request },
-      sinceMs: request.atMs,
-      deadlineMs: request.deadlineAtMs,
+      ...aboutRequest(request),
       ...card,
       ...(isOverdue && { subject: t.cards.subject.overdue({ subject: card.subject }) }),
     }

@@ -1,6 +1,5 @@
 // The table of a cue, and what the questions of the debrief are about.
 
-import type { LessonText } from '#text/missions/quorum-store'
 import type { LessonPlan } from '../../kit/define-mission.ts'
 
 /**
@@ -16,12 +15,7 @@ const LATENCY_BY_QUORUM_SIZES: readonly (readonly [quorums: string, ...seconds: 
   ['5, 1', '7', '10', '7', '11'],
 ]
 
-export const createLesson = ({ cues, questions }: LessonText): LessonPlan => ({
-  cues: { ...cues, healed: { ...cues.healed, table: { ...cues.healed.table, rows: LATENCY_BY_QUORUM_SIZES } } },
-  questions: [
-    { ...questions[0], facts: 'linearizable' },
-    { ...questions[1], facts: 'quorum-before-ack' },
-    { ...questions[2], facts: 'read-time' },
-    { ...questions[3], facts: 'no-lost-write' },
-  ],
-})
+export const lesson: LessonPlan = {
+  questionFacts: ['linearizable', 'quorum-before-ack', 'read-time', 'no-lost-write'],
+  cueRows: { healed: LATENCY_BY_QUORUM_SIZES },
+}

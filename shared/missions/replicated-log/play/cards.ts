@@ -6,7 +6,7 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { InboxMessage, Level, PendingRequest } from '../../../sim/model/types.ts'
 import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { handlesMessagesManually } from '../../kit/defaults.ts'
-import { waitOption } from '../../kit/play.ts'
+import { aboutRequest, waitOption } from '../../kit/play.ts'
 import { isMessage, majority } from '../../kit/protocol.ts'
 import { conflictingVote } from '../../kit/raft.ts'
 import type { ActionButtons } from '../../kit/view.ts'
@@ -203,8 +203,7 @@ const requestSituations = (self: Self, t: CardText): LogSituation[] =>
   self.requests.flatMap(request => {
     const card = requestCard(self, request, t)
     if (card === null) return []
-    const times = { sinceMs: request.atMs, deadlineMs: request.deadlineAtMs }
-    return [{ key: `request ${request.n}`, revision: '', event: { on: 'request', request }, ...times, ...card }]
+    return [{ key: `request ${request.n}`, revision: '', ...aboutRequest(request), ...card }]
   })
 
 export const listSituations = (self: Self, level: Level, { cards: t }: PlayText): LogSituation[] => [

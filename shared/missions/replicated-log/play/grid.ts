@@ -10,10 +10,11 @@ import {
   arrow,
   centredRect,
   circle,
+  horizontalPartitionLine,
+  line,
   mark,
   nodeMark,
   nodeRadius,
-  partitionLine,
   polygon,
   polyline,
   rect,
@@ -220,16 +221,7 @@ function columnMarks({ footerAt }: LogGrid, layout: Layout, t: PlayText): BoardM
     if (footer !== null) shapes.push(text([0, bottom + footerHeight / 2 - y], footer, strong(size.isCompact ? 14 : 24)))
     if (column > 0 && indexes[column - 1] !== index - 1) {
       const x = -columnPitch / 2
-      shapes.push(
-        text([x, 0], '…', font),
-        polyline(
-          [
-            [x, top - y],
-            [x, bottom - y],
-          ],
-          { stroke: 'ink-2', dash: 'dotted' },
-        ),
-      )
+      shapes.push(text([x, 0], '…', font), line([x, top - y], [x, bottom - y], { stroke: 'ink-2', dash: 'dotted' }))
     }
     return mark(`index ${index}`, [xOf(index), y], shapes)
   })
@@ -247,13 +239,7 @@ function commitMarks({ commitIndex }: LogGrid, layout: Layout, t: PlayText): Boa
       'commit index',
       [x, 0],
       [
-        polyline(
-          [
-            [0, top - 4],
-            [0, y + size.fontPxMin / 2],
-          ],
-          { stroke: 'accent-ink', strokeWidth: size.isCompact ? 2 : 4 },
-        ),
+        line([0, top - 4], [0, y + size.fontPxMin / 2], { stroke: 'accent-ink', strokeWidth: size.isCompact ? 2 : 4 }),
         text([-layout.pad, y], t.board.committed, { ...strong(size.isCompact ? 13 : 22, 'accent-ink'), anchor: 'end' }),
       ],
     ),
@@ -281,13 +267,7 @@ function highlightMarks({ highlight }: LogGrid, layout: Layout): BoardMark[] {
 function partitionMarks({ partitionAfter }: LogGrid, { size, yOf, gapY }: Layout): BoardMark[] {
   if (partitionAfter === undefined) return []
   const y = partitionAfter === 1 ? gapY : (yOf(partitionAfter - 1) + yOf(partitionAfter)) / 2
-  // The partition line is turned on its side and narrowed, to fit between two rows.
-  const shapes = partitionLine(size.width - 8).map(shape =>
-    shape.kind === 'path'
-      ? { ...shape, points: shape.points.map(([across, along]) => [along, across / 2] as const) }
-      : shape,
-  )
-  return [mark('partition', [size.width / 2, y], shapes)]
+  return [mark('partition', [size.width / 2, y], horizontalPartitionLine(size.width - 8))]
 }
 
 function describeRow({ id, cellAt, note }: Row, indexes: readonly number[], t: PlayText): string {

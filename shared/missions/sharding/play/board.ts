@@ -11,10 +11,10 @@ import {
   centredRect,
   circle,
   client,
+  line,
   mark,
   nodeMark,
   partitionLine,
-  polyline,
   rect,
   strong,
   text,
@@ -325,13 +325,7 @@ function queueMarks(scene: Scene): BoardMark[] {
   const emptyPlace = [centredRect(1.44 * clientPx, clientPx, { stroke: 'edge', dash: 'dotted' })]
   const hiddenCount = queue.length - OVERLOAD_THRESHOLD_MAX
   const limit = [
-    polyline(
-      [
-        [0, -0.6 * clientPx],
-        [0, numberDy],
-      ],
-      { stroke: 'accent-ink', strokeWidth: 2.5 },
-    ),
+    line([0, -0.6 * clientPx], [0, numberDy], { stroke: 'accent-ink', strokeWidth: 2.5 }),
     circle([0, numberDy], 0.5 * fontPx, { fill: 'accent', stroke: 'accent-ink' }),
     text([0, -0.6 * clientPx - 0.65 * fontPx], t.limit, { sizePx: fontPx, color: 'accent-ink' }),
   ]

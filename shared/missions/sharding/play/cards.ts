@@ -3,7 +3,7 @@
 import type { ButtonsText, PlayText } from '#text/missions/sharding'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { waitOption } from '../../kit/play.ts'
+import { aboutMessage, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   hasOpenOffer,
@@ -39,9 +39,7 @@ const incomingCards = (self: Self, t: CardText): Card[] =>
     return {
       key: `incoming ${shardId} ${epoch}`,
       revision: '',
-      event: { on: 'message', message },
-      sinceMs: message.atMs,
-      deadlineMs: null,
+      ...aboutMessage(message),
       facts: t.incoming({ peer: message.from, shard: shardId, epoch, ownedEpoch: highestEpochOwned(self, shardId) }),
       subject: t.incomingSubject({ peer: message.from, shard: shardId }),
       rule: t.incomingRule,

@@ -3,7 +3,7 @@
 import type { PlayText } from '#text/missions/truetime'
 import type { ClockMs } from '../../../sim/model/types.ts'
 import type { BoardMark, BoardSize, Bounds, Point, Shape } from '../../../sim/model/view/board.ts'
-import { circle, mark, polygon, polyline, strong, text } from '../../../sim/model/view/shapes.ts'
+import { circle, line, mark, polygon, polyline, strong, text } from '../../../sim/model/view/shapes.ts'
 import { advance, toInterval, uncertaintyOf, wideningMs, widthMs } from '../clock.ts'
 import type { Poll, Self } from '../state.ts'
 
@@ -77,13 +77,7 @@ export function drawSawtooth(self: Self, area: Bounds, size: BoardSize, t: PlayT
       [0, 0],
       [
         polygon([...points, [xOf(fromMs), area.bottom], [area.right, area.bottom]], { fill: 'beat', opacity: 0.2 }),
-        polyline(
-          [
-            [area.left, area.bottom],
-            [area.right, area.bottom],
-          ],
-          { stroke: 'line' },
-        ),
+        line([area.left, area.bottom], [area.right, area.bottom], { stroke: 'line' }),
         polyline(points, { stroke: 'beat', strokeWidth: 3 }),
         circle([area.right, yOf(widthMs(current))], 0.6 * radius, { fill: 'beat' }),
       ],

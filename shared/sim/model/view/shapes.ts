@@ -231,6 +231,12 @@ export function partitionLine(height: number): Shape[] {
   ]
 }
 
+/** Returns the partition line on its side, narrowed to fit between two rows. */
+export const horizontalPartitionLine = (width: number): Shape[] =>
+  partitionLine(width).map(shape =>
+    shape.kind === 'path' ? { ...shape, points: shape.points.map(([x, y]): Point => [y, x / 2]) } : shape,
+  )
+
 /** Splits the nodes into those that can exchange messages with `id`, which comes first, and the others. */
 export function sidesOf({ nodes, link }: GlobalState, id: NodeId): { near: NodeId[]; far: NodeId[] } {
   const peers = nodes.map(({ self }) => self.id).filter(other => other !== id)
