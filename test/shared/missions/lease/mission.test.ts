@@ -109,7 +109,7 @@ function startCluster(students: readonly string[]) {
         card.options.filter(option => isOptionAllowed(mission, self(id), card, option)).map(option => option.id),
       ),
     board: (id: string) => mission.play.board(self(id), { size: WIDE_BOARD, situation: null, explored: {}, names: {} }),
-    /** Returns the debrief's headline for a wrong action that the node takes now. */
+    /** Returns what the debrief says of a wrong action that the node takes now, and of what was true. */
     explainMistake(id: string, action: { kind: string }): string {
       const decision = {
         self: self(id),
@@ -120,7 +120,7 @@ function startCluster(students: readonly string[]) {
         truth: groundTruthOf(sim),
       }
       const explanation = mission.play.explain(decision, {})
-      return `${explanation.decision} ${explanation.consequence}`
+      return `${explanation.decision} ${explanation.truth.caption}`
     },
     /** Waits until the button is offered, and presses it. */
     press(id: string, kind: string): void {
@@ -172,8 +172,8 @@ describe('a paused holder', () => {
     overtaken.until(
       () => overtaken.labels('B').length > 0 && overtaken.self('B').memory.lease!.batch!.finishedAtMs !== null,
     )
-    expect(alone.explainMistake('B', { kind: 'write' })).toMatch(/too late. No newer token had reached/)
-    expect(overtaken.explainMistake('B', { kind: 'write' })).toMatch(/too late. Token 2 had reached the file first/)
+    expect(alone.explainMistake('B', { kind: 'write' })).toMatch(/too late. .* highest token was 1/)
+    expect(overtaken.explainMistake('B', { kind: 'write' })).toMatch(/too late. .* highest token was 2/)
   })
 
   test("is fenced off by the next holder's read, and the file server is not blamed", () => {
