@@ -1,7 +1,7 @@
 // Arranges the history of a class for its home.
 
 import type { LessonSummary } from '#shared/classroom/history.ts'
-import type { PastVote } from '#shared/classroom/questions/past-votes.ts'
+import type { PastVote } from '#shared/classroom/questions/question.ts'
 import type { CourseEntry } from '#shared/missions/meta.ts'
 import type { ClassHistory, PastRound } from '#shared/wire/rounds.ts'
 

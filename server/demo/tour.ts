@@ -6,7 +6,7 @@ import { isDeepStrictEqual, nextTurn } from '#platform'
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { CuePosition, SessionPlan } from '#shared/classroom/session/plan.ts'
 import type { ResultPart } from '#shared/classroom/session/slides.ts'
-import { questionOn } from '#shared/review/story/vote.ts'
+import { questionOn } from '#shared/review/story/class-stories.ts'
 import { formatStoredStory, STORY_BATCHES } from '#shared/review/story/stored-story.ts'
 import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
 import { firstLesson } from '#shared/lesson/sessions/presets.ts'
@@ -349,7 +349,9 @@ export class Tour {
     this.#status = { ...this.#status, safeCounts: [...this.#status.safeCounts, safeCount] }
   }
 
-  /** Shows the chosen story's diagram and opens the vote on it, with the command that the instructor view would send. */
+  /**
+   * Shows the chosen story's diagram and opens the vote on it, with the command that the instructor view would send.
+   */
   async #startVote(): Promise<void> {
     const { session, stories } = this.demo
     await this.#goToCue(resultCue('cause'))

@@ -8,8 +8,7 @@ import type { RunningSession } from './session/plan.ts'
 import type { ActiveSlide } from './session/slides.ts'
 import type { StoredResults } from './stored-results.ts'
 import type { Phase } from './phase.ts'
-import type { PastVote } from './questions/past-votes.ts'
-import type { Question } from './questions/question.ts'
+import type { PastVote, Question } from './questions/question.ts'
 import type { ServerError } from './errors.ts'
 
 /**

@@ -33,9 +33,6 @@ export const formatByKind = <Value extends { readonly kind: string }>(
   value: Value,
 ): string => formatMember(table, value.kind, value)
 
-/** Splits a message into its lines. Their number may differ between languages. */
-export const linesOf = (message: string): string[] => message.split('\n')
-
 /** Returns a table's message for `key`, or else its message `other`. */
 export const messageOrOther = <Table extends { other: unknown }>(table: Table, key: string): Table[keyof Table] =>
   Object.hasOwn(table, key) ? table[key as keyof Table] : table['other' as keyof Table]

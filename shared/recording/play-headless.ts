@@ -16,7 +16,6 @@ import { FACTS_PER_DIGEST } from './format.ts'
 import type { FaultPlan } from '../chaos/plan.ts'
 import type { RecordingEntry, Recording } from './format.ts'
 import { createHeader, createSettings } from './header.ts'
-import { runToCompletion } from './run-to-completion.ts'
 import { missionSteps } from '../chaos/mission-plan.ts'
 import { findStartPosition } from '../sim/model/start-position.ts'
 import { seatCountOf } from '../sim/create-world.ts'
@@ -118,19 +117,11 @@ interface HeadlessRound {
 }
 
 /** Runs a whole round and passes each fact to `sink` as it occurs. */
-export const playHeadlessRound = (
+export function playHeadlessRound(
   mission: Mission,
   options: HeadlessOptions,
   sink: (fact: Fact) => void,
-): HeadlessRound => runToCompletion(playHeadlessRoundInSteps(mission, options, sink, options.durationMs))
-
-/** Like `playHeadlessRound`, but yields after every `sliceMs` of simulated time. */
-export function* playHeadlessRoundInSteps(
-  mission: Mission,
-  options: HeadlessOptions,
-  sink: (fact: Fact) => void,
-  sliceMs: number,
-): Generator<null, HeadlessRound, void> {
+): HeadlessRound {
   const settings = headlessRoundSettings(mission, options)
   const leaders = watchLeaders(mission)
   const sim = startSimulation(
@@ -154,11 +145,6 @@ export function* playHeadlessRoundInSteps(
     inputs.push(input)
     sim.submit(input)
     running.markApplied(input)
-  }
-  for (let untilMs = sliceMs; untilMs < options.durationMs; untilMs += sliceMs) {
-    runPlanUntil(sim, leaders, running, untilMs, submit)
-    sim.runUntil(untilMs)
-    yield null
   }
   runPlanUntil(sim, leaders, running, options.durationMs, submit)
   submit({ kind: 'end', atMs: options.durationMs })

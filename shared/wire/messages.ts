@@ -272,8 +272,8 @@ export interface IdleSeat {
 export interface ClusterSummary {
   result: RoundResult
   /**
-   * The best incident that did harm, and then the best for each violated invariant that it leaves out. Each has only the
-   * nearest of its related mistakes.
+   * The best incident that did harm, and then the best for each violated invariant that it leaves out. Each has only
+   * the nearest of its related mistakes.
    */
   incidents: readonly Highlight[]
 }

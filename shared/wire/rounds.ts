@@ -1,6 +1,6 @@
 import type { RoundMetrics } from '../analysis/stored-metrics.ts'
 import type { LessonSummary, RoundSummary } from '../classroom/history.ts'
-import type { PastVote } from '../classroom/questions/past-votes.ts'
+import type { PastVote } from '../classroom/questions/question.ts'
 import type { SimVersions } from '../recording/format.ts'
 import type { Stage } from '../sim/model/types.ts'
 

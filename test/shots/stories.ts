@@ -5,6 +5,7 @@
 import { parseArgs } from 'node:util'
 import { exampleOf } from '#shared/missions/examples.ts'
 import type { Recording } from '#shared/recording/format.ts'
+import { ballotOf, questionViewOf } from '#shared/review/story/vote.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import { inLanguage } from '../in-language.ts'
 import { missionsIn } from '../shared/missions/spanish-missions.ts'
@@ -47,6 +48,13 @@ await drawPictures(folder, { width, height }, async (page, shoot) => {
   for (const { name, story } of stories) {
     const { steps } = story
     process.stdout.write(`\n${[name, ...printStory(story)].join('\n')}\n`)
+    if (story.vote !== null && values.steps) {
+      const { text, options } = ballotOf(story.vote)
+      const words = { heading: story.vote.symptom, sentence: `${text} ${options.join(' / ')}`, note: story.vote.legend }
+      const question = { ...steps[0]!, ...questionViewOf(steps[0]!.diagram), ...words }
+      await page.evaluate(props => storyPage.show(props), { steps: [question], index: 0 })
+      await shoot(`${name}-0-vote`)
+    }
     for (const [index, { kind }] of steps.entries()) {
       if (!values.steps && kind !== 'harm' && index < steps.length - 1) continue
       await page.evaluate(props => storyPage.show(props), { steps, index })

@@ -1,5 +1,5 @@
-// `npm run examples -- [MISSION...]` records the example of a mission's central mistake: a faultless class, in which one
-// student slips once. It keeps the best projectable story of a few rounds, and prints it to be read.
+// `npm run examples -- [MISSION...]` records the example of a mission's central mistake: a faultless class, in which
+// one student slips once. It keeps the best projectable story of a few rounds, and prints it to be read.
 
 import { readFileSync, writeFileSync } from 'node:fs'
 import { isCentral, rankIncidents } from '#shared/analysis/incidents/ranking.ts'

@@ -167,7 +167,9 @@ function IncidentMenu({ round, state }: { round: ReplayRound; state: StoryState 
   )
 }
 
-/** Tells a student what the others did while their node was cut off. It is no step, because it may have caused nothing. */
+/**
+ * Tells a student what the others did while their node was cut off. It is no step, because it may have caused nothing.
+ */
 function IsolationNote({
   round: { mission, evaluation },
   state: { ownNode, decision },

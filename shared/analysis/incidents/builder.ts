@@ -105,8 +105,8 @@ export class IncidentBuilder {
   }
 
   /**
-   * Returns a short list in rank order: the best `count` incidents, in which no node repeats a mistake, and the best for
-   * each violated invariant that those leave out. Each step searches the round at most once.
+   * Returns a short list in rank order: the best `count` incidents, in which no node repeats a mistake, and the best
+   * for each violated invariant that those leave out. Each step searches the round at most once.
    */
   *highlightsInSteps(count: number, filter: Filter = () => true): Generator<void, Highlight[], void> {
     const invariantsOf = ({ id }: IncidentOutline): readonly string[] => this.#invariantsById.get(id) ?? []

@@ -2,7 +2,8 @@
 //   1. the incident of a violation whose witness ends with the harmed request;
 //   2. an unsafe mistake that the mission's `causedComplaint` accepts;
 //   3. the only incident that has violated that invariant on that subject.
-// A complaint about a cost belongs to a recent mistake that `causedComplaint` accepts. Any other belongs to no incident.
+// A complaint about a cost belongs to a recent mistake that `causedComplaint` accepts. Any other belongs to no
+// incident.
 
 import { requestIdOf } from '../../sim/model/clients.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'

@@ -248,7 +248,9 @@ export function evidenceOf(
     ...(fault?.effect === 'other' && fault.endMs !== null ? [fault.endMs] : []),
   ])
   const copiesOf = (message: TracedMessage): number => drawnEndingsOf(mission, message, interval.toMs).length
-  const ending = harmFacts.findLast(isEnding)
+  // A client may notice a wrong reply only through a later, correct one.
+  const wrong = violationFacts.findLast(isEnding)
+  const ending = wrong !== undefined && complaintFacts.includes(wrong) ? wrong : harmFacts.findLast(isEnding)
   const harmed = ending && trace.requestOf(ending)
   const where = [...witness, ...harmFacts].findLast(fact => fact.node !== null && fact.kind !== 'crashed')
   return {

@@ -2,34 +2,12 @@
 
 import type { ClassRecord } from '../class-record.ts'
 import { roundNumberOf } from '../practice.ts'
-import type { Question, ShownAttack, VotedStory } from './question.ts'
+import type { PastVote, Question } from './question.ts'
 
 /** About a term's votes. They are part of the class record, which is rewritten on each change. */
 const PAST_VOTES_MAX = 100
 
-/** A story and a prediction are stored as codes, and any other question in the words in which it was asked. */
-type VoteTopic =
-  | ({ kind: 'story' } & VotedStory)
-  | { kind: 'prediction'; puzzle: ShownAttack; options: readonly string[] }
-  | { kind: 'text'; text: string; options: readonly string[] }
-
-export interface PastVote {
-  /** The number of the question's first vote. */
-  n: number
-  /** Unix ms. */
-  atMs: number
-  /** The `beganMs` of the lesson in which it was asked, if any. */
-  lessonMs: number | null
-  /** The number in the term of the class's latest round at the time. */
-  round: number
-  topic: VoteTopic
-  /** The index of the right option, if there is one. */
-  right: number | null
-  /** The votes for each option, in the first vote and in any second one. */
-  counts: readonly (readonly number[])[]
-}
-
-function topicOf({ story, puzzle, text, options }: Question): VoteTopic {
+function topicOf({ story, puzzle, text, options }: Question): PastVote['topic'] {
   if (story !== undefined) return { kind: 'story', ...story }
   return puzzle === undefined ? { kind: 'text', text, options } : { kind: 'prediction', puzzle, options }
 }

@@ -67,3 +67,25 @@ export type Disclosure = (typeof DISCLOSURES)[number]
 /** Returns what students and the projector view may currently see of a question. */
 export const disclosureOf = ({ open, shows: disclosure = 'votes' }: Question): Disclosure =>
   open ? 'nothing' : disclosure
+
+/** A story and a prediction are stored as codes, and any other question in the words in which it was asked. */
+type VoteTopic =
+  | ({ kind: 'story' } & VotedStory)
+  | { kind: 'prediction'; puzzle: ShownAttack; options: readonly string[] }
+  | { kind: 'text'; text: string; options: readonly string[] }
+
+export interface PastVote {
+  /** The number of the question's first vote. */
+  n: number
+  /** Unix ms. */
+  atMs: number
+  /** The `beganMs` of the lesson in which it was asked, if any. */
+  lessonMs: number | null
+  /** The number in the term of the class's latest round at the time. */
+  round: number
+  topic: VoteTopic
+  /** The index of the right option, if there is one. */
+  right: number | null
+  /** The votes for each option, in the first vote and in any second one. */
+  counts: readonly (readonly number[])[]
+}

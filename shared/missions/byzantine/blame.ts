@@ -74,7 +74,9 @@ export function subjectOf({ fact, operation, message }: SubjectSource<ByzantineF
 /** With each of these, the correct decision was the opposite one. An early decision may have guessed it. */
 const OPPOSITE_DECISIONS = new Set(['againstMajority', 'againstSignatures', 'againstOwnOrder'])
 
-/** Returns whether a mistake caused a complaint. A split is surely due to the wrong decision of the army's own general. */
+/**
+ * Returns whether a mistake caused a complaint. A split is surely due to the wrong decision of the army's own general.
+ */
 export function causedComplaint(
   { node, request, subject, mistake }: BattleIncident,
   complained: FactOf<'complained'>,

@@ -131,8 +131,8 @@ export function cachedReadOf(incident: LeaseIncident) {
 /** What an incident is about. A token of 0 stands for none. */
 interface Topic {
   /**
-   * A read or write at the file server (`fence`), a write that it had answered before (`duplicate`), the lock's handover
-   * (`grant`), one worker's `lease`, or a `reply` from a worker's memory.
+   * A read or write at the file server (`fence`), a write that it had answered before (`duplicate`), the lock's
+   * handover (`grant`), one worker's `lease`, or a `reply` from a worker's memory.
    */
   kind: 'fence' | 'duplicate' | 'grant' | 'lease' | 'reply'
   token: number

@@ -78,7 +78,9 @@ export function listChoices(facts: readonly PaxosFact[], flight: number): Choice
   return choices
 }
 
-/** Returns the choices that a reader must know of: those that disagree, or that a proposer respected or contradicted. */
+/**
+ * Returns the choices that a reader must know of: those that disagree, or that a proposer respected or contradicted.
+ */
 export function relevantChoices(incident: PaxosIncident): Choice[] {
   const { decision, mistake, violation, complaint } = incident
   const choices = listChoices(historyOf(incident), flightOf(incident))

@@ -51,7 +51,9 @@ export function subjectOf({ fact, operation, message }: SubjectSource<TrueTimeTy
 /** Narrows a fact to an action with its `extraFactFields`. */
 export const isMove = (fact: Fact<TrueTimeTypes>): fact is FactOf<'acted', TrueTimeFactTypes> => fact.kind === 'acted'
 
-/** Returns the replies of an incident: those of its witness or, without a violation, the one that the decision led to. */
+/**
+ * Returns the replies of an incident: those of its witness or, without a violation, the one that the decision led to.
+ */
 export function repliesOf(incident: IncidentContext<TrueTimeTypes>): ReplyFact[] {
   const { facts, decision, violation, complaint, witness } = incident
   // The witness cites the highest timestamp of any client, but a client compares with its own write.

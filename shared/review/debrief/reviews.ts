@@ -126,7 +126,9 @@ export function choiceOf(mission: Mission, sim: Simulation, { node, kind, card }
   return { self, situation, action: 'nothing' }
 }
 
-/** Rates a sound decision as an example. Returns -1 for a bad one, such as one that only the grace period made sound. */
+/**
+ * Rates a sound decision as an example. Returns -1 for a bad one, such as one that only the grace period made sound.
+ */
 function meritOf(
   { protocol, play }: Mission,
   sim: Simulation,

@@ -1,9 +1,11 @@
 // What a story must be like for the projector. `choose.ts` decides which ones a class gets.
 
 import type { ResultWatcher } from '../../analysis/stars.ts'
+import type { Question } from '../../classroom/questions/question.ts'
 import type { Recording } from '../../recording/format.ts'
 import type { SequenceDiagram } from '../../sim/model/view/sequence.ts'
 import type { Story } from './story.ts'
+import { ballotOf } from './vote.ts'
 
 /** With more labels of states, messages and requests than this, the back row cannot read them. */
 const LABELS_MAX = 40
@@ -27,3 +29,22 @@ const countLabels = ({ lanes, messages, requests }: SequenceDiagram): number =>
 /** Returns whether a story has a vote, a what-if in which the harm is gone, and diagrams that the back row can read. */
 export const isProjectable = ({ vote, steps }: Story): boolean =>
   vote !== null && steps.at(-1)?.kind === 'what-if' && steps.every(({ diagram }) => countLabels(diagram) <= LABELS_MAX)
+
+/** Returns the question on the round's story at `index`, or null if that has no vote. */
+export function questionOn(
+  { vote, title, cluster, incident }: ClassStory,
+  index: number,
+): Pick<Question, 'text' | 'options' | 'right' | 'story'> | null {
+  if (vote === null || incident === null) return null
+  const { nodes, culprit, hasTraitor } = vote
+  return {
+    ...ballotOf(vote),
+    right: { option: nodes.indexOf(culprit), why: `${title}.` },
+    story: {
+      index,
+      nodes,
+      ...(hasTraitor && { hasTraitor }),
+      source: cluster === null ? null : { cluster, incident: incident.id },
+    },
+  }
+}

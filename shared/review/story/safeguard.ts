@@ -1,4 +1,5 @@
-// Finds what the story of a correct decision is about: the round's worst fault, and a rule that a node followed during it.
+// Finds what the story of a correct decision is about: the round's worst fault, and a rule that a node followed during
+// it.
 
 import { exposureAtNode, findDuplication, findObstacle } from '../../analysis/incidents/exposure.ts'
 import {

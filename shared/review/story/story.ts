@@ -59,7 +59,9 @@ export interface StoryOptions {
   correctPress?: FactNo | undefined
 }
 
-/** Replays a round up to a decision, and returns a copy of what `read` finds then. A card becomes overdue between facts. */
+/**
+ * Replays a round up to a decision, and returns a copy of what `read` finds then. A card becomes overdue between facts.
+ */
 function* readAt<T>(
   { mission, recording, trace }: TracedRun,
   { n, atMs }: Fact,

@@ -8,7 +8,6 @@ import type { Incident } from '../../sim/model/incident.ts'
 import { adversariesAt } from '../../sim/model/secret-roles.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { DiagramView, SequenceDiagram } from '../../sim/model/view/sequence.ts'
-import type { ClassStory } from './class-stories.ts'
 import type { TracedRun } from './diagram.ts'
 
 /** The question of which node broke a rule. Only `culprit` gives the answer away. */
@@ -83,22 +82,3 @@ export const ballotOf = ({
   text: hasTraitor ? t.vote.loyalQuestion : t.vote.question,
   options: [...nodes.map(node => t.vote.node({ node })), hasTraitor ? t.vote.noLoyalNode : t.vote.noNode],
 })
-
-/** Returns the question on the round's story at `index`, or null if that has no vote. */
-export function questionOn(
-  { vote, title, cluster, incident }: ClassStory,
-  index: number,
-): Pick<Question, 'text' | 'options' | 'right' | 'story'> | null {
-  if (vote === null || incident === null) return null
-  const { nodes, culprit, hasTraitor } = vote
-  return {
-    ...ballotOf(vote),
-    right: { option: nodes.indexOf(culprit), why: `${title}.` },
-    story: {
-      index,
-      nodes,
-      ...(hasTraitor && { hasTraitor }),
-      source: cluster === null ? null : { cluster, incident: incident.id },
-    },
-  }
-}

@@ -44,7 +44,9 @@ const SEQUEL_MS = 30_000
 const horizonOf = ({ mission, recording, diagram }: Reality): SimMs =>
   Math.min(recordingEndMs(recording), diagram.toMs + Math.max(SEQUEL_MS, mission.workload.deadlineMs))
 
-/** Hands every seat but that of `kept` to a correct bot. A traitor repeats its lies, because a bot would tell others. */
+/**
+ * Hands every seat but that of `kept` to a correct bot. A traitor repeats its lies, because a bot would tell others.
+ */
 function correctSeats({ mission, trace, incident }: Reality, kept?: NodeId): ForkChange[] {
   const unchanged = new Set([kept, ...adversariesAt(mission, trace.facts, incident.decision)])
   return trace.nodes.flatMap((node, seat) => (unchanged.has(node) ? [] : { kind: 'correct', seat }))

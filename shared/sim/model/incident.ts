@@ -14,8 +14,8 @@ interface DecisionWithHarm<S extends MissionTypes = MissionTypes> {
   /** The node that decided. Null if a violation is no node's fault. */
   node: NodeId | null
   /**
-   * Its action, or its Wait with the request or message of the card. For an unanswered card, it is the card's event with
-   * the time at which the answer became overdue. Without a node, it is the violation.
+   * Its action, or its Wait with the request or message of the card. For an unanswered card, it is the card's event
+   * with the time at which the answer became overdue. Without a node, it is the violation.
    */
   decision: Fact<S>
   /** The client's request that the decision was about, if any. */

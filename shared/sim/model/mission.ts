@@ -219,8 +219,8 @@ export interface MissionView<S extends MissionTypes = MissionTypes> {
   symptoms: { readonly [code: string]: string }
   badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): NodeBadge
   /**
-   * If a badge shows one of several subjects, returns the fields that make it show the subject of an incident. `disk` is
-   * empty before the node's first write.
+   * If a badge shows one of several subjects, returns the fields that make it show the subject of an incident. `disk`
+   * is empty before the node's first write.
    */
   badgeOfSubject?(disk: Partial<S['disk']>, subject: string): Partial<NodeBadge>
   describeBadge(summary: NodeBadge['summary']): string

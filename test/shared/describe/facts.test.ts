@@ -30,6 +30,6 @@ test('describes direct, redirected, queued and dequeued requests with their node
     'Client 1 asks C: request 1004.',
     'Client 1, redirected, asks C: request 1004.',
     'Client 1 asks C: request 1004. It has to wait.',
-    'C handles the request of client 1: request 1004.',
+    'Node C handles the request of client 1: request 1004.',
   ])
 })

@@ -1,4 +1,4 @@
-import type { PastVote } from '#shared/classroom/questions/past-votes.ts'
+import type { PastVote } from '#shared/classroom/questions/question.ts'
 import { ballotOf } from '#shared/review/story/vote.ts'
 import type { PastRound } from '#shared/wire/rounds.ts'
 import { texts } from '#text/class-home'

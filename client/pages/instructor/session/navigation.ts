@@ -6,7 +6,7 @@ import type { Cue, CuePosition, RunningSession, SessionPlan } from '#shared/clas
 import { RESULT_PARTS, STORY_FRAME_MAX } from '#shared/classroom/session/slides.ts'
 import type { ResultPart, ResultSlide } from '#shared/classroom/session/slides.ts'
 import { isRoundTooShort } from '#shared/classroom/stored-results.ts'
-import { questionOn } from '#shared/review/story/vote.ts'
+import { questionOn } from '#shared/review/story/class-stories.ts'
 import { stepToShorten } from '#shared/lesson/sessions/clock.ts'
 import {
   cueAt,
@@ -137,8 +137,8 @@ const isBehindPlan = (running: RunningSession, slide: ResultSlide | null): boole
   RESULT_PARTS.indexOf(slide.part) < RESULT_PARTS.indexOf(resultPartAt(running, running.at) ?? 'chart')
 
 /**
- * Returns the actions that choose a story. The choice is made while the class sees the chart, so a projected story leads
- * back there. If the lesson goes on without a story, a further action projects it.
+ * Returns the actions that choose a story. The choice is made while the class sees the chart, so a projected story
+ * leads back there. If the lesson goes on without a story, a further action projects it.
  */
 export function storyChoices({ session, lobby, played }: NavigationProps): NavAction[] {
   const slide = currentResultSlide(lobby)

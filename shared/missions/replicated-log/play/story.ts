@@ -49,7 +49,9 @@ function detailOf({ violation }: LogIncident, { index }: Subject): Detail {
   return 'firstCommand' in values && values['index'] === index ? 'command' : 'term'
 }
 
-/** Labels a lane with the node's entry at one index and, if it leads, with its term or its commits up to `lastIndex`. */
+/**
+ * Labels a lane with the node's entry at one index and, if it leads, with its term or its commits up to `lastIndex`.
+ */
 function entryState(self: Self, { index, entry }: Subject, detail: Detail, lastIndex: number, t: Text): LaneState {
   const { log, term } = self.disk
   const own = log[index - 1]

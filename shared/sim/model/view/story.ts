@@ -75,8 +75,9 @@ export interface MissionStory<S extends MissionTypes = MissionTypes> {
    */
   findHarm?(incident: IncidentContext<S>): (HarmDetail & { facts: readonly Fact<S>[] }) | null
   /**
-   * Completes "Had node A waited, …" from the facts of a fork without the violation, in which those before `firstChanged`
-   * are the round's own. After null, the story says what the harmed client got instead, or that the violation is gone.
+   * Completes "Had node A waited, …" from the facts of a fork without the violation, in which those before
+   * `firstChanged` are the round's own. After null, the story says what the harmed client got instead, or that the
+   * violation is gone.
    */
   describeAlternative(incident: IncidentContext<S>, fork: readonly Fact<S>[], firstChanged: number): Statement<S> | null
   /** Called for each correct action and each expired request of a safe round, with the node's state just before it. */

@@ -141,7 +141,7 @@ describe('StudentModel', () => {
     expect([student.clockMs(), student.displayTimeMs(), student.notice.value]).toEqual([20_500, 1_500, null])
     step(50_500, [{ kind: 'resumed', atMs: 50_500, pausedMs: 30_000, heldCount: 2 }])
     expect(student.isPaused.value).toBe(false)
-    expect(student.notice.value?.text).toBe('A moves again. Only its clock tells: 30\u00a0s are gone.')
+    expect(student.notice.value?.text).toBe('Node A moves again. Only its clock tells: 30\u00a0s are gone.')
     nowMs += 100
     expect(student.clockMs()).toBe(50_600)
   })

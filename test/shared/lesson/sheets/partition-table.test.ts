@@ -96,15 +96,15 @@ function isRowAccurate(state: ReplicaState, facts: readonly Fact[], nodes: reado
       (who, value, rest) => holdersOf(value) === nodeIdsIn(who) && nodeIdsIn(who + rest).length === nodes.length,
     ],
     [/^([A-G ,and]+) had (\d+)$/, (who, value) => holdersOf(value) === nodeIdsIn(who)],
-    [/^(.) told the client: (\w+)$/, (who, what) => outcomeOf(about) === `${who} ${what}`],
+    [/^Node (.) told the client: (\w+)$/, (who, what) => outcomeOf(about) === `${who} ${what}`],
     [/^The client got no answer$/, () => outcomeOf(about) === 'expired'],
     [/^The client was still waiting$/, () => outcomeOf(about) === undefined],
     [
-      /^(.) had to write (\d+), but no replica stored it$/,
+      /^Node (.) had to write (\d+), but no replica stored it$/,
       (who, value) => requestOf(value)?.node === who && !stored.map(valueIn).includes(value),
     ],
     [
-      /^(.) wrote (\d+), (.) wrote (\d+)$/,
+      /^Node (.) wrote (\d+), (.) wrote (\d+)$/,
       (a, x, b, y) =>
         requestOf(x)?.node === a && requestOf(y)?.node === b && holdersOf(x) !== '' && holdersOf(y) !== '',
     ],

@@ -6,7 +6,6 @@ import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
-import type { Story } from '#shared/review/story/story.ts'
 import { answerCarelessly, answerCorrectly, playDecisionCards } from '../../missions/card-students.ts'
 
 export type StoryKind = 'violation' | 'safe'
@@ -42,10 +41,4 @@ export function analyse(
   results = runToCompletion(computeResultInSteps(recording, mission)),
 ) {
   return { results, story: runToCompletion(buildStoryInSteps(mission, recording, { results }))! }
-}
-
-/** Returns the story of a sample round, or null if it turned out to be of the other kind. */
-export function sampleStory(mission: Mission, seed: number, kind: StoryKind): Story | null {
-  const { story } = analyse(mission, sampleRound(mission, seed, kind))
-  return (story.incident === null) === (kind === 'safe') ? story : null
 }
