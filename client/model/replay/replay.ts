@@ -81,7 +81,7 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
     cursor: createReplayCursor(replayed),
     endMs: replayed.endMs,
     mistakes: results === null ? [] : listMistakes(results, mission),
-    bands: buildFaultBands(observer, replayed.endMs),
+    bands: buildFaultBands(observer, header.nodes, replayed.endMs),
     ticks: timelineTicks(replayed.endMs),
   }
 }
@@ -100,10 +100,10 @@ function listMistakes({ incidents }: ResultWatcher, mission: Mission): MistakeMa
 }
 
 /** Returns a labelled band for each fault. Bands that do not fit are merged into the last row. */
-function buildFaultBands(observer: ClusterObserver, endMs: SimMs): TimeBand[] {
+function buildFaultBands(observer: ClusterObserver, nodes: readonly NodeId[], endMs: SimMs): TimeBand[] {
   const all = observer.faults.map((fault): TimeBand => ({
     key: `${fault.id}.${fault.fact}`,
-    label: `${faultBandLabel(fault.type)} ${describeFaultTarget(fault)}`.trim(),
+    label: `${faultBandLabel(fault.type)} ${describeFaultTarget(fault, nodes)}`.trim(),
     fromMs: fault.startedMs,
     toMs: fault.endedMs ?? endMs,
     kind: 'ran',
@@ -126,10 +126,14 @@ function buildFaultBands(observer: ClusterObserver, endMs: SimMs): TimeBand[] {
 }
 
 /** Describes the nodes in a fault's parameters, e.g. `A B`. */
-function describeFaultTarget(fault: { params: { readonly [name: string]: unknown } }): string {
+function describeFaultTarget(
+  fault: { params: { readonly [name: string]: unknown } },
+  nodes: readonly NodeId[],
+): string {
   const lists = Object.values(fault.params).filter((value): value is string[] => Array.isArray(value))
   const labels = lists.map(list => list.join(' '))
   const { to, eachToEach } = instructorViewTexts.faults
+  if (lists.length === 2 && lists.every(list => list.length === nodes.length)) return `(${eachToEach})`
   return labels[0] === labels[1] && labels[0]?.includes(' ') === true
     ? `${labels[0]}, ${eachToEach}`
     : labels.join(` ${to} `)

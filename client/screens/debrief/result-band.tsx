@@ -50,6 +50,9 @@ function listRemarks({ score, decisions, moves }: Debrief): string[] {
   ].filter(remark => remark !== false)
 }
 
+/** The student's count of moves says these already. Beside the cluster's figures they would seem to be about it. */
+const SHOWN_BY_COUNT = new Set<RoundResult['shortfall']>(['under-half', 'under-four-fifths', 'wrong-answer'])
+
 interface ResultBandProps {
   mission: Mission
   debrief: Debrief
@@ -98,7 +101,7 @@ export function ResultBand({ mission, debrief, reviewed, previousStars }: Result
           {resultText.safetyLabel} <b>{describeSafety(result.safety, reviewed)}</b>
         </p>
         <small>
-          {(own.shortfall !== null || isExcused) && describeShortfall(own)}{' '}
+          {(own.shortfall !== null || isExcused) && !SHOWN_BY_COUNT.has(own.shortfall) && describeShortfall(own)}{' '}
           {own.stars !== result.stars && (
             <>
               {texts.result.clusterStars} <Stars stars={result.stars} />

@@ -19,6 +19,7 @@ import { describeBriefly } from '#shared/describe/results.ts'
 import type { Debrief } from '#shared/review/debrief/debrief.ts'
 import type { VisibleSeat } from '#shared/review/report/names.ts'
 import { missions } from '#shared/missions/index.ts'
+import { texts as resultText } from '#text/results'
 import { INITIAL_RESULT } from '../../shared/analysis/results.ts'
 
 const result = { ...INITIAL_RESULT, name: 'Heron', addedFaultCount: 0 }
@@ -61,6 +62,15 @@ test.each([
   } as Debrief
   const band = ResultBand({ mission: missions['election']!, debrief, reviewed, previousStars: undefined })
   expect(JSON.stringify(band).includes('by luck')).toBe(isLucky)
+})
+
+test.each([
+  ['under-half', false],
+  ['away', true],
+] as const)('explains a student’s missing star only if the count of moves does not: %s', (shortfall, isShown) => {
+  const debrief = { result: INITIAL_RESULT, moves: result.moves, score: { shortfall } } as Debrief
+  const band = ResultBand({ mission: missions['election']!, debrief, reviewed: null, previousStars: undefined })
+  expect(JSON.stringify(band).includes(resultText.shortfall[shortfall])).toBe(isShown)
 })
 
 test('says on the chart that a cluster was lucky, and why it lacks a star', () => {

@@ -19,7 +19,7 @@ describe('the story on the projector', () => {
   const site = setUpSite()
 
   /** Ends a round of two clusters, in the first of which node A led without votes. `cues` follow it in a lesson. */
-  async function endRoundWithViolation(cues?: Cue[]) {
+  async function endRoundWithViolation(cues?: Cue[], culprits = 1) {
     const created = await openClass(site, 6)
     const { instructor, students, command } = created
     await startRound(instructor, 3, false, { level: 'L2' })
@@ -27,7 +27,8 @@ describe('the story on the projector', () => {
       const steps = [{ kind: 'play', minutes: 10, cues: [{ kind: 'round', minutes: 5 }, ...cues] }] as const
       await command({ kind: 'session', plan: { ...missionLesson('election'), steps } })
     }
-    for (const kind of ['start-election', 'become-leader']) await expectOk(students[0]!.act({ kind }))
+    for (const student of students.slice(0, culprits))
+      for (const kind of ['start-election', 'become-leader']) await expectOk(student.act({ kind }))
     await site.clock.advanceUntil('the violation', () =>
       instructor.all('clusterResult').some(it => it.incidents?.length),
     )
@@ -58,9 +59,15 @@ describe('the story on the projector', () => {
     const view = await (await endRoundWithViolation()).openView()
     await view.find('.story-preview .seq-mistake')
     await view.find('.story-account', betweenText.story.from({ cluster: 'Heron' }))
+    expect(view.text()).not.toContain(betweenText.story.unprojectable)
     await view.press('w')
     await view.find('.one-screen .projector-chart')
     expect(view.all('.sequence-figure, .story-account')).toEqual([])
+  })
+
+  test('says why the example comes first when every node is guilty', async () => {
+    const view = await (await endRoundWithViolation(undefined, 6)).openView()
+    await view.find('.story-account', betweenText.story.unprojectable)
   })
 
   test('stays chosen over a reload and another slide, and can be exchanged once it is told', async () => {

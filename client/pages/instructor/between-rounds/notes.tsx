@@ -106,7 +106,7 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
       )}
       {question !== null && <QuestionNotes question={question} />}
       {slideKind === 'text' && cue?.kind === 'text' && <PrivateNotes sources={textsOf(cue)} />}
-      {played?.previewed && <StoryAccount session={session} story={played.previewed} />}
+      {played?.previewed && <StoryAccount session={session} story={played.previewed} played={played} />}
       {isStory && (
         <div class="story-notes">
           {played && <StoryNotes session={session} lobby={lobby} played={played} />}
@@ -187,7 +187,17 @@ const describeSource = (session: InstructorSession, { cluster }: ClassStory): st
     ? texts.story.example
     : texts.story.from({ cluster: session.classView.value?.clusters[cluster]?.name ?? '' })
 
-function StoryAccount({ session, story }: { session: InstructorSession; story: ClassStory }) {
+function StoryAccount({
+  session,
+  story,
+  played,
+}: {
+  session: InstructorSession
+  story: ClassStory
+  played: PlayedRound
+}) {
+  const isExampleFirst = played.discussion?.index === 0 && played.discussion.story.cluster === null
+  const isViolated = session.classView.value?.clusters.some(({ result }) => result.safety.causes > 0)
   return (
     <div class="story-account">
       <h2 class="frame-label">{texts.story.coming}</h2>
@@ -200,6 +210,7 @@ function StoryAccount({ session, story }: { session: InstructorSession; story: C
         <IncidentSummary account={story.account} />
       )}
       <p class="quiet">{describeSource(session, story)}</p>
+      {isExampleFirst && isViolated && <p>{texts.story.unprojectable}</p>}
     </div>
   )
 }

@@ -53,7 +53,7 @@ export function StoryPreview(props: SessionProps & { played: PlayedRound }) {
     <>
       <header>
         <p class="frame-label" role="status">
-          {isChart ? title : t.sequel}
+          {isChart && discussion?.count !== 1 ? title : t.sequel}
         </p>
         {isChart &&
           storyChoices(props).map(({ label, run }) => (

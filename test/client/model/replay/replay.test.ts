@@ -77,6 +77,10 @@ describe('buildReplayRound', () => {
     expect(round.mistakes.map(({ fact }) => fact)).toContain(round.incidents[0]!.decision.n)
   })
 
+  test('does not list the nodes of a fault on all links', () => {
+    expect(round.bands.map(({ label }) => label)).toContain('corrupt messages (all links)')
+  })
+
   test('fits overlapping faults into few rows that still cover every faulty moment', { tags: 'slow' }, () => {
     for (let seed = 1; seed <= sampleSize({ test: 6, soak: 30 }); seed++) {
       const { bands, observer } = createRound({ seed, durationMs: 600_000 })
