@@ -270,6 +270,9 @@ function forkSceneOf(reality: Reality, fork: RoundTrace, forkMs: SimMs, outcome:
   const lastMs = outcome.length === 0 ? diagram.toMs : Math.max(decisionMs, ...outcome.map(({ atMs }) => atMs))
   return {
     ...fitToDiagram(mission, fork, itemsOf(fork, outcome), counterpartsOf(reality, fork, outcome, forkMs, lastMs)),
+    // If the outcome is a node's state, the picture ends there, before other clients change it.
+    ...(outcome.length === 1 &&
+      outcome[0]?.kind === 'stored' && { interval: { fromMs: diagram.fromMs, toMs: lastMs + 1 } }),
     labels: scene.labels,
     marks: node === null ? [] : [{ id: 'correct', kind: 'correct', node, atMs: decisionMs, label: t.labels.correct }],
     instantsMs: [lastMs, ...outcome.map(({ atMs }) => atMs), ...arrivalTimesOf(fork, outcome)],

@@ -40,7 +40,6 @@ function verdictOf(incident: CapIncident, body: Message, from: NodeId): 'same' |
 function createLabels(incident: CapIncident, t: StoryText): SequenceLabels<CapTypes> {
   const topic = topicOf(incident)
   const orphan = findOrphan(incident)
-  const answer = replyTo(incident.facts, incident.decision)?.reply
   const { complaint } = incident
   const overdrawn = complaint?.complaint.code === 'overdrawn' ? replyTo(incident.facts, complaint)?.reply : undefined
   // The balances that bystanders know change often, and explain nothing.
@@ -57,8 +56,7 @@ function createLabels(incident: CapIncident, t: StoryText): SequenceLabels<CapTy
     if (topic === 'chat') return { label: heldPostCount(self) > 0 ? t.thread.reply : t.thread.complete, tone: 'idle' }
     const amount = topic === 'share' ? localShare(self) : balanceOf(ledgers)
     const label = t.state({ topic, amount: formatAmount(amount) })
-    if (amount < 0) return { label, tone: 'rival' }
-    return { label, tone: amount === (answer?.kind === 'balance' ? answer.amount : 0) ? 'idle' : 'active' }
+    return { label, tone: amount < 0 ? 'rival' : amount === 0 ? 'idle' : 'active' }
   }
   return {
     state,

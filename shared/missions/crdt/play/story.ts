@@ -4,7 +4,7 @@ import type { CrdtText } from '#text/missions/crdt'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { isAction, ownRequestOf, replyTo } from '../../kit/incident-messages.ts'
 import { BLANK_LANE, safeguard } from '../../kit/story.ts'
-import { addOf, updatesOf } from '../incident.ts'
+import { addOf, involvedFacts, updatesOf } from '../incident.ts'
 import type { CrdtFact, CrdtIncident } from '../incident.ts'
 import { covers, includesTag, tagName } from '../or-set.ts'
 import type { ItemState } from '../or-set.ts'
@@ -20,6 +20,11 @@ const namesOf = ({ item, tag }: OwnAdd, { play }: CrdtText) => ({ ...play.items[
 function createLabels(incident: CrdtIncident, { story: { labels: t }, play }: CrdtText): SequenceLabels<CrdtTypes> {
   const add = addOf(incident)
   const requested = ownRequestOf(incident)?.operation.item
+  const parties = involvedFacts(incident).flatMap(fact => [
+    fact.node,
+    'from' in fact && fact.from,
+    'to' in fact && fact.to,
+  ])
   const tag = add === undefined ? '' : tagName(add.tag)
   function labelContent(shown: Item, { tags }: ItemState): string {
     const names = tags.map(tagName)
@@ -36,10 +41,9 @@ function createLabels(incident: CrdtIncident, { story: { labels: t }, play }: Cr
   return {
     state(self) {
       const item = add?.item ?? requested ?? (self.id === incident.node ? openQuestion(self)?.item : undefined)
-      if (item === undefined) return BLANK_LANE
+      if (item === undefined || (add && !parties.includes(self.id))) return BLANK_LANE
       const state = stateOf(self.disk, item)
-      const label = labelState(item, state)
-      return { label, tone: add && includesTag(state.tags, add.tag) ? 'active' : 'idle' }
+      return { label: labelState(item, state), tone: add && includesTag(state.tags, add.tag) ? 'active' : 'idle' }
     },
     message: body => labelState(body.item, body.state),
     request: operation => t.request({ ...play.items[operation.item], kind: operation.kind }),
@@ -55,18 +59,13 @@ function describeKnowledge(self: Self, incident: CrdtIncident, t: CrdtText): str
   const { knowledge } = t.story
   const subject = addOf(incident)
   if (subject === undefined)
-    return incident.request === null
-      ? knowledge.pendingMerge({ node: self.id })
-      : knowledge.pendingRequest({ node: self.id })
+    return knowledge[incident.request === null ? 'pendingMerge' : 'pendingRequest']({ node: self.id })
   const kind = decision.kind === 'acted' ? decision.action.kind : null
   const question = kind === 'decide' ? openQuestion(self) : undefined
   const names = { ...namesOf(subject, t), node: self.id }
   if (question !== undefined) return knowledge[question.holder]({ ...question, ...names })
   const isSeen = covers(stateOf(self.disk, subject.item).seen, subject.tag)
-  return (ownRequestOf(incident)?.operation.kind === 'read-own' ? knowledge.read : knowledge.replica)({
-    ...names,
-    isSeen,
-  })
+  return knowledge[ownRequestOf(incident)?.operation.kind === 'read-own' ? 'read' : 'replica']({ ...names, isSeen })
 }
 
 function describeContext(incident: CrdtIncident, t: CrdtText): Statement<CrdtTypes>[] {

@@ -82,11 +82,14 @@ function describeContext(incident: LeaseIncident, t: StoryText['context']): Leas
   if (kind === 'reply') {
     const [first] = incrementsIn([cachedReadOf(incident)?.missed, ...incident.witness])
     if (first === undefined || first.atMs === incident.decision.atMs) return []
-    return [{ text: t.answered({ ...first, ...first.reply, client: first.client + 1 }), facts: [first] }]
+    const { node, client, reply, atMs } = first
+    const ack = messagesOf(facts, 'write-ack', reply.token).find(({ body }) => body.count >= reply.count)
+    const isBatched = incrementsIn(facts).filter(other => other.node === node && other.atMs === atMs).length > 1
+    return [{ text: t.answered({ ...reply, node, client: client + 1, isBatched }), facts: [ack ?? [], first].flat() }]
   }
-  const [reply] = kind === 'duplicate' && access ? repliesToWrite(facts.slice(0, incident.decision.n), access) : []
-  if (reply !== undefined)
-    return [{ text: t.answeredOnce({ ...reply, token, wasStored: reply.body.kind === 'write-ack' }), facts: [reply] }]
+  const [sent] = kind === 'duplicate' && access ? repliesToWrite(facts.slice(0, incident.decision.n), access) : []
+  if (sent)
+    return [{ text: t.answeredOnce({ ...sent, token, wasStored: sent.body.kind === 'write-ack' }), facts: [sent] }]
   const handover = handoverOf(facts, token, newerToken)
   const [grant, next] = messagesOf(handover, 'granted')
   if (grant === undefined) return []

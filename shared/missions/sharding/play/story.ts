@@ -6,7 +6,7 @@ import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { arrivalOfRequest, factsBefore, isAction, replyTo } from '../../kit/incident-messages.ts'
 import { messageOf } from '../../kit/protocol.ts'
-import { safeguard } from '../../kit/story.ts'
+import { BLANK_LANE, safeguard } from '../../kit/story.ts'
 import { findContradicted, findMove, messagesOfMove } from '../incident.ts'
 import type { ShardFact, ShardIncident } from '../incident.ts'
 import { hasNewEpoch, heldShard, highestEpochOwned, queueOf, storesShard, unackedShardId } from '../protocol.ts'
@@ -18,7 +18,8 @@ const loadOf = (self: Self) => ({ count: self.disk.shards.length, queue: queueOf
 /** Labels show a shard's epoch, and a key's value if the harm is about one. Without a move, they show the load. */
 function createLabels(incident: ShardIncident, t: StoryText): SequenceLabels<ShardingTypes> {
   const { violation, complaint } = incident
-  const shardId = findMove(incident)?.body.shard.shardId
+  const { node, to, body: moved } = findMove(incident) ?? {}
+  const shardId = moved?.shard.shardId
   const key = complaint?.complaint.values['key'] ?? violation?.values['object']
   const detailOf = ({ epoch, values }: Shard): string =>
     typeof key === 'string' ? t.epochAndValue({ epoch, key, value: values[key] ?? 0 }) : t.epoch({ epoch })
@@ -27,7 +28,8 @@ function createLabels(incident: ShardIncident, t: StoryText): SequenceLabels<Sha
     const owned = heldShard(self, shardId)
     if (owned !== undefined) return { label: t.states.owner({ detail: detailOf(owned) }), tone: 'strong' }
     const move = self.disk.outgoingMove
-    if (move?.shard.shardId !== shardId) return { label: t.states.none({ shardId }), tone: 'idle' }
+    if (move?.shard.shardId !== shardId)
+      return [node, to].includes(self.id) ? { label: t.states.none({ shardId }), tone: 'idle' } : BLANK_LANE
     const detail = detailOf(move.shard)
     // After a violation, the requests show that the copy was served. A label would give the vote away.
     return move.isServed && violation === null
@@ -48,12 +50,8 @@ function describeKnowledge(self: Self, incident: ShardIncident, { knowledge: t }
   const move = findMove(incident)
   if (move?.to === node) {
     const { shard } = move.body
-    return t.received({
-      ...shard,
-      node,
-      isNew: hasNewEpoch(self, shard),
-      ownedEpoch: highestEpochOwned(self, shard.shardId),
-    })
+    const ownedEpoch = highestEpochOwned(self, shard.shardId)
+    return t.received({ ...shard, node, isNew: hasNewEpoch(self, shard), ownedEpoch })
   }
   const { outgoingMove } = self.disk
   if (move === undefined || outgoingMove === null) return t.load({ node, ...loadOf(self) })
@@ -126,16 +124,8 @@ function describeAlternative(
   const stored = factsBefore(facts, incident.decision, 'stored').findLast(({ node }) => node === move.to)
   const key = String(violation?.values['object'])
   const value = stored && heldShard(stored, shard.shardId)?.values[key]
-  return {
-    text: value === undefined ? t.discard(values) : t.retain({ key, value }),
-    facts: [
-      ack,
-      ...messagesOfMove(
-        sequel.filter(({ n }) => n > ack.n),
-        move,
-      ).slice(0, 1),
-    ],
-  }
+  const sent = messagesOfMove(sequel.slice(sequel.indexOf(ack) + 1), move).slice(0, 1)
+  return { text: value === undefined ? t.discard(values) : t.retain({ key, value }), facts: [ack, ...sent] }
 }
 
 function safeguardOf(self: Self, fact: ShardFact, { safeguards: t }: StoryText): Safeguard | null {

@@ -3,6 +3,7 @@ import { mission } from '#shared/missions/crdt/index.ts'
 import { memoize } from '../../../memoize.ts'
 import { tierOf } from '../../../missions.ts'
 import { botSentences } from '../../review/story/bot-sentences.ts'
+import { storiesToCheck } from '../../review/story/checks.ts'
 import { playMessyRound } from '../../review/story/messy-round.ts'
 
 describe('the story of a round', tierOf(mission), () => {
@@ -43,6 +44,13 @@ describe('a wrong Drop in a messy round', tierOf(mission), () => {
   test('names no fault, because the node had received the gossip', () => {
     const drops = [...round().incidents.ranked(({ mistake }) => mistake?.code === 'droppedNewTag')]
     expect(new Set(drops.map(({ fault }) => fault))).toEqual(new Set([null]))
+  })
+
+  test('has a what-if without bystanders, which ends before a client removes the item', () => {
+    const played = playMessyRound(mission, 9103)
+    const { story } = storiesToCheck(mission, played, [played.results.incidents.best()])[0]!
+    const lanes = story.steps.at(-1)!.diagram.lanes.map(({ node, states }) => `${node}: ${states.at(-1)?.label}`)
+    expect(lanes).toEqual(['C: milk C2', 'D: milk C2', 'E: milk C2'])
   })
 
   test('is not related to the drops of tags that its own had replaced', () => {

@@ -76,13 +76,19 @@ describe('the story', tierOf(mission), () => {
   test('names the increment that an answer from a cache missed', () => {
     expect(sentencesOf(mission, sampleRound(mission, 1, 'violation'), 'lease-kept')).toMatchInlineSnapshot(`
       {
-        "context": "Client 18 added 1 at node C, and got the count 103.",
+        "context": "Client 18 added 1 at node C, in a batch with other clients, and got the count 103.",
         "decision": "Node A answered 101 from its cache without a valid lease.",
         "harm": "Client 18 complained: “Node C confirmed my count of 103, then node A showed me only 101.”",
         "knowledge": "Node A had no lease, so it could not know the current count.",
         "what-if": "Had node A redirected the read, client 18 would have read 103 from the file.",
       }
     `)
+  })
+
+  test('draws the write that an answer from a cache missed', () => {
+    const incident = messyRound().results.incidents.best(({ mistake }) => mistake?.code === 'cacheWithoutLease')
+    const { messages } = storiesToCheck(mission, messyRound(), [incident])[0]!.story.steps[0]!.diagram
+    expect(messages.map(({ label }) => label).join()).toMatch(/write (\d+).*ack \1/)
   })
 
   test('does not blame a later pause for the duplicate of a stored write', () => {
