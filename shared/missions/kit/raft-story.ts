@@ -42,15 +42,15 @@ interface Election<S extends Voting> {
 export function listElections<S extends Voting>(facts: readonly Fact<S>[]): Election<S>[] {
   const candidacies = new Map<NodeId | null, Election<S>>()
   const elections: Election<S>[] = []
-  const requests = sentIn(facts).filter(({ body }) => body.kind === 'request-vote')
-  const nodeCount = new Set(requests.flatMap(({ node, to }) => [node, to])).size
+  const nodes = new Set<NodeId>()
   const firstVotes = new Map<string, NodeId>()
   const flawsOf = ({ leader, term, voters }: Election<S>) => ({
-    isMinority: 2 * voters.length <= nodeCount,
+    isMinority: 2 * voters.length <= nodes.size,
     doubleVoter: voters.find(voter => firstVotes.get(`${voter} ${term}`) !== leader) ?? null,
   })
   for (const fact of facts) {
     if (fact.kind === 'sent') {
+      nodes.add(fact.node).add(fact.to)
       const key = `${fact.node} ${fact.body.term}`
       const candidate = firstVotes.get(key) ?? votedFor(fact, fact.body.term)
       if (candidate !== undefined) firstVotes.set(key, candidate)
@@ -88,7 +88,7 @@ const isNewVote = ({ term, voters }: Election<Voting>, { from, body }: FactOf<'d
 /** Returns the RequestVotes and votes of a term that a node sent or was sent, without most retransmissions. */
 export function votingOf<S extends Voting>(facts: readonly Fact<S>[], node: NodeId | null, term: number) {
   const own = sentIn(facts).filter(sent => sent.body.term === term && (sent.node === node || sent.to === node))
-  const answered = new Set(facts.flatMap(fact => (fact.kind === 'acted' ? (fact.message ?? []) : [])))
+  const answered = new Set(facts.filter(fact => fact.kind === 'acted').map(({ message }) => message))
   const requests = own.filter(({ body }) => body.kind === 'request-vote')
   return [
     ...firstPerLink([...requests.filter(({ message }) => answered.has(message)), ...requests]),
