@@ -4,7 +4,7 @@ import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
-import { historyOf, replyTo, sentIn } from '../kit/incident-messages.ts'
+import { arrivedIn, historyOf, replyTo, sentIn } from '../kit/incident-messages.ts'
 import { acceptorState } from './protocol.ts'
 import type { Decision, PaxosFactTypes, Proposal } from './state.ts'
 
@@ -93,9 +93,13 @@ export function relevantChoices(incident: PaxosIncident): Choice[] {
 export const messagesOf = (facts: readonly PaxosFact[], flight: number): Sent[] =>
   sentIn(facts).filter(({ body }) => body.flight === flight)
 
-/** Returns the Accepts that brought a chosen proposal to its majority. */
-export const acceptsOf = (messages: readonly Sent[], { ballot, acceptors }: Choice): Sent[] =>
-  messages.filter(({ to, body }) => body.kind === 'accept' && body.ballot === ballot && acceptors.includes(to))
+/** Returns the Accepts that brought a chosen proposal to its majority, and the write that completed it. */
+export const proofOf = (facts: readonly PaxosFact[], flight: number, { ballot, acceptors, write }: Choice) => [
+  ...messagesOf(facts.slice(0, write.n), flight).filter(
+    ({ to, body }) => body.kind === 'accept' && body.ballot === ballot && acceptors.includes(to),
+  ),
+  write,
+]
 
 /** Returns the requests of one phase of a ballot, and the responses to them. */
 const messagesOfPhase = (
@@ -109,7 +113,11 @@ const messagesOfPhase = (
   })
 
 /** Returns the messages on which a decision rests: a phase of the node's ballot, or its part in competing ballots. */
-function groundsOf({ node, decision, mistake }: PaxosIncident, move: Decision, messages: readonly Sent[]): Sent[] {
+function groundsOf(
+  { facts, node, decision, mistake }: PaxosIncident,
+  move: Decision,
+  messages: readonly Sent[],
+): Sent[] {
   const own = messages.filter(sent => sent.n < decision.n && (sent.node === node || sent.to === node))
   if ('promisedBallot' in move) {
     const promise = messagesOfPhase(own, move.promisedBallot, 'prepare').filter(
@@ -125,7 +133,11 @@ function groundsOf({ node, decision, mistake }: PaxosIncident, move: Decision, m
   const reported = messagesOfPhase(messages, move.highestReport.ballot, 'accept').filter(
     ({ body }) => body.kind === 'accept',
   )
-  return [...first.filter(({ body }) => body.kind === 'promise'), ...reported]
+  const arrived = arrivedIn(facts.slice(0, decision.n))
+  return [
+    ...first.filter(({ body, message }) => body.kind === 'promise' && (mistake === null || arrived.has(message))),
+    ...reported,
+  ]
 }
 
 /** Narrows an incident to the decision with its grounds and its response, and the Accepts of each chosen value. */
@@ -134,7 +146,7 @@ export function involvedFacts(incident: PaxosIncident, defaults: readonly PaxosF
   const move = decisionIn(decision)
   const flight = flightOf(incident)
   const messages = messagesOf(historyOf(incident), flight)
-  const accepts = relevantChoices(incident).flatMap(choice => acceptsOf(messages, choice))
+  const accepts = relevantChoices(incident).flatMap(choice => proofOf(incident.facts, flight, choice))
   if (move === null) {
     const prepares = messages.filter(sent => sent.node === node && sent.body.kind === 'prepare')
     const latest = prepares.filter(({ body }) => body.ballot === prepares.at(-1)?.body.ballot)

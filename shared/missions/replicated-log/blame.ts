@@ -229,35 +229,30 @@ export function subjectOf(incident: LogIncident): Subject | null {
 }
 
 /** Returns the AppendEntries that contain an entry. */
-export const carriersOf = (facts: readonly LogFact[], { index, entry }: Subject): Sent[] =>
-  sentIn(facts).filter(
-    ({ body }) =>
-      body.kind === 'append-entries' &&
-      body.prevLog.index < index &&
-      index <= lastNewIndex(body) &&
-      body.entriesTerm === entry?.term,
-  )
+export const carriersOf = (facts: readonly LogFact[], subject: Subject): Sent[] =>
+  sentIn(facts).filter(({ body }) => carries(body, subject))
 
-/** Returns the holder's attempt that brought an entry to each follower, or else its last, and their answers. */
+/** Returns whether a message is an AppendEntries with the entry. */
+export const carries = (body: Sent['body'], { index, entry }: Subject): boolean =>
+  body.kind === 'append-entries' &&
+  body.prevLog.index < index &&
+  index <= lastNewIndex(body) &&
+  body.entriesTerm === entry?.term
+
+/** Returns the holder's first attempt that brought an entry to each follower, or else its last, and their answers. */
 export function replicationOf(facts: readonly LogFact[], subject: Subject): Sent[] {
-  const all = sentIn(facts)
+  const all = sentIn(facts).filter(({ to }) => to === subject.holder)
   const attempts = carriersOf(facts, subject).filter(({ node }) => node === subject.holder)
   const arrived = arrivedIn(facts)
-  const wasAccepted = ({ n, to, message }: Sent): boolean =>
-    arrived.has(message) && acks.some(ack => ack.node === to && ack.n > n)
-  const acks = firstPerLink(
-    all.filter(
-      ({ to, body }) => to === subject.holder && body.kind === 'append-accepted' && body.matchIndex >= subject.index,
-    ),
-  )
-  const carriers = lastPerLink([...attempts, ...attempts.filter(wasAccepted)])
-  return carriers.flatMap(carrier => {
-    const answers = all.filter(
-      ({ node, to, body }) => node === carrier.to && to === carrier.node && body.term === carrier.body.term,
-    )
+  const acks = all.filter(({ body }) => body.kind === 'append-accepted' && body.matchIndex >= subject.index)
+  const received = firstPerLink(attempts.filter(({ message }) => arrived.has(message)))
+  return lastPerLink([...attempts, ...received]).flatMap(carrier => {
+    const isAnswer = ({ node, body }: Sent): boolean => node === carrier.to && body.term === carrier.body.term
+    // A later ack can overtake the first, and is then the one that the leader counted.
     const answer =
-      answers.find(({ body }) => body.kind === 'append-accepted' && body.matchIndex >= subject.index) ??
-      answers.find(({ n, body }) => body.kind === 'append-rejected' && n > carrier.n)
+      acks.find(ack => isAnswer(ack) && arrived.has(ack.message)) ??
+      acks.find(isAnswer) ??
+      all.find(sent => isAnswer(sent) && sent.body.kind === 'append-rejected' && sent.n > carrier.n)
     return answer === undefined ? [carrier] : [carrier, answer]
   })
 }

@@ -55,7 +55,7 @@ describe('election', () => {
   test('the lane of a stale leader shows when its lease expired', () => {
     const { incident, steps } = analyse(election, exampleOf(election)!).story
     const lane = steps[0]!.diagram.lanes.find(({ node }) => node === incident?.node)
-    expect(lane?.states.map(({ label }) => label)).toEqual(['leader T2, lease', 'T2, lease expired'])
+    expect(lane?.states.map(({ label }) => label)).toEqual(['leader T2, lease', 'leader T2, no lease'])
   })
 
   test('a double vote is told with the two leaders that it elected', () => {
@@ -128,6 +128,13 @@ describe('election', () => {
 })
 
 describe('replicated-log', () => {
+  test('a what-if draws the acks that the leader counted, also one that overtook another', () => {
+    const { steps } = analyse(replicatedLog, messyRound('replicated-log', 9105).recording).story
+    const { messages, requests } = steps.at(-1)!.diagram
+    const acks = messages.filter(({ label, endMs }) => label === 'ack 22' && endMs <= requests[0]!.toMs)
+    expect(acks.map(({ from }) => from)).toEqual(['A', 'D'])
+  })
+
   test('the entry of Figure 8 would have stayed uncommitted', () => {
     expect(sentencesOf(replicatedLog, 'counts-old-terms', { position: 'figure-8', durationMs: 40_000 }))
       .toMatchInlineSnapshot(`
@@ -135,7 +142,7 @@ describe('replicated-log', () => {
           "Node A led term 4, and nodes B and C had acknowledged its entry 2: 3 of 5 logs.",
           "Node A, the leader of term 4, committed entry 2 of term 2 by counting its replicas.",
           "Node E became the leader of term 5 without A’s entry 2.",
-          "Unsafe commit: node A committed entry 2 of term 2, but B, D and E lacked it on disk, so it could be lost.",
+          "Unsafe commit: node A committed entry 2 of term 2, but at least B, D and E lacked it on disk.",
           "Had node A first replicated an entry of its own term, entry 2 would have stayed uncommitted for now, so losing it would harm no client.",
         ]
       `)

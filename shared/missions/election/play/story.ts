@@ -29,7 +29,7 @@ function laneState(self: Self, showsVotes: boolean, t: Text): LaneState {
   if (showsVotes || !isLeader(self)) return roleState(self, showsVotes, t.raft)
   const { term } = self.disk
   if (holdsLease(self)) return { label: t.leases.valid({ term }), tone: 'strong' }
-  return { label: t.leases[expiredForMs(self) === null ? 'none' : 'expired']({ term }), tone: 'rival' }
+  return { label: t.leases.none({ term }), tone: 'rival' }
 }
 
 const createLabels = (incident: ElectionIncident, t: Text): SequenceLabels<ElectionTypes> => ({

@@ -88,7 +88,7 @@ function describeAlternative(
     .find(fact => fact.reply.kind !== 'statement' && purchaseId(fact.reply) === purchase)
   const ledgers = ledgersWith(fork, purchase)
   const [first] = ledgers
-  const messages = messagesOf(fork, purchase, reply ?? null)
+  const messages = messagesOf(fork, purchase, reply !== undefined && reply.n >= firstChanged ? reply : null)
   if (first === undefined) return reply ? null : { text: t.stillWaiting, facts: messages }
   if (chargesFor(ledgers.at(-1)?.disk.ledger ?? [], purchase).length > 1) return null
   return reply?.reply.kind === 'paid' && reply.n > first.n

@@ -6,7 +6,7 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { replyTo, findTrigger, historyOf } from '../../kit/incident-messages.ts'
 import { safeguard } from '../../kit/story.ts'
-import { acceptsOf, decisionIn, flightOf, listChoices, messagesOf, relevantChoices } from '../blame.ts'
+import { decisionIn, flightOf, listChoices, messagesOf, proofOf, relevantChoices } from '../blame.ts'
 import type { PaxosFact, PaxosIncident } from '../blame.ts'
 import { acceptorState, ballotOf, clusterSize, highestReport, instanceOf, reportsOf } from '../protocol.ts'
 import { GATES } from '../state.ts'
@@ -67,7 +67,10 @@ function describeKnowledge(self: Self, incident: PaxosIncident, { knowledge: t, 
 const describeContext = (incident: PaxosIncident, t: Text): PaxosStatement[] =>
   relevantChoices(incident)
     .filter(({ write }) => write.n !== incident.witness.at(-1)?.n)
-    .map(choice => ({ text: t.chosen({ ...choice, value: t.gates[choice.value] }), facts: [choice.write] }))
+    .map(choice => ({
+      text: t.chosen({ ...choice, value: t.gates[choice.value] }),
+      facts: proofOf(incident.facts, flightOf(incident), choice),
+    }))
 
 /** Marks the node's own reply as the wrong one, although the other client may have been answered later. */
 function findHarm({ witness, decision }: PaxosIncident) {
@@ -109,19 +112,22 @@ function describeAlternative(
   const flight = flightOf(incident)
   const changed = fork.slice(firstChanged)
   const choices = listChoices(fork, flight)
-  const proofOf = (choice: (typeof choices)[number]) => [...acceptsOf(messagesOf(fork, flight), choice), choice.write]
   const told = replyTo(changed, replyTo(witness, decision) ?? witness.at(-1))
   const basis =
     told?.reply.flight === flight && choices.find(({ value, write }) => value === told.reply.value && write.n < told.n)
   if (basis) {
     const text = t.wouldBeTold({ value: t.gates[basis.value], client: told.client + 1 })
-    return { text, facts: [...proofOf(basis), told] }
+    const move = describeMoveInFork(incident, changed, t)?.facts ?? []
+    return {
+      text,
+      facts: [...(basis.write.n < firstChanged && move.length > 0 ? move : proofOf(fork, flight, basis)), told],
+    }
   }
   if (decisionIn(decision)?.kind === 'reply') return told === undefined ? { text: t.wouldWait, facts: [] } : null
   const [choice, ...others] = choices
   const instead = describeMoveInFork(incident, changed, t)
   if (instead !== null || choice === undefined || others.length > 0) return instead
-  return { text: t.onlyChosen({ value: t.gates[choice.value] }), facts: proofOf(choice) }
+  return { text: t.onlyChosen({ value: t.gates[choice.value] }), facts: proofOf(fork, flight, choice) }
 }
 
 function safeguardOf({ id: node }: Self, fact: PaxosFact, { safeguards, gates }: Text): Safeguard | null {

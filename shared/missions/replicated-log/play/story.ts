@@ -12,6 +12,7 @@ import { describeElection, describeTermInFork, describeVoter, listElections, rol
 import { safeguard } from '../../kit/story.ts'
 import {
   carriersOf,
+  carries,
   findCommit,
   findLogChange,
   findStaleRead,
@@ -52,12 +53,14 @@ function detailOf({ violation }: LogIncident, { index }: Subject): Detail {
 /**
  * Labels a lane with the node's entry at one index and, if it leads, with its term or its commits up to `lastIndex`.
  */
-function entryState(self: Self, { index, entry }: Subject, detail: Detail, lastIndex: number, t: Text): LaneState {
+function entryState(self: Self, subject: Subject, detail: Detail, lastIndex: number, t: Text): LaneState {
+  const { index, entry } = subject
   const { log, term } = self.disk
   const own = log[index - 1]
   const leads = isLeader(self)
   const withRole = (label: string): string => (leads ? t.states.leader({ term, entry: label }) : label)
-  if (own === undefined) return { label: withRole(t.states.lacks({ index })), tone: 'idle' }
+  const isUnread = !leads && self.inbox.some(({ body }) => carries(body, subject))
+  if (own === undefined) return { label: withRole(t.states[isUnread ? 'unread' : 'lacks']({ index })), tone: 'idle' }
   const isOther = entry !== undefined && !isSameEntry(own, entry)
   const tone = isOther ? 'rival' : 'active'
   const name = t.states.has({ index, isOther: isOther && detail !== 'command' })
@@ -200,7 +203,8 @@ function describeCommitInFork(
   if (timeout !== undefined && missed?.reply.operation.kind === 'write')
     return { text: t.wouldNotAcknowledge({ client: missed.client + 1, index }), facts: [timeout] }
   const commit = findCommit(fork, subject)
-  if (commit === undefined) return entry === undefined ? null : { text: t.wouldStayUncommitted({ index }), facts: [] }
+  const facts = holdersOf(fork, subject).flatMap(node => findLogChange(fork, node, subject, 'gains')?.sent ?? [])
+  if (commit === undefined) return entry === undefined ? null : { text: t.wouldStayUncommitted({ index }), facts }
   const past = fork.slice(0, commit.n)
   return {
     text: t.wouldCommit({ index, holders: holdersOf(past, subject) }),

@@ -23,7 +23,7 @@ describe('the story of a round', tierOf(mission), () => {
   test('shows both vectors behind a wrong answer', () => {
     expect(botSentences(mission, { rules: 'total-means-causal', seed: 461, nodes: 4, chaos: 'random' })).toEqual([
       'Node C created operation C1, and node B created B1 without having delivered C1.',
-      'Node B had the vector clocks of both operations: B1 [0 1 0 0] and C1 [0 0 1 0].',
+      'Node B had both vectors: B1 [0 1 0 0] and C1 [0 0 1 0].',
       'Node B put B1 before C1, although each vector is larger in some entry.',
       'Wrong causal order: node B told a client that B1 happened before C1, but they were concurrent.',
       'Had node B compared the vectors entry by entry, client 4 would have learnt that B1 and C1 were concurrent.',
