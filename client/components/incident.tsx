@@ -4,21 +4,21 @@ import { texts } from '#text/incident'
 
 const PARTS = ['decision', 'fault', 'harm'] as const
 
-/** Shows the decision, the fault and the harm of an incident, each with its time. A missing part is left out. */
+/** Shows the decision, the fault and the harm of an incident in time order. A missing part is left out. */
 export function IncidentSummary({ account }: { account: IncidentAccount }) {
+  const parts = PARTS.flatMap(part => (account[part] ? { part, ...account[part] } : []))
   return (
     <ol class="chain">
-      {PARTS.map(
-        part =>
-          account[part] && (
-            <li key={part} data-part={part}>
-              <span class="chain-step">
-                {texts.parts[part]} <time class="mono">{formatClock(account[part].atMs, 'm:ss')}</time>
-              </span>{' '}
-              {account[part].sentence}
-            </li>
-          ),
-      )}
+      {parts
+        .toSorted((a, b) => a.atMs - b.atMs)
+        .map(({ part, atMs, sentence }) => (
+          <li key={part} data-part={part}>
+            <span class="chain-step">
+              {texts.parts[part]} <time class="mono">{formatClock(atMs, 'm:ss')}</time>
+            </span>{' '}
+            {sentence}
+          </li>
+        ))}
     </ol>
   )
 }

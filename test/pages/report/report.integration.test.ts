@@ -66,7 +66,10 @@ describe('the report page', () => {
     await tab.find('.report-glance', resultText.availability(heron.result!.availability))
     expect(tab.texts('.report-incident .chain li')).toEqual(
       heron.incidents.flatMap(({ decision, fault, harm }) =>
-        [decision, fault, harm].filter(part => part !== null).map(({ sentence }) => expect.stringContaining(sentence)),
+        [decision, fault, harm]
+          .filter(part => part !== null)
+          .toSorted((a, b) => a.atMs - b.atMs)
+          .map(({ sentence }) => expect.stringContaining(sentence)),
       ),
     )
     await tab.find('.report-table tr', /Without a leader.*met/)

@@ -149,7 +149,7 @@ function describeAlternative(
   t: StoryText,
 ): Statement<QuorumStoreTypes> | null {
   const { facts, witness, decision, subject } = incident
-  const harmed = findConflict(incident)?.older ?? witness.findLast(isReply)
+  const { newer, older: harmed = witness.findLast(isReply) } = findConflict(incident) ?? {}
   // In a fork, a client's next request may be about another key.
   const replies = fork
     .slice(firstChanged)
@@ -157,7 +157,9 @@ function describeAlternative(
     .filter(({ reply }) => reply.key === subject)
   const own = replyTo(replies, decision)
   const same = replies.find(({ request, reply }) => request === harmed?.request && reply.kind === harmed.reply.kind)
-  if (harmed && same && isNewerVersion(same.reply.version, harmed.reply.version)) {
+  // The diagram would not show where a still later value came from.
+  const isExplained = same?.reply.kind !== 'value' || same.reply.version[1] === newer?.reply.version[1]
+  if (harmed && same && isExplained && isNewerVersion(same.reply.version, harmed.reply.version)) {
     const values = { ...valuesOf(fork, same), actual: valuesOf(facts, harmed).value }
     return { text: values.isRead ? t.wouldRead(values) : t.wouldReplace(values), facts: own ? [own, same] : [same] }
   }

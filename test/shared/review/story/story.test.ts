@@ -86,7 +86,7 @@ describe('the story of a stale read', () => {
       [
         "The partition dropped the “store” message from node C to node A.",
         "Client 1 wrote x = 507, and node C acknowledged it.",
-        "No response had reached node A yet. It knew only its own x = 100.",
+        "Node A had heard from no other replica. It knew only its own x = 100.",
         "Node A read x from only 1 of the required 3 replicas.",
         "Client 1 complained: “Node C confirmed x = 507, then node A gave me 100.”",
         "Had node A waited for a quorum, client 1 would have read 507 instead of 100.",
@@ -213,7 +213,7 @@ test('the story of a safe round has its worst fault and the rule that it provoke
   expect(steps.map(({ sentence }) => sentence)).toMatchInlineSnapshot(`
     [
       "The partition dropped the “query” message from node A to node B.",
-      "No response had reached node A yet. It knew only its own x = 100.",
+      "Node A had heard from no other replica. It knew only its own x = 100.",
       "Node A did not serve its client, because it needed 3 responses and had 1.",
       "The client got no result instead of one that could be stale: without a quorum, a node gives up availability to stay safe.",
     ]
