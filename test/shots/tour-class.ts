@@ -15,7 +15,7 @@ import { openFault, showSection } from '../e2e/instructor/round-steps.ts'
 import { hideAdvanced } from '../e2e/instructor/steps.ts'
 import { storeSeat } from '../e2e/lesson/partitioned-class.ts'
 import { pressUntil, waitForRound, waitForDebrief } from '../e2e/student/steps.ts'
-import { createTestClass, expectOk, joinAt, openClassAt } from '../server/harness/classroom.ts'
+import { createTestClass, expectOk, factsOf, joinAt, openClassAt } from '../server/harness/classroom.ts'
 import type { TourContext } from './tour-context.ts'
 import { PAGE_SCREENS, STUDENT_SCREENS, unscrolled } from './layout-problems.ts'
 import type { Screen } from './layout-problems.ts'
@@ -190,7 +190,9 @@ async function tourEnd({ url, code, instructor, student, view, command, stop }: 
 
 async function tourReplay({ url, instructor, student: page, capture }: ClassTour): Promise<void> {
   const { recordings } = await instructor.first('recordings')
-  await page.goto(`${url}/replay/${recordings[0]?.id}#node=C`)
+  const violation = factsOf(instructor, 0).find(({ kind }) => kind === 'violated')
+  await page.goto(`${url}/replay/${recordings[0]?.id}#violation=${violation?.n}&node=C`)
+  await page.getByRole('button', { name: 'Witness' }).waitFor()
   const screens = [...PAGE_SCREENS, ...SMALL_LAPTOPS]
   await page.locator('.seq-drawing').waitFor()
   await capture('replay-story', page, true, screens)

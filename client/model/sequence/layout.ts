@@ -169,6 +169,9 @@ function withSides(fault: FaultSpan, rows: Rows): FaultSpan {
     ends.filter(peer => peer !== node && fault.links.some(link => link.includes(node) && link.includes(peer)))
   const sides = [...new Set(ends.map(node => peersOf(node).join(' ')))].sort()
   if (sides.length !== 2 || (ends.length > 2 && rows.zigzagsOf(fault).length < 2)) return fault
+  // Another partition may split the other side, so that is not listed beside a single node.
+  const alone = ends.length > 2 ? sides.find(side => ends.includes(side)) : undefined
+  if (alone !== undefined) return { ...fault, label: `${fault.label} (${alone})` }
   return { ...fault, label: `${fault.label} ${sides.join(fault.kind === 'partition' ? ' | ' : '–')}` }
 }
 

@@ -245,14 +245,22 @@ export function replicationOf(facts: readonly LogFact[], subject: Subject): Sent
   const attempts = carriersOf(facts, subject).filter(({ node }) => node === subject.holder)
   const arrived = arrivedIn(facts)
   const acks = all.filter(({ body }) => body.kind === 'append-accepted' && body.matchIndex >= subject.index)
-  const received = firstPerLink(attempts.filter(({ message }) => arrived.has(message)))
+  const attemptsById = new Map(attempts.map(sent => [sent.message, sent]))
+  const received = firstPerLink([...arrived].flatMap(id => attemptsById.get(id) ?? []))
   return lastPerLink([...attempts, ...received]).flatMap(carrier => {
     const isAnswer = ({ node, body }: Sent): boolean => node === carrier.to && body.term === carrier.body.term
+    const prevIndex = carrier.body.kind === 'append-entries' ? carrier.body.prevLog.index : null
     // A later ack can overtake the first, and is then the one that the leader counted.
     const answer =
       acks.find(ack => isAnswer(ack) && arrived.has(ack.message)) ??
       acks.find(isAnswer) ??
-      all.find(sent => isAnswer(sent) && sent.body.kind === 'append-rejected' && sent.n > carrier.n)
+      all.find(
+        sent =>
+          isAnswer(sent) &&
+          sent.body.kind === 'append-rejected' &&
+          sent.body.prevLogIndex === prevIndex &&
+          sent.n > carrier.n,
+      )
     return answer === undefined ? [carrier] : [carrier, answer]
   })
 }

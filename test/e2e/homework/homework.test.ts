@@ -34,7 +34,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     // The student makes no further move, so the result no longer depends on time.
     await ana.clock.resume()
     await endAndWrite(ana, 'Silence is not death.')
-    const grade = 'Below minimum, 0 of 100 points (decision quality 0%)'
+    const grade = 'Not met, 0 of 100 points (decision quality 0%)'
     await ana.getByText(texts.selectedResult({ grade })).waitFor()
     await press(ana, texts.handIn)
     await ana.getByText(texts.code.notSent).waitFor()

@@ -73,7 +73,7 @@ describe('crdt', () => {
     await mergeUntilMilk(story, b)
     await story.choose(b, 'keep')
     await mergeUntilMilk(story, a)
-    await a.waitForText(/You have milk with tag A2\. . has no milk\./)
+    await a.waitForText(/You have milk with tag A2\. Node . has no milk\./)
 
     await story.play(a, 'drop', 'tag milk')
     await story.runToFact('violated', ({ invariant }) => invariant === 'add-wins')

@@ -134,7 +134,7 @@ describe('a student in a round', () => {
     await story.end()
     await a.click('button', debriefText.continue)
     await a.waitForText(debriefText.bets.title({ won: 1, total: 1 }))
-    await a.find('.settled-bets li', /“Partitioned” was right\. At \d:\d\d: . was alive/)
+    await a.find('.settled-bets li', /“Partitioned” was right\. At \d:\d\d: Node . was alive/)
     for (const name of [debriefText.back, debriefText.retry.start]) await a.click('button', name)
     await a.find('.round-timer')
     await story.command({ kind: 'ask', text: 'Could anybody have known?', options: ['Yes', 'No'] })

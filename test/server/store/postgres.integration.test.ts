@@ -179,7 +179,7 @@ describe.skipIf(isMissing('postgres'))('with PostgreSQL', () => {
     await store.createRecording({ recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: { seed: 7 } }, 1)
     await store.close()
     await server.query(
-      'DROP TABLE lessons, results, submissions, work, shares, seen_dates; DROP INDEX classes_open; ALTER TABLE classes DROP COLUMN server_id, DROP COLUMN used_at_ms, DROP COLUMN keep_until_ms, DROP COLUMN binned_at_ms; ALTER TABLE recordings DROP COLUMN started_at_ms; ALTER TABLE records DROP COLUMN stored_at_ms; UPDATE netsplit_schema SET version = 1',
+      'DROP TABLE stories, lessons, results, submissions, work, shares, seen_dates; DROP INDEX classes_open; ALTER TABLE classes DROP COLUMN server_id, DROP COLUMN used_at_ms, DROP COLUMN keep_until_ms, DROP COLUMN binned_at_ms; ALTER TABLE recordings DROP COLUMN started_at_ms; ALTER TABLE records DROP COLUMN stored_at_ms; UPDATE netsplit_schema SET version = 1',
       url,
     )
     const again = await openPostgresStore({ url })

@@ -26,13 +26,18 @@ const formatAmount = (amount: number): string => String(amount).replace('-', 'âˆ
 
 const THREAD_TONES = { neither: 'idle', post: 'active', reply: 'rival', both: 'strong' } as const
 
+/** Returns the ledger of `owner` as the node of a fact had stored it by then. */
+function ledgerAt({ facts }: CapIncident, fact: CapIncident['decision'], owner: NodeId) {
+  const snapshot = factsBefore(facts, fact, 'stored').findLast(({ node }) => node === fact.node)
+  return ledgerOf(snapshot?.disk.ledgers ?? {}, owner)
+}
+
 /** Says whether an answer to the decision's query confirms the ledgers that the node had when it asked. */
 function verdictOf(incident: CapIncident, body: Message, from: NodeId): 'same' | 'changed' | null {
   const [query] = ownQueriesOf(incident)
   if (body.kind !== 'ledgers' || query?.body.kind !== 'request-ledgers' || body.attempt !== query.body.attempt)
     return null
-  const snapshot = factsBefore(incident.facts, query, 'stored').findLast(({ node }) => node === query.node)
-  const before = ledgerOf(snapshot?.disk.ledgers ?? {}, from)
+  const before = ledgerAt(incident, query, from)
   const { deposited, paid } = ledgerOf(body.ledgers, from)
   return deposited === before.deposited && paid === before.paid ? 'same' : 'changed'
 }
@@ -42,8 +47,11 @@ function createLabels(incident: CapIncident, t: StoryText): SequenceLabels<CapTy
   const orphan = findOrphan(incident)
   const { complaint } = incident
   const overdrawn = complaint?.complaint.code === 'overdrawn' ? replyTo(incident.facts, complaint)?.reply : undefined
-  // The balances that bystanders know change often, and explain nothing.
+  // The balances that other nodes know change often, and explain nothing.
   const parties = [incident, ...updatesOf(incident)].map(({ node }) => node)
+  const updatedLedgers = new Map(
+    updatesOf(incident).map(update => [update.node, ledgerAt(incident, update, update.node)]),
+  )
   function partOf(posts: readonly Post[]): keyof typeof THREAD_TONES {
     const [hasPost, hasReply] = [orphan?.parent, orphan?.id].map(id => posts.some(post => post.id === id))
     if (hasPost) return hasReply ? 'both' : 'post'
@@ -54,6 +62,11 @@ function createLabels(incident: CapIncident, t: StoryText): SequenceLabels<CapTy
     if (orphan !== undefined) return { label: t.thread[partOf(posts)], tone: THREAD_TONES[partOf(posts)] }
     if (topic !== 'share' && incident.node !== null && !parties.includes(self.id)) return BLANK_LANE
     if (topic === 'chat') return { label: heldPostCount(self) > 0 ? t.thread.reply : t.thread.complete, tone: 'idle' }
+    const update = topic === 'balance' && self.id !== incident.node ? updatedLedgers.get(self.id) : undefined
+    if (update !== undefined) {
+      const { deposited, paid } = ledgerOf(ledgers, self.id)
+      return deposited >= update.deposited && paid >= update.paid ? { label: t.hasUpdate, tone: 'active' } : BLANK_LANE
+    }
     const amount = topic === 'share' ? localShare(self) : balanceOf(ledgers)
     const label = t.state({ topic, amount: formatAmount(amount) })
     return { label, tone: amount < 0 ? 'rival' : amount === 0 ? 'idle' : 'active' }

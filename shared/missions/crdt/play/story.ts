@@ -49,6 +49,7 @@ function createLabels(incident: CrdtIncident, { story: { labels: t }, play }: Cr
     request: operation => t.request({ ...play.items[operation.item], kind: operation.kind }),
     reply(reply) {
       if (reply.kind === 'value') return labelContent(reply.item, reply.state)
+      if (reply.kind === 'removed' && add !== undefined && !covers(reply.seen, add.tag)) return t.removedOthers
       return 'tag' in reply ? tagName(reply.tag) : t[reply.kind]
     },
   }

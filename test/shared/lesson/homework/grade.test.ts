@@ -13,7 +13,7 @@ describe('three answers in four right', () => {
 
   test('do not pass', () => {
     expect(formatGrade(scoreOf({ ...common, percent: 75 }), DEFAULT_SCALE)).toBe(
-      'Below minimum, 0 of 100 points (decision quality 75%)',
+      'Not met, 0 of 100 points (decision quality 75%)',
     )
   })
 

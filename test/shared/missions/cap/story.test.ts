@@ -60,6 +60,6 @@ describe('a balance that was confirmed too early', tierOf(mission), () => {
 
   test('shows which answers confirmed it', () => {
     const answers = story().steps[0]!.diagram.messages.filter(({ family }) => family === 'answer')
-    expect(answers.map(({ from, label }) => `${from} ${label}`)).toEqual(['D ledgers: same', 'C ledgers: changed'])
+    expect(answers.map(({ from, label }) => `${from} ${label}`)).toEqual(['D my ledger: same', 'C my ledger: changed'])
   })
 })

@@ -11,8 +11,8 @@ describe('the story of a round', tierOf(mission), () => {
     expect(botSentences(mission, { rules: 'last-writer-wins', seed: 855, nodes: 3, chaos: 'random' })).toEqual([
       'Client 2 added milk at node C, which gave that add the tag C2.',
       'Client 16 removed milk at node A, which had not seen the add with tag C2.',
-      'Node C held C2. Node A’s gossip lacked that tag, and its version vector showed that node A had never seen it.',
-      'Node C dropped C2, although node A had never seen it.',
+      'Node C held C2. Node A’s gossip lacked that tag, and its version vector showed that node A had not yet seen it.',
+      'Node C dropped C2, although node A had not seen it when it sent its gossip.',
       'Node C kept the deleted tag C2.',
       'Lost update: node C showed a client a list without C2, although it had received no remove of that add.',
       'Had node C kept C2, client 15 would have found milk on the list.',

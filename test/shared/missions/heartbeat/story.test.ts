@@ -17,7 +17,7 @@ describe('the story', tierOf(mission), () => {
       'The suspicion was false: node B was alive, but node E cancelled job 114 and restarted it on node D.',
     )
     expect(sentences['what-if']).toBe(
-      'Had node E waited for its timeout, node B would have returned the result, and job 114 would have run only once.',
+      'Had node E waited for its timeout, node B’s result would have counted, and job 114 would have run only once.',
     )
   })
 

@@ -53,8 +53,8 @@ describe('the reviewed decision', () => {
     const lessons = own.filter(one => one === own.find(({ mistake }) => mistake?.code === one.mistake?.code))
     expect(debriefOf(recording, 1).reviews).toMatchObject(
       lessons.slice(0, 3).map(({ id, subject, violation, complaint }) => ({
-        incident: { id },
-        decision: { subject, violation, complaint },
+        incident: { id, complaint },
+        decision: { subject, violation },
       })),
     )
   })

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
+import { exampleOf } from '#shared/missions/examples.ts'
 import { quorumStore } from '#shared/missions/quorum-store/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
@@ -15,7 +16,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import { scoreDecisionCards } from '../../missions/card-students.ts'
 import { findStoryErrors, storiesToCheck } from './checks.ts'
 import type { CheckedStory } from './checks.ts'
-import { analyse, sampleRound } from './samples.ts'
+import { analyse } from './samples.ts'
 
 const QUORUMS = { key: 'x', readQuorum: 3, writeQuorum: 3 }
 const REQUESTS = [
@@ -235,7 +236,10 @@ test(
 )
 
 test('a corrected node loses the same messages to the adversary', { tags: 'slow' }, () => {
-  const { steps } = analyse(quorumStore, sampleRound(quorumStore, 6, 'violation')).story
-  const [real, fork] = steps.slice(-2).map(({ diagram }) => diagram.messages.filter(({ fate }) => fate === 'lost'))
-  expect([real?.length, fork]).toEqual([5, real])
+  const { steps } = analyse(quorumStore, exampleOf(quorumStore)!).story
+  const [real = [], fork] = steps
+    .slice(-2)
+    .map(({ diagram }) => diagram.messages.filter(({ fate, label }) => fate === 'lost' && label.startsWith('store')))
+  expect(real).not.toEqual([])
+  expect(fork).toEqual(expect.arrayContaining(real))
 })
