@@ -43,6 +43,12 @@ function createLabels(incident: CrdtIncident, { story: { labels: t }, play }: Cr
       const item = add?.item ?? requested ?? (self.id === incident.node ? openQuestion(self)?.item : undefined)
       if (item === undefined || (add && !parties.includes(self.id))) return BLANK_LANE
       const state = stateOf(self.disk, item)
+      // Gossip that has arrived counts as seen only once it is merged.
+      const isUnmerged =
+        add &&
+        !covers(state.seen, add.tag) &&
+        self.inbox.some(({ body }) => body.item === item && includesTag(body.state.tags, add.tag))
+      if (isUnmerged) return { label: t.unmerged({ content: labelContent(item, state), tag }), tone: 'idle' }
       return { label: labelState(item, state), tone: add && includesTag(state.tags, add.tag) ? 'active' : 'idle' }
     },
     message: body => labelState(body.item, body.state),

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { faults } from '#shared/faults/index.ts'
-import { exampleOf } from '#shared/missions/examples.ts'
 import { quorumStore } from '#shared/missions/quorum-store/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
@@ -16,7 +15,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import { scoreDecisionCards } from '../../missions/card-students.ts'
 import { findStoryErrors, storiesToCheck } from './checks.ts'
 import type { CheckedStory } from './checks.ts'
-import { analyse } from './samples.ts'
+import { analyse, sampleRound } from './samples.ts'
 
 const QUORUMS = { key: 'x', readQuorum: 3, writeQuorum: 3 }
 const REQUESTS = [
@@ -236,7 +235,7 @@ test(
 )
 
 test('a corrected node loses the same messages to the adversary', { tags: 'slow' }, () => {
-  const { steps } = analyse(quorumStore, exampleOf(quorumStore)!).story
+  const { steps } = analyse(quorumStore, sampleRound(quorumStore, 2, 'violation')).story
   const [real = [], fork] = steps
     .slice(-2)
     .map(({ diagram }) => diagram.messages.filter(({ fate, label }) => fate === 'lost' && label.startsWith('store')))
