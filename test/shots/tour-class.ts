@@ -9,6 +9,7 @@ import { textsIn as instructorTextIn } from '#text/instructor'
 import { textsIn as playTextIn } from '#text/play'
 import { textsIn as privacyTextIn } from '#text/privacy'
 import { textsIn as projectorTextIn } from '#text/projector'
+import { textsIn as replayTextIn } from '#text/replay'
 import { textsIn as voteTextIn } from '#text/vote'
 import { httpRequest } from '../server/harness/played-class.ts'
 import { openFault, showSection } from '../e2e/instructor/round-steps.ts'
@@ -192,7 +193,7 @@ async function tourReplay({ url, instructor, student: page, capture }: ClassTour
   const { recordings } = await instructor.first('recordings')
   const violation = factsOf(instructor, 0).find(({ kind }) => kind === 'violated')
   await page.goto(`${url}/replay/${recordings[0]?.id}#violation=${violation?.n}&node=C`)
-  await page.getByRole('button', { name: 'Witness' }).waitFor()
+  await page.getByRole('button', { name: replayTextIn('es').story.witness }).waitFor()
   const screens = [...PAGE_SCREENS, ...SMALL_LAPTOPS]
   await page.locator('.seq-drawing').waitFor()
   await capture('replay-story', page, true, screens)
