@@ -7,6 +7,7 @@ import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts
 import type { Seed } from '#shared/sim/model/types.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
 import { ClassLog } from '../round/class-log.ts'
@@ -401,6 +402,17 @@ export class ClassSession implements CommandContext {
     if (this.record.question !== undefined) this.questions.scheduleTallyUpdate()
     this.connections.disconnectStudent(id, why)
     this.changed('soon')
+  }
+
+  /**
+   * Closes the connection of a student who stays on the roster. They count as absent at once, even if their browser
+   * never acknowledges the close.
+   */
+  signOut(id: string, closeCode: number, reason: ServerError): void {
+    const page = this.connections.students.get(id)
+    if (page === undefined) return
+    page.close(closeCode, reason)
+    this.leave({ role: 'student', id }, page)
   }
 
   /** Handles a message from a page and replies to it. */

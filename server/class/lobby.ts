@@ -1,4 +1,5 @@
 import { missions } from '#platform'
+import { admissionOf } from '#shared/classroom/admission.ts'
 import { roundMinutesOf } from '#shared/classroom/round-length.ts'
 import { formClusters } from '#shared/classroom/form-clusters.ts'
 import { findWaitingStudents, studentsToSeat } from '#shared/classroom/seats.ts'
@@ -77,6 +78,7 @@ export function lobbyFields({
     here: connectedIds.size,
     sharedLaptops: record.sharedLaptops === true,
     realNames: record.realNames === true,
+    admission: admissionOf(record),
     scoresLive: record.scoresLive === true,
     projectorHidesFaults: record.projectorHidesFaults ?? true,
     standInAfterS: record.standInAfterS ?? STAND_IN_S_DEFAULT,

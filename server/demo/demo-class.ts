@@ -44,7 +44,7 @@ const rosterWithoutWork = (record: ClassRecord): ClassWork => ({
   title: record.title,
   open: record.phase !== 'closed',
   students: toRoster(record, new Set()),
-  isListClosed: false,
+  admission: 'open',
   pieces: [],
   exercises: [],
 })

@@ -8,7 +8,7 @@ import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import { parseJoinOptions } from '#shared/wire/parse.ts'
 import { PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
-import { findInstructorRank, findStudentByToken, explainRefusedToken } from '../class/attendance/admission.ts'
+import { findInstructorRank, findStudentByToken, refuseToken } from '../class/attendance/admission.ts'
 import { recordOf } from '../class/record-store.ts'
 import { networkOf } from '../infra/networks.ts'
 import { ClassElsewhere } from '../ownership/class-registry.ts'
@@ -115,14 +115,12 @@ export function joinRoutes(router: Express, { classes, access, json }: RouteDepe
     )
     if (code === null || found === null) return sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
     if (!found.open) return sendError(response, JOIN_ERROR_CODES.ended, { code: 'class-ended' })
-    if (isValid === false)
-      return options.value.role === 'instructor'
-        ? sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'wrong-instructor-key' })
-        : sendError(
-            response,
-            JOIN_ERROR_CODES.badToken,
-            explainRefusedToken(found.record, options.value.token ?? '') ?? { code: 'unknown-token' },
-          )
+    if (isValid === false) {
+      if (options.value.role === 'instructor')
+        return sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'wrong-instructor-key' })
+      const { code: status, reason } = refuseToken(found.record, options.value.token ?? '')
+      return sendError(response, status, reason)
+    }
     const refusal = await classes.wake(code, network).catch((error: unknown) => {
       // This server must also let the classroom pass the limit, although it only redirects the joins.
       if (error instanceof ClassElsewhere) knownNetworks.add(code, network)

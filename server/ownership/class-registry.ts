@@ -4,6 +4,7 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { matchMaker } from '@colyseus/core'
+import { admissionOf } from '#shared/classroom/admission.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import { cleanTitle } from '#shared/classroom/names.ts'
@@ -255,7 +256,9 @@ export class ClassRegistry {
     if (record !== null) {
       const { title, phase, realNames } = record
       const connectedCount = session?.connectedIds.size ?? 0
-      return { code, title, connectedCount, phase, ...(realNames === true && { realNames }) }
+      const admission = admissionOf(record)
+      const settings = { ...(realNames === true && { realNames }), ...(admission !== 'open' && { admission }) }
+      return { code, title, connectedCount, phase, ...settings }
     }
     return row === null || row.open ? null : { code, title: '', connectedCount: 0, phase: 'closed' }
   }

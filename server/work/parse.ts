@@ -1,6 +1,7 @@
 // Validators for the bodies of work requests. Their input comes from `JSON.parse` and is already limited in size.
 
 import { z } from 'zod'
+import { ADMISSION_POLICIES } from '#shared/classroom/admission.ts'
 import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { LIST_KEY_LENGTH_MAX, ROSTER_SIZE_MAX } from '#shared/classroom/limits.ts'
@@ -79,7 +80,10 @@ export const parseClassList = parser<{ people: ListedPerson[] }>(
   `expected "people", each with a "name" and a "key" of 1 to ${LIST_KEY_LENGTH_MAX} characters`,
 )
 
-export const parseListState = parser(z.strictObject({ isClosed: z.boolean() }), 'expected "isClosed"')
+export const parseAdmission = parser(
+  z.strictObject({ admission: z.enum(ADMISSION_POLICIES) }),
+  `expected "admission" (${ADMISSION_POLICIES.join(', ')})`,
+)
 
 export const parseRoundState = parser(
   z.strictObject({ round: z.int().min(1), isCounted: z.boolean() }),

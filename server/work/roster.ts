@@ -1,3 +1,5 @@
+import { isAdmitted, newNameRefusal, setAdmission } from '#shared/classroom/admission.ts'
+import type { AdmissionPolicy } from '#shared/classroom/admission.ts'
 import { acceptChange, rejectChange } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord, Student, StoredToken } from '#shared/classroom/class-record.ts'
 import { findLookAlikes } from '#shared/classroom/distinct-name.ts'
@@ -160,20 +162,22 @@ export class Roster {
     })
   }
 
-  /** Adds a typed name for an instructor who imports that student's work. This works even if the list is closed. */
-  enrol(context: WorkContext, name: string): Promise<StudentCredentials> {
+  /** Adds a typed name for an instructor who imports that student's work. */
+  async enrol(context: WorkContext, name: string): Promise<StudentCredentials> {
+    if (newNameRefusal(context.record) !== null) throw refusalOf({ code: 'import-locked' })
     return this.#addTypedName(context, { name, joinedBy: 'import', isClaim: false })
   }
 
   /**
-   * Enrols somebody who typed their name to submit work. That is possible until the list is closed or the period for
+   * Enrols somebody who typed their name to submit work. That is possible until the class is locked or the period for
    * late homework is over. In a class without homework, it is possible until the class ends.
    */
   async enrolSelf(context: WorkContext, name: string, namesake?: NamesakeChoice): Promise<EnrolmentResult> {
     const { code, open, record } = context
     const nowMs = this.#classes.wallClock.nowMs()
     const endMs = homeworkRetentionEndMs(record, nowMs)
-    if (record.isListClosed === true) throw refusalOf({ code: 'list-closed' })
+    const refusal = newNameRefusal(record)
+    if (refusal !== null) throw refusalOf(refusal)
     if (endMs === null && !open) throw new WorkRefused(JOIN_ERROR_CODES.ended, { code: 'class-ended' })
     if (endMs !== null && nowMs > endMs) throw new WorkRefused(JOIN_ERROR_CODES.ended, { code: 'enrolment-ended' })
     const connectedIds = this.#classes.find(code)?.connectedIds ?? NOBODY
@@ -199,6 +203,15 @@ export class Roster {
     if (added.evictedId !== null) session.disconnectStudent(added.evictedId, 'evicted')
     session.changed()
     return { student: requireStudent(session.record, added.id), token: added.token }
+  }
+
+  /** Sets who may enter the class, and disconnects the students who no longer may. */
+  async setAdmission(context: WorkContext, admission: AdmissionPolicy): Promise<void> {
+    const record = await this.change(context, current => setAdmission(current, admission))
+    const session = this.#classes.find(context.code)
+    for (const student of record.students)
+      if (!isAdmitted(record, student)) session?.signOut(student.id, CLOSE_CODES.notAdmitted, { code: 'link-required' })
+    session?.changed()
   }
 
   /** Adds people to the class list, and updates the names of those who are on it. */
@@ -247,7 +260,7 @@ export class Roster {
 
   #disconnectOldLink({ code }: WorkContext, id: string): void {
     // Not `removed`, at which the browser deletes the student's drafts.
-    this.#classes.find(code)?.connections.students.get(id)?.close(CLOSE_CODES.evicted, { code: 'seat-link-replaced' })
+    this.#classes.find(code)?.signOut(id, CLOSE_CODES.evicted, { code: 'seat-link-replaced' })
   }
 
   /** Records the first use of a personal link. If that fails, the request goes on and the next one tries again. */

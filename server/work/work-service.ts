@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto'
-import { isBarredFromWork } from '#shared/classroom/students.ts'
+import { isBarredFromWork } from '#shared/classroom/admission.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { belongsToExercise } from '#shared/wire/homework.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
@@ -216,7 +216,7 @@ export class WorkService {
     const arrivedAtMs = this.#nowMs
     const attemptKey = `${code} ${student} ${itemKey(item)}`
     if (context.record.students.some(entry => entry.id === student && isBarredFromWork(entry)))
-      throw new WorkRefused(UNPROCESSABLE, { code: 'list-closed' })
+      throw new WorkRefused(UNPROCESSABLE, { code: 'link-required' })
     const text = serializeContent(item, content)
     if (this.#studentQueues.sizeOf(`${code} ${student}`) >= QUEUED_WRITES_MAX) throw tooManyRequestsError()
     return this.#enqueue(code, student, async () => {

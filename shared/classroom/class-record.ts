@@ -1,4 +1,5 @@
 import type { FaultPlan } from '../chaos/plan.ts'
+import type { AdmissionPolicy } from './admission.ts'
 import type { Exercise, HomeworkSuggestion, TakeHomeSheet } from './exercises.ts'
 import type { GradingScale } from './grading-scale.ts'
 import type { LessonSummary, RoundSummary } from './history.ts'
@@ -89,7 +90,9 @@ export interface ClassRecord {
   sharedLaptops?: boolean
   /** Whether the join page asks for a real name instead of proposing a nickname. */
   realNames?: boolean
-  /** Whether work under new typed names is refused. Joining a game with a nickname is not affected. */
+  /** Who may enter the class. Read it with `admissionOf`. */
+  admission?: AdmissionPolicy
+  /** What version 1.1 stored instead of `admission`: whether work under new typed names was refused. */
   isListClosed?: boolean
 }
 
@@ -131,7 +134,7 @@ export interface StoredToken {
 }
 
 export interface Student extends RosterEntry, StoredToken {
-  /** Present if the student joined a game while the list was closed, and it has not been opened since. */
+  /** Present if the student joined a game while version 1.1 had closed the list, until the class is opened. */
   isGuest?: true
   /** Derived from `name` by `nameFields`, so that a join need not normalise the roster. Absent in older records. */
   skeletonHashes?: readonly number[]

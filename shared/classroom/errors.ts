@@ -143,7 +143,9 @@ export type ServerError =
   | { code: 'move-without-effect' }
   | { code: 'attack-fails' }
   // The class list
-  | { code: 'list-closed' }
+  | { code: 'class-locked' }
+  | { code: 'link-required' }
+  | { code: 'import-locked' }
   | { code: 'enrolment-ended' }
   | { code: 'list-too-long'; max: number }
   | { code: 'invalid-list-name'; row: number; max: number }

@@ -1,6 +1,7 @@
 // Updates to the roster of a class. A student is either on the class list, which an instructor uploads, or has a typed
 // name, which anybody with the class code can add. Each kind has its own limit, so neither can crowd out the other.
 
+import { newNameRefusal } from './admission.ts'
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RosterEntry, StoredToken, Student } from './class-record.ts'
 import { LISTED_NAME_LENGTH_MAX, LISTED_STUDENTS_MAX, TYPED_NAMES_MAX } from './limits.ts'
@@ -43,28 +44,15 @@ export function addToRoster(
   tokenHash: string,
   details: JoinDetails = {},
 ): ClassChange {
-  if (details.joinedBy === 'work' && record.isListClosed === true) return rejectChange({ code: 'list-closed' })
+  const refusal = newNameRefusal(record)
+  if (refusal !== null) return rejectChange(refusal)
   const cleaned = cleanName(rawName)
   if (!cleaned.ok) return cleaned
   if (areTypedNamesFull(record)) return rejectChange({ code: 'class-full' })
   const name = distinctName(cleaned.name, record.students)
-  const isGuest = details.joinedBy === 'game' && record.isListClosed === true
-  const student: Student = { id, ...nameFields(name), tokenHash, ...details, ...(isGuest && { isGuest }) }
+  const student: Student = { id, ...nameFields(name), tokenHash, ...details }
   return acceptChange({ ...record, students: [...record.students, student] })
 }
-
-/** Closes or opens the class list. Opening it lets everybody who has joined in the meantime hand in work. */
-export function setListClosed(record: ClassRecord, isListClosed: boolean): ClassChange {
-  const students = isListClosed ? record.students : record.students.map(({ isGuest: _isGuest, ...student }) => student)
-  return acceptChange({ ...record, isListClosed, students })
-}
-
-/**
- * Returns whether a student may only play: they joined after the list was closed, and no instructor has confirmed them
- * by a merge or a personal link.
- */
-export const isBarredFromWork = (student: Student): boolean =>
-  student.isGuest === true && student.otherTokens === undefined && student.renewals === undefined
 
 /**
  * Returns the students whom somebody who types `rawName` may be: those with that name or a look-alike who are not

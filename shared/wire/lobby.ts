@@ -122,6 +122,8 @@ export const Lobby = schema(
     sharedLaptops: t.boolean(),
     /** Whether the join page asks for real names. */
     realNames: t.boolean(),
+    /** An `AdmissionPolicy`. */
+    admission: t.string(),
     /** The slide shown between rounds, if any. */
     shown: t.ref(LobbySlide).optional(),
     /** Number of connected students. */

@@ -3,6 +3,7 @@
 // from 1 for the lifetime of its token. The reply (`ack` or `nack`) echoes that number, and resending a request is
 // safe.
 
+import type { AdmissionPolicy } from '../classroom/admission.ts'
 import type { RoundResult } from '../sim/model/results.ts'
 import type { Highlight } from '../sim/model/incident.ts'
 import type { ClusterResult, RoundResults } from '../classroom/stored-results.ts'
@@ -320,6 +321,8 @@ export interface ClassSummary {
   phase: Phase
   /** Present if the instructor asks for real names. */
   realNames?: true
+  /** Present if the class takes no new names. */
+  admission?: Exclude<AdmissionPolicy, 'open'>
 }
 /**
  * The response to `GET /api/projector/CODE` with `Authorization: Bearer KEY`: everything that the projector view shows.
@@ -399,6 +402,8 @@ export const CLOSE_CODES = {
   duplicate: 4010,
   /** A student on the class list needed the seat. */
   unseated: 4105,
+  /** The class now admits personal links only, and the student has none. The token stays valid for later. */
+  notAdmitted: 4106,
   /** Too many messages, or malformed data. */
   flood: 4102,
   /** The class has ended. */
@@ -417,6 +422,8 @@ export const JOIN_ERROR_CODES = {
   badSecret: 403,
   /** No class has this code. */
   noClass: 404,
+  /** The admission policy of the class keeps this student out. */
+  notAdmitted: 406,
   /** An automatic reconnect found another page connected to the seat. */
   replaced: 423,
   /** All seats are taken, or an instructor has too many pages open. */

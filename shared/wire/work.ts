@@ -1,6 +1,7 @@
 // HTTP types for submitted work and its grades. A piece of work ("piece") is one student's answer to one assigned item,
 // a worksheet or a homework round. Only `shared/lesson` interprets its content; here it is JSON of bounded size.
 
+import type { AdmissionPolicy } from '../classroom/admission.ts'
 import type { RosterEntry } from '../classroom/class-record.ts'
 import type { Exercise, HomeworkSuggestion, TakeHomeSheet } from '../classroom/exercises.ts'
 import type { GradingScale } from '../classroom/grading-scale.ts'
@@ -138,8 +139,7 @@ export interface ClassWork {
   /** False once the class has ended. Work can still be submitted and graded. */
   open: boolean
   students: readonly RosterEntry[]
-  /** Whether enrolling for work with a typed name is refused. */
-  isListClosed: boolean
+  admission: AdmissionPolicy
   pieces: readonly SubmittedPiece[]
   /** The assigned homework, oldest first. */
   exercises: readonly Exercise[]

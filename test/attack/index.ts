@@ -60,7 +60,7 @@ import { sharedTraitor } from './cases/leaks/shared-traitor.ts'
 import { dataFiles } from './cases/leaks/data-files.ts'
 import { costlyNames } from './cases/loop/costly-names.ts'
 import { withdrawnHomework } from './cases/work/withdrawn-homework.ts'
-import { closedList, fullReplayQueue } from './cases/work/nicknames.ts'
+import { lockedClass, fullReplayQueue } from './cases/work/nicknames.ts'
 import { selfGrading } from './cases/work/self-grading.ts'
 import { seatLink } from './cases/seats/seat-link.ts'
 import { parallelRequests } from './cases/quotas/parallel-requests.ts'
@@ -128,7 +128,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'leaked-share': leakedShare,
   'address-bar': addressBar,
   'shared-quota': sharedQuota,
-  'closed-list': closedList,
+  'locked-class': lockedClass,
   'full-replay-queue': fullReplayQueue,
   'unprompted-actions': unpromptedActions,
   'much-work': draftQuota,

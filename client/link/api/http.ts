@@ -10,6 +10,7 @@ import { detectProxyError } from './proxy-error.ts'
  * that it was deleted. `isErased`: the server knows the class, and has erased its students' data.
  * `isTransient`: the server is unreachable or busy, so a retry may succeed. `needsKey`: the status was 401.
  * `needsLink`: the token was merged or replaced, and only a personal link signs its student in again.
+ * `isNotAdmitted`: the class admits personal links only for now, so the token may become valid again.
  */
 export type ApiResult<T> =
   | { ok: true; value: T }
@@ -21,6 +22,7 @@ export type ApiResult<T> =
       isErased?: true
       needsKey?: true
       needsLink?: true
+      isNotAdmitted?: true
     }
 
 export interface RequestOptions {
@@ -65,6 +67,7 @@ export async function fetchJson<T>(
           ...(response.status === 401 ? { needsKey: true } : {}),
           ...(payload?.reason?.code === 'names-erased' ? { isErased: true } : {}),
           ...(['seat-merged', 'seat-link-replaced'].includes(payload?.reason?.code ?? '') ? { needsLink: true } : {}),
+          ...(payload?.reason?.code === 'link-required' ? { needsLink: true, isNotAdmitted: true } : {}),
           ...(response.status >= 500 || response.status === JOIN_ERROR_CODES.tooMany ? { isTransient: true } : {}),
         }
   } catch {

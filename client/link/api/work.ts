@@ -1,6 +1,7 @@
 // The HTTP API for student work and grades, in open and closed classes. A piece is one student's work on one item, such
 // as a worksheet or a homework exercise. No function here rejects.
 
+import type { AdmissionPolicy } from '#shared/classroom/admission.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { NamesakeChoice } from '#shared/wire/messages.ts'
 import { itemKey, REPLAY_TIMEOUT_MS } from '#shared/wire/work.ts'
@@ -197,9 +198,9 @@ export const removeStudents = (access: ClassAccess, students: readonly string[])
 export const addToClassList = (access: ClassAccess, people: readonly ListedPerson[]): Promise<ApiResult<object>> =>
   fetchWorkJson(access, '/list', { method: 'POST', body: { people } })
 
-/** Sets whether enrolling for work with a typed name is refused. */
-export const setListClosed = (access: ClassAccess, isClosed: boolean): Promise<ApiResult<object>> =>
-  fetchWorkJson(access, '/list', { method: 'PUT', body: { isClosed } })
+/** Sets who may enter the class, for the game and for work. */
+export const setAdmission = (access: ClassAccess, admission: AdmissionPolicy): Promise<ApiResult<object>> =>
+  fetchWorkJson(access, '/admission', { method: 'PUT', body: { admission } })
 
 /**
  * Fetches the tokens of all personal links. `personalUrl` turns one into a link, and `renewSeatToken` replaces one.

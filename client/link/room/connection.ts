@@ -22,6 +22,7 @@ type RefusalCause =
   | 'full'
   | 'seated'
   | 'namesake'
+  | 'notAdmitted'
   | 'badToken'
   | 'badSecret'
   | 'malformed'
@@ -45,6 +46,8 @@ const CAUSE_BY_CODE: { readonly [code: number]: RefusalCause } = {
   [JOIN_ERROR_CODES.ended]: 'ended',
   [JOIN_ERROR_CODES.alreadySeated]: 'seated',
   [JOIN_ERROR_CODES.namesake]: 'namesake',
+  [JOIN_ERROR_CODES.notAdmitted]: 'notAdmitted',
+  [CLOSE_CODES.notAdmitted]: 'notAdmitted',
   [JOIN_ERROR_CODES.full]: 'full',
   [CLOSE_CODES.unseated]: 'full',
   [JOIN_ERROR_CODES.badToken]: 'badToken',

@@ -1,5 +1,6 @@
 import { LEVELS, STAGES } from '#shared/sim/model/types.ts'
 import type { Level, Stage } from '#shared/sim/model/types.ts'
+import type { AdmissionPolicy } from '#shared/classroom/admission.ts'
 import type { Lobby, LobbySlide } from '#shared/wire/lobby.ts'
 import type { ActiveSlide, Slide } from '#shared/classroom/session/slides.ts'
 import { PHASES, ROUND_LOAD_STATES } from '#shared/classroom/phase.ts'
@@ -64,6 +65,8 @@ export interface LobbyView {
   waiting?: readonly WaitingStudent[]
   sharedLaptops: boolean
   realNames: boolean
+  /** Absent outside a class. */
+  admission?: AdmissionPolicy
   scoresLive: boolean
   projectorHidesFaults: boolean
   standInAfterS: number
@@ -116,6 +119,7 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     waiting: [...state.waiting].map(({ student, name }) => ({ student, name })),
     sharedLaptops: state.sharedLaptops,
     realNames: state.realNames,
+    admission: state.admission === 'locked' || state.admission === 'links' ? state.admission : 'open',
     scoresLive: state.scoresLive,
     projectorHidesFaults: state.projectorHidesFaults,
     standInAfterS: state.standInAfterS,

@@ -41,7 +41,8 @@ export async function switchStudent(code: string, seat: { name: string; token: s
   const own = heldWork?.ok === true ? heldWork.value : null
   const previous = loadIdentities(code).previous.filter(student => student.id !== id && student.id !== heldId)
   // A student with a personal link is not remembered, so that the next user of a shared laptop cannot switch to them.
-  const hasOwnLink = heldWork?.ok === false ? heldWork.needsLink === true : own?.isListed === true
+  const hasOwnLink =
+    heldWork?.ok === false ? heldWork.needsLink === true && heldWork.isNotAdmitted !== true : own?.isListed === true
   // The server may have numbered the typed name, or an instructor may have changed it.
   const name = own?.student.name ?? held?.name ?? ''
   if (heldToken !== null && !hasOwnLink) previous.push({ id: idOfToken(heldToken), name, token: heldToken })

@@ -132,6 +132,7 @@ export function StudentForm({ start: initialCode }: { start: string }) {
   const name = typedName ?? (wantsRealName ? '' : nickname)
   const seat = isOpen && !isSomebodyElse ? loadSeat(code) : null
   const heldSeat = seat?.token === null || seat === null ? null : seat
+  const refusedBy = isOpen && heldSeat === null ? lookup.classInfo.admission : undefined
   // The back/forward cache may restore the page as it was before a seat was stored. Re-render, or joining again would
   // take a second seat.
   useEffect(() => {
@@ -167,6 +168,8 @@ export function StudentForm({ start: initialCode }: { start: string }) {
     // Put the code in the URL, so that Back returns to this class and seat instead of an empty form.
     replaceUrl(pathTo(`/?code=${code}`))
     if (heldSeat !== null) return location.assign(playUrl(code, heldSeat.name, true))
+    // A press before the lookup finished has not seen the refusal yet, so it is no retry.
+    if (refusedBy !== undefined) return isSubmitPending ? undefined : location.reload()
     const clean = cleanName(name)
     if (!clean.ok) {
       setError('max' in clean.reason ? errorTexts.nameTooLong(clean.reason) : errorTexts.nameEmpty)
@@ -195,7 +198,7 @@ export function StudentForm({ start: initialCode }: { start: string }) {
         describedBy="join-found"
       />
       <LookupStatus lookup={lookup} droppedInput={droppedInput} />
-      {isOpen && heldSeat === null && (
+      {isOpen && heldSeat === null && refusedBy === undefined && (
         <>
           <label class="join-label" for="join-name">
             {wantsRealName ? texts.realNameLabel : texts.nameLabel}{' '}
@@ -241,11 +244,15 @@ export function StudentForm({ start: initialCode }: { start: string }) {
         </p>
       )}
       <p class="join-error" role="alert">
-        {error}
+        {refusedBy === undefined ? error : texts.refused[refusedBy]}
       </p>
-      <Button kind="primary" type="submit" iconAfter="right" {...(heldSeat === null && { label: texts.joinClass })}>
-        {heldSeat === null ? texts.join : texts.back({ name: heldSeat.name })}
-      </Button>
+      {refusedBy === undefined ? (
+        <Button kind="primary" type="submit" iconAfter="right" {...(heldSeat === null && { label: texts.joinClass })}>
+          {heldSeat === null ? texts.join : texts.back({ name: heldSeat.name })}
+        </Button>
+      ) : (
+        <Button type="submit">{texts.tryAgain}</Button>
+      )}
     </form>
   )
 }

@@ -44,6 +44,10 @@ function JoinRefused({ game }: { game: StudentSession }) {
           <Button kind="primary" onClick={() => location.reload()}>
             {texts.playHere}
           </Button>
+        ) : reason === 'notAdmitted' ? (
+          <Button kind="primary" onClick={() => location.reload()}>
+            {texts.secondSeat.again}
+          </Button>
         ) : reason === 'seated' ? (
           <>
             <p>{texts.secondSeat.advice}</p>

@@ -1,4 +1,5 @@
 import { matchesHash, newSeed, studentIdOf } from '#platform'
+import { admissionOf, isAdmitted, newNameRefusal } from '#shared/classroom/admission.ts'
 import { cleanName, suggestName } from '#shared/classroom/names.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { findAbsentNamesakes } from '#shared/classroom/students.ts'
@@ -36,7 +37,7 @@ export class JoinRefused extends Error {
  */
 const CO_PREFIX = 'co-'
 
-const refuse = (code: number, reason: ServerError): Admission => ({ ok: false, code, reason })
+const refuse = (code: number, reason: ServerError) => ({ ok: false, code, reason }) as const
 
 /**
  * Returns the rank that an instructor key grants in an open or closed class, or null if the key does not match.
@@ -51,12 +52,12 @@ export function findInstructorRank(
   return record?.keys !== undefined && matchesHash(key, record.keys.coInstructorHash) ? 'co' : null
 }
 
-/** Returns the student whom a seat token authenticates, or null if it matches no student on the roster. */
+/** Returns the student whom a seat token authenticates, or null if it matches nobody whom the class admits. */
 export function findStudentByToken(record: ClassRecord, token: string): Student | null {
   const tokenId = studentIdOf(token)
   const isMatch = ({ id, tokenHash }: StoredToken): boolean => id === tokenId && matchesHash(token, tokenHash)
   const holder = record.students.find(student => isMatch(student) || student.otherTokens?.some(isMatch) === true)
-  return holder !== undefined && validTokensOf(holder).some(isMatch) ? holder : null
+  return holder !== undefined && isAdmitted(record, holder) && validTokensOf(holder).some(isMatch) ? holder : null
 }
 
 /**
@@ -67,7 +68,14 @@ export function explainRefusedToken(record: ClassRecord | null, token: string): 
   const hasId = ({ id }: StoredToken): boolean => id === studentIdOf(token)
   const linked = record?.students.filter(hasPersonalLink) ?? []
   if (linked.some(hasId)) return { code: 'seat-link-replaced' }
-  return linked.flatMap(mergedTokensOf).some(hasId) ? { code: 'seat-merged' } : null
+  if (linked.flatMap(mergedTokensOf).some(hasId)) return { code: 'seat-merged' }
+  return record !== null && admissionOf(record) === 'links' ? { code: 'link-required' } : null
+}
+
+/** Returns the refusal of a join with a token that `findStudentByToken` does not accept. */
+export function refuseToken(record: ClassRecord | null, token: string): Admission & { ok: false } {
+  const reason = explainRefusedToken(record, token) ?? (record && newNameRefusal(record)) ?? { code: 'unknown-token' }
+  return refuse(JOIN_ERROR_CODES[reason.code === 'link-required' ? 'notAdmitted' : 'badToken'], reason)
 }
 
 /** The live state of a class that admission depends on. */
@@ -124,14 +132,16 @@ export function checkAdmission(
   }
   if (options.token !== undefined) {
     const student = findStudentByToken(record, options.token)
-    if (student === null)
-      return refuse(JOIN_ERROR_CODES.badToken, explainRefusedToken(record, options.token) ?? { code: 'unknown-token' })
+    if (student === null) return refuseToken(record, options.token)
     // An automatic reconnect, as from a laptop that wakes up, must not replace the page that the student now uses.
     // Opening a page deliberately does replace it.
     if (options.isReconnect === true && state.isConnectedElsewhere(student.id, options.pageLoadId))
       return refuse(JOIN_ERROR_CODES.replaced, { code: 'seat-replaced' })
     return { ok: true, who: { role: 'student', id: student.id } }
   }
+  // This comes first, so that a stranger cannot find out which names the class has.
+  const refusal = newNameRefusal(record)
+  if (refusal !== null) return refuse(JOIN_ERROR_CODES.notAdmitted, refusal)
   if (hasSeatAlready(record, options, state)) return refuse(JOIN_ERROR_CODES.alreadySeated, { code: 'already-seated' })
   const name = cleanName(options.name.trim() === '' ? suggestName(newSeed()) : options.name)
   if (!name.ok) return refuse(JOIN_ERROR_CODES.malformed, name.reason)

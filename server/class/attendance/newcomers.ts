@@ -15,6 +15,7 @@
 // All of this concerns typed names. Students on the class list have their own limit and are never evicted.
 
 import { hashSecret, newSeatToken } from '#platform'
+import { isAdmitted } from '#shared/classroom/admission.ts'
 import { rejectChange } from '#shared/classroom/class-record.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { joinClass, addToRoster, areTypedNamesFull, claimOf, removeStudent } from '#shared/classroom/students.ts'
@@ -141,14 +142,17 @@ export class Newcomers {
 
   /**
    * Returns the id of the student whose seat a listed student takes when none is free, or null. It is the latest typed
-   * name with a seat. During a round that happens only if the typed names are full, which suggests fake names.
+   * name with a seat. During a round that happens only if the class no longer admits that name, or if the typed names
+   * are full, which suggests fake names.
    */
   findDisplaceable(record: ClassRecord): string | null {
-    const isCrowdedRound = record.phase === 'round' && this.#isFull(record) && findFreeSeat(record) === null
-    if (!isCrowdedRound && !isBriefingFull(record)) return null
+    const isFullRound = record.phase === 'round' && findFreeSeat(record) === null
+    if (!isFullRound && !isBriefingFull(record)) return null
+    const isFull = this.#isFull(record)
     // Whoever has played keeps their seat for the round, or the latecomer would be credited with their moves.
     const hasInputs = ({ id }: Student): boolean => this.#context.log.nextSeq(studentAuthor(id)) > 1
-    const mayLoseSeat = (student: Student): boolean => !isListed(student) && !(isCrowdedRound && hasInputs(student))
+    const mayLoseSeat = (student: Student): boolean =>
+      !isListed(student) && (!isFullRound || ((isFull || !isAdmitted(record, student)) && !hasInputs(student)))
     return record.students.findLast(student => mayLoseSeat(student) && seatOf(record, student.id) !== null)?.id ?? null
   }
 

@@ -1,4 +1,5 @@
 import type { Express } from 'express'
+import { isAdmitted } from '#shared/classroom/admission.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
@@ -60,7 +61,9 @@ export function homeworkRoutes(
     requireRole('instructor', ({ context: { record }, exercise: id }): HomeworkPasses => {
       const exercise = requireExercise(record, id)
       return Object.fromEntries(
-        record.students.map(student => [student.id, validTokensOf(student).map(token => derivePass(token, exercise))]),
+        record.students
+          .filter(student => isAdmitted(record, student))
+          .map(student => [student.id, validTokensOf(student).map(token => derivePass(token, exercise))]),
       )
     }),
   )

@@ -1,9 +1,10 @@
 import type { Express } from 'express'
+import { admissionOf } from '#shared/classroom/admission.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import { setRoundCounted } from '#shared/classroom/counted-rounds.ts'
 import { suggestedHomeworkOf } from '#shared/lesson/sessions/ending.ts'
 import { roundNumberOf } from '#shared/classroom/practice.ts'
-import { setListClosed, toRoster } from '#shared/classroom/students.ts'
+import { toRoster } from '#shared/classroom/students.ts'
 import { refreshMistakesSlide } from '#shared/lesson/sessions/transitions.ts'
 import {
   parseEnrolment,
@@ -13,7 +14,7 @@ import {
   parseRemoval,
   parsePieceWrite,
   parseClassList,
-  parseListState,
+  parseAdmission,
   parseRoundState,
 } from '../../work/parse.ts'
 import type { ClassWork, OwnWork, SubmittedPieceWithContent, PersonalLinks } from '#shared/wire/work.ts'
@@ -54,10 +55,9 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
   )
 
   router.put(
-    `${WORK_PATH}/list`,
+    `${WORK_PATH}/admission`,
     requireRole('instructor', async ({ context, body }) => {
-      const { isClosed } = await body(parseListState)
-      await workService.roster.change(context, record => setListClosed(record, isClosed))
+      await workService.roster.setAdmission(context, (await body(parseAdmission)).admission)
       return {}
     }),
   )
@@ -155,12 +155,12 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
       const rows = (await store.listWork(code, null)).filter(({ student }) => rosterIds.has(student))
       const students = toRoster(record, new Set(rows.map(({ student }) => student)))
       const pieces = rows.flatMap(row => rowToSubmittedPiece(row) ?? [])
-      const { title, exercises = [], isListClosed = false } = record
+      const { title, exercises = [] } = record
       return {
         title,
         open,
         students,
-        isListClosed,
+        admission: admissionOf(record),
         pieces,
         exercises,
         takeHome: record.takeHome,

@@ -41,7 +41,7 @@ const ITEMS: readonly WorkItem[] = [
 const work: ClassWork = {
   title: 'Distributed systems',
   open: true,
-  isListClosed: false,
+  admission: 'open',
   exercises: [exercise],
   students,
   pieces: students.flatMap(({ id }, index) =>

@@ -30,6 +30,25 @@ describe('the student list', () => {
     expect(view.texts('.student-rows b')).toEqual(['Student 1', 'Student 3'])
   })
 
+  test('locks the class with a removal', async () => {
+    const { code, secret, instructor } = await openClass(site, 2)
+    const view = await site.visit(`/instructor?students#${code}.${secret}`)
+    await view.click('checkbox', 'Student 2')
+    await view.click('button', texts.remove.button)
+    await view.click('checkbox', texts.remove.lock)
+    await view.click('button', texts.remove.yes)
+    await expect.poll(() => [instructor.lobby.admission, instructor.lobby.here]).toEqual(['locked', 1])
+  })
+
+  test('asks before personal links only signs students out', async () => {
+    const { code, secret, instructor } = await openClass(site, 2)
+    const view = await site.visit(`/instructor?students#${code}.${secret}`)
+    await view.click('radio', texts.admission.policies.links)
+    await view.waitForText(texts.admission.confirm.effect({ count: 2 }))
+    await view.click('button', texts.admission.confirm.yes)
+    await expect.poll(() => [instructor.lobby.admission, instructor.lobby.here]).toEqual(['links', 0])
+  })
+
   test('merges two students of a closed class', async () => {
     const { code, secret, instructor } = await openClass(site, 2)
     await expectOk(instructor.command({ kind: 'close' }))

@@ -1,7 +1,9 @@
 import { describe, expect, test } from 'vitest'
+import { setAdmission } from '#client/link/api/work.ts'
 import { texts } from '#text/join'
 import { texts as playText } from '#text/play'
 import { expectOk } from '../../server/harness/classroom.ts'
+import { routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 import { openClass } from '../instructor/steps.ts'
@@ -33,6 +35,18 @@ describe('the start page', () => {
     const tab = await site.visit(`/?code=${code}`)
     expect(await tab.findControl('textbox', texts.realNameLabel)).toHaveProperty('value', '')
     expect(tab.queryByRole('button', { name: texts.anotherName })).toBeNull()
+  })
+
+  test('says that a class is locked instead of asking for a name, and asks once it is open again', async () => {
+    routeFetchTo(() => site.url)
+    const { code, secret } = await openClass(site)
+    await unwrap(setAdmission({ code, key: secret }, 'locked'))
+    const tab = await site.visit(`/?code=${code}`)
+    await tab.find('[role="alert"]', texts.refused.locked)
+    expect(tab.all('#join-name')).toEqual([])
+    await unwrap(setAdmission({ code, key: secret }, 'open'))
+    await tab.click('button', texts.tryAgain)
+    await tab.find('#join-name')
   })
 
   test('reveals a prefilled name for a valid code, and joins on Enter', async () => {

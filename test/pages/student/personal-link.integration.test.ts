@@ -151,12 +151,12 @@ describe('a class with a class list', () => {
     await student.waitForText(errorText['seat-link-replaced'])
   })
 
-  test('says before the round that the list is closed', async () => {
+  test('says before the round that the class is locked', async () => {
     const { homework, request } = await createListedClass()
-    await request('PUT', '/list', { isClosed: true })
+    await request('PUT', '/admission', { admission: 'locked' })
     const tab = await site.visit(homework)
     await tab.fill(homeworkText.name, 'Ben')
     await tab.click('button', homeworkText.start)
-    await tab.find('[role="alert"]', errorText['list-closed'])
+    await tab.find('[role="alert"]', errorText['class-locked'])
   })
 })

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import type { ClassAccess } from '#client/link/api/access.ts'
 import { createExercise, fetchOwnPass, fetchPasses, updateExercise } from '#client/link/api/homework.ts'
+import { fetchClassSummary } from '#client/link/api/classes.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
 import * as api from '#client/link/api/work.ts'
 import { recordOf } from '#server/class/record-store.ts'
@@ -10,6 +11,7 @@ import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { LISTED_NAME_LENGTH_MAX, LISTED_STUDENTS_MAX, TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
 import { assert } from '#shared/sim/model/assert.ts'
+import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import type { ListedPerson } from '#shared/wire/work.ts'
 import type { ServerReason } from '#shared/wire/errors.ts'
 import { expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
@@ -117,7 +119,7 @@ describe('the class list', () => {
     const { code, first } = await createListedClass()
     const requests = [
       api.addToClassList(first, people(1)),
-      api.setListClosed(first, true),
+      api.setAdmission(first, 'locked'),
       api.fetchPersonalLinks(first),
       api.renewPersonalLinks(first),
     ]
@@ -262,21 +264,83 @@ describe("typing an absent student's name", () => {
 })
 
 describe('enrolling with a typed name', () => {
-  test('is refused while the list is closed, but joining a game is not', async () => {
-    const { instructor, code } = await createListedClass()
-    await unwrap(api.setListClosed(instructor, true))
-    expect((await unwrap(api.fetchClassWork(instructor))).isListClosed).toBe(true)
-    expect(await api.enrol(code, ANA.name, 'ask')).toMatchObject(refusal({ code: 'list-closed' }))
-    await joinAt(server.url, code, { role: 'student', name: 'Otter' })
-    await unwrap(api.setListClosed(instructor, false))
-    await unwrap(api.enrol(code, 'Ben'))
-  })
-
   test('ends a week after the last due date', async () => {
     const { instructor, code } = await createListedClass()
     const { id } = await unwrap(createExercise(instructor, { ...HOMEWORK, dueAtMs: Date.now() - 8 * DAY_MS }))
     expect(await api.enrol(code, 'Ben')).toMatchObject(refusal({ code: 'enrolment-ended' }))
     await unwrap(updateExercise(instructor, id, { dueAtMs: Date.now() - 6 * DAY_MS }))
     await unwrap(api.enrol(code, 'Ben'))
+  })
+})
+
+describe.each([
+  ['locked', 'class-locked'],
+  ['links', 'link-required'],
+] as const)('a class with the admission policy %s', (admission, reason) => {
+  async function setUp() {
+    const created = await createListedClass()
+    await unwrap(api.setAdmission(created.instructor, admission))
+    return created
+  }
+
+  test('refuses a new name for the game and for work, without saying whether it has that name', async () => {
+    const { code, roster } = await setUp()
+    await expect(joinAt(server.url, code, { role: 'student', name: ANA.name, namesake: 'ask' })).rejects.toThrow(
+      textOf({ code: reason }),
+    )
+    expect(await api.enrol(code, ANA.name, 'ask')).toMatchObject(refusal({ code: reason }))
+    expect(await roster()).toHaveLength(1)
+  })
+
+  test('adds no name from imported work', async () => {
+    const { instructor } = await setUp()
+    const work = { who: { name: 'Ben' }, content: makeWorksheet('mine') }
+    expect(await api.importSubmission(instructor, ITEM, work)).toMatchObject(refusal({ code: 'import-locked' }))
+  })
+
+  test('admits a personal link', async () => {
+    const { code, first } = await setUp()
+    await joinAt(server.url, code, { role: 'student', name: '', token: first.key })
+    await unwrap(api.createPieceWriter(first, ITEM, 0).save('draft'))
+  })
+
+  test('says so to the join page', async () => {
+    expect(await fetchClassSummary((await setUp()).code)).toMatchObject({ admission })
+  })
+})
+
+describe('a typed name', () => {
+  async function setUp() {
+    const created = await createListedClass()
+    const page = await joinAt(server.url, created.code, { role: 'student', name: 'Otter' })
+    const { token } = await page.first('welcome')
+    const otter = { code: created.code, key: token }
+    await unwrap(api.createPieceWriter(otter, ITEM, 0).save('draft'))
+    const rejoin = () => joinAt(server.url, created.code, { role: 'student', name: '', token })
+    return { ...created, page, otter, rejoin }
+  }
+
+  test('returns to a locked class', async () => {
+    const { instructor, otter, rejoin } = await setUp()
+    await unwrap(api.setAdmission(instructor, 'locked'))
+    await rejoin()
+    await unwrap(api.createPieceWriter(otter, ITEM, 1).save('more'))
+  })
+
+  test('is signed out by personal links only, and finds its work when that is undone', async () => {
+    const { instructor, page, otter, rejoin } = await setUp()
+    await unwrap(api.setAdmission(instructor, 'links'))
+    expect((await until('the page to be closed', () => page.closed)).code).toBe(CLOSE_CODES.notAdmitted)
+    await expect(rejoin()).rejects.toThrow(textOf({ code: 'link-required' }))
+    expect(await fetchOwnWork(otter)).toMatchObject({ ...refusal({ code: 'link-required' }), needsLink: true })
+    await unwrap(api.setAdmission(instructor, 'open'))
+    expect((await unwrap(api.fetchOwnPiece(otter, ITEM))).content).toBe('draft')
+  })
+
+  test('has no homework pass under personal links only', async () => {
+    const { instructor, first } = await setUp()
+    const { id } = await unwrap(createExercise(instructor, { ...HOMEWORK, dueAtMs: Date.now() }))
+    await unwrap(api.setAdmission(instructor, 'links'))
+    expect(Object.keys(await unwrap(fetchPasses(instructor, id)))).toEqual([first.id])
   })
 })

@@ -107,10 +107,10 @@ describe('a write', () => {
     expect([await refusalOf(save('text')), await owners()]).toEqual(['not-enrolled', []])
   })
 
-  test('is refused for a student who joined a game after the list was closed', async () => {
+  test('is refused for a student who joined a game after version 1.1 had closed the list', async () => {
     const { session, change, save } = await setUp()
     await change({ students: session.record.students.map(student => ({ ...student, isGuest: true })) })
-    expect(await refusalOf(save('text'))).toBe('list-closed')
+    expect(await refusalOf(save('text'))).toBe('link-required')
   })
 
   test('protects its student from being removed as a fake name', async () => {

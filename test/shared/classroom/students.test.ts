@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { admissionOf, isBarredFromWork, setAdmission } from '#shared/classroom/admission.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { ClassChange, ClassRecord, Student } from '#shared/classroom/class-record.ts'
 import { nameFields } from '#shared/classroom/distinct-name.ts'
@@ -10,12 +11,10 @@ import {
   addToRoster,
   claimOf,
   cleanClassListInSteps,
-  isBarredFromWork,
   mergeStudents,
   nameInGame,
   removeStudent,
   renameStudent,
-  setListClosed,
   toRoster,
 } from '#shared/classroom/students.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -176,23 +175,20 @@ describe('tokens', () => {
   })
 })
 
-describe('a closed class list', () => {
-  const closed = unwrap(setListClosed(withStudents(student('early')), true))
-  const joined = unwrap(addToRoster(closed, 'guest', 'Guest', 'hash', { joinedBy: 'game' }))
-  const guest = joined.students[1]!
+describe('a class list that version 1.1 closed', () => {
+  const guest = student('guest', { isGuest: true })
+  const closed = { ...withStudents(student('early'), guest), isListClosed: true }
 
-  test('refuses a new name for work', () => {
-    expect(addToRoster(closed, 'x', 'X', 'hash', { joinedBy: 'work' })).toMatchObject({
-      reason: { code: 'list-closed' },
-    })
+  test('locks the class', () => {
+    expect(admissionOf(closed)).toBe('locked')
+    expect(addToRoster(closed, 'x', 'X', 'hash')).toMatchObject({ reason: { code: 'class-locked' } })
   })
 
-  test('bars from work those who joined a game since it was closed, until it is opened', () => {
-    const areBarred = (isClosed: boolean) => unwrap(setListClosed(joined, isClosed)).students.map(isBarredFromWork)
-    expect([areBarred(true), areBarred(false)]).toEqual([
-      [false, true],
-      [false, false],
-    ])
+  test.each([
+    ['locked', [false, true]],
+    ['open', [false, false]],
+  ] as const)('bars its guests from work until the class is opened: %s', (admission, areBarred) => {
+    expect(unwrap(setAdmission(closed, admission)).students.map(isBarredFromWork)).toEqual(areBarred)
   })
 
   test('does not bar a guest whom an instructor has confirmed by a merge', () => {

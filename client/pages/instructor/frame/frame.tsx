@@ -58,7 +58,12 @@ function ClassSummary({ session, lobby }: SessionProps) {
       <span class="frame-code quiet">
         {texts.code} <b class="mono">{formatClassCode(lobby.code)}</b>
       </span>
-      <Button kind="quiet" icon="people" opensDialog onClick={() => (session.sheet.value = 'people')}>
+      <Button
+        kind="quiet"
+        icon={lobby.admission === 'open' ? 'people' : 'lock'}
+        opensDialog
+        onClick={() => (session.sheet.value = 'people')}
+      >
         {texts.students({ count: lobby.here })}
       </Button>
     </>

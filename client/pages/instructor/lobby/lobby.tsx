@@ -123,6 +123,9 @@ function Roster({ session, lobby }: SessionProps) {
         <button type="button" class="link" aria-haspopup="dialog" onClick={() => (session.sheet.value = 'people')}>
           {texts.roster.manage}
         </button>
+        <button type="button" class="link" aria-haspopup="dialog" onClick={() => (session.sheet.value = 'people')}>
+          {texts.roster.admission[lobby.admission ?? 'open']}
+        </button>
       </header>
       <Seating session={session} lobby={lobby} />
     </section>

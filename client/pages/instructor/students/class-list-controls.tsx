@@ -6,14 +6,13 @@ import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { Button, Notice } from '../../../components/index.ts'
 import { useListImport } from '../../../components/roster/column-picker.tsx'
-import { setListClosed } from '../../../link/api/work.ts'
 import { ClassListDialog } from './class-list-dialog.tsx'
 import { LinkButtons } from './personal-links.tsx'
 import type { RosterProps } from './roster-props.ts'
 
-/** Adds people to the class list, hands out their personal links, and closes the list. */
+/** Adds people to the class list, and hands out their personal links. */
 export function ClassListControls(props: RosterProps) {
-  const { access, work, refresh } = props
+  const { work } = props
   const [isAdding, setAdding] = useState(false)
   const [errorText, setErrorText] = useState<string | null>(null)
   const list = useListImport()
@@ -26,11 +25,6 @@ export function ClassListControls(props: RosterProps) {
     list.readText('')
     setAdding(false)
   }
-  const closeList = async (isClosed: boolean): Promise<void> => {
-    const response = await setListClosed(access, isClosed)
-    setErrorText(response.ok ? null : response.reason)
-    await refresh()
-  }
   return (
     <>
       <p>{hasList ? texts.hasList : texts.noList}</p>
@@ -39,10 +33,6 @@ export function ClassListControls(props: RosterProps) {
         <Button kind={hasList ? 'plain' : 'primary'} icon="plus" opensDialog onClick={() => setAdding(true)}>
           {hasList ? texts.list.addMore : texts.list.add}
         </Button>
-        <label class="list-check">
-          <input type="checkbox" checked={work.isListClosed} onChange={() => void closeList(!work.isListClosed)} />
-          {texts.closeList}
-        </label>
       </div>
       {hasList && <AddressNotice use="later" />}
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}

@@ -13,10 +13,11 @@ import { Button, Notice } from '../../../components/index.ts'
 import { ConfirmDialog, MergeDialog } from '../../../components/roster/confirm-dialog.tsx'
 import { describeOrigin, nameWithKey, StudentName } from '../../../components/roster/student-name.tsx'
 import { SuggestionTable } from '../../../components/roster/suggestion-table.tsx'
-import { fetchClassWork, mergeStudents, removeStudents } from '../../../link/api/work.ts'
+import { fetchClassWork, mergeStudents, removeStudents, setAdmission } from '../../../link/api/work.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { countMixedRoster } from '../../../model/grading/roster-count.ts'
 import type { InstructorSession } from '../state/session.ts'
+import { AdmissionControl } from './admission-control.tsx'
 import { ClassListControls } from './class-list-controls.tsx'
 import { ClassControls, NoticeForm, RemoveSameAddressButton, RenameForm, SeatControls } from './live-controls.tsx'
 import { PersonalLinkDialog } from './personal-links.tsx'
@@ -96,6 +97,7 @@ function LoadedList({
         <div class="student-actions" key={only?.id}>
           {ticked.length === 0 ? (
             <>
+              <AdmissionControl {...roster} />
               <SuggestionTable
                 suggestions={suggestions}
                 people={students.filter(isListed)}
@@ -290,18 +292,30 @@ interface RemoveDialogProps extends RosterProps {
 
 function RemoveDialog({ access, work, refresh, students, onClose, alternative }: RemoveDialogProps) {
   const ids = students.map(({ id }) => id)
+  const [shouldLock, setShouldLock] = useState(false)
+  // The lock comes first, or whoever is removed could join again in between.
+  const request = async () => {
+    const locking = shouldLock && work.admission === 'open' ? await setAdmission(access, 'locked') : null
+    return locking?.ok === false ? locking : removeStudents(access, ids)
+  }
   return (
     <ConfirmDialog
       title={texts.remove.title({ count: ids.length })}
       confirmLabel={texts.remove.yes}
       kind="halt"
       alternative={alternative}
-      request={() => removeStudents(access, ids)}
+      request={request}
       refresh={refresh}
       onClose={onClose}
     >
       <p>{students.map(({ name }) => name).join(', ')}</p>
       <p>{texts.remove.effect({ pieces: countPieces(work, students) })}</p>
+      {work.admission === 'open' && (
+        <label class="list-check">
+          <input type="checkbox" checked={shouldLock} onChange={() => setShouldLock(!shouldLock)} />
+          {texts.remove.lock}
+        </label>
+      )}
     </ConfirmDialog>
   )
 }

@@ -45,9 +45,9 @@ export const lockedOut: Attack = {
     await expectOk(instructor.command({ kind: 'end' }))
     for (const socket of strangers) socket.end()
 
-    await request(secret, 'PUT', '/list', { isClosed: true })
+    await request(secret, 'PUT', '/admission', { admission: 'locked' })
     const late = await request<{ reason: { code: string } }>('', 'POST', '/students', { name: 'One more' })
-    assertBlocked(late.body.reason.code === 'list-closed', 'the list could not be closed')
-    return 'listed students kept their names, saved work and got seats, and the list could be closed'
+    assertBlocked(late.body.reason.code === 'class-locked', 'the class could not be locked')
+    return 'listed students kept their names, saved work and got seats, and the class could be locked'
   },
 }

@@ -4,12 +4,13 @@ import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
-import type { PersonalLinks } from '#shared/wire/work.ts'
-import { joinAt } from '../../../server/harness/classroom.ts'
+import type { ClassWork, PersonalLinks } from '#shared/wire/work.ts'
+import { joinAt, until } from '../../../server/harness/classroom.ts'
 import { makeWorksheet } from '../../../server/harness/sheet.ts'
 import { solve, taskOf } from '../../../shared/lesson/homework/solved.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
+import { RawSocket, reserveSeat } from '../../raw-socket.ts'
 import { COSTLIEST_EXERCISE, openHomeworkClass } from '../loop/homework-codes.ts'
 import { createClassWithAdaAndEve, firstWrite, SHEET } from './fixtures.ts'
 
@@ -43,18 +44,31 @@ export const fullReplayQueue: Attack = {
   },
 }
 
-export const closedList: Attack = {
-  description: 'a nickname joins the game after the list was closed, and hands in work',
+export const lockedClass: Attack = {
+  description: 'a removed student returns to a locked class, and a typed name to one for personal links only',
   async run({ target: { url } }) {
-    const { code, secret, request, ada } = await createClassWithAdaAndEve(url)
-    const handIn = async (token: string): Promise<number> =>
-      (await request(token, 'PUT', `/own/${SHEET}`, firstWrite(makeWorksheet('mine')))).status
-    await request(secret, 'PUT', '/list', { isClosed: true })
-    const { token } = await (await joinAt(url, code, { role: 'student', name: 'Otter' })).first('welcome')
-    assertBlocked((await handIn(token)) === 422, 'its work was accepted')
-    assertBlocked((await handIn(ada.token)) === 200, 'an earlier name was refused')
-    await request(secret, 'PUT', '/list', { isClosed: false })
-    assertBlocked((await handIn(token)) === 200, 'it was still refused after the list was opened')
-    return 'it was refused until the list was opened, and earlier names were not'
+    const { code, secret, request, ada, eve } = await createClassWithAdaAndEve(url)
+    const canJoin = async (options: { name: string; token?: string }): Promise<boolean> =>
+      (await joinAt(url, code, { role: 'student', ...options }).catch(() => null)) !== null
+    const canHandIn = async (token: string): Promise<boolean> =>
+      (await request(token, 'PUT', `/own/${SHEET}`, firstWrite(makeWorksheet('mine')))).status === 200
+    const reservation = await reserveSeat(url, code, { role: 'student', name: 'Early' })
+    await request(secret, 'PUT', '/admission', { admission: 'locked' })
+    await request(secret, 'DELETE', '/students', { students: [eve.student.id] })
+    assertBlocked(!(await canJoin({ name: 'Eve' })), 'a new name joined the game')
+    assertBlocked(!(await canJoin({ name: 'Eve', token: eve.token })), 'the removed student joined the game')
+    assertBlocked((await request('', 'POST', '/students', { name: 'Eve' })).status !== 200, 'a new name enrolled')
+    const early = await RawSocket.open(url, reservation)
+    await until('the earlier reservation to be answered', () => early.received.length > 0)
+    const { students } = (await request<ClassWork>(secret, 'GET', '')).body
+    assertBlocked(students.length === 1, 'a reservation from before the lock added a name')
+    assertBlocked(await canHandIn(ada.token), 'an earlier name was refused')
+
+    const page = await joinAt(url, code, { role: 'student', name: '', token: ada.token })
+    await request(secret, 'PUT', '/admission', { admission: 'links' })
+    await until('the typed name to be disconnected', () => page.closed)
+    assertBlocked(!(await canJoin({ name: '', token: ada.token })), 'a typed name joined without a link')
+    assertBlocked(!(await canHandIn(ada.token)), 'a typed name handed in without a link')
+    return 'the lock held for the game, for work and for an earlier reservation, and so did personal links only'
   },
 }

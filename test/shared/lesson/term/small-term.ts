@@ -71,7 +71,7 @@ export const piece = (
 export const work: ClassWork = {
   title: 'DS',
   open: true,
-  isListClosed: false,
+  admission: 'open',
   exercises: [exercise],
   students: [
     { id: 'jose', name: 'José Ñúñez', listKey: '007' },

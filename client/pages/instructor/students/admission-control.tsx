@@ -1,0 +1,52 @@
+import { useState } from 'preact/hooks'
+import { ADMISSION_POLICIES } from '#shared/classroom/admission.ts'
+import type { AdmissionPolicy } from '#shared/classroom/admission.ts'
+import { hasPersonalLink } from '#shared/classroom/tokens.ts'
+import { texts as all } from '#text/students'
+import { Notice, SegmentedControl } from '../../../components/index.ts'
+import { ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
+import { setAdmission } from '../../../link/api/work.ts'
+import type { RosterProps } from './roster-props.ts'
+
+const texts = all.admission
+
+/** Sets who may enter the class. It asks first if that signs anybody out. */
+export function AdmissionControl({ access, work, refresh }: RosterProps) {
+  const [errorText, setErrorText] = useState<string | null>(null)
+  const [isConfirming, setConfirming] = useState(false)
+  const withoutLinkCount = work.students.filter(student => !hasPersonalLink(student)).length
+  const choose = async (admission: AdmissionPolicy): Promise<void> => {
+    if (admission === work.admission) return
+    if (admission === 'links' && withoutLinkCount > 0) return setConfirming(true)
+    const response = await setAdmission(access, admission)
+    setErrorText(response.ok ? null : response.reason)
+    await refresh()
+  }
+  return (
+    <>
+      <div class="people-choice">
+        <span>
+          <b>{texts.label}</b> <small>{texts.effects[work.admission]}</small>
+        </span>
+        <SegmentedControl
+          label={texts.label}
+          value={work.admission}
+          onChange={admission => void choose(admission)}
+          options={ADMISSION_POLICIES.map(value => ({ value, label: texts.policies[value] }))}
+        />
+      </div>
+      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+      {isConfirming && (
+        <ConfirmDialog
+          title={texts.confirm.title}
+          confirmLabel={texts.confirm.yes}
+          request={() => setAdmission(access, 'links')}
+          refresh={refresh}
+          onClose={() => setConfirming(false)}
+        >
+          <p>{texts.confirm.effect({ count: withoutLinkCount })}</p>
+        </ConfirmDialog>
+      )}
+    </>
+  )
+}
