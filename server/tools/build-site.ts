@@ -62,10 +62,13 @@ export async function buildSite(dist: string, folder: string, projectUrl = ''): 
 
   const head = `<link rel="home" href="./"><meta name="static-site" content="${projectUrl}">`
   const readPage = (name: string, script = '<script defer src="./register.js"></script>'): string =>
-    readFileSync(join(dist, `${name}.html`), 'utf8').replace('</head>', () => `${head}${script}</head>`)
+    readFileSync(join(dist, `${name}.html`), 'utf8').replace('<title>', () => `${head}${script}<title>`)
   for (const name of STANDALONE_PAGES)
     files.set(`${name}.html`, name === 'demo-view' ? readPage(name, '') : readPage(name))
   for (const name of CLASS_PAGES) files.set(`${name}.html`, readPage('index'))
+  const { code } = await bundle('start-page.ts')
+  const startPage = readPage('index').replace('<title>', () => `<script>${code}</script><title>`)
+  for (const name of ['index', 'start-page']) files.set(`${name}.html`, startPage)
   // The frames of the demo class load the real pages from here.
   for (const name of [...STANDALONE_PAGES, ...CLASS_PAGES]) files.set(`demo-pages/${name}.html`, readPage(name, ''))
   const register = await bundle('register.ts')

@@ -1,7 +1,7 @@
 // The static site: offline, through updates, and on hosts that redirect, alter pages or frame it in another site.
 
 import { once } from 'node:events'
-import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
+import { cpSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import type { AddressInfo } from 'node:net'
 import { join } from 'node:path'
 import express from 'express'
@@ -169,6 +169,43 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
     })
   })
 
+  /** Serves a version at /netsplit, and redirects addresses with `.html`, `index` or a trailing slash to ones without. */
+  const removeSlashes =
+    (version: string): RequestHandler =>
+    ({ path }, response) => {
+      const clean = path.replace(/\.html$/, '').replace(/\/(index)?$/, '')
+      if (clean !== path) return response.redirect(301, clean)
+      const stem = path.replace('/netsplit', join(folder, version))
+      const file = [`${stem}.html`, `${stem}/index.html`, stem].find(name => existsSync(name))
+      if (file === undefined || !path.startsWith('/netsplit')) response.sendStatus(404)
+      else response.sendFile(file)
+    }
+
+  describe('on a host that removes a trailing slash', () => {
+    const startSite = async (): Promise<string> => `${(await startHost(removeSlashes('full'))).url}/netsplit`
+
+    test.each(['?lang=es', '/#?lang=es', '/index.html#?lang=es'])('opens its start page at /netsplit%s', async end => {
+      const site = await startSite()
+      const page = await visit(site + end)
+      await page.getByRole('link', { name: 'Laboratorio' }).waitFor()
+      expect(page.url()).toBe(`${site}/?lang=es#?lang=es`)
+    })
+
+    test('leads to another page, and back', async () => {
+      const site = await startSite()
+      const page = await visit(site)
+      await page.getByRole('link', { name: 'Concept cards' }).click()
+      await page.waitForURL(`${site}/cards`)
+      await page.goBack()
+      await page.getByRole('link', { name: 'Concept cards' }).waitFor()
+    })
+
+    test('opens a homework link', async () => {
+      const page = await visit(formatSiteLink(await startSite(), taskOf('heartbeat'), 'Day 1'))
+      await page.getByLabel('Your name').waitFor()
+    })
+  })
+
   describe.each(['partitioned', 'blocked'])('in a frame of another site, with %s storage', storage => {
     test('hands its round to the replay and the worksheet', async () => {
       const { url } = await startHost()
@@ -252,6 +289,17 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       await secondTab.close()
       await page.reload()
       await page.getByText(WORKS_OFFLINE).waitFor()
+    })
+
+    test('opens without a host that has removed its trailing slash', async () => {
+      const host = await startHost(removeSlashes('old'))
+      const page = await visit('about:blank', 'allow')
+      await visitUntilStored(page, `${host.url}/netsplit/`)
+      host.intercept = disconnect
+      await page.reload()
+      await page.getByText(WORKS_OFFLINE).waitFor()
+      await page.goto(`${host.url}/netsplit/instructor`)
+      await page.getByRole('heading', { name: 'A live class needs a server.' }).waitFor()
     })
 
     test('keeps its version if the network fails during an update', async () => {
