@@ -14,7 +14,7 @@ import { healthRoutes } from './health.ts'
 import { closeStalledConnections } from './stalled-responses.ts'
 import type { ProxyTrust } from '../infra/proxies.ts'
 import { ClassAccess } from './class-access.ts'
-import { GuessLimit, TooManyGuesses } from './guess-limit.ts'
+import { TooManyGuesses } from './guess-limit.ts'
 import { joinRoutes } from './join-routes.ts'
 import { lessonRoutes } from './lessons.ts'
 import { recordingRoutes } from './recordings.ts'
@@ -32,7 +32,7 @@ import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import { BUILD_HEADER } from '#shared/wire/headers.ts'
 import { computeBuildId, pageRoutes } from './site/pages.ts'
-import { hasInstructorKey, isOpenClassKey } from './server-access.ts'
+import { createKeyCheck, hasInstructorKey } from './server-access.ts'
 import { proxyWarnings } from './site/proxy-warnings.ts'
 
 /** Maximum size of a JSON request body. The routes for lessons and for students' work have their own limits. */
@@ -72,8 +72,7 @@ export function createApp(settings: AppOptions): Express {
   const build = computeBuildId(dist)
   router.set('trust proxy', trust ?? false)
   const access = new ClassAccess(store)
-  // Separate from the limit on class codes, so that students' typing errors cannot stop an instructor.
-  const keyGuesses = new GuessLimit()
+  const checkOpenClassKey = openClassKey === undefined ? null : createKeyCheck('OPEN_CLASS_KEY', openClassKey)
   const classCreations = new RateLimiter(CLASS_CREATIONS)
   router.use(closeStalledConnections())
   router.use(proxyWarnings(trust))
@@ -109,12 +108,11 @@ export function createApp(settings: AppOptions): Express {
     if (request.is('application/json') === false) return sendError(response, 415, { code: 'json-required' })
     const parsed = parseCreateClass(request.body)
     if (!parsed.ok) return sendError(response, 400, parsed.reason)
-    if (openClassKey !== undefined) {
+    if (checkOpenClassKey !== null) {
       if (parsed.value.key === '') return sendError(response, 401, { code: 'open-class-key-required' })
-      const isRight = isOpenClassKey(parsed.value.key, openClassKey)
-      // A person chooses this key, so it may be guessable. At the limit, even the right key is refused.
-      await keyGuesses.require(request, { wrongGuesses: isRight ? 0 : 1, isExempt: false })
-      if (!isRight) return sendError(response, 401, { code: 'wrong-open-class-key' })
+      const outcome = await checkOpenClassKey(request, parsed.value.key)
+      if (outcome === 'throttled') throw new TooManyGuesses()
+      if (outcome === 'wrong') return sendError(response, 401, { code: 'wrong-open-class-key' })
     }
     if (!(await classCreations.consume(network))) return sendError(response, 429, { code: 'too-many-classes' })
     const result = await classes.open(parsed.value.title, network)

@@ -4,11 +4,10 @@
 import type { Express } from 'express'
 import { collectDefaultMetrics, Gauge, Registry } from 'prom-client'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
-import { matchesHash, hashSecret } from '../infra/secrets.ts'
 import { metricsRegistry } from '../infra/metrics.ts'
 import { readSingleKey } from './bearer-keys.ts'
 import { sendError } from './errors.ts'
-import { GuessLimit } from './guess-limit.ts'
+import { createKeyCheck } from './server-access.ts'
 import type { Store } from '../store/types.ts'
 
 /** Timeout for the store's readiness check, in ms. Results are cached briefly so that frequent probes are cheap. */
@@ -53,15 +52,12 @@ export function healthRoutes(
   // The process metrics wake the event loop every 10 ms to measure its lag, so they run only if they can be read.
   if (metricsToken !== '') collectDefaultMetrics({ register: gauges })
   const renderMetrics = cachedBriefly(async () => `${await gauges.metrics()}\n${await metricsRegistry.metrics()}`)
-  const guesses = new GuessLimit()
-  const tokenHash = hashSecret(metricsToken)
+  const checkToken = metricsToken === '' ? null : createKeyCheck('METRICS_TOKEN', metricsToken)
   router.get('/metrics', async (request, response) => {
-    if (metricsToken === '') return sendError(response, 403, { code: 'metrics-disabled' })
-    const isValid = matchesHash(readSingleKey(request.headers), tokenHash)
-    // The operator chooses the token, and it may be weak, so even the right one is refused at the limit.
-    if (!(await guesses.admits(request, { wrongGuesses: isValid ? 0 : 1, isExempt: false })))
-      return sendError(response, 429, { code: 'too-many-wrong-tokens' })
-    if (!isValid)
+    if (checkToken === null) return sendError(response, 403, { code: 'metrics-disabled' })
+    const outcome = await checkToken(request, readSingleKey(request.headers))
+    if (outcome === 'throttled') return sendError(response, 429, { code: 'too-many-wrong-tokens' })
+    if (outcome === 'wrong')
       return sendError(response.setHeader('WWW-Authenticate', 'Bearer'), 401, { code: 'metrics-token-required' })
     response
       .setHeader('Cache-Control', 'no-store')
