@@ -9,6 +9,7 @@ x-environment: &environment
   OPEN_CLASS_KEY: ${OPEN_CLASS_KEY:?Set OPEN_CLASS_KEY in deploy/.env}
   BASE_PATH: ${BASE_PATH:-}
   KEEP_DAYS: ${KEEP_DAYS:-}
+  STORAGE_MAX_MB: ${STORAGE_MAX_MB:-}
   METRICS_TOKEN: ${METRICS_TOKEN:-}
 
 x-server: &server

@@ -4,6 +4,7 @@ import { OPEN_CLASS_KEY_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import { parseTrustedProxies } from './infra/proxies.ts'
 import { RETENTION_DAYS_MAX, DEFAULT_RETENTION_DAYS } from './ownership/retention.ts'
 import type { StartOptions } from './start.ts'
+import { MB } from './store/limits.ts'
 import { locationFromEnvironment } from './store/location.ts'
 import { isReservedPath } from './http/site/pages.ts'
 import { isTimeoutScaleValid, TIMEOUT_SCALE_RANGE } from './infra/timeouts.ts'
@@ -67,6 +68,14 @@ function parseRetentionDays(text: string): number {
   return days
 }
 
+/** Parses STORAGE_MAX_MB, and returns bytes. */
+function parseStorageLimit(text = ''): number | undefined {
+  if (text === '') return undefined
+  if (!/^[1-9]\d{0,8}$/.test(text))
+    fail(`STORAGE_MAX_MB must be a whole number of megabytes, such as 5000, not "${text.slice(0, 40)}".`)
+  return Number(text) * MB
+}
+
 /** Parses OPEN_CLASS_KEY. The error does not quote it, because it is a secret. */
 function parseOpenClassKey(text = ''): string | undefined {
   if (text === '') return undefined
@@ -82,11 +91,12 @@ export function readSettings(): StartOptions {
   // An empty value means unset, because Compose files cannot omit a variable conditionally.
   const trustedProxies = parseProxies(process.env['TRUSTED_PROXIES'])
   const retentionDays = parseRetentionDays(process.env['KEEP_DAYS'] || String(DEFAULT_RETENTION_DAYS))
+  const storageBytesMax = parseStorageLimit(process.env['STORAGE_MAX_MB'])
   const basePath = parseBasePath(process.env['BASE_PATH'])
   const openClassKey = parseOpenClassKey(process.env['OPEN_CLASS_KEY'])
   const location = locationFromEnvironment()
   const cluster = parseCluster(location.databaseUrl !== undefined, process.env['REDIS_URL'], process.env['SERVER_NAME'])
   if (!isTimeoutScaleValid)
     fail(`TIMEOUT_SCALE must be a number from ${TIMEOUT_SCALE_RANGE.min} to ${TIMEOUT_SCALE_RANGE.max}.`)
-  return { port, host, ...location, openClassKey, cluster, trustedProxies, retentionDays, basePath }
+  return { port, host, ...location, openClassKey, cluster, trustedProxies, retentionDays, storageBytesMax, basePath }
 }

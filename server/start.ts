@@ -14,6 +14,7 @@ import { openSqliteStore } from './store/sqlite.ts'
 import type { Store } from './store/types.ts'
 import type { DatabaseLock } from './store/postgres-lock.ts'
 import type { ServerCluster } from './ownership/server-cluster.ts'
+import { watchStorage } from './ownership/storage-watch.ts'
 import { watchStore } from './ownership/store-watch.ts'
 import { startSweeping } from './ownership/sweep.ts'
 import { formatClockWarning, WallClock } from './ownership/wall-clock.ts'
@@ -55,6 +56,8 @@ export interface StartOptions {
   store?: Store
   /** Whole days after which an unused class is deleted. Default: 30. */
   retentionDays?: number
+  /** The limit on the storage of all classes together. Default: the store's. */
+  storageBytesMax?: number | undefined
   gracePeriodMs?: number
   /** The time and timers of classes and rounds. Default: real time. */
   clock?: Clock
@@ -149,6 +152,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     const stored = await store.countClasses()
     const isStoreNew = stored === 0 && (await store.readDates()) === null
     await wallClock.check()
+    await store.setStorageLimit(options.storageBytesMax ?? null)
     await (cluster === null ? classes.restoreAll() : cluster.connect())
     // Colyseus's HTTP routes are not mounted: they allow every origin, and its matchmaking would bypass our access
     // control.
@@ -173,6 +177,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     await matchMaker.accept()
     const restored = classes.loaded.length
     if (options.store === undefined) stopTimers.push(watchStore(classes, store, cluster))
+    stopTimers.push(watchStorage(classes, store, options.clock ?? systemClock))
     // A sweep may close a class in the middle of a round, which ends that round.
     stopTimers.push(startSweeping(classes, store, cluster, () => void backfill.fillAll()))
     const clockWarning = wallClock.doubt === null ? null : formatClockWarning(wallClock.doubt)

@@ -5,6 +5,7 @@ import { withoutRemovedVoters } from '#shared/classroom/questions/questions.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
+import type { ServerReason } from '#shared/wire/errors.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
@@ -320,7 +321,9 @@ export class ClassSession implements CommandContext {
       // Another student may have taken the last seat in the meantime. Otherwise the write failed.
       const now = this.checkAdmission({ role: 'student', name })
       const { storageRefused, unavailable } = JOIN_ERROR_CODES
-      const writeCode = result.reason.code === 'storage-refused' ? storageRefused : unavailable
+      const writeCode = ['storage-refused', 'storage-limit-reached'].includes(result.reason.code)
+        ? storageRefused
+        : unavailable
       throw new JoinRefused(now.ok ? writeCode : now.code, result.reason)
     }
     const { id, token, evictedId } = result
@@ -430,6 +433,11 @@ export class ClassSession implements CommandContext {
     this.#rounds.activate(round)
     this.roundLoader.markLoaded()
     return round
+  }
+
+  /** Ends the round in memory, if there is one, and gives all pages the reason. */
+  endRoundEarly(reason: ServerReason): void {
+    this.#rounds.endEarly(reason)
   }
 
   // Shutdown.

@@ -34,8 +34,8 @@ export function recordOf({ body }: ClassRow): ClassRecord | null {
 }
 
 /**
- * Replaces the stored record `before` with `record`. Refuses if that withdraws homework that has a submission, which
- * the store checks in the same transaction. Rejects with `StoreError`.
+ * Replaces the stored record `before` with `record`. Refuses if that withdraws homework that has a submission, or adds
+ * a student, a round or homework at the limit on total storage. The store checks both in the same transaction. Rejects with `StoreError`.
  */
 export async function writeRecord(
   { store, id, ownerEpoch }: OwnedClass,
@@ -47,12 +47,18 @@ export async function writeRecord(
   const withdrawnItems = (before.exercises ?? [])
     .filter(exercise => !remainingIds.has(exercise.id))
     .flatMap(exercise => [roundItemOf(exercise), ...exercise.sheets.map(sheet => sheetItemOf(exercise, sheet))])
+  const isLimited =
+    record.students.length > before.students.length ||
+    record.round > before.round ||
+    remainingIds.size > (before.exercises?.length ?? 0)
   try {
-    await store.updateBody(id, ownerEpoch, record, nowMs, withdrawnItems.map(itemKey))
+    await store.updateBody(id, ownerEpoch, record, nowMs, withdrawnItems.map(itemKey), isLimited)
     return { ok: true, record }
   } catch (error) {
-    if (!(error instanceof StoreError) || error.code !== 'has-submissions') throw error
-    return { ok: false, reason: { code: 'homework-has-submissions' } }
+    const code = error instanceof StoreError ? error.code : null
+    if (code === 'has-submissions') return { ok: false, reason: { code: 'homework-has-submissions' } }
+    if (code === 'storage-limit') return { ok: false, reason: { code: 'storage-limit-reached' } }
+    throw error
   }
 }
 

@@ -150,6 +150,8 @@ export function createApp(settings: AppOptions): Express {
       return sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'wrong-instructor-key' })
     if (error instanceof StoreError && error.isRefusal)
       return sendError(response, JOIN_ERROR_CODES.storageRefused, { code: 'storage-refused' })
+    if (error instanceof StoreError && error.code === 'storage-limit')
+      return sendError(response, JOIN_ERROR_CODES.storageRefused, { code: 'storage-limit-reached' })
     const status = statusOf(error)
     if (status >= 500 && !(error instanceof StoreError)) logger.error({ err: error }, 'A request failed.')
     sendError(

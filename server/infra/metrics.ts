@@ -31,6 +31,16 @@ export const connectionsGauge = new Gauge({
   help: 'Open WebSocket connections to classes.',
   registers,
 })
+export const storageGauge = new Gauge({
+  name: 'netsplit_storage_bytes',
+  help: 'Storage that all classes use.',
+  registers,
+})
+export const storageLimitGauge = new Gauge({
+  name: 'netsplit_storage_limit_bytes',
+  help: 'The limit on the storage of all classes.',
+  registers,
+})
 
 /** Histogram buckets, from 1 ms (a fast disk) to 8 s (a stalled one). */
 const COMMIT_BUCKETS_S = [0.001, 0.002, 0.004, 0.008, 0.016, 0.032, 0.064, 0.125, 0.25, 0.5, 1, 2, 4, 8]

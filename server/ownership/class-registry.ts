@@ -44,13 +44,22 @@ export const CLASS_RESTORING: ServerError = { code: 'class-restoring' }
 const SERVER_FULL: ServerError = { code: 'server-full', max: CLASSES_MAX }
 const STORAGE_UNAVAILABLE: ServerError = { code: 'storage-unavailable' }
 const STORAGE_REFUSED: ServerError = { code: 'storage-refused' }
+const STORAGE_LIMIT: ServerError = { code: 'storage-limit-reached' }
 const CODE_TAKEN: ServerError = { code: 'no-free-class-code' }
 /** The class is closed or deleted, or a bug prevents its restore. */
 const NOT_RESTORABLE: ServerError = { code: 'class-not-found' }
 
 /** The reason is in the message, because nothing else of an error reaches the server that asked for the room. */
 const refusal = (reason: ServerError): Error => new Error(encodeReason(reason))
-const REFUSALS = [CLASS_RESTORING, SERVER_FULL, STORAGE_UNAVAILABLE, STORAGE_REFUSED, CODE_TAKEN, NOT_RESTORABLE]
+const REFUSALS = [
+  CLASS_RESTORING,
+  SERVER_FULL,
+  STORAGE_UNAVAILABLE,
+  STORAGE_REFUSED,
+  STORAGE_LIMIT,
+  CODE_TAKEN,
+  NOT_RESTORABLE,
+]
 
 /** Returns whether a line of Colyseus's log only reports that `load` refused a room, which is a normal outcome. */
 export const isRoomRefusal = (line: string): boolean => REFUSALS.some(reason => line.endsWith(encodeReason(reason)))
@@ -174,7 +183,10 @@ export class ClassRegistry {
       if (room.ok) return { ok: true, opened: { code, secret } }
       const { storageRefused, unavailable } = JOIN_ERROR_CODES
       if (room.reason !== CODE_TAKEN)
-        return { ...room, status: room.reason === STORAGE_REFUSED ? storageRefused : unavailable }
+        return {
+          ...room,
+          status: [STORAGE_REFUSED, STORAGE_LIMIT].includes(room.reason) ? storageRefused : unavailable,
+        }
     }
     return { ok: false, status: JOIN_ERROR_CODES.unavailable, reason: CODE_TAKEN }
   }
@@ -310,6 +322,7 @@ export class ClassRegistry {
       .catch((error: unknown) => {
         if (!(error instanceof StoreError)) throw error
         if (error.code === 'class-taken') throw refusal(CODE_TAKEN)
+        if (error.code === 'storage-limit') throw refusal(STORAGE_LIMIT)
         throw refusal(error.isRefusal ? STORAGE_REFUSED : STORAGE_UNAVAILABLE)
       })
     const options = { store, classId, ownerEpoch, instructorSecretHash, record, ...this.#sharedOptions }

@@ -41,6 +41,7 @@ interface ConvertedCalls {
     body: string,
     usedAtMs: number | null,
     withdrawnItems: readonly string[],
+    isLimited: boolean,
   ): void
   rewrite(classId: string, ownerEpoch: number, body: string, records: readonly WithText<RecordRewrite, 'body'>[]): void
   readBinned(classId: string): ClassRowText | null

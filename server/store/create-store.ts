@@ -70,10 +70,10 @@ export function createStore(
       const row = await groups.submit({ name: 'readClass', args: [classId] })
       return row === null ? null : toRow(row)
     },
-    async updateBody(classId, ownerEpoch, body, usedAtMs, withdrawnItems = []) {
+    async updateBody(classId, ownerEpoch, body, usedAtMs, withdrawnItems = [], isLimited = false) {
       const text = JSON.stringify(body)
       await groups.submit(
-        { name: 'updateBody', args: [classId, ownerEpoch, text, usedAtMs ?? null, withdrawnItems] },
+        { name: 'updateBody', args: [classId, ownerEpoch, text, usedAtMs ?? null, withdrawnItems, isLimited] },
         text.length,
       )
     },

@@ -41,6 +41,11 @@ export const storeErrors = {
   hasSubmissions: () => new StoreError('has-submissions', 'A withdrawn item has been submitted.'),
   tooManyItems: () => new StoreError('too-many-items', 'The student has the maximum number of work items.'),
   quotaExceeded: () => new StoreError('quota-exceeded', "The student's work would exceed their quota."),
+  storageLimit: () =>
+    new StoreError(
+      'storage-limit',
+      'The classes have reached the limit on total storage. Delete old classes, or raise STORAGE_MAX_MB.',
+    ),
   unknownClass: (classId: string) => new StoreError('unknown-class', `There is no class ${classId}.`),
   unknownRecording: (recordingId: string) =>
     new StoreError('unknown-recording', `There is no recording ${recordingId}.`),

@@ -32,7 +32,10 @@ export function withFailureLog(groups: GroupCommitter): GroupCommitter {
     submit(call, bytes) {
       const result = groups.submit(call, bytes)
       result.catch((error: unknown) => {
-        if (error instanceof StoreError && (error.isTransient || error.isRefusal || error.code === 'in-use'))
+        if (
+          error instanceof StoreError &&
+          (error.isTransient || error.isRefusal || ['in-use', 'storage-limit'].includes(error.code))
+        )
           log(call.name, error)
       })
       return result

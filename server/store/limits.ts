@@ -1,3 +1,11 @@
+export const MB = 1_000_000
+
+/** The limit on the total storage of all classes, unless STORAGE_MAX_MB sets another. */
+export const DEFAULT_STORAGE_BYTES_MAX = 5_000 * MB
+
+/** Storage overhead of a row: its small columns and its entries in indexes. */
+export const ROW_BYTES = 100
+
 /** Maximum number of pending store calls. Further calls reject with 'overloaded'. */
 export const PENDING_CALLS_MAX = 4_096
 

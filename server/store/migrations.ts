@@ -1,6 +1,7 @@
 import { upgradeClassRecord, upgradeSheetWork } from '#shared/sim/model/stored-names.ts'
 import { queryAll, queryOne } from './sql/sql-program.ts'
 import type { SqlProgram } from './sql/sql-program.ts'
+import { countExistingClasses } from './sql/usage.ts'
 
 /** SQL in SQLite's dialect, or a function that rewrites data. All pending migrations run in one transaction. */
 type Migration = string | (() => SqlProgram<void>)
@@ -79,6 +80,14 @@ const migrations: readonly Migration[] = [
      class_id TEXT NOT NULL REFERENCES classes ON DELETE CASCADE, round INTEGER NOT NULL, batch TEXT NOT NULL,
      body TEXT NOT NULL, PRIMARY KEY (class_id, round, batch)
    ) STRICT;`,
+  // `initial_bytes` is the total when these tables were added. `bytes_max` is the operator's setting, if there is one.
+  `CREATE TABLE storage_usage (
+     class_id TEXT PRIMARY KEY REFERENCES classes ON DELETE CASCADE, bytes INTEGER NOT NULL
+   ) STRICT;
+   CREATE TABLE storage_limit (
+     one INTEGER PRIMARY KEY CHECK (one = 1), initial_bytes INTEGER NOT NULL, bytes_max INTEGER
+   ) STRICT;`,
+  countExistingClasses,
 ]
 
 /**

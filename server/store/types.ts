@@ -149,6 +149,7 @@ export type StoreErrorCode =
   | 'has-submissions' // an item that was to be withdrawn has been submitted
   | 'too-many-items' // the student has the maximum number of work items
   | 'quota-exceeded' // the student's work would exceed their storage quota
+  | 'storage-limit' // the classes together would exceed the limit on total storage: nothing was stored
   | 'unknown-class'
   | 'unknown-recording'
   | 'class-closed'
@@ -280,6 +281,22 @@ export interface LessonStore {
   removeLesson(classId: string, title: string): Promise<void>
 }
 
+/** The storage that all classes use together, and the limit on it. */
+export interface StorageUsage {
+  readonly bytes: number
+  readonly bytesMax: number
+}
+
+/**
+ * The store's calls for the limit on total storage. These calls reject with 'storage-limit' if they would leave the
+ * total above it: `createClass`, `saveLesson`, `putWork` with a quota, and `updateBody` with `isLimited`.
+ */
+export interface UsageStore {
+  readUsage(): Promise<StorageUsage>
+  /** Sets the limit for all servers on this store. Null restores the default. */
+  setStorageLimit(bytesMax: number | null): Promise<void>
+}
+
 /** A class as an operator sees it. Times are Unix ms. */
 export interface ClassListing extends Pick<RetentionState, 'usedAtMs' | 'binnedAtMs'> {
   readonly classId: string
@@ -288,6 +305,8 @@ export interface ClassListing extends Pick<RetentionState, 'usedAtMs' | 'binnedA
   readonly bodyJson: string
   /** The number of worksheets and homework rounds that have been submitted. */
   readonly submissions: number
+  /** The storage that the class counts towards the limit on the total. */
+  readonly bytes: number
 }
 
 /**
@@ -323,7 +342,8 @@ export interface OperatorStore {
  * `findOwner`, `listOwned` and `ping` are exempt from that order: they may overtake other calls. Text outside JSON that
  * contains NUL or a lone surrogate is never found, and writing it rejects with 'storage-refused'.
  */
-export interface Store extends RetentionStore, WorkStore, ResultStore, StoryStore, LessonStore, OperatorStore {
+export interface Store
+  extends RetentionStore, WorkStore, ResultStore, StoryStore, LessonStore, UsageStore, OperatorStore {
   /**
    * Creates an open class with epoch 1, owned by `processId` if given. Rejects with 'class-taken' if a class with this
    * id exists, even a closed one.
@@ -354,7 +374,7 @@ export interface Store extends RetentionStore, WorkStore, ResultStore, StoryStor
   /**
    * Replaces the body of a class. Also allowed on a closed class, so that names can be removed later. If `usedAtMs` is
    * given, records it as the time of last use. Rejects with 'has-submissions', and changes nothing, if any student has
-   * submitted one of `withdrawnItems`.
+   * submitted one of `withdrawnItems`. With `isLimited`, the limit on total storage applies.
    */
   updateBody(
     classId: string,
@@ -362,6 +382,7 @@ export interface Store extends RetentionStore, WorkStore, ResultStore, StoryStor
     body: JsonValue,
     usedAtMs?: number,
     withdrawnItems?: readonly string[],
+    isLimited?: boolean,
   ): Promise<void>
   /**
    * Atomically replaces the body of the class and the bodies of the given records, also on a closed class. A null

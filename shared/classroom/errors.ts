@@ -28,6 +28,7 @@ export type ServerError =
   | { code: 'storage-unavailable' }
   | { code: 'storage-overloaded' }
   | { code: 'storage-refused' }
+  | { code: 'storage-limit-reached' }
   | { code: 'class-moved' }
   | { code: 'class-quota-exceeded'; maxMb: number }
   | { code: 'plan-quota-exceeded'; maxMb: number }
@@ -199,6 +200,7 @@ type ServerNotice =
   | { code: 'resumed-after-interruption' }
   | { code: 'round-closed-by-bug'; round: number; time: string }
   | { code: 'round-closed-by-update'; round: number; time: string }
+  | { code: 'storage-limit-near' }
   | { code: 'class-quota-low'; maxMb: number }
   | { code: 'other-instructor-page-closed' }
   | { code: 'other-seat-page-closed' }

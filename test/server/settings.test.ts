@@ -15,6 +15,8 @@ test.for<[NodeJS.ProcessEnv, RegExp]>([
   [{ TRUSTED_PROXIES: 'my proxy' }, /^TRUSTED_PROXIES must be addresses, .*, not "my proxy"\.$/],
   [{ KEEP_DAYS: '0' }, /^KEEP_DAYS must be a whole number of days from 1 to 3650, not "0"\.$/],
   [{ KEEP_DAYS: '1e2' }, /^KEEP_DAYS must be .*, not "1e2"\.$/],
+  [{ STORAGE_MAX_MB: '5GB' }, /^STORAGE_MAX_MB must be a whole number of megabytes, such as 5000, not "5GB"\.$/],
+  [{ STORAGE_MAX_MB: '0' }, /^STORAGE_MAX_MB must be .*, not "0"\.$/],
   [{ REDIS_URL: 'http://:hunter2@host' }, /^REDIS_URL must read redis:.*$/],
   [{ REDIS_URL: 'redis://:hunter2@host:port' }, /^REDIS_URL must read redis:.*$/],
   [{ DATABASE_URL: '' }, /^REDIS_URL needs DATABASE_URL.*$/],

@@ -1,20 +1,18 @@
 import { byteLength } from '#platform'
 import type { RecordingEntry } from '#shared/recording/format.ts'
 import type { ServerError, ServerReason } from '#shared/wire/errors.ts'
+import { MB, ROW_BYTES } from '../../store/limits.ts'
 import type { NewRecord } from '../../store/types.ts'
 
-const MB = 1_000_000
 /** Default storage quota of a class. 300 students use up to 15 MB in a round, and 30 MB in a challenge. */
 const CLASS_BYTES_MAX = 1_000 * MB
-/** Fraction of the quota at which the instructor is warned. */
-const WARNING_SHARE = 0.8
+/** Fraction of a storage limit at which instructors are warned. */
+export const WARNING_SHARE = 0.8
 /**
  * Part of the quota available for fault plans, which are large and are written once per cluster. It allows about 60
  * plan changes in the largest class.
  */
 const PLANS_BYTES_MAX = 10 * MB
-/** Storage overhead of a log record: its other columns and its entries in three indexes. */
-const ROW_BYTES = 100
 /**
  * Storage that a cluster's finished round needs outside the log: `HEADER_BYTES` for its recording header, plus
  * `STORED_FACT_BYTES` for each compressed fact.

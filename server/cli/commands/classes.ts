@@ -10,6 +10,7 @@ import { deleteClassAsOperator } from '../../ownership/retention.ts'
 import { inspectData } from '../../store/backup/backup.ts'
 import { describeLocation } from '../../store/location.ts'
 import type { DataLocation } from '../../store/location.ts'
+import { MB } from '../../store/limits.ts'
 import { SCHEMA_VERSION } from '../../store/migrations.ts'
 import { openPostgresStore } from '../../store/postgres.ts'
 import { openSqliteStore } from '../../store/sqlite.ts'
@@ -90,6 +91,8 @@ function readBody({ bodyJson }: ClassListing): z.infer<typeof bodySchema> | null
 
 const formatDate = (ms: number | null): string => (ms === null ? '-' : new Date(ms).toISOString().slice(0, 10))
 
+const formatMb = (bytes: number): string => (bytes / MB).toFixed(1)
+
 function describeState(listing: ClassListing, phase: string | undefined): string {
   if (listing.binnedAtMs !== null) return 'expired'
   if (listing.closedAtMs !== null || phase === 'closed') return 'closed'
@@ -106,10 +109,14 @@ function formatClasses(listings: readonly ClassListing[]): string[] {
       formatDate(listing.usedAtMs),
       String(body?.students.length ?? 0),
       String(listing.submissions),
+      formatMb(listing.bytes),
       describeState(listing, body?.phase),
     ]
   })
-  return formatTable([['Code', 'Title', 'Opened', 'Last used', 'Students', 'Submissions', 'State'], ...rows], [4, 5])
+  return formatTable(
+    [['Code', 'Title', 'Opened', 'Last used', 'Students', 'Submissions', 'MB', 'State'], ...rows],
+    [4, 5, 6],
+  )
 }
 
 /** Opens existing data beside any server that uses it, and runs `work`. */
@@ -157,9 +164,12 @@ function parseCodeArgument(text: string): string {
 
 async function listClasses(location: DataLocation): Promise<CommandResult> {
   const place = describeLocation(location)
-  const listings = await attempt(`use ${place}`, () => withStore(location, store => store.listClasses()))
+  const [listings, { bytes, bytesMax }] = await attempt(`use ${place}`, () =>
+    withStore(location, store => Promise.all([store.listClasses(), store.readUsage()])),
+  )
   const total = `${formatCount(listings.length, 'class', 'classes')} in ${place}.`
-  return { lines: listings.length === 0 ? [total] : [...formatClasses(listings), '', total], status: 0 }
+  const usage = `Storage: ${formatMb(bytes)} of ${Math.floor(bytesMax / MB)} MB.`
+  return { lines: listings.length === 0 ? [total] : [...formatClasses(listings), '', total, usage], status: 0 }
 }
 
 /** Applies `change`, which returns the lines to print. Throws `UsageError` for an unknown class or unusable data. */

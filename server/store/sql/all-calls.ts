@@ -1,7 +1,7 @@
-import type { StoreCallName, ClassRowText, RecordingText, ShareRow, StoredRecordText } from '../calls.ts'
-import { RECORDINGS_PER_DELETE, RECORDS_PER_DELETE } from '../limits.ts'
+import type { StoreCall, StoreCallName, ClassRowText, RecordingText, ShareRow, StoredRecordText } from '../calls.ts'
+import { RECORDINGS_PER_DELETE, RECORDS_PER_DELETE, ROW_BYTES } from '../limits.ts'
 import { storeErrors, findDuplicateInput } from '../errors.ts'
-import type { ClassOwner, KeyGuard, RawRecord } from '../types.ts'
+import type { ClassOwner, RawRecord } from '../types.ts'
 import { requireKey, requireOpenClass, requireOwner } from './fence.ts'
 import { lessonCalls } from './lessons.ts'
 import { operatorCalls } from './operator.ts'
@@ -10,6 +10,7 @@ import { SELECT_CLASS, retentionCalls } from './retention.ts'
 import { queryAll, executeWrite, queryOne, withStorableText } from './sql-program.ts'
 import type { SqlCallsOf, SqlProgram, SqlValue } from './sql-program.ts'
 import { storyCalls } from './stories.ts'
+import { ADD_USAGE, usageCalls, withUsageCount } from './usage.ts'
 import { deleteOneStudentsWork, workCalls } from './work.ts'
 
 const SELECT_OWNER =
@@ -19,13 +20,6 @@ const SELECT_RECORDING =
   'SELECT recording_id AS "recordingId", class_id AS "classId", round, cluster, header, started_at_ms AS "startedAtMs" FROM recordings'
 const SELECT_SHARE =
   'SELECT share_id AS "shareId", recording_id AS "recordingId", names, until_ms AS "untilMs" FROM shares'
-
-function* lastSeqOf(classId: string): SqlProgram<number> {
-  return (
-    (yield* queryOne<{ seq: number | null }>('SELECT max(seq) AS seq FROM records WHERE class_id = ?', classId))?.seq ??
-    0
-  )
-}
 
 function* incrementEpoch(classId: string, processId: string | null): SqlProgram<{ ownerEpoch: number }> {
   const row = yield* queryOne<{ ownerEpoch: number }>(
@@ -100,6 +94,7 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
   ...resultCalls,
   ...retentionCalls,
   ...storyCalls,
+  ...usageCalls,
   ...workCalls,
   *trimClass(classId, ownerEpoch) {
     yield* requireOwner(classId, ownerEpoch)
@@ -127,7 +122,14 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
   },
   *append(classId, ownerEpoch, firstSeq, records) {
     yield* requireOpenClass(classId, ownerEpoch)
-    const nextSeq = (yield* lastSeqOf(classId)) + 1
+    // One statement counts the records and finds the end of the log, which saves every input a round trip.
+    const last = yield* queryOne<{ seq: number | null }>(
+      `${ADD_USAGE} RETURNING (SELECT max(seq) FROM records WHERE class_id = ?) AS seq`,
+      classId,
+      records.reduce((sum, { body }) => sum + ROW_BYTES + Buffer.byteLength(body), 0),
+      classId,
+    )
+    const nextSeq = (last?.seq ?? 0) + 1
     if (firstSeq !== nextSeq) throw storeErrors.sequenceGap(classId, firstSeq, nextSeq)
     const repeated = findDuplicateInput(records)
     if (repeated !== null) throw storeErrors.duplicateInput(classId, repeated.author ?? '', repeated.clientSeq ?? 0)
@@ -172,7 +174,8 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
     if (ownerEpoch !== null) yield* requireOwner(classId, ownerEpoch)
     if ((yield* queryOne('SELECT 1 FROM classes WHERE class_id = ?', classId)) === null)
       throw storeErrors.unknownClass(classId)
-    return yield* lastSeqOf(classId)
+    const sql = 'SELECT max(seq) AS seq FROM records WHERE class_id = ?'
+    return (yield* queryOne<{ seq: number | null }>(sql, classId))?.seq ?? 0
   },
   *logAgeMs(classId) {
     const sql = 'SELECT now_ms() - stored_at_ms AS "ageMs" FROM records WHERE class_id = ? ORDER BY seq DESC LIMIT 1'
@@ -268,15 +271,8 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
 }
 
 /** Returns the SQL program (a generator of statements) that executes a store call. */
-export function* sqlProgramOf({
-  name,
-  args,
-  guard,
-}: {
-  readonly name: StoreCallName
-  readonly args: readonly unknown[]
-  readonly guard?: KeyGuard
-}): SqlProgram<unknown> {
-  if (guard !== undefined) yield* requireKey(guard)
-  return yield* withStorableText((sqlCalls[name] as (...values: readonly unknown[]) => SqlProgram<unknown>)(...args))
+export function* sqlProgramOf(call: StoreCall): SqlProgram<unknown> {
+  if (call.guard !== undefined) yield* requireKey(call.guard)
+  const program = (sqlCalls[call.name] as (...values: readonly unknown[]) => SqlProgram<unknown>)(...call.args)
+  return yield* withStorableText(withUsageCount(call, program))
 }

@@ -31,7 +31,8 @@ export const operatorCalls: SqlCallsOf<keyof OperatorStore> = {
     queryAll<ClassListing>(
       `SELECT class_id AS "classId", created_at_ms AS "createdAtMs", used_at_ms AS "usedAtMs",
         closed_at_ms AS "closedAtMs", binned_at_ms AS "binnedAtMs", body AS "bodyJson",
-        (SELECT count(*) FROM work WHERE work.class_id = classes.class_id AND handed_in > 0) AS submissions
+        (SELECT count(*) FROM work WHERE work.class_id = classes.class_id AND handed_in > 0) AS submissions,
+        COALESCE((SELECT bytes FROM storage_usage WHERE storage_usage.class_id = classes.class_id), 0) AS bytes
       FROM classes WHERE ${NOT_DELETED} ORDER BY created_at_ms, class_id`,
     ),
   *replaceKeys(classId, instructorSecretHash, keys) {

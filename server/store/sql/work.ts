@@ -4,6 +4,7 @@ import type { HistoryRow, WorkFence, WorkHead, WorkRow, WorkStore } from '../wor
 import { requireOwner } from './fence.ts'
 import { queryAll, executeWrite, queryOne } from './sql-program.ts'
 import type { SqlCallsOf, SqlProgram } from './sql-program.ts'
+import { countChange } from './usage.ts'
 
 const HEAD_COLUMNS = 'student, item, version, bytes, handed_in AS "handedIn", head'
 const OF_ITEM = 'class_id = ? AND student = ? AND item = ?'
@@ -12,9 +13,12 @@ const OF_ITEM = 'class_id = ? AND student = ? AND item = ?'
 export function* deleteOneStudentsWork(classId: string, retainedIds: readonly string[]): SqlProgram<boolean> {
   const writers = yield* queryAll<{ student: string }>('SELECT DISTINCT student FROM work WHERE class_id = ?', classId)
   const removed = writers.find(({ student }) => !retainedIds.includes(student))
-  if (removed !== undefined)
-    yield* queryAll('DELETE FROM work WHERE class_id = ? AND student = ?', classId, removed.student)
-  return removed !== undefined
+  if (removed === undefined) return false
+  yield* countChange(
+    { classId, tables: ['work', 'submissions'], where: ['student = ?', removed.student] },
+    queryAll('DELETE FROM work WHERE class_id = ? AND student = ?', classId, removed.student),
+  )
+  return true
 }
 
 function* requireFence(classId: string, fence: WorkFence): SqlProgram<void> {

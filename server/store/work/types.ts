@@ -55,6 +55,7 @@ export interface WorkStore {
    * - 'stale-owner' if the fence does not hold,
    * - 'work-changed' unless `version` is the stored version plus one,
    * - 'too-many-items' or 'quota-exceeded' if the student would exceed `options.quota`,
+   * - 'storage-limit' if there is a quota, and all classes together would exceed their limit,
    * - 'unknown-class' if the class is in the bin or its body was erased, so that personal data cannot reappear.
    */
   putWork(classId: string, fence: WorkFence, row: WorkRow, usedAtMs: number, options?: WorkWriteOptions): Promise<void>

@@ -138,7 +138,7 @@ describe('netsplit restore', () => {
 describe('netsplit classes without a server', () => {
   test('lists classes, and deletes one only when confirmed', async () => {
     await addClass('a', 'AAAAAA')
-    expect((await run('classes --data a')).out).toMatch(/^AAAAAA +Zebulon +1970-01-01 +- +2 +0 +open$/m)
+    expect((await run('classes --data a')).out).toMatch(/^AAAAAA +Zebulon +1970-01-01 +- +2 +0 +0.2 +open$/m)
     expect(await run('classes delete BBBBBB --yes --data a')).toEqual(refusal(/no class BBBBBB/))
     expect(await run('classes delete AAAAAA --data a')).toEqual(refusal(/--yes/))
     expect((await run('classes delete aaaaaa --yes --data a')).status).toBe(0)

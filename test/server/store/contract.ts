@@ -8,6 +8,7 @@ import { resultContract } from './result-contract.ts'
 import { retentionContract } from './retention-contract.ts'
 import { createModel, nextSeqOf, operation } from './model.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
+import { usageContract } from './usage-contract.ts'
 import { aPiece, workContract } from './work-contract.ts'
 import { propertyRuns } from '../../sample-sizes.ts'
 
@@ -459,6 +460,7 @@ export function storeContract(name: string, make: () => Promise<Store>, selectio
     lessonContract(contractTest, () => store)
     resultContract(contractTest, () => store)
     retentionContract(contractTest, () => store)
+    usageContract(contractTest, () => store)
     workContract(contractTest, () => store)
     if (selection === undefined) {
       isolationContract(() => store)

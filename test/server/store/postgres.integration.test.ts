@@ -28,6 +28,17 @@ describe.skipIf(isMissing('postgres'))('with PostgreSQL', () => {
 
   storeContract('PostgreSQL', () => openPostgresStore({ url }))
 
+  test('admits only as much as fits within the storage limit, although several servers write at once', async () => {
+    const stores = await Promise.all(['A', 'B', 'C'].map(() => openPostgresStore({ url })))
+    for (const store of stores) closeLater(() => store.close())
+    await stores[0]!.createClass(aClass('first'))
+    await stores[0]!.setStorageLimit(10 * (await stores[0]!.readUsage()).bytes)
+    await Promise.allSettled(
+      Array.from({ length: 60 }, (_, index) => stores[index % 3]!.createClass(aClass(`C${index}`))),
+    )
+    expect(await stores[0]!.countClasses()).toBe(10)
+  })
+
   test('groups the calls that arrive during a write into one commit', async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
@@ -179,7 +190,7 @@ describe.skipIf(isMissing('postgres'))('with PostgreSQL', () => {
     await store.createRecording({ recordingId: 'R', classId: 'C', round: 1, cluster: 0, header: { seed: 7 } }, 1)
     await store.close()
     await server.query(
-      'DROP TABLE stories, lessons, results, submissions, work, shares, seen_dates; DROP INDEX classes_open; ALTER TABLE classes DROP COLUMN server_id, DROP COLUMN used_at_ms, DROP COLUMN keep_until_ms, DROP COLUMN binned_at_ms; ALTER TABLE recordings DROP COLUMN started_at_ms; ALTER TABLE records DROP COLUMN stored_at_ms; UPDATE netsplit_schema SET version = 1',
+      'DROP TABLE storage_usage, storage_limit, stories, lessons, results, submissions, work, shares, seen_dates; DROP INDEX classes_open; ALTER TABLE classes DROP COLUMN server_id, DROP COLUMN used_at_ms, DROP COLUMN keep_until_ms, DROP COLUMN binned_at_ms; ALTER TABLE recordings DROP COLUMN started_at_ms; ALTER TABLE records DROP COLUMN stored_at_ms; UPDATE netsplit_schema SET version = 1',
       url,
     )
     const again = await openPostgresStore({ url })
