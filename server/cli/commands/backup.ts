@@ -22,12 +22,12 @@ export const defineBackup: CommandDefinition = (command, finish) =>
 export const defineRestore: CommandDefinition = (command, finish) =>
   command
     .description(
-      'Restores a backup into a folder or database without classes. The server must be stopped. ' +
+      'Restores a backup into a folder or database without classes. The server may be running. ' +
         'A backup of either kind of storage can be restored into the other.',
     )
     .argument('<file>', 'the backup to read', parseBackupPath)
     .addOption(dataOption())
-    .option('--replace', 'replaces existing data, after setting a copy of it aside')
+    .option('--replace', 'replaces existing data, after setting a copy of it aside; stop the server first')
     .addHelpText('after', '\nExit status: 0 the backup was restored, 2 nothing was restored.')
     .action(async (file, { data, replace }) => finish(await runRestore(file, chooseLocation(data), replace === true)))
 

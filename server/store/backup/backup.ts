@@ -17,10 +17,11 @@ import { dirname, join } from 'node:path'
 import { BUSY_TIMEOUT_MS } from '../limits.ts'
 import type { DataLocation } from '../location.ts'
 import { DATA_FILE, isFolderLocked, LOCK_FILE } from '../lock.ts'
+import { SCHEMA_VERSION } from '../migrations.ts'
 import { openPostgresStore } from '../postgres.ts'
 import { readSchemaVersion, withDatabase } from '../sqlite-connection.ts'
 import { createAndLockFolder, hasOrphanedLog } from '../sqlite.ts'
-import { prepareForRestore, sealBackup, syncPath } from './backup-file.ts'
+import { prepareForRestore, sealBackup, syncPath, tablesOfVersion } from './backup-file.ts'
 import type { BackupSummary } from './backup-file.ts'
 import {
   copyFromPostgres,
@@ -32,7 +33,8 @@ import {
 } from './postgres-copy.ts'
 
 const READ_ONLY = { readOnly: true, timeout: BUSY_TIMEOUT_MS }
-const SERVER_IS_RUNNING = 'a server is using it. Stop all servers first; a killed one counts for a few more seconds.'
+const SERVER_HAS_CLASSES =
+  'a server is using it, and it holds classes. Delete them with "netsplit classes delete", or stop all servers and add --replace. A killed server counts for a few more seconds.'
 const NOT_EMPTY = 'it already holds data. With --replace, that data is set aside and replaced.'
 
 /** Returns the schema version of the data (0 if there is none) and whether a server uses it. Migrates nothing. */
@@ -95,8 +97,8 @@ export interface RestoreResult {
 }
 
 /**
- * Restores the backup `file`, which is only read. Refuses while a server runs, and also if the location holds classes
- * and `mayReplace` is false.
+ * Restores the backup `file`, which is only read. Refuses a location that holds classes, unless `mayReplace` is true
+ * and no server runs on it. A server that runs on an empty location loads the classes when somebody asks for them.
  */
 export function restoreBackup(location: DataLocation, file: string, mayReplace: boolean): Promise<RestoreResult> {
   return location.databaseUrl === undefined
@@ -126,8 +128,33 @@ function holdsNoClasses(file: string): boolean {
   }
 }
 
+/** Throws if a server runs on tables that differ from this program's. They cannot be migrated under it. */
+async function requireSameVersion(location: DataLocation): Promise<void> {
+  const { version, isInUse } = await inspectData(location)
+  if (isInUse && version !== SCHEMA_VERSION) throw new Error('another version of Netsplit is running on it.')
+}
+
+/** Copies the rows of a backup into the data file, in one transaction. A running server has that file open. */
+async function restoreBesideServer(folder: string, file: string): Promise<RestoreResult> {
+  await requireSameVersion({ folder })
+  return withTemporaryFile(join(folder, 'restore.incomplete-'), staged => {
+    const summary = stageBackup(file, staged)
+    withDatabase(join(folder, DATA_FILE), { timeout: BUSY_TIMEOUT_MS }, db => {
+      db.prepare('ATTACH ? AS backup').run(staged)
+      db.exec('PRAGMA synchronous = FULL; BEGIN IMMEDIATE')
+      if (db.prepare('SELECT 1 FROM main.classes').get() !== undefined) throw new Error(SERVER_HAS_CLASSES)
+      // The server has stored its own limit, and does so only as it starts.
+      db.exec('UPDATE backup.storage_limit SET bytes_max = (SELECT bytes_max FROM main.storage_limit)')
+      for (const { name } of tablesOfVersion(SCHEMA_VERSION))
+        db.exec(`DELETE FROM main.${name}; INSERT INTO main.${name} SELECT * FROM backup.${name}`)
+      db.exec('COMMIT')
+    })
+    return { summary, replacedDataPath: null }
+  })
+}
+
 async function restoreFolder(folder: string, file: string, mayReplace: boolean): Promise<RestoreResult> {
-  if (isFolderLocked(folder)) throw new Error(SERVER_IS_RUNNING)
+  if (isFolderLocked(folder)) return restoreBesideServer(folder, file)
   const unlock = createAndLockFolder(folder)
   try {
     return await withTemporaryFile(join(folder, 'restore.incomplete-'), staged => {
@@ -161,13 +188,13 @@ async function restoreFolder(folder: string, file: string, mayReplace: boolean):
 function restoreDatabase(url: string, file: string, mayReplace: boolean): Promise<RestoreResult> {
   return withTemporaryFile(join(tmpdir(), 'netsplit-restore-'), async staged => {
     const summary = stageBackup(file, staged)
-    if (await inTransaction(url, 'READ COMMITTED', hasLiveServer)) throw new Error(SERVER_IS_RUNNING)
+    await requireSameVersion({ folder: '', databaseUrl: url })
     // Opening the store checks the database and creates the tables.
     await (await openPostgresStore({ url })).close()
     return inTransaction(url, 'READ COMMITTED', async client => {
       await lockAllTables(client)
-      if (await hasLiveServer(client)) throw new Error(SERVER_IS_RUNNING)
       const isEmpty = (await client.query('SELECT 1 FROM classes LIMIT 1')).rows.length === 0
+      if (!isEmpty && (await hasLiveServer(client))) throw new Error(SERVER_HAS_CLASSES)
       if (!isEmpty && !mayReplace) throw new Error(NOT_EMPTY)
       const replacedDataPath = isEmpty ? null : `${file}.replaced-${timestamp()}`
       if (replacedDataPath !== null) await writeBackup(replacedDataPath, partial => copyFromPostgres(client, partial))

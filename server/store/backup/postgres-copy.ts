@@ -79,10 +79,12 @@ export async function lockAllTables(client: PostgresClient): Promise<void> {
   await client.query(`LOCK TABLE ${names.join(', ')} IN EXCLUSIVE MODE`)
 }
 
-/** Replaces all rows with those of an SQLite file. Both must have the current schema. */
+/** Replaces all rows with those of an SQLite file, but not the storage limit. Both must have the current schema. */
 export async function copyToPostgres(client: PostgresClient, file: string): Promise<void> {
   const tables = tablesOfVersion(SCHEMA_VERSION)
-  const { rows } = await client.query<{ epoch: number | null }>('SELECT max(owner_epoch) AS epoch FROM classes')
+  const { rows } = await client.query<{ epoch: number | null; bytesMax: number | null }>(
+    'SELECT max(owner_epoch) AS epoch, (SELECT bytes_max FROM storage_limit) AS "bytesMax" FROM classes',
+  )
   for (const { name } of tables.toReversed()) await client.query(`DELETE FROM ${name}`)
   const db = new DatabaseSync(file, { readOnly: true })
   try {
@@ -103,6 +105,7 @@ export async function copyToPostgres(client: PostgresClient, file: string): Prom
   } finally {
     db.close()
   }
+  await client.query('UPDATE storage_limit SET bytes_max = $1', [rows[0]?.bytesMax ?? null])
   // A suspended server has lost its lock, but may wake up. None of its epochs may match a restored class.
   await client.query('UPDATE classes SET owner_epoch = owner_epoch + $1', [rows[0]?.epoch ?? 0])
 }

@@ -167,6 +167,29 @@ describe.for([
   )
 })
 
+describe.for(['SQLite', 'PostgreSQL'] as const)("a laptop's backup, restored beside an empty server on %s", kind => {
+  test.skipIf(kind === 'PostgreSQL' && !hasPostgres)(
+    "is served at once with its keys and personal links, within the server's own storage limit",
+    async () => {
+      const laptop = await emptyPlace('SQLite')
+      const old = await startTestServer({ folder: laptop.NETSPLIT_DATA })
+      currentUrl = old.url
+      const { code, secret, ana } = await createClassWithListedAna(old.url).finally(() => old.stop())
+      await run(laptop, 'backup saved')
+
+      const place = await emptyPlace(kind)
+      const { url } = await programs.serve({ ...place, STORAGE_MAX_MB: '70' })
+      expect(await run(place, 'restore saved')).toMatchObject({ status: 0, err: '' })
+      const instructor = await joinAt(url, code, { role: 'instructor', secret })
+      const student = await joinAt(url, code, { role: 'student', name: '', token: ana.token })
+      expect(await student.first('welcome')).toMatchObject({ isListed: true })
+      await startRound(instructor, 3)
+      expect((await run(place, 'classes')).out).toContain('Storage: 0.1 of 70 MB.')
+      expect((await run(place, 'restore saved --replace')).err).toContain('it holds classes')
+    },
+  )
+})
+
 describe.for(['SQLite', 'PostgreSQL'] as const)('netsplit classes beside a server on %s', kind => {
   const isSkipped = kind === 'PostgreSQL' && !hasPostgres
 
@@ -214,7 +237,9 @@ describe.for(['SQLite', 'PostgreSQL'] as const)('netsplit classes beside a serve
     const bystander = await joinAt(url, other.code, { role: 'instructor', secret: other.secret })
     await joinAt(url, doomed.code, { role: 'student', name: 'Quartermain' })
     await startRound(instructor, 3)
-    expect((await run(place, 'classes')).out).toMatch(new RegExp(`^${doomed.code} +Zebulon .* 1 +0 +in a round$`, 'm'))
+    expect((await run(place, 'classes')).out).toMatch(
+      new RegExp(`^${doomed.code} +Zebulon .* 1 +0 +0.1 +in a round$`, 'm'),
+    )
 
     expect((await run(place, `classes delete ${doomed.code} --yes`)).status).toBe(0)
     await until('the connection to close', () => instructor.closed)

@@ -97,7 +97,14 @@ describe('restoreBackup', () => {
     expect(existsSync(log)).toBe(false)
   })
 
-  test('refuses while a server has the folder', async () => {
+  test('refuses to copy into the tables of a running server of another version', async () => {
+    const folder = temporaryFolder()
+    withDatabase(join(folder, DATA_FILE), {}, db => migrate(db, 3))
+    closeLater(lockFolder(folder))
+    await expect(restoreBackup({ folder }, createData().file, false)).rejects.toThrow(/another version/)
+  })
+
+  test('replaces no classes while a server has the folder', async () => {
     const data = createData()
     closeLater(lockFolder(data.folder))
     expect(await inspectData(data)).toMatchObject({ isInUse: true })
