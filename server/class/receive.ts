@@ -1,4 +1,3 @@
-import { missions } from '#platform'
 import { chooseTable, seatOf } from '#shared/classroom/seats.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
@@ -135,7 +134,7 @@ export async function handleMessage(
 async function changeTable(session: ReceiveContext, id: string, number: number | null): Promise<ServerError | null> {
   if (!(await session.rateLimits.takeTableChange(id))) return { code: 'too-many-requests' }
   const table = number === null ? undefined : { number, enteredAtMs: session.recordStore.wallMs() }
-  const result = await session.recordStore.changeInBatch('table', record => chooseTable(missions, record, id, table))
+  const result = await session.recordStore.changeInBatch('table', record => chooseTable(record, id, table))
   if (!result.ok) return result.reason
   session.changed('soon')
   return null

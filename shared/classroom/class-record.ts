@@ -167,6 +167,8 @@ export interface RoundSetup {
 export interface SeatedCluster {
   name: string
   seats: readonly (string | null)[]
+  /** The students whom an instructor has moved here. They cannot leave by entering a table number. */
+  placedIds?: readonly string[]
 }
 
 /**

@@ -86,6 +86,7 @@ export type ServerError =
   | { code: 'clusters-not-formed' }
   | { code: 'not-seated' }
   | { code: 'table-locked' }
+  | { code: 'seat-assigned' }
   // Setting up a round
   | { code: 'mission-not-found' }
   | { code: 'mission-locked' }

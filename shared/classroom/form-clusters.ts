@@ -1,5 +1,5 @@
-// Distributes students over clusters. Neighbours, who entered the same table number, are placed first and together.
-// Everybody else fills the remaining seats evenly. Students keep their seats unless a table needs them to move.
+// Distributes students over clusters. Whoever has a seat keeps it. Of the others, neighbours, who entered the same table
+// number, are placed first and together. Everybody else fills the remaining seats evenly.
 
 import { groupBy } from '../util/group-by.ts'
 import type { SeatedCluster } from './class-record.ts'
@@ -14,16 +14,14 @@ interface Draft extends SeatedCluster {
   members: string[]
 }
 
-/** The cluster in which each student sat before. */
-type Origins = ReadonlyMap<string | null, Draft>
-
 /**
  * Distributes students over clusters of `size`, with bots in the remaining seats. Returns null if they do not fit into
  * `CLUSTERS_MAX` clusters.
  *
- * - A table plays in one cluster, or is split evenly over as few as possible. Small tables may share a cluster. One
- *   that fits nowhere gets a new cluster. Only if the class can have no more are its students seated one by one.
- * - Students keep their seats from `before` if the size is unchanged, except to join a table or to make room for one.
+ * - Students keep their seats from `before` if the size is unchanged. No table number moves them.
+ * - A student whose table has a cluster already takes a free seat there.
+ * - Any other table plays in one cluster, or is split evenly over as few as possible. Small tables may share a cluster.
+ *   One that fits nowhere gets a new cluster. Only if the class can have no more are its students seated one by one.
  * - The others go to the cluster with the fewest students.
  */
 export function formClusters(
@@ -42,31 +40,27 @@ export function formClusters(
   let drafts = before
     .filter(({ seats }) => seats.length === size && seats.some(student => student !== null && unassigned.has(student)))
     .map((cluster): Draft => ({ ...cluster, members: [] }))
-  const origins: Origins = new Map(drafts.flatMap(draft => draft.seats.map(student => [student, draft])))
+  for (const draft of drafts)
+    assign(
+      draft,
+      draft.seats.flatMap(id => (id !== null && unassigned.has(id) ? [id] : [])),
+    )
+  for (const student of unassigned) {
+    const table = tables.get(student)
+    if (table === undefined) continue
+    const atTable = drafts.find(({ members }) => members.length < size && members.some(id => tables.get(id) === table))
+    if (atTable !== undefined) assign(atTable, [student])
+  }
   drafts = padClusters(drafts, needed, size)
 
-  const scattered: string[][] = []
-  for (const group of groupNeighbours(students, size, tables, origins)) {
-    const [origin, ...others] = new Set(group.map(student => origins.get(student)))
-    if (origin !== undefined && others.length === 0) assign(origin, group)
-    else scattered.push(group)
-  }
   // Worst-fit decreasing, so that tables share a cluster only when every cluster has one.
-  for (const group of scattered.toSorted((a, b) => b.length - a.length)) {
+  for (const group of groupNeighbours([...unassigned], size, tables).toSorted((a, b) => b.length - a.length)) {
     const fits = ({ members }: Draft): boolean => members.length + group.length <= size
     if (drafts.length < CLUSTERS_MAX && !drafts.some(fits)) drafts = padClusters(drafts, drafts.length + 1, size)
-    // On a tie the first candidate wins, which is where most of the group sits already.
-    const candidates = [...group.flatMap(student => origins.get(student) ?? []), ...drafts]
-    const emptiest = candidates.reduce((best, draft) => (draft.members.length < best.members.length ? draft : best))
+    const emptiest = drafts.reduce((best, draft) => (draft.members.length < best.members.length ? draft : best))
     if (fits(emptiest)) assign(emptiest, group)
   }
 
-  for (const student of unassigned) {
-    const origin = origins.get(student)
-    if (origin !== undefined && origin.members.length < size) assign(origin, [student])
-  }
-  const occupied = drafts.filter(({ members }) => members.length > 0)
-  drafts = padClusters(occupied, needed, size)
   const remaining = [...unassigned]
   for (let count = 0; count < size; count++)
     for (const { members } of drafts) if (members.length === count) members.push(...remaining.splice(0, 1))
@@ -81,21 +75,18 @@ function padClusters(drafts: readonly Draft[], count: number, size: number): Dra
 }
 
 /** Returns the groups of two to `size` neighbours who are to play together. */
-function groupNeighbours(students: readonly string[], size: number, tables: Tables, origins: Origins): string[][] {
+function groupNeighbours(students: readonly string[], size: number, tables: Tables): string[][] {
   return [...groupBy(students, student => tables.get(student))].flatMap(([table, neighbours]) => {
     if (table === undefined || neighbours.length < 2) return []
-    // In this order, a table that is already split evenly is split in the same way again.
-    const byOrigin = [...groupBy(neighbours, student => origins.get(student)).values()]
-    const remaining = byOrigin.toSorted((a, b) => b.length - a.length).flat()
     const groups: string[][] = []
     for (let count = Math.ceil(neighbours.length / size); count > 0; count--)
-      groups.push(remaining.splice(0, Math.ceil(remaining.length / count)))
+      groups.push(neighbours.splice(0, Math.ceil(neighbours.length / count)))
     return groups
   })
 }
 
 /** Leaves the members who sat in the cluster before in their seats, and gives the others the first free ones. */
-function seatMembers({ name, seats, members }: Draft): SeatedCluster {
+function seatMembers({ members, seats, ...cluster }: Draft): SeatedCluster {
   const arriving = members.filter(student => !seats.includes(student))
-  return { name, seats: seats.map(occupant => members.find(id => id === occupant) ?? arriving.shift() ?? null) }
+  return { ...cluster, seats: seats.map(occupant => members.find(id => id === occupant) ?? arriving.shift() ?? null) }
 }

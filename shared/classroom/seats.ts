@@ -4,10 +4,8 @@
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RosterEntry, SeatedCluster, Student } from './class-record.ts'
 import { formClusters } from './form-clusters.ts'
-import { STUDENTS_MAX } from './limits.ts'
+import { CLUSTERS_MAX, STUDENTS_MAX } from './limits.ts'
 import { clearTables, tablesOf } from './tables.ts'
-import { findStartPosition } from '../sim/model/start-position.ts'
-import type { MissionsById } from '../sim/model/missions-by-id.ts'
 import { recordSeating } from './seatings.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { NodeId } from '../sim/model/types.ts'
@@ -51,16 +49,19 @@ export function findFreeSeat({ clusters }: ClassRecord): SeatLocation | null {
   return seat < 0 ? null : { cluster, seat }
 }
 
-/** Picks a bot's seat in a cluster with somebody from the student's table. Returns null if there is none. */
+/** Picks a bot's seat in a cluster with somebody else from the student's table. Null if they sit in one, or none is free. */
 function findSeatAtTable(record: ClassRecord, student: string): SeatLocation | null {
   const tables = tablesOf(record)
   if (!tables.has(student)) return null
-  const cluster = record.clusters.findIndex(
-    ({ seats }) => seats.includes(null) && seats.some(id => id !== null && tables.get(id) === tables.get(student)),
-  )
+  const isNeighbour = (id: string | null): boolean => id !== student && tables.get(id ?? '') === tables.get(student)
+  if (clusterOf(record, student)?.seats.some(isNeighbour) === true) return null
+  const cluster = record.clusters.findIndex(({ seats }) => seats.includes(null) && seats.some(isNeighbour))
   const seat = record.clusters[cluster]?.seats.indexOf(null)
   return seat === undefined ? null : { cluster, seat }
 }
+
+const clusterOf = (record: ClassRecord, student: string): SeatedCluster | undefined =>
+  record.clusters[seatOf(record, student)?.cluster ?? -1]
 
 /** Returns the connected students who have no seat although clusters have been formed, in roster order. */
 export function findWaitingStudents(record: ClassRecord, connectedIds: ReadonlySet<string>): RosterEntry[] {
@@ -80,69 +81,55 @@ export function withSeat(record: ClassRecord, location: SeatLocation, student: s
   })
 }
 
-/**
- * Seats a student who has no seat, or returns null if there is no room. During a briefing, adds a cluster if all are
- * full, and makes room at the student's table.
- */
-function trySeat(record: ClassRecord, student: string): ClassRecord | null {
-  const free = findSeatAtTable(record, student) ?? findFreeSeat(record)
-  if (record.phase === 'briefing' && (free === null || tablesOf(record).has(student))) return regroup(record, student)
-  return free === null ? null : withSeat(record, free, student)
-}
-
-/** Forms the clusters again from the seated students and `student`. Returns null if there is no room. */
-function regroup(record: ClassRecord, student: string): ClassRecord | null {
-  const students = new Set([...record.clusters.flatMap(({ seats }) => seats.filter(id => id !== null)), student])
-  const clusters = formClusters([...students], record.setup.clusterSize, record.clusters, tablesOf(record))
-  return clusters === null ? null : { ...record, clusters }
+/** Drops the clusters that have no student, unless all are empty, or a round or its debrief refers to them. */
+export function withoutEmptyClusters(record: ClassRecord): ClassRecord {
+  if (record.phase !== 'lobby' && record.phase !== 'briefing') return record
+  const clusters = record.clusters.filter(({ seats }) => seats.some(id => id !== null))
+  return clusters.length === 0 ? record : { ...record, clusters }
 }
 
 /**
- * Sets a student's table, or clears it if `table` is undefined, and seats them with their neighbours at once. Fails
- * outside the lobby and the briefing: during a round and its debrief, the seats say who played which node.
+ * Sets a student's table, or clears it if `table` is undefined. Once clusters exist, that moves nobody else: the student
+ * gets a free seat beside a neighbour, or stays. Fails for a student whom an instructor has placed, and outside the
+ * lobby and the briefing: during a round and its debrief, the seats say who played which node.
  */
-export function chooseTable(
-  missions: MissionsById,
-  record: ClassRecord,
-  student: string,
-  table: Student['table'],
-): ClassChange {
+export function chooseTable(record: ClassRecord, student: string, table: Student['table']): ClassChange {
   if (record.phase !== 'lobby' && record.phase !== 'briefing') return rejectChange({ code: 'table-locked' })
   if (!record.students.some(({ id }) => id === student)) return rejectChange({ code: 'student-not-found' })
-  const updated =
-    table === undefined
-      ? clearTables(record, ({ id }) => id === student)
-      : { ...record, students: record.students.map(entry => (entry.id === student ? { ...entry, table } : entry)) }
-  const regrouped = record.clusters.length === 0 ? null : regroup(updated, student)
-  if (regrouped === null) return acceptChange(updated)
-  const preferred = findStartPosition(missions[record.setup.missionId], record.setup.position)?.seats ?? []
-  // A cluster that is not affected stays as the instructor may have arranged it.
-  const earlier = new Set(record.clusters.map(({ seats }) => seats.join()))
-  const clusters = regrouped.clusters.map(cluster =>
-    earlier.has(cluster.seats.join()) ? cluster : moveToPreferredSeats(cluster, preferred),
+  if (table === undefined) return acceptChange(clearTables(record, ({ id }) => id === student))
+  if (clusterOf(record, student)?.placedIds?.includes(student) === true) return rejectChange({ code: 'seat-assigned' })
+  const students = record.students.map(entry => (entry.id === student ? { ...entry, table } : entry))
+  const updated = { ...record, students }
+  const [from, to] = [seatOf(updated, student), findSeatAtTable(updated, student)]
+  if (to === null) return acceptChange(updated)
+  return acceptChange(
+    withoutEmptyClusters(withSeat(from === null ? updated : withSeat(updated, from, null), to, student)),
   )
-  return acceptChange({ ...regrouped, clusters })
 }
 
 /** Returns whether a briefing has as many clusters as a class can have, and all of them are full. */
 export const isBriefingFull = (record: ClassRecord): boolean =>
-  record.phase === 'briefing' && trySeat(record, '') === null
+  record.phase === 'briefing' && record.clusters.length >= CLUSTERS_MAX && findFreeSeat(record) === null
 
 /**
- * Gives a student a bot's seat. Does nothing if the student has a seat, or has to wait for the next briefing. Fails if
- * the student is not on the roster, or if the briefing is full.
+ * Gives a student a bot's seat, at their table if possible. A briefing adds a cluster if all are full. Does nothing if
+ * the student has a seat, or has to wait for the next briefing. Fails if the student is not on the roster, or if the
+ * briefing is full.
  */
 export function takeSeat(record: ClassRecord, student: string): ClassChange {
   if (!record.students.some(entry => entry.id === student)) return rejectChange({ code: 'student-not-found' })
   if (record.clusters.length === 0 || seatOf(record, student) !== null) return acceptChange(record)
-  const updated = trySeat(record, student)
-  if (updated !== null) return acceptChange(updated)
-  return record.phase === 'briefing' ? rejectChange({ code: 'no-free-seat' }) : acceptChange(record)
+  const free = findSeatAtTable(record, student) ?? findFreeSeat(record)
+  if (free !== null) return acceptChange(withSeat(record, free, student))
+  if (record.phase !== 'briefing') return acceptChange(record)
+  const seated = record.clusters.flatMap(({ seats }) => seats.filter(id => id !== null))
+  const clusters = formClusters([...seated, student], record.setup.clusterSize, record.clusters)
+  return clusters === null ? rejectChange({ code: 'no-free-seat' }) : acceptChange({ ...record, clusters })
 }
 
 /**
- * Moves a student to another seat, swapping with its occupant. Whoever changes cluster loses their table number, or the
- * next briefing would move them back.
+ * Moves a student to another seat, swapping with its occupant. Neither can undo that with a table number, and whoever
+ * changes cluster loses theirs.
  */
 export function moveStudent(record: ClassRecord, student: string, to: SeatLocation): ClassChange {
   if (record.clusters.length === 0) return rejectChange({ code: 'clusters-not-formed' })
@@ -153,7 +140,14 @@ export function moveStudent(record: ClassRecord, student: string, to: SeatLocati
   if (from === null && !record.students.some(entry => entry.id === student))
     return rejectChange({ code: 'student-not-found' })
   if (occupant === student) return acceptChange(record)
-  const moved = withSeat(from === null ? record : withSeat(record, from, occupant), to, student)
+  const swapped = withSeat(from === null ? record : withSeat(record, from, occupant), to, student)
+  const clusters = swapped.clusters.map(cluster => {
+    const isPlaced = (id: string): boolean =>
+      id === student || id === occupant || cluster.placedIds?.includes(id) === true
+    const placedIds = cluster.seats.filter(id => id !== null).filter(isPlaced)
+    return placedIds.length === 0 ? cluster : { ...cluster, placedIds }
+  })
+  const moved = { ...swapped, clusters }
   if (from?.cluster === to.cluster) return acceptChange(moved)
   return acceptChange(clearTables(moved, ({ id }) => id === student || id === occupant))
 }
@@ -162,7 +156,10 @@ export function moveStudent(record: ClassRecord, student: string, to: SeatLocati
  * Moves a cluster's students to the nodes in `preferred`, which is in order of preference. With n students, the first n
  * of those nodes are filled. A student who is already at one of them stays there.
  */
-export function moveToPreferredSeats({ name, seats }: SeatedCluster, preferred: readonly NodeId[]): SeatedCluster {
+export function moveToPreferredSeats(
+  { seats, ...cluster }: SeatedCluster,
+  preferred: readonly NodeId[],
+): SeatedCluster {
   const wanted = preferred
     .slice(0, seats.filter(occupant => occupant !== null).length)
     .map(node => NODE_IDS.indexOf(node))
@@ -173,5 +170,5 @@ export function moveToPreferredSeats({ name, seats }: SeatedCluster, preferred: 
     moved[seat] = moved[from] ?? null
     moved[from] = null
   }
-  return { name, seats: moved }
+  return { ...cluster, seats: moved }
 }

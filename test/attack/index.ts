@@ -54,6 +54,7 @@ import { clearClaim, mergedClaim } from './cases/work/merged-claim.ts'
 import { replacedToken } from './cases/work/replaced-token.ts'
 import { sharedQuota } from './cases/work/shared-quota.ts'
 import { unpromptedActions } from './cases/work/unprompted-actions.ts'
+import { tableNumber } from './cases/seats/table-number.ts'
 import { takenSeat } from './cases/seats/taken-seat.ts'
 import { lateJoin } from './cases/seats/late-join.ts'
 import { sharedTraitor } from './cases/leaks/shared-traitor.ts'
@@ -111,6 +112,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'data-files': dataFiles,
   'pushed-out': pushedOut,
   'taken-seat': takenSeat,
+  'table-number': tableNumber,
   'late-join': lateJoin,
   'slipping-back': rejoinRace,
   'seat-link': seatLink,

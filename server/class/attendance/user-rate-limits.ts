@@ -8,7 +8,7 @@ type Rate = readonly [burst: number, perSecond: number]
 const MESSAGE_RATES: { readonly [Role in Identity['role']]: Rate } = { student: [60, 20], instructor: [120, 30] }
 /** Rate limit for opening the instructor view, which is expensive because each new view receives the whole round. */
 const VIEW_OPENINGS = { points: 30, windowS: 60 }
-/** Rate limit for a student's changes of table. Each one rewrites the class record, and may move other students. */
+/** Rate limit for a student's changes of table. Each one rewrites the class record. */
 const TABLE_CHANGES = { points: 10, windowS: 60 }
 /** Rate limit for a student's attacks on a puzzle, each of which is replayed. A page sends only one. */
 const ATTACKS = { points: 10, windowS: 60 }

@@ -145,7 +145,7 @@ describe("the instructor's lobby", () => {
   })
 
   test('shows the table that a student enters in the lobby or in the briefing', { tags: 'slow' }, async () => {
-    const { view, students, join, command } = await openLobby(9)
+    const { view, students, join, command } = await openLobby(8)
     const { table } = playText
     await expectOk(students[0]!.chooseTable(7))
     await expectOk(students[1]!.chooseTable(8))

@@ -46,7 +46,8 @@ describe('formClusters', { tags: 'slow' }, () => {
   })
 
   test('spreads each table evenly over as few clusters as possible', () => {
-    const property = fc.property(seatings(60), ({ students, tables, size, clusters }) => {
+    const property = fc.property(attendances(60), sizes, ({ students, tables }, size) => {
+      const clusters = formClusters(students, size, [], tables)!
       for (const [table, neighbours] of groupBy(students, id => tables.get(id))) {
         if (table === undefined) continue
         const parts = groupBy(neighbours, id => clusters.find(({ seats }) => seats.includes(id)))
@@ -54,6 +55,16 @@ describe('formClusters', { tags: 'slow' }, () => {
         expect(parts.size).toBe(Math.ceil(neighbours.length / size))
         expect(Math.max(...counts) - Math.min(...counts)).toBeLessThanOrEqual(1)
       }
+    })
+    fc.assert(property, RUNS)
+  })
+
+  test('leaves everybody in their seat, whatever the tables are', () => {
+    const property = fc.property(seatings(60), ({ students, size, before, clusters }) => {
+      for (const { name, seats } of before.filter(cluster => cluster.seats.length === size))
+        for (const [seat, id] of seats.entries())
+          if (id !== null && students.includes(id))
+            expect(clusters.find(cluster => cluster.name === name)?.seats[seat]).toBe(id)
     })
     fc.assert(property, RUNS)
   })
@@ -99,8 +110,8 @@ describe('formClusters', { tags: 'slow' }, () => {
 test.each([
   ['splits a large table evenly', 'abcdef', ['abcd'], [], ['abe', 'cdf']],
   ['adds a cluster for a table that fits nowhere', 'abcdef', ['ab', 'cd', 'ef'], [], ['ab-', 'cd-', 'ef-']],
-  ['moves a student to where most of their table sits', 'abcde', ['ace'], ['abd', 'c-e'], ['-bd', 'cae']],
-  ['drops a cluster that a table has left empty', 'abc', ['abc'], ['ab-', 'c--'], ['abc']],
+  ['gives a new student a free seat at their table', 'abcd', ['ad'], ['ab-', 'c--'], ['abd', 'c--']],
+  ['seats a new student elsewhere if their table is full', 'abcde', ['abce'], ['abc', 'd--'], ['abc', 'de-']],
 ])('formClusters %s', (_, students, tables, before, expected) => {
   const numbers = new Map(tables.flatMap((ids, number) => [...ids].map(id => [id, number] as const)))
   const earlier = before.map(name => ({ name, seats: [...name].map(id => (id === '-' ? null : id)) }))
@@ -131,20 +142,54 @@ describe('tables in a class', () => {
       ),
     )
   const sit = (record: ClassRecord, number: number, ...ids: string[]) =>
-    ids.reduce((next, id) => unwrap(chooseTable(missions, next, id, { number, enteredAtMs: 0 })), record)
+    ids.reduce((next, id) => unwrap(chooseTable(next, id, { number, enteredAtMs: 0 })), record)
 
-  test(
-    'gives full tables a cluster each, in whatever order they enter their numbers in the briefing',
-    { tags: 'slow' },
-    () => {
-      const tableOf = (id: string): number => 1 + Math.floor(Number(id.slice(1)) / 5)
-      const property = fc.property(fc.shuffledSubarray(idsOf(20), { minLength: 20 }), order => {
-        const { clusters } = order.reduce((record, id) => sit(record, tableOf(id), id), brief(lobbyOf(20)))
-        expect(clusters.map(cluster => groupBy(studentsIn(cluster), tableOf).size)).toEqual([1, 1, 1, 1])
-      })
-      fc.assert(property, RUNS)
-    },
-  )
+  const fullTable = ['s0', 's1', 's2', 's3', 's4']
+
+  test('moves nobody for a sixth student at a full table, in this briefing or the next', () => {
+    const briefing = brief(sit(lobbyOf(10), 7, ...fullTable))
+    const entered = sit(briefing, 7, 's5')
+    expect(entered.clusters).toEqual(briefing.clusters)
+    expect(brief(unwrap(startDebrief(play(entered)))).clusters).toEqual(briefing.clusters)
+  })
+
+  test('moves nobody for a student who returns to a full table during the briefing', () => {
+    const briefing = brief(sit(lobbyOf(10), 7, ...fullTable, 's9'), 9)
+    expect(unwrap(takeSeat(briefing, 's9')).clusters[0]).toEqual(briefing.clusters[0])
+  })
+
+  test('gives a student a free seat at their table during the briefing, and drops the cluster that they leave empty', () => {
+    const clusters = [
+      { name: 'first', seats: ['s0', null, null] },
+      { name: 'second', seats: [null, 's1', null] },
+    ]
+    const entered = sit({ ...lobbyOf(2), phase: 'briefing', clusters }, 7, 's1', 's0')
+    expect(entered.clusters).toEqual([{ name: 'second', seats: ['s0', 's1', null] }])
+  })
+
+  test('never moves another student when a number is entered, changed or cleared during the briefing', () => {
+    const changes = fc.array(fc.tuple(fc.constantFrom(...idsOf(12)), fc.option(fc.integer({ min: 1, max: 3 }))))
+    const othersOf = ({ clusters }: ClassRecord, student: string): string[] =>
+      clusters.flatMap(({ name, seats }) =>
+        seats.flatMap((id, seat) => (id && id !== student ? `${id} ${name} ${seat}` : [])),
+      )
+    const property = fc.property(changes, steps => {
+      let record = brief(sit(lobbyOf(12), 1, ...fullTable))
+      for (const [id, number] of steps) {
+        const next = unwrap(chooseTable(record, id, number === null ? undefined : { number, enteredAtMs: 0 }))
+        expect(othersOf(next, id)).toEqual(othersOf(record, id))
+        record = next
+      }
+    })
+    fc.assert(property, RUNS)
+  })
+
+  test("does not let a student undo the instructor's move with a number, in this briefing or the next", () => {
+    const briefing = brief(sit(lobbyOf(7), 1, 's0', 's1', 's2'))
+    const moved = unwrap(moveStudent(briefing, 's0', { cluster: 1, seat: 4 }))
+    for (const record of [moved, brief(unwrap(startDebrief(play(moved))))])
+      expect(() => sit(record, 1, 's0')).toThrow('seat-assigned')
+  })
 
   test("keeps the instructor's move in the next round", () => {
     const briefing = brief(sit(sit(lobbyOf(10), 1, 's0', 's1', 's2'), 2, 's3', 's4', 's5'))
