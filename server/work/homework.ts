@@ -26,10 +26,13 @@ export const newExerciseId = (): string => randomBytes(5).toString('hex')
 
 /**
  * Derives a student's pass for an exercise from their token's hash, which only the server stores. Renewing the token
- * changes the pass.
+ * changes the pass. So does renewing all links of the class, because an instructor's key can fetch every pass.
  */
-export const derivePass = ({ tokenHash }: StoredToken, { id }: Exercise): HomeworkPass =>
-  createHmac('sha256', tokenHash).update(`netsplit homework ${id}`).digest().readUInt32BE()
+export const derivePass = ({ renewals }: ClassRecord, { tokenHash }: StoredToken, { id }: Exercise): HomeworkPass =>
+  createHmac('sha256', tokenHash)
+    .update(`netsplit homework ${id}${renewals === undefined ? '' : ` ${renewals}`}`)
+    .digest()
+    .readUInt32BE()
 
 /** Adds an exercise to the record, or refuses if its settings are not valid for the mission. */
 export function withExercise(record: ClassRecord, id: string, wanted: ExerciseSpec): ClassChange {

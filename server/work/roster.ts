@@ -250,7 +250,7 @@ export class Roster {
     return toCredentials(student, coInstructorKey)
   }
 
-  /** Renews all personal links in one write, and disconnects the pages that the old ones signed in. */
+  /** Applies `renewAllLinks` in one write, and disconnects the pages whose tokens it has ended. */
   async renewAllLinks(context: WorkContext, coInstructorKey: string): Promise<void> {
     const record = await this.change(context, current =>
       acceptChange(renewAllLinks(current, linkHasherOf(coInstructorKey))),

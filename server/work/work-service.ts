@@ -26,6 +26,7 @@ import type {
   WorkItem,
 } from '#shared/wire/work.ts'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
+import { createSliceBreak } from '../infra/time-slices.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
@@ -287,13 +288,18 @@ export class WorkService {
   /**
    * Merges pairs of records that each belong to one student, with all their work. If any pair is invalid, nothing
    * changes. The work moves before the roster changes, so a failure in between loses nothing, and repeating the request
-   * completes it.
+   * completes it. A merge into a typed name signs a further browser in as that student, so it must be the only pair.
    */
   async mergeAll(context: WorkContext, merges: readonly StudentMerge[]): Promise<void> {
     let { record } = context
+    const linkedIds = new Set(record.students.filter(hasPersonalLink).map(({ id }) => id))
+    const yieldIfDue = createSliceBreak()
     for (const merge of merges) {
+      await yieldIfDue()
       const dryRun = applyMerge(context, record, merge)
       if (!dryRun.ok) throw new WorkRefused(UNPROCESSABLE, dryRun.reason)
+      if (merges.length > 1 && !linkedIds.has(merge.into))
+        throw new WorkRefused(UNPROCESSABLE, { code: 'merge-singly' })
       record = dryRun.record
     }
     for (const merge of merges) await this.#merge(context, merge)

@@ -47,6 +47,8 @@ export interface ClassRecord {
   commandedAtMs?: number
   /** Hashes of the co-instructor and projector keys. Absent in an older class until its instructor next joins. */
   keys?: { coInstructorHash: string; projectorHash: string }
+  /** How often all personal links were renewed. Homework passes depend on it. Absent means 0. */
+  renewals?: number
   /** Seatings of the latest rounds, oldest first. Absent in records that predate this field. */
   seatings?: readonly Seating[]
   /** Seatings of the rounds before those, in compact form. */
@@ -125,6 +127,8 @@ export interface RosterEntry {
    * predate this field.
    */
   isLinkUsed?: boolean
+  /** How many browsers merges have signed in as this typed name, its own included. Absent if there is only that one. */
+  browserCount?: number
 }
 
 /** The hash of a token, and the student id with which the token begins. Tokens themselves are never stored. */
@@ -133,7 +137,7 @@ export interface StoredToken {
   tokenHash: string
 }
 
-export interface Student extends RosterEntry, StoredToken {
+export interface Student extends Omit<RosterEntry, 'browserCount'>, StoredToken {
   /** Present if the student joined a game while version 1.1 had closed the list, until the class is opened. */
   isGuest?: true
   /** Derived from `name` by `nameFields`, so that a join need not normalise the roster. Absent in older records. */

@@ -78,6 +78,7 @@ export type ServerError =
   | { code: 'merge-with-self' }
   | { code: 'merge-into-unverified' }
   | { code: 'merge-during-round' }
+  | { code: 'merge-singly' }
   | { code: 'student-not-connected' }
   | { code: 'no-students-connected' }
   | { code: 'student-not-playing' }

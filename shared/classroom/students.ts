@@ -11,7 +11,7 @@ import { cleanListedName, cleanName, NAME_LENGTH_MAX } from './names.ts'
 import { splitCharacters } from './sanitize-text.ts'
 import { reassignSeatings, unseatFromSharedRounds } from './seatings.ts'
 import { isListed, seatOf, takeSeat, withSeat } from './seats.ts'
-import { hasPersonalLink, identityRankOf, withMergedTokens } from './tokens.ts'
+import { hasPersonalLink, identityRankOf, validTokensOf, withMergedTokens } from './tokens.ts'
 
 /** How and when a student with a typed name joined, and who they say they are. */
 export type JoinDetails = Pick<RosterEntry, 'joinedBy' | 'joinedAtMs' | 'claims'>
@@ -232,7 +232,9 @@ export function toRoster(record: ClassRecord, authorIds: ReadonlySet<string>): R
   ])
   return record.students.map(student => {
     const { id, isLinkUsed = authorIds.has(id) || seatedIds.has(id) } = student
-    return { ...toRosterEntry(student), ...(hasPersonalLink(student) && { isLinkUsed }) }
+    if (hasPersonalLink(student)) return { ...toRosterEntry(student), isLinkUsed }
+    const browserCount = validTokensOf(student).length
+    return { ...toRosterEntry(student), ...(browserCount > 1 && { browserCount }) }
   })
 }
 

@@ -66,10 +66,17 @@ export function withCurrentLink(student: Student, hashOf: LinkHasher): Student {
   return { ...student, tokenHash, otherTokens: storedTokensOf(student).slice(-OTHER_TOKENS_MAX) }
 }
 
-/** Renews every personal link of a class. Students without one are unaffected. */
+/**
+ * Ends all access that an instructor's key can give. It renews every personal link and homework pass. A merged typed
+ * name gets a link instead of its tokens, because either side of the merge may be the thief's. Other typed names keep
+ * their one token, which only their own browser has received.
+ */
 export const renewAllLinks = (record: ClassRecord, hashOf: LinkHasher): ClassRecord => ({
   ...record,
-  students: record.students.map(student => (hasPersonalLink(student) ? withRenewedLink(student, hashOf) : student)),
+  renewals: (record.renewals ?? 0) + 1,
+  students: record.students.map(student =>
+    hasPersonalLink(student) || mergedTokensOf(student).length > 0 ? withRenewedLink(student, hashOf) : student,
+  ),
 })
 
 /** Tests whether the student has a personal link of which no use has been recorded. */

@@ -49,7 +49,7 @@ import { draftQuota } from './cases/work/draft-quota.ts'
 import { lockedOut } from './cases/work/locked-out.ts'
 import { othersWork } from './cases/work/others-work.ts'
 import { addressBar } from './cases/leaks/address-bar.ts'
-import { leakedLinks, leakedShare } from './cases/work/leaked-links.ts'
+import { leakedLinks, leakedMerge, leakedShare } from './cases/work/leaked-links.ts'
 import { clearClaim, mergedClaim } from './cases/work/merged-claim.ts'
 import { replacedToken } from './cases/work/replaced-token.ts'
 import { sharedQuota } from './cases/work/shared-quota.ts'
@@ -127,6 +127,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'clear-claim': clearClaim,
   'merged-claim': mergedClaim,
   'leaked-links': leakedLinks,
+  'leaked-merge': leakedMerge,
   'leaked-share': leakedShare,
   'address-bar': addressBar,
   'shared-quota': sharedQuota,

@@ -96,6 +96,7 @@ export function SuggestionTable<Person>({
             : fit === null
               ? texts.noFit
               : texts.fits[fit]}
+          {suggestion.signsIn === true && <b>{texts.signsIn}</b>}
           {holders.map(({ id, name, isLinkUsed }) => (
             <b key={id}>{isLinkUsed === true ? all.linkUsed({ name }) : all.hasWork({ name })}</b>
           ))}

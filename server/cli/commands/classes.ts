@@ -70,7 +70,7 @@ export const defineClasses: CommandDefinition = (command, finish) => {
     })
   classes
     .command('renew-links')
-    .description('Replaces all personal links, and signs out the students who use them. Their work stays.')
+    .description('Replaces all personal links, and signs out their students and all merged names. Their work stays.')
     .addArgument(codeArgument)
     .action(async code => finish(await changeClass(location(), code, store => renewLinks(store, code))))
 }
@@ -200,6 +200,7 @@ async function renewLinks(store: Store, classId: string): Promise<string[]> {
   await store.revokePersonalLinks(classId, hashSecret(newSecret()))
   return [
     `The old personal links of class ${classId} no longer work. All work and grades are kept.`,
+    'Typed names that were merged are signed out too, and now have personal links.',
     'The instructor gets the new links under Manage students, and sends them to the students.',
   ]
 }
@@ -221,5 +222,10 @@ async function replaceKey(store: Store, classId: string, serverUrl: string, isLe
       'To end both kinds of link, repeat new-key with --leaked.',
     ]
   await store.removeSharesOfClass(classId)
-  return [...lines, 'All share links to rounds have ended.', ...(await renewLinks(store, classId))]
+  return [
+    ...lines,
+    'All share links to rounds have ended.',
+    ...(await renewLinks(store, classId)),
+    'The instructor should check there who can join, and remove the names that are not their students.',
+  ]
 }

@@ -52,7 +52,7 @@ export function homeworkRoutes(
     requireRole('student', ({ context: { record }, requester, exercise }): OwnPass => {
       const student = record.students.find(({ id }) => id === requester.id)
       if (student === undefined) throw notInClassError()
-      return { name: student.name, pass: derivePass(student, requireExercise(record, exercise)) }
+      return { name: student.name, pass: derivePass(record, student, requireExercise(record, exercise)) }
     }),
   )
 
@@ -63,7 +63,7 @@ export function homeworkRoutes(
       return Object.fromEntries(
         record.students
           .filter(student => isAdmitted(record, student))
-          .map(student => [student.id, validTokensOf(student).map(token => derivePass(token, exercise))]),
+          .map(student => [student.id, validTokensOf(student).map(token => derivePass(record, token, exercise))]),
       )
     }),
   )

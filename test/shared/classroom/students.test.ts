@@ -168,6 +168,16 @@ describe('tokens', () => {
     expect(renewAllLinks(record, linkOf).students.flatMap(hashesOf)).toEqual(['ana link 1', 'otter', 'fox'])
   })
 
+  test('of merged typed names all give way to a link when all links are renewed', () => {
+    const merged = withStudents(withMergedTokens(student('otter'), student('fox')))
+    expect(renewAllLinks(merged, linkOf).students.flatMap(hashesOf)).toEqual(['otter link 1'])
+  })
+
+  test('of a merged typed name are counted on the roster', () => {
+    const merged = withStudents(withMergedTokens(student('otter'), student('fox')))
+    expect(toRoster(merged, new Set())).toEqual([{ id: 'otter', name: 'otter', browserCount: 2 }])
+  })
+
   test('are not part of the roster that instructors see', () => {
     expect(toRoster(withStudents(ana), new Set())).toEqual([
       { id: 'ana', name: 'ana', listKey: 'a1', isLinkUsed: true },

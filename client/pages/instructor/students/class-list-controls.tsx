@@ -29,7 +29,9 @@ export function ClassListControls(props: RosterProps) {
     <>
       <p>{hasList ? texts.hasList : texts.noList}</p>
       <div class="list-line">
-        {work.students.some(hasPersonalLink) && <LinkButtons {...props} onError={setErrorText} />}
+        {work.students.some(student => hasPersonalLink(student) || student.browserCount !== undefined) && (
+          <LinkButtons {...props} onError={setErrorText} />
+        )}
         <Button kind={hasList ? 'plain' : 'primary'} icon="plus" opensDialog onClick={() => setAdding(true)}>
           {hasList ? texts.list.addMore : texts.list.add}
         </Button>

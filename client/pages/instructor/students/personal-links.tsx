@@ -115,10 +115,14 @@ export function LinkButtons({
   }
   return (
     <>
-      <Button kind="primary" icon="save" onClick={() => void withRows(download)}>
-        {texts.download}
-      </Button>
-      <Button onClick={() => void withRows(setPrintedRows)}>{texts.print}</Button>
+      {work.students.some(hasPersonalLink) && (
+        <>
+          <Button kind="primary" icon="save" onClick={() => void withRows(download)}>
+            {texts.download}
+          </Button>
+          <Button onClick={() => void withRows(setPrintedRows)}>{texts.print}</Button>
+        </>
+      )}
       <Button onClick={() => setConfirming(true)}>{texts.renewAll.button}</Button>
       {printedRows !== null && createPortal(<PrintedLinks title={work.title} rows={printedRows} />, document.body)}
       {isRenewed && <Notice kind="info">{texts.renewAll.done}</Notice>}

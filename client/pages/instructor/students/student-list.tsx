@@ -124,6 +124,7 @@ function LoadedList({
                   {texts.pieces({ count: countPieces(work, ticked) })}
                 </small>
               </header>
+              {only?.browserCount !== undefined && <p>{texts.browsers.note({ count: only.browserCount })}</p>}
               {only && lobby && (
                 <>
                   <RenameForm
@@ -207,6 +208,9 @@ function StudentRows({ students, whereabouts, query, ticked, onToggle }: Student
               <input type="checkbox" checked={ticked.includes(student)} onChange={() => onToggle(student.id)} />
               <b>{hasList ? <StudentName student={student} among={students} /> : <bdi>{student.name}</bdi>}</b>
             </label>
+            {student.browserCount !== undefined && (
+              <small>{texts.browsers.count({ count: student.browserCount })}</small>
+            )}
             <WhereaboutsNote where={whereabouts.get(student.id)} />
           </li>
         ))}
@@ -265,11 +269,10 @@ function MergeStudentsDialog({
 }: RosterProps & { proposed: readonly Merge[]; onClose: () => void }) {
   const [merges, setMerges] = useState(proposed)
   const canSwap = merges.length === 1 && merges.every(({ from, into }) => identityRankOf(from) === identityRankOf(into))
-  // Newest first, because a student may claim an older record that is itself merged into another.
   const request = () =>
     mergeStudents(
       access,
-      merges.toReversed().map(({ from, into }) => ({ from: from.id, into: into.id })),
+      merges.map(({ from, into }) => ({ from: from.id, into: into.id })),
     )
   return (
     <MergeDialog {...{ work, merges, request, refresh, onClose }}>

@@ -2,6 +2,7 @@
 // a name gives at most a suggestion, which takes effect when the instructor confirms it.
 
 import { isListed } from '../../../classroom/seats.ts'
+import { hasPersonalLink } from '../../../classroom/tokens.ts'
 import type { RosterEntry } from '../../../wire/work.ts'
 import { compareNames, NAME_FITS, toComparable } from './name-fit.ts'
 import type { NameFit } from './name-fit.ts'
@@ -22,6 +23,8 @@ export interface Suggestion<Person> {
   fit: NameFit | 'claim' | null
   /** The other students who fit one of the candidates, or who are that person and have work or use their link. */
   competitors: readonly RosterEntry[]
+  /** Present if confirming signs the student's browser in as the candidate, who has no personal link. */
+  signsIn?: true
 }
 
 /** Returns the person to preselect: the only candidate, if no other student fits them. */
@@ -32,7 +35,9 @@ const isExact = (fit: Suggestion<unknown>['fit']): boolean => fit === 'written' 
 
 /** Tests whether a suggestion may be confirmed together with others, without a look at it alone. */
 export const isClear = (suggestion: Suggestion<unknown>): boolean =>
-  preselectedOf(suggestion) !== undefined && (suggestion.fit === 'claim' || isExact(suggestion.fit))
+  preselectedOf(suggestion) !== undefined &&
+  suggestion.signsIn !== true &&
+  (suggestion.fit === 'claim' || isExact(suggestion.fit))
 
 /** Returns a function that finds the people whose names fit a name best. */
 function createNameSearch<Person extends Named>(
@@ -129,7 +134,8 @@ export function suggestMerges(
     .filter(student => !isListed(student))
     .map((student): Omit<Suggestion<RosterEntry>, 'competitors'> => {
       const claimed = students.find(({ id }) => id === student.claims)
-      return { student, ...(claimed === undefined ? search(student.name) : { candidates: [claimed], fit: 'claim' }) }
+      if (claimed === undefined) return { student, ...search(student.name) }
+      return { student, candidates: [claimed], fit: 'claim', ...(!hasPersonalLink(claimed) && { signsIn: true }) }
     })
     .filter(({ fit }) => fit !== null)
   return withCompetitors(suggestions, person => person, activeIds)

@@ -39,7 +39,7 @@ export const mergedClaim: Attack = {
       const join = () => joinAt(url, code, { role: 'student', name: '', token: eve.token })
       const page = await join()
       const merges = { direct: [pair(eve, ana)], chained: [pair(eve, ada), pair(ada, ana)], reversed: [pair(ana, eve)] }
-      await request(secret, 'POST', '/students/merge', { merges: merges[path] })
+      for (const merge of merges[path]) await request(secret, 'POST', '/students/merge', { merges: [merge] })
       assertBlocked(!(await read(eve)).mark, `${path}: the impostor read her grade`)
       assertBlocked(isDeepStrictEqual(await read(ana), before), `${path}: her work or grade changed`)
       if (path === 'reversed') await page.room.leave()

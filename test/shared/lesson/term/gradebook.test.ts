@@ -203,6 +203,11 @@ describe('suggestMerges', () => {
     expect(suggestMerges(students, new Set(['a'])).map(isClear)).toEqual([false])
   })
 
+  test('does not offer a claim on a typed name at once, because it signs a further browser in', () => {
+    const students = [typed('Ana'), { ...typed('Ana 2'), claims: 'Ana' }]
+    expect(suggestMerges(students, new Set()).map(isClear)).toEqual([false])
+  })
+
   test('offers claims and exact names at once, unless two students want one record', () => {
     const students = [
       listed('Ana Ruiz', 'a'),
