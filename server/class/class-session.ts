@@ -22,6 +22,7 @@ import { checkAdmission, JoinRefused } from './attendance/admission.ts'
 import type { Admission, Identity } from './attendance/admission.ts'
 import { UserRateLimits } from './attendance/user-rate-limits.ts'
 import { CommandDeduplicator } from './commands/command-deduplicator.ts'
+import { deleteOrphanedWork } from './commands/roster.ts'
 import type { CommandContext } from './commands/run-command.ts'
 import { SessionNotifier } from './commands/session-notifier.ts'
 import { Connections } from './attendance/connections.ts'
@@ -316,7 +317,7 @@ export class ClassSession implements CommandContext {
   }
 
   async #admitNewcomer(name: string, page: Page, isClaim: boolean): Promise<Identity> {
-    const result = await this.newcomers.add({ name, joinedBy: 'game', isClaim }, page.network ?? '', page.load)
+    const result = await this.newcomers.add({ name, joinedBy: 'game', isClaim }, page.load)
     if (!result.ok) {
       // Another student may have taken the last seat in the meantime. Otherwise the write failed.
       const now = this.checkAdmission({ role: 'student', name })
@@ -326,8 +327,7 @@ export class ClassSession implements CommandContext {
         : unavailable
       throw new JoinRefused(now.ok ? writeCode : now.code, result.reason)
     }
-    const { id, token, evictedId } = result
-    if (evictedId !== null) this.disconnectStudent(evictedId, 'evicted')
+    const { id, token } = result
     await this.#admitStudent(id, page, { role: 'student', name, token }, true)
     return { role: 'student', id }
   }
@@ -372,7 +372,8 @@ export class ClassSession implements CommandContext {
     let displacedId: string | null = null
     await this.recordStore.changeInBatch(
       'return',
-      record => {
+      current => {
+        const record = seatOf(current, id) === null ? this.newcomers.withoutAbandonedSeat(current) : current
         displacedId = isOnList ? this.newcomers.findDisplaceable(record) : null
         const vacated = displacedId === null ? null : seatOf(record, displacedId)
         return takeSeat(vacated === null ? record : withSeat(record, vacated, null), id)
@@ -398,13 +399,21 @@ export class ClassSession implements CommandContext {
     this.changed('soon')
   }
 
-  /** Disconnects a student who has been removed from the roster. */
-  disconnectStudent(id: string, why: keyof typeof REMOVAL_REASONS = 'removed'): void {
-    this.newcomers.forget(id)
-    this.rateLimits.forget(id)
+  /** Disconnects students who have been removed from the roster. */
+  disconnectStudents(ids: readonly string[], why: keyof typeof REMOVAL_REASONS = 'removed'): void {
+    for (const id of ids) {
+      this.newcomers.forget(id)
+      this.rateLimits.forget(id)
+      this.seats.standIns.delete(id)
+      this.connections.disconnectStudent(id, why)
+    }
     if (this.record.question !== undefined) this.questions.scheduleTallyUpdate()
-    this.connections.disconnectStudent(id, why)
     this.changed('soon')
+  }
+
+  /** Starts to delete the work of the students who are no longer on the roster. */
+  deleteOrphanedWork(): void {
+    deleteOrphanedWork(this).catch((error: unknown) => this.failures.reportBug('A removal', error))
   }
 
   /**

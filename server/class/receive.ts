@@ -8,6 +8,7 @@ import type { IdleStudents } from './attendance/idle-students.ts'
 import type { UserRateLimits } from './attendance/user-rate-limits.ts'
 import { runCommand } from './commands/run-command.ts'
 import type { CommandContext } from './commands/run-command.ts'
+import type { FailureHandler } from './failures.ts'
 import type { LessonTimeout } from './lesson-timeout.ts'
 import { submitAttack } from './puzzles.ts'
 import { instructorAuthor, replyWith, studentAuthor } from './reply.ts'
@@ -51,6 +52,7 @@ async function placeBet(
 
 interface ReceiveContext extends CommandContext {
   readonly commandDeduplicator: CommandDeduplicator
+  readonly failures: FailureHandler
   readonly idle: IdleStudents
   readonly rateLimits: UserRateLimits
   readonly lessonTimeout: LessonTimeout
@@ -99,9 +101,6 @@ export async function handleMessage(
       if (snapshot !== null) page.send('looked', { cluster, seat, snapshot })
       return
     }
-    case 'alike':
-      if (who.role === 'instructor') page.send('alike', session.newcomers.countAlike(message.body.student))
-      return
     case 'answer': {
       const { seq, ...response } = message.body
       assert(who.role === 'student', UNCHECKED)
@@ -159,6 +158,8 @@ async function submitAction(
   const isWaitingForSliders = isSliderChallenge(session.record.setup) && session.round.elapsedMs === 0
   if (!session.round.running && !isWaitingForSliders) return { code: 'round-paused' }
   const refusal = await session.round.act(place.cluster, place.seat, action, { author, seq })
-  if (refusal === null) session.newcomers.markActive(id)
+  // The reply does not wait for this. If it fails, the next action tries again.
+  if (refusal === null)
+    session.newcomers.establish(id).catch((error: unknown) => session.failures.reportBug('An action', error))
   return refusal
 }

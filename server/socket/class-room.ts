@@ -88,7 +88,6 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     command: (client, body) => this.#enqueue(client, 'command', body),
     watch: (client, body) => this.#enqueue(client, 'watch', body),
     look: (client, body) => this.#enqueue(client, 'look', body),
-    alike: (client, body) => this.#enqueue(client, 'alike', body),
     ping: (client, body) => this.#enqueue(client, 'ping', body),
     resync: (client, body) => this.#enqueue(client, 'resync', body),
     // Receives unknown types, and the bodies that `CheckedSocket` has left undecoded.

@@ -15,7 +15,14 @@ import type { ExerciseChange } from '#shared/wire/homework.ts'
 import { singleLineTextSchema } from '#shared/wire/single-line-text.ts'
 import type { ParseResult } from '#shared/wire/parse.ts'
 import { CONTENT_DEPTH_MAX, ITEM_NAME_PATTERN, FEEDBACK_LENGTH_MAX, GRADE_LEVELS } from '#shared/wire/work.ts'
-import type { WorkImport, GradeRequest, ListedPerson, PieceWrite, StudentMerge } from '#shared/wire/work.ts'
+import type {
+  WorkImport,
+  GradeRequest,
+  ListedPerson,
+  PieceWrite,
+  StudentMerge,
+  StudentRemoval,
+} from '#shared/wire/work.ts'
 
 function isContent(value: unknown, depth = 0): boolean {
   if (typeof value !== 'object' || value === null) return value !== undefined
@@ -68,9 +75,9 @@ export const parseEnrolment = parser(
   'expected a "name", and optionally "namesake" (ask, claim)',
 )
 
-export const parseRemoval = parser(
-  z.strictObject({ students: z.array(identifier).max(ROSTER_SIZE_MAX) }),
-  `expected the ids of at most ${ROSTER_SIZE_MAX} "students"`,
+export const parseRemoval = parser<StudentRemoval>(
+  z.strictObject({ students: z.array(identifier).max(ROSTER_SIZE_MAX), isProvisionalOnly: z.boolean().optional() }),
+  `expected the ids of at most ${ROSTER_SIZE_MAX} "students", and optionally "isProvisionalOnly"`,
 )
 
 export const parseClassList = parser<{ people: ListedPerson[] }>(

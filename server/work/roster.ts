@@ -8,7 +8,7 @@ import { seatOf, isListed } from '#shared/classroom/seats.ts'
 import {
   addToRoster,
   mergeStudents,
-  removeStudent,
+  removeStudents,
   addToClassList,
   claimOf,
   cleanClassListInSteps,
@@ -23,9 +23,16 @@ import {
   withCurrentLink,
   withRenewedLink,
 } from '#shared/classroom/tokens.ts'
+import { areTypedNamesFull, establishName, findEvictableNames, isProvisional } from '#shared/classroom/typed-names.ts'
 import type { LinkHasher } from '#shared/classroom/tokens.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import type { StudentCredentials, StudentMerge, EnrolmentResult, ListedPerson } from '#shared/wire/work.ts'
+import type {
+  StudentCredentials,
+  StudentMerge,
+  StudentRemoval,
+  EnrolmentResult,
+  ListedPerson,
+} from '#shared/wire/work.ts'
 import type { NamesakeChoice } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { Newcomer } from '../class/attendance/newcomers.ts'
@@ -157,7 +164,6 @@ export class Roster {
     return session.recordStore.withRecord(record => {
       context.requireAuthorized({ body: record, instructorSecretHash: session.instructorSecretHash })
       requireStudent(record, id)
-      session.newcomers.markActive(id)
       return write(session.ownerEpoch, record)
     })
   }
@@ -185,24 +191,34 @@ export class Roster {
     return this.#addTypedName(context, { name, joinedBy: 'work', isClaim: namesake === 'claim' })
   }
 
-  /** Adds a student to the roster without a seat. In an open class, the entry can be evicted like any newcomer's. */
+  /** Adds a student to the roster without a seat. A provisional name makes room if the roster is full. */
   async #addTypedName(context: WorkContext, newcomer: Newcomer): Promise<StudentCredentials> {
     const session = await this.owner(context)
     if (session === null) {
       const { name, joinedBy, isClaim } = newcomer
       const { id, token } = newSeatToken()
       const joinedAtMs = this.#classes.wallClock.nowMs()
-      const record = await this.change(context, current => {
-        const claim = isClaim ? claimOf(current, name, NOBODY) : {}
-        return addToRoster(current, id, name, hashSecret(token), { joinedBy, joinedAtMs, ...claim })
-      })
+      const update = (current: ClassRecord): ClassChange => {
+        const [evicted] = findEvictableNames(current)
+        const before = evicted === undefined ? current : removeStudents(current, [evicted.id])
+        const claim = isClaim ? claimOf(before, name, NOBODY) : {}
+        return addToRoster(before, id, name, hashSecret(token), { joinedBy, joinedAtMs, ...claim })
+      }
+      const record = await this.change(context, update, areTypedNamesFull(context.record))
       return { student: requireStudent(record, id), token }
     }
-    const added = await session.newcomers.add(newcomer, context.network)
+    const added = await session.newcomers.add(newcomer)
     if (!added.ok) throw refusalOf(added.reason)
-    if (added.evictedId !== null) session.disconnectStudent(added.evictedId, 'evicted')
-    session.changed()
     return { student: requireStudent(session.record, added.id), token: added.token }
+  }
+
+  /** Protects a student from eviction, before work is stored that must not be lost. */
+  async establish(context: WorkContext, id: string): Promise<void> {
+    if (context.record.students.some(student => student.id === id && !isProvisional(student))) return
+    const session = await this.owner(context)
+    if (session === null) return void (await this.change(context, record => establishName(record, id)))
+    const refusal = await session.newcomers.establish(id)
+    if (refusal !== null) throw refusalOf(refusal)
   }
 
   /** Sets who may enter the class, and disconnects the students who no longer may. */
@@ -272,26 +288,18 @@ export class Roster {
   }
 
   /** Removes students from the roster and deletes their work. Unknown ids are ignored. */
-  async remove(context: WorkContext, ids: readonly string[]): Promise<void> {
+  async remove(context: WorkContext, { students, isProvisionalOnly = false }: StudentRemoval): Promise<void> {
     const session = await this.owner(context)
+    const requested = new Set(students)
     let removed: readonly RemovedStudent[] = []
     const update = (record: ClassRecord): ClassChange => {
-      removed = withSeatLocations(
-        record,
-        record.students.map(({ id }) => id).filter(id => ids.includes(id)),
-      )
-      return removed.reduce<ClassChange>(
-        (current, { id }) => (current.ok ? removeStudent(current.record, id) : current),
-        acceptChange(record),
-      )
+      const ids = record.students
+        .filter(student => requested.has(student.id) && (!isProvisionalOnly || isProvisional(student)))
+        .map(({ id }) => id)
+      removed = withSeatLocations(record, ids)
+      return acceptChange(removeStudents(record, ids))
     }
-    const result = await (session?.recordStore.change(authorized(context, session, update)) ??
-      this.#changeClosedClass(context, update, async ({ students }, ownerEpoch) => {
-        const listed = students.map(({ id }) => id)
-        let hasMore = true
-        while (hasMore) hasMore = await this.#store.trimWork(context.code, ownerEpoch, listed)
-      }))
-    if (!result.ok) throw refusalOf(result.reason)
+    await this.change(context, update, true)
     if (session !== null) await cleanUpRemoved(session, removed)
   }
 
@@ -303,14 +311,21 @@ export class Roster {
   /** Merges the record of `from` into that of `into`. A connected page of `from` has to join again. */
   async merge(context: WorkContext, merge: StudentMerge): Promise<void> {
     await this.change(context, record => applyMerge(context, record, merge))
-    this.#classes.find(context.code)?.disconnectStudent(merge.from, 'merged')
+    this.#classes.find(context.code)?.disconnectStudents([merge.from], 'merged')
   }
 
-  /** Changes the record of an open or closed class and returns it once it is persisted. */
-  async change(context: WorkContext, update: (record: ClassRecord) => ClassChange): Promise<ClassRecord> {
+  /**
+   * Changes the record of an open or closed class and returns it once it is persisted. With `removesStudents`, it also
+   * deletes their work if the class is closed. In an open class, the session does that.
+   */
+  async change(
+    context: WorkContext,
+    update: (record: ClassRecord) => ClassChange,
+    removesStudents = false,
+  ): Promise<ClassRecord> {
     const session = await this.owner(context)
     const result = await (session?.recordStore.change(authorized(context, session, update)) ??
-      this.#changeClosedClass(context, update))
+      this.#changeClosedClass(context, update, removesStudents))
     if (!result.ok) throw refusalOf(result.reason)
     return result.record
   }
@@ -318,12 +333,12 @@ export class Roster {
   /**
    * Changes the record of a closed class. The change is tried before ownership is acquired, because otherwise invalid
    * requests could keep taking the class from a server that is deleting it. The record is read again afterwards, so
-   * that an erasure of names is either seen here or fences the write. `afterPersist` runs under the same epoch.
+   * that an erasure of names is either seen here or fences the write.
    */
   #changeClosedClass(
     context: WorkContext,
     update: (record: ClassRecord) => ClassChange,
-    afterPersist?: (record: ClassRecord, ownerEpoch: number) => Promise<void>,
+    removesStudents: boolean,
   ): Promise<ClassChange> {
     const { code } = context
     return this.#classes.runExclusive(code, async () => {
@@ -335,7 +350,9 @@ export class Roster {
       if (!change.ok) return change
       const owned = { store: this.#store, id: code, ownerEpoch }
       const written = await writeRecord(owned, body, change.record, this.#classes.wallClock.nowMs())
-      if (written.ok) await afterPersist?.(change.record, ownerEpoch)
+      const rosterIds = change.record.students.map(({ id }) => id)
+      let hasMore = written.ok && removesStudents
+      while (hasMore) hasMore = await this.#store.trimWork(code, ownerEpoch, rosterIds)
       return written
     })
   }

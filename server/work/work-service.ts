@@ -32,6 +32,8 @@ import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { hasPersonalLink } from '#shared/classroom/tokens.ts'
+import { isProvisional } from '#shared/classroom/typed-names.ts'
+import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { checkHomeworkRound, UNKNOWN_HOMEWORK } from './homework.ts'
@@ -105,6 +107,20 @@ function checkSheet({ record, item, content }: Submission): CheckResult {
   return parsed.work.sheet === item.name && isAssigned(record, item)
     ? { ok: true, summary: null }
     : { ok: false, reason: { code: 'wrong-sheet' } }
+}
+
+/** The most characters in a row by which a trivial draft differs from a blank one: about a word. */
+const TRIVIAL_CHARS_MAX = 8
+
+/** Tests whether a draft is too small a loss to protect its name from eviction. `text` is `content` as JSON. */
+function isTrivialDraft(content: Json, text: string): boolean {
+  const parsed = parseSheetWork(content)
+  if (!parsed.ok) return text.length <= TRIVIAL_CHARS_MAX
+  const { sheet, given, answers } = parsed.work
+  const [blank, draft] = [JSON.stringify(sheetOf(sheet).blank(given)), JSON.stringify(answers)]
+  let start = 0
+  while (start < blank.length && blank[start] === draft[start]) start++
+  return draft.length - blank.length <= TRIVIAL_CHARS_MAX && draft.endsWith(blank.slice(start + TRIVIAL_CHARS_MAX))
 }
 
 /** The check for each kind of item. */
@@ -216,8 +232,10 @@ export class WorkService {
     const { content } = write
     const arrivedAtMs = this.#nowMs
     const attemptKey = `${code} ${student} ${itemKey(item)}`
-    if (context.record.students.some(entry => entry.id === student && isBarredFromWork(entry)))
+    const writer = context.record.students.find(({ id }) => id === student)
+    if (writer !== undefined && isBarredFromWork(writer))
       throw new WorkRefused(UNPROCESSABLE, { code: 'link-required' })
+    const isProvisionalWriter = writer !== undefined && isProvisional(writer)
     const text = serializeContent(item, content)
     if (this.#studentQueues.sizeOf(`${code} ${student}`) >= QUEUED_WRITES_MAX) throw tooManyRequestsError()
     return this.#enqueue(code, student, async () => {
@@ -238,6 +256,8 @@ export class WorkService {
         })
         piece = withSubmission(piece, text, { atMs, by: 'student', found: summary })
       }
+      if (isProvisionalWriter && (write.submit || !isTrivialDraft(content, text)))
+        await this.roster.establish(context, student)
       await this.#persist(context, piece, 'counted')
       if (write.submit) this.#firstAttempts.delete(attemptKey)
       return { outcome: 'kept', piece: toOwnPieceSummary(piece) }
@@ -263,6 +283,7 @@ export class WorkService {
       const before = await this.read(code, id, item)
       if (text === before.content) return requireSubmission(before)
       const piece = withSubmission(before, text, { atMs: nowMs, by: 'instructor', found: summary })
+      await this.roster.establish(context, id)
       await this.#persist(context, piece, 'counted')
       return requireSubmission(piece)
     })
@@ -357,6 +378,7 @@ export class WorkService {
       const [source, target] = await Promise.all([this.read(code, from, item), this.read(code, into, item)])
       const piece = (isVerified ? mergeIntoVerifiedPiece : mergePieces)(source, target, this.#nowMs)
       const options = { archive: piece.replaced, replaces: { student: from, version: source.version } }
+      await this.roster.establish(context, into)
       await this.roster.writeIfAuthorized(context, into, fence =>
         this.#store.putWork(code, fence, nextRow(piece), this.#nowMs, options),
       )

@@ -127,6 +127,8 @@ export interface RosterEntry {
    * predate this field.
    */
   isLinkUsed?: boolean
+  /** Present until a typed name has played or saved work. See `typed-names.ts`. */
+  isProvisional?: true
   /** How many browsers merges have signed in as this typed name, its own included. Absent if there is only that one. */
   browserCount?: number
 }

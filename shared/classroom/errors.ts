@@ -149,6 +149,7 @@ export type ServerError =
   | { code: 'class-locked' }
   | { code: 'link-required' }
   | { code: 'import-locked' }
+  | { code: 'too-many-names' }
   | { code: 'enrolment-ended' }
   | { code: 'list-too-long'; max: number }
   | { code: 'invalid-list-name'; row: number; max: number }

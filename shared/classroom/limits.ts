@@ -11,8 +11,11 @@ export const TITLE_LENGTH_MAX = 60
 /** Maximum number of students who play at once. */
 export const STUDENTS_MAX = 300
 
-/** Maximum number of typed names on the roster. Over a term, students return from other browsers under new names. */
-export const TYPED_NAMES_MAX = 4 * STUDENTS_MAX
+/** Maximum number of typed names that have played or saved work. Over a term, students return under new names. */
+export const ESTABLISHED_NAMES_MAX = 4 * STUDENTS_MAX
+
+/** Maximum number of typed names on the roster. Beside the established ones, there is always room for a full class. */
+export const TYPED_NAMES_MAX = ESTABLISHED_NAMES_MAX + STUDENTS_MAX
 
 /** Maximum number of students on the class list. They do not count towards `TYPED_NAMES_MAX`. */
 export const LISTED_STUDENTS_MAX = 500

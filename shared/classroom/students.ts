@@ -4,21 +4,18 @@
 import { newNameRefusal } from './admission.ts'
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RosterEntry, StoredToken, Student } from './class-record.ts'
-import { LISTED_NAME_LENGTH_MAX, LISTED_STUDENTS_MAX, TYPED_NAMES_MAX } from './limits.ts'
+import { LISTED_NAME_LENGTH_MAX, LISTED_STUDENTS_MAX } from './limits.ts'
 import { distinctName, findLookAlikes, nameFields } from './distinct-name.ts'
 import type { ServerError } from './errors.ts'
 import { cleanListedName, cleanName, NAME_LENGTH_MAX } from './names.ts'
 import { splitCharacters } from './sanitize-text.ts'
 import { reassignSeatings, unseatFromSharedRounds } from './seatings.ts'
-import { isListed, seatOf, takeSeat, withSeat } from './seats.ts'
+import { isListed, seatOf, takeSeat, withoutEmptyClusters } from './seats.ts'
 import { hasPersonalLink, identityRankOf, validTokensOf, withMergedTokens } from './tokens.ts'
+import { areTypedNamesFull, isProvisional } from './typed-names.ts'
 
 /** How and when a student with a typed name joined, and who they say they are. */
 export type JoinDetails = Pick<RosterEntry, 'joinedBy' | 'joinedAtMs' | 'claims'>
-
-/** Returns whether the class has as many typed names as it can hold. */
-export const areTypedNamesFull = ({ students }: ClassRecord): boolean =>
-  students.filter(student => !isListed(student)).length >= TYPED_NAMES_MAX
 
 /**
  * Adds a student to the roster, under a sanitised and distinct name. If clusters exist, the student immediately takes a
@@ -50,7 +47,7 @@ export function addToRoster(
   if (!cleaned.ok) return cleaned
   if (areTypedNamesFull(record)) return rejectChange({ code: 'class-full' })
   const name = distinctName(cleaned.name, record.students)
-  const student: Student = { id, ...nameFields(name), tokenHash, ...details }
+  const student: Student = { id, ...nameFields(name), tokenHash, ...details, isProvisional: true }
   return acceptChange({ ...record, students: [...record.students, student] })
 }
 
@@ -179,21 +176,23 @@ export function allowSharedLaptops(record: ClassRecord, allowed: boolean): Class
     : acceptChange({ ...record, sharedLaptops: allowed })
 }
 
-/** Removes a student from the roster. A bot takes their seat, and their token becomes invalid. */
-export function removeStudent(record: ClassRecord, student: string): ClassChange {
-  if (!record.students.some(entry => entry.id === student)) return rejectChange({ code: 'student-not-found' })
-  const location = seatOf(record, student)
-  const others = record.students.filter(entry => entry.id !== student)
-  const without = { ...record, students: others.map(entry => redirectClaim(entry, student, null)) }
-  return acceptChange(location === null ? without : withSeat(without, location, null))
+/** Removes students from the roster. Bots take their seats, and their tokens become invalid. Ignores unknown ids. */
+export function removeStudents(record: ClassRecord, ids: readonly string[]): ClassRecord {
+  const removed = new Set<string | null | undefined>(ids)
+  const students = record.students
+    .filter(({ id }) => !removed.has(id))
+    .map(student => (removed.has(student.claims) ? withClaim(student, null) : student))
+  if (!ids.some(id => seatOf(record, id) !== null)) return { ...record, students }
+  const clusters = record.clusters.map(cluster => ({
+    ...cluster,
+    seats: cluster.seats.map(occupant => (removed.has(occupant) ? null : occupant)),
+  }))
+  return withoutEmptyClusters({ ...record, students, clusters })
 }
 
-/** Points a student's claim on `from` at `into`. Drops it if `into` is null or is that student. */
-function redirectClaim(student: Student, from: string, into: string | null): Student {
-  const { claims, ...rest } = student
-  if (claims !== from) return student
-  return into === null || into === student.id ? rest : { ...rest, claims: into }
-}
+/** Replaces a student's claim. Drops it if `claims` is null or is that student. */
+const withClaim = ({ claims: _before, ...student }: Student, claims: string | null): Student =>
+  claims === null || claims === student.id ? student : { ...student, claims }
 
 /**
  * Merges two records of one student. `into` keeps its id, name and list key, so it must be identified at least as well
@@ -209,7 +208,8 @@ export function mergeStudents(record: ClassRecord, from: string, into: string): 
   const merged = withMergedTokens(target, source)
   const students = record.students
     .filter(student => student !== source)
-    .map(student => redirectClaim(student === target ? merged : student, from, into))
+    .map(student => (student === target ? merged : student))
+    .map(student => (student.claims === from ? withClaim(student, into) : student))
   const keepsOwnSeats = hasPersonalLink(target)
   const areBothSeated = seatOf(record, from) !== null && seatOf(record, into) !== null
   const unseated = areBothSeated ? (keepsOwnSeats ? from : into) : null
@@ -234,7 +234,11 @@ export function toRoster(record: ClassRecord, authorIds: ReadonlySet<string>): R
     const { id, isLinkUsed = authorIds.has(id) || seatedIds.has(id) } = student
     if (hasPersonalLink(student)) return { ...toRosterEntry(student), isLinkUsed }
     const browserCount = validTokensOf(student).length
-    return { ...toRosterEntry(student), ...(browserCount > 1 && { browserCount }) }
+    return {
+      ...toRosterEntry(student),
+      ...(browserCount > 1 && { browserCount }),
+      ...(isProvisional(student) && { isProvisional: true }),
+    }
   })
 }
 

@@ -78,11 +78,6 @@ export interface MessagesToServer {
   watch: { cluster: number }
   /** An instructor requests a node's current view. The reply is `looked`. */
   look: { cluster: number; seat: number }
-  /**
-   * An instructor asks how many students the `remove` command would remove with its `alike` option. The reply is
-   * `alike`.
-   */
-  alike: { student: string }
   /** Measures the latency of the real connection. The reply is `pong`. */
   ping: { n: number }
   /** Requests the full state after missed messages. */
@@ -143,8 +138,7 @@ export type InstructorCommand =
   /** Resets all clocks, undoing the effects of clock faults that are no longer active. */
   | { kind: 'set-clocks'; cluster: number | null }
   | { kind: 'rename'; student: string; name: string }
-  /** With `alike`, also removes all students who joined later from the same network and have not played. */
-  | { kind: 'remove'; student: string; alike?: true }
+  | { kind: 'remove'; student: string }
   /** Moves a student to another seat, swapping with its occupant. */
   | { kind: 'move'; student: string; cluster: number; seat: number }
   /** During a round, hands a connected student's node to a bot (`on`) or back to the student. */
@@ -200,8 +194,6 @@ export interface MessagesToClient extends SeatMessages {
   instructorWelcome: { nextSeq: number; title: string; links: { coInstructor: string; projector: string } | null }
   /** The reply to `look`: the snapshot that a student at that node would receive. */
   looked: { cluster: number; seat: number; snapshot: SelfSnapshot }
-  /** The reply to `alike`: the number of matching students, including `student`, and how many of them are connected. */
-  alike: { student: string; names: number; connectedCount: number }
   /** To instructors: the number of connected instructor pages. */
   instructors: { pages: number }
   /**

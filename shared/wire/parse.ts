@@ -110,7 +110,7 @@ const commandSchema = (plan: z.ZodType<FaultPlan>) =>
     z.strictObject({ kind: z.literal('run-plan'), cluster: cluster.nullable(), plan }),
     z.strictObject({ kind: z.literal('set-clocks'), cluster: cluster.nullable() }),
     z.strictObject({ kind: z.literal('rename'), student: id, name: z.string().max(TEXT_LENGTH_MAX * 2) }),
-    z.strictObject({ kind: z.literal('remove'), student: id, alike: z.literal(true).exactOptional() }),
+    z.strictObject({ kind: z.literal('remove'), student: id }),
     z.strictObject({ kind: z.literal('move'), student: id, cluster, seat: z.int().min(0).max(99) }),
     z.strictObject({ kind: z.literal('bot'), student: id, on: z.boolean() }),
     z.strictObject({
@@ -171,7 +171,6 @@ const messageSchemas = {
   table: z.strictObject({ seq, table: z.int().min(1).max(TABLE_NUMBER_MAX).nullable() }),
   watch: z.strictObject({ cluster }),
   look: z.strictObject({ cluster, seat: z.int().min(0).max(99) }),
-  alike: z.strictObject({ student: id }),
   ping: z.strictObject({ n: z.number() }),
   resync: z.strictObject({}),
 }
@@ -221,8 +220,6 @@ export function createMessageParser(
         return withType('watch', validate(messageSchemas.watch, body))
       case 'look':
         return withType('look', validate(messageSchemas.look, body))
-      case 'alike':
-        return withType('alike', validate(messageSchemas.alike, body))
       case 'ping':
         return withType('ping', validate(messageSchemas.ping, body))
       case 'resync':

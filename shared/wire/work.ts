@@ -259,3 +259,9 @@ export interface StudentMerge {
   from: string
   into: string
 }
+
+/** The ids of students to remove. With `isProvisionalOnly`, whoever has played or saved work in the meantime stays. */
+export interface StudentRemoval {
+  students: readonly string[]
+  isProvisionalOnly?: boolean | undefined
+}

@@ -9,7 +9,7 @@ import { classLimit } from './cases/class/class-limit.ts'
 import { codeGuessing } from './cases/class/code-guessing.ts'
 import { headers } from './cases/http/headers.ts'
 import { abortedDownloads } from './cases/http/aborted-downloads.ts'
-import { fakeNames } from './cases/class/fake-names.ts'
+import { draftingNames, fakeNames } from './cases/class/fake-names.ts'
 import { malformed } from './cases/socket/malformed.ts'
 import { manyAnswers } from './cases/class/many-answers.ts'
 import { lookAlikes } from './cases/seats/look-alikes.ts'
@@ -84,6 +84,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'parallel-requests': parallelRequests,
   'homework-lockout': homeworkLockout,
   'made-up-names': fakeNames,
+  'drafting-names': draftingNames,
   secrets,
   floods,
   'slow-readers': slowReaders,

@@ -190,9 +190,13 @@ export const importSubmission = (
 export const renewSeatToken = (access: ClassAccess, student: string): Promise<ApiResult<StudentCredentials>> =>
   fetchWorkJson(access, `/students/${encodeURIComponent(student)}/seat`, { method: 'POST' })
 
-/** Removes students from the roster, with all their work. Ignores students who are already gone. */
-export const removeStudents = (access: ClassAccess, students: readonly string[]): Promise<ApiResult<object>> =>
-  fetchWorkJson(access, '/students', { method: 'DELETE', body: { students } })
+/** Removes students from the roster, with all their work. Ignores students who are already gone. See `StudentRemoval`. */
+export const removeStudents = (
+  access: ClassAccess,
+  students: readonly string[],
+  isProvisionalOnly = false,
+): Promise<ApiResult<object>> =>
+  fetchWorkJson(access, '/students', { method: 'DELETE', body: { students, isProvisionalOnly } })
 
 /** Adds people to the class list, and updates the names of those whose key is known. Removes and merges nobody. */
 export const addToClassList = (access: ClassAccess, people: readonly ListedPerson[]): Promise<ApiResult<object>> =>

@@ -103,11 +103,6 @@ export interface RoomConnection {
   inspectNode(cluster: number, seat: number): void
   /** Names the cluster on an instructor's stage. Repeat it after each snapshot. */
   watchCluster(cluster: number): void
-  /**
-   * Asks, for an instructor, how many other names in the class resemble this student's. The room responds with an
-   * `alike` message.
-   */
-  requestSimilarNames(student: string): void
   close(): void
 }
 
@@ -375,7 +370,6 @@ export function connectToRoom(
     resync: () => socket?.send('resync', {}),
     watchCluster: cluster => socket?.send('watch', { cluster }),
     inspectNode: (cluster, seat) => socket?.send('look', { cluster, seat }),
-    requestSimilarNames: student => socket?.send('alike', { student }),
     close() {
       closed = true
       clearInterval(pingTimer)

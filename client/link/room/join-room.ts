@@ -57,7 +57,6 @@ const MESSAGE_TYPES: { readonly [K in keyof MessagesToClient]: true } = {
   instructorWelcome: true,
   instructors: true,
   looked: true,
-  alike: true,
   question: true,
   session: true,
   result: true,

@@ -376,7 +376,6 @@ export function createLocalConnection(
     resync: () => view.sendSnapshot(page),
     inspectNode: () => undefined,
     watchCluster: () => undefined,
-    requestSimilarNames: () => undefined,
     dismissVerdict() {
       pacing?.dismissVerdict()
       pump()

@@ -19,7 +19,6 @@ function createNullConnection(lobby: RoomConnection['lobby']): RoomConnection {
     resync: () => undefined,
     inspectNode: () => undefined,
     watchCluster: () => undefined,
-    requestSimilarNames: () => undefined,
     close: () => undefined,
   }
 }

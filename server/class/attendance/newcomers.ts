@@ -1,16 +1,12 @@
-// Adds new students to the roster and chooses an entry to evict when there is no room. One student can fill a roster
-// with fake names. Limiting by IP address does not work, because a whole class may share one, and a script can pass
-// any check that a page can. But a fake name is harmless until a real student finds no room, so every name is accepted
-// and eviction happens only then.
+// Adds new students to the roster, and makes room for them. Limiting by IP address does not work, because a whole class
+// may share one, and a script can pass any check that a page can. But a fake name is harmless until a real student
+// finds no room, so every name is accepted, and `typed-names.ts` says which can be evicted then.
 //
-// A disconnected student who was connected only briefly can be evicted to free a roster entry, or a seat in a full
-// briefing. If the roster is full, which is rare in a real class, so can one who has been disconnected for a
-// minute. Connected students are never evicted, because the network with the most names may be the school's. Neither
-// are students who have acted, saved work or joined before a restart.
+// Connected students are never evicted. One who was connected only briefly can be as soon as they have left, and any
+// other after a minute. A latecomer who left as briefly, and never acted, also gives up their seat to a newcomer.
 //
 // Fake names that each hold a connection cannot be distinguished from students. No name is added while
-// `STUDENTS_MAX` of them are connected. The instructor is warned then, and when the roster is full, and can remove one
-// name together with the later ones from the same network (`findAlike`).
+// `STUDENTS_MAX` of them are connected. The instructor is warned then, and when the roster is full.
 //
 // All of this concerns typed names. Students on the class list have their own limit and are never evicted.
 
@@ -18,10 +14,18 @@ import { hashSecret, newSeatToken } from '#platform'
 import { isAdmitted } from '#shared/classroom/admission.ts'
 import { rejectChange } from '#shared/classroom/class-record.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
-import { joinClass, addToRoster, areTypedNamesFull, claimOf, removeStudent } from '#shared/classroom/students.ts'
-import { findFreeSeat, isBriefingFull, isListed, seatOf } from '#shared/classroom/seats.ts'
+import { joinClass, addToRoster, claimOf, removeStudents } from '#shared/classroom/students.ts'
+import { findFreeSeat, isBriefingFull, isListed, seatOf, withSeat } from '#shared/classroom/seats.ts'
+import type { SeatLocation } from '#shared/classroom/seats.ts'
+import {
+  areEstablishedNamesFull,
+  areTypedNamesFull,
+  establishName,
+  findEvictableNames,
+  isProvisional,
+} from '#shared/classroom/typed-names.ts'
 import type { ClassChange, ClassRecord, JoinedBy, Student } from '#shared/classroom/class-record.ts'
-import type { JoinOptions, MessagesToClient } from '#shared/wire/messages.ts'
+import type { JoinOptions } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassContext } from '../context.ts'
 import { studentAuthor } from '../reply.ts'
@@ -34,17 +38,19 @@ import { findStudentByToken } from './admission.ts'
 const BRIEF_VISIT_MS = 20_000
 /** How long a disconnected student who stayed longer is safe from eviction. Covers a network outage or a reload. */
 const EVICTION_GRACE_MS = 60_000
+/** The trivial drafts of evicted names are deleted after this many evictions, because that scans all work. */
+const EVICTIONS_PER_CLEANUP = 100
 
 /**
- * The attendance of a student since joining the roster. `sinceMs` is the time at which `isConnected` last changed, and
+ * The attendance of a student whom this server has added. `sinceMs` is the time at which `isConnected` last changed, and
  * `connectedMs` is the total duration of the student's earlier connections.
  */
 interface Attendance {
-  network: string
   isConnected: boolean
   sinceMs: number
   connectedMs: number
-  hasPlayed: boolean
+  /** Whether the clusters were already formed when the student joined. */
+  isLatecomer: boolean
   /** The page load that added the student, and the token that was issued to it. */
   firstJoin: { load: string | undefined; token: string }
 }
@@ -56,10 +62,12 @@ export interface Newcomer {
   isClaim: boolean
 }
 
-type Dependencies = Pick<ClassContext, 'record' | 'recordStore' | 'log' | 'connectedIds' | 'connections'>
+type Dependencies = Pick<ClassContext, 'record' | 'recordStore' | 'log' | 'connectedIds' | 'connections'> & {
+  disconnectStudents(ids: readonly string[], why: 'evicted'): void
+  deleteOrphanedWork(): void
+}
 
-/** The result of adding a student. `evictedId` is the student who was evicted to make room, if any. */
-type JoinResult = { ok: true; id: string; token: string; evictedId: string | null } | { ok: false; reason: ServerError }
+type JoinResult = { ok: true; id: string; token: string } | { ok: false; reason: ServerError }
 
 export class Newcomers {
   readonly #context: Dependencies
@@ -67,6 +75,7 @@ export class Newcomers {
   readonly #attendances = new Map<string, Attendance>()
   /** The students whose join is being written. */
   readonly #joiningIds = new Set<string>()
+  #evictionCount = 0
 
   constructor(context: Dependencies, now: () => number) {
     this.#context = context
@@ -76,68 +85,53 @@ export class Newcomers {
   /** Returns whether a newcomer can join the game, if necessary by an eviction. */
   hasRoom(record: ClassRecord): boolean {
     if (this.#isCrowded(record)) return false
-    return (!areTypedNamesFull(record) && !isBriefingFull(record)) || this.#findEvictable(record, true) !== null
+    const hasEntry = !areTypedNamesFull(record) || this.#findEvictable(record) !== null
+    return hasEntry && (!isBriefingFull(record) || this.#findAbandonedSeat(record) !== null)
+  }
+
+  #isPresent(id: string): boolean {
+    const isConnected = this.#context.connections.students.has(id) || this.#attendances.get(id)?.isConnected === true
+    return isConnected || this.#joiningIds.has(id)
   }
 
   /** Returns whether as many typed names are connected, or about to be, as can play at once. */
   #isCrowded({ students }: ClassRecord): boolean {
-    const pages = this.#context.connections.students
-    const isPresent = (id: string): boolean =>
-      pages.has(id) || this.#joiningIds.has(id) || this.#attendances.get(id)?.isConnected === true
-    return students.filter(student => !isListed(student) && isPresent(student.id)).length >= STUDENTS_MAX
+    return students.filter(student => !isListed(student) && this.#isPresent(student.id)).length >= STUDENTS_MAX
   }
 
   #isFull(record: ClassRecord): boolean {
     return areTypedNamesFull(record) || this.#isCrowded(record)
   }
 
-  /**
-   * Returns the id of the student to evict for a newcomer, or null if there is room or no candidate. `wantsSeat` says
-   * whether the newcomer needs a seat as well as a roster entry.
-   */
-  #findEvictable(record: ClassRecord, wantsSeat: boolean): string | null {
-    const isFull = areTypedNamesFull(record)
-    const needsSeat = wantsSeat && isBriefingFull(record)
-    if (!isFull && !needsSeat) return null
-    const all = record.students.flatMap(student => {
-      const { id } = student
-      const attendance = this.#attendanceIfUnproven(student)
-      if (attendance === undefined) return []
-      return needsSeat && seatOf(record, id) === null ? [] : [{ id, ...attendance }]
-    })
-    const evictable = all.filter(
-      ({ isConnected, connectedMs, sinceMs }) =>
-        !isConnected && (connectedMs < BRIEF_VISIT_MS || (isFull && this.#now() - sinceMs >= EVICTION_GRACE_MS)),
-    )
-    return evictable.length === 0
-      ? null
-      : evictable.reduce((shortest, candidate) => (candidate.connectedMs < shortest.connectedMs ? candidate : shortest))
-          .id
+  #hasLeftBriefly(id: string): boolean {
+    return !this.#isPresent(id) && (this.#attendances.get(id)?.connectedMs ?? 0) < BRIEF_VISIT_MS
   }
 
-  /**
-   * Returns `student` and all students who joined later from the same network and have not played. One person probably
-   * entered all of these names.
-   */
-  findAlike(record: ClassRecord, student: string): string[] {
-    const first = record.students.findIndex(({ id }) => id === student)
-    const network = this.#attendances.get(student)?.network
-    return record.students
-      .slice(Math.max(0, first))
-      .filter(entry => {
-        const attendance = this.#attendanceIfUnproven(entry)
-        return entry.id === student || (attendance !== undefined && attendance.network === network)
-      })
-      .map(({ id }) => id)
+  #hasInputs(id: string): boolean {
+    return this.#context.log.nextSeq(studentAuthor(id)) > 1
   }
 
-  /**
-   * Returns a student's attendance, unless they have acted or saved work, or an instructor has confirmed who they are.
-   */
-  #attendanceIfUnproven(student: Student): Attendance | undefined {
-    const attendance = this.#attendances.get(student.id)
-    const isConfirmed = isListed(student) || student.otherTokens !== undefined
-    return isConfirmed || attendance?.hasPlayed === true ? undefined : attendance
+  /** Returns the id of the student to evict for a newcomer, or null if the roster has room or no candidate. */
+  #findEvictable(record: ClassRecord): string | null {
+    const ids = findEvictableNames(record).map(({ id }) => id)
+    const isLongGone = (id: string): boolean =>
+      !this.#isPresent(id) && this.#now() - (this.#attendances.get(id)?.sinceMs ?? 0) >= EVICTION_GRACE_MS
+    return ids.find(id => this.#hasLeftBriefly(id)) ?? ids.find(isLongGone) ?? null
+  }
+
+  /** Returns a seat that a latecomer took and left at once, or null if there is none or another seat is free. */
+  #findAbandonedSeat(record: ClassRecord): SeatLocation | null {
+    if ((record.phase !== 'briefing' && record.phase !== 'round') || findFreeSeat(record) !== null) return null
+    const hasAbandoned = (id: string | null): id is string =>
+      id !== null && this.#attendances.get(id)?.isLatecomer === true && this.#hasLeftBriefly(id) && !this.#hasInputs(id)
+    const id = record.clusters.flatMap(({ seats }) => seats).find(hasAbandoned)
+    return id === undefined ? null : seatOf(record, id)
+  }
+
+  /** Frees an abandoned seat for a student who is about to need one. */
+  withoutAbandonedSeat(record: ClassRecord): ClassRecord {
+    const seat = this.#findAbandonedSeat(record)
+    return seat === null ? record : withSeat(record, seat, null)
   }
 
   /**
@@ -150,24 +144,16 @@ export class Newcomers {
     if (!isFullRound && !isBriefingFull(record)) return null
     const isFull = this.#isFull(record)
     // Whoever has played keeps their seat for the round, or the latecomer would be credited with their moves.
-    const hasInputs = ({ id }: Student): boolean => this.#context.log.nextSeq(studentAuthor(id)) > 1
     const mayLoseSeat = (student: Student): boolean =>
-      !isListed(student) && (!isFullRound || ((isFull || !isAdmitted(record, student)) && !hasInputs(student)))
+      !isListed(student) && (!isFullRound || ((isFull || !isAdmitted(record, student)) && !this.#hasInputs(student.id)))
     return record.students.findLast(student => mayLoseSeat(student) && seatOf(record, student.id) !== null)?.id ?? null
-  }
-
-  /** Counts the students that `findAlike` selects and how many are connected, so that a removal can be confirmed. */
-  countAlike(student: string): MessagesToClient['alike'] {
-    const { record, connectedIds } = this.#context
-    const all = this.findAlike(record, student)
-    return { student, names: all.length, connectedCount: all.filter(id => connectedIds.has(id)).length }
   }
 
   /**
    * Adds a student to the roster, evicting another if necessary. Only one who joins a game gets a seat. On failure the
    * result has the reason.
    */
-  async add({ name, joinedBy, isClaim }: Newcomer, network: string, load?: string): Promise<JoinResult> {
+  async add({ name, joinedBy, isClaim }: Newcomer, load?: string): Promise<JoinResult> {
     const { id, token } = newSeatToken()
     const { recordStore } = this.#context
     const wantsSeat = joinedBy === 'game'
@@ -175,33 +161,37 @@ export class Newcomers {
     if (wantsSeat) this.#joiningIds.add(id)
     const result = await recordStore.changeInBatch('join', (record): ClassChange => {
       if (wantsSeat && this.#isCrowded(record)) return rejectChange({ code: 'no-free-seat' })
-      evictedId = this.#findEvictable(record, wantsSeat)
-      const removal = evictedId === null ? null : removeStudent(record, evictedId)
-      const before = removal?.ok === true ? removal.record : record
+      evictedId = this.#findEvictable(record)
+      const before = evictedId === null ? record : removeStudents(record, [evictedId])
       const claim = isClaim ? claimOf(before, name, this.#context.connectedIds) : {}
       const details = { joinedBy, joinedAtMs: recordStore.wallMs(), ...claim }
       return wantsSeat
-        ? joinClass(before, id, name, hashSecret(token), details)
+        ? joinClass(this.withoutAbandonedSeat(before), id, name, hashSecret(token), details)
         : addToRoster(before, id, name, hashSecret(token), details)
     })
     this.#joiningIds.delete(id)
     if (!result.ok) return result
     // A joining student counts as connected already, although their page is not yet registered.
     this.#attendances.set(id, {
-      network,
       isConnected: wantsSeat,
       sinceMs: this.#now(),
       connectedMs: 0,
-      hasPlayed: false,
+      isLatecomer: result.record.clusters.length > 0,
       firstJoin: { load, token },
     })
     const isLastOfBatch = result.record.students.at(-1)?.id === id
-    if (evictedId === null && isLastOfBatch && this.#isFull(result.record))
-      this.#context.connections.notifyInstructors({
-        reason: { code: 'roster-full' },
-        kind: 'warning',
-      })
-    return { ok: true, id, token, evictedId }
+    if (evictedId !== null) this.#cleanUpEvicted(evictedId)
+    else if (isLastOfBatch && this.#isFull(result.record)) this.#warnOfFullRoster()
+    return { ok: true, id, token }
+  }
+
+  #cleanUpEvicted(id: string): void {
+    this.#context.disconnectStudents([id], 'evicted')
+    if (++this.#evictionCount % EVICTIONS_PER_CLEANUP === 0) this.#context.deleteOrphanedWork()
+  }
+
+  #warnOfFullRoster(): void {
+    this.#context.connections.notifyInstructors({ reason: { code: 'roster-full' }, kind: 'warning' })
   }
 
   /**
@@ -233,10 +223,14 @@ export class Newcomers {
     attendance.sinceMs = this.#now()
   }
 
-  /** Protects a student from eviction once they have acted or saved work. */
-  markActive(id: string): void {
-    const attendance = this.#attendances.get(id)
-    if (attendance !== undefined) attendance.hasPlayed = true
+  /** Protects a student who acts or saves work from eviction. Resolves to null once persisted, or to why it failed. */
+  async establish(id: string): Promise<ServerError | null> {
+    const { record, recordStore } = this.#context
+    if (!record.students.some(student => student.id === id && isProvisional(student))) return null
+    if (areEstablishedNamesFull(record)) return { code: 'too-many-names' }
+    const result = await recordStore.changeInBatch('establish', current => establishName(current, id))
+    if (result.ok && areEstablishedNamesFull(result.record)) this.#warnOfFullRoster()
+    return result.ok ? null : result.reason
   }
 
   /** Drops the state of a student who was removed from the roster. */

@@ -14,7 +14,6 @@ const requiredRoles: ReadonlyMap<unknown, RoleRequirement | null> = new Map(
     command: INSTRUCTOR_ONLY,
     watch: INSTRUCTOR_ONLY,
     look: INSTRUCTOR_ONLY,
-    alike: INSTRUCTOR_ONLY,
     act: PLAYER_ONLY,
     play: PLAYER_ONLY,
     table: PLAYER_ONLY,

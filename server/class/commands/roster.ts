@@ -2,8 +2,9 @@
 
 import { moveStudent, seatOf } from '#shared/classroom/seats.ts'
 import type { SeatLocation } from '#shared/classroom/seats.ts'
-import { removeStudent } from '#shared/classroom/students.ts'
-import type { ClassChange, ClassRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
+import { removeStudents } from '#shared/classroom/students.ts'
+import { acceptChange, rejectChange } from '#shared/classroom/class-record.ts'
+import type { ClassRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { withoutNotes } from '#shared/lesson/markup/notes.ts'
 import { StoreError } from '../../store/types.ts'
@@ -15,8 +16,8 @@ import type { Seats } from '../attendance/seats.ts'
 export interface RosterContext extends ClassContext {
   readonly seats: Seats
   readonly newcomers: Newcomers
-  /** Disconnects a student who has been removed from the roster. */
-  disconnectStudent(student: string): void
+  /** Disconnects students who have been removed from the roster. */
+  disconnectStudents(ids: readonly string[]): void
 }
 
 /** A student being removed from the roster, and their former seat. */
@@ -28,23 +29,17 @@ export interface RemovedStudent {
 export const withSeatLocations = (record: ClassRecord, ids: readonly string[]): RemovedStudent[] =>
   ids.map(id => ({ id, place: seatOf(record, id) }))
 
-/**
- * Removes a student from the roster and deletes their work. During a round a bot takes the seat. With `alike`, also
- * removes the later names that the same person probably entered (see `Newcomers.findAlike`).
- */
+/** Removes a student from the roster and deletes their work. During a round a bot takes the seat. */
 export async function removeFromRoster(
   context: RosterContext,
   commandId: CommandOrigin,
   student: string,
-  alike = false,
 ): Promise<ServerError | null> {
   let removed: readonly RemovedStudent[] = []
   const refusal = await applyChange(context, commandId, record => {
-    removed = withSeatLocations(record, alike ? context.newcomers.findAlike(record, student) : [student])
-    return removed.reduce<ClassChange>(
-      (change, { id }) => (change.ok ? removeStudent(change.record, id) : change),
-      removed.length === 0 ? removeStudent(record, student) : { ok: true, record },
-    )
+    if (!record.students.some(({ id }) => id === student)) return rejectChange({ code: 'student-not-found' })
+    removed = withSeatLocations(record, [student])
+    return acceptChange(removeStudents(record, [student]))
   })
   if (refusal === null) await cleanUpRemoved(context, removed)
   return refusal
@@ -53,10 +48,7 @@ export async function removeFromRoster(
 /** Cleans up after students are removed: disconnects them, reassigns their seats and deletes their work. */
 export async function cleanUpRemoved(context: RosterContext, removed: readonly RemovedStudent[]): Promise<void> {
   // Disconnect all of them before the first `await`, so that a failed write cannot leave any connected.
-  for (const { id } of removed) {
-    context.disconnectStudent(id)
-    context.seats.standIns.delete(id)
-  }
+  context.disconnectStudents(removed.map(({ id }) => id))
   await reassignSeats(context, removed).finally(() => deleteOrphanedWork(context))
 }
 
@@ -72,7 +64,8 @@ async function reassignSeats(context: RosterContext, removed: readonly RemovedSt
   await context.seats.seatWaitingStudents()
 }
 
-async function deleteOrphanedWork(context: RosterContext): Promise<void> {
+/** Deletes the work of the students who are no longer on the roster, or warns the instructors that it could not. */
+export async function deleteOrphanedWork(context: RosterContext): Promise<void> {
   try {
     await context.recordStore.deleteOrphanedWork()
   } catch (error) {

@@ -165,7 +165,7 @@ export async function runCommand(
     case 'rename':
       return applyChange(context, commandId, record => renameStudent(record, command.student, command.name))
     case 'remove':
-      return removeFromRoster(context, commandId, command.student, command.alike)
+      return removeFromRoster(context, commandId, command.student)
     case 'show':
     case 'blank':
     case 'session':

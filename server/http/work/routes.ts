@@ -94,7 +94,7 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
   router.delete(
     `${WORK_PATH}/students`,
     requireRole('instructor', async ({ context, body }) => {
-      await workService.roster.remove(context, (await body(parseRemoval)).students)
+      await workService.roster.remove(context, await body(parseRemoval))
       return {}
     }),
   )

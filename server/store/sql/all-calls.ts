@@ -11,7 +11,7 @@ import { queryAll, executeWrite, queryOne, withStorableText } from './sql-progra
 import type { SqlCallsOf, SqlProgram, SqlValue } from './sql-program.ts'
 import { storyCalls } from './stories.ts'
 import { ADD_USAGE, usageCalls, withUsageCount } from './usage.ts'
-import { deleteOneStudentsWork, workCalls } from './work.ts'
+import { deleteSomeStudentsWork, workCalls } from './work.ts'
 
 const SELECT_OWNER =
   'SELECT class_id AS "classId", owner_epoch AS "ownerEpoch", server_id AS "processId" FROM classes WHERE closed_at_ms IS NULL'
@@ -98,7 +98,7 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
   ...workCalls,
   *trimClass(classId, ownerEpoch) {
     yield* requireOwner(classId, ownerEpoch)
-    if (yield* deleteOneStudentsWork(classId, [])) return true
+    if (yield* deleteSomeStudentsWork(classId, [])) return true
     const trimmed = yield* executeWrite(
       `DELETE FROM recordings WHERE recording_id IN (SELECT recording_id FROM recordings WHERE class_id = ? LIMIT ${RECORDINGS_PER_DELETE})
       RETURNING 1`,

@@ -9,14 +9,32 @@ import { countChange } from './usage.ts'
 const HEAD_COLUMNS = 'student, item, version, bytes, handed_in AS "handedIn", head'
 const OF_ITEM = 'class_id = ? AND student = ? AND item = ?'
 
-/** Deletes the work of one student who is not in `retainedIds`. Returns false if there is no such student. */
-export function* deleteOneStudentsWork(classId: string, retainedIds: readonly string[]): SqlProgram<boolean> {
-  const writers = yield* queryAll<{ student: string }>('SELECT DISTINCT student FROM work WHERE class_id = ?', classId)
-  const removed = writers.find(({ student }) => !retainedIds.includes(student))
-  if (removed === undefined) return false
+/** One deletion takes further students until it has this many bytes or rows, so that it holds the store briefly. */
+const DELETION_MAX = { bytes: 2_000_000, rows: 100 }
+
+/** Deletes the work of some students who are not in `retainedIds`. Returns false if there is no such student. */
+export function* deleteSomeStudentsWork(classId: string, retainedIds: readonly string[]): SqlProgram<boolean> {
+  const sizesOf = (table: string): string => `SELECT student, bytes FROM ${table} WHERE class_id = ?`
+  const writers = yield* queryAll<{ student: string; bytes: number; rows: number }>(
+    `SELECT student, CAST(sum(bytes) AS BIGINT) AS bytes, count(*) AS "rows"
+    FROM (${sizesOf('work')} UNION ALL ${sizesOf('submissions')}) AS sizes GROUP BY student`,
+    classId,
+    classId,
+  )
+  const retained = new Set(retainedIds)
+  const removed: string[] = []
+  const total = { bytes: 0, rows: 0 }
+  for (const { student, bytes, rows } of writers) {
+    if (retained.has(student) || total.bytes >= DELETION_MAX.bytes || total.rows >= DELETION_MAX.rows) continue
+    removed.push(student)
+    total.bytes += bytes
+    total.rows += rows
+  }
+  if (removed.length === 0) return false
+  const isRemoved = `student IN (${removed.map(() => '?').join(', ')})`
   yield* countChange(
-    { classId, tables: ['work', 'submissions'], where: ['student = ?', removed.student] },
-    queryAll('DELETE FROM work WHERE class_id = ? AND student = ?', classId, removed.student),
+    { classId, tables: ['work', 'submissions'], where: [isRemoved, ...removed] },
+    queryAll(`DELETE FROM work WHERE class_id = ? AND ${isRemoved}`, classId, ...removed),
   )
   return true
 }
@@ -143,6 +161,6 @@ export const workCalls: SqlCallsOf<keyof WorkStore> = {
   },
   *trimWork(classId, ownerEpoch, retainedIds) {
     yield* requireOwner(classId, ownerEpoch)
-    return yield* deleteOneStudentsWork(classId, retainedIds)
+    return yield* deleteSomeStudentsWork(classId, retainedIds)
   },
 }

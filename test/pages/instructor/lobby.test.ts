@@ -34,7 +34,7 @@ describe("the instructor's lobby", () => {
     await view.find('.seating', 'Swift Lark')
   })
 
-  test('removes one student, or after a confirmation all who came later from the same address', async () => {
+  test('removes one student, or with them all who came later', async () => {
     const { view, students } = await openLobby(4)
     await view.click('button', texts.roster.manage)
     await view.click('checkbox', 'Student 2')
@@ -42,8 +42,7 @@ describe("the instructor's lobby", () => {
     await view.waitForText(texts.roster.joined({ students: 3 }))
     await until('the connection to close', () => students[1]?.closed)
     await view.click('checkbox', 'Student 3')
-    for (const name of [remove.button, live.removeAlike]) await view.click('button', name)
-    await view.click('button', live.reallyRemoveAlike({ names: 2, here: 2 }))
+    for (const name of [remove.tickLater, remove.button, remove.yes]) await view.click('button', name)
     await view.waitForText(texts.roster.joined({ students: 1 }))
     expect(students[0]?.closed).toBeNull()
   })

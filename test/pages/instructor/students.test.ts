@@ -1,10 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { enrol } from '#client/link/api/work.ts'
+import { createPieceWriter, enrol } from '#client/link/api/work.ts'
 import { texts as gradeText } from '#text/grades'
 import { texts as instructorText } from '#text/instructor'
 import { texts } from '#text/students'
 import { expectOk } from '../../server/harness/classroom.ts'
-import { routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'
+import { makeWorksheet } from '../../server/harness/sheet.ts'
+import { ITEM, routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'
 import { setUpSite } from '../harness/site.ts'
 import { openClass } from './steps.ts'
 
@@ -38,6 +39,18 @@ describe('the student list', () => {
     await view.click('checkbox', texts.remove.lock)
     await view.click('button', texts.remove.yes)
     await expect.poll(() => [instructor.lobby.admission, instructor.lobby.here]).toEqual(['locked', 1])
+  })
+
+  test('removes the names that came in bulk and left, but not the students among them', async () => {
+    routeFetchTo(() => site.url)
+    const { code, secret } = await openClass(site, 1)
+    const { token } = await unwrap(enrol(code, 'Writer'))
+    await unwrap(createPieceWriter({ code, key: token }, ITEM, 0).save(makeWorksheet('Real work.')))
+    await Promise.all(Array.from({ length: 30 }, (_, n) => enrol(code, `Fake ${n}`)))
+    const view = await site.visit(`/instructor?students#${code}.${secret}`)
+    await view.click('button', texts.bulk.open({ count: 32 }))
+    await view.click('button', texts.remove.yes)
+    await expect.poll(() => view.texts('.student-rows b')).toEqual(['Student 1', 'Writer'])
   })
 
   test('asks before personal links only signs students out', async () => {

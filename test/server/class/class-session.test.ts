@@ -209,14 +209,6 @@ describe('a full roster', () => {
   })
 })
 
-test('names are alike if they came later from the same network and have not played', async () => {
-  const { session, students, ben } = await openSmallClass('lobby', { studentCount: 4 })
-  await FakePage.student(session, 'Cy', 'elsewhere')
-  session.newcomers.markActive(students[2]!.id)
-  ben.leave()
-  expect(session.newcomers.countAlike(ben.id)).toEqual({ student: ben.id, names: 2, connectedCount: 1 })
-})
-
 describe('an action', () => {
   const ACT = { type: 'act', body: { seq: 1, action: ACTION } } as const
 
@@ -272,7 +264,6 @@ test("a student who asks for more gets only their own node's snapshot", async ()
   for (const message of [
     { type: 'resync', body: {} },
     { type: 'look', body: { cluster: 0, seat: 1 } },
-    { type: 'alike', body: { student: ada.id } },
   ] as const)
     await session.receive({ role: 'student', id: ada.id }, ada, message)
   expect(send.mock.calls.map(([type]) => type)).toEqual(['self'])

@@ -119,14 +119,13 @@ describe('UserRateLimits', () => {
 })
 
 test.each([
-  [ADA, ['command', 'watch', 'look', 'alike']],
+  [ADA, ['command', 'watch', 'look']],
   [INSTRUCTOR, ['act', 'play', 'table', 'answer', 'attack']],
 ])('checkPermission refuses %o the messages %j', (who, refused) => {
   const types = [
     'command',
     'watch',
     'look',
-    'alike',
     'act',
     'play',
     'table',

@@ -4,10 +4,11 @@ import { runCommand } from '#server/class/commands/run-command.ts'
 import type { Identity } from '#server/class/attendance/admission.ts'
 import { lobbyClusters } from '#server/class/lobby.ts'
 import type { Page } from '#server/round/page.ts'
-import { removeFromRoster } from '#server/class/commands/roster.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import { nameFields } from '#shared/classroom/distinct-name.ts'
 import { STUDENTS_MAX, TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
+import { seatOf } from '#shared/classroom/seats.ts'
+import { isProvisional } from '#shared/classroom/typed-names.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
 import { systemClock } from '#server/infra/clock.ts'
 
@@ -103,14 +104,15 @@ describe('a class with a full roster', () => {
     await session.receive(who, page, { type: 'act', body: { seq: 1, action } })
   }
 
-  test('evicts the student with the shortest visit first', async () => {
+  test('evicts a student who was connected only briefly first', async () => {
     await fillRoster()
     nowMs = 5_000
-    leave('Name 3')
-    nowMs = 6_000
     leave('Name 4')
+    nowMs = 30_000
+    leave('Name 3')
+    nowMs = 600_000
     await join('Late', SCHOOL)
-    expect([names().includes('Name 3'), names().includes('Name 4')]).toEqual([false, true])
+    expect([names().includes('Name 3'), names().includes('Name 4')]).toEqual([true, false])
   })
 
   test('protects a long-connected student from eviction for a minute after disconnecting', async () => {
@@ -133,9 +135,10 @@ describe('a class with a full roster', () => {
   })
 
   test('never evicts a student who has acted', async () => {
-    await fillRoster()
+    await fill(SCHOOL, 7)
     await play()
     await act('Name 5', { kind: 'start-election' })
+    await fillRoster()
     leave('Name 5')
     await expect(join('Late', SCHOOL)).rejects.toThrow('no-free-seat')
     leave('Name 6')
@@ -156,26 +159,22 @@ describe('a class with a full roster', () => {
     }
   })
 
-  test('removes a name together with all later names from the same network', async () => {
-    await fill(SCHOOL, 2)
-    await fill(EVE, 9)
-    await join('Late', SCHOOL)
-    leave('Name 5')
-    const { id } = session.record.students[3]!
-    expect(session.newcomers.countAlike(id)).toEqual({ student: id, names: 6, connectedCount: 5 })
-    expect(await removeFromRoster(session, { author: 'host', seq: 1 }, id, true)).toBeNull()
-    expect(names()).toEqual(['Name 0', 'Name 1', 'Name 2', 'Late'])
-    expect(await removeFromRoster(session, { author: 'host', seq: 2 }, 'nobody', true)).toEqual({
-      code: 'student-not-found',
-    })
+  test('does not count an invalid action as playing', async () => {
+    await fill(EVE, 3)
+    await play()
+    await act('Name 1', { kind: 'nonsense' })
+    await act('Name 2', { kind: 'start-election' })
+    await session.recordStore.settled()
+    expect(session.record.students.map(isProvisional)).toEqual([true, true, false])
   })
 
-  test('does not count an invalid action as playing', async () => {
-    await fill(EVE, 7)
+  test('gives a newcomer the seat of a latecomer who left at once, but not that of a student who was there first', async () => {
+    await fill(SCHOOL, 6)
     await play()
-    for (const name of ['Name 2', 'Name 3', 'Name 5'])
-      await act(name, { kind: name === 'Name 5' ? 'start-election' : 'nonsense' })
-    expect(await removeFromRoster(session, { author: 'host', seq: 9 }, session.record.students[2]!.id, true)).toBeNull()
-    expect(names()).toEqual(['Name 0', 'Name 1', 'Name 5'])
+    await join('Ghost', SCHOOL)
+    for (const name of ['Name 0', 'Ghost']) leave(name)
+    for (const name of ['Late', 'Later']) await join(name, SCHOOL)
+    const seated = session.record.students.filter(({ id }) => seatOf(session.record, id) !== null)
+    expect(seated.map(({ name }) => name)).toEqual([...names().slice(0, 6), 'Late'])
   })
 })

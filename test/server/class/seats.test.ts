@@ -124,11 +124,11 @@ describe('the handover of a seat', () => {
 })
 
 describe('removing students', () => {
-  test('disconnects all of them, even if the handover of a seat fails', async () => {
-    const { store, ada, ben, command } = await openSmallClass('round')
+  test('disconnects them, even if the handover of a seat fails', async () => {
+    const { store, ada, command } = await openSmallClass('round')
     holdNext(store, 'append').release(OVERLOADED)
-    await command({ kind: 'remove', student: ada.id, alike: true })
-    expect([ada.closed, ben.closed]).toEqual([CLOSE_CODES.removed, CLOSE_CODES.removed])
+    await command({ kind: 'remove', student: ada.id })
+    expect(ada.closed).toBe(CLOSE_CODES.removed)
   })
 
   test('deletes their work, even if the handover of a seat fails', async () => {

@@ -12,14 +12,15 @@ export interface ClassKeys {
 
 /**
  * Stores a class whose roster already has `count` invented names. Joining with each would take a minute.
- * Unlike a name that has joined briefly, a stored one cannot be evicted.
+ * The last `provisionalCount` can be evicted.
  */
-export async function storeRoster(store: Store, count: number): Promise<ClassKeys> {
+export async function storeRoster(store: Store, count: number, provisionalCount = 0): Promise<ClassKeys> {
   const [code, secret] = [newCode(), newSecret()]
   const students = Array.from({ length: count }, (_, n) => ({
     id: `s${n}`,
     tokenHash: '',
     ...nameFields(`Earlier ${n}`),
+    ...(n >= count - provisionalCount && { isProvisional: true }),
   }))
   const body = { ...createClassRecord(firstMission, 'Full'), students }
   await store.createClass({ classId: code, createdAtMs: Date.now(), instructorSecretHash: hashSecret(secret), body })
@@ -27,7 +28,7 @@ export async function storeRoster(store: Store, count: number): Promise<ClassKey
 }
 
 /** Like `storeRoster`, in the data directory of a running server. */
-export async function storeRosterIn(folder: string, count: number): Promise<ClassKeys> {
+export async function storeRosterIn(folder: string, count: number, provisionalCount = 0): Promise<ClassKeys> {
   const store = await openSqliteStore({ folder, isShared: true })
-  return storeRoster(store, count).finally(() => store.close())
+  return storeRoster(store, count, provisionalCount).finally(() => store.close())
 }

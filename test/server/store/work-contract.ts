@@ -143,13 +143,20 @@ export function workContract(
     for (const id of ['C', 'D'])
       for (const student of ['ada', 'ben', 'cy']) await store.putWork(id, 1, aPiece(student), 1)
     const trim = (): Promise<boolean> => store.trimWork('C', 1, ['ben'])
-    expect([await trim(), await trim(), await trim(), await writers('C')]).toEqual([true, true, false, ['ben']])
+    expect([await trim(), await trim(), await writers('C')]).toEqual([true, false, ['ben']])
     await store.rewrite('C', 1, null, [])
     await expectRefusal(store.putWork('C', 1, aPiece('ada'), 2), 'unknown-class')
     expect([await writers('C'), await writers('D')]).toEqual([[], ['ada', 'ben', 'cy']])
     await store.deleteClass('D', 1)
     await store.createClass(aClass('D'))
     expect(await writers('D')).toEqual([])
+  })
+
+  contractTest('deletes the work of one large student per call', async () => {
+    const store = await withClasses('C')
+    for (const student of ['ada', 'ben']) await store.putWork('C', 1, { ...aPiece(student), bytes: 2_000_000 }, 1)
+    await store.trimWork('C', 1, [])
+    expect(await writers('C')).toHaveLength(1)
   })
 
   contractTest('a submission extends retention, a draft does not, and a binned class rejects work', async () => {

@@ -6,6 +6,10 @@ import { WorkRefused } from '#server/work/refusal.ts'
 import type { ReplayPool } from '#server/work/replay/pool.ts'
 import type { WorkContext } from '#server/work/roster.ts'
 import { WorkService } from '#server/work/work-service.ts'
+import { ESTABLISHED_NAMES_MAX } from '#shared/classroom/limits.ts'
+import { isProvisional } from '#shared/classroom/typed-names.ts'
+import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
+import type { Json } from '#shared/sim/model/types.ts'
 import { acceptChange, rejectChange } from '#shared/classroom/class-record.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
@@ -113,10 +117,29 @@ describe('a write', () => {
     expect(await refusalOf(save('text'))).toBe('link-required')
   })
 
-  test('protects its student from being removed as a fake name', async () => {
-    const { session, ada, ben, save } = await setUp()
-    await save('text', { student: ben.id })
-    expect(session.newcomers.findAlike(session.record, ada.id)).toEqual([ada.id])
+  test.each([
+    ['one letter', 'x', true],
+    ['a worksheet with one letter', { ...createSheetWork('explain'), answers: { product: '', text: 'x' } }, true],
+    ['a worksheet with a sentence', makeWorksheet('Replication copies.'), false],
+    ['anything longer that is no worksheet', 'The notes of a newer page.', false],
+  ])('of %s leaves its name provisional: %#', async (_, content, staysProvisional) => {
+    const { session, save } = await setUp()
+    await save('', { content: content as Json })
+    expect(isProvisional(session.record.students[0]!)).toBe(staysProvisional)
+  })
+
+  test('is refused under a new name while the established names are at their limit', async () => {
+    const { session, change, save, owners } = await setUp()
+    const earlier = Array.from({ length: ESTABLISHED_NAMES_MAX }, (_, n) => ({ id: `s${n}`, name: '', tokenHash: '' }))
+    await change({ students: [...session.record.students, ...earlier] })
+    expect([await refusalOf(save('text')), await owners()]).toEqual(['too-many-names', []])
+  })
+
+  test('spares its student in a removal of provisional names', async () => {
+    const { session, service, context, ada, ben, save } = await setUp()
+    await save('text')
+    await service.roster.remove(context(), { students: [ada.id, ben.id], isProvisionalOnly: true })
+    expect(session.record.students.map(({ id }) => id)).toEqual([ada.id])
   })
 })
 
@@ -273,7 +296,7 @@ describe('the roster of a closed class', () => {
   test('loses the work of all students who are removed', async () => {
     const { service, context, ada, ben, save, owners } = await setUp('closed')
     for (const { id } of [ada, ben]) await save('text', { student: id })
-    await service.roster.remove(context(), [ada.id, 'unknown', ben.id])
+    await service.roster.remove(context(), { students: [ada.id, 'unknown', ben.id] })
     expect(await owners()).toEqual([])
   })
 })

@@ -1,10 +1,11 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { fetchClassRetention, eraseClass, eraseNames } from '#client/link/api/retention.ts'
+import { createExercise } from '#client/link/api/homework.ts'
 import * as api from '#client/link/api/work.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
 import { storeErrors } from '#server/store/errors.ts'
 import type { Store } from '#server/store/types.ts'
-import { TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
+import { STUDENTS_MAX, TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
 import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import { gradingStatusOf } from '#shared/wire/work.ts'
 import { expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
@@ -160,13 +161,30 @@ test("a renewed token gives access to the student's work, and invalidates the ol
   expect((await until('the old page to be closed', () => old.closed)).code).toBe(CLOSE_CODES.evicted)
 })
 
-test('a full roster evicts a student without work', { tags: 'slow' }, async () => {
-  const { instructor, all, page } = await withAda(2, await storeRoster(store, TYPED_NAMES_MAX - 3))
-  await unwrap(page.save(makeWorksheet('mine')))
-  for (const name of ['Last', 'One too many']) await unwrap(api.enrol(instructor.code, name))
-  const listed = (await unwrap(api.fetchClassWork(instructor))).students.map(({ id }) => id)
-  expect(all.slice(0, 2).map(({ id }) => listed.includes(id))).toEqual([true, false])
-})
+test.each(['open', 'closed'])(
+  'a full %s class evicts a stored name that has no work',
+  { tags: 'slow' },
+  async state => {
+    const { instructor, all, page } = await withAda(1, await storeRoster(store, TYPED_NAMES_MAX - 1, STUDENTS_MAX + 1))
+    await unwrap(page.save(makeWorksheet('mine')))
+    await unwrap(
+      createExercise(instructor, {
+        mission: 'election',
+        level: 'L2',
+        nodes: 5,
+        minutes: 2,
+        seed: 7,
+        sheets: [],
+        dueAtMs: Date.now(),
+      }),
+    )
+    const view = await joinAt(server.url, instructor.code, { role: 'instructor', secret: instructor.key })
+    if (state === 'closed') await expectOk(view.command({ kind: 'close' }))
+    await unwrap(api.enrol(instructor.code, 'One too many'))
+    const listed = (await unwrap(api.fetchClassWork(instructor))).students.map(({ id }) => id)
+    expect([listed.length, listed.includes(all[0]!.id)]).toEqual([TYPED_NAMES_MAX, true])
+  },
+)
 
 test('work is deleted with its student, with the names and with the class', async () => {
   const left = async (code: string) => (await store.listWork(code, null)).length

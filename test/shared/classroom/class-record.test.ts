@@ -15,7 +15,7 @@ import {
 import { formClusters } from '#shared/classroom/form-clusters.ts'
 import { TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
 import { findFreeSeat, seatOf, takeSeat } from '#shared/classroom/seats.ts'
-import { joinClass, removeStudent, renameStudent } from '#shared/classroom/students.ts'
+import { joinClass, removeStudents, renameStudent } from '#shared/classroom/students.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { answerWithoutSeat, openQuestion, closeQuestion } from '#shared/classroom/questions/questions.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
@@ -120,7 +120,7 @@ describe('ClassRecord', () => {
     expect(seatOf(unwrap(joinClass(record, 'later', 'Later', 'hash')), 'later')).toBeNull()
     expect(takeSeat(record, 's1')).toEqual({ ok: true, record })
     // A seat becomes available when its student is removed.
-    record = unwrap(removeStudent(record, 's0'))
+    record = removeStudents(record, ['s0'])
     expect(seatOf(unwrap(joinClass(record, 'last', 'Last', 'hash')), 'last')).toEqual({ cluster: 0, seat: 0 })
   })
 
@@ -253,7 +253,6 @@ describe('ClassRecord', () => {
     expect(rejectionOf(renameStudent(record, 's0', '\u200b'))).toEqual({ code: 'name-empty' })
     expect(unwrap(renameStudent(record, 's0', 'student 1')).students[0]!.name).toBe('student 1 2')
     expect(unwrap(renameStudent(record, 's0', 'Student 0')).students[0]!.name).toBe('Student 0')
-    expect(rejectionOf(removeStudent(record, 's9'))).toEqual({ code: 'student-not-found' })
     const full = createClass(TYPED_NAMES_MAX, 3)
     expect(rejectionOf(startBriefing(missions, full, ids(full).slice(0, 301)))).toEqual({
       code: 'too-many-students',

@@ -6,7 +6,7 @@ import {
   configureRound,
   startRound,
 } from '#shared/classroom/class-phases.ts'
-import { joinClass, removeStudent } from '#shared/classroom/students.ts'
+import { joinClass, removeStudents } from '#shared/classroom/students.ts'
 import { moveStudent } from '#shared/classroom/seats.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { PACKED_SEATINGS_MAX, RECENT_SEATINGS_MAX, seatingOf } from '#shared/classroom/seatings.ts'
@@ -63,13 +63,13 @@ describe('seating history', () => {
 
   test('records the last student in each seat', () => {
     expect(seats(unwrap(moveStudent(playing(), 'ann', { cluster: 0, seat: 1 })))).toEqual([['bob', 'ann', null]])
-    const freed = unwrap(removeStudent(playing(), 'ann'))
+    const freed = removeStudents(playing(), ['ann'])
     expect(seats(join(freed, 'cyd'))).toEqual([['cyd', 'bob', null]])
   })
 
   test('attributes a vacated seat to its previous student', () => {
     expect(seats(unwrap(moveStudent(playing(), 'ann', { cluster: 0, seat: 2 })))).toEqual([['ann', 'bob', 'ann']])
-    expect(seats(unwrap(removeStudent(playing(), 'ann')))).toEqual([['ann', 'bob', null]])
+    expect(seats(removeStudents(playing(), ['ann']))).toEqual([['ann', 'bob', null]])
   })
 
   test('is unaffected by seat changes between rounds', () => {
@@ -77,7 +77,7 @@ describe('seating history', () => {
     for (const later of [
       join(over, 'cyd'),
       unwrap(moveStudent(over, 'ann', { cluster: 0, seat: 1 })),
-      unwrap(removeStudent(over, 'ann')),
+      removeStudents(over, ['ann']),
     ])
       expect(seats(later)).toEqual([['ann', 'bob', null]])
     const second = started(unwrap(moveStudent(over, 'ann', { cluster: 0, seat: 2 })))
@@ -91,7 +91,7 @@ describe('seating history', () => {
     expect([seats(record, 1), seats(record, 2)]).toEqual([[['ann', 'bob', null]], [[null, 'bob', 'ann']]])
     expect([3, record.round].map(round => seatingOf(record, round)?.round)).toEqual([3, RECENT_SEATINGS_MAX + 2])
     // Roster indices shift when a student is removed.
-    const later = started(unwrap(removeStudent(unwrap(startDebrief(record)), 'ann')))
+    const later = started(removeStudents(unwrap(startDebrief(record)), ['ann']))
     expect([seats(later, 1), later.earlierSeatings?.students]).toEqual([[[null, 'bob', null]], ['bob']])
   })
 

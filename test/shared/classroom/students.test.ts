@@ -13,7 +13,7 @@ import {
   cleanClassListInSteps,
   mergeStudents,
   nameInGame,
-  removeStudent,
+  removeStudents,
   renameStudent,
   toRoster,
 } from '#shared/classroom/students.ts'
@@ -124,8 +124,8 @@ describe('a record that version 1.0 stored', () => {
   })
 })
 
-test('removeStudent drops the claims on that student', () => {
-  expect(unwrap(removeStudent(record, 'ana')).students.map(({ claims }) => claims)).toEqual([undefined, 'otter'])
+test('removeStudents drops the claims on that student', () => {
+  expect(removeStudents(record, ['ana']).students.map(({ claims }) => claims)).toEqual([undefined, 'otter'])
 })
 
 test('renameStudent numbers a typed name that is taken, but not a listed one', () => {

@@ -47,8 +47,6 @@ export interface InstructorSession {
   readonly question: ReadonlySignal<QuestionView | null>
   /** Secrets of the projector and co-instructor links. Null for a co-instructor, and until the server has sent them. */
   readonly links: ReadonlySignal<MessagesToClient['instructorWelcome']['links']>
-  /** For the student last queried, how many names joined from the same IP address. */
-  readonly sameAddressCounts: Signal<MessagesToClient['alike'] | null>
   /** The session plan that the class is following, or null. */
   readonly runningPlan: ReadonlySignal<RunningSession | null>
   /** Returns the server's clock, in ms since the Unix epoch. */
@@ -79,7 +77,6 @@ export function openInstructorSession(code: string, secret: string): InstructorS
   const question = signal<QuestionView | null>(null)
   const links = signal<MessagesToClient['instructorWelcome']['links']>(null)
   const instructorCount = signal(1)
-  const sameAddressCounts = signal<MessagesToClient['alike'] | null>(null)
   const sheet = signal<'ask' | 'people' | 'share' | 'session' | 'retention' | 'end-lesson' | 'end' | null>(null)
   const runningPlan = signal<RunningSession | null>(null)
   /** The server's clock minus this computer's. */
@@ -109,9 +106,6 @@ export function openInstructorSession(code: string, secret: string): InstructorS
     instructorWelcome: message => {
       links.value = message.links
       if (message.links !== null) storeSecret({ code, secret, title: message.title })
-    },
-    alike: message => {
-      sameAddressCounts.value = message
     },
     instructors: message => {
       instructorCount.value = message.pages
@@ -144,7 +138,6 @@ export function openInstructorSession(code: string, secret: string): InstructorS
     links,
     instructorCount,
     showNotice,
-    sameAddressCounts,
     sheet,
     runningPlan,
     serverMs: () => Date.now() + clockOffsetMs,

@@ -194,38 +194,3 @@ export function NoticeForm({
     </form>
   )
 }
-
-/**
- * Removes a batch of names that joined from one IP address, such as fake names that fill the class. Behind a school's
- * shared address this could include everyone who joined later, so the first click only shows the count.
- */
-export function RemoveSameAddressButton({
-  session,
-  student,
-  onDone,
-}: {
-  session: InstructorSession
-  student: string
-  onDone: () => void
-}) {
-  const [hasRequested, setHasRequested] = useState(false)
-  const response = session.sameAddressCounts.value
-  const counts = hasRequested && response?.student === student ? response : null
-  const handleClick = async (): Promise<void> => {
-    if (counts === null) {
-      session.sameAddressCounts.value = null
-      setHasRequested(true)
-      session.link.requestSimilarNames(student)
-    } else if (await session.command({ kind: 'remove', student, alike: true })) onDone()
-  }
-  return (
-    <Button
-      title={t.removeAlikeNote}
-      onClick={() => {
-        void handleClick()
-      }}
-    >
-      {counts === null ? t.removeAlike : t.reallyRemoveAlike({ names: counts.names, here: counts.connectedCount })}
-    </Button>
-  )
-}

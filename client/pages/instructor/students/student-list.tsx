@@ -1,26 +1,27 @@
 // The students on the left, and on the right what can be done: for the class, or for those who are ticked.
 
-import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { isListed } from '#shared/classroom/seats.ts'
 import { identityRankOf } from '#shared/classroom/tokens.ts'
+import { findBulkNames } from '#shared/classroom/typed-names.ts'
 import { suggestMerges } from '#shared/lesson/term/gradebook/match.ts'
-import type { ClassWork, RosterEntry } from '#shared/wire/work.ts'
+import type { RosterEntry } from '#shared/wire/work.ts'
 import { language } from '#language'
 import { texts } from '#text/students'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { Button, Notice } from '../../../components/index.ts'
-import { ConfirmDialog, MergeDialog } from '../../../components/roster/confirm-dialog.tsx'
+import { MergeDialog } from '../../../components/roster/confirm-dialog.tsx'
 import { describeOrigin, nameWithKey, StudentName } from '../../../components/roster/student-name.tsx'
 import { SuggestionTable } from '../../../components/roster/suggestion-table.tsx'
-import { fetchClassWork, mergeStudents, removeStudents, setAdmission } from '../../../link/api/work.ts'
+import { fetchClassWork, mergeStudents } from '../../../link/api/work.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { countMixedRoster } from '../../../model/grading/roster-count.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { AdmissionControl } from './admission-control.tsx'
 import { ClassListControls } from './class-list-controls.tsx'
-import { ClassControls, NoticeForm, RemoveSameAddressButton, RenameForm, SeatControls } from './live-controls.tsx'
+import { ClassControls, NoticeForm, RenameForm, SeatControls } from './live-controls.tsx'
 import { PersonalLinkDialog } from './personal-links.tsx'
+import { BulkRemovalDialog, countPieces, RemoveDialog } from './remove-dialogs.tsx'
 import type { RosterProps } from './roster-props.ts'
 import { locateStudents, matchesQuery } from './whereabouts.ts'
 import type { Whereabouts } from './whereabouts.ts'
@@ -47,9 +48,7 @@ type OpenDialog =
   | { is: 'link'; student: RosterEntry }
   | { is: 'merge'; merges: readonly Merge[] }
   | { is: 'remove'; students: readonly RosterEntry[] }
-
-const countPieces = ({ pieces }: ClassWork, students: readonly RosterEntry[]): number =>
-  pieces.filter(({ student }) => students.some(({ id }) => id === student)).length
+  | { is: 'bulk' }
 
 /** Lists everybody on the roster, whether or not they are in the room. */
 export function StudentList(props: StudentListProps) {
@@ -76,6 +75,7 @@ function LoadedList({
   const [dialog, setDialog] = useState<OpenDialog | null>(null)
   const [tickedIds, setTickedIds] = useState(initialStudent === null ? [] : [initialStudent])
   const suggestions = useMemo(() => suggestMerges(students, new Set(work.pieces.map(({ student }) => student))), [work])
+  const bulkNames = useMemo(() => findBulkNames(students), [students])
   const whereabouts = lobby === null ? new Map<string, Whereabouts>() : locateStudents({ session, lobby })
   const ticked = students.filter(({ id }) => tickedIds.includes(id))
   const only = ticked.length === 1 ? ticked[0] : undefined
@@ -98,6 +98,13 @@ function LoadedList({
           {ticked.length === 0 ? (
             <>
               <AdmissionControl {...roster} />
+              {bulkNames.length > 0 && (
+                <div>
+                  <Button opensDialog onClick={() => setDialog({ is: 'bulk' })}>
+                    {texts.bulk.open({ count: bulkNames.length })}
+                  </Button>
+                </div>
+              )}
               <SuggestionTable
                 suggestions={suggestions}
                 people={students.filter(isListed)}
@@ -155,18 +162,14 @@ function LoadedList({
       </div>
       {dialog?.is === 'link' && <PersonalLinkDialog {...roster} student={dialog.student} onClose={close} />}
       {dialog?.is === 'merge' && <MergeStudentsDialog {...roster} proposed={dialog.merges} onClose={close} />}
-      {dialog?.is === 'remove' && (
-        <RemoveDialog
+      {dialog?.is === 'remove' && <RemoveDialog {...roster} students={dialog.students} onClose={close} />}
+      {dialog?.is === 'bulk' && (
+        <BulkRemovalDialog
           {...roster}
-          students={dialog.students}
+          names={bulkNames}
+          whereabouts={whereabouts}
+          onTick={chosen => setTickedIds(chosen.map(({ id }) => id))}
           onClose={close}
-          alternative={
-            only &&
-            lobby &&
-            !isListed(only) && (
-              <RemoveSameAddressButton session={session} student={only.id} onDone={() => void refresh().then(close)} />
-            )
-          }
         />
       )}
     </>
@@ -284,41 +287,5 @@ function MergeStudentsDialog({
         </div>
       )}
     </MergeDialog>
-  )
-}
-
-interface RemoveDialogProps extends RosterProps {
-  students: readonly RosterEntry[]
-  onClose: () => void
-  alternative: ComponentChildren
-}
-
-function RemoveDialog({ access, work, refresh, students, onClose, alternative }: RemoveDialogProps) {
-  const ids = students.map(({ id }) => id)
-  const [shouldLock, setShouldLock] = useState(false)
-  // The lock comes first, or whoever is removed could join again in between.
-  const request = async () => {
-    const locking = shouldLock && work.admission === 'open' ? await setAdmission(access, 'locked') : null
-    return locking?.ok === false ? locking : removeStudents(access, ids)
-  }
-  return (
-    <ConfirmDialog
-      title={texts.remove.title({ count: ids.length })}
-      confirmLabel={texts.remove.yes}
-      kind="halt"
-      alternative={alternative}
-      request={request}
-      refresh={refresh}
-      onClose={onClose}
-    >
-      <p>{students.map(({ name }) => name).join(', ')}</p>
-      <p>{texts.remove.effect({ pieces: countPieces(work, students) })}</p>
-      {work.admission === 'open' && (
-        <label class="list-check">
-          <input type="checkbox" checked={shouldLock} onChange={() => setShouldLock(!shouldLock)} />
-          {texts.remove.lock}
-        </label>
-      )}
-    </ConfirmDialog>
   )
 }

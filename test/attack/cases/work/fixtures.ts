@@ -6,11 +6,18 @@ import type { HttpResult } from '../../../server/harness/played-class.ts'
 
 export const SHEET = 'sheet.explain.r0'
 
+export type WorkApi = <T>(key: string, method: string, path: string, body?: unknown) => Promise<HttpResult<T>>
+
+/** Returns a function that calls the work API of a class with any key. */
+export const workApiOf =
+  (url: string, code: string): WorkApi =>
+  (key, method, path, body) =>
+    httpRequest(url, `/api/classes/${code}/work${path}`, { keys: key === '' ? [] : [key], method, body })
+
 /** Creates a class with the students Ada and Eve, and a function that calls its work API with any key. */
 export async function createClassWithAdaAndEve(url: string) {
   const { code, secret } = await openClassAt(url)
-  const request = <T>(key: string, method: string, path: string, body?: unknown): Promise<HttpResult<T>> =>
-    httpRequest(url, `/api/classes/${code}/work${path}`, { keys: key === '' ? [] : [key], method, body })
+  const request = workApiOf(url, code)
   const enrol = async (name: string): Promise<StudentCredentials> =>
     (await request<StudentCredentials>('', 'POST', '/students', { name })).body
   return { code, secret, request, ada: await enrol('Ada'), eve: await enrol('Eve') }
