@@ -1,8 +1,9 @@
 // The server process: reads its settings from the environment, starts the server, prints its URLs, and shuts down
 // gracefully on SIGINT or SIGTERM.
 
+import { LINK_SECRET_FRAGMENT } from '#shared/wire/public-link.ts'
 import { reachableAddresses, hasContainerNetwork } from './infra/reachable-addresses.ts'
-import { commandToServeOn } from './infra/invocation.ts'
+import { commandToServeOn, DEFAULT_PORT } from './infra/invocation.ts'
 import { logger } from './infra/logger.ts'
 import { startServer } from './start.ts'
 import type { RunningServer, StartOptions } from './start.ts'
@@ -40,17 +41,31 @@ function describeStartError(error: unknown, port: number, host: string): string 
   // The class of a `RedisError` is loaded only in a cluster.
   if (error instanceof StoreError || (error instanceof Error && error.name === 'RedisError')) return error.message
   const code = error instanceof Error && 'code' in error ? error.code : null
+  const publicPort = settings.publicLink?.port
+  if (error instanceof Error && 'port' in error && error.port === publicPort && publicPort !== port)
+    return `The public link cannot listen on port ${publicPort} (${String(code)}). Choose another with --public-port.`
   switch (code) {
     case 'EADDRINUSE':
       return `Port ${port} is in use. Stop the other program, or choose another port: ${commandToServeOn(port + 1)}`
     case 'EACCES':
-      return `Port ${port} may not be used by this account. Choose one above 1023: ${commandToServeOn(2567)}`
+      return `Port ${port} may not be used by this account. Choose one above 1023: ${commandToServeOn(DEFAULT_PORT)}`
     case 'EADDRNOTAVAIL':
     case 'ENOTFOUND':
       return `This machine has no address "${host}". HOST=0.0.0.0 listens on all of them.`
     default:
       return null
   }
+}
+
+function describePublicLink({ publicLink: link, port }: RunningServer, path: string): string[] {
+  if (link === null) return []
+  return [
+    '',
+    `The tunnel from ${link.url.origin} must lead to 127.0.0.1:${link.port}.`,
+    link.code === null ? 'The public link is closed.' : `The public link is open again for class ${link.code}.`,
+    'To give it to a class, open this address, and do not share it:',
+    `http://localhost:${port}${path}/instructor${LINK_SECRET_FRAGMENT}${link.secret}`,
+  ]
 }
 
 function printStartupMessage(running: RunningServer, addresses: readonly string[], path = ''): void {
@@ -64,6 +79,7 @@ function printStartupMessage(running: RunningServer, addresses: readonly string[
   if (running.restored > 0)
     lines.push(running.restored === 1 ? 'One class was restored.' : `${running.restored} classes were restored.`)
   if (running.clockWarning !== null) lines.push(running.clockWarning)
+  lines.push(...describePublicLink(running, path))
   process.stdout.write(`${lines.join('\n')}\n`)
 }
 

@@ -1,6 +1,8 @@
 // Reads the server's settings from the environment. docs/operators/configuration.md describes them.
 
 import { OPEN_CLASS_KEY_LENGTH_MAX } from '#shared/classroom/limits.ts'
+import { defaultPublicPort } from './http/public-link/link.ts'
+import { DEFAULT_PORT } from './infra/invocation.ts'
 import { parseTrustedProxies } from './infra/proxies.ts'
 import { RETENTION_DAYS_MAX, DEFAULT_RETENTION_DAYS } from './ownership/retention.ts'
 import type { StartOptions } from './start.ts'
@@ -18,9 +20,9 @@ function fail(sentence: string): never {
   throw new SettingsError(sentence)
 }
 
-function parsePort(text: string): number {
+function parsePort(name: string, text: string): number {
   const port = /^\d{1,5}$/.test(text) ? Number(text) : NaN
-  if (!(port <= PORT_MAX)) fail(`PORT must be a whole number from 0 to ${PORT_MAX}, not "${text.slice(0, 40)}".`)
+  if (!(port <= PORT_MAX)) fail(`${name} must be a whole number from 0 to ${PORT_MAX}, not "${text.slice(0, 40)}".`)
   return port
 }
 
@@ -84,9 +86,27 @@ function parseOpenClassKey(text = ''): string | undefined {
   return text.trim()
 }
 
+/** Parses PUBLIC_URL, PUBLIC_PORT and PUBLIC_URL_PERMANENT. `port` is the ordinary one. */
+function parsePublicLink(port: number, isCluster: boolean): StartOptions['publicLink'] {
+  const text = process.env['PUBLIC_URL'] ?? ''
+  const permanent = process.env['PUBLIC_URL_PERMANENT'] || 'false'
+  if (!['true', 'false'].includes(permanent)) fail('PUBLIC_URL_PERMANENT must be true or false.')
+  if (text === '' && permanent === 'true') fail('--permanent-hostname (PUBLIC_URL_PERMANENT) needs --public-url.')
+  if (text === '') return undefined
+  const url = URL.parse(text)
+  // The error does not quote the address, which may hold a password.
+  if (url?.protocol !== 'https:' || url.href !== `${url.origin}/`)
+    fail('--public-url (PUBLIC_URL) must be https:// and a hostname without a path, such as https://class.example.org.')
+  if (isCluster) fail('--public-url (PUBLIC_URL) is for a single server. Students reach a cluster at its own proxy.')
+  const publicPort = parsePort('PUBLIC_PORT', process.env['PUBLIC_PORT'] || String(defaultPublicPort(port)))
+  if (publicPort === port && port !== 0)
+    fail(`--public-port (PUBLIC_PORT) must differ from the ordinary port, ${port}.`)
+  return { url: url.origin, port: publicPort, isPermanent: permanent === 'true' }
+}
+
 /** Returns the options that the environment sets. Throws a `SettingsError`. */
 export function readSettings(): StartOptions {
-  const port = parsePort(process.env['PORT'] ?? '2567')
+  const port = parsePort('PORT', process.env['PORT'] ?? String(DEFAULT_PORT))
   const host = process.env['HOST'] ?? '0.0.0.0'
   // An empty value means unset, because Compose files cannot omit a variable conditionally.
   const trustedProxies = parseProxies(process.env['TRUSTED_PROXIES'])
@@ -96,7 +116,19 @@ export function readSettings(): StartOptions {
   const openClassKey = parseOpenClassKey(process.env['OPEN_CLASS_KEY'])
   const location = locationFromEnvironment()
   const cluster = parseCluster(location.databaseUrl !== undefined, process.env['REDIS_URL'], process.env['SERVER_NAME'])
+  const publicLink = parsePublicLink(port, cluster !== undefined)
   if (!isTimeoutScaleValid)
     fail(`TIMEOUT_SCALE must be a number from ${TIMEOUT_SCALE_RANGE.min} to ${TIMEOUT_SCALE_RANGE.max}.`)
-  return { port, host, ...location, openClassKey, cluster, trustedProxies, retentionDays, storageBytesMax, basePath }
+  return {
+    port,
+    host,
+    ...location,
+    openClassKey,
+    cluster,
+    trustedProxies,
+    retentionDays,
+    storageBytesMax,
+    basePath,
+    publicLink,
+  }
 }

@@ -3,7 +3,10 @@ import type { IncomingMessage, Server } from 'node:http'
 import { fileURLToPath } from 'node:url'
 import { defineRoom, defineServer, matchMaker } from '@colyseus/core'
 import type { Seed } from '#shared/sim/model/types.ts'
-import { createApp } from './http/app.ts'
+import { createApps } from './http/app.ts'
+import { PublicLink } from './http/public-link/link.ts'
+import type { PublicLinkOptions } from './http/public-link/link.ts'
+import { servePublicLink } from './http/public-link/listener.ts'
 import { ClassRoom } from './socket/class-room.ts'
 import { ClassRegistry, CLASS_ROOM_NAME, isRoomRefusal } from './ownership/class-registry.ts'
 import { logger } from './infra/logger.ts'
@@ -53,6 +56,8 @@ export interface StartOptions {
   basePath?: string | undefined
   /** The key that is needed to open a class. Default: anyone may open one. */
   openClassKey?: string | undefined
+  /** Opens a second listener, on loopback, for a tunnel. Not possible in a cluster. */
+  publicLink?: PublicLinkOptions | undefined
   store?: Store
   /** Whole days after which an unused class is deleted. Default: 30. */
   retentionDays?: number
@@ -79,6 +84,8 @@ export interface RunningServer {
   isStoreNew: boolean
   /** A warning that the system date is implausible and deletion by date is suspended, or null if it is trusted. */
   clockWarning: string | null
+  /** Null unless the options asked for one. */
+  publicLink: PublicLink | null
   /** Closes all connections, flushes pending writes and closes the store. */
   close(): Promise<void>
 }
@@ -93,10 +100,7 @@ export interface RunningServer {
 export async function startServer(options: StartOptions): Promise<RunningServer> {
   const { store, lock } = await openStore(options)
   const cluster = await createCluster(options)
-  const http = createServer({
-    requestTimeout: REQUEST_TIMEOUT_MS,
-    connectionsCheckingInterval: TIMEOUT_CHECK_INTERVAL_MS,
-  })
+  const http = createHttpServer()
   const trust = parseTrustedProxies(options.trustedProxies)
   const wallClock = new WallClock(store, options.wallMs)
   const replays = new ReplayPool()
@@ -113,6 +117,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     roundListener: stories,
     mayClaim: () => lock?.isHeld ?? true,
   })
+  const publicLink = options.publicLink === undefined ? null : new PublicLink(options.publicLink, classes, store)
   const server = defineServer({
     rooms: { [CLASS_ROOM_NAME]: defineRoom(ClassRoom, { classes }) },
     ...cluster?.colyseusOptions,
@@ -156,23 +161,28 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     await (cluster === null ? classes.restoreAll() : cluster.connect())
     // Colyseus's HTTP routes are not mounted: they allow every origin, and its matchmaking would bypass our access
     // control.
-    http.on(
-      'request',
-      createApp({
-        classes,
-        store,
-        replays,
-        backfill,
-        stories,
-        dist: options.dist ?? DIST,
-        basePath,
-        host: options.host,
-        openClassKey: options.openClassKey,
-        wallMs: () => wallClock.nowMs(),
-        trust,
-      }),
-    )
+    const { app, publicApp } = createApps({
+      classes,
+      store,
+      replays,
+      backfill,
+      stories,
+      dist: options.dist ?? DIST,
+      basePath,
+      host: options.host,
+      openClassKey: options.openClassKey,
+      wallMs: () => wallClock.nowMs(),
+      trust,
+      publicLink,
+    })
+    http.on('request', app)
     const port = await listen(http, options.port, options.host)
+    if (publicLink !== null && publicApp !== null) {
+      const listener = createHttpServer()
+      stopTimers.push(servePublicLink(listener, publicLink, publicApp, http))
+      await publicLink.restore()
+      publicLink.port = await listen(listener, publicLink.port, '127.0.0.1')
+    }
     // From here on other servers place rooms on this one, so it must already be listening.
     await matchMaker.accept()
     const restored = classes.loaded.length
@@ -181,7 +191,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     // A sweep may close a class in the middle of a round, which ends that round.
     stopTimers.push(startSweeping(classes, store, cluster, () => void backfill.fillAll()))
     const clockWarning = wallClock.doubt === null ? null : formatClockWarning(wallClock.doubt)
-    return { port, restored, stored, isStoreNew, clockWarning, close }
+    return { port, restored, stored, isStoreNew, clockWarning, publicLink, close }
   } catch (error) {
     await close()
     throw error
@@ -210,6 +220,9 @@ async function createCluster({ cluster }: StartOptions): Promise<ServerCluster |
   const { ServerCluster } = await import('./ownership/server-cluster.ts')
   return new ServerCluster(cluster.redisUrl, cluster.serverName)
 }
+
+const createHttpServer = (): Server =>
+  createServer({ requestTimeout: REQUEST_TIMEOUT_MS, connectionsCheckingInterval: TIMEOUT_CHECK_INTERVAL_MS })
 
 function listen(http: Server, port: number, host: string): Promise<number> {
   return new Promise((resolve, reject) => {

@@ -16,6 +16,8 @@ export type Program =
   | 'redis-server'
   | 'caddy'
   | 'openssl'
+  | 'sshd'
+  | 'ip'
   | 'soffice'
   | 'ruby'
   | 'php'

@@ -1,5 +1,6 @@
 import { inputsOf } from '#shared/recording/format.ts'
 import type { PauseReason } from '#shared/wire/errors.ts'
+import { PUBLIC_LINK_NETWORK } from '../infra/networks.ts'
 import type { Round } from '../round/round.ts'
 import { ignoreNotStored } from '../round/round-log.ts'
 import type { ClusterLog } from '../round/round-log.ts'
@@ -34,8 +35,8 @@ export function wasRunning(logged: readonly ClusterLog[]): boolean {
 }
 
 /**
- * Resumes a round that was running when a restart, a failover or a storage failure interrupted it, once most of its
- * students are back. Any other pause in the meantime, such as the instructor's, ends the wait.
+ * Resumes a round that was running when a restart, a failover, a storage failure or a broken tunnel interrupted it,
+ * once most of its students are back. Any other pause in the meantime, such as the instructor's, ends the wait.
  */
 export class AutoResume {
   readonly #class: Dependencies
@@ -53,36 +54,58 @@ export class AutoResume {
    */
   start(interruptedAtMs: number, reason: PauseReason): void {
     this.dispose()
-    const { round, record } = this.#class
+    const { round } = this.#class
     if (round === null || round.over) return
     const leftMs = interruptedAtMs + INTERRUPTION_MS_MAX - this.#clock.now()
     if (leftMs <= 0) return this.#stayPaused(round, reason)
-    const seated = record.clusters.flatMap(({ seats }, cluster) =>
-      seats.flatMap((id, seat) => (id === null ? [] : { id, isPlaying: round.playedBy(cluster, seat) === 'student' })),
-    )
-    // Bots may have taken every seat during an earlier wait. The round must not resume for them alone.
-    const playing = seated.filter(({ isPlaying }) => isPlaying)
-    const players = (playing.length > 0 ? playing : seated).map(({ id }) => id)
+    const players = this.#playersOf(round)
     this.#wait = { round, players, reason, cancelTimer: this.#clock.after(leftMs, () => this.#giveUp()) }
     round.explain({ code: 'waiting-for-students' })
     this.#class.changed()
     this.check()
   }
 
+  /**
+   * Interrupts the round if the public link has lost all of its students, because their grades would count the time
+   * until the tunnel is back. Call it when a student who came through the link has disconnected.
+   */
+  pauseIfLinkIsCut(): void {
+    const { round, connections } = this.#class
+    const isLinkInUse = [...connections.students.values()].some(({ network }) => network === PUBLIC_LINK_NETWORK)
+    if (round?.running !== true || isLinkInUse) return
+    const players = this.#playersOf(round)
+    // One student who reloads is no broken tunnel.
+    if (players.length < 2 || this.#areMostConnected(players)) return
+    round.freeze({ code: 'waiting-for-students' })
+    this.start(this.#clock.now(), { code: 'paused-while-empty' })
+  }
+
   /** Resumes the round if enough students are back. Call it when one has connected. */
   check(): void {
     if (this.#wait === null) return
     const { round, players, reason } = this.#wait
-    const { connections, record } = this.#class
     // A question that was asked while the round was loading or the store was failing has not paused it.
-    if (record.question !== undefined) return this.#giveUp()
-    if (players.filter(id => connections.students.has(id)).length < STUDENTS_BACK_MIN * players.length) return
+    if (this.#class.record.question !== undefined) return this.#giveUp()
+    if (!this.#areMostConnected(players)) return
     if (this.#endWait()) this.#class.failures.watchWrite(this.#resume(round, reason))
   }
 
   dispose(): void {
     this.#wait?.cancelTimer()
     this.#wait = null
+  }
+
+  #playersOf(round: Round): string[] {
+    const seated = this.#class.record.clusters.flatMap(({ seats }, cluster) =>
+      seats.flatMap((id, seat) => (id === null ? [] : { id, isPlaying: round.playedBy(cluster, seat) === 'student' })),
+    )
+    // Bots may have taken every seat during an earlier wait. The round must not resume for them alone.
+    const playing = seated.filter(({ isPlaying }) => isPlaying)
+    return (playing.length > 0 ? playing : seated).map(({ id }) => id)
+  }
+
+  #areMostConnected(players: readonly string[]): boolean {
+    return players.filter(id => this.#class.connections.students.has(id)).length >= STUDENTS_BACK_MIN * players.length
   }
 
   /** Stops waiting, and returns whether the round was still paused only for that. */

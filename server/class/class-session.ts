@@ -11,6 +11,7 @@ import type { JoinOptions } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
+import { PUBLIC_LINK_NETWORK } from '../infra/networks.ts'
 import { ClassLog } from '../round/class-log.ts'
 import type { Page } from '../round/page.ts'
 import type { Round } from '../round/round.ts'
@@ -396,6 +397,7 @@ export class ClassSession implements CommandContext {
     }
     this.newcomers.recordDisconnect(who.id)
     this.seats.handleDisconnect(who.id)
+    if (page.network === PUBLIC_LINK_NETWORK) this.autoResume.pauseIfLinkIsCut()
     this.changed('soon')
   }
 

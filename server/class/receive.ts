@@ -156,7 +156,9 @@ async function submitAction(
   if (session.round === null || session.record.phase !== 'round' || place === null) return { code: 'no-round' }
   if (round !== undefined && round !== session.round.number) return { code: 'round-over' }
   const isWaitingForSliders = isSliderChallenge(session.record.setup) && session.round.elapsedMs === 0
-  if (!session.round.running && !isWaitingForSliders) return { code: 'round-paused' }
+  // A page that comes back after an interruption first sends the actions that its student made meanwhile.
+  if (!session.round.running && !isWaitingForSliders && !session.round.isWaitingForStudents)
+    return { code: 'round-paused' }
   const refusal = await session.round.act(place.cluster, place.seat, action, { author, seq })
   // The reply does not wait for this. If it fails, the next action tries again.
   if (refusal === null)

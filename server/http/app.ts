@@ -1,5 +1,6 @@
 import express from 'express'
-import type { Express, NextFunction, Request, Response } from 'express'
+import type { ErrorRequestHandler, Express, RequestHandler } from 'express'
+import { parseClassCode } from '#shared/classroom/class-code.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { parseCreateClass } from '#shared/wire/parse.ts'
 import { reachableAddresses, hasContainerNetwork } from '../infra/reachable-addresses.ts'
@@ -7,7 +8,7 @@ import { ClassElsewhere } from '../ownership/class-registry.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { resultUploadRoute, roundRoutes } from './class-rounds.ts'
 import { RecordingFinder } from './recording-access.ts'
-import { networkOf } from '../infra/networks.ts'
+import { networkOf, PUBLIC_LINK_NETWORK } from '../infra/networks.ts'
 import { RateLimiter } from '../infra/rate-limiter.ts'
 import { logger } from '../infra/logger.ts'
 import { healthRoutes } from './health.ts'
@@ -17,6 +18,9 @@ import { ClassAccess } from './class-access.ts'
 import { TooManyGuesses } from './guess-limit.ts'
 import { joinRoutes } from './join-routes.ts'
 import { lessonRoutes } from './lessons.ts'
+import type { PublicLink } from './public-link/link.ts'
+import { guardPublicRequests, isHiddenClass, refuseMisdirected } from './public-link/listener.ts'
+import { publicLinkRoutes } from './public-link/routes.ts'
 import { recordingRoutes } from './recordings.ts'
 import { sendError } from './errors.ts'
 import { retentionRoutes } from './retention-routes.ts'
@@ -63,10 +67,15 @@ export interface AppOptions {
   wallMs(): number
   /** The proxies whose `X-Forwarded-For` header is trusted. Defaults to none. */
   trust?: ProxyTrust
+  publicLink?: PublicLink | null
 }
 
-/** Builds the Express app with all HTTP routes: pages, class creation and lookup, recordings, work and room joins. */
-export function createApp(settings: AppOptions): Express {
+/**
+ * Builds the Express apps. `app` has all HTTP routes: pages, class creation and lookup, recordings, work and room joins.
+ * `publicApp` serves the public link, if there is one. It has only the routes that were added to `studentRouter`.
+ */
+export function createApps(settings: AppOptions): { app: Express; publicApp: Express | null } {
+  const { publicLink = null } = settings
   const { classes, store, replays, stories, dist, basePath, host, openClassKey, wallMs, trust } = settings
   const router = express()
   const build = computeBuildId(dist)
@@ -74,21 +83,35 @@ export function createApp(settings: AppOptions): Express {
   const access = new ClassAccess(store)
   const checkOpenClassKey = openClassKey === undefined ? null : createKeyCheck('OPEN_CLASS_KEY', openClassKey)
   const classCreations = new RateLimiter(CLASS_CREATIONS)
-  router.use(closeStalledConnections())
-  router.use(proxyWarnings(trust))
-  router.use(securityHeaders())
+  const common: RequestHandler[] = [
+    closeStalledConnections(),
+    securityHeaders(),
+    (_request, response, next) => {
+      response.setHeader(BUILD_HEADER, build)
+      next()
+    },
+  ]
+  router.use(common, proxyWarnings(trust))
+  if (publicLink !== null) router.use(refuseMisdirected(publicLink))
   router.use((request, response, next) => {
-    response.setHeader(BUILD_HEADER, build)
     // Reject cross-origin writes. No page needs cross-origin access, so the server never sends CORS headers.
     if (request.method === 'GET' || request.method === 'HEAD' || isSameOrigin(request.headers)) next()
     else refuseOrigin(request.headers, response)
   })
   const json = express.json({ limit: BODY_BYTES_MAX, type: 'application/json', strict: true })
 
+  const studentRouter = express.Router()
+  // Every route then answers for another class exactly as for a code that does not exist.
+  studentRouter.param('code', (request, _response, next, code: string) => {
+    if (isHiddenClass(publicLink, request, parseClassCode(code))) request.params['code'] = ''
+    next()
+  })
+  router.use(studentRouter)
+
   healthRoutes(router, classes, store)
 
   // Pages call this to learn whether the server responds. A proxy may keep `/healthz` to itself.
-  router.get('/api/ping', (_request, response) => {
+  studentRouter.get('/api/ping', (_request, response) => {
     response.setHeader('Cache-Control', 'no-store').json({ ok: true })
   })
 
@@ -125,25 +148,39 @@ export function createApp(settings: AppOptions): Express {
     response.status(201).setHeader('Cache-Control', 'no-store').json(result.opened)
   })
 
-  const dependencies = { classes, store, access, recordings: new RecordingFinder(store), stories, json, wallMs }
+  const recordings = new RecordingFinder(store)
+  const dependencies = { classes, store, access, recordings, stories, publicLink, studentRouter, json, wallMs }
   joinRoutes(router, dependencies, basePath)
-  recordingRoutes(router, dependencies)
+  recordingRoutes(dependencies)
   roundRoutes(router, dependencies, settings.backfill)
   storyRoutes(router, dependencies)
   resultUploadRoute(router, dependencies)
   lessonRoutes(router, dependencies)
   shareRoutes(router, dependencies)
   retentionRoutes(router, dependencies)
+  publicLinkRoutes(router, dependencies)
   workRoutes(router, dependencies, replays)
 
   pageRoutes(router, { dist, build, basePath })
-  router.use((error: unknown, request: Request, response: Response, next: NextFunction) => {
+  router.use(handleErrors(basePath))
+  if (publicLink === null) return { app: router, publicApp: null }
+
+  const publicApp = express()
+  Object.defineProperty(publicApp.request, 'ip', { value: PUBLIC_LINK_NETWORK })
+  publicApp.use(common, guardPublicRequests(publicLink), studentRouter)
+  pageRoutes(publicApp, { dist, build, listenerId: publicLink.listenerId })
+  publicApp.use(handleErrors())
+  return { app: router, publicApp }
+}
+
+function handleErrors(basePath = ''): ErrorRequestHandler {
+  return (error: unknown, request, response, next) => {
     if (response.headersSent) return next(error)
     // Status 307 preserves the method and the body. The origin stays the same, so browsers also repeat the keys.
     if (error instanceof ClassElsewhere)
       return response
         .setHeader('Cache-Control', 'no-store')
-        .redirect(307, `${basePath ?? ''}${error.publicAddress}${request.originalUrl}`)
+        .redirect(307, `${basePath}${error.publicAddress}${request.originalUrl}`)
     if (error instanceof TooManyGuesses)
       return sendError(response, JOIN_ERROR_CODES.tooMany, { code: 'too-many-attempts' })
     if (error instanceof StoreError && error.code === 'stale-key')
@@ -163,8 +200,7 @@ export function createApp(settings: AppOptions): Express {
           ? { code: 'unreadable-request' }
           : { code: 'unavailable' },
     )
-  })
-  return router
+  }
 }
 
 function statusOf(error: unknown): number {

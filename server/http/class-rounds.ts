@@ -1,4 +1,4 @@
-import type { Express } from 'express'
+import type { Express, Router } from 'express'
 import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { placesOf, seatingOf } from '#shared/classroom/seatings.ts'
@@ -22,13 +22,14 @@ export function roundRoutes(
   ports: RouteDependencies,
   backfill: Pick<ResultBackfill, 'fillClass'>,
 ): void {
-  const { classes, store, access } = ports
+  const { classes, store, access, studentRouter } = ports
 
   /**
    * Registers a route that responds with `buildResponse` of the finished rounds' recordings if `isAllowed` accepts the
    * requester.
    */
   const addRoute = (
+    routes: Router,
     resource: 'recordings' | 'seatings' | 'history',
     isAllowed: (requester: Requester) => boolean,
     refusal: ServerError,
@@ -39,7 +40,7 @@ export function roundRoutes(
       classId: string,
     ) => PlayedRounds | Promise<SeatedRounds> | ClassHistory,
   ): void => {
-    router.get(`/api/classes/:code/${resource}`, async (request, response) => {
+    routes.get(`/api/classes/:code/${resource}`, async (request, response) => {
       const authenticated = await access.authenticate(request, response)
       if (authenticated === null) return
       const { row, requester } = authenticated
@@ -54,13 +55,15 @@ export function roundRoutes(
     })
   }
   addRoute(
+    studentRouter,
     'recordings',
     ({ role }) => role !== 'anyone',
     { code: 'members-only' },
     (played, record, requester) => ({ rounds: roundsFor(played, record, requester) }),
   )
-  addRoute('history', ({ role }) => role === 'instructor', { code: 'instructor-only' }, historyOf)
+  addRoute(router, 'history', ({ role }) => role === 'instructor', { code: 'instructor-only' }, historyOf)
   addRoute(
+    router,
     'seatings',
     ({ role }) => role === 'instructor',
     { code: 'instructor-only' },

@@ -8,10 +8,15 @@
 
 import { KeyedQueues } from '../infra/keyed-queues.ts'
 import { logger } from '../infra/logger.ts'
-import { networkOf } from '../infra/networks.ts'
+import { networkOf, PUBLIC_LINK_NETWORK } from '../infra/networks.ts'
 import { RateLimiter } from '../infra/rate-limiter.ts'
 
 const WRONG_GUESSES = { points: 60, windowS: 300 }
+/**
+ * Everybody shares the limit of the public link, so it is higher and ends sooner. Guessing at this rate for 90 minutes
+ * finds a class's code with a probability of 1 in 16,000.
+ */
+const PUBLIC_WRONG_GUESSES = { points: 600, windowS: 60 }
 
 /** A request from a network that has reached the limit. The app answers it with status 429. */
 export class TooManyGuesses extends Error {
@@ -33,6 +38,7 @@ export interface GuessRequest {
 
 export class GuessLimit {
   readonly #wrongGuesses = new RateLimiter(WRONG_GUESSES)
+  readonly #publicWrongGuesses = new RateLimiter(PUBLIC_WRONG_GUESSES)
   readonly #warnings = new RateLimiter({ ...WRONG_GUESSES, points: 1 })
   readonly #turns = new KeyedQueues()
 
@@ -55,7 +61,8 @@ export class GuessLimit {
   }
 
   async #count(network: string, wrongGuesses: number): Promise<boolean> {
-    if (await this.#wrongGuesses.consume(network, wrongGuesses)) return true
+    const limiter = network === PUBLIC_LINK_NETWORK ? this.#publicWrongGuesses : this.#wrongGuesses
+    if (await limiter.consume(network, wrongGuesses)) return true
     if (wrongGuesses > 0 && (await this.#warnings.consume(network)))
       logger.warn({ network }, 'Rate limiting a network after too many wrong codes or keys.')
     return false

@@ -11,6 +11,7 @@ import { PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
 import { findInstructorRank, findStudentByToken, refuseToken } from '../class/attendance/admission.ts'
 import { recordOf } from '../class/record-store.ts'
 import { networkOf } from '../infra/networks.ts'
+import { isPublicRequest } from '../infra/proxies.ts'
 import { ClassElsewhere } from '../ownership/class-registry.ts'
 import { reserveConnection } from '../ownership/reservations.ts'
 import { readSingleKey } from './bearer-keys.ts'
@@ -35,7 +36,8 @@ function checkCredentials({ record, instructorSecretHash }: ClassKeys, options: 
 }
 
 /** Registers the routes that look up a class, show its projector view and reserve a connection to it. */
-export function joinRoutes(router: Express, { classes, access, json }: RouteDependencies, basePath = ''): void {
+export function joinRoutes(router: Express, ports: RouteDependencies, basePath = ''): void {
+  const { classes, access, studentRouter, json } = ports
   const { guesses, knownNetworks } = access
   const summaries = new FairLookups(code => classes.summarize(code))
 
@@ -54,7 +56,7 @@ export function joinRoutes(router: Express, { classes, access, json }: RouteDepe
     return row === null ? null : { ...row, record: recordOf(row) }
   }
 
-  router.get('/api/classes/:code', async (request, response) => {
+  studentRouter.get('/api/classes/:code', async (request, response) => {
     const code = parseClassCode(request.params.code)
     const isExempt = isKnown(request, code)
     const lookup = code === null ? Promise.resolve(null) : summaries.read(networkOf(request.ip), code, isExempt)
@@ -90,18 +92,20 @@ export function joinRoutes(router: Express, { classes, access, json }: RouteDepe
 
   // The `/preflight` page tests connectivity by joining as a student does. Its Colyseus seat reservation is stateless,
   // so any server can accept the WebSocket connection that follows.
-  router.post(`/matchmake/joinById/${PREFLIGHT_RESERVATION.roomId}`, json, (request, response) => {
+  studentRouter.post(`/matchmake/joinById/${PREFLIGHT_RESERVATION.roomId}`, json, (request, response) => {
     const options = parseJoinOptions(request.body)
     if (options.ok) response.setHeader('Cache-Control', 'no-store').json(PREFLIGHT_RESERVATION)
     else sendError(response, JOIN_ERROR_CODES.malformed, options.reason)
   })
 
   // Admission is checked here, before Colyseus reserves a place, so that joins share the limit on wrong guesses.
-  router.post('/matchmake/:method/:code', json, async (request, response) => {
+  studentRouter.post('/matchmake/:method/:code', json, async (request, response) => {
     if (request.params.method !== 'joinById')
       return sendError(response, JOIN_ERROR_CODES.malformed, { code: 'class-code-required' })
     const options = parseJoinOptions(request.body)
     if (!options.ok) return sendError(response, JOIN_ERROR_CODES.malformed, options.reason)
+    if (options.value.role !== 'student' && isPublicRequest(request))
+      return sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'public-link-students-only' })
     const network = networkOf(request.ip)
     const code = parseClassCode(request.params.code)
     const { found, isValid } = await guesses.require(

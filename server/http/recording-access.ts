@@ -1,4 +1,4 @@
-import type { json, Request, Response } from 'express'
+import type { json, Request, Response, Router } from 'express'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
@@ -10,6 +10,8 @@ import type { ClassAccess } from './class-access.ts'
 import { sendError } from './errors.ts'
 import { FairLookups } from './fair-lookups.ts'
 import { GuessLimit } from './guess-limit.ts'
+import type { PublicLink } from './public-link/link.ts'
+import { isHiddenClass } from './public-link/listener.ts'
 
 /** Dependencies of the routes for recordings and other stored data of a class. */
 export interface RouteDependencies {
@@ -18,6 +20,13 @@ export interface RouteDependencies {
   access: ClassAccess
   recordings: RecordingFinder
   stories: StoryService
+  /** Null if the server has no public link. */
+  publicLink: PublicLink | null
+  /**
+   * The routes that students need in a lesson, which are the only ones that the public link serves. A route here must
+   * name its class as `:code`, or find it with `findRecording`.
+   */
+  studentRouter: Router
   /** The JSON body parser. */
   json: ReturnType<typeof json>
   /** The wall clock, in ms since 1970. */
@@ -69,11 +78,13 @@ export class RecordingFinder {
  * has disconnected. The recording of a round in progress is refused to all requesters.
  */
 export async function findRecording(
-  { classes, access, recordings, wallMs }: RouteDependencies,
+  { classes, access, recordings, publicLink, wallMs }: RouteDependencies,
   request: Request<{ id: string }>,
   response: Response,
 ): Promise<RecordingLookup | null> {
   const { stored, share } = await recordings.find(request)
+  if (stored !== null && isHiddenClass(publicLink, request, stored.classId))
+    return reject(response, 404, { code: 'recording-not-found' })
   if (share !== null && wallMs() >= share.untilMs) return reject(response, 410, { code: 'link-expired' })
   // Skip the remaining reads if the requester has disconnected.
   if (response.destroyed) return null

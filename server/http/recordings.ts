@@ -1,6 +1,6 @@
 import { pipeline } from 'node:stream'
 import { createGunzip } from 'node:zlib'
-import type { Express, Request, Response } from 'express'
+import type { Request, Response } from 'express'
 import type { RecordingHeader } from '#shared/recording/format.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
@@ -94,8 +94,8 @@ function seatsOf(
  * Registers the routes for a recording's text, stored facts and metadata. The id may be that of a share link. Such
  * responses are not cacheable, so that they cannot outlive the link.
  */
-export function recordingRoutes(router: Express, ports: RouteDependencies): void {
-  const { classes, store, access } = ports
+export function recordingRoutes(ports: RouteDependencies): void {
+  const { classes, store, access, studentRouter } = ports
   const downloads = new RecordingDownloads(store)
 
   /** Returns whether a request has a key of the class. Wrong keys are counted, but the recording does not need one. */
@@ -108,7 +108,7 @@ export function recordingRoutes(router: Express, ports: RouteDependencies): void
     return requester.role !== 'anyone'
   }
 
-  router.get('/api/recordings/:id', async (request, response) => {
+  studentRouter.get('/api/recordings/:id', async (request, response) => {
     const lookup = await findRecording(ports, request, response)
     if (lookup === null) return
     const { stored, share, isErased } = lookup
@@ -119,7 +119,7 @@ export function recordingRoutes(router: Express, ports: RouteDependencies): void
     if (text !== null) sendCompressed(response.type('text/plain; charset=utf-8'), lookup, text.packed)
   })
 
-  router.get('/api/recordings/:id/facts', async (request, response) => {
+  studentRouter.get('/api/recordings/:id/facts', async (request, response) => {
     const lookup = await findRecording(ports, request, response)
     if (lookup === null) return
     await classes.find(lookup.stored.classId)?.factsCached
@@ -129,7 +129,7 @@ export function recordingRoutes(router: Express, ports: RouteDependencies): void
     sendCompressed(response.type('json'), lookup, facts.packed)
   })
 
-  router.get('/api/recordings/:id/about', async (request, response) => {
+  studentRouter.get('/api/recordings/:id/about', async (request, response) => {
     const lookup = await findRecording(ports, request, response)
     if (lookup === null) return
     const text = await downloads.text(lookup.stored, { includesTypedText: true, isErased: lookup.isErased }, response)

@@ -29,7 +29,7 @@ import type { ClassRow } from '../store/types.ts'
 export function retentionRoutes(router: Express, ports: RouteDependencies): void {
   const { classes, store, json, wallMs } = ports
 
-  router.get('/api/privacy', (_request, response) => {
+  ports.studentRouter.get('/api/privacy', (_request, response) => {
     const policy: RetentionPolicy = {
       retentionDays: classes.retentionDays,
       workRetentionDays: workRetentionDays(classes.retentionDays),

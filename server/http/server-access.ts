@@ -10,6 +10,7 @@ import type { Store } from '../store/types.ts'
 import { readBearerKeys } from './bearer-keys.ts'
 import { GuessLimit } from './guess-limit.ts'
 import type { GuessRequest } from './guess-limit.ts'
+import type { BearerKey } from './bearer-keys.ts'
 import { isProjectorKey } from './projector.ts'
 
 /**
@@ -32,15 +33,19 @@ export function createKeyCheck(variable: string, key: string) {
 }
 
 /**
- * Returns whether a request has an instructor, co-instructor or projector key of any class, written `CODE.KEY`.
+ * Returns whether a key is the instructor's, the co-instructor's or the projector's key of the class that it names.
  *
  * Wrong keys do not count towards the limit on guesses, because pages poll with keys that may have been replaced. The
  * result does not reveal whether a code exists, and a key is too long to guess.
  */
+export async function hasClassKey(store: Store, { code, key }: BearerKey): Promise<boolean> {
+  const row = code === null ? null : await store.readClass(code)
+  return row !== null && isProjectorKey(recordOf(row), row.instructorSecretHash, key)
+}
+
+/** Returns whether a request has such a key of any class, written `CODE.KEY`. */
 export async function hasInstructorKey(store: Store, headers: IncomingHttpHeaders): Promise<boolean> {
-  for (const { code, key } of (readBearerKeys(headers) ?? []).slice(0, ADDRESS_KEYS_MAX)) {
-    const row = code === null ? null : await store.readClass(code)
-    if (row !== null && isProjectorKey(recordOf(row), row.instructorSecretHash, key)) return true
-  }
+  for (const key of (readBearerKeys(headers) ?? []).slice(0, ADDRESS_KEYS_MAX))
+    if (await hasClassKey(store, key)) return true
   return false
 }

@@ -6,6 +6,10 @@ export const isClone = import.meta.url.endsWith('.ts') || existsSync(new URL('..
 /** How the user starts this program's command line, for messages that suggest a command. */
 export const COMMAND = isClone ? 'npm run -s netsplit --' : 'netsplit'
 
+export const DEFAULT_PORT = 2567
+
+/** The command that starts the server, to which options can be appended. */
+export const SERVE_COMMAND = isClone ? 'npm start --' : 'netsplit serve'
+
 /** Returns the command that starts the server on a port. */
-export const commandToServeOn = (port: number): string =>
-  `${isClone ? 'npm start --' : 'netsplit serve'} --port ${port}`
+export const commandToServeOn = (port: number): string => `${SERVE_COMMAND} --port ${port}`

@@ -1,6 +1,9 @@
 /** Maximum number of remembered (class, network) pairs. Beyond it, the least recently added is evicted. */
 const NETWORKS_MAX = 10_000
 
+/** Stands for the address of every request that comes through the public link. */
+export const PUBLIC_LINK_NETWORK = 'public-link'
+
 /**
  * Strips the port that some proxies add to a forwarded address, as in `198.51.100.7:50000` or `[2001:db8::7]:50000`.
  */
@@ -23,11 +26,15 @@ export function networkOf(address: string | undefined): string {
   return plain.includes(':') ? groupsOf(plain).slice(0, 4).join(':') : plain
 }
 
-/** The networks from which each class has been created, joined or used with a valid key or exercise id. */
+/**
+ * The networks from which each class has been created, joined or used with a valid key or exercise id. The public link
+ * is never one of them, because the whole internet shares it.
+ */
 export class KnownNetworks {
   readonly #known = new Set<string>()
 
   add(code: string, network: string): void {
+    if (network === PUBLIC_LINK_NETWORK) return
     this.#known.delete(`${code} ${network}`)
     this.#known.add(`${code} ${network}`)
     if (this.#known.size > NETWORKS_MAX)

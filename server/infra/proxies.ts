@@ -1,6 +1,7 @@
 import type { IncomingMessage } from 'node:http'
+import type { Duplex } from 'node:stream'
 import proxyaddr from 'proxy-addr'
-import { withoutPort } from './networks.ts'
+import { PUBLIC_LINK_NETWORK, withoutPort } from './networks.ts'
 
 /** A test of whether an address is a proxy whose X-Forwarded-For header is trusted. */
 export type ProxyTrust = (address: string, hops: number) => boolean
@@ -16,8 +17,17 @@ export function parseTrustedProxies(list: string | undefined): ProxyTrust {
   return (address, hops) => isListed(withoutPort(address), hops)
 }
 
+const publicSockets = new WeakSet<Duplex>()
+
+/** Records that the listener of the public link has accepted a connection. */
+export const markPublic = (socket: Duplex): void => void publicSockets.add(socket)
+
+/** Returns whether a request came through the public link. No header can change that. */
+export const isPublicRequest = ({ socket }: IncomingMessage): boolean => publicSockets.has(socket)
+
 /** Returns the requester's address: the nearest hop that is not a trusted proxy. Hops beyond it could be forged. */
 export function requesterAddress(request: IncomingMessage, trust: ProxyTrust): string | undefined {
+  if (isPublicRequest(request)) return PUBLIC_LINK_NETWORK
   // A socket that has already closed has no remote address.
   return request.socket.remoteAddress === undefined ? undefined : proxyaddr(request, trust)
 }

@@ -61,6 +61,9 @@ export function derivePersonalToken(
   return `${id}.${secret.slice(0, KEY_LENGTH)}`
 }
 
+/** Returns whether a text has the form of a student's token. No key of an instructor or a projector has it. */
+export const isSeatToken = (text: string): boolean => /^[\da-f]{12}\.[\w-]+$/.test(text)
+
 /** Returns the student id in a token, without verifying the token. */
 export function studentIdOf(token: string): string {
   return token.slice(0, STUDENT_ID_BYTES * 2)

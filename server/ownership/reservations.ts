@@ -28,10 +28,11 @@ export function reserveConnection(
   return matchMaker.reserveSeatFor(room, options, auth)
 }
 
-/** Returns whether the URL of an upgrade, `/<process>/<class code>?sessionId=...`, has an instructor's reservation. */
-export function isInstructorReservation(path: string): boolean {
-  const { pathname, searchParams } = new URL(path, 'ws://server')
-  const sessionId = searchParams.get('sessionId') ?? ''
-  if (!sessionId.startsWith(INSTRUCTOR_PREFIX)) return false
-  return matchMaker.getLocalRoomById(pathname.split('/').at(-1) ?? '')?.hasReservedSeat(sessionId) ?? false
+/** Returns the reservation that the URL of an upgrade names, `/<process>/<class code>?sessionId=...`, or null. */
+export function findReservation(path: string): { code: string; role: JoinOptions['role'] } | null {
+  const url = URL.parse(path, 'ws://server')
+  const code = url?.pathname.split('/').at(-1) ?? ''
+  const sessionId = url?.searchParams.get('sessionId') ?? ''
+  if (matchMaker.getLocalRoomById(code)?.hasReservedSeat(sessionId) !== true) return null
+  return { code, role: sessionId.startsWith(INSTRUCTOR_PREFIX) ? 'instructor' : 'student' }
 }

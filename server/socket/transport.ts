@@ -5,7 +5,7 @@ import { WebSocketServer } from 'ws'
 import type { WebSocket } from 'ws'
 import { LESSON_MESSAGE_BYTES_MAX, MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
 import { CheckedSocket } from './checked-socket.ts'
-import { isInstructorReservation } from '../ownership/reservations.ts'
+import { findReservation } from '../ownership/reservations.ts'
 import { recordDisconnect } from './disconnect-log.ts'
 import type { DisconnectReason } from './disconnect-log.ts'
 import { networkOf } from '../infra/networks.ts'
@@ -68,7 +68,7 @@ export class ClassTransport extends WebSocketTransport {
 
   protected override listenForUpgrade(server: Server): void {
     server.on('upgrade', (request, socket, head) => {
-      const upgrader = isInstructorReservation(request.url ?? '') ? this.#instructorServer : this.wss
+      const upgrader = findReservation(request.url ?? '')?.role === 'instructor' ? this.#instructorServer : this.wss
       upgrader.handleUpgrade(request, socket, head, connection => this.wss.emit('connection', connection, request))
     })
   }

@@ -5,6 +5,7 @@ import type { Server } from 'node:http'
 import { PREFLIGHT_PATH, PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
 import { PreflightConnections } from './preflight.ts'
 import type { ProxyTrust } from '../infra/proxies.ts'
+import { refuseUpgrade } from '../http/errors.ts'
 import { isSameOrigin } from '../http/site/same-origin.ts'
 
 /** The URL that the Colyseus SDK requests: `/<process>/<class code>?sessionId=...`. */
@@ -27,11 +28,7 @@ export function guardUpgrades(http: Server, trust: ProxyTrust): () => void {
         : !isSameOrigin(request.headers)
           ? '403 Forbidden'
           : null
-    if (refusal !== null) {
-      socket.on('error', () => socket.destroy())
-      socket.end(`HTTP/1.1 ${refusal}\r\nConnection: close\r\nContent-Length: 0\r\n\r\n`)
-      return
-    }
+    if (refusal !== null) return refuseUpgrade(socket, refusal)
     if (request.url === PREFLIGHT_PATH || code === PREFLIGHT_RESERVATION.roomId)
       return preflight.handleUpgrade(request, socket, head)
     for (const listener of listeners) listener.call(http, request, socket, head)

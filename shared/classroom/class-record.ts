@@ -88,6 +88,8 @@ export interface ClassRecord {
   isProjectorBlank?: true
   /** The session plan that the class follows. */
   session?: RunningSession
+  /** Present from when the class is given the public link with this origin until its lesson ends. Time in Unix ms. */
+  publicLink?: { url: string; closesAtMs: number }
   /** Whether one browser may take several seats. */
   sharedLaptops?: boolean
   /** Whether the join page asks for a real name instead of proposing a nickname. */

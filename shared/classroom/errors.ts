@@ -42,6 +42,12 @@ export type ServerError =
   | { code: 'members-only' }
   | { code: 'wrong-instructor-key' }
   | { code: 'wrong-projector-key' }
+  // The public link
+  | { code: 'public-link-closed' }
+  | { code: 'public-link-students-only' }
+  | { code: 'public-link-secret-required' }
+  | { code: 'unknown-host' }
+  | { code: 'tunnel-to-wrong-port' }
   // Opening and joining a class
   | { code: 'class-not-found' }
   | { code: 'class-ended' }

@@ -425,6 +425,8 @@ export const JOIN_ERROR_CODES = {
   alreadySeated: 412,
   /** The typed name is that of an absent student, and the page wants to ask about it. */
   namesake: 428,
+  /** The request came through the public link, which is closed. */
+  linkClosed: 424,
   /** Too many wrong codes from this network. Retry later. */
   tooMany: 429,
   /** The database refused a call, and would do so again. It is below 500, because pages retry after a 5xx. */

@@ -24,6 +24,7 @@ import { manyInstructorViews } from './cases/quotas/many-instructor-views.ts'
 import { reconnectQuota } from './cases/quotas/reconnect-quota.ts'
 import { costlyRefusals } from './cases/quotas/costly-refusals.ts'
 import { fullReplay } from './cases/quotas/full-replay.ts'
+import { publicLink } from './cases/http/public-link.ts'
 import { origins } from './cases/http/origins.ts'
 import { otherRoom } from './cases/class/other-room.ts'
 import { pages } from './cases/http/pages.ts'
@@ -147,6 +148,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'costly-names': costlyNames,
   paths,
   origins,
+  'public-link': publicLink,
   headers,
   pages,
   'recordings-cli': recordingsCli,

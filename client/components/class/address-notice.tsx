@@ -1,26 +1,29 @@
 import { useEffect } from 'preact/hooks'
-import { addressScopeOf, containerHosts, getPublicUrl, startPollingOrigins } from '../../link/api/origins.ts'
+import {
+  addressScopeOf,
+  containerHosts,
+  getPermanentLinkUrl,
+  getServerUrl,
+  getVerifiedLinkUrl,
+  publicLinkStatus,
+  startPollingOrigins,
+} from '../../link/api/origins.ts'
 import { texts } from '#text/address'
 import { Icon } from '../icon.tsx'
 import './address-notice.css'
 
 export interface AddressNoticeProps {
-  /** When the link is opened: during the class, at any later time, or as homework until a due date. */
-  use: 'class' | 'later' | 'homework'
+  /** What the link is for: joining now, use at any later time, a personal link, or homework until a due date. */
+  use: 'class' | 'later' | 'personal' | 'homework'
 }
 
 /**
  * Says when links to this server will not work for students, and what to do. Place it beside every link or QR code that
- * is built from `getPublicUrl`. Renders nothing if the address suits its use.
+ * is built from `getServerUrl`. Renders nothing if the address suits its use.
  */
 export function AddressNotice({ use }: AddressNoticeProps) {
   useEffect(startPollingOrigins, [])
-  const scope = addressScopeOf(new URL(getPublicUrl()).hostname, containerHosts.value)
-  const sentences = [
-    (scope === 'loopback' || scope === 'container') && texts[scope],
-    scope === 'private' && use !== 'class' && texts.private[use],
-    scope !== 'public' && use !== 'class' && texts.otherwise[use],
-  ].filter(sentence => sentence !== false)
+  const sentences = warningsFor(use)
   if (sentences.length === 0) return null
   return (
     <p class="address-notice" role="note">
@@ -28,4 +31,17 @@ export function AddressNotice({ use }: AddressNoticeProps) {
       <span>{sentences.join(' ')}</span>
     </p>
   )
+}
+
+function warningsFor(use: AddressNoticeProps['use']): string[] {
+  if (use === 'class' && getVerifiedLinkUrl() !== null) return []
+  if (use === 'personal' && getPermanentLinkUrl() !== null) return [texts.permanentLink]
+  const scope = addressScopeOf(new URL(getServerUrl()).hostname, containerHosts.value)
+  const when = use === 'personal' ? 'later' : use
+  return [
+    (scope === 'loopback' || scope === 'container') && texts[scope],
+    scope === 'private' && when !== 'class' && texts.private[when],
+    scope !== 'public' && when !== 'class' && texts.otherwise[when],
+    use === 'personal' && Boolean(publicLinkStatus.value?.link) && texts.temporaryLink,
+  ].filter(sentence => sentence !== false)
 }

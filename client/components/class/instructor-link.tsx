@@ -2,7 +2,7 @@
 // They never show the key, because the page may be projected.
 
 import { useEffect, useState } from 'preact/hooks'
-import { getPublicUrl } from '../../link/api/origins.ts'
+import { getServerUrl } from '../../link/api/origins.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
 import { findSavedClass, removeSavedClass, saveClass } from '../../link/storage/saved-classes.ts'
 import type { SavedClass } from '../../link/storage/saved-classes.ts'
@@ -53,7 +53,7 @@ export function SaveLinkButtons({
   title,
   onResult,
 }: SavedClass & { onResult: (text: string, isSaved: boolean) => void }) {
-  const url = `${getPublicUrl()}/instructor#${code}.${secret}`
+  const url = `${getServerUrl()}/instructor#${code}.${secret}`
   const finish = (text: string): void => {
     markLinkSaved(code, secret)
     onResult(text, true)

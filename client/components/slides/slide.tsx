@@ -4,7 +4,8 @@ import type { Slide } from '#shared/classroom/session/slides.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
-import { getPublicUrl, joinUrl, stripProtocol } from '../../link/api/origins.ts'
+import { isOnPublicLink } from '../../link/page/paths.ts'
+import { getJoinBaseUrl, getServerUrl, joinUrl, stripProtocol } from '../../link/api/origins.ts'
 import { texts } from '#text/slides'
 import { ConceptCard } from '../cards/concept-card.tsx'
 import { formatClassCode } from '../class/code-boxes.tsx'
@@ -85,7 +86,7 @@ export function SlideView({ slide, code, elapsedMs, submissionCount, homework }:
     case 'code':
       return (
         <div class="slide slide-code">
-          <p>{texts.join({ hostname: stripProtocol(getPublicUrl()) })}</p>
+          <p>{texts.join({ hostname: stripProtocol(getJoinBaseUrl()) })}</p>
           <b class="mono">{formatClassCode(code)}</b>
           <QrCode text={joinUrl(code)} sizePx={216} label={joinUrl(code)} />
         </div>
@@ -114,9 +115,11 @@ export function SlideView({ slide, code, elapsedMs, submissionCount, homework }:
               <li key={exercise.id}>{describeHomework(exercise)}</li>
             ))}
           </ul>
-          <p class="slide-foot">
-            {texts.home.where({ address: `${stripProtocol(getPublicUrl())}/sheet?class=${code}` })}
-          </p>
+          {!isOnPublicLink && (
+            <p class="slide-foot">
+              {texts.home.where({ address: `${stripProtocol(getServerUrl())}/sheet?class=${code}` })}
+            </p>
+          )}
         </div>
       )
     case 'demo':

@@ -1,12 +1,34 @@
 import { signal } from '@preact/signals'
+import type { PublicLinkStatus } from '#shared/wire/public-link.ts'
 import { basePath } from '../page/paths.ts'
 import { fetchAddresses } from './addresses.ts'
 
-/** The URLs at which students can reach this server, most likely first. Empty if only the page's own URL is known. */
-export const publicBaseUrls = signal<readonly string[]>([])
+/** The URLs of this server on its own network, most likely first. Empty if only the page's own URL is known. */
+export const serverUrls = signal<readonly string[]>([])
 
-/** Returns the URL of the start page for sharing with others, without a trailing slash. */
-export const getPublicUrl = (): string => publicBaseUrls.value[0] ?? location.origin + basePath
+/**
+ * Returns the URL of the start page for sharing with others, without a trailing slash. It is never the public link,
+ * which is closed most of the time and refuses instructors.
+ */
+export const getServerUrl = (): string => serverUrls.value[0] ?? location.origin + basePath
+
+/** The public link as the page's class sees it. Null if that is unknown, or the server needs no tunnel. */
+export const publicLinkStatus = signal<PublicLinkStatus | null>(null)
+
+/** Returns the address of the public link if the page's class has it and a check has passed, and otherwise null. */
+export function getVerifiedLinkUrl(): string | null {
+  const link = publicLinkStatus.value?.link
+  return link?.open?.isVerified === true ? link.url : null
+}
+
+/** Returns the address of the public link if its hostname is permanent, so that personal links may use it. */
+export function getPermanentLinkUrl(): string | null {
+  const link = publicLinkStatus.value?.link
+  return link?.isPermanent === true ? link.url : null
+}
+
+/** Returns the URL of the start page at which students join now, without a trailing slash. */
+export const getJoinBaseUrl = (): string => getVerifiedLinkUrl() ?? getServerUrl()
 
 /** The server's addresses if it runs in a container with its own network. Empty otherwise. */
 export const containerHosts = signal<readonly string[]>([])
@@ -26,7 +48,7 @@ export function addressScopeOf(hostname: string, ofContainer: readonly string[] 
   if (LOOPBACK_HOST.test(hostname)) return 'loopback'
   if (ofContainer.includes(hostname)) return 'container'
   // A server that was opened as localhost is this laptop, even if its network hands out public addresses.
-  const isThisMachine = publicBaseUrls.value.some(url => new URL(url).hostname === hostname)
+  const isThisMachine = serverUrls.value.some(url => new URL(url).hostname === hostname)
   return isThisMachine || PRIVATE_ADDRESS.test(hostname) || PRIVATE_NAME.test(hostname) ? 'private' : 'public'
 }
 
@@ -50,8 +72,8 @@ export function startPollingOrigins(): void {
     if (scope !== 'loopback') return
     const urls = result.ok
       ? result.value.addresses.map(hostname => `http://${hostname}${port}${basePath}`)
-      : publicBaseUrls.value
-    if (urls.join() !== publicBaseUrls.value.join()) publicBaseUrls.value = urls
+      : serverUrls.value
+    if (urls.join() !== serverUrls.value.join()) serverUrls.value = urls
     setTimeout(() => void pollOnce(), POLL_INTERVAL_MS)
   }
   void pollOnce()
@@ -60,4 +82,4 @@ export function startPollingOrigins(): void {
 export const stripProtocol = (origin: string): string => origin.replace(/^https?:\/\//, '')
 
 /** Returns the URL for joining a class. */
-export const joinUrl = (code: string): string => `${getPublicUrl()}/?code=${code}`
+export const joinUrl = (code: string): string => `${getJoinBaseUrl()}/?code=${code}`

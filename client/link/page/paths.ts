@@ -1,5 +1,6 @@
 /** Builds URLs for an installation that may be served under a path, such as `school.example/netsplit/`. */
 
+import { PUBLIC_LINK_META } from '#shared/wire/public-link.ts'
 import { withQueryCopy } from '../../boot/query-copy.ts'
 import { language } from '#language'
 
@@ -17,6 +18,9 @@ const siteMeta = home === null ? null : document.querySelector<HTMLMetaElement>(
 export const isStaticSite = siteMeta !== null
 /** Where visitors of the static site can get Netsplit, or '' if its build was not told. */
 export const projectUrl = siteMeta?.content ?? ''
+
+/** Whether this page came through the public link, which serves only students, and only during a lesson. */
+export const isOnPublicLink = home !== null && document.querySelector(`meta[name="${PUBLIC_LINK_META}"]`) !== null
 
 /** In a frame, adds the language to the pages that open in a new tab, which does not share the frame's storage. */
 const withFrameLanguage = (path: string): string =>

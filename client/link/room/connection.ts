@@ -27,6 +27,7 @@ type RefusalCause =
   | 'badSecret'
   | 'malformed'
   | 'storage'
+  | 'linkClosed'
 export interface Refusal {
   by: RefusalCause
   text: string
@@ -54,14 +55,16 @@ const CAUSE_BY_CODE: { readonly [code: number]: RefusalCause } = {
   [JOIN_ERROR_CODES.badSecret]: 'badSecret',
   [JOIN_ERROR_CODES.malformed]: 'malformed',
   [JOIN_ERROR_CODES.storageRefused]: 'storage',
+  // Retries would use up the quota of the tunnel's provider.
+  [JOIN_ERROR_CODES.linkClosed]: 'linkClosed',
 }
 
 /**
  * Texts that replace the server's, so that a refusal reads the same whether it came from a failed join or a closed
  * socket.
  */
-const { noClass, replaced, removed, ended } = texts.link
-const REFUSAL_TEXTS: { readonly [By in RefusalCause]?: string } = { noClass, replaced, removed, ended }
+const { noClass, replaced, removed, ended, linkClosed } = texts.link
+const REFUSAL_TEXTS: { readonly [By in RefusalCause]?: string } = { noClass, replaced, removed, ended, linkClosed }
 
 /**
  * Classifies a failed join or a closed connection. Returns a refusal, or null if a retry may help (no response, a

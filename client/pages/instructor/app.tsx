@@ -1,10 +1,12 @@
 import type { ComponentChildren, ComponentProps } from 'preact'
+import { signal } from '@preact/signals'
 import { useEffect, useState } from 'preact/hooks'
 import { findTopic } from '#shared/lesson/topics.ts'
 import { useWakeLock } from '../../components/hooks/use-wake-lock.ts'
 import { BlockedNotice, Button, ConnectionBadge, Notice, TopBar } from '../../components/index.ts'
 import { fetchClassRetention } from '../../link/api/retention.ts'
-import { findSavedClass } from '../../link/storage/saved-classes.ts'
+import { takeLinkSecretFromUrl, watchPublicLink } from '../../link/api/public-link.ts'
+import { findSavedClass, loadSavedClasses } from '../../link/storage/saved-classes.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/instructor'
@@ -24,6 +26,7 @@ import './class/people.css'
 import './session/session.css'
 import { LobbyPage } from './lobby/lobby.tsx'
 import { MissingSecretPage, OpenClassPage } from './class/open-class.tsx'
+import { LinkDownNotice } from './public-link/link-button.tsx'
 import { RoundView } from './round/round.tsx'
 import { EndLessonDialog, useShowsHome } from './home/home-switch.tsx'
 import type { ClassHome } from './home/home.tsx'
@@ -31,14 +34,34 @@ import { openInstructorSession } from './state/session.ts'
 import type { SessionProps, InstructorSession } from './state/session.ts'
 import { theme } from './state/theme.ts'
 import { takePlanFromUrl } from './faults/plans.ts'
-import { restoreEarlierSecret, storeSecretIfValid, takeClassFromUrl, currentClass } from './state/class-secret.ts'
+import {
+  enterClass,
+  restoreEarlierSecret,
+  storeSecretIfValid,
+  takeClassFromUrl,
+  currentClass,
+} from './state/class-secret.ts'
 import { LessonExports } from './session/export-lesson.tsx'
 import { setUrlCredential } from '../../link/page/url-credential.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
+/** Set if the page was opened to give the public link to a class, until its dialog has been shown. */
+const isGivingLink = signal(false)
+
 /** Blurs a button or link after a mouse click, so that Space presses the yellow button and not this one again. */
 function releaseFocus(event: MouseEvent): void {
   if (event.detail > 0 && event.target instanceof Element) event.target.closest<HTMLElement>('button, a')?.blur()
+}
+
+/** Takes over a fault plan, a lesson or the public link's secret from the URL. */
+function takeFragment(): void {
+  void takePlanFromUrl()
+  takeSessionFragmentFromUrl()
+  if (!takeLinkSecretFromUrl()) return
+  isGivingLink.value = true
+  // The instructor has just restarted the server for the class that they had open.
+  const [latest] = loadSavedClasses()
+  if (latest !== undefined) enterClass(latest.code, latest.secret)
 }
 
 /**
@@ -48,12 +71,10 @@ function releaseFocus(event: MouseEvent): void {
 export function App() {
   useEffect(() => {
     const syncWithUrl = (): void => {
-      void takePlanFromUrl()
-      takeSessionFragmentFromUrl()
+      takeFragment()
       currentClass.value = takeClassFromUrl()
     }
-    void takePlanFromUrl()
-    takeSessionFragmentFromUrl()
+    takeFragment()
     addEventListener('hashchange', syncWithUrl)
     return () => removeEventListener('hashchange', syncWithUrl)
   }, [])
@@ -80,6 +101,13 @@ function InClass({ code, secret }: { code: string; secret: string }) {
     return () => newSession.close()
   }, [])
   useEffect(() => acceptRelayedPresses(code, handlerOf), [])
+  useEffect(() => watchPublicLink({ code, key: secret }), [])
+  const showsLinkDialog = isGivingLink.value && session?.sheet.value === null
+  useEffect(() => {
+    if (!showsLinkDialog) return
+    isGivingLink.value = false
+    session.sheet.value = 'join-help'
+  }, [showsLinkDialog])
   if (session === null) return null
   const { link } = session
   const lobby = link.lobby.value
@@ -113,6 +141,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
               : (link.proxyError.value ?? texts.link.lost)}
           </Notice>
         )}
+        <LinkDownNotice session={session} />
         {lobby.phase === 'round' && lobby.loadState !== '' && (
           <Notice kind="info">{common.loadState[lobby.loadState]}</Notice>
         )}
@@ -161,10 +190,12 @@ function Sheets({ session, lobby }: { session: InstructorSession; lobby: LobbyVi
       return <LazyPlansSheet session={session} lobby={lobby} />
     case 'share':
       return <ShareSheet session={session} lobby={lobby} />
+    case 'join-help':
+      return <LazyJoinHelp session={session} lobby={lobby} />
     case 'retention':
       return <RetentionSheet session={session} />
     case 'end-lesson':
-      return <EndLessonDialog session={session} />
+      return <EndLessonDialog session={session} lobby={lobby} />
     case 'end':
       return lobby.phase === 'round' ? null : <CloseClassSheet session={session} />
     case null:
@@ -176,6 +207,11 @@ function Sheets({ session, lobby }: { session: InstructorSession; lobby: LobbyVi
 function LazyPlansSheet(props: SessionProps) {
   const module = useLoaded(() => import('./session/plans/plans-sheet.tsx'), [])
   return module && <module.PlansSheet {...props} />
+}
+
+function LazyJoinHelp(props: SessionProps) {
+  const module = useLoaded(() => import('./public-link/join-help.tsx'), [])
+  return module && <module.JoinHelpDialog {...props} />
 }
 
 function ConnectionRefusedPage({ session }: { session: InstructorSession }) {

@@ -6,7 +6,7 @@ import { runWhenIdle } from '../../components/run-when-idle.ts'
 import { Icon } from '../../components/icon.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { preload } from '../../link/loader/lazy-import.ts'
-import { pathTo } from '../../link/page/paths.ts'
+import { isOnPublicLink, pathTo } from '../../link/page/paths.ts'
 import { loadSavedClasses } from '../../link/storage/saved-classes.ts'
 import { texts } from '#text/join'
 import { chooseLanguage, language } from '../../boot/language.ts'
@@ -79,23 +79,25 @@ export function JoinPage({ code }: { code: string }) {
         <DeferredPicture />
       </main>
       <footer class="join-others">
-        <section>
-          <h2>{texts.teaching}</h2>
-          <p>{classes.length === 0 ? texts.teachingNote : texts.returnTo}</p>
-          {classes.map(saved => (
-            <a class="link" href={pathTo(`/instructor#${saved.code}`)}>
-              {saved.title}
-            </a>
-          ))}
-          <div>
-            <a class="button button-light" href={pathTo('/demo')}>
-              <Icon name="play" /> {texts.demo}
-            </a>
-            <Button onClick={() => setIsInstructor(!isInstructor)}>
-              {isInstructor ? texts.student : texts.teachOpen}
-            </Button>
-          </div>
-        </section>
+        {!isOnPublicLink && (
+          <section>
+            <h2>{texts.teaching}</h2>
+            <p>{classes.length === 0 ? texts.teachingNote : texts.returnTo}</p>
+            {classes.map(saved => (
+              <a class="link" href={pathTo(`/instructor#${saved.code}`)}>
+                {saved.title}
+              </a>
+            ))}
+            <div>
+              <a class="button button-light" href={pathTo('/demo')}>
+                <Icon name="play" /> {texts.demo}
+              </a>
+              <Button onClick={() => setIsInstructor(!isInstructor)}>
+                {isInstructor ? texts.student : texts.teachOpen}
+              </Button>
+            </div>
+          </section>
+        )}
         <section class="join-alone">
           <h2>{texts.alone}</h2>
           <p>{texts.aloneNote}</p>

@@ -44,7 +44,7 @@ function JoinRefused({ game }: { game: StudentSession }) {
           <Button kind="primary" onClick={() => location.reload()}>
             {texts.playHere}
           </Button>
-        ) : reason === 'notAdmitted' ? (
+        ) : reason === 'notAdmitted' || reason === 'linkClosed' ? (
           <Button kind="primary" onClick={() => location.reload()}>
             {texts.secondSeat.again}
           </Button>

@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'preact/hooks'
 import { NodeGlyph, QrCode, Wordmark, formatClassCode } from '../../components/index.ts'
-import { stripProtocol, joinUrl, getPublicUrl } from '../../link/api/origins.ts'
+import { stripProtocol, joinUrl, getJoinBaseUrl } from '../../link/api/origins.ts'
 import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
 import { Emphasis } from '../../components/emphasis.tsx'
 import { texts } from '#text/projector'
@@ -26,7 +26,7 @@ export function ProjectorLobby({ view }: { view: ProjectorView }) {
       <section class="projector-join">
         <div>
           <p>
-            <Emphasis text={texts.open({ hostname: stripProtocol(getPublicUrl()) })} />
+            <Emphasis text={texts.open({ hostname: stripProtocol(getJoinBaseUrl()) })} />
           </p>
           <h1 class="projector-code-letters mono" aria-label={[...view.code].join(' ')}>
             {formatClassCode(view.code)}

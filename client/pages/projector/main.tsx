@@ -8,6 +8,7 @@ import { ProjectorKeys } from './keys.tsx'
 import { listenForKeys } from '../../keys/bindings.ts'
 import { mount } from '../../components/mount.ts'
 import { startPollingOrigins } from '../../link/api/origins.ts'
+import { watchPublicLink } from '../../link/api/public-link.ts'
 import { SignOutButton } from '../../components/identity/sign-out.tsx'
 import { findUrlKey } from '../../link/storage/saved-classes.ts'
 import { reloadOnNewCredential } from '../../link/page/url-credential.ts'
@@ -19,6 +20,7 @@ const key = findUrlKey()
 reloadOnNewCredential()
 followChosenLanguage()
 startPollingOrigins()
+if (key !== null) watchPublicLink({ code: key.code, key: key.secret })
 listenForKeys()
 mount(
   key === null ? (

@@ -3,7 +3,7 @@ import { formatClassCode } from '../../components/class/code-boxes.tsx'
 import { useTick } from '../../components/hooks/use-tick.ts'
 import { SlideBox, SlideView } from '../../components/slides/slide.tsx'
 import type { SlideViewProps } from '../../components/slides/slide.tsx'
-import { stripProtocol, getPublicUrl } from '../../link/api/origins.ts'
+import { stripProtocol, getJoinBaseUrl } from '../../link/api/origins.ts'
 import type { ProjectorConnection } from '../../link/room/projector-connection.ts'
 import { texts } from '#text/slides'
 import { AddressNotice } from '../../components/class/address-notice.tsx'
@@ -34,7 +34,7 @@ export function ProjectorSlide({
         />
       </SlideBox>
       <p>
-        {texts.join({ hostname: stripProtocol(getPublicUrl()) })} <b class="mono">{formatClassCode(code)}</b>
+        {texts.join({ hostname: stripProtocol(getJoinBaseUrl()) })} <b class="mono">{formatClassCode(code)}</b>
       </p>
       {(slide.kind === 'code' || slide.kind === 'home') && (
         <AddressNotice use={slide.kind === 'home' ? 'later' : 'class'} />

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { formatClassCode, Logo } from '../../components/index.ts'
-import { getPublicUrl, stripProtocol } from '../../link/api/origins.ts'
+import { getJoinBaseUrl, stripProtocol } from '../../link/api/origins.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import './screen.css'
 
@@ -39,7 +39,7 @@ export function Screen({ class: className, title, subtitle, aside, footer, child
 export function JoinAddress({ code }: { code: string }) {
   return (
     <>
-      {stripProtocol(getPublicUrl())} <b class="mono">{formatClassCode(code)}</b>
+      {stripProtocol(getJoinBaseUrl())} <b class="mono">{formatClassCode(code)}</b>
     </>
   )
 }

@@ -89,7 +89,9 @@ export class Seats {
   startGracePeriod(student: string): void {
     if (this.#context.record.phase !== 'round' || !this.#context.isServed) return
     this.#context.connections.startGracePeriod(student, this.#gracePeriodMs, () => {
-      if (this.#playedBy(student) === 'student') this.#setPlayer(student, 'bot', 'absent')
+      // The bot would answer the student's waiting cards, although the round waits for that student.
+      if (this.#context.round?.isWaitingForStudents === true) this.startGracePeriod(student)
+      else if (this.#playedBy(student) === 'student') this.#setPlayer(student, 'bot', 'absent')
     })
   }
 

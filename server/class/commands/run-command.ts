@@ -77,8 +77,11 @@ function applySessionCommand(record: ClassRecord, command: SessionCommand, momen
       return showSlide(record, command.slide, moment.nowMs)
     case 'blank':
       return blankProjector(record, command.on)
-    case 'session':
-      return beginSession(record, command.plan, moment)
+    case 'session': {
+      const { publicLink: _closed, ...withoutLink } = record
+      const closesLink = command.plan === null && command.isChange !== true && record.phase !== 'round'
+      return beginSession(closesLink ? withoutLink : record, command.plan, moment)
+    }
     case 'session-edit':
       return editSession(record, command, moment)
     case 'session-go':

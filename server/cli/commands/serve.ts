@@ -25,6 +25,14 @@ const declareServe = (command: Command) =>
     .addOption(integerOption('--port <n>', 'the port (default: PORT, or 2567)', 0, 65_535))
     .option('--host <name>', 'the address to listen on (default: HOST, or 0.0.0.0: all of them)')
     .addOption(dataOption())
+    .option(
+      '--public-url <url>',
+      'the https:// address of a tunnel for the students of one class (default: PUBLIC_URL)',
+    )
+    .addOption(
+      integerOption('--public-port <n>', 'the port to which the tunnel leads (default: the next one)', 0, 65_535),
+    )
+    .option('--permanent-hostname', 'personal links may use --public-url, because its hostname stays yours')
     .addHelpText('after', HELP_NOTES)
 
 export const defineServe: CommandDefinition = command => declareServe(command).action(runServe)
@@ -33,6 +41,9 @@ export const defineServe: CommandDefinition = command => declareServe(command).a
 async function runServe(options: OptionsOf<typeof declareServe>): Promise<void> {
   if (options.port !== undefined) process.env['PORT'] = String(options.port)
   if (options.host !== undefined) process.env['HOST'] = options.host
+  if (options.publicUrl !== undefined) process.env['PUBLIC_URL'] = options.publicUrl
+  if (options.publicPort !== undefined) process.env['PUBLIC_PORT'] = String(options.publicPort)
+  if (options.permanentHostname === true) process.env['PUBLIC_URL_PERMANENT'] = 'true'
   if (options.data !== undefined) {
     process.env['NETSPLIT_DATA'] = resolveUserPath(options.data)
     delete process.env['DATABASE_URL']

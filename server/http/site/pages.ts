@@ -5,6 +5,7 @@ import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import type { Express, Request, Response } from 'express'
 import { looksLikeCode } from '#shared/classroom/class-code.ts'
+import { PUBLIC_LINK_META } from '#shared/wire/public-link.ts'
 import { sendError } from '../errors.ts'
 import { listAssets, serveAssets } from './assets.ts'
 import { securityHeaders } from './security-headers.ts'
@@ -16,6 +17,10 @@ const API_PATHS = /^\/(?:api|assets|matchmake|servers)(?:\/|$)/i
 const PAGE_PATHS =
   /^\/(?:(play|instructor|projector|course|lab|puzzles|solo|cards|sheet|grades|homework|preflight|privacy|styleguide|demo|demo-view)|(replay|report)(?:\/[^/]+)?)(?:\.html|\/)?$/i
 
+/** The pages that the public link serves. */
+const STUDENT_PAGES =
+  /^(?:index|missing|play|sheet|homework|replay|report|course|puzzles|solo|cards|lab|preflight|privacy)$/
+
 /** Returns whether a path collides with one of the server's routes, and so cannot be the base path. */
 export const isReservedPath = (path: string): boolean => API_PATHS.test(path) || PAGE_PATHS.test(path)
 
@@ -25,18 +30,25 @@ export function computeBuildId(dist: string): string {
   return createHash('sha256').update(assets.toSorted().join()).digest('hex').slice(0, 16)
 }
 
+interface SiteOptions {
+  dist: string
+  build: string
+  basePath?: string | undefined
+  /** Given for the public link, which has only the students' pages. Each of them carries it in a `meta` element. */
+  listenerId?: string
+}
+
 /**
  * Registers the page and asset routes, which must come last. `/` and a class code such as `/ABC234` serve index.html,
  * `/play` serves play.html, `/replay/<id>` serves replay.html, and unknown paths get a 404. Assets are immutable and
  * gzipped if the browser accepts that. Each page receives the `build` id, and its URLs are rewritten to start at
  * `basePath`. Without one they are relative, which also works behind a proxy that strips a path prefix.
  */
-export function pageRoutes(
-  router: Express,
-  { dist, build, basePath }: { dist: string; build: string; basePath: string | undefined },
-): void {
+export function pageRoutes(router: Express, { dist, build, basePath, listenerId }: SiteOptions): void {
   const sendNotFound = (response: Response): void => sendError(response, 404, { code: 'not-found' })
+  const linkMeta = listenerId === undefined ? '' : `<meta name="${PUBLIC_LINK_META}" content="${listenerId}">`
   const send = async (name: string, request: Request, response: Response): Promise<void> => {
+    if (listenerId !== undefined && !STUDENT_PAGES.test(name)) return send('missing', request, response.status(404))
     const html = await readFile(join(dist, `${name}.html`), 'utf8').catch(() => null)
     if (html === null) return sendNotFound(response)
     const rootUrl =
@@ -49,7 +61,7 @@ export function pageRoutes(
     await promisify(securityHeaders({ mayBeFramed, inlineScript }))(request, response)
     response.setHeader('Cache-Control', 'no-cache').vary('Accept-Encoding').type('html')
     const page = html
-      .replace('</head>', `<link rel="home" href="./"><meta name="build" content="${build}"></head>`)
+      .replace('</head>', `<link rel="home" href="./"><meta name="build" content="${build}">${linkMeta}</head>`)
       .replaceAll('="./', `="${rootUrl}`)
     if (request.acceptsEncodings('gzip') === false) response.send(page)
     else response.setHeader('Content-Encoding', 'gzip').send(await promisify(gzip)(page))

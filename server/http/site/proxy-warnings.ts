@@ -1,7 +1,21 @@
+import { hostname } from 'node:os'
 import type { Request, RequestHandler } from 'express'
 import { logger } from '../../infra/logger.ts'
 import type { ProxyTrust } from '../../infra/proxies.ts'
 import { isSameOrigin } from './same-origin.ts'
+
+const PROXY_HEADERS = ['forwarded', 'via', 'x-forwarded-for', 'x-forwarded-host', 'x-forwarded-proto', 'x-real-ip']
+const LOOPBACK = /^(?:(?:.+\.)?localhost|\[?::1?\]?|(?:::ffff:)?127(?:\.\d+){3}|0\.0\.0\.0)$/
+
+/**
+ * Returns whether a proxy has passed a request on. A plain relay such as `ssh -R` adds no header, but it connects from
+ * loopback for a browser that named another host.
+ */
+function isRelayed({ headers, socket }: Request): boolean {
+  const host = URL.parse(`http://${headers.host ?? 'localhost'}`)?.hostname ?? ''
+  const namesThisMachine = LOOPBACK.test(host) || host.split('.')[0] === hostname().toLowerCase().split('.')[0]
+  return PROXY_HEADERS.some(name => name in headers) || (LOOPBACK.test(socket.remoteAddress ?? '') && !namesThisMachine)
+}
 
 /**
  * Returns middleware that logs signs of a misconfigured reverse proxy, with the fix. Each warning is logged only once,
@@ -26,8 +40,8 @@ export function proxyWarnings(trust: ProxyTrust | undefined): RequestHandler {
       ({ headers }) => 'sec-websocket-key' in headers,
     ],
     [
-      'This server seems to be behind a proxy. If it is yours, add it to TRUSTED_PROXIES, or all students share one rate limit.',
-      ({ headers, socket }) => 'x-forwarded-for' in headers && trust?.(socket.remoteAddress ?? '', 0) !== true,
+      'Requests arrive through an unknown proxy or tunnel, so strangers may be able to open classes. A tunnel must lead to the port of --public-url instead: see "Students cannot connect?" in the lobby, or docs/operators/public-link.md. A reverse proxy of your own belongs in TRUSTED_PROXIES.',
+      request => isRelayed(request) && trust?.(request.socket.remoteAddress ?? '', 0) !== true,
     ],
   ])
   return (request, _response, next) => {

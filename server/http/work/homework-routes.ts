@@ -29,7 +29,7 @@ export function homeworkRoutes(
   roster: Roster,
   ports: RouteDependencies,
 ): void {
-  const { store } = ports
+  const { store, studentRouter } = ports
 
   /** Changes a class's homework and retains the class for as long as the homework can be submitted. */
   async function change(context: WorkContext, update: (record: ClassRecord) => ClassChange): Promise<ClassRecord> {
@@ -38,7 +38,7 @@ export function homeworkRoutes(
     return record
   }
 
-  router.get(
+  studentRouter.get(
     `${HOMEWORK_PATH}/:exercise`,
     requireRole('anyone', ({ context: { record }, exercise }): PublicExercise => ({
       title: record.title,
@@ -47,7 +47,7 @@ export function homeworkRoutes(
     })),
   )
 
-  router.get(
+  studentRouter.get(
     `${HOMEWORK_PATH}/:exercise/pass`,
     requireRole('student', ({ context: { record }, requester, exercise }): OwnPass => {
       const student = record.students.find(({ id }) => id === requester.id)

@@ -33,12 +33,12 @@ const WORK_PATH = '/api/classes/:code/work'
  * take the student's identity from the token, never from the path.
  */
 export function workRoutes(router: Express, ports: RouteDependencies, replays: ReplayPool): void {
-  const { classes, store } = ports
+  const { classes, store, studentRouter } = ports
   const workService = new WorkService(classes, store, replays)
   const requireRole = createRoleGuard(ports, workService.roster)
   homeworkRoutes(router, requireRole, workService.roster, ports)
 
-  router.post(
+  studentRouter.post(
     `${WORK_PATH}/students`,
     requireRole('anyone', async ({ context, body }) => {
       const { name, namesake } = await body(parseEnrolment)
@@ -99,7 +99,7 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
     }),
   )
 
-  router.get(
+  studentRouter.get(
     `${WORK_PATH}/own`,
     requireRole('student', async ({ context: { code, open, record }, requester: { id } }): Promise<OwnWork> => {
       const entry = record.students.find(candidate => candidate.id === id)
@@ -120,28 +120,28 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
     }),
   )
 
-  router.get(
+  studentRouter.get(
     `${WORK_PATH}/own/:item`,
     requireRole('student', async ({ context, requester, item }) =>
       toOwnPiece(await workService.read(context.code, requester.id, item())),
     ),
   )
 
-  router.get(
+  studentRouter.get(
     `${WORK_PATH}/own/:item/history`,
     requireRole('student', ({ context, requester, item }) =>
       workService.listHistory(context.code, requester.id, item(), 'student'),
     ),
   )
 
-  router.get(
+  studentRouter.get(
     `${WORK_PATH}/own/:item/history/:ordinal`,
     requireRole('student', ({ context, requester, item, ordinal }) =>
       workService.readHistory(context.code, requester.id, item(), ordinal, 'student'),
     ),
   )
 
-  router.put(
+  studentRouter.put(
     `${WORK_PATH}/own/:item`,
     requireRole('student', async ({ context, requester, item, body }) =>
       workService.write(context, requester.id, item(), await body(parsePieceWrite)),

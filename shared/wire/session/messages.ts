@@ -12,9 +12,9 @@ export type SessionCommand =
   | { kind: 'blank'; on: boolean }
   /**
    * Starts a session plan at its first cue (a slide, round or other item of a step) and starts its clock. Null ends the
-   * session.
+   * session, and closes the public link unless a round goes on or the instructor only chooses another (`isChange`).
    */
-  | { kind: 'session'; plan: SessionPlan | null }
+  | { kind: 'session'; plan: SessionPlan | null; isChange?: true | undefined }
   /** Replaces the plan of the running session, which keeps its position, its clock and its played rounds. */
   | { kind: 'session-edit'; plan: SessionPlan; origins: CueOrigins }
   /** Moves to a cue and performs it, between rounds. */

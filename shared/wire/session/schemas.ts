@@ -128,7 +128,7 @@ export const sessionPlanSchema = z.strictObject({
 export const sessionCommandSchemas = [
   variant('show').extend({ slide: slide.nullable() }),
   variant('blank').extend({ on: z.boolean() }),
-  variant('session').extend({ plan: sessionPlanSchema.nullable() }),
+  variant('session').extend({ plan: sessionPlanSchema.nullable(), isChange: z.literal(true).optional() }),
   variant('session-edit').extend({
     plan: sessionPlanSchema,
     origins: z.array(indexBelow(STEPS_MAX * CUES_MAX).nullable()).max(STEPS_MAX * CUES_MAX),

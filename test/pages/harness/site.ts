@@ -1,5 +1,5 @@
 import { afterAll, beforeAll } from 'vitest'
-import type { StartOptions } from '#server/start.ts'
+import type { RunningServer, StartOptions } from '#server/start.ts'
 import { temporaryFolder } from '../../cleanup.ts'
 import { startTestServer } from '../../server/harness/classroom.ts'
 import type { TestServer } from '../../server/harness/classroom.ts'
@@ -10,6 +10,7 @@ import type { Tab } from './tab.ts'
 /** A real server in this process, whose pages open in happy-dom. */
 export interface Site {
   readonly url: string
+  readonly running: RunningServer
   /** The time of the server's classes. It stands still unless the test advances it. */
   readonly clock: TestClock
   /** Returns a browser with empty storage. Its tabs close after the test. */
@@ -33,6 +34,9 @@ export function setUpSite(getOptions: () => Partial<StartOptions> | Promise<Part
   return {
     get url() {
       return server.url
+    },
+    get running() {
+      return server.running
     },
     clock,
     newProfile: () => new Profile(server.url),

@@ -15,7 +15,7 @@ import type { TestClock } from './clock.ts'
 
 const WRONG_PERCENT = 20
 /** The range of the time for one card. */
-const SLOW_THINK_MS = [4_000, 9_000] as const
+export const SLOW_THINK_MS = [4_000, 9_000] as const
 /** Half of the server's limit on a student's messages, which keeps real time however fast the test's clock runs. */
 const MESSAGE_RATE = [30, 10] as const
 
@@ -29,7 +29,7 @@ const OVERLAPPING_FAULTS = [
 ]
 
 /** On a fifth of the cards, chooses an answer that `judge` calls a mistake, if the card has one. */
-const answerMessily: Strategy = turn => {
+export const answerMessily: Strategy = turn => {
   if (turn.draw(100) >= WRONG_PERCENT) return answerCorrectly(turn)
   const wrong = turn.situation.options
     .flatMap(option => judgeOption(turn, option))

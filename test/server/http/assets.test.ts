@@ -6,7 +6,7 @@ import { join } from 'node:path'
 import type { Readable } from 'node:stream'
 import { gunzipSync, gzipSync } from 'node:zlib'
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from 'vitest'
-import { createApp } from '#server/http/app.ts'
+import { createApps } from '#server/http/app.ts'
 import { listAssets } from '#server/http/site/assets.ts'
 import { computeBuildId } from '#server/http/site/pages.ts'
 import { StoryService } from '#server/work/stories/story-service.ts'
@@ -26,7 +26,7 @@ describe('assets', () => {
   async function serve(dist: string): Promise<number> {
     const store = memoryStore()
     const http = createServer(
-      createApp({
+      createApps({
         classes: new ClassRegistry(store, { clock: { ...systemClock, now: () => 0 }, gracePeriodMs: 0 }),
         store,
         replays: new ReplayPool(),
@@ -35,7 +35,7 @@ describe('assets', () => {
         dist,
         host: '127.0.0.1',
         wallMs: () => 0,
-      }),
+      }).app,
     )
     servers.push(http)
     await new Promise<void>(listening => {

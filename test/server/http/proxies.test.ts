@@ -40,7 +40,7 @@ test.each([
 test('reports a rewritten Host header and logs it once, and accepts X-Forwarded-Host', async () => {
   // Restart, because the tests above have already triggered the one-time warning.
   await server.stop()
-  server = await startTestServer({ store: memoryStore(), basePath: '/cs/netsplit' })
+  server = await startTestServer({ store: memoryStore(), basePath: '/cs/netsplit', trustedProxies: 'loopback' })
   const warn = vi.spyOn(logger, 'warn').mockImplementation(() => {})
   const headers = { host: 'inner:2567', origin: 'https://school.example' }
   for (let n = 0; n < 2; n++) expect(await open(headers)).toMatch(/^403 .*school\.example.*inner:2567.*proxy.*Host/)

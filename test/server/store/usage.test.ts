@@ -13,7 +13,10 @@ import { storeEveryKind } from './usage-contract.ts'
 const UNCOUNTED_VERSION = 13
 
 /** Fills a store, removes its counts, runs `sql` on it, and opens it again. Also returns the total from before. */
-async function updateAfter(fill: (store: Store) => Promise<unknown>, sql = ''): Promise<{ store: Store; bytes: number }> {
+async function updateAfter(
+  fill: (store: Store) => Promise<unknown>,
+  sql = '',
+): Promise<{ store: Store; bytes: number }> {
   const folder = temporaryFolder()
   const old = await openSqliteStore({ folder })
   await fill(old)

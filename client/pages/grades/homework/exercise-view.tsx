@@ -14,7 +14,7 @@ import { Dialog } from '../../../components/dialog.tsx'
 import { Notice } from '../../../components/notice.tsx'
 import { updateExercise, withdrawExercise } from '../../../link/api/homework.ts'
 import type { ApiResult } from '../../../link/api/http.ts'
-import { getPublicUrl } from '../../../link/api/origins.ts'
+import { getServerUrl } from '../../../link/api/origins.ts'
 import { texts } from '#text/homework-tab'
 import type { GradesTabProps } from '../tab.ts'
 import { endOfDay, DueDateField } from './due-date.tsx'
@@ -29,7 +29,7 @@ export function ExerciseView({ task, children, ...props }: RenderableProps<Grade
   const { site } = exercise
   const url =
     site === undefined
-      ? getPublicUrl() + exercisePath(access.code, exercise)
+      ? getServerUrl() + exercisePath(access.code, exercise)
       : formatSiteLink(site, task, work.title, work.scale)
   const [day, setDay] = useState(formatLocalDate(exercise.dueAtMs))
   const [isWithdrawing, setWithdrawing] = useState(false)

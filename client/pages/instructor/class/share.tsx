@@ -3,7 +3,7 @@ import { Button, CopyableLink, QrCode, SegmentedControl, Dialog } from '../../..
 import type { CopyableLinkProps } from '../../../components/class/copy-link.tsx'
 import { markLinkSaved } from '../../../components/class/instructor-link.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
-import { joinUrl, getPublicUrl } from '../../../link/api/origins.ts'
+import { joinUrl, getServerUrl } from '../../../link/api/origins.ts'
 import { texts } from '#text/lesson-controls'
 import type { InstructorSession } from '../state/session.ts'
 import { ClassLinkReminder } from './link-reminder.tsx'
@@ -15,7 +15,7 @@ const t = texts.share
 export function ShareSheet({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
   const { code } = session
   const keys = session.links.value
-  const origin = getPublicUrl()
+  const origin = getServerUrl()
   return (
     <Dialog
       name="share-class"

@@ -3,6 +3,7 @@
 import type { ComponentChildren } from 'preact'
 import { Button, TopBar, formatClassCode } from '../../../components/index.ts'
 import { texts } from '#text/instructor-frame'
+import { PublicLinkButton } from '../public-link/link-button.tsx'
 import { missionName } from '../session/names.ts'
 import { isAdvanced, toggleAdvanced } from '../state/advanced.ts'
 import type { SessionProps } from '../state/session.ts'
@@ -35,6 +36,7 @@ export function InstructorFrame({ topLeft, topRight, advanced, children, ...bott
         right={
           <>
             <ErrorBoundary>{topRight}</ErrorBoundary>
+            <PublicLinkButton session={session} lobby={lobby} />
             <ProjectorMenu session={session} lobby={lobby} />
             <AdvancedSwitch />
           </>

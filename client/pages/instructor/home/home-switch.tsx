@@ -5,6 +5,7 @@ import { useLayoutEffect } from 'preact/hooks'
 import { texts } from '#text/instructor-frame'
 import { texts as directTexts } from '#text/lesson-controls'
 import { Button, Dialog } from '../../../components/index.ts'
+import { publicLinkStatus } from '../../../link/api/origins.ts'
 import type { SessionProps } from '../state/session.ts'
 
 /** The page that the instructor asked for. It holds until a lesson or a round begins or ends. */
@@ -37,7 +38,7 @@ export function EndLessonButton({ session }: Pick<SessionProps, 'session'>) {
 }
 
 /** Asks for confirmation, because a lesson cannot be resumed. */
-export function EndLessonDialog({ session }: Pick<SessionProps, 'session'>) {
+export function EndLessonDialog({ session, lobby }: SessionProps) {
   const close = (): void => void (session.sheet.value = null)
   const end = (): void => {
     close()
@@ -46,6 +47,7 @@ export function EndLessonDialog({ session }: Pick<SessionProps, 'session'>) {
   return (
     <Dialog name="end-lesson" title={texts.end.title} closeLabel={directTexts.close} onClose={close}>
       <p>{texts.end.description}</p>
+      {publicLinkStatus.value?.link?.open && lobby.phase !== 'round' && <p>{texts.end.closesLink}</p>}
       <div class="instructor-row">
         <Button kind="primary" onClick={end}>
           {texts.end.label}

@@ -22,6 +22,7 @@ import { ClassLinkReminder } from '../class/link-reminder.tsx'
 import { NextButton } from '../frame/bottom-bar.tsx'
 import { openPoll } from '../lesson/poll/open-poll.ts'
 import { chooseActivity, ownVersionOf } from '../lobby/activity.ts'
+import { PublicLinkButton } from '../public-link/link-button.tsx'
 import { AllLessonsLink, EditLessonLink } from '../session/edit-link.tsx'
 import { planName, runningStepName } from '../session/names.ts'
 import { PrintNotesLink } from '../session/notes/print-link.tsx'
@@ -72,6 +73,7 @@ export function ClassHome({ session, lobby, children }: ClassHomeProps) {
               <span class="frame-code quiet">
                 {frameTexts.code} <b class="mono">{formatClassCode(lobby.code)}</b>
               </span>
+              <PublicLinkButton session={session} lobby={lobby} />
               <ProjectorLink session={session} kind="quiet" />
             </>
           )

@@ -101,7 +101,9 @@ export function RunningPlanPanel({ session, lobby, running }: SessionProps & { r
         {!lobby.shortLessonTopic && <OwnFaultsField session={session} lobby={lobby} />}
       </div>
       {running.played.length === 0 ? (
-        <Button onClick={() => void session.command({ kind: 'session', plan: null })}>{texts.change}</Button>
+        <Button onClick={() => void session.command({ kind: 'session', plan: null, isChange: true })}>
+          {texts.change}
+        </Button>
       ) : (
         <EndLessonButton session={session} />
       )}

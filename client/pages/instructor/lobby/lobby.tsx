@@ -1,13 +1,10 @@
-import { useState } from 'preact/hooks'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { copyText } from '../../../components/class/instructor-link.tsx'
 import { StorageWarning } from '../../../components/class/saved-class-list.tsx'
-import { Button, Dialog, formatClassCode, QrCode } from '../../../components/index.ts'
-import { getPublicUrl, joinUrl, publicBaseUrls, stripProtocol } from '../../../link/api/origins.ts'
-import { pathTo } from '../../../link/page/paths.ts'
+import { Button, formatClassCode, QrCode } from '../../../components/index.ts'
+import { getJoinBaseUrl, joinUrl, stripProtocol } from '../../../link/api/origins.ts'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { texts } from '#text/instructor'
-import { texts as directTexts } from '#text/lesson-controls'
 import { BetweenRoundsDrawer } from '../between-rounds/drawer.tsx'
 import { ClassMenu, ProjectorLink } from '../class/class-actions.tsx'
 import { ClassLinkReminder } from '../class/link-reminder.tsx'
@@ -21,9 +18,6 @@ import { chosenPlan } from './activity.ts'
 import { Seating } from './seating.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 import './lobby.css'
-
-/** Maximum number of alternative addresses listed, in case the first is unreachable. */
-const OTHER_ORIGINS_MAX = 2
 
 /** The page while students join: how to join, who is here, and what to run. */
 export function LobbyPage({ session, lobby }: SessionProps) {
@@ -68,7 +62,6 @@ export function LobbyPage({ session, lobby }: SessionProps) {
 
 function JoinPanel({ session }: { session: InstructorSession }) {
   const { code } = session
-  const [isHelpOpen, setIsHelpOpen] = useState(false)
   const copyLink = async (): Promise<void> => {
     if (await copyText(joinUrl(code))) session.showNotice(texts.join.copied)
     else session.sheet.value = 'share'
@@ -78,7 +71,7 @@ function JoinPanel({ session }: { session: InstructorSession }) {
       <QrCode text={joinUrl(code)} sizePx={164} label={texts.join.camera} />
       <div>
         <p class="join-at">
-          <Emphasis text={texts.join.open({ hostname: stripProtocol(getPublicUrl()) })} />
+          <Emphasis text={texts.join.open({ hostname: stripProtocol(getJoinBaseUrl()) })} />
         </p>
         <p class="join-code mono" aria-label={texts.join.code({ chars: [...code].join(' ') })}>
           {formatClassCode(code)}
@@ -86,31 +79,14 @@ function JoinPanel({ session }: { session: InstructorSession }) {
         <div class="instructor-row">
           <ProjectorLink session={session} kind="light" />
           <Button onClick={() => void copyLink()}>{texts.join.copy}</Button>
-          <Button kind="quiet" opensDialog onClick={() => setIsHelpOpen(true)}>
+          <Button kind="quiet" opensDialog onClick={() => (session.sheet.value = 'join-help')}>
             {texts.join.trouble}
           </Button>
         </div>
       </div>
       <StorageWarning />
       <AddressNotice use="class" />
-      {isHelpOpen && <JoinHelp onClose={() => setIsHelpOpen(false)} />}
     </section>
-  )
-}
-
-/** Lists the server's other addresses, and links to the page that tests a student's browser and network. */
-function JoinHelp({ onClose }: { onClose(): void }) {
-  const otherOrigins = publicBaseUrls.value.slice(1, 1 + OTHER_ORIGINS_MAX)
-  return (
-    <Dialog name="join-help" title={texts.join.trouble} closeLabel={directTexts.close} onClose={onClose}>
-      {otherOrigins.length > 0 && <p>{texts.join.others({ hostnames: otherOrigins.map(stripProtocol).join(', ') })}</p>}
-      <p>
-        {texts.join.preflight}{' '}
-        <a href={pathTo('/preflight')} target="_blank" rel="noopener">
-          {`${stripProtocol(getPublicUrl())}/preflight`}
-        </a>
-      </p>
-    </Dialog>
   )
 }
 

@@ -31,6 +31,8 @@ const TICK_MS = 500
 /** How long a notice stays on the page. */
 const NOTICE_MS = 6_000
 
+type SheetName = 'ask' | 'people' | 'share' | 'join-help' | 'session' | 'retention' | 'end-lesson' | 'end'
+
 /** The instructor page's connection to one class, and the state received through it. */
 export interface InstructorSession {
   readonly code: string
@@ -55,7 +57,7 @@ export interface InstructorSession {
   readonly instructorCount: ReadonlySignal<number>
   readonly secret: string
   /** The open dialog, if any. */
-  readonly sheet: Signal<'ask' | 'people' | 'share' | 'session' | 'retention' | 'end-lesson' | 'end' | null>
+  readonly sheet: Signal<SheetName | null>
   /** Increments twice a second. */
   readonly tick: ReadonlySignal<number>
   /** The current notice, such as why a command was refused. Cleared after a few seconds. */
@@ -77,7 +79,7 @@ export function openInstructorSession(code: string, secret: string): InstructorS
   const question = signal<QuestionView | null>(null)
   const links = signal<MessagesToClient['instructorWelcome']['links']>(null)
   const instructorCount = signal(1)
-  const sheet = signal<'ask' | 'people' | 'share' | 'session' | 'retention' | 'end-lesson' | 'end' | null>(null)
+  const sheet = signal<SheetName | null>(null)
   const runningPlan = signal<RunningSession | null>(null)
   /** The server's clock minus this computer's. */
   let clockOffsetMs = 0

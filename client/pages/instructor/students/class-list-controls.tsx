@@ -36,7 +36,7 @@ export function ClassListControls(props: RosterProps) {
           {hasList ? texts.list.addMore : texts.list.add}
         </Button>
       </div>
-      {hasList && <AddressNotice use="later" />}
+      {hasList && <AddressNotice use="personal" />}
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       {isAdding && <ClassListDialog {...props} list={list} onClose={stopAdding} />}
     </>

@@ -7,8 +7,9 @@ import { csvChunks, csvDialectFor } from '#shared/export/csv-dialect.ts'
 import type { RosterEntry, StudentCredentials } from '#shared/wire/work.ts'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { Button, CopyableLink, Dialog, Notice, QrCode } from '../../../components/index.ts'
-import { getPublicUrl } from '../../../link/api/origins.ts'
+import { getPermanentLinkUrl, getServerUrl } from '../../../link/api/origins.ts'
 import { fetchPersonalLinks, renewSeatToken, renewPersonalLinks } from '../../../link/api/work.ts'
+import { basePath } from '../../../link/page/paths.ts'
 import { personalUrl } from '../../../link/page/personal-link.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { spreadsheetLocale } from '../../../localized/spreadsheet-locale.ts'
@@ -22,7 +23,7 @@ const texts = all.links
 const leakedKeyCommand = (code: string): string => `netsplit classes new-key ${code} --leaked`
 
 const linkOf = (code: string, credentials: StudentCredentials): string =>
-  new URL(personalUrl(code, credentials), getPublicUrl()).href
+  (getPermanentLinkUrl() ?? getServerUrl()) + personalUrl(code, credentials).slice(basePath.length)
 
 /** Shows a student's link, and replaces it on request. An unverified student has none until one is made. */
 export function PersonalLinkDialog({
@@ -61,7 +62,7 @@ export function PersonalLinkDialog({
         <>
           <p>{texts.private}</p>
           <CopyableLink label={texts.open} url={link} />
-          <AddressNotice use="later" />
+          <AddressNotice use="personal" />
           <QrCode text={link} sizePx={200} label={texts.open} />
         </>
       )}

@@ -3,7 +3,7 @@ import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
 import { Button, CopyableLink, SegmentedControl, Dialog } from '../../../components/index.ts'
 import { gzip } from '../../../link/storage/gzip.ts'
-import { startPollingOrigins, getPublicUrl } from '../../../link/api/origins.ts'
+import { startPollingOrigins, getServerUrl } from '../../../link/api/origins.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { listShares, createShare, revokeShare } from '../../../link/api/shares.ts'
 import { language } from '#language'
@@ -130,7 +130,7 @@ function Links({ id, fragment }: { id: string; fragment: string }) {
       <ul class="share-links">
         {links.map(link => (
           <li key={link.id}>
-            <CopyableLink label={describeShare(link)} url={`${getPublicUrl()}/replay/${link.id}${fragment}`}>
+            <CopyableLink label={describeShare(link)} url={`${getServerUrl()}/replay/${link.id}${fragment}`}>
               <Button
                 kind="quiet"
                 label={texts.revokeThis({ link: describeShare(link) })}

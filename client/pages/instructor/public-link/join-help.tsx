@@ -1,0 +1,101 @@
+// The dialog "Students cannot connect?". It leads from the commands of a tunnel to a public link that has been checked.
+
+import { useState } from 'preact/hooks'
+import { formatByCode } from '#shared/i18n/message.ts'
+import { PUBLIC_LINK_HOURS } from '#shared/wire/public-link.ts'
+import type { PublicLinkStatus } from '#shared/wire/public-link.ts'
+import { texts as instructorTexts } from '#text/instructor'
+import { texts as directTexts } from '#text/lesson-controls'
+import { texts } from '#text/public-link'
+import { Emphasis } from '../../../components/emphasis.tsx'
+import { Button, Dialog, Notice } from '../../../components/index.ts'
+import { getJoinBaseUrl, publicLinkStatus, serverUrls, stripProtocol } from '../../../link/api/origins.ts'
+import { setPublicLinkOpen } from '../../../link/api/public-link.ts'
+import { pathTo } from '../../../link/page/paths.ts'
+import type { SessionProps } from '../state/session.ts'
+import { TunnelSteps } from './tunnel-steps.tsx'
+import './join-help.css'
+
+/** Maximum number of alternative addresses listed, in case the first is unreachable. */
+const OTHER_URLS_MAX = 2
+
+export function JoinHelpDialog({ session, lobby }: SessionProps) {
+  const status = publicLinkStatus.value
+  const otherUrls = status?.link ? [] : serverUrls.value.slice(1, 1 + OTHER_URLS_MAX)
+  return (
+    <Dialog
+      name="join-help"
+      title={status?.link ? texts.title : instructorTexts.join.trouble}
+      closeLabel={directTexts.close}
+      onClose={() => (session.sheet.value = null)}
+    >
+      {otherUrls.length > 0 && <p>{texts.others({ hostnames: otherUrls.map(stripProtocol).join(', ') })}</p>}
+      {status?.link === null && (
+        <>
+          <p>{texts.why}</p>
+          <TunnelSteps {...status} />
+        </>
+      )}
+      {status?.link && <LinkControls session={session} lobby={lobby} status={status} link={status.link} />}
+      <p class="quiet">
+        {texts.preflight}{' '}
+        <a href={pathTo('/preflight')} target="_blank" rel="noopener">
+          {`${stripProtocol(getJoinBaseUrl())}/preflight`}
+        </a>
+      </p>
+    </Dialog>
+  )
+}
+
+interface LinkControlsProps extends SessionProps {
+  status: PublicLinkStatus
+  link: NonNullable<PublicLinkStatus['link']>
+}
+
+/** Opens and closes the link, and says what its latest check found. */
+function LinkControls({ session, lobby, status, link: { url, open, isTaken } }: LinkControlsProps) {
+  const [errorText, setErrorText] = useState<string | null>(null)
+  const toggle = async (): Promise<void> =>
+    setErrorText(await setPublicLinkOpen({ code: session.code, key: session.secret }, open === null))
+  const values = { hostname: stripProtocol(url), port: String(status.port) }
+  return (
+    <>
+      {open === null ? (
+        <p>
+          <Emphasis text={texts.closed({ ...values, title: lobby.title })} /> {isTaken && texts.taken}
+        </p>
+      ) : open.failure === null ? (
+        <p role="status">
+          <Emphasis text={open.isVerified ? texts.working(values) : texts.checking(values)} />
+        </p>
+      ) : (
+        <>
+          <Notice kind="error">{formatByCode(texts.failure, { ...open.failure, ...values })}</Notice>
+          <p>{texts.retrying}</p>
+          <details>
+            <summary>{texts.commands}</summary>
+            <TunnelSteps {...status} />
+          </details>
+        </>
+      )}
+      {!open?.failure && (
+        <ul class="join-help-facts">
+          <li>{texts.closes({ hours: PUBLIC_LINK_HOURS })}</li>
+          <li>{texts.privacy}</li>
+          <li>{texts.strangers}</li>
+        </ul>
+      )}
+      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+      <div class="instructor-row">
+        {open?.isVerified === true && open.failure === null && (
+          <Button kind="primary" onClick={() => (session.sheet.value = null)}>
+            {texts.done}
+          </Button>
+        )}
+        <Button kind={open === null ? 'primary' : 'plain'} onClick={() => void toggle()}>
+          {open === null ? texts.open : texts.close}
+        </Button>
+      </div>
+    </>
+  )
+}

@@ -1,0 +1,33 @@
+import { texts } from '#text/instructor-frame'
+import { Button, Notice } from '../../../components/index.ts'
+import { publicLinkStatus } from '../../../link/api/origins.ts'
+import type { SessionProps } from '../state/session.ts'
+
+/** Says in the top bar whether the public link is open and works, and leads to its dialog. Absent without a link. */
+export function PublicLinkButton({ session, lobby }: SessionProps) {
+  const link = publicLinkStatus.value?.link
+  // The top bar of a round has room only for the icon, which then means that the class has the link.
+  const isRound = lobby.phase === 'round'
+  if (!link || (isRound && link.open === null)) return null
+  const label = texts.publicLink[link.open === null ? 'closed' : link.open.failure === null ? 'open' : 'down']
+  return (
+    <Button kind="quiet" icon="plug" title={label} opensDialog onClick={() => (session.sheet.value = 'join-help')}>
+      <span class={isRound ? 'sr-only' : undefined}>{label}</span>
+    </Button>
+  )
+}
+
+/** Warns while the latest check of the class's public link has failed. */
+export function LinkDownNotice({ session }: Pick<SessionProps, 'session'>) {
+  if (!publicLinkStatus.value?.link?.open?.failure || session.sheet.value === 'join-help') return null
+  const action = (
+    <Button opensDialog onClick={() => (session.sheet.value = 'join-help')}>
+      {texts.publicLink.why}
+    </Button>
+  )
+  return (
+    <Notice kind="error" action={action}>
+      {texts.publicLink.warning}
+    </Notice>
+  )
+}

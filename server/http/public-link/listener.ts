@@ -1,0 +1,106 @@
+// The listener to which a tunnel leads. Anybody on the internet may reach it, so it serves only the students of the
+// class that has the public link:
+//
+// - Its app has only the routes of `RouteDependencies.studentRouter`, and the students' pages.
+// - Any other class does not exist here, and neither do its recordings and rooms.
+// - It accepts one host, and no key but a student's token.
+// - It believes no forwarded address, because a plain relay passes on whatever a visitor wrote. All its requests count
+//   as one network, `PUBLIC_LINK_NETWORK`.
+
+import type { IncomingHttpHeaders, Server } from 'node:http'
+import type { Socket } from 'node:net'
+import type { Express, Request, RequestHandler, Response } from 'express'
+import { LANGUAGES } from '#text/languages'
+import { textsIn } from '#text/server-errors'
+import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
+import { PREFLIGHT_PATH, PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
+import { isPublicRequest, markPublic } from '../../infra/proxies.ts'
+import { isSeatToken } from '../../infra/secrets.ts'
+import { findReservation } from '../../ownership/reservations.ts'
+import { readBearerKeys } from '../bearer-keys.ts'
+import { refuseUpgrade, sendError } from '../errors.ts'
+import type { PublicLink } from './link.ts'
+
+/** Misdirected Request (RFC 9110, section 15.5.20). */
+const MISDIRECTED = 421
+
+const namesLink = (url: URL, host: unknown): boolean =>
+  typeof host === 'string' && [url.host, `${url.hostname}:${url.port || 443}`].includes(host.toLowerCase())
+
+const hasOwnOrigin = (url: URL, { origin = url.origin }: IncomingHttpHeaders): boolean => origin === url.origin
+
+/** Returns whether a request came through the public link, and a class is not the one that has it. */
+export const isHiddenClass = (link: PublicLink | null, request: Request, code: string | null): boolean =>
+  isPublicRequest(request) && (code === null || code !== link?.code)
+
+/** Returns the middleware that every request to the public listener must pass. */
+export function guardPublicRequests(link: PublicLink): RequestHandler {
+  return (request, response, next) => {
+    const { headers } = request
+    if (!namesLink(link.url, headers.host)) return sendError(response, MISDIRECTED, { code: 'unknown-host' })
+    // A visitor who forges this header only redirects themselves.
+    if (headers['x-forwarded-proto'] === 'http' && link.url.protocol === 'https:')
+      return response.redirect(308, link.url.origin + request.originalUrl.replace(/^(?!\/).*/, '/'))
+    if (link.code === null) return sendClosed(request, response)
+    if (hasOwnOrigin(link.url, headers) && readBearerKeys(headers)?.every(({ key }) => isSeatToken(key)) !== false)
+      return next()
+    sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'public-link-students-only' })
+  }
+}
+
+/** A closed link serves no files, so a browser that asks for a page gets one sentence in its language. */
+function sendClosed(request: Request, response: Response): void {
+  const status = JOIN_ERROR_CODES.linkClosed
+  if (request.accepts('json', 'html') !== 'html') return sendError(response, status, { code: 'public-link-closed' })
+  const language = request.acceptsLanguages('en', ...Object.keys(LANGUAGES)) || 'en'
+  const head = '<meta name="viewport" content="width=device-width"><title>Netsplit</title>'
+  const page = `<!doctype html><html lang="${language}">${head}<main><h1>${textsIn(language)['public-link-closed']}</h1></main>`
+  response.status(status).setHeader('Cache-Control', 'no-store').send(page)
+}
+
+/** Returns middleware for the ordinary port, which has none of these guards. It refuses requests from the tunnel. */
+export function refuseMisdirected(link: PublicLink): RequestHandler {
+  return ({ headers }, response, next) =>
+    namesLink(link.url, headers.host) || namesLink(link.url, headers['x-forwarded-host'])
+      ? sendError(response, MISDIRECTED, { code: 'tunnel-to-wrong-port' })
+      : next()
+}
+
+/**
+ * Lets `listener` serve `app`, and pass the WebSocket upgrades that it allows to the handlers of `main`. Its
+ * connections end whenever the link closes. Returns a function that stops it.
+ */
+export function servePublicLink(listener: Server, link: PublicLink, app: Express, main: Server): () => void {
+  const sockets = new Set<Socket>()
+  const disconnectAll = (): void => {
+    for (const socket of sockets) socket.destroy()
+  }
+  link.on('close', disconnectAll)
+  listener.on('connection', socket => {
+    markPublic(socket)
+    sockets.add(socket)
+    socket.once('close', () => sockets.delete(socket))
+  })
+  listener.on('request', app)
+  listener.on('upgrade', (request, socket, head) => {
+    const { url = '', headers } = request
+    const reservation = findReservation(url)
+    const isStudent = reservation?.role === 'student' && reservation.code === link.code
+    const isOwnPage = namesLink(link.url, headers.host) && hasOwnOrigin(link.url, headers)
+    // Every refusal is the same, so that it does not reveal whether a class code is right.
+    if (!isOwnPage || !(isStudent || (isPreflight(url) && link.code !== null)))
+      return refuseUpgrade(socket, '404 Not Found')
+    if (isStudent) socket.once('close', () => link.recordDisconnect())
+    main.emit('upgrade', request, socket, head)
+  })
+  return () => {
+    link.stop()
+    listener.close()
+    disconnectAll()
+  }
+}
+
+function isPreflight(url: string): boolean {
+  const { processId, roomId } = PREFLIGHT_RESERVATION
+  return url === PREFLIGHT_PATH || url.startsWith(`/${processId}/${roomId}?`)
+}

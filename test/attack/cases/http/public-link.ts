@@ -1,0 +1,43 @@
+import { LINK_SECRET_FRAGMENT } from '#shared/wire/public-link.ts'
+import { inBatches } from '../../../in-batches.ts'
+import { openClassAt, until } from '../../../server/harness/classroom.ts'
+import { httpRequest } from '../../../server/harness/played-class.ts'
+import { rawRequest } from '../../../server/harness/public-link.ts'
+import { assertBlocked } from '../../attack.ts'
+import type { Attack } from '../../attack.ts'
+
+const HOST = 'class.example'
+const GUESSES = 700
+
+export const publicLink: Attack = {
+  description: 'a stranger comes through the public link with forged addresses and a stolen instructor key',
+  async run({ startServer }) {
+    const server = await startServer({ settings: { PUBLIC_URL: `https://${HOST}`, TRUSTED_PROXIES: 'loopback' } })
+    const secret = await until(
+      'the secret',
+      () => new RegExp(`${LINK_SECRET_FRAGMENT}(\\S+)\n`).exec(server.output)?.[1],
+    )
+    const listener = `http://${/must lead to ([\d.]+:\d+)/.exec(server.output)?.[1]}`
+    const [own, other] = [await openClassAt(server.url), await openClassAt(server.url)]
+    const linkPath = `/api/classes/${own.code}/public-link`
+    await httpRequest(server.url, linkPath, { method: 'PUT', keys: [own.secret], body: { secret } })
+    const statusOf = async (path: string, headers = {}, body?: object, method = 'POST'): Promise<number> =>
+      (await rawRequest(listener + path, { headers: { host: HOST, ...headers }, ...(body && { method, body }) })).status
+    const stolen = { authorization: `Bearer ${own.secret}` }
+
+    assertBlocked((await statusOf(`/api/classes/${own.code}`)) === 200, 'a student did not find the class')
+    assertBlocked((await statusOf('/api/classes', {}, { title: 'Mine' })) === 404, 'a stranger opened a class')
+    assertBlocked((await statusOf(`/api/classes/${other.code}`)) === 404, 'a stranger found another class')
+    assertBlocked((await statusOf(`/api/classes/${own.code}/work`, stolen)) === 403, 'a stolen key read the grades')
+    assertBlocked((await statusOf(linkPath, stolen, { secret }, 'PUT')) === 403, 'a stranger kept the link open')
+    const statuses = await inBatches(GUESSES, n =>
+      statusOf('/api/classes/ZZZZZZ', { 'x-forwarded-for': `10.0.${n >> 8}.${n & 255}` }),
+    )
+    const answered = statuses.filter(status => status !== 429).length
+    assertBlocked(answered <= 600, `${answered} guesses were answered`)
+    assertBlocked((await statusOf(`/api/classes/${own.code}`)) === 429, 'the right code was confirmed at the limit')
+    await openClassAt(server.url)
+    assertBlocked(server.output.split(secret).length === 2, "the log holds the link's secret")
+    return `only the one class's students were served; ${answered} of ${GUESSES} guesses were answered`
+  },
+}

@@ -1,0 +1,120 @@
+import { describe, expect, test } from 'vitest'
+import { LINK_SECRET_FRAGMENT } from '#shared/wire/public-link.ts'
+import { texts as addressText } from '#text/address'
+import { texts as commonText } from '#text/common'
+import { texts as instructorText } from '#text/instructor'
+import { texts as frameText } from '#text/instructor-frame'
+import { texts as joinText } from '#text/join'
+import { texts as controlText } from '#text/lesson-controls'
+import { texts } from '#text/public-link'
+import { texts as errorText } from '#text/server-errors'
+import { texts as studentText } from '#text/students'
+import { httpRequest } from '../../server/harness/played-class.ts'
+import { startTunnel } from '../../server/harness/public-link.ts'
+import type { Tunnel } from '../../server/harness/public-link.ts'
+import { setUpSite } from '../harness/site.ts'
+import { Profile } from '../harness/tab.ts'
+import { openClass } from './steps.ts'
+
+describe('"Students cannot connect?" on a server without a public link', () => {
+  const site = setUpSite()
+
+  async function openHelp() {
+    const view = await (await openClass(site)).openView()
+    await view.click('button', instructorText.join.trouble)
+    await view.find('.tunnel-steps')
+    return { view, port: site.running.port }
+  }
+
+  test("gives ngrok's commands, with the address that the instructor pastes", async () => {
+    const { view, port } = await openHelp()
+    await view.fill(texts.steps.ngrokAddress, ' https://abc.ngrok-free.app/ ')
+    expect(view.texts('.tunnel-command code').slice(1)).toEqual([
+      `ngrok http 127.0.0.1:${port + 1}`,
+      `npm start -- --port ${port} --public-url https://abc.ngrok-free.app`,
+    ])
+  })
+
+  test('puts no text that a shell would run into a command', async () => {
+    const { view } = await openHelp()
+    await view.click('radio', texts.steps.withSsh)
+    await view.fill(texts.steps.sshAddress, 'a.example;reboot')
+    await view.waitForText(texts.steps.badAddress)
+    expect(view.texts('.tunnel-command code').join()).not.toContain('reboot')
+  })
+})
+
+describe.each([false, true])('a public link whose hostname is permanent: %s', isPermanent => {
+  let tunnel: Tunnel
+  const site = setUpSite(async () => {
+    tunnel = await startTunnel(() => site.running, isPermanent)
+    return { publicLink: tunnel.options }
+  })
+  const hostname = (): string => new URL(tunnel.url).host
+
+  /** Opens a class, follows the address that the terminal prints, and gives the link to that class. */
+  async function giveLink() {
+    const created = await openClass(site)
+    const view = await created.openView()
+    await view.find('.instructor-lobby')
+    await view.goto(`/instructor${LINK_SECRET_FRAGMENT}${site.running.publicLink?.secret}`)
+    await view.click('button', texts.open)
+    expect(view.url.hash).toBe(`#${created.code}`)
+    return { ...created, view }
+  }
+
+  test('is in personal links only then', async () => {
+    const { view, code, secret } = await giveLink()
+    const people = [{ key: 'ana@example.org', name: 'Ana' }]
+    await httpRequest(site.url, `/api/classes/${code}/work/list`, { method: 'POST', keys: [secret], body: { people } })
+    await view.click('button', texts.done)
+    await view.click('button', instructorText.roster.manage)
+    await view.waitForText(isPermanent ? addressText.permanentLink : addressText.temporaryLink)
+    const file = await view.download(studentText.links.download)
+    expect(await file.text()).toContain(`${isPermanent ? tunnel.url : site.url}/sheet?class=${code}#`)
+  })
+
+  if (isPermanent) return
+
+  test('appears in the lobby and on the projector only once its check has passed', async () => {
+    tunnel.leadTo(site.running.port)
+    const { view, openProjector } = await giveLink()
+    const projector = await openProjector()
+    await view.waitForText(texts.failure['wrong-port']({ port: String(site.running.publicLink?.port) }))
+    await view.find('.topbar button', frameText.publicLink.down)
+    await projector.find('.projector-join')
+    expect([...view.texts('.join-at'), ...projector.texts('.projector-join')].join()).not.toContain(hostname())
+    tunnel.leadTo(null)
+    await view.find('.join-at', hostname())
+    await projector.findByRole('img', { name: new RegExp(`^${tunnel.url}/\\?code=`) })
+  })
+
+  test("stays out of the instructors' own links", async () => {
+    const { view } = await giveLink()
+    await view.click('button', texts.done)
+    await view.user.click(await view.find('.topbar .menu > button'))
+    await view.click('button', controlText.share.title)
+    await view.click('button', `${controlText.share.show}: ${controlText.share.co}`)
+    const links = view.getAllByRole<HTMLInputElement>('textbox').map(({ value }) => new URL(value).origin)
+    expect(links).toEqual([tunnel.url, site.url])
+  })
+
+  test('asks for the address from the terminal if the browser lacks the secret', async () => {
+    const view = await (await openClass(site)).openView()
+    await view.click('button', frameText.publicLink.closed)
+    await view.click('button', texts.open)
+    await view.waitForText(errorText['public-link-secret-required'])
+  })
+
+  test('offers a visitor nothing for instructors, and tells a student when it has closed', async () => {
+    const { view, code } = await giveLink()
+    await view.findControl('button', texts.done)
+    const student = await new Profile(tunnel.url).visit(`/?code=${code}`)
+    await student.waitForText('Distributed systems')
+    expect(student.text()).not.toContain(joinText.teaching)
+    await student.click('button', joinText.joinClass)
+    await student.find('.meet-node')
+    await view.click('button', texts.close)
+    await student.waitForText(commonText.link.linkClosed)
+  })
+})
