@@ -71,8 +71,8 @@ export interface AppOptions {
 }
 
 /**
- * Builds the Express apps. `app` has all HTTP routes: pages, class creation and lookup, recordings, work and room joins.
- * `publicApp` serves the public link, if there is one. It has only the routes that were added to `studentRouter`.
+ * Builds the Express apps. `app` has all HTTP routes and pages. `publicApp` serves the public link, if there is one.
+ * It has only the routes that were added to `studentRouter`.
  */
 export function createApps(settings: AppOptions): { app: Express; publicApp: Express | null } {
   const { publicLink = null } = settings
@@ -138,7 +138,7 @@ export function createApps(settings: AppOptions): { app: Express; publicApp: Exp
       if (outcome === 'wrong') return sendError(response, 401, { code: 'wrong-open-class-key' })
     }
     if (!(await classCreations.consume(network))) return sendError(response, 429, { code: 'too-many-classes' })
-    const result = await classes.open(parsed.value.title, network)
+    const result = await classes.open(parsed.value.title, network, parsed.value.realNames)
     if (!result.ok) {
       await classCreations.refund(network)
       return sendError(response, result.status, result.reason)

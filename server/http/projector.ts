@@ -3,6 +3,7 @@ import { NODE_IDS } from '#shared/sim/model/types.ts'
 import { publicFaults } from '#shared/seat/visibility.ts'
 import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
 import { itemKey, formatOccasion } from '#shared/wire/work.ts'
+import { admissionOf } from '#shared/classroom/admission.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { exercisesDue } from '#shared/classroom/exercises.ts'
 import { roundNumberOf } from '#shared/classroom/practice.ts'
@@ -94,6 +95,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
     ...(record.shown?.slide.kind === 'home' && {
       homework: exercisesDue(record.exercises ?? [], session.recordStore.wallMs()),
     }),
+    joinsWith: admissionOf(record) === 'links' ? 'personal-link' : record.realNames === true ? 'real-name' : 'nickname',
     ...(record.isProjectorBlank && { isBlank: true }),
     activeSlide:
       record.shown === undefined

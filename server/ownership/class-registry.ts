@@ -171,12 +171,15 @@ export class ClassRegistry {
   /**
    * Creates a class and its room for a request from `network`. The secret is returned once; only its hash is stored.
    */
-  async open(rawTitle: string, network: string): Promise<CreateClassResult> {
+  async open(rawTitle: string, network: string, realNames = false): Promise<CreateClassResult> {
     const title = cleanTitle(rawTitle, TITLE_LENGTH_MAX)
     if (!title.ok) return { ok: false, status: 400, reason: title.reason }
     const secret = newSecret()
     const instructorSecretHash = hashSecret(secret)
-    const record = createClassRecord(firstMission, title.name, hashDerivedKeys(secret))
+    const record = {
+      ...createClassRecord(firstMission, title.name, hashDerivedKeys(secret)),
+      ...(realNames && { realNames }),
+    }
     for (let attempt = 0; attempt < CODE_ATTEMPTS_MAX; attempt++) {
       const code = newCode()
       const room = await createRoom({ kind: 'new', code, network, instructorSecretHash, record })

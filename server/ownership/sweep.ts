@@ -39,10 +39,15 @@ export function startSweeping(
     if (wallClock.doubt !== null || wallClock.sureMs - createdAtMs < CLASS_LIFE_MS) return false
     // Check the last use too, because every class is empty just after a restart.
     const { usedAtMs } = (await store.readRetention(classId)) ?? { usedAtMs: null }
-    // A class with work, homework, a class list or a lesson will meet again, so it stays open for its retention period.
+    // A class with work, homework, real names, a class list or a lesson will meet again, so it stays open for its
+    // retention period.
     const hasWork = (await store.sizeOfWork(classId)).handedIn > 0
     const isCourse =
-      record !== null && (hasHomework(record) || record.students.some(isListed) || lessonsOf(record).length > 0)
+      record !== null &&
+      (hasHomework(record) ||
+        record.realNames === true ||
+        record.students.some(isListed) ||
+        lessonsOf(record).length > 0)
     const meetsAgain = isCourse || (await store.listLessons(classId)).length > 0
     const openDays = hasWork ? workRetentionDays(retentionDays) : meetsAgain ? retentionDays : 0
     return usedAtMs === null || wallClock.sureMs - usedAtMs >= Math.max(CLASS_EMPTY_MS, openDays * DAY_MS)

@@ -300,7 +300,7 @@ export interface ActivePlan {
   seed: Seed | null
 }
 
-/** The response to `POST /api/classes` with `{ title, key? }`, which creates a class. */
+/** The response to `POST /api/classes` with `{ title, realNames?, key? }`, which creates a class. */
 export interface CreatedClass {
   code: string
   secret: string
@@ -353,6 +353,8 @@ export interface ProjectorView {
   homework?: readonly Exercise[]
   /** The current slide, how long it has been shown and how many submitted its worksheet or broke its puzzle. */
   activeSlide: (ActiveSlide & { elapsedMs: number; submissionCount: number | null }) | null
+  /** What a student needs in order to join. */
+  joinsWith: 'nickname' | 'real-name' | 'personal-link'
   /** Set while the instructor has blanked the view. */
   isBlank?: true
   /** Set during a lesson that has no mission. */

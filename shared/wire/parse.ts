@@ -288,9 +288,12 @@ export function parseJoinOptions(options: unknown): ParseResult<JoinOptions> {
 }
 
 /** Validates the body of `POST /api/classes`. */
-export function parseCreateClass(body: unknown): ParseResult<{ title: string; key: string }> {
+export function parseCreateClass(body: unknown): ParseResult<{ title: string; realNames: boolean; key: string }> {
   const key = z.string().max(OPEN_CLASS_KEY_LENGTH_MAX).default('')
-  return validate(z.strictObject({ title: z.string().max(TITLE_LENGTH_MAX * 4), key }), body)
+  return validate(
+    z.strictObject({ title: z.string().max(TITLE_LENGTH_MAX * 4), realNames: z.boolean().default(false), key }),
+    body,
+  )
 }
 
 /** Validates the body of `PUT /api/classes/CODE/keeping`. */

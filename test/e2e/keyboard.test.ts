@@ -184,6 +184,8 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
   test('lets an instructor open a class, run a round with faults, pause, step, end it and brief again', async () => {
     const page = await app.visit('/instructor')
     await page.getByRole('button', { name: 'Open the class' }).waitFor()
+    await tabTo(page, 'Yes')
+    await page.keyboard.press('ArrowDown')
     await tabTo(page, 'Open the class')
     await page.keyboard.press('Enter')
     await page.getByRole('button', { name: 'Start the puzzle' }).waitFor()

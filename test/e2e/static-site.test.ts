@@ -378,9 +378,10 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       await overrideNextHomework(instructor, { level: 'L1', seed: 4711 })
       await instructor.getByRole('checkbox', { checked: true }).uncheck()
       await instructor.getByLabel('One question to take home').check()
-      await instructor.getByLabel('Static site').fill('example.org')
+      await instructor.getByLabel('At home').check()
+      await instructor.getByLabel('Address of the static site').fill('example.org')
       await instructor.getByText('Type a whole address').waitFor()
-      await instructor.getByLabel('Static site').fill(site)
+      await instructor.getByLabel('Address of the static site').fill(site)
       await press(instructor, 'Set it, and show its address')
       const homeworkUrl = await instructor.getByLabel('They send you a code').inputValue()
 

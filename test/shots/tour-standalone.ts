@@ -27,8 +27,11 @@ export async function tourStandalonePages(tour: TourContext): Promise<void> {
   await page.getByLabel(joinText.codeLabel).fill(code)
   await page.locator('#join-name').waitFor()
   await capture('join-found', page)
-  await page.getByRole('button', { name: joinText.teachOpen }).click()
-  await capture('join-teach', page)
+  await page.getByRole('link', { name: joinText.teachOpen }).click()
+  await page.getByRole('radio').first().check()
+  await page.keyboard.press('Enter')
+  await page.locator('dialog .button-primary').waitFor()
+  await capture('instructor-grading-setup', page)
 
   for (const [name, path, selector] of [
     ['instructor-wrong-key', `/instructor#${code}.wrong`, 'text=does not hold the key'],

@@ -14,12 +14,16 @@ const KEY_STORAGE_NAME = 'netsplit-open-class-key'
 export class OpenClassKeyError extends Error {}
 
 /**
- * Creates a class. `typedKey` is the server's key for opening classes, which is remembered once it has worked. Throws
- * an error whose message can be shown to the user.
+ * Creates a class, whose join page asks for real names if `realNames` is set. `typedKey` is the server's key for
+ * opening classes, which is remembered once it has worked. Throws an error whose message can be shown to the user.
  */
-export async function createClass(title: string, typedKey?: string): Promise<CreatedClass> {
+export async function createClass(title: string, realNames: boolean, typedKey?: string): Promise<CreatedClass> {
   const key = typedKey ?? tryOr(() => localStorage.getItem(KEY_STORAGE_NAME), null) ?? ''
-  const result = await fetchJson<CreatedClass>('/api/classes', { method: 'POST', body: { title, key }, timeoutMs })
+  const result = await fetchJson<CreatedClass>('/api/classes', {
+    method: 'POST',
+    body: { title, realNames, key },
+    timeoutMs,
+  })
   if (!result.ok) throw new (result.needsKey === true ? OpenClassKeyError : Error)(result.reason)
   if (typeof result.value.secret !== 'string') throw new Error(texts.link.noAnswerTry)
   if (key !== '') storeItem(KEY_STORAGE_NAME, key)

@@ -31,7 +31,7 @@ import { RoundView } from './round/round.tsx'
 import { EndLessonDialog, useShowsHome } from './home/home-switch.tsx'
 import type { ClassHome } from './home/home.tsx'
 import { openInstructorSession } from './state/session.ts'
-import type { SessionProps, InstructorSession } from './state/session.ts'
+import type { SessionProps, InstructorSession, SheetName } from './state/session.ts'
 import { theme } from './state/theme.ts'
 import { takePlanFromUrl } from './faults/plans.ts'
 import {
@@ -45,8 +45,8 @@ import { LessonExports } from './session/export-lesson.tsx'
 import { setUrlCredential } from '../../link/page/url-credential.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
-/** Set if the page was opened to give the public link to a class, until its dialog has been shown. */
-const isGivingLink = signal(false)
+/** The dialogs that the next class shows, one after the other. */
+const dueSheets = signal<readonly SheetName[]>([])
 
 /** Blurs a button or link after a mouse click, so that Space presses the yellow button and not this one again. */
 function releaseFocus(event: MouseEvent): void {
@@ -58,7 +58,7 @@ function takeFragment(): void {
   void takePlanFromUrl()
   takeSessionFragmentFromUrl()
   if (!takeLinkSecretFromUrl()) return
-  isGivingLink.value = true
+  dueSheets.value = ['join-help']
   // The instructor has just restarted the server for the class that they had open.
   const [latest] = loadSavedClasses()
   if (latest !== undefined) enterClass(latest.code, latest.secret)
@@ -82,7 +82,8 @@ export function App() {
     document.documentElement.dataset['theme'] = theme.value
   }, [theme.value])
   const current = currentClass.value
-  if (current === null) return <OpenClassPage />
+  if (current === null)
+    return <OpenClassPage onGradedClass={() => (dueSheets.value = ['grading-setup', ...dueSheets.value])} />
   if (current.secret === null) return <MissingSecretPage code={current.code} />
   return <InClass key={`${current.code}.${current.secret}`} code={current.code} secret={current.secret} />
 }
@@ -102,12 +103,12 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   }, [])
   useEffect(() => acceptRelayedPresses(code, handlerOf), [])
   useEffect(() => watchPublicLink({ code, key: secret }), [])
-  const showsLinkDialog = isGivingLink.value && session?.sheet.value === null
+  const dueSheet = session?.sheet.value === null ? dueSheets.value[0] : undefined
   useEffect(() => {
-    if (!showsLinkDialog) return
-    isGivingLink.value = false
-    session.sheet.value = 'join-help'
-  }, [showsLinkDialog])
+    if (session === null || dueSheet === undefined) return
+    session.sheet.value = dueSheet
+    dueSheets.value = dueSheets.value.slice(1)
+  }, [dueSheet])
   if (session === null) return null
   const { link } = session
   const lobby = link.lobby.value
@@ -190,6 +191,8 @@ function Sheets({ session, lobby }: { session: InstructorSession; lobby: LobbyVi
       return <LazyPlansSheet session={session} lobby={lobby} />
     case 'share':
       return <ShareSheet session={session} lobby={lobby} />
+    case 'grading-setup':
+      return <LazyGradingSetup session={session} />
     case 'join-help':
       return <LazyJoinHelp session={session} lobby={lobby} />
     case 'retention':
@@ -207,6 +210,11 @@ function Sheets({ session, lobby }: { session: InstructorSession; lobby: LobbyVi
 function LazyPlansSheet(props: SessionProps) {
   const module = useLoaded(() => import('./session/plans/plans-sheet.tsx'), [])
   return module && <module.PlansSheet {...props} />
+}
+
+function LazyGradingSetup(props: Pick<SessionProps, 'session'>) {
+  const module = useLoaded(() => import('./students/grading-setup.tsx'), [])
+  return module && <module.GradingSetupDialog {...props} />
 }
 
 function LazyJoinHelp(props: SessionProps) {

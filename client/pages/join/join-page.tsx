@@ -1,7 +1,6 @@
 import type { VNode } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { VERSION } from '#shared/version.ts'
-import { Button } from '../../components/controls.tsx'
 import { runWhenIdle } from '../../components/run-when-idle.ts'
 import { Icon } from '../../components/icon.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
@@ -11,7 +10,6 @@ import { loadSavedClasses } from '../../link/storage/saved-classes.ts'
 import { texts } from '#text/join'
 import { chooseLanguage, language } from '../../boot/language.ts'
 import { LANGUAGES } from '#text/languages'
-import { OpenClassForm } from './open-class-form.tsx'
 import { StudentForm } from './student-form.tsx'
 import { SignOutStatus } from '../../components/identity/sign-out.tsx'
 import { learnPath } from './learn-path.ts'
@@ -65,8 +63,7 @@ export function LanguageButtons() {
  * comes from the URL and may be empty.
  */
 export function JoinPage({ code }: { code: string }) {
-  const [isInstructor, setIsInstructor] = useState(false)
-  const classes = isInstructor ? [] : loadSavedClasses()
+  const classes = loadSavedClasses()
   return (
     <div class="join">
       <main>
@@ -74,7 +71,7 @@ export function JoinPage({ code }: { code: string }) {
           <Wordmark sizePx={42} />
           <h1>{texts.joinTitle}</h1>
           <p class="join-lead">{texts.joinLead}</p>
-          {isInstructor ? <OpenClassForm /> : <StudentForm start={code} />}
+          <StudentForm start={code} />
         </div>
         <DeferredPicture />
       </main>
@@ -92,9 +89,9 @@ export function JoinPage({ code }: { code: string }) {
               <a class="button button-light" href={pathTo('/demo')}>
                 <Icon name="play" /> {texts.demo}
               </a>
-              <Button onClick={() => setIsInstructor(!isInstructor)}>
-                {isInstructor ? texts.student : texts.teachOpen}
-              </Button>
+              <a class="button" href={pathTo('/instructor')}>
+                {texts.teachOpen}
+              </a>
             </div>
           </section>
         )}

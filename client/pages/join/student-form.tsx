@@ -183,7 +183,7 @@ export function StudentForm({ start: initialCode }: { start: string }) {
   }
 
   return (
-    <form class={`join-form is-student${isOpen ? ' is-found' : ''}`} ref={form} onSubmit={submit} noValidate>
+    <form class={`join-form${isOpen ? ' is-found' : ''}`} ref={form} onSubmit={submit} noValidate>
       <ClassCodeInput
         value={code}
         onChange={(next, dropped) => {

@@ -43,7 +43,7 @@ export function ProjectorLobby({ view }: { view: ProjectorView }) {
         <p>
           {!view.isShortLesson && texts.tables}
           <br />
-          {texts.noAccount}
+          {texts.joinsWith[view.joinsWith]}
         </p>
       </footer>
     </main>

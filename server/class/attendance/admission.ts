@@ -143,7 +143,9 @@ export function checkAdmission(
   const refusal = newNameRefusal(record)
   if (refusal !== null) return refuse(JOIN_ERROR_CODES.notAdmitted, refusal)
   if (hasSeatAlready(record, options, state)) return refuse(JOIN_ERROR_CODES.alreadySeated, { code: 'already-seated' })
-  const name = cleanName(options.name.trim() === '' ? suggestName(newSeed()) : options.name)
+  const name = cleanName(
+    options.name.trim() === '' && record.realNames !== true ? suggestName(newSeed()) : options.name,
+  )
   if (!name.ok) return refuse(JOIN_ERROR_CODES.malformed, name.reason)
   if (options.namesake === 'ask' && findAbsentNamesakes(record, name.name, state.connectedIds).length > 0)
     return refuse(JOIN_ERROR_CODES.namesake, { code: 'name-of-absent-student' })

@@ -168,11 +168,11 @@ describe('HTTP API', () => {
 
   test('returns the code and secret of a new class, or rejects with the reason', async () => {
     respondWith(201, { code: 'ABC234', secret: 's' })
-    expect(await createClass('Day 1')).toEqual({ code: 'ABC234', secret: 's' })
+    expect(await createClass('Day 1', false)).toEqual({ code: 'ABC234', secret: 's' })
     respondWith(429, { code: 429, error: 'Ignored.', reason: { code: 'too-many-classes' } })
-    await expect(createClass('Day 1')).rejects.toThrow('Too many classes were opened')
+    await expect(createClass('Day 1', false)).rejects.toThrow('Too many classes were opened')
     vi.stubGlobal('fetch', () => Promise.reject(new TypeError('failed')))
-    await expect(createClass('Day 1')).rejects.toThrow('The server does not answer.')
+    await expect(createClass('Day 1', false)).rejects.toThrow('The server does not answer.')
   })
 })
 

@@ -45,6 +45,7 @@ export function debriefView(mission: Mission, clusters: readonly PlayedCluster[]
     code: CODE,
     title: 'Distributed systems',
     phase: 'debrief',
+    joinsWith: 'nickname',
     round: 1,
     mission: mission.id,
     level: 'L2',

@@ -19,6 +19,7 @@ describe.skipIf(isMissing('headless'))('an instructor', () => {
   test('opens a class, sees a violation, draws a partition, and shows the replay in full screen', async () => {
     const page = await app.visit('/instructor')
     const press = (name: string) => page.getByRole('button', { name }).click()
+    await page.getByRole('radio', { name: /^No/ }).check()
     await press(texts.open.button)
     await chooseSingleRound(page, 'election')
     const student = await joinAt(app.served.url, new URL(page.url()).hash.slice(1), { role: 'student', name: 'Ana' })

@@ -24,6 +24,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view is readable and acce
 
   test('when it refuses a key for opening classes', async () => {
     const page = await app.visit('/instructor')
+    await page.getByRole('radio', { name: /^No/ }).check()
     await page.getByRole('button', { name: texts.open.button }).click()
     await page.getByLabel(texts.open.keyField).fill('a guess')
     await page.keyboard.press('Enter')

@@ -52,6 +52,7 @@ test.skipIf(isUnable)('40 students play a round through a tunnel that is cut twi
   await until('the server', () => plainServer.output().includes(`open:   http://${LAPTOP_ADDRESS}:2567/`))
   await expect(ana.goto(`http://${LAPTOP_ADDRESS}:2567/`, { timeout: 3_000 })).rejects.toThrow(/Timeout|UNREACHABLE/)
   await view.goto('http://localhost:2567/instructor')
+  await view.getByRole('radio', { name: /^No/ }).check()
   await press(instructorText.open.button)
   await press(instructorText.join.trouble)
   await view.locator('.tunnel-steps').waitFor()

@@ -27,6 +27,7 @@ describe.skipIf(isMissing('chromium'))('what the browser stores', () => {
     const page = await newIsolatedPage(app.browser, blockStorage)
     await page.goto(`${app.served.url}/instructor`)
     await page.getByText('This browser cannot store data').waitFor()
+    await page.getByRole('radio', { name: /^No/ }).check()
     await press(page, 'Open the class')
     await page.locator('.join-code').waitFor()
     await page.reload()

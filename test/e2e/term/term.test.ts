@@ -157,6 +157,7 @@ async function doHomework({ instructor, ana }: Term): Promise<void> {
     role: undefined,
     seed: 4711,
   })
+  await grading.getByLabel(homeworkTabTexts.form.place.classroom.label).check()
   await press(grading, homeworkTabTexts.form.set)
   const homework = await openInNewTab(ana, /^Homework/)
   await press(homework, 'Start the round')

@@ -70,9 +70,17 @@ describe("a lesson's homework slide", () => {
     await form.waitForText(texts.form.leftOut({ sheets: [sheetTitle('stamps')] }))
   })
 
+  test('says that students cannot reach a laptop from home, and presumes no way around that', async () => {
+    const { form } = await openForm(['reflection'])
+    const group = await form.findByRole('group', { name: texts.form.place.unreachable })
+    expect([...group.querySelectorAll('input')].map(({ checked }) => checked)).toEqual([false, false])
+    await form.waitForText(texts.form.place.smallServer)
+  })
+
   test('lists the homework for the class once it is set', async () => {
     const { form, student, openProjector } = await openForm(['reflection'])
     await student.waitForText(slideText.home.nothing)
+    await form.click('radio', new RegExp(texts.form.place.classroom.label))
     await form.click('button', texts.form.set)
     await form.waitForText(texts.results.nobody)
     const { name } = topicHeading('election')

@@ -209,6 +209,7 @@ describe('injecting faults', () => {
       const other = await site.visit(`/instructor${planFragmentOf(plan)}`)
       await other.waitForText(texts.plans.comesAlong({ title }))
       expect(other.url.hash).toBe('')
+      await other.click('radio', /^No/)
       await other.click('button', texts.open.button)
       await other.select(texts.setup.mission, 'election')
       await setAdvanced(other)

@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { texts as coachText } from '#text/coach'
 import { texts as commonText } from '#text/common'
+import { texts as instructorText } from '#text/instructor'
 import { texts as joinText } from '#text/join'
 import { texts as playText } from '#text/play'
 import { texts as sessionText } from '#text/session'
@@ -87,12 +88,12 @@ describe('a student who joins', () => {
 
 test('the start page opens a class, and lists it later', async () => {
   const tab = await site.visit('/')
-  await tab.click('button', joinText.teachOpen)
-  await tab.fill(joinText.teachTitle, 'Thursday group')
+  await tab.click('link', joinText.teachOpen)
+  await tab.click('radio', /^No/)
+  await tab.fill(instructorText.open.field, 'Thursday group')
   await tab.press('{Enter}')
   await tab.find('.frame', 'Thursday group')
   await tab.goto('/')
-  await tab.click('button', joinText.teachOpen)
   await tab.click('link', 'Thursday group')
   await tab.find('.frame-next', sessionText.next.puzzle)
 })

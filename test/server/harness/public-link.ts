@@ -56,7 +56,9 @@ export class LinkedServer {
   }
 
   async open(opened: CreatedClass): Promise<void> {
-    const { status, text: answer } = await this.request(opened, 'PUT', { secret: this.server.running.publicLink?.secret })
+    const { status, text: answer } = await this.request(opened, 'PUT', {
+      secret: this.server.running.publicLink?.secret,
+    })
     if (status !== 200) throw new Error(`the link did not open: ${answer}`)
   }
 

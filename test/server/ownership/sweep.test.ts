@@ -50,6 +50,7 @@ describe('the sweep', () => {
     ['two hours after its last use', {}, 50, 52],
     ['with homework after its retention', { exercises: [{}] }, 1, 721],
     ['with a class list after its retention', { students: [{}, { listKey: 'ada' }] }, 1, 721],
+    ['with real names after its retention', { realNames: true }, 1, 721],
     ['with a lesson after its retention', { lessons: [{}] }, 1, 721],
   ])('closes a class %s, by the confirmed date', async (_title, fields, usedHour, closingHour) => {
     const { store, isOpenAt } = await setUp(fields, usedHour)

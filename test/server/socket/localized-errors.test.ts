@@ -71,7 +71,7 @@ describe('a Spanish page', () => {
     const realFetch = fetch
     vi.stubGlobal('fetch', (path: string, init: RequestInit) => realFetch(new URL(path, server.url), init))
     const { createClass } = await import('#client/link/api/classes.ts')
-    await expect(createClass(' ')).rejects.toThrow('Un título necesita al menos una letra.')
+    await expect(createClass(' ', false)).rejects.toThrow('Un título necesita al menos una letra.')
   })
 
   test.each(['from-a-newer-server', 'constructor'])('shows a generic sentence for the unknown code %s', async code => {

@@ -9,8 +9,10 @@ import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { isSheetId, sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { Button, SegmentedControl } from '../../../components/controls.tsx'
+import { ChoiceField } from '../../../components/choice-field.tsx'
 import { Notice } from '../../../components/notice.tsx'
 import { createExercise } from '../../../link/api/homework.ts'
+import { addressScopeOf, getServerUrl } from '../../../link/api/origins.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { randomSeed } from '../../../solo/choice-url.ts'
 import { texts as tabTexts } from '#text/homework-tab'
@@ -20,6 +22,9 @@ import { formatLocalDate } from '../../../link/storage/document-name.ts'
 
 const texts = tabTexts.form
 const WEEK_MS = 7 * 86_400_000
+
+/** Where students open the homework: on this server, or on a static site. */
+type Place = 'server' | 'site'
 
 type Choice = Pick<ExerciseSpec, 'level' | 'nodes' | 'sheets' | 'role'> & { mission: Mission }
 
@@ -77,7 +82,12 @@ export function AssignForm({
   const [lastChoice, setChoice] = useState<Choice | null>(null)
   const [minutes, setMinutes] = useState(3)
   const [day, setDay] = useState(() => formatLocalDate(Date.now() + WEEK_MS))
-  const [siteText, setSiteText] = useState(work.exercises.at(-1)?.site ?? '')
+  const previous = work.exercises.at(-1)
+  const [siteText, setSiteText] = useState(previous?.site ?? '')
+  const isPublic = addressScopeOf(new URL(getServerUrl()).hostname) === 'public'
+  const [place, setPlace] = useState<Place | null>(
+    previous?.site !== undefined ? 'site' : isPublic || previous !== undefined ? 'server' : null,
+  )
   const [isBusy, setBusy] = useState(false)
   const [errorText, setErrorText] = useState<string | null>(null)
   // While the selected mission loads, the form shows the previous one's options and cannot be submitted.
@@ -92,13 +102,14 @@ export function AssignForm({
     setMissionId(id)
   }
   const { mission, level, sheets } = choice
-  const site = siteText.trim() === '' ? undefined : parseSiteUrl(siteText)
+  const site = place === 'site' ? parseSiteUrl(siteText) : undefined
+  const isSiteWrong = site === null && siteText !== ''
   const offered = sheetsForMission(mission.id)
   const leftOut = (suggestedSheets ?? []).filter(isSheetId).filter(id => !sheets.includes(id))
   const toggle = (id: string): void =>
     setChoice({ ...choice, sheets: offered.filter(sheetId => sheets.includes(sheetId) !== (sheetId === id)) })
   const submit = async (): Promise<void> => {
-    if (isBusy || selected === null || site === null) return
+    if (isBusy || selected === null || site === null || place === null) return
     setBusy(true)
     const response = await createExercise(access, {
       mission: mission.id,
@@ -149,7 +160,7 @@ export function AssignForm({
         <DueDateField day={day} min={formatLocalDate(Date.now())} onInput={setDay} />
       </div>
       <RoleField choice={choice} onChange={role => setChoice({ ...choice, role })} />
-      <fieldset>
+      <fieldset class="homework-sheets">
         <legend>{texts.sheets({ max: EXERCISE_SHEETS_MAX })}</legend>
         {offered.map(id => (
           <label key={id}>
@@ -165,18 +176,31 @@ export function AssignForm({
         ))}
       </fieldset>
       {leftOut.length > 0 && <small>{texts.leftOut({ sheets: leftOut.map(sheetTitle) })}</small>}
-      <label class="homework-field">
-        <span>{texts.site}</span>
-        <input
-          class="field"
-          inputMode="url"
-          size={40}
-          value={siteText}
-          aria-invalid={site === null}
-          onInput={event => setSiteText(event.currentTarget.value)}
-        />
-        <small role={site === null ? 'alert' : undefined}>{site === null ? texts.siteWrong : texts.siteNote}</small>
-      </label>
+      <ChoiceField<Place>
+        question={isPublic ? texts.place.question : texts.place.unreachable}
+        value={place}
+        onChange={setPlace}
+        options={[
+          { value: 'site', ...texts.place.site },
+          { value: 'server', ...(isPublic ? texts.place.server : texts.place.classroom) },
+        ]}
+      />
+      {place === 'site' && (
+        <label class="homework-field">
+          <span>{texts.site}</span>
+          <input
+            class="field"
+            inputMode="url"
+            size={40}
+            required
+            value={siteText}
+            aria-invalid={isSiteWrong}
+            onInput={event => setSiteText(event.currentTarget.value)}
+          />
+          <small role={isSiteWrong ? 'alert' : undefined}>{isSiteWrong ? texts.siteWrong : texts.siteNote}</small>
+        </label>
+      )}
+      {!isPublic && <p class="quiet">{texts.place.smallServer}</p>}
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       <div>
         <Button kind="primary" type="submit">

@@ -1,10 +1,10 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { OPEN_CLASS_KEY_LENGTH_MAX } from '#shared/classroom/limits.ts'
+import { OPEN_CLASS_KEY_LENGTH_MAX, TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import { Button, FogPanel, Notice, TopBar } from '../../../components/index.ts'
+import { ChoiceField } from '../../../components/choice-field.tsx'
 import { SavedClassList } from '../../../components/class/saved-class-list.tsx'
 import { GradesLink } from '../../../components/class/grades-link.tsx'
 import { createClass, OpenClassKeyError } from '../../../link/api/classes.ts'
-import { replaceUrl } from '../../../link/page/history-entry.ts'
 import { ForgetClassButton } from '../../../components/class/instructor-link.tsx'
 import { saveClass } from '../../../link/storage/saved-classes.ts'
 import { parseInstructorHash } from '../../../link/room/instructor-connection.ts'
@@ -17,28 +17,27 @@ import { loadedPlan } from '../faults/plans.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { enterClass } from '../state/class-secret.ts'
 
-const TITLE_LENGTH_MAX = 60
 const newKeyCommand = (code: string): string => `netsplit classes new-key ${code}`
 
 /** Start page: opens a new class or returns to an existing one. */
-export function OpenClassPage() {
-  // The join page passes its title on if the server has asked it for a key.
-  const passedTitle = new URLSearchParams(location.search).get('open')
-  const [title, setTitle] = useState<string>(passedTitle ?? texts.open.defaultName)
+export function OpenClassPage({ onGradedClass }: { onGradedClass: () => void }) {
+  const [title, setTitle] = useState<string>(texts.open.defaultName)
+  const [isGraded, setIsGraded] = useState<boolean | null>(null)
   /** The typed key for opening classes, or null as long as the server has not asked for one. */
-  const [key, setKey] = useState(passedTitle === null ? null : '')
+  const [key, setKey] = useState<string | null>(null)
   const keyField = useRef<HTMLInputElement>(null)
   useEffect(() => keyField.current?.focus(), [key === null])
   const [busy, setBusy] = useState(false)
   const [errorText, setErrorText] = useState<string | null>(null)
   const submit = async (): Promise<void> => {
-    if (busy) return
+    if (busy || isGraded === null) return
     setBusy(true)
     setErrorText(null)
     try {
-      const newClass = await createClass(title.trim() === '' ? texts.open.defaultName : title.trim(), key?.trim())
-      if (passedTitle !== null) replaceUrl(location.pathname)
-      saveClass({ ...newClass, title: title.trim() === '' ? texts.open.defaultName : title.trim() })
+      const name = title.trim() || texts.open.defaultName
+      const newClass = await createClass(name, isGraded, key?.trim())
+      saveClass({ ...newClass, title: name })
+      if (isGraded) onGradedClass()
       enterClass(newClass.code, newClass.secret)
     } catch (error) {
       if (error instanceof OpenClassKeyError && key === null) setKey('')
@@ -68,6 +67,15 @@ export function OpenClassPage() {
                 onInput={event => setTitle(event.currentTarget.value)}
               />
             </label>
+            <ChoiceField
+              question={texts.open.graded.question}
+              value={isGraded}
+              onChange={setIsGraded}
+              options={[
+                { value: true, ...texts.open.graded.yes },
+                { value: false, ...texts.open.graded.no },
+              ]}
+            />
             {key !== null && (
               <label>
                 <span>{texts.open.keyField}</span>
@@ -92,7 +100,6 @@ export function OpenClassPage() {
               {texts.open.button}
             </Button>
           </form>
-          <p class="quiet">{texts.open.classListHint}</p>
           <PendingPlanNotice />
           {linkedSessionFragment.value !== null && <Notice kind="info">{sessionTexts.choose.comesAlong}</Notice>}
           {errorText !== null && <Notice kind="error">{errorText}</Notice>}

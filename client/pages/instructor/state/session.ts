@@ -31,7 +31,16 @@ const TICK_MS = 500
 /** How long a notice stays on the page. */
 const NOTICE_MS = 6_000
 
-type SheetName = 'ask' | 'people' | 'share' | 'join-help' | 'session' | 'retention' | 'end-lesson' | 'end'
+export type SheetName =
+  | 'ask'
+  | 'people'
+  | 'grading-setup'
+  | 'share'
+  | 'join-help'
+  | 'session'
+  | 'retention'
+  | 'end-lesson'
+  | 'end'
 
 /** The instructor page's connection to one class, and the state received through it. */
 export interface InstructorSession {

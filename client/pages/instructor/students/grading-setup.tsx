@@ -1,0 +1,29 @@
+import { isListed } from '#shared/classroom/seats.ts'
+import { texts } from '#text/students'
+import { usePolled } from '../../../components/hooks/use-polled.ts'
+import { Button, Dialog, Notice } from '../../../components/index.ts'
+import { fetchClassWork } from '../../../link/api/work.ts'
+import type { InstructorSession } from '../state/session.ts'
+import { ClassListControls } from './class-list-controls.tsx'
+import './students.css'
+
+const POLL_INTERVAL_MS = 30_000
+
+/** Follows a yes to "Will you grade this class?", and leads to the class list and its personal links. */
+export function GradingSetupDialog({ session }: { session: InstructorSession }) {
+  const access = { code: session.code, key: session.secret }
+  const { value: work, errorText, refresh } = usePolled(fetchClassWork, access, POLL_INTERVAL_MS)
+  const close = (): void => void (session.sheet.value = null)
+  const listedCount = work?.students.filter(isListed).length ?? 0
+  return (
+    <Dialog name="grading-setup" title={texts.setup.title} closeLabel={texts.close} onClose={close}>
+      <p role="status">{listedCount === 0 ? texts.setup.realNames : texts.setup.listed({ count: listedCount })}</p>
+      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+      {work !== null && <ClassListControls access={access} work={work} refresh={refresh} />}
+      <div class="list-line">
+        <Button onClick={close}>{listedCount === 0 ? texts.setup.later : texts.setup.done}</Button>
+        <small>{texts.setup.where}</small>
+      </div>
+    </Dialog>
+  )
+}
