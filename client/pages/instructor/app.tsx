@@ -103,12 +103,12 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   }, [])
   useEffect(() => acceptRelayedPresses(code, handlerOf), [])
   useEffect(() => watchPublicLink({ code, key: secret }), [])
-  const dueSheet = session?.sheet.value === null ? dueSheets.value[0] : undefined
   useEffect(() => {
-    if (session === null || dueSheet === undefined) return
-    session.sheet.value = dueSheet
-    dueSheets.value = dueSheets.value.slice(1)
-  }, [dueSheet])
+    const [due, ...later] = dueSheets.value
+    if (session === null || due === undefined || (session.sheet.value ?? due) !== due) return
+    session.sheet.value = due
+    dueSheets.value = later
+  }, [session, session?.sheet.value, dueSheets.value])
   if (session === null) return null
   const { link } = session
   const lobby = link.lobby.value

@@ -56,7 +56,7 @@ describe.each([false, true])('a public link whose hostname is permanent: %s', is
   async function giveLink() {
     const created = await openClass(site)
     const view = await created.openView()
-    await view.find('.instructor-lobby')
+    await view.click('button', instructorText.join.trouble)
     await view.goto(`/instructor${LINK_SECRET_FRAGMENT}${site.running.publicLink?.secret}`)
     await view.click('button', texts.open)
     expect(view.url.hash).toBe(`#${created.code}`)
