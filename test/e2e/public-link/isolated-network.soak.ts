@@ -160,8 +160,8 @@ test.skipIf(isUnable)('40 students play a round through a tunnel that is cut twi
     )
     expect([isVerified(result), nodes.length]).toEqual([true, 1])
     expect(recorded).toEqual(acknowledged)
-    // Only an action that crossed the end of the round may be refused.
-    expect(refusals.filter(reason => !/over|No round/i.test(reason))).toEqual([])
+    // A simulated client may give up before the server has noticed the outage, and an action may cross the round's end.
+    expect(refusals.filter(reason => !/request-gone|over|No round/i.test(reason))).toEqual([])
     expect(facts.filter(fact => fact.kind === 'seat-changed' && fact.reason === 'absent')).toEqual([])
   }
   const sum = (count: (report: StudentReport) => number): number => reports.reduce((all, it) => all + count(it), 0)
@@ -169,6 +169,6 @@ test.skipIf(isUnable)('40 students play a round through a tunnel that is cut twi
   expect(offlineCount).toBeGreaterThan(0)
   process.stdout.write(
     `${sum(it => it.acknowledged.length)} actions were acknowledged and recorded, ${offlineCount} of them made ` +
-      `without a connection. ${sum(it => it.refusals.length)} were refused.\n`,
+      `without a connection. Refused: ${reports.flatMap(it => it.refusals).join(' ')}\n`,
   )
 })
