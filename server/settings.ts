@@ -7,7 +7,7 @@ import { parseTrustedProxies } from './infra/proxies.ts'
 import { RETENTION_DAYS_MAX, DEFAULT_RETENTION_DAYS } from './ownership/retention.ts'
 import type { StartOptions } from './start.ts'
 import { MB } from './store/limits.ts'
-import { locationFromEnvironment } from './store/location.ts'
+import { locationFromEnvironment, URL_ESCAPES } from './store/location.ts'
 import { isReservedPath } from './http/site/pages.ts'
 import { isTimeoutScaleValid, TIMEOUT_SCALE_RANGE } from './infra/timeouts.ts'
 
@@ -26,18 +26,32 @@ function parsePort(name: string, text: string): number {
   return port
 }
 
+/** Returns whether the Redis client would read a URL as it is meant. */
+function isRedisUrl({ href, searchParams }: URL): boolean {
+  try {
+    decodeURIComponent(href)
+  } catch {
+    return false
+  }
+  // An unescaped `/`, `?` or `#` in a password leaves its `@` behind the host. Part of it could then be logged.
+  return /^rediss?:\/\/[^/?#]*\/?\d*(?:\?[^@#]*)?$/.test(href) && /^\d*$/.test(searchParams.get('db') ?? '')
+}
+
 /** Parses REDIS_URL and SERVER_NAME. No error quotes the URL, because it may hold a password. */
 function parseCluster(hasDatabase: boolean, redisUrl = '', serverName = ''): StartOptions['cluster'] {
   if (redisUrl === '') return undefined
-  if (!/^rediss?:$/.test(URL.parse(redisUrl)?.protocol ?? ''))
-    fail('REDIS_URL must read redis://HOST:6379, or redis://:PASSWORD@HOST:6379. With TLS, it begins with rediss://.')
+  const url = URL.parse(redisUrl)
+  if (url === null || !isRedisUrl(url))
+    fail(
+      `REDIS_URL must read redis://HOST:6379 or redis://USER:PASSWORD@HOST:6379/NUMBER, with ${URL_ESCAPES}. With TLS, it begins with rediss://.`,
+    )
   if (!hasDatabase)
     fail('REDIS_URL needs DATABASE_URL, because several servers share their classes through PostgreSQL.')
   if (!/^[a-z\d][a-z\d-]{0,29}$/.test(serverName))
     fail(
       `With REDIS_URL, SERVER_NAME must be up to 30 lowercase letters, digits and hyphens, such as "one", not "${serverName.slice(0, 40)}". The reverse proxy must route /servers/NAME/ to this server.`,
     )
-  return { redisUrl, serverName }
+  return { redisUrl: url.href, serverName }
 }
 
 function parseProxies(text = ''): string | undefined {

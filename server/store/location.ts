@@ -16,6 +16,9 @@ export const locationFromEnvironment = (): DataLocation => ({
   databaseUrl: process.env['DATABASE_URL'] || undefined,
 })
 
+/** Completes an error about the form of a URL. */
+export const URL_ESCAPES = '% @ : / ? # in the password written as %25 %40 %3A %2F %3F %23'
+
 /**
  * Captures the user, the password and the rest. It allows no `@` in the rest. One there means that an unescaped
  * character ended the user name or password early, and part of the password could be taken for the host name.

@@ -10,7 +10,7 @@ import { join } from 'node:path'
 import type { ConnectionOptions } from 'node:tls'
 import { Client, DatabaseError, escapeLiteral } from 'pg'
 import type { ClientConfig } from 'pg'
-import { splitDatabaseUrl } from './location.ts'
+import { splitDatabaseUrl, URL_ESCAPES } from './location.ts'
 import { StoreError } from './types.ts'
 import { scaleTimeout } from '../infra/timeouts.ts'
 
@@ -41,7 +41,6 @@ const WRONG_PASSWORD = '28P01'
 /** The SQLSTATE of a rejection by `pg_hba.conf`, which may depend on whether the connection is encrypted. */
 const NOT_AUTHORIZED = '28000'
 
-const ESCAPES = '% @ : / ? # in the password written as %25 %40 %3A %2F %3F %23'
 /** Matches the search path among the server options of a URL, where a backslash escapes a space. */
 const SEARCH_PATH_OPTION = /(?:^|\s)(?:-c\s*|--)search[_-]path=((?:\\.|\S)*)/
 const NO_TLS = /does not support SSL/
@@ -168,7 +167,7 @@ function parseDatabaseUrl(text: string): DatabaseAddress {
   if (parts === null)
     throw new StoreError(
       'storage-failed',
-      `DATABASE_URL must read postgres://USER:PASSWORD@HOST:5432/DATABASE, with ${ESCAPES}.`,
+      `DATABASE_URL must read postgres://USER:PASSWORD@HOST:5432/DATABASE, with ${URL_ESCAPES}.`,
     )
   const { user, password, url } = parts
   // Unlike in a web form, a plus sign is not a space.
