@@ -115,7 +115,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   if (link.state.value === 'refused') return <ConnectionRefusedPage session={session} />
   if (lobby === null || isLoadingMission(session, lobby))
     return (
-      <Waiting blocked={link.blocked.value}>
+      <Waiting state={link.blocked.value ? 'blocked' : link.state.value === 'lost' ? 'gone' : 'slow'}>
         {link.blocked.value ? (
           <BlockedNotice audience="instructor" />
         ) : (
@@ -313,10 +313,10 @@ function ClassEndedPage({ session }: { session: InstructorSession }) {
   )
 }
 
-function Waiting({ blocked, children }: { blocked: boolean; children: ComponentChildren }) {
+function Waiting({ state, children }: { state: 'blocked' | 'gone' | 'slow'; children: ComponentChildren }) {
   return (
     <div class="instructor-wait">
-      <TopBar right={<ConnectionBadge state={blocked ? 'blocked' : 'slow'} />} />
+      <TopBar right={<ConnectionBadge state={state} />} />
       <main>{children}</main>
     </div>
   )
