@@ -7,6 +7,7 @@ import { createApps } from './http/app.ts'
 import { PublicLink } from './http/public-link/link.ts'
 import type { PublicLinkOptions } from './http/public-link/link.ts'
 import { servePublicLink } from './http/public-link/listener.ts'
+import { computeBuildId } from './http/site/pages.ts'
 import { ClassRoom } from './socket/class-room.ts'
 import { ClassRegistry, CLASS_ROOM_NAME, isRoomRefusal } from './ownership/class-registry.ts'
 import { logger } from './infra/logger.ts'
@@ -99,7 +100,7 @@ export interface RunningServer {
  */
 export async function startServer(options: StartOptions): Promise<RunningServer> {
   const { store, lock } = await openStore(options)
-  const cluster = await createCluster(options)
+  const cluster = await createCluster(options, lock)
   const http = createHttpServer()
   const trust = parseTrustedProxies(options.trustedProxies)
   const wallClock = new WallClock(store, options.wallMs)
@@ -185,6 +186,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     }
     // From here on other servers place rooms on this one, so it must already be listening.
     await matchMaker.accept()
+    await cluster?.startChecks()
     const restored = classes.loaded.length
     if (options.store === undefined) stopTimers.push(watchStore(classes, store, cluster))
     stopTimers.push(watchStorage(classes, store, options.clock ?? systemClock))
@@ -208,17 +210,18 @@ async function openStore(options: StartOptions): Promise<{ store: Store; lock?: 
   const { DatabaseLock } = await import('./store/postgres-lock.ts')
   const store = await openPostgresStore({ url })
   try {
-    return { store, lock: await DatabaseLock.acquire(url, cluster === undefined ? 'exclusive' : 'shared') }
+    return { store, lock: await DatabaseLock.acquire(url, cluster?.serverName) }
   } catch (error) {
     await store.close()
     throw error
   }
 }
 
-async function createCluster({ cluster }: StartOptions): Promise<ServerCluster | null> {
-  if (cluster === undefined) return null
+async function createCluster(options: StartOptions, lock?: DatabaseLock): Promise<ServerCluster | null> {
+  const { cluster, dist = DIST, basePath = '' } = options
+  if (cluster === undefined || lock === undefined) return null
   const { ServerCluster } = await import('./ownership/server-cluster.ts')
-  return new ServerCluster(cluster.redisUrl, cluster.serverName)
+  return new ServerCluster({ ...cluster, build: computeBuildId(dist), basePath }, lock)
 }
 
 const createHttpServer = (): Server =>

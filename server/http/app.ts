@@ -26,6 +26,7 @@ import { sendError } from './errors.ts'
 import { retentionRoutes } from './retention-routes.ts'
 import { isSameOrigin, refuseOrigin } from './site/same-origin.ts'
 import { securityHeaders } from './site/security-headers.ts'
+import { redirectToServer, restoreStrippedRoute } from './site/server-routes.ts'
 import { shareRoutes } from './shares.ts'
 import { storyRoutes } from './stories.ts'
 import { workRoutes } from './work/routes.ts'
@@ -91,7 +92,7 @@ export function createApps(settings: AppOptions): { app: Express; publicApp: Exp
       next()
     },
   ]
-  router.use(common, proxyWarnings(trust))
+  router.use(common, restoreStrippedRoute(classes.clusterStatus?.server), proxyWarnings(trust))
   if (publicLink !== null) router.use(refuseMisdirected(publicLink))
   router.use((request, response, next) => {
     // Reject cross-origin writes. No page needs cross-origin access, so the server never sends CORS headers.
@@ -112,7 +113,7 @@ export function createApps(settings: AppOptions): { app: Express; publicApp: Exp
 
   // Pages call this to learn whether the server responds. A proxy may keep `/healthz` to itself.
   studentRouter.get('/api/ping', (_request, response) => {
-    response.setHeader('Cache-Control', 'no-store').json({ ok: true })
+    response.setHeader('Cache-Control', 'no-store').json({ ok: true, ...classes.clusterStatus })
   })
 
   router.use('/api/addresses', async (request, response, next) => {
@@ -176,11 +177,7 @@ export function createApps(settings: AppOptions): { app: Express; publicApp: Exp
 function handleErrors(basePath = ''): ErrorRequestHandler {
   return (error: unknown, request, response, next) => {
     if (response.headersSent) return next(error)
-    // Status 307 preserves the method and the body. The origin stays the same, so browsers also repeat the keys.
-    if (error instanceof ClassElsewhere)
-      return response
-        .setHeader('Cache-Control', 'no-store')
-        .redirect(307, `${basePath}${error.publicAddress}${request.originalUrl}`)
+    if (error instanceof ClassElsewhere) return redirectToServer(request, response, basePath, error.publicAddress)
     if (error instanceof TooManyGuesses)
       return sendError(response, JOIN_ERROR_CODES.tooMany, { code: 'too-many-attempts' })
     if (error instanceof StoreError && error.code === 'stale-key')

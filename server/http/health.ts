@@ -104,5 +104,10 @@ function createGauges(classes: ClassRegistry): Registry {
   gauge('netsplit_rounds_running', 'Rounds in progress that are not paused.', () =>
     sum(({ round }) => (round?.running === true ? 1 : 0)),
   )
+  gauge(
+    'netsplit_cluster_problems',
+    'Problems with Redis or other servers that the log has reported, and that are not over.',
+    () => classes.clusterStatus?.problems ?? 0,
+  )
   return gauges
 }

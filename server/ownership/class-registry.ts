@@ -13,6 +13,7 @@ import { decodeReason, encodeReason } from '#shared/wire/errors.ts'
 import type { ServerError, ServerReason } from '#shared/wire/errors.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
+import type { ClusterStatus } from '#shared/wire/preflight.ts'
 import { ClassSession } from '../class/class-session.ts'
 import { recordOf } from '../class/record-store.ts'
 import { createDiskLimits } from '../class/resources/disk-quota.ts'
@@ -21,7 +22,7 @@ import { KeyedQueues } from '../infra/keyed-queues.ts'
 import { logger } from '../infra/logger.ts'
 import { hashDerivedKeys, hashSecret, newCode, newSecret } from '../infra/secrets.ts'
 import { StoreError } from '../store/types.ts'
-import type { ClassOwner, Store } from '../store/types.ts'
+import type { Store } from '../store/types.ts'
 import { chooseClassToEvict } from './eviction.ts'
 import { restoreClass } from './restore.ts'
 import type { ClassRoomOptions, ClassTimingOptions, SharedOptions } from './restore.ts'
@@ -145,6 +146,10 @@ export class ClassRegistry {
   get isReady(): boolean {
     return !this.#isDisposed && this.#mayClaim()
   }
+  /** Null if this is the only server. */
+  get clusterStatus(): ClusterStatus | null {
+    return this.#cluster?.status ?? null
+  }
   get #isFull(): boolean {
     return this.#open.size + this.#loading.size >= CLASSES_MAX
   }
@@ -226,36 +231,16 @@ export class ClassRegistry {
   async #wake(code: string, network: string, mayRetry = true): Promise<ServerError | null> {
     const owner = await this.#store.findOwner(code)
     if (owner === null || this.#open.has(code) || this.#broken.has(code)) return null
-    const liveOwner = await this.#findLiveOwner(owner)
-    if (liveOwner === null) return CLASS_RESTORING
-    const room = await createRoom({ kind: 'stored', code, network, expectedEpoch: owner.ownerEpoch, ...liveOwner })
-    if (room.ok) return room.processId === matchMaker.processId ? null : this.#redirectTo(room.publicAddress)
-    if (room.reason === NOT_RESTORABLE) return null
+    // Only the owner knows whether it has the room, so a request goes there as long as it is alive.
+    const isLocal = owner.processId === matchMaker.processId
+    const route = isLocal || owner.processId === null ? null : await this.#cluster?.findRoute(owner.processId)
+    if (typeof route === 'string') throw new ClassElsewhere(route)
+    const room = await createRoom({ kind: 'stored', code, network, expectedEpoch: owner.ownerEpoch, isLocal })
+    if (room.ok && room.processId !== matchMaker.processId) throw new ClassElsewhere(room.publicAddress ?? '')
+    if (room.ok || room.reason === NOT_RESTORABLE) return null
     if (room.reason !== CLASS_RESTORING || !mayRetry) return room.reason
     await sleep(LOST_CLAIM_WAIT_MS)
     return this.#wake(code, network, false)
-  }
-
-  /**
-   * Throws `ClassElsewhere` if the stored owner is alive and lists the room. If it is alive without a listing, only it
-   * knows whether it has the room, so its id is returned. No id means that any server may claim the class, and null
-   * that the owner's health is unknown.
-   */
-  async #findLiveOwner({ classId, processId }: ClassOwner): Promise<{ processId?: string } | null> {
-    if (this.#cluster === null || processId === null) return {}
-    const health = await this.#cluster.checkHealth(processId)
-    if (health !== 'alive') return health === 'dead' ? {} : null
-    const address = processId === matchMaker.processId ? null : await this.#cluster.findAddress(classId, processId)
-    if (address === null) return { processId }
-    this.#redirectTo(address)
-    return null
-  }
-
-  /** Throws `ClassElsewhere`, unless the redirect would come back here. */
-  #redirectTo(publicAddress = ''): ServerError {
-    if (publicAddress !== this.#cluster?.publicAddress) throw new ClassElsewhere(publicAddress)
-    logger.error({}, 'Another server has the same SERVER_NAME as this one. Give each server its own.')
-    return CLASS_RESTORING
   }
 
   /** Serialises changes to a class that has no session, because each `acquire` invalidates the previous epoch. */
@@ -282,12 +267,10 @@ export class ClassRegistry {
 
   /** Creates or claims the class for a new room on this server. Rejects with a reason that `createRoom` understands. */
   async load(options: ClassRoomOptions): Promise<ClassSession> {
-    const { code, network, kind, processId = matchMaker.processId } = options
+    const { code, network, kind } = options
     if (this.#broken.has(code)) throw refusal(NOT_RESTORABLE)
     if (this.isInMemory(code)) throw refusal(kind === 'new' ? CODE_TAKEN : CLASS_RESTORING)
-    // Colyseus creates the room here if the chosen process is slow to answer, but that does not prove it dead.
-    if (!this.isReady || processId !== matchMaker.processId)
-      throw refusal(kind === 'new' ? STORAGE_UNAVAILABLE : CLASS_RESTORING)
+    if (!this.isReady) throw refusal(kind === 'new' ? STORAGE_UNAVAILABLE : CLASS_RESTORING)
     if (!this.#makeRoom(network)) throw refusal(SERVER_FULL)
     this.#loading.add(code)
     try {
@@ -312,7 +295,7 @@ export class ClassRegistry {
     await this.#release(session.id, session.ownerEpoch)
   }
 
-  /** A failure is harmless: other servers then ask this one for the class, or find it dead. */
+  /** A failure is harmless: other servers then redirect to this one, or find it dead. */
   async #release(code: string, ownerEpoch: number): Promise<void> {
     if (this.#cluster !== null) await this.#store.release(code, ownerEpoch).catch(() => {})
   }

@@ -1,11 +1,9 @@
-// Colyseus's Redis presence and driver, adapted so that a Redis outage affects no class that is being served.
+// Colyseus's Redis presence, adapted so that a Redis outage affects no class that is being served.
 //
-// Colyseus awaits Redis whenever a page joins or leaves and before it disposes a room, and it leaves the rejections of
-// other commands unhandled, which would end the process. Netsplit keeps nothing in Redis that it cannot write again,
-// and `ServerCluster` does that every second. Here, such writes therefore never fail, and listings are not awaited.
+// Colyseus awaits Redis before it disposes a room, and it leaves the rejections of other commands unhandled, which
+// would end the process. Netsplit keeps nothing in Redis that it cannot write again, and `ServerCluster` does that
+// every second. Here, commands therefore never fail. If Redis refuses one, the reason is kept for the operator.
 
-import type { IRoomCache } from '@colyseus/core'
-import { RedisDriver } from '@colyseus/redis-driver'
 import { RedisPresence } from '@colyseus/redis-presence'
 import { Redis } from 'ioredis'
 
@@ -14,27 +12,96 @@ const REPLY_TIMEOUT_MS = 1_500
 /** Delay between attempts to connect. After an outage, a server must be back before it fails two health checks. */
 const RECONNECT_MS = 250
 
-/** Redis cannot be used at startup. The message is one line for the operator, and never contains the password. */
+/** The cause and the remedy of a refusal, by a pattern in the reply of Redis. */
+const REMEDIES: readonly (readonly [RegExp, string])[] = [
+  [/^OOM/, 'it is out of memory. Raise its maxmemory, or delete what other programs have stored there.'],
+  [/^READONLY/, 'it is a read-only replica. Use the address of the primary.'],
+  [/^MISCONF/, 'it cannot save to its disk, and refuses writes. Netsplit needs no persistence, so set save to "".'],
+  [/^(?:MOVED|CLUSTERDOWN)/, 'it runs in cluster mode. Use a Redis server with cluster-enabled no.'],
+  [/^(?:WRONGPASS|NOAUTH)/, 'it refuses the user name or password. Correct them, and write a % in them as %25.'],
+  [/DB index/, 'it has no database with this number. Use a lower one, such as 0.'],
+  [
+    /^NOPERM|unknown command/,
+    'it forbids a command, key or channel. Allow these: ~netsplit:* &* +hset +hgetall +hdel +publish +subscribe +unsubscribe +info +select',
+  ],
+]
+
+/** Redis cannot be used. The message is one line for the operator, and never contains the password. */
 class RedisError extends Error {
   override name = 'RedisError'
+  constructor(cause: unknown) {
+    const reason = (cause instanceof Error && cause.message) || String(cause)
+    const remedy = REMEDIES.find(([pattern]) => pattern.test(reason))?.[1]
+    super(
+      `The Redis server of REDIS_URL cannot be used: ${remedy ?? `${reason.replace(/\.$/, '')}. Check the URL, and that Redis runs there.`}`,
+    )
+  }
 }
-
-const ignore = (): void => {}
 
 /** Messages between processes, and each process's statistics. */
 export class OutageTolerantPresence extends RedisPresence {
   /** While true, this process sends no message, so it answers no health check. */
   isMuted = false
+  #refusal: Error | null = null
+
+  /** `url` begins with `redis://` or `rediss://`. The presence is not connected yet. */
+  constructor(url: string) {
+    super(
+      new Redis(url, {
+        lazyConnect: true,
+        // Version 1.1 has no prefix. It places rooms on every server that it finds, whatever that one's database.
+        keyPrefix: 'netsplit:',
+        // A command fails at once during an outage, and is never sent late.
+        enableOfflineQueue: false,
+        autoResendUnfulfilledCommands: false,
+        commandTimeout: REPLY_TIMEOUT_MS,
+        socketTimeout: REPLY_TIMEOUT_MS,
+        connectTimeout: 2 * REPLY_TIMEOUT_MS,
+        retryStrategy: () => RECONNECT_MS,
+        // The presence subscribes again by itself. ioredis would too, but would not handle a failure.
+        autoResubscribe: false,
+        // If a connection closed during this handshake, ioredis would consider it ready and never reconnect.
+        disableClientInfo: true,
+      }),
+    )
+  }
 
   /** Connects both connections, of which one only subscribes. Rejects with `RedisError`. */
   async connect(): Promise<void> {
     let firstError: Error | undefined
     // This replaces the presence's warning for every attempt. `ServerCluster` logs each later outage once.
     for (const client of [this.pub, this.sub])
-      client.removeAllListeners('error').on('error', (error: Error) => (firstError ??= error))
+      client.removeAllListeners('error').on('error', (error: Error) => {
+        firstError ??= error
+        this.#keepRefusal(error)
+      })
     await Promise.all([this.pub.connect(), this.sub.connect()]).catch((error: unknown) => {
-      throw new RedisError(`The Redis server of REDIS_URL cannot be used: ${firstError?.message || String(error)}`)
+      throw new RedisError(firstError ?? error)
     })
+  }
+
+  /** Returns why Redis has refused a command since the last call, or null. An outage is not a refusal. */
+  takeRefusal(): Error | null {
+    const refusal = this.#refusal
+    this.#refusal = null
+    return refusal === null ? null : new RedisError(refusal)
+  }
+
+  #keepRefusal(error: unknown): void {
+    if (error instanceof Error && error.name === 'ReplyError') this.#refusal ??= error
+  }
+
+  #tolerate<T>(command: Promise<T>, fallback: T): Promise<T> {
+    return command.catch((error: unknown) => {
+      this.#keepRefusal(error)
+      return fallback
+    })
+  }
+
+  /** Repeats all subscriptions, which are lost if Redis has refused them. */
+  override resubscribeAll(): void {
+    const topics = this.subscriptions.eventNames().map(String)
+    if (topics.length > 0) void this.#tolerate(this.sub.subscribe(...topics), 0)
   }
 
   override shutdown(): void {
@@ -42,74 +109,31 @@ export class OutageTolerantPresence extends RedisPresence {
   }
 
   override subscribe(...args: Parameters<RedisPresence['subscribe']>): Promise<this> {
-    return super.subscribe(...args).catch(() => this)
+    return this.#tolerate(super.subscribe(...args), this)
   }
 
   override unsubscribe(...args: Parameters<RedisPresence['unsubscribe']>): Promise<this> {
-    return super.unsubscribe(...args).catch(() => this)
+    return this.#tolerate(super.unsubscribe(...args), this)
   }
 
   override async publish(topic: string, data: unknown): Promise<void> {
-    if (!this.isMuted) await super.publish(topic, data).catch(ignore)
+    if (!this.isMuted) await this.#tolerate(super.publish(topic, data), undefined)
+  }
+
+  /** Colyseus asks for the channels only to skip some health checks at startup, which is not worth a permission. */
+  override async channels(): Promise<string[]> {
+    return []
   }
 
   override hset(key: string, field: string, value: string): Promise<boolean> {
-    return super.hset(key, field, value).catch(() => false)
+    return this.#tolerate(super.hset(key, field, value), false)
+  }
+
+  override hgetall(key: string): Promise<Record<string, string>> {
+    return this.#tolerate(super.hgetall(key), {})
   }
 
   override hdel(key: string, field: string): Promise<boolean> {
-    return super.hdel(key, field).catch(() => false)
+    return this.#tolerate(super.hdel(key, field), false)
   }
-}
-
-/** The listing of each room, which holds the public address of its server. */
-export class OutageTolerantDriver extends RedisDriver {
-  readonly #client: Redis
-
-  constructor(client: Redis) {
-    super(client)
-    this.#client = client
-  }
-
-  override async persist(room: IRoomCache): Promise<boolean> {
-    super.persist(room).catch(ignore)
-    return true
-  }
-
-  override async update(...args: Parameters<RedisDriver['update']>): Promise<boolean> {
-    super.update(...args).catch(ignore)
-    return true
-  }
-
-  override async remove(roomId: string): Promise<boolean> {
-    super.remove(roomId).catch(ignore)
-    return true
-  }
-
-  /** Uses a new driver, because one whose query for all rooms has failed returns that failure forever. */
-  override cleanup(processId: string): Promise<void> {
-    return new RedisDriver(this.#client).cleanup(processId).catch(ignore)
-  }
-
-  /** Does nothing, because the connection belongs to the presence. */
-  override async shutdown(): Promise<void> {}
-}
-
-/** Creates the presence and the driver for a `redis://` or `rediss://` URL. They are not connected yet. */
-export function createRedisBackend(url: string): { presence: OutageTolerantPresence; driver: OutageTolerantDriver } {
-  const client = new Redis(url, {
-    lazyConnect: true,
-    // A command fails at once during an outage, and is never sent late.
-    enableOfflineQueue: false,
-    autoResendUnfulfilledCommands: false,
-    commandTimeout: REPLY_TIMEOUT_MS,
-    socketTimeout: REPLY_TIMEOUT_MS,
-    connectTimeout: 2 * REPLY_TIMEOUT_MS,
-    retryStrategy: () => RECONNECT_MS,
-    // The presence subscribes again by itself. ioredis would too, but would not handle a failure.
-    autoResubscribe: false,
-    // If a connection closed during this handshake, ioredis would consider it ready and never reconnect.
-    disableClientInfo: true,
-  })
-  return { presence: new OutageTolerantPresence(client), driver: new OutageTolerantDriver(client) }
 }

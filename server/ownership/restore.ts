@@ -32,8 +32,8 @@ export type ClassRoomOptions = {
   readonly code: string
   /** The network of the request that needs the room, to which the class's memory is charged. */
   readonly network: string
-  /** The process that must create the room. Default: the one with the fewest rooms. */
-  readonly processId?: string
+  /** Whether this server must create the room. Default: the one with the fewest rooms does. */
+  readonly isLocal?: boolean
 } & (
   | { readonly kind: 'new'; readonly instructorSecretHash: string; readonly record: ClassRecord }
   /** `expectedEpoch` is the epoch that the class had when it was found to have no room. */

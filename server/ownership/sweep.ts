@@ -57,7 +57,7 @@ export function startSweeping(
     const row = await store.readClass(classId)
     if (row?.open !== true || !(await shouldClose(classId, row.createdAtMs, recordOf(row)))) return
     const mayBeElsewhere = cluster !== null && processId !== null && processId !== matchMaker.processId
-    if (mayBeElsewhere && (await cluster.checkHealth(processId)) !== 'dead') return
+    if (mayBeElsewhere && (await cluster.findRoute(processId)) !== null) return
     if (classes.isInMemory(classId)) return
     try {
       const claimed = await store.claim(classId, ownerEpoch, matchMaker.processId)

@@ -15,6 +15,7 @@ export type ServerError =
   | { code: 'request-too-large' }
   | { code: 'json-required' }
   | { code: 'not-found' }
+  | { code: 'misrouted' }
   | { code: 'cross-origin'; origin: string; host: string }
   | { code: 'unknown-message-type' }
   | { code: 'too-many-messages' }

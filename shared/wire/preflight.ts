@@ -34,3 +34,16 @@ export const PREFLIGHT_RESERVATION = {
   roomId: 'TRIAL2',
   sessionId: 'preflight',
 } as const
+
+/** What a server of a cluster adds to its answer to `/api/ping`. */
+export interface ClusterStatus {
+  /** The name of the server that answers. */
+  readonly server: string
+  /** The names of all running servers. */
+  readonly servers: readonly string[]
+  /** The number of current problems with Redis or other servers. The server's log describes them. */
+  readonly problems: number
+}
+
+/** The status of a request that a proxy or a tunnel has sent to the wrong server or port (RFC 9110, 15.5.20). */
+export const STATUS_MISDIRECTED = 421

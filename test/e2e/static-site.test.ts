@@ -169,7 +169,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
     })
   })
 
-  /** Serves a version at /netsplit, and redirects addresses with `.html`, `index` or a trailing slash to ones without. */
+  /** Serves a version at /netsplit, with redirects that remove `.html`, `index` and a trailing slash. */
   const removeSlashes =
     (version: string): RequestHandler =>
     ({ path }, response) => {

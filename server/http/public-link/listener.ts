@@ -13,16 +13,13 @@ import type { Express, Request, RequestHandler, Response } from 'express'
 import { LANGUAGES } from '#text/languages'
 import { textsIn } from '#text/server-errors'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { PREFLIGHT_PATH, PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
+import { PREFLIGHT_PATH, PREFLIGHT_RESERVATION, STATUS_MISDIRECTED } from '#shared/wire/preflight.ts'
 import { isPublicRequest, markPublic } from '../../infra/proxies.ts'
 import { isSeatToken } from '../../infra/secrets.ts'
 import { findReservation } from '../../ownership/reservations.ts'
 import { readBearerKeys } from '../bearer-keys.ts'
 import { refuseUpgrade, sendError } from '../errors.ts'
 import type { PublicLink } from './link.ts'
-
-/** Misdirected Request (RFC 9110, section 15.5.20). */
-const MISDIRECTED = 421
 
 const namesLink = (url: URL, host: unknown): boolean =>
   typeof host === 'string' && [url.host, `${url.hostname}:${url.port || 443}`].includes(host.toLowerCase())
@@ -37,7 +34,7 @@ export const isHiddenClass = (link: PublicLink | null, request: Request, code: s
 export function guardPublicRequests(link: PublicLink): RequestHandler {
   return (request, response, next) => {
     const { headers } = request
-    if (!namesLink(link.url, headers.host)) return sendError(response, MISDIRECTED, { code: 'unknown-host' })
+    if (!namesLink(link.url, headers.host)) return sendError(response, STATUS_MISDIRECTED, { code: 'unknown-host' })
     // A visitor who forges this header only redirects themselves.
     if (headers['x-forwarded-proto'] === 'http' && link.url.protocol === 'https:')
       return response.redirect(308, link.url.origin + request.originalUrl.replace(/^(?!\/).*/, '/'))
@@ -62,7 +59,7 @@ function sendClosed(request: Request, response: Response): void {
 export function refuseMisdirected(link: PublicLink): RequestHandler {
   return ({ headers }, response, next) =>
     namesLink(link.url, headers.host) || namesLink(link.url, headers['x-forwarded-host'])
-      ? sendError(response, MISDIRECTED, { code: 'tunnel-to-wrong-port' })
+      ? sendError(response, STATUS_MISDIRECTED, { code: 'tunnel-to-wrong-port' })
       : next()
 }
 

@@ -5,6 +5,7 @@ import { promisify } from 'node:util'
 import { gzip } from 'node:zlib'
 import type { Express, Request, Response } from 'express'
 import { looksLikeCode } from '#shared/classroom/class-code.ts'
+import { STATUS_MISDIRECTED } from '#shared/wire/preflight.ts'
 import { PUBLIC_LINK_META } from '#shared/wire/public-link.ts'
 import { sendError } from '../errors.ts'
 import { listAssets, serveAssets } from './assets.ts'
@@ -14,6 +15,8 @@ import { securityHeaders } from './security-headers.ts'
 const STEPS_UP_MAX = 20
 /** Paths that only programs request. */
 const API_PATHS = /^\/(?:api|assets|matchmake|servers)(?:\/|$)/i
+/** Paths with another server's route, or with a prefix that is not this server's base path. */
+const MISROUTED_PATHS = /^\/servers\/|^(?!\/api\/)\/.+\/(?:api|matchmake|servers)\//
 const PAGE_PATHS =
   /^\/(?:(play|instructor|projector|course|lab|puzzles|solo|cards|sheet|grades|homework|preflight|privacy|styleguide|demo|demo-view)|(replay|report)(?:\/[^/]+)?)(?:\.html|\/)?$/i
 
@@ -77,6 +80,8 @@ export function pageRoutes(router: Express, { dist, build, basePath, listenerId 
   router.get('/:code', (request, response, next) =>
     looksLikeCode(request.params.code) && !API_PATHS.test(request.path) ? send('index', request, response) : next(),
   )
+  // Status 404 would tell a page that its class does not exist.
+  router.all(MISROUTED_PATHS, (_request, response) => sendError(response, STATUS_MISDIRECTED, { code: 'misrouted' }))
   // A mistyped address gets the 404 page; API, asset and non-GET requests get a JSON error.
   router.use((request, response) =>
     !['GET', 'HEAD'].includes(request.method) || API_PATHS.test(request.path)

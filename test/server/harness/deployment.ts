@@ -1,7 +1,7 @@
 // The programs of deploy/compose.yaml as local processes: Caddy with deploy/Caddyfile, three servers, PostgreSQL and
 // Redis. Each server reaches PostgreSQL and Redis through relays of its own, so that a test can partition it from one.
 
-import { spawn } from 'node:child_process'
+import { execFileSync, spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
@@ -39,6 +39,8 @@ export interface DeploymentOptions {
   hasPooler?: boolean
   /** Further environment variables of the servers. */
   settings?: NodeJS.ProcessEnv
+  /** Changes the text of the Caddyfile. */
+  editProxy?: (caddyfile: string) => string
 }
 
 const untilReadyAt = (what: string, url: string): Promise<void> =>
@@ -61,7 +63,12 @@ export class Deployment {
   #redisPort = 0
 
   /** Starts all programs. The caller must call `remove`, also after a failure. */
-  async start({ basePath = '', hasPooler = false, settings = {} }: DeploymentOptions = {}): Promise<void> {
+  async start({
+    basePath = '',
+    hasPooler = false,
+    settings = {},
+    editProxy = String,
+  }: DeploymentOptions = {}): Promise<void> {
     this.#redisPort = await freePort()
     await Promise.all([this.database.start(), this.startRedis()])
     if (hasPooler) await (this.pooler = new PgBouncer(this.database)).start()
@@ -71,7 +78,7 @@ export class Deployment {
     // The copy differs only in that it listens on the loopback interface alone.
     const caddyfile = join(this.#folder, 'Caddyfile')
     const original = readFileSync(join(REPO_ROOT, 'deploy', 'Caddyfile'), 'utf8')
-    writeFileSync(caddyfile, original.replace('admin off', 'admin off\n\tdefault_bind 127.0.0.1'))
+    writeFileSync(caddyfile, editProxy(original).replace('admin off', 'admin off\n\tdefault_bind 127.0.0.1'))
     this.#caddy = spawn('caddy', ['run', '--config', caddyfile], {
       env: {
         PATH: process.env['PATH'],
@@ -122,6 +129,16 @@ export class Deployment {
     let output = ''
     redis.stdout.on('data', (part: Buffer) => (output += String(part)))
     await until('Redis', () => output.includes('Ready to accept connections'))
+  }
+
+  /** The address of Redis without a relay. */
+  get redisUrl(): string {
+    return `redis://127.0.0.1:${this.#redisPort}`
+  }
+
+  /** Runs a command, whose words are separated by spaces. */
+  runInRedis(command: string): void {
+    execFileSync('redis-cli', ['-e', '-u', this.redisUrl, ...command.split(' ')])
   }
 
   async killRedis(): Promise<void> {

@@ -112,6 +112,18 @@ describe('invalid HTTP requests', () => {
       403,
       { reason: { code: 'cross-origin' } },
     ],
+    [
+      "another server's route",
+      () => rawRequest('GET', '/servers/two/api/classes/ZZZZZZ'),
+      421,
+      { reason: { code: 'misrouted' } },
+    ],
+    [
+      'an unknown base path',
+      () => post('/other/matchmake/joinById/ZZZZZZ', {}),
+      421,
+      { reason: { code: 'misrouted' } },
+    ],
     ['an unknown code', () => rawRequest('GET', '/api/classes/ZZZZZZ'), 404, { reason: { code: 'class-not-found' } }],
     [
       'a code that cannot be one',

@@ -1,10 +1,10 @@
 import { matchMaker } from '@colyseus/core'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
-import { CLASS_RESTORING, ClassRegistry } from '#server/ownership/class-registry.ts'
+import { ClassRegistry } from '#server/ownership/class-registry.ts'
 import type { RegistryOptions } from '#server/ownership/class-registry.ts'
 import { eraseClass, erasePersonalData } from '#server/ownership/erase.ts'
 import type { ClassRoomOptions } from '#server/ownership/restore.ts'
-import type { Health, ServerCluster } from '#server/ownership/server-cluster.ts'
+import type { ServerCluster } from '#server/ownership/server-cluster.ts'
 import { storeErrors } from '#server/store/errors.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { firstMission } from '#shared/missions/index.ts'
@@ -39,17 +39,11 @@ async function setUp(options: Partial<RegistryOptions> = {}) {
   return { store, classes, load }
 }
 
-const clusterWith = (health: Health, address: string | null = null) =>
-  partial<ServerCluster>({
-    publicAddress: '/servers/this',
-    checkHealth: async () => health,
-    findAddress: async () => address,
-  })
+const clusterWith = (route: string | null) => partial<ServerCluster>({ findRoute: async () => route })
 
 describe('a stored class', () => {
   test.each([
     ['another server has claimed it since', { expectedEpoch: 0 }, true],
-    ['it was meant for another process', { processId: 'other' }, true],
     ['this server is locked out of the store', {}, false],
   ])('is not claimed if %s', async (_title, fields, mayClaim) => {
     const { store, load } = await setUp({ mayClaim: () => mayClaim })
@@ -75,7 +69,7 @@ describe('a stored class', () => {
   })
 
   test('is released after a store error, and can then be loaded', async () => {
-    const { store, load } = await setUp({ cluster: clusterWith('dead') })
+    const { store, load } = await setUp({ cluster: clusterWith(null) })
     holdNext(store, 'readClass').release(OVERLOADED)
     expect([await load(), (await store.findOwner('C'))?.processId]).toEqual(['class-restoring', null])
     expect(await load({ ...STORED, expectedEpoch: 2 })).toBeNull()
@@ -96,7 +90,7 @@ describe('a stored class', () => {
   })
 
   test('is released only after its last write', async () => {
-    const { store, classes } = await setUp({ cluster: clusterWith('dead') })
+    const { store, classes } = await setUp({ cluster: clusterWith(null) })
     const session = await classes.load(STORED)
     const write = holdNext(store, 'updateBody')
     void session.recordStore.touch()
@@ -139,18 +133,17 @@ describe('a new class', () => {
 
 describe("a request for another server's class", () => {
   test('is redirected to that server if it is alive', async () => {
-    const { classes } = await setUp({ cluster: clusterWith('alive', '/servers/other') })
+    const { classes } = await setUp({ cluster: clusterWith('/servers/other') })
     await expect(classes.wake('C', 'school')).rejects.toMatchObject({ publicAddress: '/servers/other' })
   })
 
-  test.each([
-    ["that server's health is unknown", clusterWith('unknown', '/servers/other')],
-    ['the redirect would come back here', clusterWith('alive', '/servers/this')],
-  ])('has to wait if %s', async (_title, cluster) => {
+  test("fails without a claim if that server's health is unknown", async () => {
+    const cluster = partial<ServerCluster>({ findRoute: () => Promise.reject(OVERLOADED) })
     const { store, classes } = await setUp({ cluster })
     const findOwner = vi.spyOn(store, 'findOwner')
-    const refusals = await Promise.all([classes.wake('C', 'school'), classes.wake('C', 'home')])
-    expect([refusals, findOwner.mock.calls.length]).toEqual([[CLASS_RESTORING, CLASS_RESTORING], 1])
+    const results = await Promise.allSettled([classes.wake('C', 'school'), classes.wake('C', 'home')])
+    const failure = { status: 'rejected', reason: OVERLOADED }
+    expect([results, findOwner.mock.calls.length]).toEqual([[failure, failure], 1])
   })
 })
 

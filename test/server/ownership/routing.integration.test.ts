@@ -4,7 +4,7 @@ import { WebSocket } from 'ws'
 import { deriveKeys, newCode } from '#server/infra/secrets.ts'
 import { SHARES_MAX } from '#shared/wire/share.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
-import { joinAt, openClassAt, retryUntilAdmitted } from '../harness/classroom.ts'
+import { joinAt, openClassAt, retryUntilAdmitted, until } from '../harness/classroom.ts'
 import { isDeploymentMissing, startDeployment } from '../harness/deployment.ts'
 import type { Deployment } from '../harness/deployment.ts'
 import { createShareLink, playedClass } from '../harness/played-class.ts'
@@ -51,8 +51,17 @@ describe.skipIf(isDeploymentMissing())('requests to a cluster under a base path'
     ] as const)
       expect(await send(other.url + path, '198.51.100.9', { method, headers, ...(body && { body }) })).toEqual({
         status: 307,
-        location: `/cs/servers/${owner.name}${path}`,
+        location: `/cs/servers/${owner.name}${path}${path.includes('?') ? '&' : '?'}server=${owner.name}`,
       })
+  })
+
+  test('are not redirected again if a proxy has stripped the route and chosen the wrong server', async () => {
+    const { code, owner, other } = await openClass()
+    const url = `${other.url}/api/classes/${code}`
+    const { location } = await send(url, '198.51.100.9')
+    const stripped = new URL(location!.replace(`/servers/${owner.name}`, ''), url)
+    expect((await send(stripped.href, '198.51.100.9')).status).toBe(421)
+    await until('the warning', () => other.process.err().includes('Received a request for another server.'))
   })
 
   test('keep their key through a redirect', async () => {
@@ -105,16 +114,24 @@ describe.skipIf(isDeploymentMissing())('requests to a cluster under a base path'
     expect(results.filter(({ status }) => status === 201)).toHaveLength(SHARES_MAX)
   })
 
-  test('without Redis, join at the owner, get 503 elsewhere, and can still open a class', async () => {
+  test('without Redis, join through any server, and can still open a class', async () => {
     const { code, owner, other } = await openClass()
     const joinThrough = ({ name }: { name: string }, classCode = code) =>
       joinAt(`${deployment.url}/servers/${name}`, classCode, { role: 'student', name: 'Ana' })
     await deployment.killRedis()
     await (await joinThrough(owner)).leave()
-    await expect(joinThrough(other)).rejects.toMatchObject({ code: 503 })
+    await (await joinThrough(other)).leave()
     await (await joinThrough(other, (await openClassAt(other.url)).code)).leave()
     await deployment.startRedis()
     await (await retryUntilAdmitted('a student', () => joinThrough(other))).leave()
     expect(await deployment.epochOf(code)).toBe(1)
+  })
+
+  test('without Redis, move a class whose owner has crashed', async () => {
+    const { code, owner, other } = await openClass()
+    await deployment.killRedis()
+    await owner.process.kill()
+    await expect.poll(async () => (await deployment.ownerOf(code, other)).name).toBe(other.name)
+    expect(await deployment.epochOf(code)).toBe(2)
   })
 })

@@ -2,7 +2,7 @@ import { matchMaker } from '@colyseus/core'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
 import type { ClassRegistry } from '#server/ownership/class-registry.ts'
-import type { Health, ServerCluster } from '#server/ownership/server-cluster.ts'
+import type { ServerCluster } from '#server/ownership/server-cluster.ts'
 import { startSweeping } from '#server/ownership/sweep.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
@@ -11,6 +11,7 @@ import { closeLater } from '../../cleanup.ts'
 import { partial } from '../../partial.ts'
 import type { DeepPartial } from '../../partial.ts'
 import { holdNext } from '../store/hold.ts'
+import { OVERLOADED } from '../class/small-class.ts'
 import { memoryStore } from '../store/memory.ts'
 import { aClass, aShare } from '../store/samples.ts'
 import { aPiece } from '../store/work-contract.ts'
@@ -27,7 +28,11 @@ async function setUp(fields: DeepPartial<ClassRecord> = {}, usedHour = 1) {
   await store.createClass(aClass('C', HOUR_MS), 'other')
   await store.updateBody('C', 1, record, usedHour * HOUR_MS)
   /** Sweeps once at the confirmed `hour`, with a clock that is a day ahead, and returns whether the class is open. */
-  async function isOpenAt(hour: number, classes: DeepPartial<ClassRegistry> = {}, health?: Health) {
+  async function isOpenAt(
+    hour: number,
+    classes: DeepPartial<ClassRegistry> = {},
+    findRoute?: ServerCluster['findRoute'],
+  ) {
     const wallClock = { async check() {}, doubt: null, sureMs: hour * HOUR_MS, nowMs: () => (hour + 24) * HOUR_MS }
     const registry = partial<ClassRegistry>({
       retentionDays: 30,
@@ -37,7 +42,7 @@ async function setUp(fields: DeepPartial<ClassRecord> = {}, usedHour = 1) {
       ...classes,
       wallClock: { ...wallClock, ...classes.wallClock },
     })
-    const cluster = health === undefined ? null : partial<ServerCluster>({ checkHealth: async () => health })
+    const cluster = findRoute === undefined ? null : partial<ServerCluster>({ findRoute })
     await new Promise<void>(resolve => closeLater(startSweeping(registry, store, cluster, resolve)))
     return (await store.readClass('C'))?.open
   }
@@ -72,12 +77,12 @@ describe('the sweep', () => {
     expect(await store.listShares('R')).toHaveLength(1)
   })
 
-  test.each([
-    ['alive', true],
-    ['unknown', true],
-    ['dead', false],
-  ] as const)('leaves the class of another server that is %s open: %s', async (health, isOpen) =>
-    expect(await (await setUp()).isOpenAt(100, {}, health)).toBe(isOpen),
+  test.each<[string, boolean, ServerCluster['findRoute']]>([
+    ['alive', true, async () => '/servers/other'],
+    ['unknown', true, () => Promise.reject(OVERLOADED)],
+    ['dead', false, async () => null],
+  ])('leaves the class of another server that is %s open: %s', async (_health, isOpen, findRoute) =>
+    expect(await (await setUp()).isOpenAt(100, {}, findRoute)).toBe(isOpen),
   )
 
   test('does not close a class that could not be restored', async () =>

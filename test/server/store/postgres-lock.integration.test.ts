@@ -6,7 +6,6 @@ import { logger } from '#server/infra/logger.ts'
 import { connectPostgres, IDLE_TRANSACTION_TIMEOUT_MS } from '#server/store/postgres-client.ts'
 import type { PostgresClient } from '#server/store/postgres-client.ts'
 import { DatabaseLock, tryLock } from '#server/store/postgres-lock.ts'
-import type { LockMode } from '#server/store/postgres-lock.ts'
 import { closeLater } from '../../cleanup.ts'
 import { isMissing } from '../../needs.ts'
 import { startDatabase } from './database.ts'
@@ -28,8 +27,8 @@ describe.skipIf(isMissing('postgres'))('DatabaseLock', () => {
     return url
   }
 
-  async function acquire(url: string, mode: LockMode): Promise<DatabaseLock> {
-    const lock = await DatabaseLock.acquire(url, mode)
+  async function acquire(url: string, serverName?: string): Promise<DatabaseLock> {
+    const lock = await DatabaseLock.acquire(url, serverName)
     closeLater(() => lock.release())
     return lock
   }
@@ -52,19 +51,39 @@ describe.skipIf(isMissing('postgres'))('DatabaseLock', () => {
 
   test('admits the other servers of a cluster, but no server that must be the only one', async () => {
     const url = await createSchema()
-    await acquire(url, 'shared')
+    await acquire(url, 'one')
     const rival = await beginRival(url)
     expect([await tryLock(rival, 'exclusive'), await tryLock(rival, 'shared')]).toEqual([false, true])
   })
 
   test('does not conflict with the lock of another schema', async () => {
-    await acquire(await createSchema(), 'exclusive')
+    await acquire(await createSchema())
     expect(await tryLock(await beginRival(await createSchema()), 'exclusive')).toBe(true)
+  })
+
+  test('keeps out a second server with the same name', async () => {
+    const url = await createSchema()
+    await acquire(url, 'one')
+    await acquire(url, 'two')
+    await expect(acquire(url, 'one')).rejects.toThrow(/has the SERVER_NAME "one"\. Stop it, or/)
+  })
+
+  test('lists the current labels of its database, and not those of a copy with the same ids', async () => {
+    const urlOf = (name: string): string => database.url().replace('/postgres?', `/${name}?`)
+    await database.query('CREATE DATABASE original')
+    await database.query('CREATE TABLE netsplit_schema ()', urlOf('original'))
+    await database.query('CREATE DATABASE copy TEMPLATE original')
+    const one = await acquire(urlOf('original'), 'one')
+    await acquire(urlOf('copy'), 'one')
+    await one.setLabel('a')
+    expect(await one.readLabels()).toEqual(['a'])
+    await (await acquire(urlOf('original'), 'two')).setLabel('b')
+    expect((await one.readLabels()).toSorted()).toEqual(['a', 'b'])
   })
 
   test('holds neither a snapshot nor a transaction id, which would delay vacuuming', async () => {
     const url = await createSchema()
-    await acquire(url, 'exclusive')
+    await acquire(url)
     await expect
       .poll(() => selectHolders(url, 'query, backend_xmin, backend_xid'), { interval: 200 })
       .toEqual([{ query: 'SELECT 1', backend_xmin: null, backend_xid: null }])
@@ -72,7 +91,7 @@ describe.skipIf(isMissing('postgres'))('DatabaseLock', () => {
 
   test('stays in one session for longer than a transaction may be idle', async () => {
     const url = await createSchema()
-    await acquire(url, 'exclusive')
+    await acquire(url)
     const holders = await selectHolders(url, 'pid')
     await sleep(IDLE_TRANSACTION_TIMEOUT_MS + TWO_RETRIES_MS)
     expect(await selectHolders(url, 'pid')).toEqual(holders)
@@ -84,12 +103,12 @@ describe.skipIf(isMissing('postgres'))('DatabaseLock', () => {
     const rival = await beginRival(url)
     await rival.query(`SET LOCAL idle_in_transaction_session_timeout = ${IDLE_TRANSACTION_TIMEOUT_MS}`)
     await tryLock(rival, 'exclusive')
-    expect((await acquire(url, 'exclusive')).isHeld).toBe(true)
+    expect((await acquire(url)).isHeld).toBe(true)
   })
 
   test('is not regained after its release', async () => {
     const url = await createSchema()
-    const lock = await acquire(url, 'exclusive')
+    const lock = await acquire(url)
     await lock.release()
     await sleep(TWO_RETRIES_MS)
     expect(lock.isHeld).toBe(false)
@@ -100,7 +119,7 @@ describe.skipIf(isMissing('postgres'))('DatabaseLock', () => {
     const logged = vi.spyOn(logger, 'error')
     onTestFinished(() => logged.mockRestore())
     const url = await createSchema()
-    const lock = await acquire(url, 'exclusive')
+    const lock = await acquire(url)
     const rival = await beginRival(url)
     // The rival queues for the lock, so it has it as soon as the holder's session ends.
     const taken = rival.query(`SELECT pg_advisory_xact_lock(classid::int, objid::int) FROM pg_locks

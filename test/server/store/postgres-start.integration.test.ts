@@ -124,7 +124,7 @@ describe.skipIf(isMissing('postgres'))('the checks of a PostgreSQL database at s
     await server.query(`CREATE ROLE few LOGIN PASSWORD 'x' CONNECTION LIMIT 2 IN ROLE ${USER}`)
     const url = withLogin(await server.emptyUrl(), 'few:x')
     const store = await openPostgresStore({ url })
-    await expect(DatabaseLock.acquire(url, 'exclusive')).rejects.toThrow(/needs three connections/)
+    await expect(DatabaseLock.acquire(url)).rejects.toThrow(/needs three connections/)
     await store.close()
   })
 
