@@ -1,5 +1,13 @@
+import type { ErrorBody } from '#shared/wire/errors.ts'
 import { BUILD_HEADER, RECEIVED_HOST_HEADER } from '#shared/wire/headers.ts'
 import { texts } from '#text/common'
+
+/** Returns a response's JSON, or null, and leaves the response unread. `T` is what the server would send. */
+export const readBody = <T = ErrorBody>(response: Response): Promise<Partial<T> | null> =>
+  response
+    .clone()
+    .json()
+    .catch(() => null)
 
 /**
  * Tests whether a response appears to come from our server, as opposed to a gateway or login proxy, which also send
@@ -8,10 +16,7 @@ import { texts } from '#text/common'
 async function looksLikeServerResponse(response: Response): Promise<boolean> {
   if (response.headers.get('content-type')?.includes('json') !== true) return false
   if (response.ok || response.status >= 500) return true
-  const body = (await response
-    .clone()
-    .json()
-    .catch(() => null)) as { code?: unknown; error?: unknown } | null
+  const body = await readBody(response)
   return body?.code === response.status && typeof body.error === 'string'
 }
 
@@ -23,6 +28,7 @@ export async function detectProxyError(response: Response): Promise<string | nul
   const { status, headers } = response
   const receivedHost = headers.get(RECEIVED_HOST_HEADER)
   if (receivedHost !== null) return texts.proxy.changesInstructor({ own: location.host, receivedHost })
+  if (!response.ok && (await readBody(response))?.reason?.code === 'misrouted') return texts.proxy.misrouted
   // Some proxies drop unknown headers.
   const isFromServer = headers.has(BUILD_HEADER) || status === 204 || (await looksLikeServerResponse(response))
   return isFromServer ? null : status >= 500 ? texts.proxy.noServer({ status }) : texts.proxy.inItsPlace({ status })

@@ -3,9 +3,10 @@ import type { Lobby } from '#shared/wire/lobby.ts'
 import type { JoinOptions, MessagesToClient, MessagesToServer } from '#shared/wire/messages.ts'
 import type { ErrorBody, ServerReason } from '#shared/wire/errors.ts'
 import { decodeReason } from '#shared/wire/errors.ts'
+import { PREFLIGHT_PATH } from '#shared/wire/preflight.ts'
 import { texts } from '#text/common'
 import { basePath } from '../page/paths.ts'
-import { detectProxyError } from '../api/proxy-error.ts'
+import { detectProxyError, readBody } from '../api/proxy-error.ts'
 import { reloadIfOutdated } from '../page/auto-reload.ts'
 import { describeReason } from '../server-errors.ts'
 
@@ -87,6 +88,16 @@ const SOCKET_STALL_MS = 3_000
 /** Returns the Colyseus endpoint: the page's own origin, behind Vite's proxy in development. */
 export const getColyseusEndpoint = (): string => location.origin + (import.meta.env.DEV ? '/colyseus' : basePath)
 
+/** Returns whether a test WebSocket opens below `base`, which is a URL or a path on this origin. */
+export function opensWebSocket(base: string): Promise<boolean> {
+  const socket = new WebSocket(new URL(base + PREFLIGHT_PATH, location.href).href.replace(/^http/, 'ws'))
+  return new Promise<boolean>(resolve => {
+    socket.onopen = () => resolve(true)
+    socket.onclose = () => resolve(false)
+    setTimeout(resolve, TIMEOUT_MS, false)
+  }).finally(() => socket.close())
+}
+
 /**
  * Creates a function that joins a class's room at the URL that its argument returns. That function loads the Colyseus
  * SDK on first use, and throws a `DialError` or a `ProxyError`.
@@ -96,6 +107,8 @@ export const createDialer =
   async (code, options, events, signal) => {
     const { Client } = await import('@colyseus/sdk')
     let hasSocketStarted = false
+    /** In a cluster, the name of the server that has the class. */
+    let server: string | undefined
     let proxyError: ProxyError | null = null
     let httpReason: ServerReason | undefined
     let closeSocket = (): void => {}
@@ -132,14 +145,10 @@ export const createDialer =
         // Remember the error, because the SDK passes on only its message.
         if (proxyErrorText !== null) throw (proxyError = new ProxyError(proxyErrorText))
         if (reloadIfOutdated(response)) throw new Error(texts.link.noAnswer)
+        const body = await readBody<ErrorBody & { publicAddress: string }>(response)
         // Keep the structured reason, which can be localised. The SDK would pass on only the English sentence.
-        if (!response.ok)
-          httpReason = (
-            (await response
-              .clone()
-              .json()
-              .catch(() => null)) as ErrorBody | null
-          )?.reason
+        httpReason = body?.reason
+        server = body?.publicAddress?.split('/').at(-1)
         return response
       },
     })
@@ -155,16 +164,17 @@ export const createDialer =
           () => undefined,
         )
         closeSocket()
+        clearTimeout(stallTimer)
         if (proxyError !== null) throw proxyError
         if (error instanceof DialError) throw error
         const code = error instanceof Error && 'code' in error && typeof error.code === 'number' ? error.code : null
         const message = error instanceof Error ? error.message : texts.link.refused
         const reason = httpReason ?? decodeReason(message)
-        throw new DialError(
-          reason === null ? message : await describeReason(reason),
-          code,
-          hasSocketStarted && code === null,
-        )
+        const didSocketFail = hasSocketStarted && code === null
+        // The network is not to blame if a WebSocket opens outside that server's route.
+        if (didSocketFail && server !== undefined && (await opensWebSocket(getColyseusEndpoint())))
+          throw new ProxyError(texts.proxy.noWebSocket({ server }))
+        throw new DialError(reason === null ? message : await describeReason(reason), code, didSocketFail)
       })
       .finally(() => {
         clearTimeout(stallTimer)

@@ -4,6 +4,7 @@
 import { texts } from '#text/preflight'
 import { formatSeconds } from '#shared/i18n/format.ts'
 import { texts as boot } from '#text/boot'
+import { basePath } from '../../link/page/paths.ts'
 import { BROWSER_VERSIONS_MIN } from '../../boot/browser-versions.ts'
 
 /**
@@ -44,7 +45,16 @@ export interface JoinMeasurement {
   readonly isStorageBlocked: boolean
 }
 
+/**
+ * The result of trying one server's route. `silent`: no server answers. `misrouted`: another one does. `shut`: HTTP
+ * works, but the WebSocket does not open. `problem`: both work, but the server has logged a problem with its cluster.
+ */
+export type RouteState = 'waiting' | 'good' | 'silent' | 'misrouted' | 'shut' | 'problem'
+export type RoutesMeasurement = readonly { readonly name: string; readonly state: RouteState }[]
+
 export interface Measurements {
+  /** Absent or null unless the server belongs to a cluster. */
+  readonly routes?: RoutesMeasurement | null
   readonly join: JoinMeasurement
   readonly line: ConnectionMeasurement
   readonly picture: RenderingMeasurement
@@ -174,6 +184,26 @@ function assessJoin(
   return state === 'joining' ? finding('untested', t.late) : finding('bad', t.unreachable, t.unreachedAdvice, errorText)
 }
 
+const hasOpened = ({ state }: RoutesMeasurement[number]): boolean => state === 'good' || state === 'problem'
+
+/** Assesses the servers' routes. If no WebSocket opens anywhere, the finding on the connection has the reason. */
+function assessRoutes(routes: RoutesMeasurement, connection: ConnectionMeasurement): Finding {
+  const t = texts.routes
+  const carriesWebSockets = connection.roundTripsMs.length > 0 || routes.some(hasOpened)
+  const failures = routes.flatMap(({ name, state }) =>
+    state === 'waiting' || state === 'good' || (state === 'shut' && !carriesWebSockets)
+      ? []
+      : { state, sentence: t[state]({ name, route: `${basePath}/servers/${name}/` }) },
+  )
+  if (failures.length > 0) {
+    const verdict = failures.every(({ state }) => state === 'problem') ? 'fair' : 'bad'
+    return finding(verdict, failures.map(({ sentence }) => sentence).join(' '), t.forward)
+  }
+  if (routes.some(({ state }) => state === 'waiting')) return finding('measuring', t.waiting)
+  if (!routes.some(hasOpened)) return finding('untested', texts.join.noConnection)
+  return finding('good', t.good({ names: routes.map(({ name }) => name) }))
+}
+
 export function assessRendering({ renderer, framesPerSecond, failed }: RenderingMeasurement, done: boolean): Finding {
   const t = texts.picture
   if (failed) return finding('bad', t.failed, t.failedAdvice)
@@ -208,15 +238,23 @@ export function assessClock(
 
 export type Findings = { readonly [Part in keyof Measurements]: Finding }
 
+/** Returns each part of the test with its finding, in the order in which they are shown. */
+export const listFindings = (findings: Findings) => Object.entries(findings) as [keyof Findings, Finding][]
+
 export function assessMeasurements(measurements: Measurements, serverAddress: string, done: boolean): Findings {
-  // A proxy that breaks the join also blocks the WebSocket, so do not blame the network.
+  const { routes = null } = measurements
+  const isShut = measurements.line.state === 'shut'
+  // Do not blame the network if a proxy breaks the join too, or if another WebSocket opens.
   const line =
-    measurements.join.state === 'proxy' && measurements.line.state === 'shut'
+    isShut && measurements.join.state === 'proxy'
       ? finding('untested', texts.join.proxy)
-      : assessConnection(measurements.line, serverAddress, done)
+      : isShut && routes?.some(hasOpened) === true
+        ? finding('untested', texts.routes.onlyRoutes, texts.routes.forward)
+        : assessConnection(measurements.line, serverAddress, done)
   return {
     line,
     join: assessJoin(measurements.join, line, done),
+    ...(routes !== null && { routes: assessRoutes(routes, measurements.line) }),
     picture: assessRendering(measurements.picture, done),
     clock: assessClock(measurements.clock, done),
   }
@@ -248,13 +286,10 @@ export function formatPreflightReport(
     `${texts.reportTitle}: ${serverAddress}, ${date.toISOString().slice(0, 16).replace('T', ' ')} UTC`,
     ...(overall === null ? [] : [texts.overall[overall]]),
     '',
-    ...(Object.keys(findings) as (keyof Findings)[]).flatMap(part => {
-      const { verdict, summary, details, advice } = findings[part]
-      return [
-        `${texts.parts[part]}: ${texts.verdicts[verdict]}. ${summary}${details === null ? '' : ` (${details})`}`,
-        ...(advice === null ? [] : [`  ${advice}`]),
-      ]
-    }),
+    ...listFindings(findings).flatMap(([part, { verdict, summary, details, advice }]) => [
+      `${texts.parts[part]}: ${texts.verdicts[verdict]}. ${summary}${details === null ? '' : ` (${details})`}`,
+      ...(advice === null ? [] : [`  ${advice}`]),
+    ]),
     '',
     `${texts.browser}: ${userAgent}`,
   ].join('\n')

@@ -9,12 +9,14 @@ import {
   assessMeasurements,
   formatPreflightReport,
   INITIAL_MEASUREMENTS,
+  listFindings,
   overallVerdict,
   remainingWatchMs,
 } from './findings.ts'
 import type { Finding, JoinMeasurement, Measurements } from './findings.ts'
 import { texts } from '#text/preflight'
 import { probeClock, probeRendering } from './device-probes.ts'
+import { probeRoutes } from './route-probe.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { texts as common } from '#text/common'
@@ -122,6 +124,7 @@ function PreflightRun({ durationMs, onRestart }: { durationMs: number; onRestart
     if (stage.current === null) return
     const line = probeConnection()
     const join = probeJoin()
+    const routes = probeRoutes()
     const clock = probeClock()
     const picture = probeRendering(stage.current)
     const startMs = performance.now()
@@ -129,6 +132,7 @@ function PreflightRun({ durationMs, onRestart }: { durationMs: number; onRestart
       clearInterval(timer)
       line.stop()
       join.stop()
+      routes.stop()
       clock.stop()
       picture.stop()
     }
@@ -136,6 +140,7 @@ function PreflightRun({ durationMs, onRestart }: { durationMs: number; onRestart
       const latest = {
         line: line.measurement(),
         join: join.measurement(),
+        routes: routes.measurement(),
         clock: clock.measurement(),
         picture: picture.measurement(),
       }
@@ -143,6 +148,7 @@ function PreflightRun({ durationMs, onRestart }: { durationMs: number; onRestart
       const nextRemainingMs = Math.max(
         0,
         remainingWatchMs(latest.line),
+        latest.routes?.some(({ state }) => state === 'waiting') === true ? POLL_INTERVAL_MS : 0,
         startMs + (isOpen ? durationMs : Math.min(durationMs, DURATION_MS_MIN)) - performance.now(),
       )
       setMeasurements(latest)
@@ -181,10 +187,9 @@ function PreflightRun({ durationMs, onRestart }: { durationMs: number; onRestart
         )}
       </div>
       <ul class="preflight-parts">
-        <FindingItem title={texts.parts.line} finding={findings.line} />
-        <FindingItem title={texts.parts.join} finding={findings.join} />
-        <FindingItem title={texts.parts.picture} finding={findings.picture} />
-        <FindingItem title={texts.parts.clock} finding={findings.clock} />
+        {listFindings(findings).map(([part, finding]) => (
+          <FindingItem key={part} title={texts.parts[part]} finding={finding} />
+        ))}
       </ul>
       {done ? (
         <CopyableText

@@ -15,6 +15,7 @@ import type {
   JoinMeasurement,
   ConnectionMeasurement,
   RenderingMeasurement,
+  RouteState,
 } from '#client/pages/preflight/findings.ts'
 import { decodeProbeNumber, encodeProbe } from '#shared/wire/preflight.ts'
 
@@ -186,4 +187,30 @@ test.each([
   )
   expect(overallVerdict(findings)).toBe(verdict)
   expect(formatPreflightReport(findings, 'school.example', '', new Date(0))).toContain(expectedText)
+})
+
+describe('the routes of a cluster', () => {
+  const assess = (line: ConnectionMeasurement, ...states: RouteState[]) => {
+    const routes = states.map((state, index) => ({ name: `s${index}`, state }))
+    return assessMeasurements({ ...INITIAL_MEASUREMENTS, line, routes }, 'h', true)
+  }
+  const open: ConnectionMeasurement = { ...INITIAL_MEASUREMENTS.line, state: 'open', roundTripsMs: [5] }
+  const shut: ConnectionMeasurement = { ...INITIAL_MEASUREMENTS.line, state: 'shut' }
+
+  test.each([
+    ['good', 'good', /every running server: s0 and s1/],
+    ['waiting', 'measuring', /being tried/],
+    ['silent', 'bad', /“s1” runs, but does not answer at \/servers\/s1\//],
+    ['problem', 'fair', /“s1” has a problem/],
+  ] as const)('of which one is %s are %s', (state, verdict, summary) => {
+    expect(assess(open, 'good', state).routes).toMatchObject({ verdict, summary: expect.stringMatching(summary) })
+  })
+
+  test('are not blamed if no WebSocket opens at all', () => {
+    expect(assess(shut, 'shut', 'shut')).toMatchObject({ line: { verdict: 'bad' }, routes: { verdict: 'untested' } })
+  })
+
+  test('show that the network is not to blame if only their WebSockets open', () => {
+    expect(assess(shut, 'good', 'good').line.summary).toContain('only below /servers/')
+  })
 })

@@ -1,8 +1,9 @@
-import { describe, test } from 'vitest'
+import type { Browser, Page } from 'playwright-core'
+import { beforeAll, describe, test } from 'vitest'
 import { closeLater } from '../../cleanup.ts'
 import { isMissing } from '../../needs.ts'
-import { expectOk, joinAt, retryUntilAdmitted, startRound, until } from '../../server/harness/classroom.ts'
-import { Deployment, isDeploymentMissing } from '../../server/harness/deployment.ts'
+import { expectOk, joinAt, openClassAt, retryUntilAdmitted, startRound, until } from '../../server/harness/classroom.ts'
+import { Deployment, isDeploymentMissing, startDeployment } from '../../server/harness/deployment.ts'
 import { launch } from '../browser.ts'
 import { createClassWithHomework, endAndWrite, press } from '../homework/steps.ts'
 import { newContext } from '../page-pool.ts'
@@ -53,5 +54,48 @@ describe.skipIf(isMissing('chromium') || isDeploymentMissing())('browsers behind
     await ana.getByText('Handed in:').waitFor()
     await instructor.goto(url + tab)
     await instructor.getByText('Online,').waitFor()
+  })
+})
+
+describe.skipIf(isMissing('chromium') || isDeploymentMissing())('browsers behind a proxy with wrong routes', () => {
+  let deployment: Deployment
+  let browser: Browser
+  beforeAll(async () => {
+    // The route of server two drops WebSockets, and that of server three leads to server one.
+    const editProxy = (caddyfile: string): string =>
+      caddyfile
+        .replace(/servers\/two\/.*/, '$& {\nheader_up -Upgrade\n}')
+        .replace(/(servers\/three\/\*) .*/, '$1 {$$SERVER_ONE}')
+        .replace('round_robin', 'first')
+    deployment = await startDeployment({ editProxy })
+    browser = await launch()
+    closeLater(() => browser.close())
+  })
+
+  async function visit(path: string): Promise<Page> {
+    const context = await newContext(browser, { locale: 'en' })
+    closeLater(() => context.close())
+    const page = await context.newPage()
+    await page.goto(deployment.url + path)
+    return page
+  }
+
+  test.each([
+    ['two', 'Your network works, but the connection to server “two” does not open.'],
+    ['three', 'A proxy sends this class to the wrong server.'],
+  ])('tell the student and the instructor of a class on server %s the cause', async (name, sentence) => {
+    const { code, secret } = await retryUntilAdmitted(`a class on server ${name}`, async () => {
+      const opened = await openClassAt(deployment.url)
+      if ((await deployment.ownerOf(opened.code)).name !== name) throw new Error('It is on another server.')
+      return opened
+    })
+    for (const path of [`/play?code=${code}#name=Ana`, `/instructor#${code}.${secret}`])
+      await (await visit(path)).getByText(sentence).waitFor()
+  })
+
+  test('name both routes on /preflight', async () => {
+    const summary =
+      /^\/servers\/three\/ does not lead to server “three”.* through \/servers\/two\/, but WebSockets do not/
+    await (await visit('/preflight')).getByText(summary).waitFor()
   })
 })
