@@ -168,7 +168,7 @@ test.skipIf(isUnable)('40 students play a round through a tunnel that is cut twi
   const offlineCount = sum(it => it.offlineCount)
   expect(offlineCount).toBeGreaterThan(0)
   process.stdout.write(
-    `${sum(it => it.acknowledged.length)} actions were acknowledged and recorded, ${offlineCount} of them made ` +
+    `${sum(it => it.acknowledged.length)} actions were acknowledged and recorded. ${offlineCount} were made ` +
       `without a connection. Refused: ${reports.flatMap(it => it.refusals).join(' ')}\n`,
   )
 })
