@@ -17,9 +17,11 @@ RUN npm ci --omit=dev --ignore-scripts --no-fund --no-audit && npm cache clean -
 COPY --from=build /netsplit/dist dist
 COPY --from=build /netsplit/lib lib
 RUN ln -s /netsplit/lib/netsplit.js /usr/local/bin/netsplit && mkdir /data && chown node /data
+# Render's shell and file transfer need this directory.
+RUN install -d -m 700 -o node -g node /home/node/.ssh
 USER node
 VOLUME /data
 EXPOSE 2567
-HEALTHCHECK --interval=5s --timeout=3s --start-period=20s CMD ["node", "-e", "fetch('http://127.0.0.1:2567/readyz').then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))"]
+HEALTHCHECK --interval=5s --timeout=3s --start-period=20s CMD ["node", "-e", "fetch('http://127.0.0.1:' + (process.env.PORT ?? 2567) + '/readyz').then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))"]
 # The options are those of `npm start`. There is no shell in between, because SIGTERM has to reach the server.
 CMD ["node", "--max-semi-space-size=8", "--no-parallel-scavenge", "--initial-old-space-size=512", "--heap-growing-percent=300", "lib/netsplit.js", "serve"]

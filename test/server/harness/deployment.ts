@@ -43,11 +43,21 @@ export interface DeploymentOptions {
   editProxy?: (caddyfile: string) => string
 }
 
-const untilReadyAt = (what: string, url: string): Promise<void> =>
+export const untilReadyAt = (what: string, url: string): Promise<void> =>
   retryUntilAdmitted(what, async () => {
     const { ok, status } = await fetch(`${url}/readyz`)
     if (!ok) throw new Error(`not ready, with status ${status}`)
   })
+
+/** Starts Caddy with a Caddyfile of the repository, and with its own files in `folder`. The caller must kill it. */
+export function spawnCaddy(path: string, folder: string, settings: NodeJS.ProcessEnv, edit = (text: string) => text): ChildProcess {
+  // The copy differs only in that it listens on the loopback interface alone.
+  const caddyfile = join(folder, 'Caddyfile')
+  const original = readFileSync(join(REPO_ROOT, path), 'utf8')
+  writeFileSync(caddyfile, edit(original).replace('admin off', 'admin off\n\tdefault_bind 127.0.0.1'))
+  const env = { PATH: process.env['PATH'], HOME: folder, ...settings }
+  return spawn('caddy', ['run', '--config', caddyfile], { env, stdio: 'ignore' })
+}
 
 export class Deployment {
   readonly database = new DatabaseServer()
@@ -75,20 +85,8 @@ export class Deployment {
     this.servers.push(...(await Promise.all(SERVER_NAMES.map(name => this.#addServer(name, basePath, settings)))))
     const site = `http://127.0.0.1:${await freePort()}`
     const upstreams = this.servers.map(({ name, url }) => [`SERVER_${name.toUpperCase()}`, new URL(url).host] as const)
-    // The copy differs only in that it listens on the loopback interface alone.
-    const caddyfile = join(this.#folder, 'Caddyfile')
-    const original = readFileSync(join(REPO_ROOT, 'deploy', 'Caddyfile'), 'utf8')
-    writeFileSync(caddyfile, editProxy(original).replace('admin off', 'admin off\n\tdefault_bind 127.0.0.1'))
-    this.#caddy = spawn('caddy', ['run', '--config', caddyfile], {
-      env: {
-        PATH: process.env['PATH'],
-        HOME: this.#folder,
-        SITE: site,
-        BASE_PATH: basePath,
-        ...Object.fromEntries(upstreams),
-      },
-      stdio: 'ignore',
-    })
+    const proxySettings = { SITE: site, BASE_PATH: basePath, ...Object.fromEntries(upstreams) }
+    this.#caddy = spawnCaddy('deploy/Caddyfile', this.#folder, proxySettings, editProxy)
     this.url = site + basePath
     await untilReadyAt('Caddy', this.url)
   }
