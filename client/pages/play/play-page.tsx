@@ -38,13 +38,14 @@ function JoinRefused({ game }: { game: StudentSession }) {
     <FogPanel>
       <main class="play-refused">
         <Wordmark sizePx={40} />
-        <h1>{game.link.refusal.value}</h1>
+        <h1>{reason === 'storage' ? common.link.refused : game.link.refusal.value}</h1>
+        {reason === 'storage' && <p>{game.link.refusal.value}</p>}
         {reason === 'full' && <JoinAfterRound code={game.code} />}
         {reason === 'replaced' ? (
           <Button kind="primary" onClick={() => location.reload()}>
             {texts.playHere}
           </Button>
-        ) : reason === 'notAdmitted' || reason === 'linkClosed' ? (
+        ) : reason === 'notAdmitted' || reason === 'linkClosed' || reason === 'storage' ? (
           <Button kind="primary" onClick={() => location.reload()}>
             {texts.secondSeat.again}
           </Button>
