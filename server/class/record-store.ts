@@ -35,7 +35,8 @@ export function recordOf({ body }: ClassRow): ClassRecord | null {
 
 /**
  * Replaces the stored record `before` with `record`. Refuses if that withdraws homework that has a submission, or adds
- * a student, a round or homework at the limit on total storage. The store checks both in the same transaction. Rejects with `StoreError`.
+ * a student, a round or homework at the limit on total storage. The store checks both in the same transaction.
+ * Rejects with `StoreError`.
  */
 export async function writeRecord(
   { store, id, ownerEpoch }: OwnedClass,

@@ -1,5 +1,6 @@
 // The store itself refuses new classes, students, rounds and work at the limit on total storage. This module warns
-// before that happens, and ends the rounds that still grow beyond the limit, since the store refuses none of their inputs.
+// before that happens, and ends the rounds that still grow beyond the limit, since the store refuses none of their
+// inputs.
 
 import type { ServerReason } from '#shared/wire/errors.ts'
 import { WARNING_SHARE } from '../class/resources/disk-quota.ts'

@@ -50,7 +50,12 @@ export const untilReadyAt = (what: string, url: string): Promise<void> =>
   })
 
 /** Starts Caddy with a Caddyfile of the repository, and with its own files in `folder`. The caller must kill it. */
-export function spawnCaddy(path: string, folder: string, settings: NodeJS.ProcessEnv, edit = (text: string) => text): ChildProcess {
+export function spawnCaddy(
+  path: string,
+  folder: string,
+  settings: NodeJS.ProcessEnv,
+  edit = (text: string) => text,
+): ChildProcess {
   // The copy differs only in that it listens on the loopback interface alone.
   const caddyfile = join(folder, 'Caddyfile')
   const original = readFileSync(join(REPO_ROOT, path), 'utf8')
