@@ -26,6 +26,8 @@ type BatchKind = 'join' | 'return' | 'establish' | 'table' | 'vote' | 'attack'
 
 /** Time after which no further change is computed for the same write, so that a batch cannot block the event loop. */
 const BATCH_MS_MAX = 4
+/** With a large roster, a batch gets about as long as its write takes, or each change would need a write of its own. */
+const BATCH_MS_PER_STUDENT = 0.01
 
 /** Returns the class record in a stored row, or null if the class's personal data has been erased. */
 export function recordOf({ body }: ClassRow): ClassRecord | null {
@@ -172,7 +174,7 @@ export class RecordStore {
 
   /** Applies the first of the changes in one write, as many as the time allows, and returns how many those were. */
   async #applySome(changes: readonly QueuedChange[]): Promise<number> {
-    const endMs = performance.now() + BATCH_MS_MAX
+    const endMs = performance.now() + Math.max(BATCH_MS_MAX, BATCH_MS_PER_STUDENT * this.#record.students.length)
     const computed: { change: QueuedChange; outcome: ClassChange; hasEffect: boolean }[] = []
     let record = this.#record
     for (const change of changes) {

@@ -62,7 +62,7 @@ export async function restoreClass(
       return null
     }
     // The cast is safe because this program stored the body, which carries its own version.
-    const record = dropUnknownParameters(missions, upgradeResultSlides(row.body) as ClassRecord)
+    const record = { ...dropUnknownParameters(missions, upgradeResultSlides(row.body) as ClassRecord) }
     // An earlier version did not store the time of the last command.
     record.commandedAtMs ??=
       record.session?.sinceMs ?? (await store.readRetention(classId))?.usedAtMs ?? row.createdAtMs

@@ -13,7 +13,6 @@ import { sqlCalls } from './sql/all-calls.ts'
 import type { ClassRow, JsonValue, NewRecord, NewRecording, ShareLink, Store, StoredRecord } from './types.ts'
 
 const parse = (text: string): JsonValue => JSON.parse(text) as JsonValue
-const toRow = (row: ClassRowText): ClassRow => ({ ...row, body: parse(row.body), open: row.closedAtMs === null })
 const toRecord = (record: StoredRecordText): StoredRecord => ({ ...record, body: parse(record.body) })
 const toRecording = ({ startedAtMs, header, ...recording }: RecordingText): NewRecording => ({
   ...recording,
@@ -28,6 +27,27 @@ const toText = ({ round, cluster, author, clientSeq, body }: NewRecord): RecordT
   clientSeq,
   body: JSON.stringify(body),
 })
+
+/** Parsing a body this long takes about a millisecond. A full roster makes one ten times as long. */
+const CACHED_BODY_CHARS_MIN = 50_000
+const CACHED_BODIES_MAX = 16
+
+/**
+ * Returns a function that converts class rows. Every request with a key reads its class, so a large body is parsed
+ * again only if its text has changed. Readers therefore share the result, and must not modify it.
+ */
+function createRowParser(): (row: ClassRowText) => ClassRow {
+  const cache = new Map<string, { text: string; body: JsonValue }>()
+  return row => {
+    const cached = cache.get(row.classId)
+    const body = cached?.text === row.body ? cached.body : parse(row.body)
+    cache.delete(row.classId)
+    if (row.body.length >= CACHED_BODY_CHARS_MIN) cache.set(row.classId, { text: row.body, body })
+    const [oldest] = cache.size > CACHED_BODIES_MAX ? cache.keys() : []
+    if (oldest !== undefined) cache.delete(oldest)
+    return { ...row, body, open: row.closedAtMs === null }
+  }
+}
 
 /**
  * Builds a method for each call that forwards its arguments unchanged. The casts are safe because the type of
@@ -51,6 +71,7 @@ export function createStore(
   release: () => void = () => {},
 ): Store & { counts(): CommitCounts } {
   const groups = withFailureLog(committer)
+  const toRow = createRowParser()
   let closing: Promise<void> | null = null
   return {
     ...passThrough(groups),

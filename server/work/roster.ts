@@ -308,10 +308,18 @@ export class Roster {
     await this.#stateOf(context)
   }
 
-  /** Merges the record of `from` into that of `into`. A connected page of `from` has to join again. */
-  async merge(context: WorkContext, merge: StudentMerge): Promise<void> {
-    await this.change(context, record => applyMerge(context, record, merge))
-    this.#classes.find(context.code)?.disconnectStudents([merge.from], 'merged')
+  /** Merges the record of each `from` into that of its `into`. A connected page of `from` has to join again. */
+  async merge(context: WorkContext, merges: readonly StudentMerge[]): Promise<void> {
+    await this.change(context, record =>
+      merges.reduce(
+        (change, merge) => (change.ok ? applyMerge(context, change.record, merge) : change),
+        acceptChange(record),
+      ),
+    )
+    this.#classes.find(context.code)?.disconnectStudents(
+      merges.map(({ from }) => from),
+      'merged',
+    )
   }
 
   /**

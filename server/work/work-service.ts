@@ -132,6 +132,9 @@ const submissionChecks: { readonly [K in ItemKind]: SubmissionCheck } = {
 /** Maximum number of queued writes per student. A page has at most one in flight per open worksheet. */
 const QUEUED_WRITES_MAX = 8
 
+/** Each change of the roster rewrites all of it, so merges share a write. More would hold the event loop. */
+const MERGES_PER_WRITE = 20
+
 /** Maximum number of unfinished hand-ins whose time is remembered. Beyond it, the oldest is forgotten. */
 const FIRST_ATTEMPTS_MAX = 10_000
 
@@ -323,21 +326,20 @@ export class WorkService {
         throw new WorkRefused(UNPROCESSABLE, { code: 'merge-singly' })
       record = dryRun.record
     }
-    for (const merge of merges) await this.#merge(context, merge)
+    for (let start = 0; start < merges.length; start += MERGES_PER_WRITE)
+      await this.#merge(context, merges.slice(start, start + MERGES_PER_WRITE))
   }
 
-  async #merge(context: WorkContext, merge: StudentMerge): Promise<void> {
-    const { code } = context
-    // Both students' writes wait. The fixed order prevents a deadlock with the opposite merge.
-    const [first = '', second = ''] = [merge.from, merge.into].toSorted()
-    await this.#enqueue(code, first, () =>
-      this.#enqueue(code, second, async () => {
-        await this.#moveWork(context, merge)
-        await this.roster.merge(context, merge)
-        // In a closed class, another server may have accepted a write in the meantime.
-        await this.#moveWork(context, merge)
-      }),
-    )
+  async #merge(context: WorkContext, merges: readonly StudentMerge[]): Promise<void> {
+    const run = async (): Promise<void> => {
+      for (const merge of merges) await this.#moveWork(context, merge)
+      await this.roster.merge(context, merges)
+      // In a closed class, another server may have accepted a write in the meantime.
+      for (const merge of merges) await this.#moveWork(context, merge)
+    }
+    // The writes of all these students wait. The fixed order prevents a deadlock with another merge.
+    const ids = [...new Set(merges.flatMap(({ from, into }) => [from, into]))].toSorted()
+    await ids.reduceRight((inner, id) => () => this.#enqueue(context.code, id, inner), run)()
   }
 
   get #nowMs(): number {

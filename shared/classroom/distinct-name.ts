@@ -19,6 +19,10 @@ const PROTOTYPES = new Map<string, string>(Object.entries(confusables))
 const START_UNITS = 96
 const END_UNITS = 32
 
+/** Finding that a numbered name is a look-alike takes its skeleton. After this many, numbers are drawn instead. */
+const LOOK_ALIKES_MAX = 10
+const DRAWN_NUMBER_MAX = 100_000
+
 const shorten = (text: string): string =>
   text.length <= START_UNITS + END_UNITS ? text : text.slice(0, START_UNITS) + text.slice(-END_UNITS)
 
@@ -50,12 +54,19 @@ export const nameFields = (name: string): Required<Named> => ({ name, skeletonHa
 export function distinctName(name: string, taken: readonly Named[]): string {
   const names = new Set(taken.map(person => person.name.toLowerCase()))
   const hashes = new Set(taken.flatMap(hashesOf))
-  const isFree = (candidate: string): boolean =>
-    !names.has(candidate.toLowerCase()) && !hashesOf({ name: candidate }).some(hash => hashes.has(hash))
+  let lookAlikeCount = 0
+  const isFree = (candidate: string): boolean => {
+    if (names.has(candidate.toLowerCase())) return false
+    const isLookAlike = hashesOf({ name: candidate }).some(hash => hashes.has(hash))
+    if (isLookAlike) lookAlikeCount++
+    return !isLookAlike
+  }
   if (isFree(name)) return name
   const characters = splitCharacters(name)
+  // Every name changes the seed, so that nobody can take the drawn numbers in advance.
+  const seed = hashOneOffText([...hashes].join())
   for (let n = 2; ; n++) {
-    const tail = ` ${n}`
+    const tail = ` ${lookAlikeCount < LOOK_ALIKES_MAX ? n : (hashOneOffText(`${seed} ${n}`) >>> 0) % DRAWN_NUMBER_MAX}`
     const head = characters
       .slice(0, NAME_LENGTH_MAX - tail.length)
       .join('')

@@ -69,6 +69,7 @@ import { parallelRequests } from './cases/quotas/parallel-requests.ts'
 import { homeworkLockout } from './cases/work/homework-lockout.ts'
 import { secondWindow } from './cases/seats/second-window.ts'
 import { fastFullClass, planStream } from './cases/loop/busy-class.ts'
+import { fullRosterPages, fullRosterRequests } from './cases/loop/full-roster.ts'
 import { costlyHomework, moveBurst } from './cases/loop/homework-codes.ts'
 
 /**
@@ -146,6 +147,8 @@ export const attacks: { readonly [name: string]: Attack } = {
   'move-burst': moveBurst,
   'costly-homework': costlyHomework,
   'costly-names': costlyNames,
+  'full-roster': fullRosterRequests,
+  'full-roster-pages': fullRosterPages,
   paths,
   origins,
   'public-link': publicLink,

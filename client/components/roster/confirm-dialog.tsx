@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { hasPersonalLink } from '#shared/classroom/tokens.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type { ClassWork, RosterEntry } from '#shared/wire/work.ts'
 import { Button, Dialog, Notice } from '../index.ts'
@@ -66,8 +67,8 @@ interface MergeDialogProps extends Pick<ConfirmDialogProps, 'request' | 'refresh
 
 /** Says what merging does to each pair of records, and asks for confirmation. */
 export function MergeDialog({ work, merges, children, ...props }: MergeDialogProps) {
-  const itemsOf = (id: string | undefined): string[] =>
-    work.pieces.filter(({ student }) => student === id).map(({ item }) => itemKey(item))
+  const piecesByStudent = groupBy(work.pieces, ({ student }) => student)
+  const itemsOf = (id = ''): string[] => (piecesByStudent.get(id) ?? []).map(({ item }) => itemKey(item))
   const { merge: t } = texts
   const hasLink = (into: MergePreview['into']): boolean => hasPersonalLink({ id: '', ...into })
   return (

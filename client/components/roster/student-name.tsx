@@ -1,3 +1,4 @@
+import { groupBy } from '#shared/util/group-by.ts'
 import type { RosterEntry } from '#shared/wire/work.ts'
 import { formatDateTime } from '../homework/exercise-text.ts'
 import { texts } from '#text/students'
@@ -22,9 +23,14 @@ interface Student {
   listKey?: string | undefined
 }
 
+/** The students of each list by name. Every row of a list asks for its namesakes. */
+const nameIndexes = new WeakMap<readonly Student[], ReadonlyMap<string, Student[]>>()
+
 /** Shows a name, and marks it if it is unverified. A verified student who has a namesake in `among` gets their key. */
 export function StudentName({ student, among }: { student: Student; among: readonly Student[] }) {
-  const hasNamesake = among.filter(({ name }) => name === student.name).length > 1
+  const byName = nameIndexes.get(among) ?? groupBy(among, ({ name }) => name)
+  nameIndexes.set(among, byName)
+  const hasNamesake = (byName.get(student.name)?.length ?? 0) > 1
   const note = student.listKey === undefined ? texts.unverified : hasNamesake ? student.listKey : null
   return (
     <>

@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks'
-import { isClear, preselectedOf } from '#shared/lesson/term/gradebook/match.ts'
+import { COMPETITORS_MAX, isClear, preselectedOf } from '#shared/lesson/term/gradebook/match.ts'
 import type { Suggestion } from '#shared/lesson/term/gradebook/match.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import type { RosterEntry } from '#shared/wire/work.ts'
 import { Button } from '../index.ts'
 import { language } from '#language'
@@ -9,6 +10,8 @@ import { describeOrigin } from './student-name.tsx'
 import './lists.css'
 
 const texts = all.suggestions
+/** How many rows are shown at first, and added by each press. */
+const ROWS_PER_PAGE = 100
 
 /** A student, and the person who the instructor says they are. */
 export interface Pairing<Person> {
@@ -38,6 +41,9 @@ export function SuggestionTable<Person>({
   onConfirm,
 }: SuggestionTableProps<Person>) {
   const [choices, setChoices] = useState<Readonly<Record<string, string>>>({})
+  const [rowCount, setRowCount] = useState(ROWS_PER_PAGE)
+  /** The student whose picker was used last. Only that one holds all people, or every row would. */
+  const [activeId, setActiveId] = useState<string | null>(null)
   const chosenFor = (suggestion: Suggestion<Person>): Person | undefined => {
     const choice = choices[suggestion.student.id]
     if (choice === undefined) return preselectedOf(suggestion)
@@ -45,29 +51,32 @@ export function SuggestionTable<Person>({
   }
   // A pair is no longer clear once the instructor has chosen otherwise, or has chosen its person for somebody else.
   const chosen = suggestions.map(chosenFor)
+  const choosers = groupBy(chosen, person => person)
   const clear = suggestions.flatMap((suggestion, index): Pairing<Person>[] => {
     const person = chosen[index]
-    const isKept = person === preselectedOf(suggestion) && chosen.filter(other => other === person).length === 1
+    const isKept = person === preselectedOf(suggestion) && choosers.get(person)?.length === 1
     return person !== undefined && isKept && isClear(suggestion) ? [{ student: suggestion.student, person }] : []
   })
   const { compare } = new Intl.Collator(language, { numeric: true })
-  const sortedPeople = people.toSorted((a, b) => compare(labelOf(a), labelOf(b)))
+  const renderOption = (person: Person) => (
+    <option key={idOf(person)} value={idOf(person)}>
+      {labelOf(person)}
+    </option>
+  )
   const renderGroup = (label: string, group: readonly Person[]) =>
-    group.length > 0 && (
-      <optgroup label={label}>
-        {group.map(person => (
-          <option key={idOf(person)} value={idOf(person)}>
-            {labelOf(person)}
-          </option>
-        ))}
-      </optgroup>
-    )
+    group.length > 0 && <optgroup label={label}>{group.map(renderOption)}</optgroup>
+  const renderAllOptions = (candidates: readonly Person[]) => {
+    const fitting = new Set(candidates)
+    const others = people.filter(person => !fitting.has(person)).toSorted((a, b) => compare(labelOf(a), labelOf(b)))
+    return [renderGroup(texts.fitting, candidates), renderGroup(texts.others, others)]
+  }
   const renderRow = (suggestion: Suggestion<Person>) => {
     const { student, candidates, fit, competitors } = suggestion
     const person = chosenFor(suggestion)
     const holders = [...new Set(person === undefined ? candidates : [...candidates, person])]
       .flatMap(candidate => holderOf(candidate) ?? [])
       .filter(holder => holder.isLinkUsed === true || competitors.includes(holder))
+      .slice(0, COMPETITORS_MAX)
     const others = competitors.filter(competitor => !holders.includes(competitor))
     return (
       <tr key={student.id}>
@@ -80,14 +89,12 @@ export function SuggestionTable<Person>({
             class="compact-field"
             aria-label={texts.personFor({ name: student.name })}
             value={person === undefined ? '' : idOf(person)}
+            onFocus={() => setActiveId(student.id)}
+            onPointerDown={() => setActiveId(student.id)}
             onChange={event => setChoices({ ...choices, [student.id]: event.currentTarget.value })}
           >
             <option value="">{texts.pick}</option>
-            {renderGroup(texts.fitting, candidates)}
-            {renderGroup(
-              texts.others,
-              sortedPeople.filter(other => !candidates.includes(other)),
-            )}
+            {student.id === activeId ? renderAllOptions(candidates) : person !== undefined && renderOption(person)}
           </select>
         </td>
         <td>
@@ -138,9 +145,15 @@ export function SuggestionTable<Person>({
           <tbody>
             {suggestions
               .toSorted((a, b) => Number(isClear(a)) - Number(isClear(b)) || compare(a.student.name, b.student.name))
+              .slice(0, rowCount)
               .map(renderRow)}
           </tbody>
         </table>
+        {suggestions.length > rowCount && (
+          <Button kind="quiet" onClick={() => setRowCount(rowCount + ROWS_PER_PAGE)}>
+            {texts.more}
+          </Button>
+        )}
       </div>
     </section>
   )

@@ -1,5 +1,6 @@
 import { isSheetId } from '#shared/lesson/sheets/ids.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import { itemKey, gradingStatusOf } from '#shared/wire/work.ts'
 import type { SubmittedPiece, WorkItem } from '#shared/wire/work.ts'
 
@@ -16,19 +17,11 @@ export const needsGrading = (submission: SubmittedPiece): boolean => gradingStat
 
 /** Groups worksheet submissions into queues, oldest first. */
 export function buildGradingQueues(all: readonly SubmittedPiece[]): GradingQueue[] {
-  const queues = new Map<string, GradingQueue>()
-  for (const submission of all.toSorted((a, b) => a.submission.firstAtMs - b.submission.firstAtMs)) {
-    const { item } = submission
-    const key = itemKey(item)
-    if (item.kind === 'sheet' && isSheetId(item.name))
-      queues.set(key, {
-        key,
-        item,
-        sheet: item.name,
-        submissions: [...(queues.get(key)?.submissions ?? []), submission],
-      })
-  }
-  return [...queues.values()]
+  const sorted = all.toSorted((a, b) => a.submission.firstAtMs - b.submission.firstAtMs)
+  return [...groupBy(sorted, ({ item }) => itemKey(item))].flatMap(([key, submissions]) => {
+    const item = submissions[0]?.item
+    return item?.kind === 'sheet' && isSheetId(item.name) ? { key, item, sheet: item.name, submissions } : []
+  })
 }
 
 /** Returns the next submission that needs grading after this student's, wrapping around. Null starts from the first. */

@@ -65,6 +65,7 @@ export function useRecountedWork(access: ClassAccess, work: ClassWork | null): R
     return work === null || results.size === 0 ? work : { ...work, pieces: work.pieces.map(withResult) }
   }, [work, results])
   const failed = outdated.filter(piece => results.get(keyOf(piece)) === null && piece.grade === null)
-  const failedStudents = (work?.students ?? []).filter(({ id }) => failed.some(({ student }) => student === id))
+  const failedIds = new Set(failed.map(({ student }) => student))
+  const failedStudents = (work?.students ?? []).filter(({ id }) => failedIds.has(id))
   return { work: recounted, pendingCount: pending.length, failedNames: failedStudents.map(({ name }) => name) }
 }

@@ -24,7 +24,7 @@ import type { ReplayPool } from '../../work/replay/pool.ts'
 import type { RouteDependencies } from '../recording-access.ts'
 import { createRoleGuard } from './auth.ts'
 import { homeworkRoutes } from './homework-routes.ts'
-import { mergedTokensOf } from '#shared/classroom/tokens.ts'
+import { hasPersonalLink, mergedTokensOf } from '#shared/classroom/tokens.ts'
 
 const WORK_PATH = '/api/classes/:code/work'
 
@@ -152,7 +152,11 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
     WORK_PATH,
     requireRole('instructor', async ({ context: { code, open, record } }): Promise<ClassWork> => {
       const rosterIds = new Set(record.students.map(({ id }) => id))
-      const rows = (await store.listWork(code, null)).filter(({ student }) => rosterIds.has(student))
+      // Anybody can add drafts, and only a record that predates `isLinkUsed` needs to know of them.
+      const isSubmittedOnly = !record.students.some(
+        student => hasPersonalLink(student) && student.isLinkUsed === undefined,
+      )
+      const rows = (await store.listWork(code, null, isSubmittedOnly)).filter(({ student }) => rosterIds.has(student))
       const students = toRoster(record, new Set(rows.map(({ student }) => student)))
       const pieces = rows.flatMap(row => rowToSubmittedPiece(row) ?? [])
       const { title, exercises = [] } = record

@@ -141,14 +141,14 @@ export const workCalls: SqlCallsOf<keyof WorkStore> = {
       student,
       item,
     ),
-  listWork: (classId, student) =>
-    student === null
-      ? queryAll<WorkHead>(`SELECT ${HEAD_COLUMNS} FROM work WHERE class_id = ? ORDER BY student, item`, classId)
-      : queryAll<WorkHead>(
-          `SELECT ${HEAD_COLUMNS} FROM work WHERE class_id = ? AND student = ? ORDER BY item`,
-          classId,
-          student,
-        ),
+  listWork: (classId, student, isSubmittedOnly = false) =>
+    queryAll<WorkHead>(
+      `SELECT ${HEAD_COLUMNS} FROM work WHERE class_id = ? AND handed_in >= ?${student === null ? '' : ' AND student = ?'}
+      ORDER BY student, item`,
+      classId,
+      Number(isSubmittedOnly),
+      ...(student === null ? [] : [student]),
+    ),
   *countHandedIn(classId, item) {
     const sql = 'SELECT count(*) AS count FROM work WHERE class_id = ? AND item = ? AND handed_in > 0'
     return (yield* queryOne<{ count: number }>(sql, classId, item))?.count ?? 0

@@ -63,8 +63,11 @@ export interface WorkStore {
   listHistory(classId: string, student: string, item: string): Promise<{ ordinal: number; head: string }[]>
   readHistory(classId: string, student: string, item: string, ordinal: number): Promise<HistoryRow | null>
   readWork(classId: string, student: string, item: string): Promise<WorkRow | null>
-  /** Lists the work of one student, or of all if `student` is null, by student and item. Empty for an unknown class. */
-  listWork(classId: string, student: string | null): Promise<WorkHead[]>
+  /**
+   * Lists the work of one student, or of all if `student` is null, by student and item. Empty for an unknown class.
+   * With `isSubmittedOnly`, it leaves out the items that have only a draft.
+   */
+  listWork(classId: string, student: string | null, isSubmittedOnly?: boolean): Promise<WorkHead[]>
   /** Counts the students who have handed in an item. */
   countHandedIn(classId: string, item: string): Promise<number>
   sizeOfWork(classId: string): Promise<WorkSize>

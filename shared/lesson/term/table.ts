@@ -2,6 +2,7 @@
 // never shown as zero.
 
 import type { CountedAnswers, GradedMoves } from '../homework/result.ts'
+import { groupByEach } from '../../util/group-by.ts'
 import type { RoundResult } from '../../sim/model/results.ts'
 import type { NodeId, Stage } from '../../sim/model/types.ts'
 import type { SeatedRound } from '../../wire/rounds.ts'
@@ -62,6 +63,7 @@ export function buildTermTable({ students, pieces }: ClassWork, finished: readon
   const rounds = finished.filter(round => !isUnplayed(round))
   const items = itemsOf(pieces)
   const byKey = new Map(pieces.map(piece => [`${piece.student} ${itemKey(piece.item)}`, piece]))
+  const lookups = rounds.map(createParticipationLookup)
   return {
     rounds,
     items,
@@ -69,7 +71,7 @@ export function buildTermTable({ students, pieces }: ClassWork, finished: readon
       id,
       name,
       listKey,
-      participations: rounds.map(round => participationOf(id, round)),
+      participations: lookups.map(lookUp => lookUp(id)),
       pieces: items.map(item => byKey.get(`${id} ${itemKey(item)}`) ?? null),
     })),
   }
@@ -87,11 +89,17 @@ function itemsOf(pieces: readonly SubmittedPiece[]): WorkItem[] {
   return items.toSorted((a, b) => sortKey(a) - sortKey(b))
 }
 
+/** Returns a function that finds a student's participation in a round without searching all its seats. */
+function createParticipationLookup(round: SeatedRound): (student: string) => Participation {
+  if (round.clusters.every(({ seats }) => seats.length === 0)) return () => ({ status: 'unknown' })
+  const clustersByStudent = groupByEach(round.clusters, ({ seats }) => new Set(seats))
+  return student => participationOf(student, { ...round, clusters: clustersByStudent.get(student) ?? [] })
+}
+
 /**
  * For a student who was moved during the round, sums the decisions of all seats and names the one played longest.
  */
 function participationOf(student: string, { clusters, stage = 'guided' }: SeatedRound): Participation {
-  if (clusters.every(({ seats }) => seats.length === 0)) return { status: 'unknown' }
   const seatsPlayed: (Omit<PlayedParticipation, 'quality'> & { played: number })[] = []
   for (const { id, name, seats, metrics, stars: storedStars = null } of clusters)
     for (const [seat, occupant] of seats.entries()) {

@@ -289,6 +289,8 @@ export class Tab extends WithQueries {
   /** Chooses the option with this value or text in a drop-down list. */
   async select(label: TextMatch, option: string, scope?: string): Promise<void> {
     const list = await this.findControl('combobox', label, scope)
+    // A long list is filled only when it is opened.
+    await this.user.click(list)
     await this.user.selectOptions(list, option)
   }
 

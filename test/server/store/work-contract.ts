@@ -152,6 +152,22 @@ export function workContract(
     expect(await writers('D')).toEqual([])
   })
 
+  contractTest('can list submissions without drafts', async () => {
+    const store = await withClasses('C')
+    for (const [handedIn, student] of ['ada', 'ben'].entries())
+      await store.putWork('C', 1, { ...aPiece(student), handedIn }, 1)
+    expect(await store.listWork('C', null, true)).toMatchObject([{ student: 'ben' }])
+  })
+
+  contractTest('parses a large roster again only after it has changed', async () => {
+    const store = await withClasses('C')
+    const readBody = async () => (await store.readClass('C'))?.body
+    await store.updateBody('C', 1, { students: 'a'.repeat(100_000) })
+    expect(await readBody()).toBe(await readBody())
+    await store.updateBody('C', 1, { students: 'b'.repeat(100_000) })
+    expect(await readBody()).toEqual({ students: 'b'.repeat(100_000) })
+  })
+
   contractTest('deletes the work of one large student per call', async () => {
     const store = await withClasses('C')
     for (const student of ['ada', 'ben']) await store.putWork('C', 1, { ...aPiece(student), bytes: 2_000_000 }, 1)

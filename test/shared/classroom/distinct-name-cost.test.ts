@@ -16,6 +16,15 @@ test('computes a few skeletons for a new name, however many on the roster look l
   expect(normalize.mock.calls.length).toBeLessThanOrEqual(25)
 })
 
+test('computes a few skeletons for a look-alike of a name that the roster has with 1,100 numbers', () => {
+  const taken = Array.from({ length: 1_100 }, (_, n) => nameFields(n === 0 ? 'Ana' : `Ana ${n + 1}`))
+  const normalize = vi.spyOn(String.prototype, 'normalize')
+  onTestFinished(() => normalize.mockRestore())
+  const name = distinctName('An\u0430', taken)
+  expect(normalize.mock.calls.length).toBeLessThanOrEqual(100)
+  expect(findLookAlikes(name, taken)).toEqual([])
+})
+
 test('refuses a name that is too long after normalisation', () => {
   expect(cleanListedName('\ufdfa'.repeat(112))).toMatchObject({ reason: { code: 'name-too-long' } })
 })

@@ -9,8 +9,9 @@ import type { HomeworkResult } from '#shared/lesson/homework/result.ts'
 import type { GradingScale } from '#shared/classroom/grading-scale.ts'
 import { DEFAULT_SCALE } from '#shared/lesson/term/homework-levels.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import { belongsToExercise, roundItemOf } from '#shared/wire/homework.ts'
-import type { Grade, Submission, SubmittedPiece } from '#shared/wire/work.ts'
+import type { Grade, ItemKind, Submission, SubmittedPiece } from '#shared/wire/work.ts'
 import { texts as resultText } from '#text/results'
 import { formatDateTime } from '../../../components/homework/exercise-text.ts'
 import { formatGrade } from '../../../components/homework/grade-text.ts'
@@ -31,6 +32,8 @@ import { runInSlices } from '../../../model/run-in-slices.ts'
 import { texts as common } from '#text/common'
 
 const RETRY_DELAY_MS = 3_000
+/** The results of the replays appear in at most this many steps, because each step renders the whole table. */
+const UPDATES_MAX = 40
 
 const submissionKey = ({ student, submission }: SubmittedPiece): string => `${student} ${submission.n}`
 
@@ -44,21 +47,24 @@ function useReplayResults(
   pieces: readonly SubmittedPiece[],
 ): (piece: SubmittedPiece) => CodeCheckResult | undefined {
   const [results, setResults] = useState<ReadonlyMap<string, CodeCheckResult>>(new Map())
-  const next = pieces.find(piece => !results.has(submissionKey(piece)))
+  const batch = pieces
+    .filter(piece => !results.has(submissionKey(piece)))
+    .slice(0, Math.ceil(pieces.length / UPDATES_MAX))
+  const [next] = batch
   useEffect(() => {
     if (next === undefined) return
     const controller = new AbortController()
+    const finished = new Map<string, CodeCheckResult>()
     const play = async (): Promise<void> => {
-      const response = await fetchSubmission(access, next)
-      if (controller.signal.aborted) return
-      if (!response.ok) return void setTimeout(begin, RETRY_DELAY_MS)
-      const { content } = response.value
-      const checked = await runInSlices(
-        verifyCodeInSteps(typeof content === 'string' ? content : '', [task]),
-        controller.signal,
-        () => undefined,
-      )
-      setResults(previous => new Map([...previous, [submissionKey(next), checked]]))
+      for (const piece of batch.slice(finished.size)) {
+        const response = await fetchSubmission(access, piece)
+        if (controller.signal.aborted) return
+        if (!response.ok) return void setTimeout(begin, RETRY_DELAY_MS)
+        const { content } = response.value
+        const steps = verifyCodeInSteps(typeof content === 'string' ? content : '', [task])
+        finished.set(submissionKey(piece), await runInSlices(steps, controller.signal, () => undefined))
+      }
+      setResults(previous => new Map([...previous, ...finished]))
     }
     const begin = (): void => {
       if (!controller.signal.aborted)
@@ -81,12 +87,17 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
   const rounds = pieces.filter(({ item }) => item.kind === 'round')
   const replayed = useReplayResults(access, task, rounds)
   const [errorText, setErrorText] = useState<string | null>(null)
-  const students = work.students.toSorted((a, b) => a.name.localeCompare(b.name, language))
+  const { compare } = new Intl.Collator(language)
+  const students = work.students.toSorted((a, b) => compare(a.name, b.name))
+  const names = new Map(students.map(({ id, name }) => [id, name]))
+  const piecesByStudent = groupBy(pieces, ({ student }) => student)
+  const piecesOf = (student: string, kind: ItemKind): SubmittedPiece[] =>
+    (piecesByStudent.get(student) ?? []).filter(({ item }) => item.kind === kind)
   const rows = students.flatMap(student => {
-    const piece = rounds.find(candidate => candidate.student === student.id)
+    const [piece] = piecesOf(student.id, 'round')
     return piece === undefined ? [] : [{ ...piece, student, checked: replayed(piece) }]
   })
-  const missing = students.filter(student => !rows.some(row => row.student === student))
+  const missing = students.filter(({ id }) => piecesOf(id, 'round').length === 0)
   const attempts = rows.flatMap(({ student, checked }) =>
     checked?.ok === true ? [[student.id, checked.solution.moves] as const] : [],
   )
@@ -113,12 +124,10 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
           <tbody>
             {rows.map(({ student, submission, grade, checked }) => {
               const result = homeworkResultOf(exercise, submission)
-              const duplicateNames = students
-                .filter(({ id }) => duplicates.get(student.id)?.includes(id))
-                .map(({ name }) => name)
-              const sheets = pieces.filter(
-                candidate => candidate.student === student.id && candidate.item.kind === 'sheet',
-              )
+              const duplicateNames = (duplicates.get(student.id) ?? [])
+                .flatMap(id => names.get(id) ?? [])
+                .toSorted(compare)
+              const sheets = piecesOf(student.id, 'sheet')
               const lateSheets = sheets.filter(
                 candidate => result.lateness.is === 'in-time' && candidate.submission.atMs > exercise.dueAtMs,
               )

@@ -28,7 +28,9 @@ interface SubmissionListProps {
 export function SubmissionList({ pieces, students, openStudent, onOpen }: SubmissionListProps) {
   const list = useRef<HTMLElement>(null)
   const names = new Map(students.map(({ id, name }) => [id, name]))
-  const missing = students.filter(({ id }) => !pieces.some(({ student }) => student === id))
+  const submitters = new Set(pieces.map(({ student }) => student))
+  const missing = students.filter(({ id }) => !submitters.has(id))
+  const { compare } = new Intl.Collator(language, { numeric: true })
   const count = pieces.length
   const mixed = countMixedRoster(students)
   useEffect(() => {
@@ -61,7 +63,7 @@ export function SubmissionList({ pieces, students, openStudent, onOpen }: Submis
       )}
       <ul class="quiet">
         {missing
-          .toSorted((a, b) => a.name.localeCompare(b.name, language, { numeric: true }))
+          .toSorted((a, b) => compare(a.name, b.name))
           .map(({ id, name }) => (
             <li key={id} class="marking-missing">
               <bdi>{name}</bdi>

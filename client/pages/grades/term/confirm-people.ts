@@ -1,14 +1,17 @@
 import { normalizeKey } from '#shared/lesson/term/gradebook/roster.ts'
 import type { RosterPerson } from '#shared/lesson/term/gradebook/roster.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import type { RosterEntry } from '#shared/wire/work.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import type { ApiResult } from '../../../link/api/http.ts'
 import { addToClassList, fetchClassWork, mergeStudents } from '../../../link/api/work.ts'
 import type { Pairing } from '../../../components/roster/suggestion-table.tsx'
 
-/** Returns the student who has a person's key on the class list, if any. */
-export const findKeyHolder = (students: readonly RosterEntry[], { key }: RosterPerson): RosterEntry | undefined =>
-  students.find(({ listKey }) => listKey !== undefined && normalizeKey(listKey) === normalizeKey(key))
+/** Returns a function that finds the student who has a person's key on the class list, if any. */
+export function createKeyLookup(students: readonly RosterEntry[]): (person: RosterPerson) => RosterEntry | undefined {
+  const byKey = groupBy(students, ({ listKey }) => listKey && normalizeKey(listKey))
+  return ({ key }) => byKey.get(normalizeKey(key))?.[0]
+}
 
 /**
  * Stores on the server that students are these people of a gradebook: it adds each person to the class list, unless
@@ -29,9 +32,11 @@ export async function confirmPeople(
   const work = await fetchClassWork(access)
   if (!work.ok) return work
   const { students } = work.value
+  const findKeyHolder = createKeyLookup(students)
+  const ids = new Set(students.map(({ id }) => id))
   const merges = pairings.flatMap(({ student, person }) => {
-    const into = matches.get(person) ?? findKeyHolder(students, person)
-    const isDone = into?.id === student.id || !students.some(({ id }) => id === student.id)
+    const into = matches.get(person) ?? findKeyHolder(person)
+    const isDone = into?.id === student.id || !ids.has(student.id)
     return into === undefined || isDone ? [] : [{ from: student.id, into: into.id }]
   })
   return merges.length === 0 ? work : mergeStudents(access, merges)

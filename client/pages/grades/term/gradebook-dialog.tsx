@@ -19,12 +19,15 @@ import { nameWithKey } from '../../../components/roster/student-name.tsx'
 import { SuggestionTable } from '../../../components/roster/suggestion-table.tsx'
 import type { Pairing } from '../../../components/roster/suggestion-table.tsx'
 import type { GradesTabProps } from '../tab.ts'
-import { confirmPeople, findKeyHolder } from './confirm-people.ts'
+import { confirmPeople, createKeyLookup } from './confirm-people.ts'
 import { fileStem } from '../../../link/storage/document-name.ts'
 
 const texts = all.gradebook
 /** Maximum number of people without a match who are listed by name. The list may cover a whole year group. */
 const UNMATCHED_NAMES_MAX = 20
+
+const formatNames = (names: readonly string[]): string =>
+  names.slice(0, UNMATCHED_NAMES_MAX).join('; ') + (names.length > UNMATCHED_NAMES_MAX ? ' …' : '')
 
 interface GradebookData extends GradesTabProps {
   term: TermTableData
@@ -101,9 +104,10 @@ function MatchAndExport({ roster, ...data }: GradebookData & { roster: Roster })
     [work.students, roster, activeIds.join()],
   )
   const propose = (proposed: readonly Pairing<RosterPerson>[]): void => {
+    const findKeyHolder = createKeyLookup(work.students)
     // Adding such a person would rename another student, and give them this student's work.
     const [conflict] = proposed.flatMap(({ student, person }) => {
-      const holder = matches.has(person) ? undefined : findKeyHolder(work.students, person)
+      const holder = matches.has(person) ? undefined : findKeyHolder(person)
       return holder === undefined || holder.id === student.id
         ? []
         : [texts.keyTaken({ key: person.key, name: holder.name })]
@@ -136,17 +140,10 @@ function MatchAndExport({ roster, ...data }: GradebookData & { roster: Roster })
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       <p role="status">
         <b>{texts.matched({ count: matches.size })}</b>{' '}
-        {suggestions.length > 0 && texts.leftOut({ names: suggestions.map(({ student }) => student.name).join('; ') })}
+        {suggestions.length > 0 &&
+          texts.leftOut({ names: formatNames(suggestions.map(({ student }) => student.name)) })}
       </p>
-      {unmatchedNames.length > 0 && (
-        <small>
-          {texts.without({
-            names:
-              unmatchedNames.slice(0, UNMATCHED_NAMES_MAX).join('; ') +
-              (unmatchedNames.length > UNMATCHED_NAMES_MAX ? ' …' : ''),
-          })}
-        </small>
-      )}
+      {unmatchedNames.length > 0 && <small>{texts.without({ names: formatNames(unmatchedNames) })}</small>}
       {term.rounds.length > 0 && (
         <label class="term-line">
           <input type="checkbox" checked={withRounds} onChange={event => setWithRounds(event.currentTarget.checked)} />

@@ -37,10 +37,11 @@ export function ClassListDialog({
     known === undefined || known.name === sanitizeText(name) ? [] : [`${known.name} → ${name}`],
   )
   // A listed student whose key is not in this list, but whose name is, is probably about to be added again.
-  const otherNames = work.students
-    .filter(student => isListed(student) && !entries.some(({ known }) => known === student))
-    .map(({ name }) => name)
-  const repeats = entries.filter(({ name, known }) => known === undefined && otherNames.includes(name))
+  const knownStudents = new Set(entries.map(({ known }) => known))
+  const otherNames = new Set(
+    work.students.filter(student => isListed(student) && !knownStudents.has(student)).map(({ name }) => name),
+  )
+  const repeats = entries.filter(({ name, known }) => known === undefined && otherNames.has(name))
   return (
     <ConfirmDialog
       title={texts.add}

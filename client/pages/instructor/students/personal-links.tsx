@@ -101,10 +101,11 @@ export function LinkButtons({
     const response = await fetchPersonalLinks(access)
     onError(response.ok ? null : response.reason)
     if (!response.ok) return
+    const keys = new Map(work.students.map(({ id, listKey }) => [id, listKey]))
     use(
       response.value.links.map(credentials => ({
         name: credentials.student.name,
-        key: work.students.find(({ id }) => id === credentials.student.id)?.listKey ?? '',
+        key: keys.get(credentials.student.id) ?? '',
         link: linkOf(access.code, credentials),
       })),
     )

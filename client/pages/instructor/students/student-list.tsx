@@ -77,7 +77,8 @@ function LoadedList({
   const suggestions = useMemo(() => suggestMerges(students, new Set(work.pieces.map(({ student }) => student))), [work])
   const bulkNames = useMemo(() => findBulkNames(students), [students])
   const whereabouts = lobby === null ? new Map<string, Whereabouts>() : locateStudents({ session, lobby })
-  const ticked = students.filter(({ id }) => tickedIds.includes(id))
+  const tickedIdSet = new Set(tickedIds)
+  const ticked = students.filter(({ id }) => tickedIdSet.has(id))
   const only = ticked.length === 1 ? ticked[0] : undefined
   const where = only && whereabouts.get(only.id)
   const toggle = (id: string): void =>
@@ -178,8 +179,9 @@ function LoadedList({
 
 /** Adds the typed names that came after the first ticked one. A class list is never part of such a flood. */
 function withLaterStudents(students: readonly RosterEntry[], ticked: readonly RosterEntry[]): RosterEntry[] {
-  const later = students.slice(students.findIndex(student => ticked.includes(student)))
-  return later.filter(student => !isListed(student) || ticked.includes(student))
+  const tickedSet = new Set(ticked)
+  const later = students.slice(students.findIndex(student => tickedSet.has(student)))
+  return later.filter(student => !isListed(student) || tickedSet.has(student))
 }
 
 interface StudentRowsProps {
@@ -194,10 +196,14 @@ interface StudentRowsProps {
 function StudentRows({ students, whereabouts, query, ticked, onToggle }: StudentRowsProps) {
   const list = useRef<HTMLUListElement>(null)
   useEffect(() => void list.current?.querySelector(':checked')?.scrollIntoView({ block: 'nearest' }), [])
-  const { compare } = new Intl.Collator(language, { numeric: true })
-  const matches = students
-    .filter(student => ticked.includes(student) || matchesQuery(query, student, whereabouts.get(student.id)))
-    .toSorted((a, b) => compare(a.name, b.name))
+  const sorted = useMemo(() => {
+    const { compare } = new Intl.Collator(language, { numeric: true })
+    return students.toSorted((a, b) => compare(a.name, b.name))
+  }, [students])
+  const tickedSet = new Set(ticked)
+  const matches = sorted.filter(
+    student => query === '' || tickedSet.has(student) || matchesQuery(query, student, whereabouts.get(student.id)),
+  )
   const mixed = countMixedRoster(students)
   const hasList = students.some(isListed)
   return (
@@ -208,7 +214,7 @@ function StudentRows({ students, whereabouts, query, ticked, onToggle }: Student
         {matches.map(student => (
           <li key={student.id}>
             <label class="list-check">
-              <input type="checkbox" checked={ticked.includes(student)} onChange={() => onToggle(student.id)} />
+              <input type="checkbox" checked={tickedSet.has(student)} onChange={() => onToggle(student.id)} />
               <b>{hasList ? <StudentName student={student} among={students} /> : <bdi>{student.name}</bdi>}</b>
             </label>
             {student.browserCount !== undefined && (
@@ -272,10 +278,11 @@ function MergeStudentsDialog({
 }: RosterProps & { proposed: readonly Merge[]; onClose: () => void }) {
   const [merges, setMerges] = useState(proposed)
   const canSwap = merges.length === 1 && merges.every(({ from, into }) => identityRankOf(from) === identityRankOf(into))
+  // Newest first, because a student may claim an older record that is itself merged into another.
   const request = () =>
     mergeStudents(
       access,
-      merges.map(({ from, into }) => ({ from: from.id, into: into.id })),
+      merges.toReversed().map(({ from, into }) => ({ from: from.id, into: into.id })),
     )
   return (
     <MergeDialog {...{ work, merges, request, refresh, onClose }}>

@@ -67,8 +67,9 @@ export function gradebookCsv(
   options: GradebookOptions,
 ): string {
   const columns = columnsOf(term, options)
+  const rows = new Map(term.rows.map(row => [row.id, row]))
   const people = roster.people.flatMap(person => {
-    const row = term.rows.find(({ id }) => id === matches.get(person)?.id)
+    const row = rows.get(matches.get(person)?.id ?? '')
     return row === undefined
       ? []
       : [{ identity: person.identity, points: columns.map(({ pointsOf }) => pointsOf(row)) }]

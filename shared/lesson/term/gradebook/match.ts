@@ -3,8 +3,9 @@
 
 import { isListed } from '../../../classroom/seats.ts'
 import { hasPersonalLink } from '../../../classroom/tokens.ts'
+import { groupBy, groupByEach } from '../../../util/group-by.ts'
 import type { RosterEntry } from '../../../wire/work.ts'
-import { compareNames, NAME_FITS, toComparable } from './name-fit.ts'
+import { compareNames, NAME_FITS, searchTermsOf, toComparable } from './name-fit.ts'
 import type { NameFit } from './name-fit.ts'
 import { normalizeKey } from './roster.ts'
 import type { RosterPerson } from './roster.ts'
@@ -14,6 +15,9 @@ interface Named {
   reversedName?: string
 }
 
+/** One competitor is enough to warn, and anybody can add hundreds. */
+export const COMPETITORS_MAX = 4
+
 /** The people who a student may be. */
 export interface Suggestion<Person> {
   student: RosterEntry
@@ -21,7 +25,7 @@ export interface Suggestion<Person> {
   candidates: readonly Person[]
   /** `claim`: the student said that they are this person. Null if there are no candidates. */
   fit: NameFit | 'claim' | null
-  /** The other students who fit one of the candidates, or who are that person and have work or use their link. */
+  /** The first few other students who are a candidate and have work or use their link, or who fit a candidate too. */
   competitors: readonly RosterEntry[]
   /** Present if confirming signs the student's browser in as the candidate, who has no personal link. */
   signsIn?: true
@@ -43,12 +47,15 @@ export const isClear = (suggestion: Suggestion<unknown>): boolean =>
 function createNameSearch<Person extends Named>(
   people: readonly Person[],
 ): (name: string) => { candidates: Person[]; fit: NameFit | null } {
-  const listed = people.map(toComparable)
+  const listed = people.map((person, index) => ({ person, index, comparable: toComparable(person) }))
+  const byTerm = groupByEach(listed, ({ comparable }) => searchTermsOf(comparable))
   return name => {
     const typed = toComparable({ name })
-    const fits = listed.map(other => compareNames(typed, other))
-    const fit = NAME_FITS.find(candidate => fits.includes(candidate)) ?? null
-    return { fit, candidates: people.filter((_, index) => fit !== null && fits[index] === fit) }
+    const related = new Set([...searchTermsOf(typed)].flatMap(term => byTerm.get(term) ?? []))
+    const byFit = groupBy(related, ({ comparable }) => compareNames(typed, comparable))
+    const fit = NAME_FITS.find(candidate => byFit.has(candidate)) ?? null
+    const best = fit === null ? [] : (byFit.get(fit) ?? [])
+    return { fit, candidates: best.toSorted((a, b) => a.index - b.index).map(({ person }) => person) }
   }
 }
 
@@ -58,15 +65,20 @@ function withCompetitors<Person>(
   activeIds: ReadonlySet<string>,
 ): Suggestion<Person>[] {
   const isActive = ({ id, isLinkUsed }: RosterEntry): boolean => isLinkUsed === true || activeIds.has(id)
-  return suggestions.map(own => ({
-    ...own,
-    competitors: [
-      ...own.candidates.flatMap(person => holderOf(person) ?? []).filter(isActive),
-      ...suggestions
-        .filter(other => other !== own && other.candidates.some(person => own.candidates.includes(person)))
-        .map(({ student }) => student),
-    ],
-  }))
+  const byCandidate = groupByEach(suggestions, ({ candidates }) => candidates)
+  function* competitorsOf({ student, candidates }: Pick<Suggestion<Person>, 'student' | 'candidates'>) {
+    for (const person of candidates) {
+      const holder = holderOf(person)
+      if (holder !== undefined && isActive(holder)) yield holder
+    }
+    for (const person of candidates)
+      for (const other of byCandidate.get(person) ?? []) if (other.student !== student) yield other.student
+  }
+  return suggestions.map(own => {
+    const competitors = new Set<RosterEntry>()
+    for (const competitor of competitorsOf(own)) if (competitors.add(competitor).size === COMPETITORS_MAX) break
+    return { ...own, competitors: [...competitors] }
+  })
 }
 
 /** A number this short may be a row number, or an id of another system, and so belong to somebody else. */
@@ -84,9 +96,10 @@ export function matchByKey(
   const verified = students.filter(isListed)
   const searchPeople = createNameSearch(people)
   const searchVerified = createNameSearch(verified)
+  const byKey = groupByEach(people, person => new Set([...person.identifiers, normalizeKey(person.key)]))
   const findPeople = ({ name, listKey = '' }: RosterEntry): RosterPerson[] => {
     const key = normalizeKey(listKey)
-    const holders = people.filter(person => person.identifiers.includes(key) || normalizeKey(person.key) === key)
+    const holders = byKey.get(key) ?? []
     if (holders.length === 1 && !WEAK_KEY.test(key)) return holders
     const { candidates, fit } = searchPeople(name)
     if (holders.length > 0) return holders.filter(person => fit !== 'partial' && candidates.includes(person))
@@ -130,10 +143,11 @@ export function suggestMerges(
   activeIds: ReadonlySet<string>,
 ): Suggestion<RosterEntry>[] {
   const search = createNameSearch(students.filter(isListed))
+  const byId = new Map(students.map(student => [student.id, student]))
   const suggestions = students
     .filter(student => !isListed(student))
     .map((student): Omit<Suggestion<RosterEntry>, 'competitors'> => {
-      const claimed = students.find(({ id }) => id === student.claims)
+      const claimed = byId.get(student.claims ?? '')
       if (claimed === undefined) return { student, ...search(student.name) }
       return { student, candidates: [claimed], fit: 'claim', ...(!hasPersonalLink(claimed) && { signsIn: true }) }
     })

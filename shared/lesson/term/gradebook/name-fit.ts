@@ -16,7 +16,7 @@ export interface ComparableName {
   orders: readonly string[]
   /** `written` without an appended number. */
   unnumbered: string
-  /** The words without accents: once with `ü` as `u`, and once as `ue`. */
+  /** The words without accents: once with `ü` as `u`, and again if `ue` differs. They are sorted, longest first. */
   spellings: readonly (readonly string[])[]
 }
 
@@ -66,14 +66,17 @@ export function toComparable({ name, reversedName }: { name: string; reversedNam
     written,
     orders: reversed === undefined ? [written] : [written, normalize(reversed)],
     unnumbered,
-    spellings: [unnumbered, unnumbered.replace(/./gu, char => DIGRAPHS[char] ?? char)].map(foldedWords),
+    spellings: [...new Set([unnumbered, unnumbered.replace(/./gu, char => DIGRAPHS[char] ?? char)])].map(spelling =>
+      foldedWords(spelling).toSorted((a, b) => b.length - a.length || (a < b ? -1 : 1)),
+    ),
   }
 }
 
 /** Tests whether each of `short` is, or begins, a different word of `full`, and one is complete: `Ana G`. */
 function isShortFormOf(short: readonly string[], full: readonly string[]): boolean {
+  if (short.length > full.length) return false
   const remaining = [...full]
-  for (const word of short.toSorted((a, b) => b.length - a.length)) {
+  for (const word of short) {
     const canBePrefix = word.length === 1 || word.length >= PREFIX_LENGTH_MIN
     const index = remaining.includes(word)
       ? remaining.indexOf(word)
@@ -84,11 +87,16 @@ function isShortFormOf(short: readonly string[], full: readonly string[]): boole
   return short.some(word => full.includes(word))
 }
 
+/** Returns the forms and words of a name. Two names that fit have at least one of them in common. */
+export const searchTermsOf = ({ orders, unnumbered, spellings }: ComparableName): Set<string> =>
+  new Set([...orders, unnumbered, ...spellings.flat()])
+
 /** Returns how well a typed name fits a listed one, or null if it does not. */
 export function compareNames(typed: ComparableName, listed: ComparableName): NameFit | null {
   if (typed.written === listed.written) return 'written'
   if (
-    [...typed.orders, typed.unnumbered].some(form => listed.orders.includes(form)) ||
+    typed.orders.some(form => listed.orders.includes(form)) ||
+    listed.orders.includes(typed.unnumbered) ||
     typed.orders.includes(listed.unnumbered)
   )
     return 'rearranged'
@@ -96,7 +104,7 @@ export function compareNames(typed: ComparableName, listed: ComparableName): Nam
   if (typed.written !== typed.unnumbered && listed.written !== listed.unnumbered) return null
   const anySpelling = (test: (a: readonly string[], b: readonly string[]) => boolean): boolean =>
     typed.spellings.some(a => listed.spellings.some(b => test(a, b)))
-  if (anySpelling((a, b) => a.length > 0 && a.length === b.length && a.toSorted().join() === b.toSorted().join()))
+  if (anySpelling((a, b) => a.length > 0 && a.length === b.length && a.every((word, index) => word === b[index])))
     return 'folded'
   return anySpelling((a, b) => isShortFormOf(a, b) || (b.length > 1 && isShortFormOf(b, a))) ? 'partial' : null
 }

@@ -1,5 +1,7 @@
 import { expect, test } from 'vitest'
 import { findSimilarAttempts } from '#shared/lesson/homework/plagiarism.ts'
+import type { HomeworkMove } from '#shared/lesson/homework/play.ts'
+import { partial } from '../../../partial.ts'
 
 const movesAt = (timesMs: number[]) => timesMs.map(atMs => ({ atMs, action: { kind: 'any' } }))
 
@@ -10,4 +12,10 @@ test.each([
 ])('an attempt that shares %s is taken for a copy: %s', (_, isCopy, timesMs) => {
   const attempts = [[1, 2, 3, 4, 5, 6, 10, 11], timesMs].map(movesAt)
   expect(findSimilarAttempts(new Map(attempts.entries())).get(0)).toEqual(isCopy ? [1] : [])
+})
+
+test('names only a few of many copies', () => {
+  const moves = [1, 2, 3].map(atMs => partial<HomeworkMove>({ atMs }))
+  const similar = findSimilarAttempts(new Map(Array.from({ length: 100 }, (_, n) => [n, moves])))
+  expect(new Set([...similar.values()].map(({ length }) => length))).toEqual(new Set([10]))
 })

@@ -208,6 +208,12 @@ describe('suggestMerges', () => {
     expect(suggestMerges(students, new Set()).map(isClear)).toEqual([false])
   })
 
+  test('names only a few of the many who claim one student', () => {
+    const claims = Array.from({ length: 100 }, (_, n) => ({ ...typed(`Claim ${n}`), claims: 'a' }))
+    const suggestions = suggestMerges([listed('Ana Ruiz', 'a'), ...claims], new Set())
+    expect(new Set(suggestions.map(({ competitors }) => competitors.length))).toEqual(new Set([4]))
+  })
+
   test('offers claims and exact names at once, unless two students want one record', () => {
     const students = [
       listed('Ana Ruiz', 'a'),
@@ -240,6 +246,13 @@ describe('findCodeOwner', () => {
       is: 'namesake',
       students: [typed('Ian')],
       freeName: 'lan 2',
+    })
+  })
+
+  test('offers the listed student and only a few of many typed namesakes', () => {
+    const students = [...Array.from({ length: 100 }, (_, n) => typed(`Ana Ruiz ${n + 2}`)), listed('Ruiz Ana', 'a')]
+    expect(findCodeOwner({ name: 'Ana Ruiz', pass: null }, students, {})).toMatchObject({
+      students: [...students.slice(0, 10), { id: 'a' }],
     })
   })
 
