@@ -1,7 +1,7 @@
 // Validators for the bodies of work requests. Their input comes from `JSON.parse` and is already limited in size.
 
 import { z } from 'zod'
-import { ADMISSION_POLICIES } from '#shared/classroom/admission.ts'
+import { ADMISSION_POLICIES } from '#shared/classroom/class-record.ts'
 import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { LIST_KEY_LENGTH_MAX, ROSTER_SIZE_MAX } from '#shared/classroom/limits.ts'

@@ -1,7 +1,6 @@
 import { isAdmitted, newNameRefusal, setAdmission } from '#shared/classroom/admission.ts'
-import type { AdmissionPolicy } from '#shared/classroom/admission.ts'
 import { acceptChange, rejectChange } from '#shared/classroom/class-record.ts'
-import type { ClassChange, ClassRecord, Student, StoredToken } from '#shared/classroom/class-record.ts'
+import type { AdmissionPolicy, ClassChange, ClassRecord, Student, StoredToken } from '#shared/classroom/class-record.ts'
 import { findLookAlikes } from '#shared/classroom/distinct-name.ts'
 import { cleanName } from '#shared/classroom/names.ts'
 import { seatOf, isListed } from '#shared/classroom/seats.ts'

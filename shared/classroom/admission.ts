@@ -1,16 +1,9 @@
 // Who may enter a class. One policy holds for the game and for work.
 
 import { acceptChange } from './class-record.ts'
-import type { ClassChange, ClassRecord, RosterEntry, Student } from './class-record.ts'
+import type { AdmissionPolicy, ClassChange, ClassRecord, RosterEntry, Student } from './class-record.ts'
 import type { ServerError } from './errors.ts'
 import { hasPersonalLink } from './tokens.ts'
-
-/**
- * `open`: anybody with the class code can add a name. `locked`: no name is added, and those on the roster can return.
- * `links`: only a personal link signs in. An instructor can add to the class list under each policy.
- */
-export const ADMISSION_POLICIES = ['open', 'locked', 'links'] as const
-export type AdmissionPolicy = (typeof ADMISSION_POLICIES)[number]
 
 /** Returns the policy of a class. A class list that version 1.1 closed counts as `locked`. */
 export const admissionOf = ({ admission, isListClosed }: ClassRecord): AdmissionPolicy =>

@@ -1,5 +1,4 @@
 import type { FaultPlan } from '../chaos/plan.ts'
-import type { AdmissionPolicy } from './admission.ts'
 import type { Exercise, HomeworkSuggestion, TakeHomeSheet } from './exercises.ts'
 import type { GradingScale } from './grading-scale.ts'
 import type { LessonSummary, RoundSummary } from './history.ts'
@@ -99,6 +98,13 @@ export interface ClassRecord {
   /** What version 1.1 stored instead of `admission`: whether work under new typed names was refused. */
   isListClosed?: boolean
 }
+
+/**
+ * `open`: anybody with the class code can add a name. `locked`: no name is added, and those on the roster can return.
+ * `links`: only a personal link signs in. An instructor can add to the class list under each policy.
+ */
+export const ADMISSION_POLICIES = ['open', 'locked', 'links'] as const
+export type AdmissionPolicy = (typeof ADMISSION_POLICIES)[number]
 
 /** `students` holds ids. `attack` is the first that won, as the codes of its moves. */
 export interface PuzzleWins {

@@ -1,5 +1,5 @@
-// Distributes students over clusters. Whoever has a seat keeps it. Of the others, neighbours, who entered the same table
-// number, are placed first and together. Everybody else fills the remaining seats evenly.
+// Distributes students over clusters. Whoever has a seat keeps it. Of the others, neighbours, who entered the same
+// table number, are placed first and together. Everybody else fills the remaining seats evenly.
 
 import { groupBy } from '../util/group-by.ts'
 import type { SeatedCluster } from './class-record.ts'

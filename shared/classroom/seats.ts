@@ -49,7 +49,7 @@ export function findFreeSeat({ clusters }: ClassRecord): SeatLocation | null {
   return seat < 0 ? null : { cluster, seat }
 }
 
-/** Picks a bot's seat in a cluster with somebody else from the student's table. Null if they sit in one, or none is free. */
+/** Picks a bot's seat beside somebody from the student's table. Null if there is none, or they sit beside one. */
 function findSeatAtTable(record: ClassRecord, student: string): SeatLocation | null {
   const tables = tablesOf(record)
   if (!tables.has(student)) return null
@@ -89,8 +89,8 @@ export function withoutEmptyClusters(record: ClassRecord): ClassRecord {
 }
 
 /**
- * Sets a student's table, or clears it if `table` is undefined. Once clusters exist, that moves nobody else: the student
- * gets a free seat beside a neighbour, or stays. Fails for a student whom an instructor has placed, and outside the
+ * Sets a student's table, or clears it if `table` is undefined. Once clusters exist, that moves nobody else: the
+ * student gets a free seat beside a neighbour, or stays. Fails for one whom an instructor has placed, and outside the
  * lobby and the briefing: during a round and its debrief, the seats say who played which node.
  */
 export function chooseTable(record: ClassRecord, student: string, table: Student['table']): ClassChange {

@@ -41,7 +41,7 @@ export function findEvictableNames(record: ClassRecord): Student[] {
   return [...typed.slice(STUDENTS_MAX), ...typed.slice(0, STUDENTS_MAX)].filter(isProvisional)
 }
 
-/** Names came in bulk if this many arrived within this time. A large class can do that too, so an instructor decides. */
+/** Names came in bulk if this many arrived in this time. A large class can do that too, so an instructor decides. */
 const BULK = { names: 30, withinMs: 30_000 }
 
 /** Returns the typed names that came in bulk, in joining order, except those that an instructor has confirmed. */

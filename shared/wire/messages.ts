@@ -3,7 +3,7 @@
 // from 1 for the lifetime of its token. The reply (`ack` or `nack`) echoes that number, and resending a request is
 // safe.
 
-import type { AdmissionPolicy } from '../classroom/admission.ts'
+import type { AdmissionPolicy } from '../classroom/class-record.ts'
 import type { RoundResult } from '../sim/model/results.ts'
 import type { Highlight } from '../sim/model/incident.ts'
 import type { ClusterResult, RoundResults } from '../classroom/stored-results.ts'

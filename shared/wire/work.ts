@@ -1,8 +1,7 @@
 // HTTP types for submitted work and its grades. A piece of work ("piece") is one student's answer to one assigned item,
 // a worksheet or a homework round. Only `shared/lesson` interprets its content; here it is JSON of bounded size.
 
-import type { AdmissionPolicy } from '../classroom/admission.ts'
-import type { RosterEntry } from '../classroom/class-record.ts'
+import type { AdmissionPolicy, RosterEntry } from '../classroom/class-record.ts'
 import type { Exercise, HomeworkSuggestion, TakeHomeSheet } from '../classroom/exercises.ts'
 import type { GradingScale } from '../classroom/grading-scale.ts'
 import type { Json } from '../sim/model/types.ts'

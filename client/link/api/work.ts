@@ -1,7 +1,7 @@
 // The HTTP API for student work and grades, in open and closed classes. A piece is one student's work on one item, such
 // as a worksheet or a homework exercise. No function here rejects.
 
-import type { AdmissionPolicy } from '#shared/classroom/admission.ts'
+import type { AdmissionPolicy } from '#shared/classroom/class-record.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { NamesakeChoice } from '#shared/wire/messages.ts'
 import { itemKey, REPLAY_TIMEOUT_MS } from '#shared/wire/work.ts'
@@ -190,7 +190,7 @@ export const importSubmission = (
 export const renewSeatToken = (access: ClassAccess, student: string): Promise<ApiResult<StudentCredentials>> =>
   fetchWorkJson(access, `/students/${encodeURIComponent(student)}/seat`, { method: 'POST' })
 
-/** Removes students from the roster, with all their work. Ignores students who are already gone. See `StudentRemoval`. */
+/** Removes students from the roster, with all their work. Ignores unknown ids. See `StudentRemoval`. */
 export const removeStudents = (
   access: ClassAccess,
   students: readonly string[],

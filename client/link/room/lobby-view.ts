@@ -1,6 +1,6 @@
 import { LEVELS, STAGES } from '#shared/sim/model/types.ts'
 import type { Level, Stage } from '#shared/sim/model/types.ts'
-import type { AdmissionPolicy } from '#shared/classroom/admission.ts'
+import type { AdmissionPolicy } from '#shared/classroom/class-record.ts'
 import type { Lobby, LobbySlide } from '#shared/wire/lobby.ts'
 import type { ActiveSlide, Slide } from '#shared/classroom/session/slides.ts'
 import { PHASES, ROUND_LOAD_STATES } from '#shared/classroom/phase.ts'

@@ -42,7 +42,7 @@ const EVICTION_GRACE_MS = 60_000
 const EVICTIONS_PER_CLEANUP = 100
 
 /**
- * The attendance of a student whom this server has added. `sinceMs` is the time at which `isConnected` last changed, and
+ * The attendance of a student whom this server has added. `sinceMs` is when `isConnected` last changed, and
  * `connectedMs` is the total duration of the student's earlier connections.
  */
 interface Attendance {

@@ -72,8 +72,8 @@ export interface WorkStore {
   countHandedIn(classId: string, item: string): Promise<number>
   sizeOfWork(classId: string): Promise<WorkSize>
   /**
-   * Deletes the work of some students who are not in `retainedIds`, and returns whether there were any. Call it until it
-   * returns false. SQLite leaves no trace of the data in its files.
+   * Deletes the work of some students who are not in `retainedIds`, and returns whether there were any. Call it until
+   * it returns false. SQLite leaves no trace of the data in its files.
    */
   trimWork(classId: string, ownerEpoch: number, retainedIds: readonly string[]): Promise<boolean>
 }

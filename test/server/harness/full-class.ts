@@ -32,7 +32,7 @@ const wordOf = (n: number): string => String(n).replace(/\d/g, digit => 'bcdfghj
 /** All listed students share a family name, so that a typed name with it has to be compared with each. */
 export const listedPerson = (n: number) => ({ key: `u${n}@uni.example`, name: `Ana${wordOf(n)} García` })
 
-/** The typed names are, in turn: costly namesakes, claims on one student, claims on many, and fits for the whole list. */
+/** The typed names take turns: costly namesakes, claims on one student, claims on many, and fits for everybody. */
 function typedFields(n: number, listed: readonly Student[]): Pick<Student, 'name' | 'claims'> {
   const claimed = listed[n % 4 === 1 ? 0 : Math.floor(n / 4) % listed.length]!
   if (n % 4 === 0) return { name: n === 0 ? COSTLY_NAME : `${COSTLY_NAME} ${1 + n / 4}` }

@@ -61,10 +61,13 @@ describe('formClusters', { tags: 'slow' }, () => {
 
   test('leaves everybody in their seat, whatever the tables are', () => {
     const property = fc.property(seatings(60), ({ students, size, before, clusters }) => {
-      for (const { name, seats } of before.filter(cluster => cluster.seats.length === size))
-        for (const [seat, id] of seats.entries())
-          if (id !== null && students.includes(id))
-            expect(clusters.find(cluster => cluster.name === name)?.seats[seat]).toBe(id)
+      const placesIn = (seating: readonly SeatedCluster[]): string[] =>
+        seating.flatMap(({ name, seats }) =>
+          seats.flatMap((id, seat) =>
+            seats.length === size && students.includes(id ?? '') ? `${id} ${name} ${seat}` : [],
+          ),
+        )
+      expect(placesIn(clusters)).toEqual(expect.arrayContaining(placesIn(before)))
     })
     fc.assert(property, RUNS)
   })

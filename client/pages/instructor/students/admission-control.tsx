@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
-import { ADMISSION_POLICIES } from '#shared/classroom/admission.ts'
-import type { AdmissionPolicy } from '#shared/classroom/admission.ts'
+import { ADMISSION_POLICIES } from '#shared/classroom/class-record.ts'
+import type { AdmissionPolicy } from '#shared/classroom/class-record.ts'
 import { hasPersonalLink } from '#shared/classroom/tokens.ts'
 import { texts as all } from '#text/students'
 import { Notice, SegmentedControl } from '../../../components/index.ts'
