@@ -85,7 +85,7 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
     }
     expect(await tooltip.locator('b').allTextContents()).toEqual(expect.arrayContaining(['leader', 'majority']))
     expect(stops.filter(name => name === 'explained')).toHaveLength(1)
-    expect(stops).not.toContain('term')
+    expect(stops).not.toContain('glossary-term')
     await page.keyboard.press('Shift+Tab')
     await tooltip.waitFor({ state: 'detached' })
   })

@@ -59,7 +59,7 @@ export function GlossaryText({ text, glossary }: { text: string; glossary: Gloss
           {meaning === null ? (
             segmentText
           ) : (
-            <span class="term" data-term={term} data-meaning={meaning}>
+            <span class="glossary-term" data-term={term} data-meaning={meaning}>
               {segmentText}
             </span>
           )}
