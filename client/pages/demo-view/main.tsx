@@ -137,11 +137,11 @@ const parameters = new URLSearchParams(location.hash.slice(1))
 const url = new URL(parameters.get('page') ?? '', location.href)
 parameters.delete('page')
 if (parent === window || url.origin !== location.origin) location.replace('./demo.html')
-else {
-  const page = await fetchPage(url)
-  history.replaceState(null, '', url)
-  // The other parameters are the initial contents of local storage.
-  isolate(new Map(parameters))
-  limitFrameRate()
-  await adopt(page)
-}
+else
+  void fetchPage(url).then(page => {
+    history.replaceState(null, '', url)
+    // The other parameters are the initial contents of local storage.
+    isolate(new Map(parameters))
+    limitFrameRate()
+    return adopt(page)
+  })

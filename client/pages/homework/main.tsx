@@ -12,11 +12,15 @@ import { HomeworkPage, ExerciseLoadError } from './homework-page.tsx'
 import { createHomework } from './homework.ts'
 import { loadExercise } from './load-exercise.ts'
 
+async function start(): Promise<void> {
+  await signInFromUrl(parseClassCode(new URLSearchParams(location.search).get('class') ?? ''))
+  const opened = await loadExercise(location.search)
+  reportLongPastes()
+  mount(
+    opened.ok ? <HomeworkPage homework={createHomework(opened.value)} /> : <ExerciseLoadError reason={opened.reason} />,
+  )
+}
+
 document.documentElement.dataset['theme'] = loadTheme()
 document.title = texts.pageTitle
-await signInFromUrl(parseClassCode(new URLSearchParams(location.search).get('class') ?? ''))
-const opened = await loadExercise(location.search)
-reportLongPastes()
-mount(
-  opened.ok ? <HomeworkPage homework={createHomework(opened.value)} /> : <ExerciseLoadError reason={opened.reason} />,
-)
+void start()

@@ -12,6 +12,7 @@ import { App } from './app.tsx'
 const address = parseSheetAddress(location.search)
 document.documentElement.dataset['theme'] = loadTheme()
 document.title = `${address.sheet === undefined ? texts.sheets : sheetTitle(address.sheet)}, Netsplit`
-await signInFromUrl(address.code)
-reportLongPastes()
-mount(<App address={address} />)
+void signInFromUrl(address.code).then(() => {
+  reportLongPastes()
+  mount(<App address={address} />)
+})

@@ -10,12 +10,11 @@ import { loadMission } from '../../localized/missions.ts'
 import { SoloPage } from './solo-page.tsx'
 
 document.documentElement.dataset['theme'] = loadTheme()
-const mission = await loadMission(new URLSearchParams(location.search).get('mission') ?? '')
-if (mission === null) location.replace(pathTo(`/course${location.search}`))
-else {
+void loadMission(new URLSearchParams(location.search).get('mission') ?? '').then(mission => {
+  if (mission === null) return location.replace(pathTo(`/course${location.search}`))
   document.title = texts.pageTitle({ topic: topicHeading(mission.id).name })
   mount(<SoloPage mission={mission} />)
   // Preload everything a round needs during the briefing, so that the page then works offline.
   void preload(() => Promise.all([import('../../stage/board/mount-board.ts'), import('../../screens/coach/coach.tsx')]))
   void preload(() => Promise.all([...document.fonts].map(font => font.load())))
-}
+})
