@@ -1,5 +1,6 @@
 // Opens a personal link: checks its token with the server and stores it.
 
+import type { OwnWork } from '#shared/wire/work.ts'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
 import { idOfToken, switchStudent } from '../../link/storage/identities.ts'
 import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
@@ -15,6 +16,14 @@ import './identity.css'
 const t = texts.link
 
 let wasOpenedByLink = false
+let checked: { token: string; work: OwnWork } | null = null
+
+/** Returns, once, the work that came with the check of a link's token, so that the page need not fetch it again. */
+export function takeCheckedWork(token: string): OwnWork | null {
+  const work = checked?.token === token ? checked.work : null
+  checked = null
+  return work
+}
 
 /** Shows a question in place of the page. Resolves to true for `yes`, and to false for `no` or if it is closed. */
 function ask(title: string, note: string, yes: string, no: string): Promise<boolean> {
@@ -67,6 +76,7 @@ async function signIn(code: string, token: string): Promise<boolean> {
     )
       return true
   }
+  checked = { token, work: own.value }
   return switchStudent(code, { name, token })
 }
 

@@ -4,6 +4,7 @@ import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { formatOccasion, itemKey } from '#shared/wire/work.ts'
 import type { Occasion, OwnWork, WorkItem } from '#shared/wire/work.ts'
+import { takeCheckedWork } from '../../components/identity/sign-in.tsx'
 import { fetchRounds } from '../../link/api/rounds.ts'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
 import { createPieceWriter, fetchOwnPiece } from '../../link/api/work.ts'
@@ -106,6 +107,8 @@ export async function identifyUser(code: string | undefined): Promise<SheetUser 
   if (code === undefined) return { kind: 'alone', reason: 'no-class' }
   const key = findSeatToken(code)
   if (key === null) return { kind: 'alone', reason: 'no-seat' }
+  const checked = takeCheckedWork(key)
+  if (checked !== null) return { kind: 'student', access: { code, key }, own: checked }
   const result = await fetchOwnWork({ code, key })
   if (result.ok) return { kind: 'student', access: { code, key }, own: result.value }
   if (result.isTransient === true) return { kind: 'unanswered', reason: result.reason, isTransient: true }
