@@ -1,6 +1,5 @@
 // Lazily loads the localised messages for the server's error codes, because they do not fit the download budget of the
-// join page or the game page. A connected page fetches them in the background, and an error that arrives earlier waits
-// for them.
+// join page. A connected page imports them in the background, and an error that arrives earlier waits for them.
 
 import { texts } from '#text/errors'
 import { preload } from './loader/lazy-import.ts'

@@ -167,6 +167,12 @@ export class Roster {
     })
   }
 
+  /** Tells the class page of one student, or else of all, that it should fetch their work again. */
+  notifyOfWork({ code }: WorkContext, student?: string): void {
+    for (const [id, page] of this.#classes.find(code)?.connections.students ?? [])
+      if (student === undefined || id === student) page.send('workChanged', {})
+  }
+
   /** Adds a typed name for an instructor who imports that student's work. */
   async enrol(context: WorkContext, name: string): Promise<StudentCredentials> {
     if (newNameRefusal(context.record) !== null) throw refusalOf({ code: 'import-locked' })

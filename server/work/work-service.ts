@@ -262,7 +262,10 @@ export class WorkService {
       if (isProvisionalWriter && (write.submit || !isTrivialDraft(content, text)))
         await this.roster.establish(context, student)
       await this.#persist(context, piece, 'counted')
-      if (write.submit) this.#firstAttempts.delete(attemptKey)
+      if (write.submit) {
+        this.#firstAttempts.delete(attemptKey)
+        this.roster.notifyOfWork(context, student)
+      }
       return { outcome: 'kept', piece: toOwnPieceSummary(piece) }
     })
   }
@@ -288,6 +291,7 @@ export class WorkService {
       const piece = withSubmission(before, text, { atMs: nowMs, by: 'instructor', found: summary })
       await this.roster.establish(context, id)
       await this.#persist(context, piece, 'counted')
+      this.roster.notifyOfWork(context, id)
       return requireSubmission(piece)
     })
   }
@@ -305,6 +309,7 @@ export class WorkService {
       const piece = withGrade(before, level === null ? null : { level, line: comment, of, atMs: this.#nowMs })
       // Grades are exempt from the quota, so that a student who has used it up can still be graded.
       await this.#persist(context, piece, 'free')
+      this.roster.notifyOfWork(context, student)
       return { outcome: 'kept', piece: requireSubmission(piece) }
     })
   }
@@ -340,6 +345,7 @@ export class WorkService {
     // The writes of all these students wait. The fixed order prevents a deadlock with another merge.
     const ids = [...new Set(merges.flatMap(({ from, into }) => [from, into]))].toSorted()
     await ids.reduceRight((inner, id) => () => this.#enqueue(context.code, id, inner), run)()
+    for (const { into } of merges) this.roster.notifyOfWork(context, into)
   }
 
   get #nowMs(): number {

@@ -242,6 +242,8 @@ export interface MessagesToClient extends SeatMessages {
    * only tune parameters and watch the effect. At other levels it is sent only during a challenge.
    */
   metrics: MetricsUpdate
+  /** To a student: the class's homework has changed, or one of their submissions or grades. */
+  workChanged: Record<string, never>
   /** A one-line notice from an instructor or from the server, e.g. that another tab has taken over the seat. */
   notice: { reason: ServerReason; kind: 'info' | 'warning' } | { text: string; kind: 'info' }
 }

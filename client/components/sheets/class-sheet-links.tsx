@@ -1,6 +1,8 @@
 import { fetchRounds } from '../../link/api/rounds.ts'
+import { sheetPath } from '../../link/page/sheet-address.ts'
 import { findSeatToken, seatFragment } from '../../link/storage/seats.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
+import { SheetLinks } from './sheet-links.tsx'
 
 /**
  * Returns the mission of the latest round played by the student with this seat token, or null if there is none or the
@@ -14,15 +16,10 @@ async function fetchLastMission(code: string, token: string | null): Promise<str
 /** Links to a class's worksheets. `mission` is the one just played, if known. Null links only to the list. */
 export function ClassSheetLinks({ code, mission }: { code: string; mission?: string | null | undefined }) {
   const loaded = useLoaded(
-    () =>
-      Promise.all([
-        import('./sheet-links.tsx'),
-        import('../../link/page/sheet-address.ts'),
-        mission === undefined ? fetchLastMission(code, findSeatToken(code)) : mission,
-      ]),
+    async () => ({ lastMission: mission === undefined ? await fetchLastMission(code, findSeatToken(code)) : mission }),
     [mission],
   )
   if (loaded === null) return null
-  const [{ SheetLinks }, { sheetPath }, lastMission] = loaded
+  const { lastMission } = loaded
   return <SheetLinks mission={lastMission} pathOf={sheet => sheetPath({ code, sheet }) + seatFragment(code)} />
 }

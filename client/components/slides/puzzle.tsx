@@ -109,7 +109,7 @@ export function AttackScreen({ game, attack }: { game: Game; attack?: readonly s
   )
 }
 
-interface PredictionScreenProps {
+export interface PredictionScreenProps {
   games: PuzzleGames
   shown: ShownAttack
   question: QuestionView

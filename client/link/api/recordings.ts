@@ -4,10 +4,16 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { download } from '../loader/download.ts'
 import { pathTo } from '../page/paths.ts'
 
+/** The recording that was fetched last. A debrief asks for it again after each question of the instructor. */
+let latest: { id: string; text: string } | undefined
+
 /** Fetches a recording as text, and retries transient failures. Null if the server has none or `signal` aborts. */
 async function fetchRecordingText(id: string, signal: AbortSignal): Promise<string | null> {
+  if (latest?.id === id) return latest.text
   const file = await download(pathTo(`/api/recordings/${encodeURIComponent(id)}`), { signal }).catch(() => null)
-  return file?.status === 200 ? file.text : null
+  if (file?.status !== 200) return null
+  latest = { id, text: file.text }
+  return file.text
 }
 
 /** Fetches a class's recordings of `mission` by id, and omits those that cannot be replayed exactly. */

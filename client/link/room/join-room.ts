@@ -74,6 +74,7 @@ const MESSAGE_TYPES: { readonly [K in keyof MessagesToClient]: true } = {
   idle: true,
   times: true,
   recordings: true,
+  workChanged: true,
   notice: true,
 }
 const isMessageType = (name: string): name is keyof MessagesToClient => Object.hasOwn(MESSAGE_TYPES, name)

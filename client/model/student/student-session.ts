@@ -5,6 +5,7 @@ import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MessagesToClient, NamesakeChoice } from '#shared/wire/messages.ts'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
+import { recoverSeat } from '../../link/api/recover-seat.ts'
 import { preload } from '../../link/loader/lazy-import.ts'
 import { connectToRoom } from '../../link/room/connection.ts'
 import type { RoomConnection } from '../../link/room/connection.ts'
@@ -279,9 +280,7 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
     if (refusalCode !== 'badToken' && refusalCode !== 'malformed') return
     // A reload goes back to the saved seat. That stays, because a server on the wrong data refuses valid tokens too.
     if (typeof loadSeat(code)?.token === 'string') setUrlCredential('')
-    void import('../../link/api/recover-seat.ts')
-      .then(({ recoverSeat }) => recoverSeat(code, seat.token))
-      .then(isRecovered => isRecovered && location.reload())
+    void recoverSeat(code, seat.token).then(isRecovered => isRecovered && location.reload())
   })
   guardedEffect(() => {
     if (link.refusedBy.value === 'ended') void saveSeatOfEndedClass(code, seat)

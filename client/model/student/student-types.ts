@@ -101,8 +101,10 @@ export interface StudentModel extends RoundState {
   readonly announcement: Signal<{ key: number; text: string } | null>
   readonly question: ReadonlySignal<QuestionView | null>
   readonly studentId: ReadonlySignal<string | null>
+  /** Increases whenever the student's homework, submissions or grades may have changed. */
+  readonly workVersion: ReadonlySignal<number>
   /** Handlers for server messages. */
-  readonly handlers: Handlers<RoundMessage | 'welcome' | 'self' | 'notice' | 'question'>
+  readonly handlers: Handlers<RoundMessage | 'welcome' | 'self' | 'notice' | 'question' | 'workChanged'>
   /** Shows another moment of a finished round. */
   showMoment(moment: PageState): void
 }

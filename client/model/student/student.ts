@@ -22,6 +22,7 @@ export function createStudentModel(
 ): StudentModel {
   const callbacks = { now, onGap, onActionOutcome }
   const round = signal(createStudentRound({ number: 0, missionId: '', ...callbacks }))
+  const workVersion = signal(0)
   const studentId = signal<string | null>(null)
   const announcement = signal<{ key: number; text: string } | null>(null)
   const question = signal<QuestionView | null>(null)
@@ -51,6 +52,8 @@ export function createStudentModel(
 
   const handlers: StudentModel['handlers'] = {
     welcome(message) {
+      // The page may have missed a change while it was disconnected.
+      if (studentId.value !== null) workVersion.value++
       studentId.value = message.student
       // The server resends a question that is still open.
       question.value = null
@@ -63,6 +66,7 @@ export function createStudentModel(
     question: message => {
       question.value = message.question
     },
+    workChanged: () => void workVersion.value++,
     self: snapshot => showMoment({ snapshot, selfAt: new Map(), clockMinMs: 0 }),
     recordings: message => batch(() => enterRound(message).handlers.recordings(message)),
     step: message => round.peek().handlers.step(message),
@@ -75,6 +79,7 @@ export function createStudentModel(
   return {
     round,
     studentId,
+    workVersion,
     announcement,
     question,
     handlers,

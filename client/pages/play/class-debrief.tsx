@@ -1,8 +1,9 @@
 import { useState } from 'preact/hooks'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { useConceptCardLinks } from '../../components/cards/use-card-links.ts'
+import { MissionConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { Button } from '../../components/controls.tsx'
+import { OpenHomeworkList, WorkLinks } from '../../components/homework/open-homework.tsx'
 import { ClassSheetLinks } from '../../components/sheets/class-sheet-links.tsx'
 import { describeShortfall, Stars } from '../../components/stars.tsx'
 import { OWN_SEAT_HASH } from '../../link/api/recording-info.ts'
@@ -13,7 +14,8 @@ import type { StudentSession } from '../../model/student/student-session.ts'
 import { describeLoadState } from '../../model/load-state.ts'
 import { texts as playTexts } from '#text/play'
 import { texts } from '#text/student-debrief'
-import { OwnHomework, OwnRounds, OwnWorkButtons, useOwnWork } from './own-rounds.tsx'
+import { OwnRounds } from './own-rounds.tsx'
+import type { SeatWork } from './own-rounds.tsx'
 import { StandaloneQuestion } from './standalone-question.tsx'
 import { DisconnectedBanner, PlayTopBar } from '../../screens/round/top-bar.tsx'
 import { DebriefPlaceholder } from '../../screens/debrief/debrief-frame.tsx'
@@ -35,7 +37,7 @@ const DiscussionQuestions = ({ mission }: { mission: Mission }) => (
 /**
  * The class page after a round. A question from the instructor takes the place of the debrief, until it is put aside.
  */
-export function ClassDebrief({ game, lobby }: { game: StudentSession; lobby: LobbyView }) {
+export function ClassDebrief({ game, lobby, work }: { game: StudentSession; lobby: LobbyView; work: SeatWork | null }) {
   // The lobby and a round's messages arrive in either order.
   const round = game.student.round.value.number === lobby.round ? game.student.round.value : null
   const seat = round?.seat.value ?? null
@@ -48,8 +50,6 @@ export function ClassDebrief({ game, lobby }: { game: StudentSession; lobby: Lob
   const mission = getMissionIfLoaded(missionId)
   // A page loaded after the round has no seat view, so it takes its node from the class state.
   const node = hasPlayed ? seat.self.id : place?.node
-  const work = useOwnWork(game)
-  const cards = useConceptCardLinks()
   const module = useDebriefModule()
   const question = game.student.question.value
   // A second vote has a new number, so it comes to the front again.
@@ -57,7 +57,7 @@ export function ClassDebrief({ game, lobby }: { game: StudentSession; lobby: Lob
   const isQuestionHidden = question?.n === hiddenVote
   const buttons =
     question === null ? (
-      recording !== null && <OwnWorkButtons work={work} mission={missionId} />
+      recording !== null && work && <WorkLinks {...work} mission={missionId} />
     ) : (
       <Button onClick={() => setHiddenVote(isQuestionHidden ? null : question.n)}>
         {isQuestionHidden ? texts.inClass.showQuestion : texts.inClass.showDebrief}
@@ -83,8 +83,8 @@ export function ClassDebrief({ game, lobby }: { game: StudentSession; lobby: Lob
           <ClassSheetLinks code={game.code} mission={missionId} />
         </>
       )}
-      {cards && <cards.MissionConceptCardLinks mission={missionId} />}
-      <OwnHomework work={work} />
+      <MissionConceptCardLinks mission={missionId} />
+      {work && <OpenHomeworkList {...work} />}
       {lobby.roundNumber > 1 && <OwnRounds game={game} beforeRound={lobby.roundNumber} />}
     </>
   )

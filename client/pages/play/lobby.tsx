@@ -12,7 +12,9 @@ import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { ClusterRoster } from './cluster-roster.tsx'
 import { TableForm } from './table-form.tsx'
-import { OwnHomework, OwnRounds, OwnSheetLinks, useOwnWork } from './own-rounds.tsx'
+import { OwnRounds, OwnSheetLinks } from './own-rounds.tsx'
+import type { SeatWork } from './own-rounds.tsx'
+import { OpenHomeworkList } from '../../components/homework/open-homework.tsx'
 import { DisconnectedBanner, PlayTopBar } from '../../screens/round/top-bar.tsx'
 import { CoachButton } from '../../screens/coach/use-coach.tsx'
 import type { CoachControl } from '../../screens/coach/use-coach.tsx'
@@ -96,13 +98,19 @@ function KeyIdeas() {
   )
 }
 
+interface LobbyProps {
+  game: StudentSession
+  lobby: LobbyView
+  coach: CoachControl
+  work: SeatWork | null
+}
+
 /**
  * The waiting screen: the coach's button, an introduction to the student's node, and three key ideas or the rounds
  * played so far.
  */
-export function Lobby({ game, lobby, coach }: { game: StudentSession; lobby: LobbyView; coach: CoachControl }) {
+export function Lobby({ game, lobby, coach, work }: LobbyProps) {
   usePreloadStage()
-  const work = useOwnWork(game)
   const place = game.seating.value
   const mission = getMissionIfLoaded(lobby.missionId)
   return (
@@ -140,9 +148,7 @@ export function Lobby({ game, lobby, coach }: { game: StudentSession; lobby: Lob
           </FogPanel>
         </section>
         <section class="three">
-          <ErrorBoundary>
-            <OwnHomework work={work} />
-          </ErrorBoundary>
+          <ErrorBoundary>{work && <OpenHomeworkList {...work} />}</ErrorBoundary>
           <CoachButton coach={coach} />
           {lobby.roundNumber === 0 ? (
             <ErrorBoundary>

@@ -7,7 +7,6 @@ import { mount } from '../../components/mount.ts'
 import { isClassCode } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import type { SavedSeat } from '../../link/storage/seats.ts'
-import { SlideLoader } from './slides/slide-loader.tsx'
 import { ConfirmSeat } from './confirm-seat.tsx'
 import { getHistoryState } from '../../link/page/history-entry.ts'
 import { getTabItem } from '../../link/storage/tab-storage.ts'
@@ -20,13 +19,7 @@ const storedSeat = loadSeat(code)
 /** Starts the game, or redirects to the join page if there is neither a seat nor a name. */
 function play(seat: SavedSeat | null): void {
   if (seat === null) return location.replace(pathTo(code === '' ? '/' : `/?code=${code}`))
-  const game = joinClass(code, seat)
-  mount(
-    <>
-      <PlayPage game={game} />
-      <SlideLoader game={game} />
-    </>,
-  )
+  mount(<PlayPage game={joinClass(code, seat)} />)
 }
 
 if (!isClassCode(code)) play(null)

@@ -2,10 +2,9 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { exercisesDue } from '#shared/classroom/exercises.ts'
 import type { OwnWork } from '#shared/wire/work.ts'
-import type * as Work from '../../components/homework/open-homework.tsx'
-import { usePolled } from '../../components/hooks/use-polled.ts'
+import { OpenHomeworkList } from '../../components/homework/open-homework.tsx'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
-import { preload } from '../../link/loader/lazy-import.ts'
+import { poll } from '../../link/api/polling.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button } from '../../components/controls.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
@@ -18,48 +17,43 @@ import type { StudentSession } from '../../model/student/student-session.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { SignOutButton } from '../../components/identity/sign-out.tsx'
 
-/** Short enough that homework set at the end of a lesson appears before the students leave. */
 const POLL_INTERVAL_MS = 20_000
 
 /** A student's work, with the code of its class. */
-interface SeatWork {
+export interface SeatWork {
   code: string
   ownWork: OwnWork
 }
 
-/** Polls the student's work. Returns null until the first response. Call once per page. */
-export function useOwnWork({ code }: StudentSession): SeatWork | null {
-  const token = findSeatToken(code) ?? ''
-  const ownWork = usePolled(fetchOwnWork, { code, key: token }, POLL_INTERVAL_MS).value
-  return ownWork === null ? null : { code, ownWork }
-}
-
-/** Lazily loads the homework components once `isWanted`. Returns null until then, or if loading fails. */
-function useWorkModule(isWanted: boolean): typeof Work | null {
-  const [module, setModule] = useState<typeof Work | null>(null)
+/**
+ * Fetches the student's work once they have joined, and again whenever the server reports a change. An ended class
+ * reports nothing, so its page polls. Returns null until the first response. Call once per page.
+ */
+export function useOwnWork(game: StudentSession): SeatWork | null {
+  const { code, link, student } = game
+  const [ownWork, setOwnWork] = useState<OwnWork | null>(null)
+  const lobby = link.lobby.value
+  const hasEnded = link.refusedBy.value === 'ended' || lobby?.phase === 'closed'
+  const key = hasEnded || student.studentId.value !== null ? game.token() : null
   useEffect(() => {
-    if (isWanted) void preload(async () => setModule(await import('../../components/homework/open-homework.tsx')))
-  }, [isWanted])
-  return module
-}
-
-/** Shows the student's open homework and latest grades. */
-export function OwnHomework({ work }: { work: SeatWork | null }) {
-  const { exercises = [], takeHome = [], pieces = [] } = work?.ownWork ?? {}
-  const module = useWorkModule(exercises.length + takeHome.length + pieces.length > 0)
-  return module === null || work === null ? null : <module.OpenHomeworkList {...work} />
+    if (key === null) return
+    const poller = poll(
+      () => fetchOwnWork({ code, key }),
+      POLL_INTERVAL_MS,
+      ({ value }) => {
+        if (hasEnded || value !== null) setOwnWork(value)
+        if (!hasEnded && value !== null) poller.stop()
+      },
+    )
+    return poller.stop
+  }, [key, hasEnded, student.workVersion.value])
+  return ownWork && { code, ownWork: { ...ownWork, round: lobby?.roundNumber ?? ownWork.round } }
 }
 
 /** Links to the worksheets. It suggests that of the latest round, unless the student has homework to do instead. */
 export function OwnSheetLinks({ code, work }: { code: string; work: SeatWork | null }) {
   const hasHomework = exercisesDue(work?.ownWork.exercises ?? [], Date.now()).length > 0
   return <ClassSheetLinks code={code} mission={hasHomework ? null : undefined} />
-}
-
-/** Shortcuts to the student's work after a round of `mission`. */
-export function OwnWorkButtons({ work, mission }: { work: SeatWork | null; mission: string }) {
-  const module = useWorkModule(true)
-  return module === null || work === null ? null : <module.WorkLinks {...work} mission={mission} />
 }
 
 /**
@@ -91,14 +85,13 @@ export function OwnRounds({
 }
 
 /** The screen for a closed class. The student can still watch replays and submit work. */
-export function ClassEnded({ game }: { game: StudentSession }) {
-  const work = useOwnWork(game)
+export function ClassEnded({ game, work }: { game: StudentSession; work: SeatWork | null }) {
   return (
     <FogPanel>
       <main class="play-refused">
         <Wordmark sizePx={40} />
         <h1>{texts.ended}</h1>
-        <OwnHomework work={work} />
+        {work && <OpenHomeworkList {...work} />}
         <OwnRounds game={game} />
         <OwnSheetLinks code={game.code} work={work} />
         <Button kind="primary" onClick={() => location.assign(pathTo('/'))}>

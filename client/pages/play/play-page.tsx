@@ -13,7 +13,10 @@ import type { CoachControl } from '../../screens/coach/use-coach.tsx'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { Lobby } from './lobby.tsx'
-import { ClassEnded } from './own-rounds.tsx'
+import { ClassEnded, useOwnWork } from './own-rounds.tsx'
+import type { SeatWork } from './own-rounds.tsx'
+import { SlideOverlay } from './slides/slide-overlay.tsx'
+import { useSheetNotifier } from './slides/sheet-notifier.ts'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { StandaloneQuestion } from './standalone-question.tsx'
 import { RoundScreen } from '../../screens/round/round.tsx'
@@ -25,11 +28,16 @@ import { loadSeat, playUrl } from '../../link/storage/seats.ts'
 import { SignOutButton } from '../../components/identity/sign-out.tsx'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
+interface ScreenProps {
+  game: StudentSession
+  work: SeatWork | null
+}
+
 /** Explains why the page will not reconnect automatically, and what the student can do. */
-function JoinRefused({ game }: { game: StudentSession }) {
+function JoinRefused({ game, work }: ScreenProps) {
   const reason = game.link.refusedBy.value
   const namesake = useLoaded(() => (reason === 'namesake' ? import('./namesake.tsx') : undefined), [reason])
-  if (reason === 'ended') return <ClassEnded game={game} />
+  if (reason === 'ended') return <ClassEnded game={game} work={work} />
   // The join page must not offer the saved seat if that is the one that was refused.
   const isSavedSeatRefused = reason !== 'full' && game.token() === loadSeat(game.code)?.token
   const joinAgainQuery = isSavedSeatRefused ? '&new' : ''
@@ -89,14 +97,25 @@ function Waiting({ game, text }: { game: StudentSession; text: string }) {
   )
 }
 
-/** `/play`: the screen for the class's current phase. */
+/** `/play`: the screen for the class's current phase, and the instructor's slide over it. */
 export function PlayPage({ game }: { game: StudentSession }) {
-  const phase = game.link.lobby.value?.phase
+  const lobby = game.link.lobby.value
+  const phase = lobby?.phase
+  const activeSlide = game.link.state.value === 'refused' || phase === 'closed' ? undefined : lobby?.shown
+  const work = useOwnWork(game)
   useWakeLock(phase === 'briefing' || phase === 'round')
+  useSheetNotifier(game)
   return (
-    <ErrorBoundary resetKey={`${game.link.lobby.value?.round} ${phase}`}>
-      <PhaseScreen game={game} />
-    </ErrorBoundary>
+    <>
+      <ErrorBoundary resetKey={`${lobby?.round} ${phase}`}>
+        <PhaseScreen game={game} work={work} />
+      </ErrorBoundary>
+      {activeSlide && (
+        <ErrorBoundary resetKey={activeSlide.sinceMs}>
+          <SlideOverlay game={game} activeSlide={activeSlide} work={work} />
+        </ErrorBoundary>
+      )}
+    </>
   )
 }
 
@@ -118,7 +137,7 @@ function useClassCoach(game: StudentSession): CoachControl {
 }
 
 /** Selects the student's screen for the current phase. */
-function PhaseScreen({ game }: { game: StudentSession }) {
+function PhaseScreen({ game, work }: ScreenProps) {
   const lobby = game.link.lobby.value
   const seat = game.student.seat.value
   // A student who joins mid-round has not seen the briefing.
@@ -130,7 +149,7 @@ function PhaseScreen({ game }: { game: StudentSession }) {
   }, [isPlaying])
   usePreloadDebrief(isPlaying ? seat.mission : null)
   const coach = useClassCoach(game)
-  if (game.link.state.value === 'refused') return <JoinRefused game={game} />
+  if (game.link.state.value === 'refused') return <JoinRefused game={game} work={work} />
   if (lobby === null) return <Waiting game={game} text={texts.connecting} />
   if (isWaitingToPlay(game) && game.student.question.value !== null)
     return (
@@ -154,7 +173,7 @@ function PhaseScreen({ game }: { game: StudentSession }) {
     // The fog is painted once in the theme's colours, so remount when the theme changes.
     case 'lobby':
       if (lobby.shortLessonTopic) return <Waiting game={game} text={texts.shortLesson} />
-      return <Lobby key={game.theme.value} game={game} lobby={lobby} coach={coach} />
+      return <Lobby key={game.theme.value} game={game} lobby={lobby} coach={coach} work={work} />
     case 'briefing':
       return <Briefing game={game} lobby={lobby} coach={coach} />
     case 'round':
@@ -167,8 +186,8 @@ function PhaseScreen({ game }: { game: StudentSession }) {
         <Waiting game={game} text={texts.loadingMission} />
       )
     case 'debrief':
-      return <ClassDebrief key={lobby.round} game={game} lobby={lobby} />
+      return <ClassDebrief key={lobby.round} game={game} lobby={lobby} work={work} />
     case 'closed':
-      return <ClassEnded game={game} />
+      return <ClassEnded game={game} work={work} />
   }
 }

@@ -1,3 +1,4 @@
+import type { QuestionView } from '#shared/wire/question.ts'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { QuestionWithKeys } from '../../screens/round/question.tsx'
@@ -7,9 +8,8 @@ export function StandaloneQuestion({ game }: { game: StudentSession }) {
   const question = game.student.question.value
   const isPrediction = question?.puzzle !== undefined
   const puzzle = useLoaded(() => (isPrediction ? import('./slides/puzzle.tsx') : undefined), [isPrediction])
-  return isPrediction ? (
-    puzzle && <puzzle.PredictionSheet game={game} question={question} />
-  ) : (
-    <QuestionWithKeys game={game} question={question} />
-  )
+  const renderVote = (described: QuestionView | null) => <QuestionWithKeys game={game} question={described} />
+  return isPrediction
+    ? puzzle && <puzzle.PredictionSheet question={question} renderVote={renderVote} />
+    : renderVote(question)
 }

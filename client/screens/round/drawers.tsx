@@ -6,7 +6,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { resolveText } from '#shared/describe/resolve-text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
-import { useConceptCardLinks } from '../../components/cards/use-card-links.ts'
+import { TermConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { Icon } from '../../components/icon.tsx'
 import type { IconName } from '../../components/icon.tsx'
 import { InboxCard } from '../../components/inbox-cards.tsx'
@@ -129,7 +129,6 @@ function RuleAutomation({ mission, level }: { mission: Mission; level: Level }) 
 export function RuleGuide({ mission, level, stage }: Pick<SeatState, 'mission' | 'level' | 'stage'>) {
   const { ruleCard, glossary } = mission.lesson
   const { brief } = briefingOf(mission, { stage })
-  const cards = useConceptCardLinks()
   return (
     <div class="drawer-columns">
       <section>
@@ -148,7 +147,7 @@ export function RuleGuide({ mission, level, stage }: Pick<SeatState, 'mission' |
               <dt>{term}</dt>
               <dd>
                 {meaning}
-                {cards && <cards.TermConceptCardLinks term={term} />}
+                <TermConceptCardLinks term={term} />
               </dd>
             </div>
           ))}

@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import type { QuestionView } from '#shared/wire/question.ts'
+import { VoteResult } from '../../components/class/vote-result.tsx'
 import { SegmentedControl } from '../../components/controls.tsx'
-import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
@@ -86,11 +86,6 @@ export function QuestionSheet({
 }) {
   const [selection, setSelection] = useState<{ questionNumber: number; confidence: Confidence } | null>(null)
   const [refusal, setRefusal] = useState<string | null>(null)
-  // Load the results chart while the class is voting.
-  const resultModule = useLoaded(
-    () => (question === null ? undefined : import('../../components/class/vote-result.tsx')),
-    [question?.n],
-  )
   if (question === null) return null
   const { ownAnswer, open, firstVote } = question
   // A confidence that was chosen for an earlier question does not carry over.
@@ -107,8 +102,8 @@ export function QuestionSheet({
       <h2>
         <InstructorText text={question.text} />
       </h2>
-      {question.tally !== null && resultModule !== null ? (
-        <resultModule.VoteResult question={question} />
+      {question.tally !== null ? (
+        <VoteResult question={question} />
       ) : !open ? (
         <p role="status">{texts.questionOver}</p>
       ) : (

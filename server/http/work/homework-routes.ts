@@ -34,6 +34,7 @@ export function homeworkRoutes(
   /** Changes a class's homework and retains the class for as long as the homework can be submitted. */
   async function change(context: WorkContext, update: (record: ClassRecord) => ClassChange): Promise<ClassRecord> {
     const record = await roster.change(context, update)
+    roster.notifyOfWork(context)
     await store.extendRetention(context.code, homeworkRetentionEndMs(record, ports.wallMs()) ?? 0)
     return record
   }
@@ -99,6 +100,7 @@ export function homeworkRoutes(
     requireRole('instructor', async ({ context, exercise: id }) => {
       const exercise = requireExercise(context.record, id)
       await roster.change(context, record => withExerciseChange(record, id, null))
+      roster.notifyOfWork(context)
       return exercise
     }),
   )

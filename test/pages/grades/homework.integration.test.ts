@@ -85,7 +85,6 @@ describe("a lesson's homework slide", () => {
     await form.waitForText(texts.results.nobody)
     const { name } = topicHeading('election')
     await (await openProjector()).find('.slide-list', name)
-    await student.advance(5_000)
     await student.find('dialog a[href^="/homework?"]', name)
   })
 })

@@ -8,6 +8,7 @@ import { texts as playText } from '#text/play'
 import { texts as sessionText } from '#text/session'
 import { texts as debriefText } from '#text/student-debrief'
 import { closeLater } from '../../cleanup.ts'
+import { createClassWithHomework } from '../../e2e/homework/steps.ts'
 import { BlockingProxy } from '../../e2e/student/blocking-proxy.ts'
 import { Profile } from '../harness/tab.ts'
 import { openClass } from '../instructor/steps.ts'
@@ -18,6 +19,16 @@ import { setUpStories } from './story.ts'
 const { site, briefStory } = setUpStories()
 
 describe('a student who joins', () => {
+  test('sees the open homework although the first request for it fails', async () => {
+    const { code } = await createClassWithHomework(site.url)
+    const profile = site.newProfile()
+    let failureCount = 0
+    profile.intercept = ({ url }) =>
+      url.endsWith('/work/own') && failureCount++ === 0 ? new Response('', { status: 503 }) : undefined
+    const tab = await profile.visit(`/play?code=${code}#name=Ada`)
+    await expect.poll(() => tab.advance(5_000).then(() => tab.all('.open-homework a').length)).toBe(1)
+  })
+
   test('and presses Back is offered the same seat instead of a second one', async () => {
     const { code, instructor } = await openClass(site)
     const tab = await site.visit(`/?code=${code}`)

@@ -1,6 +1,7 @@
 import { afterAll, beforeAll, beforeEach, expect, test } from 'vitest'
 import { fetchClassRetention, eraseClass, eraseNames } from '#client/link/api/retention.ts'
-import { createExercise } from '#client/link/api/homework.ts'
+import { createExercise, withdrawExercise } from '#client/link/api/homework.ts'
+import type { ApiResult } from '#client/link/api/http.ts'
 import * as api from '#client/link/api/work.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
 import { storeErrors } from '#server/store/errors.ts'
@@ -14,7 +15,7 @@ import { storeRoster } from '../harness/stored-roster.ts'
 import type { ClassKeys } from '../harness/stored-roster.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
 import { memoryStore } from '../store/memory.ts'
-import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
+import { createClassWithStudents, EXERCISE, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
 
 const memory = memoryStore()
 /** The number of upcoming writes that are stored but reported as failed. */
@@ -98,6 +99,27 @@ test('a write that the database refuses is not reported as transient', async () 
   const result = await page.save(makeWorksheet('one'))
   isRefusing = false
   expect(result).toEqual({ ok: false, isNotFound: false, reason: textOf({ code: 'storage-refused' }) })
+})
+
+test("tells a student's class page of their submissions and grades, and every page of homework", async () => {
+  const { instructor, all, page, adasSubmission } = await withAda(2)
+  const pages = await Promise.all(
+    all.map(({ code, key }) => joinAt(server.url, code, { role: 'student', name: 'Anybody', token: key })),
+  )
+  async function expectNotices(change: Promise<ApiResult<unknown>>, counts: number[]): Promise<void> {
+    await unwrap(change)
+    // A reply follows all earlier messages of its connection.
+    await Promise.all(pages.map(classPage => classPage.chooseTable(null)))
+    expect(pages.map(classPage => classPage.all('workChanged').length)).toEqual(counts)
+  }
+  const { id: _id, ...homework } = { ...EXERCISE, dueAtMs: Date.now() + 60_000 }
+  const imported = { who: { student: all[1]!.id }, content: makeWorksheet('on paper') }
+  await expectNotices(page.save(makeWorksheet('half a thought')), [0, 0])
+  await expectNotices(page.submit(makeWorksheet('done')), [1, 0])
+  await expectNotices(api.gradeSubmission(instructor, adasSubmission, { of: 1, level: 'target', line: '' }), [2, 0])
+  await expectNotices(api.importSubmission(instructor, ITEM, imported), [2, 1])
+  const { id } = await unwrap(createExercise(instructor, homework))
+  await expectNotices(withdrawExercise(instructor, id), [4, 3])
 })
 
 test('a grade refers to the submission that was graded', async () => {

@@ -5,12 +5,11 @@ import { encodeMove } from '#shared/puzzles/moves.ts'
 import type { Attack } from '#shared/puzzles/moves.ts'
 import type { Puzzle } from '#shared/puzzles/puzzle.ts'
 import { findPuzzle } from '#shared/puzzles/registry.ts'
-import type { QuestionView } from '#shared/wire/question.ts'
 import { texts } from '#text/puzzle-step'
 import { PuzzlePlayer } from '../../../components/puzzle/player.tsx'
 import { AttackScreen, PredictionScreen, WithPuzzle } from '../../../components/slides/puzzle.tsx'
+import type { PredictionScreenProps } from '../../../components/slides/puzzle.tsx'
 import type { StudentSession } from '../../../model/student/student-session.ts'
-import { QuestionWithKeys } from '../../../screens/round/question.tsx'
 import './puzzle.css'
 
 /** Lets the student attack the class's puzzle and its sequels, and reports a win of that puzzle to the server. */
@@ -42,10 +41,9 @@ export function ClassAttack({ puzzleId, attack }: { puzzleId: string; attack: re
 }
 
 /** Shows the run whose result the class predicts, with the vote. */
-export function PredictionSheet({ game, question }: { game: StudentSession; question: QuestionView }) {
+export function PredictionSheet({ question, renderVote }: Pick<PredictionScreenProps, 'question' | 'renderVote'>) {
   const { puzzle } = question
   if (puzzle === undefined) return null
-  const renderVote = (described: QuestionView) => <QuestionWithKeys game={game} question={described} />
   return (
     <div class="class-prediction">
       <WithPuzzle id={puzzle.id}>

@@ -18,10 +18,10 @@ function computeClassStatus({ link, student }: StudentSession): ClassStatus | nu
   }
 }
 
-/** Broadcasts the class's status to worksheet tabs, even while this tab is hidden. Renders nothing. */
-export function SheetNotifier({ game, code }: { game: StudentSession; code: string }): null {
+/** Broadcasts the class's status to worksheet tabs, even while this tab is hidden. */
+export function useSheetNotifier(game: StudentSession): void {
   useEffect(() => {
-    const broadcaster = createClassPublisher(code)
+    const broadcaster = createClassPublisher(game.code)
     const dispose = guardedEffect(() => broadcaster.publish(computeClassStatus(game)))
     const leave = (): void => broadcaster.publish(null)
     addEventListener('pagehide', leave)
@@ -30,6 +30,5 @@ export function SheetNotifier({ game, code }: { game: StudentSession; code: stri
       dispose()
       broadcaster.close()
     }
-  }, [game, code])
-  return null
+  }, [game])
 }
