@@ -4,7 +4,7 @@ import { defineConfig } from 'vite'
 import { compression } from 'vite-plugin-compression2'
 import { BROWSER_VERSIONS_MIN } from './client/boot/browser-versions.ts'
 import { readLocales } from './server/tools/text/locales.ts'
-import { codeSplittingGroups, isBarrelFile } from './server/tools/vite/chunks.ts'
+import { codeSplitting, isBarrelFile } from './server/tools/vite/chunks.ts'
 import { localizeUplot, trimPhaser, withoutSdkStorage } from './server/tools/vite/dependency-plugins.ts'
 import { injectBootScripts, loadLazyFiles, loadWorkerFiles } from './server/tools/vite/loader-plugin.ts'
 import { listLicenses } from './server/tools/vite/license-plugin.ts'
@@ -55,7 +55,9 @@ export default defineConfig(({ command }) => {
         checks: { bundlerTimings: false },
         input: pages.map(page => join(client, page)),
         treeshake: { moduleSideEffects: id => (isBarrelFile(id) ? false : undefined) },
-        output: { codeSplitting: { groups: codeSplittingGroups } },
+        // Copying shared modules requires this. A page's entry exports nothing.
+        preserveEntrySignatures: false,
+        output: { codeSplitting },
       },
     },
     // Workers load missions by dynamic import, which needs the ES format.

@@ -60,8 +60,8 @@ export function pageRoutes(router: Express, { dist, build, basePath, listenerId 
         : `${basePath}/`
     // The demo page frames this one, which can reach neither a real class nor the browser's storage.
     const mayBeFramed = name === 'demo-view'
-    const inlineScript = /<script>(.*?)<\/script>/s.exec(html)?.[1]
-    await promisify(securityHeaders({ mayBeFramed, inlineScript }))(request, response)
+    const inlineScripts = html.match(/(?<=<script>).*?(?=<\/script>)/gs) ?? []
+    await promisify(securityHeaders({ mayBeFramed, inlineScripts }))(request, response)
     response.setHeader('Cache-Control', 'no-cache').vary('Accept-Encoding').type('html')
     const page = html
       .replace('</head>', `<link rel="home" href="./"><meta name="build" content="${build}">${linkMeta}</head>`)

@@ -29,7 +29,7 @@ export function proxyWarnings(trust: ProxyTrust | undefined): RequestHandler {
     ],
     [
       'A proxy seems to forward a path prefix or a double slash. Set BASE_PATH to that prefix, or strip it in the proxy.',
-      ({ path }) => /.\/(?:assets\/boot-|matchmake\/|servers\/)/.test(path) && !path.startsWith('/servers/'),
+      ({ path }) => /.\/(?:assets\/first-|matchmake\/|servers\/)/.test(path) && !path.startsWith('/servers/'),
     ],
     [
       'Received a request for another server. The proxy must route /servers/NAME/ only to the server with that SERVER_NAME.',

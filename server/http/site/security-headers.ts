@@ -7,8 +7,8 @@ import { HOSTNAME_PATTERN } from './same-origin.ts'
 interface PagePolicy {
   /** Whether pages of the same origin may show it in a frame. */
   mayBeFramed?: boolean
-  /** The only inline script that may run. */
-  inlineScript?: string | undefined
+  /** The only inline scripts that may run. */
+  inlineScripts?: readonly string[]
 }
 
 /** Names the server's own WebSockets, which older versions of Safari do not treat as 'self'. */
@@ -19,8 +19,10 @@ const connectSources = ({ headers: { host = '' } }: IncomingMessage): string =>
  * Returns middleware that sets the security headers. None requires HTTPS, because a classroom may reach a laptop over
  * plain HTTP.
  */
-export function securityHeaders({ mayBeFramed = false, inlineScript }: PagePolicy = {}): ReturnType<typeof helmet> {
-  const scriptHashes = inlineScript === undefined ? [] : [`'sha256-${hash('sha256', inlineScript, 'base64')}'`]
+export function securityHeaders({ mayBeFramed = false, inlineScripts = [] }: PagePolicy = {}): ReturnType<
+  typeof helmet
+> {
+  const scriptHashes = inlineScripts.map(script => `'sha256-${hash('sha256', script, 'base64')}'`)
   const setHelmetHeaders = helmet({
     contentSecurityPolicy: {
       // The defaults allow inline styles and other sites' fonts, and upgrade every request to HTTPS.

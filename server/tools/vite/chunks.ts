@@ -1,4 +1,4 @@
-// Decides which modules the build puts into one file.
+// Decides which modules the build puts into one file. See docs/decisions/46-a-lesson-takes-few-requests.md.
 
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
@@ -12,53 +12,89 @@ const top = join(import.meta.dirname, '../../../')
 export const isBarrelFile = (id: string): boolean =>
   /[\\/](shared[\\/]invariants|client[\\/]components)[\\/]index\.ts$/.test(id)
 
-/** Modules that are sent as one file: those that one of `roots` imports statically, and whose path matches `only`. */
-interface ChunkGroup {
-  name: string
+/** The modules that one of `roots` imports statically, and whose path matches `only` but not `except`. */
+interface Selection {
   roots: readonly string[]
   only?: RegExp
-  /** A module that fewer entry points import stays in their own chunk. */
-  minShareCount?: number
+  except?: RegExp
 }
 
+/** Modules that are sent as one script, with at most one style sheet and one text file. */
+interface ChunkGroup {
+  name: string
+  selections: readonly Selection[]
+  /** Leaves out the imports that no selection names, because other pages need those without the group. */
+  isWithoutImports?: true
+}
+
+const JOIN_PAGE = 'client/pages/join/main.tsx'
+const JOIN_PICTURE = 'client/pages/join/live-round.tsx'
 const PLAY_PAGE = 'client/pages/play/main.tsx'
-const DEBRIEF = 'client/screens/debrief/in-class.tsx'
+/** A personal link opens this page first. */
+const SHEET_PAGE = 'client/pages/sheet/main.tsx'
+const PUZZLES = 'client/pages/play/slides/puzzle.tsx'
+const SLIDES = 'client/pages/play/slides/slide-content.tsx'
+const DEBRIEF = ['client/screens/debrief/in-class.tsx', 'client/screens/coach/coach.tsx']
 const MISSIONS = readdirSync(join(top, 'shared/missions'))
   .map(name => `shared/missions/${name}/index.ts`)
   .filter(file => existsSync(join(top, file)))
 
-/**
- * What a student loads, in order. Default code splitting would make over a hundred chunks of it, each with its own
- * headers and its own compression. A module belongs to the first group that matches, and takes its imports with it.
- */
+/** The code of a student's round, which most other pages do not show. */
+const ROUND_CODE = /^client\/(screens|solo|model\/student|sound|stage\/board|components\/stage\/(live-)?board)/
+
+/** What a student loads, in order. A module belongs to the first group that selects it or one of its importers. */
 const CHUNK_GROUPS: readonly ChunkGroup[] = [
-  { name: 'loader', roots: ['client/link/loader/lazy-import.ts'] },
-  { name: 'first', roots: ['client/pages/join/main.tsx'], minShareCount: 2 },
-  { name: 'second', roots: [PLAY_PAGE], only: /^shared\/|@preact\// },
-  { name: 'common', roots: [PLAY_PAGE], only: /^client\/(link|localized|components\/hooks)\//, minShareCount: 2 },
-  { name: 'student', roots: [PLAY_PAGE], only: /\.tsx?$/, minShareCount: 2 },
-  // The linearizability checker is large, and only some missions use it.
-  { name: 'mission-kit', roots: MISSIONS, only: /^shared\/(.*missions\/kit(?!\/linearizability)|invariants\/common)/ },
-  { name: 'simulation', roots: [DEBRIEF], only: /^shared\// },
-  { name: 'debrief', roots: [DEBRIEF], only: /\.tsx?$/, minShareCount: 2 },
+  { name: 'first', selections: [{ roots: [JOIN_PAGE], except: /^client\/pages\/.*\.tsx?$/ }] },
+  {
+    name: 'common',
+    selections: [
+      { roots: [PLAY_PAGE], except: new RegExp(`^client/pages|${ROUND_CODE.source}`) },
+      { roots: ['client/link/format-reason.ts', 'client/components/course/continue.tsx'] },
+      // Each later file would otherwise need a second request for its styles, and a third for its text.
+      { roots: [PLAY_PAGE, SHEET_PAGE, JOIN_PICTURE, PUZZLES, SLIDES, ...DEBRIEF], only: /\.css$/ },
+      { roots: [PLAY_PAGE, JOIN_PICTURE, ...DEBRIEF], only: /^shared\/i18n\/generated\// },
+      { roots: MISSIONS, only: /^shared\/i18n\/generated\/missions\/kit/ },
+    ],
+  },
+  { name: 'round', selections: [{ roots: [PLAY_PAGE], only: ROUND_CODE }] },
+  {
+    name: 'simulation',
+    selections: [
+      // The linearizability checker is large. It and Raft's rules serve only some missions.
+      { roots: MISSIONS, only: /^shared\/(missions\/kit|invariants\/common)\//, except: /linearizability|raft/ },
+      { roots: DEBRIEF, only: /^shared\//, except: /^shared\/review\// },
+      { roots: [JOIN_PICTURE] },
+    ],
+  },
+  { name: 'phaser', selections: [{ roots: ['client/stage/board/mount-board.ts', 'client/stage/mount.ts'] }] },
+  { name: 'puzzles', selections: [{ roots: [PUZZLES], only: /puzzle(?!-step\.ts)/ }], isWithoutImports: true },
+  { name: 'slides', selections: [{ roots: [SLIDES], only: /\/(slides|cards|reading)\// }], isWithoutImports: true },
+  { name: 'debrief', selections: [{ roots: DEBRIEF, only: ROUND_CODE }], isWithoutImports: true },
 ]
 
 const topPrefix = top.replaceAll('\\', '/')
 /** Returns a module's path within the project. Grouping calls it very often, so it avoids `path.relative`. */
 const pathOf = (id: string): string => id.replaceAll('\\', '/').replace(topPrefix, '')
 
-function toCodeSplittingGroup({ name, roots, only = /./, minShareCount = 1 }: ChunkGroup) {
-  const nameOf = (id: string, context: Rolldown.ChunkingContext): string | null => {
-    if (!only.test(pathOf(id))) return null
-    // A set also iterates over what is added to it meanwhile.
-    const importers = new Set([id])
-    for (const importer of importers) {
-      if (roots.includes(pathOf(importer))) return name
-      for (const next of context.getModuleInfo(importer)?.importers ?? []) importers.add(next)
-    }
-    return null
+function isSelected(id: string, { roots, only, except }: Selection, context: Rolldown.ChunkingContext): boolean {
+  if (only?.test(pathOf(id)) === false || except?.test(pathOf(id)) === true) return false
+  // A set also iterates over what is added to it meanwhile.
+  const importers = new Set([id])
+  for (const importer of importers) {
+    if (roots.includes(pathOf(importer))) return true
+    for (const next of context.getModuleInfo(importer)?.importers ?? []) importers.add(next)
   }
-  return { debugName: name, name: nameOf, minShareCount }
+  return false
 }
 
-export const codeSplittingGroups = CHUNK_GROUPS.map(toCodeSplittingGroup)
+export const codeSplitting: Rolldown.CodeSplittingOptions = {
+  groups: CHUNK_GROUPS.map(({ name, selections, isWithoutImports }) => ({
+    debugName: name,
+    name: (id, context) => (selections.some(selection => isSelected(id, selection, context)) ? name : null),
+    includeDependenciesRecursively: isWithoutImports !== true,
+  })),
+  // Any other shared module is copied into each file that imports it, so a mission is one file although puzzles and
+  // worksheets use parts of it. The copies share their state. A second copy of a style sheet would change the cascade,
+  // and Zod is too large.
+  inlineChunks: { maxSize: Infinity, maxDuplicatedSize: Infinity, exclude: /\.css$|[\\/]zod[\\/]/ },
+}

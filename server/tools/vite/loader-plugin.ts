@@ -112,20 +112,22 @@ async function bundleScript(path: string, target: string): Promise<string> {
 }
 
 /**
- * Inserts two classic scripts before each page's own: the inline guard of its files, and `client/boot`, which also runs
- * in browsers without modules. Development has neither, and shows errors in the console.
+ * Inserts two inline classic scripts, which run before each page's own: the guard of its files, and `client/boot`,
+ * which also runs in browsers without modules. Development has neither, and shows errors in the console.
  */
 export function injectBootScripts(): Plugin {
-  let scripts = ''
+  let guard = ''
+  let boot = ''
   return {
     name: 'inject-boot-scripts',
     apply: 'build',
     async renderStart() {
-      const guard = await bundleScript('link/loader/page-guard.ts', 'es2021')
-      const source = await bundleScript('boot/main.ts', 'es2015')
-      const boot = this.getFileName(this.emitFile({ type: 'asset', name: 'boot.js', source }))
-      scripts = `<script>${guard}</script><script defer src="./${boot}"></script>`
+      guard = await bundleScript('link/loader/page-guard.ts', 'es2021')
+      boot = await bundleScript('boot/main.ts', 'es2015')
     },
-    transformIndexHtml: html => html.replace('</title>', () => `</title>${scripts}`),
+    transformIndexHtml: html =>
+      html
+        .replace('</body>', () => `<script>${boot}</script></body>`)
+        .replace('</title>', () => `</title><script>${guard}</script>`),
   }
 }

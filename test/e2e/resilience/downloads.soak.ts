@@ -42,7 +42,7 @@ describe.each(['chromium', 'webkit'] as const)("each script request of a student
       times.set(spoiled, Math.round(roundMs))
     }
     process.stdout.write(`${engine}, ${fault}: ${times.size} requests, at most ${Math.max(...times.values())} ms\n`)
-    expect([...times.keys()].join()).toMatch(/boot-.*student-.*paxos-.*in-class-/)
+    expect([...times.keys()].join()).toMatch(/first-.*common-.*paxos-.*debrief-/)
     expect([...times].filter(([, ms]) => ms > ROUND_MS_MAX)).toEqual([])
   })
 })

@@ -47,8 +47,8 @@ describe.skipIf(isMissing('chromium'))('spoiled downloads', () => {
   // The faults of a visit hit different steps of it, so that the recovery from one cannot hide another.
   test("a student reaches the debrief although scripts, a mission's text and the recording fail", async () => {
     const spoil = spoilOnce(
-      [/\/boot-/, 'stalled'],
-      [/\/student-.{8}\.js/, 'cut'],
+      [/\/first-.{8}\.js/, 'stalled'],
+      [/\/common-.{8}\.js/, 'cut'],
       [/\/text\.es\.paxos-/, 'cut'],
       [/\/api\/recordings\/[^/]+$/, 'stalled'],
     )
@@ -56,17 +56,13 @@ describe.skipIf(isMissing('chromium'))('spoiled downloads', () => {
   })
 
   test("a student reaches the debrief although a page's text and style sheets fail", async () => {
-    const spoil = spoilOnce(
-      [/\/text\.es\.first-/, '503'],
-      [/\/student-.{8}\.css/, '503'],
-      [/\/debrief-.{8}\.css/, 'cut'],
-    )
+    const spoil = spoilOnce([/\/text\.es\.first-/, '503'], [/\/common-.{8}\.css/, '503'], [/\/debrief-.{8}\.js/, 'cut'])
     await visitThroughProxy(app, { clock, engine: 'chromium', language: 'es', spoil })
   })
 
   test.skipIf(isMissing('webkit'))('a student in WebKit reaches the debrief although scripts fail', async () => {
     // The second request for the mission is the browser's own, after the loader has downloaded it.
-    const spoil = spoilOnce([/\/index-.{8}\.js/, 'stalled'], [/\/student-.{8}\.js/, 'cut'], [/\/paxos-/, 'stalled', 2])
+    const spoil = spoilOnce([/\/index-.{8}\.js/, 'stalled'], [/\/common-.{8}\.js/, 'cut'], [/\/paxos-/, 'stalled', 2])
     await visitThroughProxy(app, { clock, engine: 'webkit', language: 'en', spoil })
   })
 

@@ -3,13 +3,20 @@ import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { isMissing } from '../../needs.ts'
 import { allowProblems } from '../../screen-problems.ts'
-import { createTestClass, openClassAt, startTestServer, startRound, until } from '../../server/harness/classroom.ts'
+import {
+  createTestClass,
+  expectOk,
+  openClassAt,
+  startTestServer,
+  startRound,
+  until,
+} from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { REPO_ROOT } from '../../tools/repo-root.ts'
 import { setUpApp } from '../browser.ts'
 import { newIsolatedPage } from './isolated-page.ts'
 import { BlockingProxy } from '../student/blocking-proxy.ts'
-import { skipCoach, waitForRound } from '../student/steps.ts'
+import { skipCoach, waitForDebrief, waitForRound } from '../student/steps.ts'
 
 /** Copies the build to `dist` with every script renamed, as after an update. */
 function copyDistWithRenamedScripts(dist: string): string {
@@ -71,14 +78,14 @@ describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies
     expect(loads).toBe(2)
   })
 
-  test('continues the round when preloading the debrief fails', async () => {
+  test('continues the round when preloading the debrief fails, and loads it at the end', async () => {
     const { opened, instructor } = await createTestClass(app.served.url, 0)
     const page = await newIsolatedPage(app.browser)
     await page.clock.install()
     const requestedUrls: string[] = []
     await page.goto(`${app.served.url}/play?code=${opened.code}#name=Ana`)
     await page.getByText('meet your node').waitFor()
-    await page.route('**/assets/in-class-*', route => route.fulfill({ status: 404 }))
+    await page.route('**/assets/debrief-*', route => route.fulfill({ status: 404 }))
     page.on('request', request => requestedUrls.push(request.url()))
     await startRound(instructor)
     await waitForRound(page)
@@ -86,16 +93,20 @@ describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies
     await expect
       .poll(async () => {
         await page.clock.runFor(1_000)
-        return requestedUrls.filter(url => /in-class-.*js/.test(url)).length
+        return requestedUrls.filter(url => /debrief-.*js/.test(url)).length
       })
       .toBeGreaterThan(1)
     for (let second = 0; second < 3; second++) {
       await page.evaluate(() => fetch('/healthz').then(({ ok }) => ok))
       await page.clock.runFor(1_000)
     }
-    // A page with a missing asset would probe the server and then reload. The lobby may still poll the student's work.
+    // A page with a missing asset would probe the server and then reload.
     expect(requestedUrls.filter(url => new URL(url).pathname === '/play')).toEqual([])
     expect(await page.locator('.trouble, .load-notice').count()).toBe(0)
+    await page.unrouteAll()
+    await expectOk(instructor.command({ kind: 'end' }))
+    await clock.advance(1_000)
+    await waitForDebrief(page)
   })
 
   test('reports a proxy error as such and keeps the seat', async () => {

@@ -1,7 +1,7 @@
 // Applies the rules of screen-problems.ts in WebKit and Firefox. Their drivers can neither read the console nor add a
 // script to every page, so a copy of the build collects the problems in local storage.
 
-import { cpSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
+import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { globSync } from 'tinyglobby'
 import { temporaryFolder } from '../../cleanup.ts'
@@ -26,10 +26,12 @@ function collectProblems(watch: typeof watchScreen): void {
 export function buildWatchedDist(): string {
   const dist = temporaryFolder('dist')
   cpSync(join(REPO_ROOT, 'dist'), dist, { recursive: true })
-  for (const boot of globSync('assets/boot-*.js', { cwd: dist, absolute: true })) {
-    writeFileSync(boot, `(${String(collectProblems)})(${String(watchScreen)});${readFileSync(boot, 'utf8')}`)
-    rmSync(`${boot}.gz`)
-  }
+  const script = `(${String(collectProblems)})(${String(watchScreen)});`
+  for (const page of globSync('*.html', { cwd: dist, absolute: true }))
+    writeFileSync(
+      page,
+      readFileSync(page, 'utf8').replace('<title>', () => `<script>${script}</script><title>`),
+    )
   return dist
 }
 

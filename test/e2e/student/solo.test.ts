@@ -41,8 +41,8 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
       const requests = performance.getEntriesByType('resource') as PerformanceResourceTiming[]
       const imported = requests.filter(({ initiatorType }) => initiatorType !== 'fetch').map(({ name }) => name)
       return (
-        /coach-/.test(imported.join()) &&
-        /mount-board/.test(imported.join()) &&
+        /debrief-/.test(imported.join()) &&
+        /phaser-/.test(imported.join()) &&
         requests.every(({ name }) => !name.includes('/assets/') || imported.includes(name))
       )
     })
