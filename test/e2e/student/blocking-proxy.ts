@@ -25,17 +25,22 @@ export class BlockingProxy {
   headerOverrides: Record<string, string> = {}
   /** Chooses how many ms the response to each HTTP request waits. */
   delayMs: (path: string) => number = () => 0
+  /** The URLs of all requests, including WebSocket upgrades. */
+  readonly requests: string[] = []
   /** URLs requested outside `path`. */
   readonly requestsOutsidePath: string[] = []
   readonly #port: number
   readonly #server = createServer()
   readonly #sockets = new Set<Socket>()
+  readonly #connections: Socket[] = []
 
   private constructor(port: number, socketMode: SocketMode) {
     this.#port = port
     this.socketMode = socketMode
+    this.#server.on('connection', socket => this.#connections.push(socket))
     this.#server.on('request', (request, response) => {
       const { method, url = '' } = request
+      this.requests.push(url)
       const path = url.slice(this.path.length)
       const headers = { ...request.headers, host: this.hostOverride ?? request.headers.host }
       if (!url.startsWith(`${this.path}/`)) {
@@ -59,6 +64,7 @@ export class BlockingProxy {
       request.pipe(upstreamRequest)
     })
     this.#server.on('upgrade', (request, socket: Socket) => {
+      this.requests.push(request.url ?? '')
       this.#sockets.add(socket)
       socket.on('error', () => socket.destroy())
       if (this.socketMode === 'refused')
@@ -89,6 +95,11 @@ export class BlockingProxy {
 
   get url(): string {
     return `http://${this.instructor}`
+  }
+
+  /** How many bytes the browser has been sent, including headers and WebSocket frames. */
+  get bytesSent(): number {
+    return this.#connections.reduce((sum, { bytesWritten }) => sum + bytesWritten, 0)
   }
 
   /** Destroys all open and hanging WebSocket connections. */

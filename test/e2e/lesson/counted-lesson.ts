@@ -1,0 +1,175 @@
+// Takes one student through a lesson, up to the end of its first debrief, and lists every request that reaches the
+// server. The student takes part in every cue, and the page's timers run for its planned time.
+
+import type { Page } from 'playwright-core'
+import type { Cue, SessionPlan } from '#shared/classroom/session/plan.ts'
+import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
+import type { InstructorCommand } from '#shared/wire/messages.ts'
+import { expectOk, until } from '../../server/harness/classroom.ts'
+import type { TestPage } from '../../server/harness/classroom.ts'
+import type { TestClock } from '../../server/harness/clock.ts'
+import type { BlockingProxy } from '../student/blocking-proxy.ts'
+import { waitForCanvas, waitForDebrief, waitForRound } from '../student/steps.ts'
+
+/** A page that sends no request for this long has finished loading. A slow machine can only count too few. */
+const QUIET_MS = 300
+/** How much of a round the server simulates. The page's timers get the whole planned time. */
+const PLAYED_MS = 30_000
+
+declare global {
+  /** Runs the page's long timers as if that many ms had passed. */
+  var passTime: (ms: number) => Promise<void>
+}
+
+/**
+ * Runs in the page, and defines `passTime`. Timers of up to 3 s keep real time, because they watch the connection and
+ * the downloads.
+ */
+function holdLongTimers(): void {
+  const SHORT_MS_MAX = 3_000
+  const { setTimeout, setInterval, clearTimeout } = window
+  const timers = new Map<number, { run: () => void; dueAtMs: number; periodMs: number }>()
+  let nowMs = 0
+  const hold = (start: Window['setTimeout'], isRepeated: boolean) =>
+    function (run: () => void, ms = 0, ...values: []): number {
+      if (ms <= SHORT_MS_MAX) return start(run, ms, ...values)
+      const id = setTimeout(() => {})
+      timers.set(id, { run, dueAtMs: nowMs + ms, periodMs: isRepeated ? ms : Infinity })
+      return id
+    }
+  const clear = (id: number): void => void (timers.delete(id), clearTimeout(id))
+  Object.assign(window, { setTimeout: hold(setTimeout, false), setInterval: hold(setInterval, true) })
+  Object.assign(window, { clearTimeout: clear, clearInterval: clear })
+  window.passTime = async ms => {
+    for (const endMs = nowMs + ms; nowMs < endMs; nowMs += SHORT_MS_MAX)
+      for (const timer of [...timers.values()].filter(({ dueAtMs }) => dueAtMs <= nowMs)) {
+        timer.dueAtMs += timer.periodMs
+        timer.run()
+        // A poll's request must finish before its own timeout is due.
+        await new Promise(resolve => void setTimeout(resolve, 100))
+      }
+  }
+}
+
+interface Lesson {
+  plan: SessionPlan
+  instructor: TestPage
+  clock: TestClock
+  proxy: BlockingProxy
+  /** A blank page, whose requests will go through `proxy`. */
+  page: Page
+  /** Takes the page into the class. */
+  join(): Promise<void>
+  /** Whether the student joins only during the round that the first debrief is about. */
+  isLate?: boolean
+}
+
+interface LessonRequests {
+  /** The paths of all requests, in order. */
+  all: string[]
+  /** For each round, those from its end until the next round or the end of the class's debrief. */
+  afterRounds: string[][]
+}
+
+/** Goes through the student's own debrief: every screen, and the details. */
+async function readDebrief(page: Page): Promise<void> {
+  await waitForDebrief(page)
+  const lastScreen = page.locator('.debrief-screen[data-step="closing"]')
+  while (!(await lastScreen.isVisible())) await page.locator('.debrief-buttons > :last-child').press('Enter')
+  await page.locator('.debrief-more').press('Enter')
+  await page.locator('.debrief-details a[href*="/sheet"]').first().waitFor()
+  await page.keyboard.press('Escape')
+}
+
+/** Runs a lesson in the instructor's class, and closes the page afterwards. */
+export async function countLesson(lesson: Lesson): Promise<LessonRequests> {
+  const { plan, instructor, clock, proxy, page, isLate = false } = lesson
+  const { requests } = proxy
+  const afterRounds: string[][] = []
+  const firstRequest = requests.length
+  await page.addInitScript(holdLongTimers)
+  const command = (body: InstructorCommand): Promise<void> => expectOk(instructor.command(body))
+  let hasJoined = false
+  let roundEndsAt: number | undefined
+
+  async function waitUntilQuiet(): Promise<void> {
+    for (let count = -1; count < requests.length;) {
+      count = requests.length
+      await page.waitForTimeout(QUIET_MS)
+    }
+  }
+  async function stay(minutes: number): Promise<void> {
+    await waitUntilQuiet()
+    await page.evaluate(ms => passTime(ms), minutes * 60_000)
+  }
+  async function join(): Promise<void> {
+    await lesson.join()
+    await page.locator('.play, .play-screen').first().waitFor()
+    hasJoined = true
+  }
+  async function vote(): Promise<void> {
+    await page.locator('.question-options button').first().click()
+    await command({ kind: 'close-question', disclosure: 'answer' })
+    await page.locator('.question .vote').waitFor()
+  }
+  async function askAndVote(): Promise<void> {
+    await command({ kind: 'ask', text: 'Who?', options: ['A', 'B'], right: { option: 0, why: 'A was first.' } })
+    await vote()
+    await command({ kind: 'dismiss' })
+  }
+  function closeRound(): void {
+    if (roundEndsAt !== undefined) afterRounds.push(requests.slice(roundEndsAt))
+    roundEndsAt = undefined
+  }
+
+  async function playRound({ minutes, isPractice, isVoted }: Extract<Cue, { kind: 'round' }>): Promise<void> {
+    closeRound()
+    await command({ kind: 'start', chaos: true })
+    await clock.advance(PLAYED_MS / 2)
+    if (!hasJoined && !isPractice) await join()
+    await clock.advance(PLAYED_MS / 2)
+    if (hasJoined) {
+      await waitForRound(page)
+      await waitForCanvas(page)
+      await stay(minutes)
+      if (isVoted) await askAndVote()
+      await waitUntilQuiet()
+      roundEndsAt = requests.length
+    }
+    await command({ kind: 'end' })
+    await clock.advance(1_000)
+    await until('the end of the round', () => instructor.lobby.phase !== 'round')
+    if (hasJoined && !isPractice) await readDebrief(page)
+  }
+
+  async function follow(cue: Cue): Promise<void> {
+    if (cue.kind === 'round') return playRound(cue)
+    if (!hasJoined) return
+    if (cue.kind === 'puzzle') {
+      await page.locator('.class-puzzle .seq-drawing').waitFor()
+      await command({ kind: 'show-attack' })
+      await command({ kind: 'predict-attack' })
+      await vote()
+    } else if (cue.kind === 'rules') {
+      await page.locator('.briefing .practise .button-primary').click()
+      await page.locator('.coach-steps').waitFor()
+    } else if (cue.kind === 'card') {
+      await page.locator('.concept-card').waitFor()
+      if (cue.isVoted) await askAndVote()
+    } else if (cue.kind === 'result' && cue.part === 'cause') await askAndVote()
+  }
+
+  await command({ kind: 'session', plan })
+  if (!isLate) await join()
+  const lastStep = plan.steps.findIndex(({ kind }) => kind === 'debrief')
+  for (const position of cuePositionsOf(plan).filter(({ step }) => step <= lastStep)) {
+    const { minutes, cues } = plan.steps[position.step]!
+    await command({ kind: 'session-go', ...position })
+    await follow(cueAt(plan, position)!)
+    if (hasJoined) await stay(minutes / cues.length)
+  }
+  await waitUntilQuiet()
+  closeRound()
+  await page.close()
+  return { all: requests.slice(firstRequest), afterRounds }
+}
