@@ -34,7 +34,8 @@ describe.skipIf(!canBuild)('the image (needs root, buildah, debootstrap and micr
     const volume = newVolume()
     const first = await serve(volume)
     expect(await first.uid()).toBe(1000)
-    const script = /assets\/boot-[\w.-]+\.js/.exec((await httpRequest(first.url, '/instructor')).text)?.[0] ?? 'missing'
+    const script =
+      /assets\/first-[\w.-]+\.js/.exec((await httpRequest(first.url, '/instructor')).text)?.[0] ?? 'missing'
     expect((await fetch(new URL(script, first.url))).headers.get('content-type')).toContain('javascript')
     const { opened, tokens, recordings } = await playedClass(first.url, 3)
     const recordingAt = (url: string) => httpRequest(url, `/api/recordings/${recordings[0]}`)
