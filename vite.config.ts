@@ -51,8 +51,9 @@ export default defineConfig(({ command }) => {
       rolldownOptions: {
         // File hashes depend on module paths relative to this directory.
         cwd: top,
-        // Suppresses the plugin timing warning, which a first start on a busy machine would print.
-        checks: { bundlerTimings: false },
+        // A first start would print these warnings: that the machine is busy, and that some files could not be merged.
+        // The tests of page weights and requests show whether the files are few enough.
+        checks: { bundlerTimings: false, ineffectiveChunkOptimization: false },
         input: pages.map(page => join(client, page)),
         treeshake: { moduleSideEffects: id => (isBarrelFile(id) ? false : undefined) },
         // Copying shared modules requires this. A page's entry exports nothing.
