@@ -42,6 +42,11 @@ function faultsOf({ record, round }: ClassSession, index: number): Pick<Projecto
   return faults ? { faults } : {}
 }
 
+function joinsWithOf(record: ClassRecord): ProjectorView['joinsWith'] {
+  const open = record.realNames === true ? 'real-name' : 'nickname'
+  return ({ open, locked: 'earlier-name', links: 'personal-link' } as const)[admissionOf(record)]
+}
+
 /**
  * Returns the current state of the projector view, which contains no student names or ids. Each call counts as viewing
  * the round, which loads it or keeps it in memory.
@@ -95,7 +100,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
     ...(record.shown?.slide.kind === 'home' && {
       homework: exercisesDue(record.exercises ?? [], session.recordStore.wallMs()),
     }),
-    joinsWith: admissionOf(record) === 'links' ? 'personal-link' : record.realNames === true ? 'real-name' : 'nickname',
+    joinsWith: joinsWithOf(record),
     ...(record.isProjectorBlank && { isBlank: true }),
     activeSlide:
       record.shown === undefined

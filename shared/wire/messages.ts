@@ -356,7 +356,7 @@ export interface ProjectorView {
   /** The current slide, how long it has been shown and how many submitted its worksheet or broke its puzzle. */
   activeSlide: (ActiveSlide & { elapsedMs: number; submissionCount: number | null }) | null
   /** What a student needs in order to join. */
-  joinsWith: 'nickname' | 'real-name' | 'personal-link'
+  joinsWith: 'nickname' | 'real-name' | 'earlier-name' | 'personal-link'
   /** Set while the instructor has blanked the view. */
   isBlank?: true
   /** Set during a lesson that has no mission. */

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { ProjectorView } from '#shared/wire/messages.ts'
-import { createTestClass, expectOk, joinAt, startRound, until } from '../harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'
 import { startHeldServer } from '../harness/held-server.ts'
 
@@ -54,4 +54,15 @@ describe('the faults in the projector view', () => {
     await expectOk(again.command({ kind: 'projector-faults', hidden: true }))
     expect(await faults()).toEqual([undefined])
   })
+})
+
+test.each([
+  ['open', 'nickname'],
+  ['locked', 'earlier-name'],
+  ['links', 'personal-link'],
+])('the projector view of a class whose admission is %s invites students with a %s', async (admission, joinsWith) => {
+  const { url } = await startHeldServer()
+  const { code, secret } = await openClassAt(url)
+  await httpRequest(url, `/api/classes/${code}/work/admission`, { method: 'PUT', keys: [secret], body: { admission } })
+  expect((await httpRequest(url, `/api/projector/${code}`, { keys: [secret] })).body).toMatchObject({ joinsWith })
 })
