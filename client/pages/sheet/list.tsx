@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
+import { exercisesDue } from '#shared/classroom/exercises.ts'
 import { missionsOfSheet, SHEET_IDS, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
@@ -87,6 +88,13 @@ export function SheetList({
   useEffect(() => {
     if (printing !== null) print()
   }, [printing])
+  const dueHomework = user.kind === 'student' ? exercisesDue(user.own.exercises, Date.now()) : []
+  /** A sheet of homework that is due opens there, or it would be graded in another column. */
+  const pathOf = (sheet: SheetId): string => {
+    const homework = dueHomework.find(({ sheets, site }) => site === undefined && sheets.includes(sheet))
+    if (user.kind !== 'student' || homework === undefined) return sheetPath({ code, sheet, isHandedOver })
+    return submissionPath(user.access.code, sheet, { homework: homework.id })
+  }
   return (
     <>
       <SheetPageFrame
@@ -103,7 +111,7 @@ export function SheetList({
               <li key={sheet}>
                 <div>
                   <h2>
-                    <a href={sheetPath({ code, sheet, isHandedOver }) + seatFragment(code)}>{sheetTitle(sheet)}</a>
+                    <a href={pathOf(sheet) + seatFragment(code)}>{sheetTitle(sheet)}</a>
                   </h2>
                   <p>{sheetOf(sheet).text.task}</p>
                   <small>{describeSourceMissions(sheet)}</small>

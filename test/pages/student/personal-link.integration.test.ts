@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { personalUrl } from '#client/link/page/personal-link.ts'
+import type { Exercise } from '#shared/classroom/exercises.ts'
+import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { assert, fail } from '#shared/sim/model/assert.ts'
 import type { ClassWork, PersonalLinks } from '#shared/wire/work.ts'
 import { texts as coachText } from '#text/coach'
@@ -49,6 +51,16 @@ describe('a class with a class list', () => {
     await second.goto(homework)
     await second.waitForText(`${homeworkText.youAre} Ana García`)
     expect((await request<ClassWork>('GET', '')).students).toHaveLength(1)
+  })
+
+  test('opens a worksheet in the homework that contains it, so that it is graded there', async () => {
+    const { link, request } = await createListedClass()
+    const { mission, level, nodes, minutes, seed } = (await request<ClassWork>('GET', '')).exercises[0]!
+    const wanted = { mission, level, nodes, minutes, seed, sheets: ['time-budget'], dueAtMs: Date.now() + 60_000 }
+    const { id } = await request<Exercise>('POST', '/homework', wanted)
+    const tab = await site.visit(link)
+    await waitForHome(tab, 'Ana García')
+    expect((await tab.findControl('link', sheetTitle('time-budget'))).getAttribute('href')).toContain(id)
   })
 
   test("keeps another student's homework apart, and can switch back to it", async () => {
