@@ -36,12 +36,14 @@ export function AddressNotice({ use }: AddressNoticeProps) {
 function warningsFor(use: AddressNoticeProps['use']): string[] {
   if (use === 'class' && getVerifiedLinkUrl() !== null) return []
   if (use === 'personal' && getPermanentLinkUrl() !== null) return [texts.permanentLink]
-  const scope = addressScopeOf(new URL(getServerUrl()).hostname, containerHosts.value)
+  if (use === 'personal' && publicLinkStatus.value?.link) return [texts.temporaryLink]
+  const { hostname } = new URL(getServerUrl())
+  const scope = addressScopeOf(hostname, containerHosts.value)
+  if (use === 'personal' && scope === 'private') return [texts.private.personal({ hostname })]
   const when = use === 'personal' ? 'later' : use
   return [
     (scope === 'loopback' || scope === 'container') && texts[scope],
     scope === 'private' && when !== 'class' && texts.private[when],
     scope !== 'public' && when !== 'class' && texts.otherwise[when],
-    use === 'personal' && Boolean(publicLinkStatus.value?.link) && texts.temporaryLink,
   ].filter(sentence => sentence !== false)
 }

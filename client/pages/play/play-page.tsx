@@ -41,6 +41,8 @@ function JoinRefused({ game, work }: ScreenProps) {
   // The join page must not offer the saved seat if that is the one that was refused.
   const isSavedSeatRefused = reason !== 'full' && game.token() === loadSeat(game.code)?.token
   const joinAgainQuery = isSavedSeatRefused ? '&new' : ''
+  // Whoever was removed or has lost their token should first read why.
+  const isJoiningAgainDue = reason === 'malformed' || reason === 'full'
   if (namesake !== null) return <namesake.NamesakeQuestion game={game} />
   return (
     <FogPanel>
@@ -66,7 +68,10 @@ function JoinRefused({ game, work }: ScreenProps) {
             <Button onClick={() => location.reload()}>{texts.secondSeat.again}</Button>
           </>
         ) : reason === 'removed' || reason === 'badToken' || reason === 'malformed' || reason === 'full' ? (
-          <Button kind="primary" onClick={() => location.assign(pathTo(`/?code=${game.code}${joinAgainQuery}`))}>
+          <Button
+            kind={isJoiningAgainDue ? 'primary' : 'plain'}
+            onClick={() => location.assign(pathTo(`/?code=${game.code}${joinAgainQuery}`))}
+          >
             {texts.joinAgain}
           </Button>
         ) : (

@@ -4,6 +4,7 @@ import { ConnectionBadge, TopBar } from '../../components/panels.tsx'
 import { Notice } from '../../components/notice.tsx'
 import { soundOn, toggleSound } from '../../sound/index.ts'
 import { texts as common } from '#text/common'
+import { isOnPublicLink } from '../../link/page/paths.ts'
 import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
 
@@ -88,14 +89,12 @@ export function DisconnectedBanner({ game }: { game: StudentSession }) {
   const { blocked, busy, lobby, proxyError } = game.link
   // Bots take over only during a round.
   const node = lobby.value?.phase === 'round' ? (game.seating.value?.node ?? null) : null
+  // If a tunnel breaks, its proxy answers and the round waits. The page cannot tell that from its own outage.
+  const lostText = isOnPublicLink ? texts.linkLost : (proxyError.value ?? texts.gone({ node }))
   return (
     <div class="play-banner">
       <Notice kind="error">
-        {blocked.value
-          ? common.blocked.short({ hostname: location.host })
-          : busy.value
-            ? texts.busy
-            : (proxyError.value ?? texts.gone({ node }))}
+        {blocked.value ? common.blocked.short({ hostname: location.host }) : busy.value ? texts.busy : lostText}
       </Notice>
     </div>
   )

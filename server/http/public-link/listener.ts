@@ -38,28 +38,29 @@ export function guardPublicRequests(link: PublicLink): RequestHandler {
     // A visitor who forges this header only redirects themselves.
     if (headers['x-forwarded-proto'] === 'http' && link.url.protocol === 'https:')
       return response.redirect(308, link.url.origin + request.originalUrl.replace(/^(?!\/).*/, '/'))
-    if (link.code === null) return sendClosed(request, response)
+    if (link.code === null) return refuse(response, JOIN_ERROR_CODES.linkClosed, 'public-link-closed')
     if (hasOwnOrigin(link.url, headers) && readBearerKeys(headers)?.every(({ key }) => isSeatToken(key)) !== false)
       return next()
     sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'public-link-students-only' })
   }
 }
 
-/** A closed link serves no files, so a browser that asks for a page gets one sentence in its language. */
-function sendClosed(request: Request, response: Response): void {
-  const status = JOIN_ERROR_CODES.linkClosed
-  if (request.accepts('json', 'html') !== 'html') return sendError(response, status, { code: 'public-link-closed' })
+/** Refuses a request. No file is served either, so a browser that asks for a page gets one sentence in its language. */
+function refuse(response: Response, status: number, code: 'public-link-closed' | 'tunnel-to-wrong-port'): void {
+  const { req: request } = response
+  if (request.accepts('json', 'html') !== 'html') return sendError(response, status, { code })
   const language = request.acceptsLanguages('en', ...Object.keys(LANGUAGES)) || 'en'
-  const head = '<meta name="viewport" content="width=device-width"><title>Netsplit</title>'
-  const page = `<!doctype html><html lang="${language}">${head}<main><h1>${textsIn(language)['public-link-closed']}</h1></main>`
-  response.status(status).setHeader('Cache-Control', 'no-store').send(page)
+  const head = '<meta name="viewport" content="width=device-width"><meta name="color-scheme" content="dark">'
+  const main = `<main><h1>Netsplit</h1><p>${textsIn(language)[code]}</p></main>`
+  response.status(status).setHeader('Cache-Control', 'no-store')
+  response.send(`<!doctype html><html lang="${language}">${head}<title>Netsplit</title>${main}`)
 }
 
 /** Returns middleware for the ordinary port, which has none of these guards. It refuses requests from the tunnel. */
 export function refuseMisdirected(link: PublicLink): RequestHandler {
   return ({ headers }, response, next) =>
     namesLink(link.url, headers.host) || namesLink(link.url, headers['x-forwarded-host'])
-      ? sendError(response, STATUS_MISDIRECTED, { code: 'tunnel-to-wrong-port' })
+      ? refuse(response, STATUS_MISDIRECTED, 'tunnel-to-wrong-port')
       : next()
 }
 

@@ -35,6 +35,12 @@ describe('"Students cannot connect?" on a server without a public link', () => {
     ])
   })
 
+  test('adds the option for personal links if the instructor says that the hostname is permanent', async () => {
+    const { view } = await openHelp()
+    await view.click('checkbox', texts.steps.permanent)
+    expect(view.texts('.tunnel-command code').at(-1)).toMatch(/--public-url \S+ --permanent-hostname$/)
+  })
+
   test('puts no text that a shell would run into a command', async () => {
     const { view } = await openHelp()
     await view.click('radio', texts.steps.withSsh)

@@ -91,16 +91,15 @@ function JoinPanel({ session }: { session: InstructorSession }) {
 }
 
 function Roster({ session, lobby }: SessionProps) {
+  const { admission = 'open' } = lobby
+  const hint = lobby.here === 0 ? texts.lobby.empty : texts.lobby.bots
   return (
     <section class="roster" aria-label={texts.roster.label}>
       <header>
         <h2>{texts.roster.joined({ students: lobby.here })}</h2>
-        <p>{lobby.here === 0 ? texts.lobby.empty : texts.lobby.bots}</p>
+        <p>{admission === 'open' ? hint : texts.roster.admission[admission]}</p>
         <button type="button" class="link" aria-haspopup="dialog" onClick={() => (session.sheet.value = 'people')}>
           {texts.roster.manage}
-        </button>
-        <button type="button" class="link" aria-haspopup="dialog" onClick={() => (session.sheet.value = 'people')}>
-          {texts.roster.admission[lobby.admission ?? 'open']}
         </button>
       </header>
       <Seating session={session} lobby={lobby} />

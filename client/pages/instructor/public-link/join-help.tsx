@@ -1,6 +1,6 @@
 // The dialog "Students cannot connect?". It leads from the commands of a tunnel to a public link that has been checked.
 
-import { useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import { formatByCode } from '#shared/i18n/message.ts'
 import { PUBLIC_LINK_HOURS } from '#shared/wire/public-link.ts'
 import type { PublicLinkStatus } from '#shared/wire/public-link.ts'
@@ -32,7 +32,7 @@ export function JoinHelpDialog({ session, lobby }: SessionProps) {
       {otherUrls.length > 0 && <p>{texts.others({ hostnames: otherUrls.map(stripProtocol).join(', ') })}</p>}
       {status?.link === null && (
         <>
-          <p>{texts.why}</p>
+          <p>{texts.why({ port: String(status.port) })}</p>
           <TunnelSteps {...status} />
         </>
       )}
@@ -55,6 +55,13 @@ interface LinkControlsProps extends SessionProps {
 /** Opens and closes the link, and says what its latest check found. */
 function LinkControls({ session, lobby, status, link: { url, open, isTaken } }: LinkControlsProps) {
   const [errorText, setErrorText] = useState<string | null>(null)
+  // The secret that was missing arrives in this tab's address, or from another tab.
+  useEffect(() => {
+    const controller = new AbortController()
+    for (const type of ['hashchange', 'storage'])
+      addEventListener(type, () => setErrorText(null), { signal: controller.signal })
+    return () => controller.abort()
+  }, [])
   const toggle = async (): Promise<void> =>
     setErrorText(await setPublicLinkOpen({ code: session.code, key: session.secret }, open === null))
   const values = { hostname: stripProtocol(url), port: String(status.port) }
@@ -82,7 +89,7 @@ function LinkControls({ session, lobby, status, link: { url, open, isTaken } }: 
         <ul class="join-help-facts">
           <li>{texts.closes({ hours: PUBLIC_LINK_HOURS })}</li>
           <li>{texts.privacy}</li>
-          <li>{texts.strangers}</li>
+          {(lobby.admission ?? 'open') === 'open' && <li>{texts.strangers}</li>}
         </ul>
       )}
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}

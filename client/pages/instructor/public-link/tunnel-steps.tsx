@@ -12,23 +12,26 @@ type Tunnel = 'ngrok' | 'ssh'
 const parseHostname = (text: string): string | null =>
   /^(?:https?:\/\/)?([a-z\d][a-z\d.-]*)(?:\/\S*)?$/i.exec(text.trim())?.[1] ?? null
 
-function commandsFor({ port, serveCommand }: PublicLinkStatus, hostname: string) {
+function commandsFor({ port, serveCommand }: PublicLinkStatus, hostname: string, isPermanent: boolean) {
   const target = `127.0.0.1:${port}`
   return {
     ngrokToken: 'ngrok config add-authtoken TOKEN',
     ngrok: `ngrok http ${target}`,
     caddy: `sudo caddy reverse-proxy --from ${hostname} --to ${target}`,
     ssh: `ssh -N -o ExitOnForwardFailure=yes -o ServerAliveInterval=10 -R ${port}:${target} USER@${hostname}`,
-    serve: `${serveCommand} --public-url https://${hostname}`,
+    serve: `${serveCommand} --public-url https://${hostname}${isPermanent ? ' --permanent-hostname' : ''}`,
   }
 }
 
 /** The commands that start a tunnel and restart this server for it, with the instructor's own hostname. */
 export function TunnelSteps(status: PublicLinkStatus) {
-  const [tunnel, setTunnel] = useState<Tunnel>('ngrok')
-  const [address, setAddress] = useState(status.link?.url ?? '')
+  const { link } = status
+  const [tunnel, setTunnel] = useState<Tunnel>(link === null || link.url.includes('ngrok') ? 'ngrok' : 'ssh')
+  const [address, setAddress] = useState(link?.url ?? '')
+  const [isPermanent, setIsPermanent] = useState(link?.isPermanent ?? false)
   const hostname = parseHostname(address)
-  const commands = commandsFor(status, hostname ?? 'HOSTNAME')
+  const commands = commandsFor(status, hostname ?? 'HOSTNAME', isPermanent)
+  const needsRestart = link?.url !== `https://${hostname}` || link.isPermanent !== isPermanent
   const addressStep = (label: string) => (
     <li>
       <label>
@@ -36,6 +39,10 @@ export function TunnelSteps(status: PublicLinkStatus) {
         <input class="field mono" value={address} onInput={event => setAddress(event.currentTarget.value)} />
       </label>
       {address.trim() !== '' && hostname === null && <small role="alert">{texts.steps.badAddress}</small>}
+      <label class="tunnel-permanent">
+        <input type="checkbox" checked={isPermanent} onChange={() => setIsPermanent(!isPermanent)} />
+        {texts.steps.permanent}
+      </label>
     </li>
   )
   return (
@@ -63,8 +70,8 @@ export function TunnelSteps(status: PublicLinkStatus) {
             <Step command={commands.ssh}>{texts.steps.ssh}</Step>
           </>
         )}
-        <Step command={commands.serve}>{texts.steps.serve}</Step>
-        <li>{texts.steps.secret}</li>
+        {needsRestart && <Step command={commands.serve}>{texts.steps.serve}</Step>}
+        {needsRestart && <li>{texts.steps.secret}</li>}
       </ol>
       {tunnel === 'ngrok' && <p class="quiet">{texts.steps.ngrokLimits}</p>}
     </div>
