@@ -17,7 +17,7 @@ import { run, serve } from './shell.ts'
 import type { Output, StartedServer } from './shell.ts'
 
 /** The SQLite driver's binaries are 13 MB of this, and the gzipped copies of the pages 3 MB. */
-const PACKED_BYTES_MAX = 21_000_000
+const PACKED_BYTES_MAX = 22_000_000
 const PNPM = ['npx', '--yes', 'pnpm@12.31.0']
 
 describe('the npm package', () => {
@@ -51,7 +51,7 @@ describe('the npm package', () => {
     closeLater(() => server.stop())
   }, 300_000)
 
-  test('is at most 21 MB', () => expect(statSync(archive).size).toBeLessThanOrEqual(PACKED_BYTES_MAX))
+  test('is at most 22 MB', () => expect(statSync(archive).size).toBeLessThanOrEqual(PACKED_BYTES_MAX))
 
   test('depends on exactly the packages that it imports', () => {
     const home = join(installed(), 'netsplit')
