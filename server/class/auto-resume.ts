@@ -4,6 +4,7 @@ import { PUBLIC_LINK_NETWORK } from '../infra/networks.ts'
 import type { Round } from '../round/round.ts'
 import { ignoreNotStored } from '../round/round-log.ts'
 import type { ClusterLog } from '../round/round-log.ts'
+import type { Seats } from './attendance/seats.ts'
 import type { ClassContext } from './context.ts'
 import type { FailureHandler } from './failures.ts'
 import type { CancelTimer, Clock } from '../infra/clock.ts'
@@ -15,6 +16,7 @@ const STUDENTS_BACK_MIN = 0.8
 
 interface Dependencies extends Pick<ClassContext, 'record' | 'round' | 'connections' | 'changed'> {
   readonly failures: FailureHandler
+  readonly seats: Pick<Seats, 'restartGracePeriod'>
 }
 
 interface Wait {
@@ -87,7 +89,10 @@ export class AutoResume {
     // A question that was asked while the round was loading or the store was failing has not paused it.
     if (this.#class.record.question !== undefined) return this.#giveUp()
     if (!this.#areMostConnected(players)) return
-    if (this.#endWait()) this.#class.failures.watchWrite(this.#resume(round, reason))
+    if (!this.#endWait()) return
+    // The others are about to reconnect too, and their grace periods ran while the round waited.
+    for (const id of players) this.#class.seats.restartGracePeriod(id)
+    this.#class.failures.watchWrite(this.#resume(round, reason))
   }
 
   dispose(): void {

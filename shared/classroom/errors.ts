@@ -214,7 +214,7 @@ type ServerNotice =
   | { code: 'class-quota-low'; maxMb: number }
   | { code: 'other-instructor-page-closed' }
   | { code: 'other-seat-page-closed' }
-  | { code: 'latecomer-seated'; node: string; cluster: string }
+  | { code: 'latecomer-seated'; name: string; node: string; cluster: string }
   | { code: 'roster-full' }
   | { code: 'work-not-deleted' }
 

@@ -59,7 +59,7 @@ export class Connections {
     }
     const previous = this.#students.get(who.id) ?? null
     this.#students.set(who.id, page)
-    this.#cancelGracePeriod(who.id)
+    this.cancelGracePeriod(who.id)
     closeReplaced(previous, page, { code: 'seat-replaced' })
   }
 
@@ -98,10 +98,10 @@ export class Connections {
   }
 
   cancelGracePeriods(): void {
-    for (const student of [...this.#graceTimers.keys()]) this.#cancelGracePeriod(student)
+    for (const student of [...this.#graceTimers.keys()]) this.cancelGracePeriod(student)
   }
 
-  #cancelGracePeriod(student: string): void {
+  cancelGracePeriod(student: string): void {
     this.#graceTimers.get(student)?.()
     this.#graceTimers.delete(student)
   }
@@ -110,7 +110,7 @@ export class Connections {
   disconnectStudent(student: string, why: keyof typeof REMOVAL_REASONS): void {
     const page = this.#students.get(student)
     this.#students.delete(student)
-    this.#cancelGracePeriod(student)
+    this.cancelGracePeriod(student)
     page?.close(CLOSE_CODES[why], REMOVAL_REASONS[why])
   }
 

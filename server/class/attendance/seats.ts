@@ -75,7 +75,8 @@ export class Seats {
     if (place === null) return
     const node = NODE_IDS[place.seat] ?? ''
     const cluster = record.clusters[place.cluster]?.name ?? ''
-    connections.sendToInstructors('notice', { reason: { code: 'latecomer-seated', node, cluster }, kind: 'info' })
+    const name = record.students.find(({ id }) => id === student)?.name ?? ''
+    connections.sendToInstructors('notice', { reason: { code: 'latecomer-seated', name, node, cluster }, kind: 'info' })
   }
 
   /** Handles a student's disconnect: stops sending the seat's updates and starts the grace period. */
@@ -93,6 +94,13 @@ export class Seats {
       if (this.#context.round?.isWaitingForStudents === true) this.startGracePeriod(student)
       else if (this.#playedBy(student) === 'student') this.#setPlayer(student, 'bot', 'absent')
     })
+  }
+
+  /** Gives a student who is disconnected a whole grace period from now on. */
+  restartGracePeriod(student: string): void {
+    if (this.#context.connections.students.has(student)) return
+    this.#context.connections.cancelGracePeriod(student)
+    this.startGracePeriod(student)
   }
 
   /**

@@ -233,7 +233,7 @@ describe('idle students', () => {
     expect(dan.received.self?.[0]?.self.id).toBe('A')
     expect(decisionCount()).toBe(0)
     expect(instructor.received.notice?.at(-1)).toMatchObject({
-      reason: { code: 'latecomer-seated', node: 'A', cluster: 'Heron' },
+      reason: { code: 'latecomer-seated', name: 'Dan', node: 'A', cluster: 'Heron' },
     })
   })
 

@@ -171,6 +171,16 @@ describe('a round whose students came through the public link', () => {
     expect(factsOf(instructor, 0).filter(({ kind }) => kind === 'seat-changed')).toEqual([])
   })
 
+  test('gives the last student a whole grace period once the round has resumed', async () => {
+    const { clock, instructor, rejoin } = await cut(5)
+    await clock.advance(29_000)
+    for (const index of [0, 1, 2, 3]) await rejoin(index)
+    await until('the round to resume', () => !instructor.lobby.paused)
+    const resumedAtMs = clock.now()
+    await clock.advanceUntil('the bot', () => factsOf(instructor, 0).some(({ kind }) => kind === 'seat-changed'))
+    expect(clock.now() - resumedAtMs).toBeGreaterThanOrEqual(10_000)
+  })
+
   test.each([
     ['its only student leaves', 1, 0],
     ['one student is still connected', 3, 1],
