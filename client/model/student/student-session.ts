@@ -140,7 +140,9 @@ export function createStudentSession({
   const disposers = [
     guardedEffect(() => {
       const lobby = link.lobby.value
-      student.setSpeed(lobby === null || lobby.phase !== 'round' || lobby.paused ? 0 : lobby.speed)
+      // A page without a connection cannot know whether the round still runs.
+      const isRunning = lobby?.phase === 'round' && !lobby.paused && link.state.value === 'live'
+      student.setSpeed(isRunning ? lobby.speed : 0)
     }),
   ]
   const answer = (question: number, option: number, confidence: number | null): Promise<string | null> =>

@@ -192,6 +192,23 @@ describe("a student's page", () => {
     expect([student.round.value.missionId, student.seat.value, student.result.value]).toEqual(['lease', null, null])
   })
 
+  test("stops the node's clock while it has no connection", () => {
+    const state = signal<RoomConnection['state']['value']>('live')
+    const link = partial<RoomConnection>({
+      state,
+      lobby: signal(partial<LobbyView>({ phase: 'round', speed: 1, clusters: [] })),
+    })
+    let nowMs = 0
+    const options = { code: '', ownName: () => 'Ada', onWelcome: () => {}, now: () => nowMs }
+    const { student } = createStudentSession({ ...options, link: () => link })
+    student.handlers.self(messagesOf(1, 'paxos').self)
+    const startMs = student.clockMs()
+    nowMs = 1_000
+    state.value = 'lost'
+    nowMs = 20_000
+    expect(student.clockMs() - startMs).toBe(1_000)
+  })
+
   test('sends no action of an earlier round', () => {
     const { game, request } = afterRound('paxos')
     const { actions } = game
