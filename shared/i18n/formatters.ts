@@ -68,7 +68,8 @@ export const formattersFor = /* @__PURE__ */ memoize((language: string): Formatt
     seconds: (ms, style) => withDecimalMark(formatSeconds(ms, style)),
     clock: (ms, style = 'm:ss') => formatClock(ms, style),
     list(items, style) {
-      if (style === 'commas') return items.join(', ')
+      // Class lists have names such as "Okafor, Ben".
+      if (style === 'commas') return items.join(items.some(item => String(item).includes(', ')) ? '; ' : ', ')
       return listFormat(style === 'or' ? 'disjunction' : 'conjunction').format(items.map(String))
     },
     isolate: value => (String(value).includes(' ') ? `\u2068${value}\u2069` : String(value)),

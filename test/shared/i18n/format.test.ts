@@ -9,6 +9,7 @@ import {
   formatSecondsWithUnit,
 } from '#shared/i18n/format.ts'
 import type { ClockStyle, SecondsStyle } from '#shared/i18n/format.ts'
+import { formattersFor } from '#shared/i18n/formatters.ts'
 
 test.each<[string[], string]>([
   [[], ''],
@@ -16,6 +17,9 @@ test.each<[string[], string]>([
   [['A', 'B'], 'A or B'],
   [['A', 'B', 'C'], 'A, B or C'],
 ])('formats the list %j as %j', (names, text) => expect(formatList(names, 'or')).toBe(text))
+
+test('separates names that contain a comma with semicolons', () =>
+  expect(formattersFor('en').list(['Ruiz, Ana', 'Bo'], 'commas')).toBe('Ruiz, Ana; Bo'))
 
 test('capitalises the first character of any text', () => {
   expect(['élan', 'A', '', '3 nodes'].map(capitalize)).toEqual(['Élan', 'A', '', '3 nodes'])

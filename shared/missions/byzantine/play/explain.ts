@@ -121,7 +121,9 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
   const { correct, chosen } = playBothWays(decision)
   const captions = captionsOf(decision, t.debrief)
   const isLoyalLieutenant = !isCommander(self) && !isTraitor(self)
-  const traitors = correct.traitors.map(id => t.debrief.general({ node: id, name: names[id]?.split(' ')[0] ?? null }))
+  const traitors = correct.traitors.map(id =>
+    t.debrief.general({ node: id, name: names[id]?.split(/[ ,]/)[0] ?? null }),
+  )
   const excused = mistake === null && violation !== null ? describeExcused(violation, t.debrief) : null
   return {
     decision: excused?.decision ?? describeChoice(decision, t.debrief),

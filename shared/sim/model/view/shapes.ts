@@ -175,9 +175,9 @@ export const nodeRadius = ({ isCompact }: BoardSize): number => (isCompact ? 14 
 /** The number of characters to which a player's name is shortened, so that seven fit side by side. */
 const nameLengthMax = ({ isCompact }: BoardSize): number => (isCompact ? 6 : 12)
 
-/** Returns a player's first name, truncated to `lengthMax` characters. It is empty for a bot, which has no name. */
+/** Returns the first word of a player's name, truncated to `lengthMax` characters. It is empty for a bot. */
 export const shortenName = (name: string | undefined, lengthMax: number): string =>
-  Array.from(name?.split(' ')[0] ?? '')
+  Array.from(name?.split(/[ ,]/)[0] ?? '')
     .slice(0, lengthMax)
     .join('')
 
