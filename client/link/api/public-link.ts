@@ -44,9 +44,13 @@ export function watchPublicLink(access: ClassAccess): () => void {
   }
 }
 
+/** Returns the secret that this browser has received, which may be that of an earlier start, or '' if it has none. */
+export const readLinkSecret = (): string =>
+  tryOr(() => localStorage.getItem(SECRET_STORAGE_KEY), null) ?? secretOfThisPage
+
 /** Gives the public link to a class, or closes it. Resolves to null, or to a sentence that says why that failed. */
 export async function setPublicLinkOpen(access: ClassAccess, isOpen: boolean): Promise<string | null> {
-  const secret = tryOr(() => localStorage.getItem(SECRET_STORAGE_KEY), null) ?? secretOfThisPage
+  const secret = readLinkSecret()
   const request = isOpen ? ({ method: 'PUT', body: { secret } } as const) : ({ method: 'DELETE' } as const)
   const result = await fetchClassJson<PublicLinkStatus>(access, PATH, request)
   if (result.ok) publicLinkStatus.value = result.value

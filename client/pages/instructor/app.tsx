@@ -142,7 +142,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
               : (link.proxyError.value ?? texts.link.lost)}
           </Notice>
         )}
-        <LinkDownNotice session={session} />
+        <LinkDownNotice session={session} lobby={lobby} />
         {lobby.phase === 'round' && lobby.loadState !== '' && (
           <Notice kind="info">{common.loadState[lobby.loadState]}</Notice>
         )}

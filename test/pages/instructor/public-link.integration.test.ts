@@ -4,11 +4,13 @@ import { texts as addressText } from '#text/address'
 import { texts as commonText } from '#text/common'
 import { texts as instructorText } from '#text/instructor'
 import { texts as frameText } from '#text/instructor-frame'
+import { texts as viewText } from '#text/instructor-view'
 import { texts as joinText } from '#text/join'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts } from '#text/public-link'
 import { texts as errorText } from '#text/server-errors'
 import { texts as studentText } from '#text/students'
+import { joinAt, startRound } from '../../server/harness/classroom.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { startTunnel } from '../../server/harness/public-link.ts'
 import type { Tunnel } from '../../server/harness/public-link.ts'
@@ -108,8 +110,31 @@ describe.each([false, true])('a public link whose hostname is permanent: %s', is
   test('asks for the address from the terminal if the browser lacks the secret', async () => {
     const view = await (await openClass(site)).openView()
     await view.click('button', frameText.publicLink.closed)
+    await view.waitForText(texts.secretRequired)
+    expect(view.text()).not.toContain(texts.open)
+  })
+
+  test('asks for the address again if the secret is from an earlier start', async () => {
+    const view = await (await openClass(site)).openView()
+    await view.goto(`/instructor${LINK_SECRET_FRAGMENT}earlier`)
     await view.click('button', texts.open)
     await view.waitForText(errorText['public-link-secret-required'])
+  })
+
+  test('says why a round has paused if it is closed, and can be opened again', async () => {
+    const { view, code, instructor } = await giveLink()
+    await view.findControl('button', texts.done)
+    for (const name of ['Ana', 'Ben']) await joinAt(tunnel.url, code, { role: 'student', name })
+    await startRound(instructor)
+    await view.find('.round-headline')
+    await view.click('button', texts.close)
+    await view.click('button', texts.closeAnyway)
+    await view.findControl('button', texts.open)
+    await view.click('button', controlText.close)
+    await view.find('.round-headline h2', viewText.attention.interrupted)
+    await view.click('button', frameText.publicLink.reopen)
+    await view.click('button', texts.open)
+    await view.find('.topbar button', frameText.publicLink.open)
   })
 
   test('offers a visitor nothing for instructors, and tells a student when it has closed', async () => {
@@ -120,7 +145,9 @@ describe.each([false, true])('a public link whose hostname is permanent: %s', is
     expect(student.text()).not.toContain(joinText.teaching)
     await student.click('button', joinText.joinClass)
     await student.find('.meet-node')
+    await view.waitForText(instructorText.roster.joined({ students: 1 }))
     await view.click('button', texts.close)
+    await view.click('button', texts.closeAnyway)
     await student.waitForText(commonText.link.linkClosed)
   })
 })

@@ -10,7 +10,7 @@ import { texts } from '#text/public-link'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { Button, Dialog, Notice } from '../../../components/index.ts'
 import { getJoinBaseUrl, publicLinkStatus, serverUrls, stripProtocol } from '../../../link/api/origins.ts'
-import { setPublicLinkOpen } from '../../../link/api/public-link.ts'
+import { readLinkSecret, setPublicLinkOpen } from '../../../link/api/public-link.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import type { SessionProps } from '../state/session.ts'
 import { TunnelSteps } from './tunnel-steps.tsx'
@@ -53,17 +53,26 @@ interface LinkControlsProps extends SessionProps {
 }
 
 /** Opens and closes the link, and says what its latest check found. */
-function LinkControls({ session, lobby, status, link: { url, open, isTaken } }: LinkControlsProps) {
+function LinkControls({ session, lobby, status, link: { url, open, isTaken, isPermanent } }: LinkControlsProps) {
   const [errorText, setErrorText] = useState<string | null>(null)
+  const [hasSecret, setHasSecret] = useState(readLinkSecret() !== '')
+  const [isConfirming, setConfirming] = useState(false)
   // The secret that was missing arrives in this tab's address, or from another tab.
   useEffect(() => {
     const controller = new AbortController()
-    for (const type of ['hashchange', 'storage'])
-      addEventListener(type, () => setErrorText(null), { signal: controller.signal })
+    const update = (): void => {
+      setErrorText(null)
+      setHasSecret(readLinkSecret() !== '')
+    }
+    for (const type of ['hashchange', 'storage']) addEventListener(type, update, { signal: controller.signal })
     return () => controller.abort()
   }, [])
-  const toggle = async (): Promise<void> =>
-    setErrorText(await setPublicLinkOpen({ code: session.code, key: session.secret }, open === null))
+  async function toggle(): Promise<void> {
+    const mustAsk = open !== null && !isConfirming && (lobby.here > 0 || lobby.phase === 'round')
+    setConfirming(mustAsk)
+    if (!mustAsk) setErrorText(await setPublicLinkOpen({ code: session.code, key: session.secret }, open === null))
+  }
+  if (open === null && !hasSecret) return <p role="status">{texts.secretRequired}</p>
   const values = { hostname: stripProtocol(url), port: String(status.port) }
   return (
     <>
@@ -88,19 +97,21 @@ function LinkControls({ session, lobby, status, link: { url, open, isTaken } }: 
       {!open?.failure && (
         <ul class="join-help-facts">
           <li>{texts.closes({ hours: PUBLIC_LINK_HOURS })}</li>
+          {isPermanent && <li>{texts.personal}</li>}
           <li>{texts.privacy}</li>
           {(lobby.admission ?? 'open') === 'open' && <li>{texts.strangers}</li>}
         </ul>
       )}
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+      {isConfirming && <p role="alert">{texts.confirmClose}</p>}
       <div class="instructor-row">
-        {open?.isVerified === true && open.failure === null && (
+        {open !== null && (open.isVerified || open.failure !== null) && (
           <Button kind="primary" onClick={() => (session.sheet.value = null)}>
             {texts.done}
           </Button>
         )}
         <Button kind={open === null ? 'primary' : 'plain'} onClick={() => void toggle()}>
-          {open === null ? texts.open : texts.close}
+          {open === null ? texts.open : isConfirming ? texts.closeAnyway : texts.close}
         </Button>
       </div>
     </>

@@ -6,9 +6,9 @@ import type { SessionProps } from '../state/session.ts'
 /** Says in the top bar whether the public link is open and works, and leads to its dialog. Absent without a link. */
 export function PublicLinkButton({ session, lobby }: SessionProps) {
   const link = publicLinkStatus.value?.link
-  // The top bar of a round has room only for the icon, which then means that the class has the link.
+  if (!link) return null
+  // The top bar of a round has room only for the icon.
   const isRound = lobby.phase === 'round'
-  if (!link || (isRound && link.open === null)) return null
   const label = texts.publicLink[link.open === null ? 'closed' : link.open.failure === null ? 'open' : 'down']
   return (
     <Button kind="quiet" icon="plug" title={label} opensDialog onClick={() => (session.sheet.value = 'join-help')}>
@@ -17,17 +17,19 @@ export function PublicLinkButton({ session, lobby }: SessionProps) {
   )
 }
 
-/** Warns while the latest check of the class's public link has failed. */
-export function LinkDownNotice({ session }: Pick<SessionProps, 'session'>) {
-  if (!publicLinkStatus.value?.link?.open?.failure || session.sheet.value === 'join-help') return null
+/** Warns while the latest check of the class's public link has failed, or the link is closed and a round is empty. */
+export function LinkDownNotice({ session, lobby }: SessionProps) {
+  const open = publicLinkStatus.value?.link?.open
+  const isClosed = open === null && lobby.phase === 'round' && lobby.paused && lobby.here === 0
+  if (!(isClosed || open?.failure) || session.sheet.value === 'join-help') return null
   const action = (
     <Button opensDialog onClick={() => (session.sheet.value = 'join-help')}>
-      {texts.publicLink.why}
+      {isClosed ? texts.publicLink.reopen : texts.publicLink.why}
     </Button>
   )
   return (
     <Notice kind="error" action={action}>
-      {texts.publicLink.warning}
+      {isClosed ? texts.publicLink.closedWarning : texts.publicLink.warning}
     </Notice>
   )
 }

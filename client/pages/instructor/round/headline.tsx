@@ -18,6 +18,10 @@ const texts = all.attention
 /** Returns whether a seat belongs to a student who is not connected. */
 export const isAway = ({ student, here }: { student: string; here: boolean }): boolean => student !== '' && !here
 
+/** Returns whether the round has paused itself and waits for its students, who are then neither idle nor replaced. */
+const isInterrupted = ({ pauseReason, here }: SessionProps['lobby']): boolean =>
+  pauseReason?.code === 'waiting-for-students' || (pauseReason?.code === 'paused-while-empty' && here === 0)
+
 /** Returns the alerts for clusters that need the instructor's attention, most urgent first. */
 export function currentAlerts({ session, lobby }: SessionProps): AttentionItem[] {
   const mission = session.round.value?.mission ?? null
@@ -52,7 +56,7 @@ export function Headline({ session, lobby }: SessionProps) {
   subscribeToFacts(session)
   const mission = session.round.value?.mission ?? null
   if (mission === null) return null
-  const [first, ...others] = isWaitingToRun(lobby) ? [] : currentAlerts({ session, lobby })
+  const [first, ...others] = isWaitingToRun(lobby) || isInterrupted(lobby) ? [] : currentAlerts({ session, lobby })
   // The safety panel already shows the incident in the selected cluster.
   const isExplained = first?.kind === 'violation' && first.cluster === selectedCluster(session)?.cluster
   const inNeed = others.filter(({ kind }) => kind !== 'violation')
@@ -83,6 +87,7 @@ export function Headline({ session, lobby }: SessionProps) {
 /** Sums up what is not urgent: earlier violations, and single students who are idle, away or waiting. */
 function describeClassStatus({ session, lobby }: SessionProps) {
   if (isWaitingToRun(lobby)) return { title: texts.notStarted, details: texts.notStartedAdvice }
+  if (isInterrupted(lobby)) return { title: texts.interrupted, details: '' }
   const clusters = session.classView.value?.clusters ?? []
   const violatedCount = clusters.filter(({ result }) => result.safety.causes > 0).length
   const away = lobby.clusters.flatMap(({ seats }) => seats.filter(isAway))
@@ -115,8 +120,9 @@ function formatHeadline(alert: AttentionItem, mission: Mission): string {
     case 'held-up':
       return texts.awaits({ cluster: alert.name })
     case 'idle':
-    case 'stood-in':
       return texts.idle({ cluster: alert.name, count: alert.idle.length })
+    case 'stood-in':
+      return texts.replaced({ cluster: alert.name, count: alert.idle.length })
     case 'away':
       return texts.away({ cluster: alert.name, count: alert.count })
     case 'leaders':
@@ -156,7 +162,7 @@ function formatAdvice(alert: AttentionItem, mission: Mission, { level, clusters 
   if (alert.kind === 'idle')
     return texts.idleWho({
       nodes: idleNames,
-      seconds: Math.round(Math.max(...idle.map(({ idleMs }) => idleMs)) / 1_000),
+      seconds: Math.round(Math.min(...idle.map(({ idleMs }) => idleMs)) / 1_000),
     })
   if (alert.kind === 'away') return texts.awayAdvice
   if (alert.kind === 'stood-in') return texts.stoodIn({ nodes: idleNames })
