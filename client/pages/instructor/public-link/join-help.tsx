@@ -105,7 +105,7 @@ function LinkControls({ session, lobby, status, link: { url, open, isTaken, isPe
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       {isConfirming && <p role="alert">{texts.confirmClose}</p>}
       <div class="instructor-row">
-        {open !== null && (open.isVerified || open.failure !== null) && (
+        {open?.isVerified === true && (
           <Button kind="primary" onClick={() => (session.sheet.value = null)}>
             {texts.done}
           </Button>
