@@ -30,7 +30,10 @@ test.for<[NodeJS.ProcessEnv, RegExp]>([
   [{ PUBLIC_URL: 'https://class.example/netsplit' }, /^--public-url .* without a path.*$/],
   [{ PUBLIC_URL: 'https://me:hunter2@class.example' }, /^--public-url .* must be https:.*$/],
   [{ PUBLIC_URL: 'https://class.example' }, /^--public-url .* is for a single server\..*$/],
-  [{ PUBLIC_URL: 'https://class.example', PUBLIC_PORT: '2567', REDIS_URL: '' }, /^--public-port .* must differ.*$/],
+  [
+    { PUBLIC_URL: 'https://class.example', PORT: '2567', PUBLIC_PORT: '2567', REDIS_URL: '' },
+    /^--public-port .* must differ.*$/,
+  ],
   [{ PUBLIC_URL_PERMANENT: 'true' }, /^--permanent-hostname .* needs --public-url\.$/],
   [{ DATABASE_URL: '' }, /^REDIS_URL needs DATABASE_URL.*$/],
   [{ SERVER_NAME: '' }, /^With REDIS_URL, SERVER_NAME must be .*$/],
