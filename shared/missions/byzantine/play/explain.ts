@@ -10,7 +10,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { mark, strong, text } from '../../../sim/model/view/shapes.ts'
+import { mark, shortenName, strong, text } from '../../../sim/model/view/shapes.ts'
 import { nodesWhere } from '../../kit/debrief.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import type { PictureContext } from '../../kit/play.ts'
@@ -122,7 +122,7 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
   const captions = captionsOf(decision, t.debrief)
   const isLoyalLieutenant = !isCommander(self) && !isTraitor(self)
   const traitors = correct.traitors.map(id =>
-    t.debrief.general({ node: id, name: names[id]?.split(/[ ,]/)[0] ?? null }),
+    t.debrief.general({ node: id, name: shortenName(names[id], Infinity) || null }),
   )
   const excused = mistake === null && violation !== null ? describeExcused(violation, t.debrief) : null
   return {
