@@ -90,7 +90,7 @@ export class AutoResume {
     if (this.#class.record.question !== undefined) return this.#giveUp()
     if (!this.#areMostConnected(players)) return
     if (!this.#endWait()) return
-    // The others are about to reconnect too, and their grace periods ran while the round waited.
+    // Grace periods ran while the round waited, so a bot could otherwise replace a student who is about to reconnect.
     for (const id of players) this.#class.seats.restartGracePeriod(id)
     this.#class.failures.watchWrite(this.#resume(round, reason))
   }

@@ -41,8 +41,8 @@ function JoinRefused({ game, work }: ScreenProps) {
   // The join page must not offer the saved seat if that is the one that was refused.
   const isSavedSeatRefused = reason !== 'full' && game.token() === loadSeat(game.code)?.token
   const joinAgainQuery = isSavedSeatRefused ? '&new' : ''
-  // Whoever was removed or has lost their token should first read why.
-  const isJoiningAgainDue = reason === 'malformed' || reason === 'full'
+  // The page does not urge a student who was removed or signed out to join under a new name.
+  const shouldJoinAgain = reason === 'malformed' || reason === 'full'
   if (namesake !== null) return <namesake.NamesakeQuestion game={game} />
   return (
     <FogPanel>
@@ -69,7 +69,7 @@ function JoinRefused({ game, work }: ScreenProps) {
           </>
         ) : reason === 'removed' || reason === 'badToken' || reason === 'malformed' || reason === 'full' ? (
           <Button
-            kind={isJoiningAgainDue ? 'primary' : 'plain'}
+            kind={shouldJoinAgain ? 'primary' : 'plain'}
             onClick={() => location.assign(pathTo(`/?code=${game.code}${joinAgainQuery}`))}
           >
             {texts.joinAgain}

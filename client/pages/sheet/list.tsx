@@ -89,7 +89,7 @@ export function SheetList({
     if (printing !== null) print()
   }, [printing])
   const dueHomework = user.kind === 'student' ? exercisesDue(user.own.exercises, Date.now()) : []
-  /** A sheet of homework that is due opens there, or it would be graded in another column. */
+  /** Links to the homework that contains the sheet, if one is due. A sheet opened by itself is graded separately. */
   const pathOf = (sheet: SheetId): string => {
     const homework = dueHomework.find(({ sheets, site }) => site === undefined && sheets.includes(sheet))
     if (user.kind !== 'student' || homework === undefined) return sheetPath({ code, sheet, isHandedOver })

@@ -101,6 +101,7 @@ export class Connections {
     for (const student of [...this.#graceTimers.keys()]) this.cancelGracePeriod(student)
   }
 
+  /** Stops a student's grace period, if one runs, without calling its `onExpired`. */
   cancelGracePeriod(student: string): void {
     this.#graceTimers.get(student)?.()
     this.#graceTimers.delete(student)

@@ -45,7 +45,7 @@ export function guardPublicRequests(link: PublicLink): RequestHandler {
   }
 }
 
-/** Refuses a request. No file is served either, so a browser that asks for a page gets one sentence in its language. */
+/** Refuses a request with a JSON error, or for a browser with a page in its language that needs no other file. */
 function refuse(response: Response, status: number, code: 'public-link-closed' | 'tunnel-to-wrong-port'): void {
   const { req: request } = response
   if (request.accepts('json', 'html') !== 'html') return sendError(response, status, { code })

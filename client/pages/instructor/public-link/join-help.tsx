@@ -57,7 +57,7 @@ function LinkControls({ session, lobby, status, link: { url, open, isTaken, isPe
   const [errorText, setErrorText] = useState<string | null>(null)
   const [hasSecret, setHasSecret] = useState(readLinkSecret() !== '')
   const [isConfirming, setConfirming] = useState(false)
-  // The secret that was missing arrives in this tab's address, or from another tab.
+  // The instructor may open the address with the secret, in this tab or another, while the dialog is open.
   useEffect(() => {
     const controller = new AbortController()
     const update = (): void => {

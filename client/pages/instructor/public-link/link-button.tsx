@@ -17,7 +17,7 @@ export function PublicLinkButton({ session, lobby }: SessionProps) {
   )
 }
 
-/** Warns while the latest check of the class's public link has failed, or the link is closed and a round is empty. */
+/** Warns if the public link failed its latest check, or is closed while a paused round has no students. */
 export function LinkDownNotice({ session, lobby }: SessionProps) {
   const open = publicLinkStatus.value?.link?.open
   const isClosed = open === null && lobby.phase === 'round' && lobby.paused && lobby.here === 0

@@ -18,7 +18,7 @@ const texts = all.attention
 /** Returns whether a seat belongs to a student who is not connected. */
 export const isAway = ({ student, here }: { student: string; here: boolean }): boolean => student !== '' && !here
 
-/** Returns whether the round has paused itself and waits for its students, who are then neither idle nor replaced. */
+/** Returns whether the round has paused itself because its students are disconnected. */
 const isInterrupted = ({ pauseReason, here }: SessionProps['lobby']): boolean =>
   pauseReason?.code === 'waiting-for-students' || (pauseReason?.code === 'paused-while-empty' && here === 0)
 
