@@ -34,6 +34,11 @@ export function readUsage(): Usage {
   return { cpuMs: (user + system) / 1_000, rssMb: process.memoryUsage.rss() / 1_048_576 }
 }
 
+function measureLiveHeapMb(): number {
+  globalThis.gc?.()
+  return process.memoryUsage().heapUsed / 1_048_576
+}
+
 /**
  * Monitors this process's event loop. Each call of the returned function reports the period since the previous call.
  * It wakes the process every millisecond, so do not use it in one whose CPU time is measured.
@@ -53,7 +58,7 @@ export function monitorEventLoop(): () => LoopDelay {
   }
 }
 
-/** Runs the server, reports its port to the parent, and answers `usage`, `profile` and `stop` messages. */
+/** Runs the server, reports its port to the parent, and answers `usage`, `heap`, `profile` and `stop` messages. */
 export async function serve(): Promise<void> {
   const folder = mkdtempSync(join(tmpdir(), 'netsplit-bench-'))
   const running = await startServer({
@@ -73,7 +78,7 @@ export async function serve(): Promise<void> {
       return
     }
     if (message === 'profile') return void profileBySubsystem().then(shares => process.send?.(shares))
-    process.send?.(readUsage())
+    process.send?.(message === 'heap' ? measureLiveHeapMb() : readUsage())
   })
 }
 
@@ -83,7 +88,7 @@ export async function serve(): Promise<void> {
  */
 export function forkBenchProcess(url: string, flag = SERVE, databaseUrl?: string): ChildProcess {
   return fork(fileURLToPath(url), databaseUrl === undefined ? [flag] : [flag, databaseUrl], {
-    execArgv: flag === SERVE ? [...serverFlags] : [],
+    execArgv: flag === SERVE ? [...serverFlags, '--expose-gc'] : [],
     env: { ...process.env, LOG_LEVEL: 'warn' },
   })
 }
@@ -91,6 +96,13 @@ export function forkBenchProcess(url: string, flag = SERVE, databaseUrl?: string
 export function requestUsage(child: ChildProcess): Promise<Usage> {
   const response = nextMessage<Usage>(child)
   child.send('usage')
+  return response
+}
+
+/** Makes the server collect its garbage, and resolves to the size of what remains on its main thread's heap. */
+export function requestLiveHeapMb(child: ChildProcess): Promise<number> {
+  const response = nextMessage<number>(child)
+  child.send('heap')
   return response
 }
 

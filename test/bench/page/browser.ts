@@ -45,22 +45,3 @@ export async function heapMb(cdp: CDPSession): Promise<number> {
   const { usedSize } = await cdp.send('Runtime.getHeapUsage')
   return usedSize / 1_048_576
 }
-
-/** Measures a page's frame rate using `requestAnimationFrame`. */
-export function measureFrameRate(page: Page, durationMs: number): Promise<{ perSecond: number }> {
-  return page.evaluate(
-    ms =>
-      new Promise<{ perSecond: number }>(resolve => {
-        let frames = 0
-        let startMs = 0
-        const frame = (nowMs: number): void => {
-          if (startMs === 0) startMs = nowMs
-          else frames++
-          if (nowMs - startMs < ms) requestAnimationFrame(frame)
-          else resolve({ perSecond: frames / ((nowMs - startMs) / 1_000) })
-        }
-        requestAnimationFrame(frame)
-      }),
-    durationMs,
-  )
-}
