@@ -1,14 +1,13 @@
 import type { Operation } from 'fast-json-patch'
 import { isNodeDownBy } from '../faults/effects.ts'
-import { snapshotDisk, copyListIfChanged } from '../sim/engine/disk.ts'
-import type { Disk } from '../sim/engine/disk.ts'
+import { clockAt } from '../sim/engine/clock.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import { ALWAYS_MIN_RNG } from '../sim/engine/rng.ts'
 import { cloneJson } from '../util/json.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { NodeWorld } from '../sim/model/world.ts'
-import type { InboxMessage, Self, MissionTypes } from '../sim/model/types.ts'
+import type { Self, MissionTypes } from '../sim/model/types.ts'
 import { addToTally, EMPTY_TALLY } from './client-tally.ts'
 import type { ClientTally } from './client-tally.ts'
 import { diffJson } from './json-patch.ts'
@@ -124,8 +123,8 @@ export class SeatView {
   }
 
   #sendStep(page: SeatUpdateSink, sentState: Self, visibleFacts: VisibleFact[]): void {
-    const { patch, self } = diffSelf(sentState, this.#node.self, retained => this.#selfNow(retained))
-    page.send('step', { patch, visibleFacts, clockMs: self.clockMs })
+    const self = this.#selfNow()
+    page.send('step', { patch: diffSelf(sentState, self), visibleFacts, clockMs: self.clockMs })
     this.#sentState = self
   }
 
@@ -166,50 +165,19 @@ export class SeatView {
   }
 
   /**
-   * Returns a snapshot of `self` for the page. Immutable values are shared with the world: the node's identity,
-   * requests, message bodies and the entries of immutable lists. Unchanged values are shared with `sentState`, so that
-   * the diff can skip them by identity, however long a log is.
-   */
-  #snapshotSelf(self: Self, sentState: Self | null): Self {
-    const copyMessage = (message: InboxMessage, index: number): InboxMessage => {
-      const before = sentState?.inbox[index]
-      return before !== undefined && before.n === message.n && before.handled === message.handled
-        ? before
-        : { ...message }
-    }
-    const snapshot = {
-      ...self,
-      disk: snapshotDisk(
-        self.disk as Disk,
-        (sentState?.disk ?? {}) as Disk,
-        this.#cluster.mission.protocol.immutableLists,
-      ),
-      memory: snapshotDisk(self.memory as Disk, (sentState?.memory ?? {}) as Disk),
-      inbox: copyListIfChanged(self.inbox.map(copyMessage), sentState?.inbox),
-      requests: copyListIfChanged(self.requests, sentState?.requests),
-    }
-    return withoutHiddenFields(snapshot, this.#cluster.mission.protocol.hiddenFields)
-  }
-
-  /**
    * Returns a snapshot of `self` as the node knows it now. A paused node's clock keeps its last reading, and a crashed
-   * node has only its disk and fresh memory. `before` is the state that the page holds.
+   * node has only its disk and fresh memory.
    */
-  #selfNow(before: Self | null = null): Self {
-    const node = this.#node
-    if (node.isUp && node.pausedAtMs === null) return this.#snapshotSelf(this.#cluster.sim.self(this.#seat), before)
-    const self = this.#snapshotSelf(node.self, before)
-    if (node.isUp) return self
-    // Use a constant generator, so that the page does not learn the draws that the restarted node will make.
-    const { memory } = this.#cluster.mission.protocol.initialState(
-      self.id,
-      self.peers,
-      self.clockMs,
-      self.timings,
-      true,
-      ALWAYS_MIN_RNG,
-    )
-    return withoutHiddenFields({ ...self, memory: cloneJson(memory) }, this.#cluster.mission.protocol.hiddenFields)
+  #selfNow(): Self {
+    const { sim, mission } = this.#cluster
+    const { isUp, pausedAtMs, clock } = this.#node
+    const self = { ...sim.snapshot(this.#seat) }
+    if (!isUp) {
+      // Use a constant generator, so that the page does not learn the draws that the restarted node will make.
+      const fresh = mission.protocol.initialState(self.id, self.peers, self.clockMs, self.timings, true, ALWAYS_MIN_RNG)
+      self.memory = cloneJson(fresh.memory)
+    } else if (pausedAtMs === null) self.clockMs = clockAt(clock, sim.world.nowMs)
+    return withoutHiddenFields(self, mission.protocol.hiddenFields)
   }
 
   /** Returns the time until the last fault that keeps the node down ends, or null if one of them has no fixed end. */
@@ -237,30 +205,25 @@ function queuedActionsOf(node: NodeWorld): MissionTypes['action'][] {
 }
 
 /**
- * Returns a snapshot of `now`, made by `copy`, and the patch that turns `sentState` into it. Messages and requests that
- * are gone are removed first, because a diff by index would report all later ones as changed. `copy` receives
- * `sentState` without them and may share values with it.
+ * Returns the patch that turns the snapshot `sentState` into `now`. Messages and requests that are gone are removed
+ * first, because a diff by index would report all later ones as changed.
  */
-export function diffSelf(
-  sentState: Self,
-  now: Self,
-  copy: (remaining: Self) => Self,
-): { patch: Operation[]; self: Self } {
+export function diffSelf(sentState: Self, now: Self): Operation[] {
   const removed: Operation[] = []
   const remaining = <T extends { readonly n: number }>(name: string, before: T[], after: readonly T[]): T[] => {
-    // Items are appended in order and never return. If the first and the last are in place, so are all in between.
-    if (before.length === 0 || (before[0]?.n === after[0]?.n && before.at(-1)?.n === after[before.length - 1]?.n))
-      return before
-    const present = new Set(after.map(({ n }) => n))
-    for (let index = before.length - 1; index >= 0; index--)
-      if (!present.has((before[index] as T).n)) removed.push({ op: 'remove', path: `/${name}/${index}` })
-    return before.filter(({ n }) => present.has(n))
+    // Items are appended in order and never return, so those that remain are at the front of `after`.
+    let count = 0
+    return before.filter(({ n }) => {
+      const remains = after[count]?.n === n
+      if (remains) count++
+      else removed.push({ op: 'remove', path: `/${name}/${count}` })
+      return remains
+    })
   }
   const retained = {
     ...sentState,
     inbox: remaining('inbox', sentState.inbox, now.inbox),
     requests: remaining('requests', sentState.requests, now.requests),
   }
-  const self = copy(retained)
-  return { patch: [...removed, ...diffJson(retained, self)], self }
+  return [...removed, ...diffJson(retained, now)]
 }

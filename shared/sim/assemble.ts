@@ -52,6 +52,7 @@ export function assembleRun(deps: SimulationDeps, world: World): Run {
     nodeRngs: [],
     idPrefixes: ids.flatMap(() => ids.map(() => new Map())),
     clientRngs: [],
+    snapshots: ids.map(() => ({ latest: null, isStale: true, openChanges: 0 })),
   }
   ids.forEach((_, seat) => run.effects.push(createEffects(run, seat)))
   reseed(run)

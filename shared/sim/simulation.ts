@@ -20,6 +20,7 @@ import type { Refusal } from './model/refusals.ts'
 import { endAllFaults, healFault, processDueFaults, startFault } from './active-faults.ts'
 import { applyArrivalFaults, reconsiderHeld, releaseOverdue } from './network/held-messages.ts'
 import { resetClocks } from './node/clock-faults.ts'
+import { takeSnapshot } from './engine/snapshot.ts'
 import { heapPop } from './engine/event-queue.ts'
 import { dispatchToNode, processNextItem } from './node/dispatch.ts'
 import { drawSecretRoles } from './node/draw-secret-roles.ts'
@@ -61,6 +62,11 @@ export interface Simulation {
    * world. Has no side effects.
    */
   self(seat: number): Self
+  /**
+   * Returns a copy of the node's `self` that later steps leave as it is, with the clock reading of its last step.
+   * Unchanged values keep their identity from one snapshot to the next. All callers share them, so none may mutate one.
+   */
+  snapshot(seat: number): Self
   digest(): string
   /** Returns whether the cluster is now at this milestone, a named state that its start position defines. */
   hasReached(milestone: string): boolean
@@ -90,6 +96,7 @@ export function resumeSimulation(deps: SimulationDeps, world: World): Simulation
     nextAtMs: () => nextEventTime(run),
     nextFactAtMs: () => nextFactTime(deps, world),
     self: seat => ({ ...nodeAt(run, seat).self, clockMs: clockAt(nodeAt(run, seat).clock, world.nowMs) }),
+    snapshot: seat => takeSnapshot(run, seat),
     botOnlyNodes: run.mission.setup.botOnlyNodes,
     hasReached(milestone) {
       const { milestones = {} } = findStartPosition(run.mission, world.settings.position) ?? {}

@@ -1,5 +1,6 @@
 /** Plain JSON, the format of world state, facts and recordings. */
 export type Json = null | boolean | number | string | readonly Json[] | { readonly [key: string]: Json | undefined }
+type JsonObject = { readonly [key: string]: Json | undefined }
 
 /** Returns a deep copy of plain JSON. Equivalent to a round trip through JSON text, but several times faster. */
 export function cloneJson<T>(value: T): T {
@@ -11,7 +12,7 @@ function cloneValue(value: Json | undefined): Json | undefined {
   if (typeof value !== 'object' || value === null) return value
   if (Array.isArray(value)) return (value as readonly Json[]).map(item => cloneValue(item) ?? null)
   const copy: { [key: string]: Json } = {}
-  const source = value as { readonly [key: string]: Json | undefined }
+  const source = value as JsonObject
   for (const key of Object.keys(source)) {
     const child = cloneValue(source[key])
     if (child === undefined) continue
@@ -23,6 +24,48 @@ function cloneValue(value: Json | undefined): Json | undefined {
   return copy
 }
 
+/**
+ * Like `cloneJson`, but reuses every unchanged part of the copy `earlier`, or `earlier` itself if nothing has changed.
+ * A diff of the two copies can then skip those parts by identity. Neither copy may be mutated afterwards.
+ */
+export function cloneChanges<T>(value: T, earlier: T | undefined): T {
+  if (typeof value !== 'object' || value === null || typeof earlier !== 'object' || earlier === null)
+    return cloneJson(value)
+  if (Array.isArray(value) !== Array.isArray(earlier)) return cloneJson(value)
+  return (
+    Array.isArray(value)
+      ? cloneChangedItems(value as Json[], earlier as Json[])
+      : cloneChangedFields(value as JsonObject, earlier as JsonObject)
+  ) as T
+}
+
+function cloneChangedItems(list: readonly Json[], earlier: readonly Json[]): readonly Json[] {
+  let copy = list.length === earlier.length ? null : list.slice()
+  for (let index = 0; index < list.length; index++) {
+    const item = cloneChanges(list[index], earlier[index]) ?? null
+    if (item !== earlier[index]) copy ??= earlier.slice()
+    if (copy !== null) copy[index] = item
+  }
+  return copy ?? earlier
+}
+
+function cloneChangedFields(object: JsonObject, earlier: JsonObject): JsonObject {
+  const keys = Object.keys(object)
+  const earlierKeys = Object.keys(earlier)
+  // The order counts, because code that iterates over the copy must see what it would see in the original.
+  const hasSameKeys = keys.length === earlierKeys.length && keys.every((key, index) => key === earlierKeys[index])
+  let copy = hasSameKeys ? null : { ...object }
+  for (const key of keys) {
+    const before = hasSameKeys || Object.hasOwn(earlier, key) ? earlier[key] : undefined
+    const field = cloneChanges(object[key], before)
+    if (field !== before) copy ??= { ...earlier }
+    if (copy === null) continue
+    if (field === undefined) delete copy[key]
+    else copy[key] = field
+  }
+  return copy ?? earlier
+}
+
 /** Returns whether two JSON values are deeply equal, ignoring the order of object keys. */
 export function sameJson(a: Json | undefined, b: Json | undefined): boolean {
   if (a === b) return true
@@ -30,8 +73,8 @@ export function sameJson(a: Json | undefined, b: Json | undefined): boolean {
   if (Array.isArray(a))
     return Array.isArray(b) && a.length === b.length && a.every((item: Json, index) => sameJson(item, b[index] as Json))
   if (Array.isArray(b)) return false
-  const left = a as { readonly [key: string]: Json | undefined }
-  const right = b as { readonly [key: string]: Json | undefined }
+  const left = a as JsonObject
+  const right = b as JsonObject
   const keys = Object.keys(left)
   return (
     keys.length === Object.keys(right).length &&

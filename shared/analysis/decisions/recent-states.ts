@@ -1,12 +1,8 @@
 // A person needs time to press a button, and a message may arrive meanwhile. A move is therefore wrong only if it was
 // wrong throughout the grace period before the press. This module retains the node's states of that period.
 
-import { snapshotDisk } from '../../sim/engine/disk.ts'
-import type { Disk } from '../../sim/engine/disk.ts'
 import type { Fact } from '../../sim/model/facts.ts'
-import { cloneJson } from '../../util/json.ts'
 import { GRACE_MS } from '../../sim/model/limits.ts'
-import type { MissionModel } from '../../sim/model/mission-model.ts'
 import type { Self, SimMs } from '../../sim/model/types.ts'
 import { stateBeforeStep } from './events.ts'
 
@@ -15,34 +11,20 @@ const CHANGE_KINDS: ReadonlySet<Fact['kind']> = new Set(['delivered', 'requested
 
 /** The states of one student's node during the last `GRACE_MS`. */
 export class RecentStates {
-  readonly #immutableLists: readonly string[] | undefined
   /** Each state with the time at which it ended, oldest first. */
   #states: { self: Self; untilMs: SimMs }[] = []
   /** When the student last acted. Their own action changes what is right, and they know that it does. */
   #actedAtMs: SimMs = -Infinity
 
-  constructor({ protocol }: MissionModel) {
-    this.#immutableLists = protocol.immutableLists
-  }
-
-  /** Call with each fact of the node, after any evaluation of it. `self` is the state when the fact is emitted. */
-  onFact(fact: Fact, self: Self): void {
+  /** Call with each fact of the node, after any evaluation of it. `takeSnapshot` returns the state at that fact. */
+  onFact(fact: Fact, takeSnapshot: () => Self): void {
     if (fact.kind === 'restarted' || (fact.kind === 'acted' && fact.rule === null)) {
       this.#states = []
       this.#actedAtMs = fact.atMs
     }
-    const last = this.#states.at(-1)
-    if (!CHANGE_KINDS.has(fact.kind) || last?.untilMs === fact.atMs) return
-    const { inbox, requests } = stateBeforeStep(self, fact)
-    const copy = {
-      ...self,
-      disk: snapshotDisk(self.disk as Disk, (last?.self.disk ?? {}) as Disk, this.#immutableLists),
-      memory: cloneJson(self.memory),
-      inbox: inbox.map(message => ({ ...message })),
-      requests: [...requests],
-    }
+    if (!CHANGE_KINDS.has(fact.kind) || this.#states.at(-1)?.untilMs === fact.atMs) return
     this.#states = this.#states.filter(({ untilMs }) => untilMs >= fact.atMs - GRACE_MS)
-    this.#states.push({ self: copy, untilMs: fact.atMs })
+    this.#states.push({ self: stateBeforeStep(takeSnapshot(), fact), untilMs: fact.atMs })
   }
 
   /** Returns each state of the grace period before `nowMs`, with the clock at its beginning and at its end. */

@@ -85,7 +85,7 @@ export class SeatDecisions {
   readonly #mission: Mission
   readonly #seat: number
   readonly #provocation: Provocation
-  readonly #recentStates: RecentStates
+  readonly #recentStates = new RecentStates()
   readonly #cards = new Map<string, CardState>()
   /** The fact of each event at the node, and whether the student provoked it. */
   readonly #events = new Map<string, { fact: FactNo; isProvoked: boolean }>()
@@ -111,7 +111,6 @@ export class SeatDecisions {
     this.#seat = seat
     this.#node = node
     this.#provocation = new Provocation(mission, node.self.id)
-    this.#recentStates = new RecentStates(mission)
   }
 
   /** Call with every fact of the cluster, in order. `node` is the seat's node in `sim`. */
@@ -144,7 +143,7 @@ export class SeatDecisions {
       if (fact.isAutomatic) this.#onAutomaticAnswer(fact)
       if (isCardNote(fact.action)) return
     }
-    this.#recentStates.onFact(fact, node.self)
+    this.#recentStates.onFact(fact, () => sim.snapshot(this.#seat))
     const event = nodeEventOf(node.self, fact)
     if (event === null || node.level === 'L3') return
     this.#events.set(eventKeyOf(event), { fact: fact.n, isProvoked: this.#provocation.isProvoked })

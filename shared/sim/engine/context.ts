@@ -9,6 +9,9 @@ import { heapPush } from './event-queue.ts'
 import type { FactNo, SimMs } from '../model/types.ts'
 import type { NodeWorld, ScheduledEvent } from '../model/world.ts'
 
+/** Most facts have no cause, and a round keeps all its facts in memory, so they share one empty list. */
+const NO_CAUSES: readonly FactNo[] = []
+
 /**
  * Assigns a fact its number and time, then passes it to the digest, the sink and the invariants. Returns the number.
  * For a `stored` fact, `previousDisk` is the disk in the node's previous `stored` fact.
@@ -19,6 +22,7 @@ export function emit(run: Run, fact: Fact, previousDisk?: Disk): FactNo {
   const n = world.factCount++
   fact.n = n
   fact.atMs = world.nowMs
+  if (fact.because.length === 0) fact.because = NO_CAUSES
   if (run.computesDigest) digestFact(world.digest, fact, previousDisk)
   run.sink(fact)
   const handlers = run.folds.get(fact.kind)

@@ -1,4 +1,4 @@
-import { cloneJson } from '../../util/json.ts'
+import { cloneChanges, cloneJson } from '../../util/json.ts'
 import type { Json } from '../model/types.ts'
 
 /** The contents of a node's disk: a few named parts. */
@@ -72,7 +72,7 @@ export function snapshotDisk(disk: Disk, earlier: Disk, immutableLists: readonly
         before.length - tail - head,
         ...cloneJson(value.slice(head, value.length - tail)),
       ) as Json
-    } else copy[part] = cloneJson(value)
+    } else copy[part] = cloneChanges(value, before)
   }
   return copy
 }

@@ -3,7 +3,7 @@ import type { RuleModel, MissionModel, Effects } from './mission-model.ts'
 import type { Fact } from './facts.ts'
 import type { InvariantCheck, InvariantContext, ClusterInfo } from './invariant.ts'
 import type { BurstLoss, RateLimit, FaultRegistry } from './fault.ts'
-import type { FactNo, LatencyDistribution, MissionTypes, NodeId, Rng, Seed, SimMs } from './types.ts'
+import type { FactNo, LatencyDistribution, MissionTypes, NodeId, Rng, Seed, Self, SimMs } from './types.ts'
 
 /**
  * The parameters of the random draws that a fault makes once a second on one link, for burst loss or correlated
@@ -102,4 +102,14 @@ export interface Run {
   readonly nodeRngs: Rng[]
   readonly clientRngs: Rng[]
   readonly idPrefixes: MessageIdPrefixCache
+  readonly snapshots: readonly SnapshotCache[]
+}
+
+/** The latest snapshot of one node. See `engine/snapshot.ts`. */
+export interface SnapshotCache {
+  latest: Self | null
+  /** Whether the node's disk or memory may have changed since. */
+  isStale: boolean
+  /** The number of changes that have begun and not ended. */
+  openChanges: number
 }

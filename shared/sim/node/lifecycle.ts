@@ -3,6 +3,7 @@ import { dropExpiredRequests, expireRequest } from './clients.ts'
 import { runRulesOnFiredTimers, runRulesOnPending, emitRefusal } from './node.ts'
 import { dropPacket } from '../network/held-messages.ts'
 import { emitAtNode, nodeAt, predecessorsOf, updateClockReading } from '../engine/context.ts'
+import { changeState } from '../engine/snapshot.ts'
 import { rescheduleTimers } from './timers.ts'
 import type { Run } from '../model/run.ts'
 import type { FactNo, Json, Rng } from '../model/types.ts'
@@ -23,12 +24,14 @@ export function crashNode(run: Run, seat: number, because: FactNo, lostWrite: bo
   node.pausedAtMs = null
   node.processedAtMs = null
   node.pendingSyncs = []
-  if (lostWrite) node.self.disk = cloneJson(node.syncedDisk)
-  else {
+  if (!lostWrite) {
     node.lastReportedDisk ??= node.syncedDisk
     node.syncedDisk = cloneJson(node.self.disk)
   }
-  node.self.memory = {}
+  changeState(run, seat, () => {
+    if (lostWrite) node.self.disk = cloneJson(node.syncedDisk)
+    node.self.memory = {}
+  })
   node.self.inbox = []
   node.self.requests = []
   node.origins = []
@@ -65,14 +68,8 @@ export function restartNode(run: Run, seat: number, because: FactNo, paused: boo
   node.firedTimers = {}
   updateClockReading(run, node)
   const { id, peers, clockMs, timings } = node.self
-  node.self.memory = run.mission.protocol.initialState(
-    id,
-    peers,
-    clockMs,
-    timings,
-    true,
-    run.nodeRngs[seat] as Rng,
-  ).memory
+  const { memory } = run.mission.protocol.initialState(id, peers, clockMs, timings, true, run.nodeRngs[seat] as Rng)
+  changeState(run, seat, () => (node.self.memory = memory))
   emitAtNode(run, node, {
     n: 0,
     atMs: 0,

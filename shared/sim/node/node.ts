@@ -7,6 +7,7 @@ import { INBOX_MAX } from '../model/limits.ts'
 import type { Disk } from '../engine/disk.ts'
 import { answersReservedMessage, isReserved, withoutReserved } from '../engine/reserved-decisions.ts'
 import { findInboxIndex } from '../engine/inbox.ts'
+import { changeState } from '../engine/snapshot.ts'
 import { sendOutgoing } from './effects.ts'
 import { emitAtNode, nodeAt, predecessorsOf, updateClockReading } from '../engine/context.ts'
 import type { RuleIndex, Run } from '../model/run.ts'
@@ -141,7 +142,7 @@ export function performAction(
   }
   if (isAutomatic) fact.isAutomatic = true
   emitAtNode(run, node, fact)
-  spec.perform(self, action, run.effects[seat] as Effects<MissionTypes>, decidedAtMs)
+  changeState(run, seat, () => spec.perform(self, action, run.effects[seat] as Effects<MissionTypes>, decidedAtMs))
   return true
 }
 
@@ -211,7 +212,7 @@ export function deliverToInbox(run: Run, packet: Packet): void {
     before: predecessorsOf(node, packet.sentFact),
     because: [],
   })
-  run.mission.protocol.onDelivery(self, from, packet.body)
+  changeState(run, packet.to, () => run.mission.protocol.onDelivery(self, from, packet.body))
   handleEvent(run, packet.to, { on: 'message', message })
 }
 

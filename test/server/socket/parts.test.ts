@@ -1,7 +1,6 @@
 import type { NetworkInterfaceInfo } from 'node:os'
 import fc from 'fast-check'
 import patches from 'fast-json-patch'
-import type { Operation } from 'fast-json-patch'
 import { describe, expect, test } from 'vitest'
 import { reachableAddresses } from '#server/infra/reachable-addresses.ts'
 import { matchesHash, hashSecret, studentIdOf, newCode, newSeatToken } from '#server/infra/secrets.ts'
@@ -11,9 +10,7 @@ import { classifyFrame } from '#server/socket/checked-socket.ts'
 import { ClassLog, NotStoredError } from '#server/round/class-log.ts'
 import { SimClock } from '#shared/classroom/sim-clock.ts'
 import { createColyseusLogger } from '#server/socket/library-log.ts'
-import { diffSelf as patchTo } from '#shared/seat/seat-view.ts'
-import { snapshotDisk } from '#shared/sim/engine/disk.ts'
-import type { Disk } from '#shared/sim/engine/disk.ts'
+import { diffSelf } from '#shared/seat/seat-view.ts'
 import { StoreError } from '#server/store/types.ts'
 import type { NewRecord, Store } from '#server/store/types.ts'
 import type { Self } from '#shared/sim/model/types.ts'
@@ -67,9 +64,6 @@ const self = (inbox: readonly number[], requests: readonly number[], clockMs: nu
   requests: requests.map(n => ({ n, operation: { kind: 'request' }, atMs: n, deadlineAtMs: n + 10 })),
 })
 
-const patchOf = (before: Self, after: Self): Operation[] =>
-  patchTo(before, after, left => ({ ...after, disk: snapshotDisk(after.disk as Disk, left.disk as Disk) })).patch
-
 describe("the JSON patch of a node's state", () => {
   test('transforms the previous state into the new one', () => {
     const lists = fc
@@ -80,7 +74,7 @@ describe("the JSON patch of a node's state", () => {
         const before = self(a, b, t)
         const after = self(c, d, u)
         const original = structuredClone(before)
-        expect(patches.applyPatch(structuredClone(before), patchOf(before, after), true).newDocument).toEqual(after)
+        expect(patches.applyPatch(structuredClone(before), diffSelf(before, after), true).newDocument).toEqual(after)
         expect(before).toEqual(original)
       }),
       propertyRuns({ test: 100, soak: 10_000 }),
@@ -89,7 +83,7 @@ describe("the JSON patch of a node's state", () => {
 
   test('stays small when a full inbox shifts by one', () => {
     const numbers = Array.from({ length: 24 }, (_, n) => n + 1)
-    const patch = patchOf(self(numbers, [], 1), self([...numbers.slice(1), 25], [], 2))
+    const patch = diffSelf(self(numbers, [], 1), self([...numbers.slice(1), 25], [], 2))
     expect(patch.length).toBeLessThan(6)
     expect(patches.compare(self(numbers, [], 1), self([...numbers.slice(1), 25], [], 2)).length).toBeGreaterThan(40)
   })

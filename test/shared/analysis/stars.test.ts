@@ -140,16 +140,16 @@ describe('the grace period', () => {
   const factAt = (atMs: number, fields: object) => ({ atMs, ...fields }) as Fact
 
   test('covers a state that ended two seconds before the press, and no earlier one', () => {
-    const states = new RecentStates(quorumStore)
-    states.onFact(factAt(1_000, { kind: 'timer' }), stateOf(1, 1_000))
+    const states = new RecentStates()
+    states.onFact(factAt(1_000, { kind: 'timer' }), () => stateOf(1, 1_000))
     const stepsAt = (nowMs: number) => stepsOf(states.before(nowMs, stateOf(2, nowMs))).length
     expect([stepsAt(1_000 + GRACE_MS), stepsAt(1_001 + GRACE_MS)]).toEqual([2, 1])
   })
 
   test("does not reach back beyond the student's own last action", () => {
-    const states = new RecentStates(quorumStore)
-    states.onFact(factAt(1_000, { kind: 'timer' }), stateOf(1, 1_000))
-    states.onFact(factAt(1_500, { kind: 'acted', rule: null }), stateOf(2, 1_500))
+    const states = new RecentStates()
+    states.onFact(factAt(1_000, { kind: 'timer' }), () => stateOf(1, 1_000))
+    states.onFact(factAt(1_500, { kind: 'acted', rule: null }), () => stateOf(2, 1_500))
     expect(states.before(2_000, stateOf(3, 2_000)).map(({ clockMs }) => clockMs)).toEqual([1_500, 2_000])
   })
 

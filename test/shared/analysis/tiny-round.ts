@@ -46,6 +46,7 @@ export class TinyRound {
       ids: ['A', 'B'],
       world: { nodes, settings, faults: [] },
       self: seat => nodes[seat]!.self,
+      snapshot: seat => structuredClone(nodes[seat]!.self),
     })
     this.watcher = watchResult(this.mission, { seed: 1, settings }, () => sim)
     this.advance(0)
