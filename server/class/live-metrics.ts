@@ -30,8 +30,9 @@ export class ClusterMetrics {
     return sim.world.nodes.every(({ level }) => hasLiveMetrics(mission, { ...sim.world.settings, level }))
   }
 
-  /** Updates the metrics with the unprocessed facts before index `end`. */
+  /** Updates the metrics with the unprocessed facts before index `end`, unless no student may see them. */
   foldTo(end = Infinity): void {
+    if (!this.areVisibleLive) return
     const { facts } = this.#cluster
     for (let fact = facts[this.#nextFact]; fact !== undefined && this.#nextFact < end; fact = facts[++this.#nextFact])
       this.#watch.onFact(fact)

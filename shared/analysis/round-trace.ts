@@ -34,8 +34,8 @@ export interface TracedMessage {
   /** The id of the request, or the number of the action, with which its exchange began. */
   exchange: RequestId | FactNo
   /** The delivery or loss of each copy. */
-  endings: FactOf<'delivered' | 'lost'>[]
-  disturbances: Disturbance[]
+  endings: readonly FactOf<'delivered' | 'lost'>[]
+  disturbances: readonly Disturbance[]
 }
 
 export interface TracedRequest {
@@ -48,6 +48,9 @@ export interface TracedRequest {
 /** Returns what a message's id has in common with those of its retransmissions. */
 export const withoutAttempt = (message: MessageId): string => message.slice(0, message.lastIndexOf('#'))
 
+/** A message's lists start as this one and grow by `concat`, because a first `push` reserves room for 17 items. */
+const NONE: readonly never[] = []
+
 export class RoundTrace {
   readonly facts: Fact[] = []
   readonly faults: TracedFault[] = []
@@ -57,7 +60,7 @@ export class RoundTrace {
   readonly nodes: readonly NodeId[]
   readonly #getWorld: () => World
   readonly #messagesById = new Map<MessageId, TracedMessage>()
-  readonly #messagesByFact = new Map<FactNo, TracedMessage>()
+  readonly #messagesByFact: (TracedMessage | undefined)[] = []
   readonly #exchanges = new Map<TracedMessage['exchange'], TracedMessage[]>()
   /** The request for which a message was sent, by `withoutAttempt`. */
   readonly #requestsByMessage = new Map<string, RequestId>()
@@ -78,6 +81,7 @@ export class RoundTrace {
     this.facts.push(fact)
     if (fact.kind === 'sent') this.#onSent(fact)
     const message = 'message' in fact ? this.#messagesById.get(fact.message ?? '') : undefined
+    this.#messagesByFact[fact.n] = message
     if (message !== undefined) this.#onMessageFact(message, fact)
     if (fact.kind === 'acted') this.#onActed(fact)
     if (fact.kind === 'fault-started') this.faults.push({ start: fact, endMs: Infinity })
@@ -95,7 +99,7 @@ export class RoundTrace {
 
   /** Returns the message that a fact is about or responds to. */
   messageOf(fact: Fact): TracedMessage | undefined {
-    const message = this.#messagesByFact.get(fact.n)
+    const message = this.#messagesByFact[fact.n]
     // Only in an incident does a Wait name the message on its card.
     return message ?? (fact.kind === 'acted' ? this.#messagesById.get(fact.message ?? '') : undefined)
   }
@@ -112,7 +116,7 @@ export class RoundTrace {
 
   /** Returns the fault that a fact starts, toggles or ends. */
   faultBehind(n: FactNo | undefined): TracedFault | undefined {
-    const fact = this.facts[n ?? -1]
+    const fact = n === undefined ? undefined : this.facts[n]
     if (fact === undefined || !('fault' in fact)) return undefined
     return this.faults.findLast(({ start }) => start.n <= fact.n && start.fault === fact.fault)
   }
@@ -147,7 +151,7 @@ export class RoundTrace {
     const exchange = own === action.n && earlier?.end === null ? earlier.start.request : own
     if (typeof exchange === 'string') this.#requestsByMessage.set(key, exchange)
     const dueMs = sent.atMs + faultFreeLatencyMs(this.#getWorld(), sent.message)
-    const message: TracedMessage = { sent, action, dueMs, exchange, endings: [], disturbances: [] }
+    const message: TracedMessage = { sent, action, dueMs, exchange, endings: NONE, disturbances: NONE }
     this.messages.push(message)
     this.#messagesById.set(sent.message, message)
     const siblings = this.#exchanges.get(exchange)
@@ -156,9 +160,8 @@ export class RoundTrace {
   }
 
   #onMessageFact(message: TracedMessage, fact: Fact): void {
-    this.#messagesByFact.set(fact.n, message)
     const disturb = (kind: Disturbance['kind'], fault: TracedFault | null | undefined, since = fact): void => {
-      if (fault !== undefined) message.disturbances.push({ kind, fault, message, fact: since })
+      if (fault !== undefined) message.disturbances = message.disturbances.concat({ kind, fault, message, fact: since })
     }
     const cited = this.faultBehind(fact.because[0])
     if (fact.kind === 'sent') {
@@ -171,7 +174,7 @@ export class RoundTrace {
     if (fact.kind === 'lost')
       disturb('lost', fact.reason === 'caught' ? null : (cited ?? this.#findStall(message, fact)))
     if (fact.kind === 'delivered') disturb('delayed', this.#findStall(message, fact), message.sent)
-    if (fact.kind === 'delivered' || fact.kind === 'lost') message.endings.push(fact)
+    if (fact.kind === 'delivered' || fact.kind === 'lost') message.endings = message.endings.concat(fact)
   }
 
   /** Returns the fault that added latency to a message. No fact says so, so the latency is compared with its draw. */

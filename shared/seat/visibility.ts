@@ -80,10 +80,11 @@ function createFilter(paths: readonly (readonly string[])[]): Filter {
     if (typeof value !== 'object' || value === null) return value
     if (results.has(value)) return results.get(value)
     const entries: [string, unknown][] = Object.entries(value)
-    const visible = entries.flatMap(([key, item]) => {
+    const visible: [string, unknown][] = []
+    for (const [key, item] of entries) {
       const child = children.get(children.has(key) ? key : '*')
-      return child === null ? [] : [[key, child === undefined ? item : child(item)] as const]
-    })
+      if (child !== null) visible.push([key, child === undefined ? item : child(item)])
+    }
     const isSame = visible.length === entries.length && visible.every(([, item], index) => item === entries[index]?.[1])
     const result = isSame ? value : Array.isArray(value) ? visible.map(([, item]) => item) : Object.fromEntries(visible)
     results.set(value, result)

@@ -83,12 +83,11 @@ function firstStepFor(event: NodeEvent, actions: readonly Action[]): Action | un
 }
 
 /** Returns a card with one button for each step that has no alternative, but that the help level does not automate. */
-function routineSituations(mission: Mission, level: Level, self: Self, offered: readonly PartialAction[]): Situation[] {
+function routineSituations(mission: Mission, level: Level, self: Self, decisions: readonly Situation[]): Situation[] {
   const { rules, levels } = mission.protocol
   // A level that automates every routine rule has no such card, so the inbox need not be searched.
-  if (Object.entries(rules).every(([id, { category }]) => category === 'decision' || levels[level].includes(id)))
-    return []
-  const taken = [...offered]
+  if (Object.keys(rules).every(id => levels[level].includes(id) || rules[id]?.category === 'decision')) return []
+  const taken = decisions.flatMap(({ options }) => actionsOf(options))
   return openEvents(mission, self).flatMap(event =>
     pendingRules(mission, level, self, event).flatMap(([id, rule]): Situation[] => {
       const action = firstStepFor(event, rule.act(self, event, ALWAYS_MIN_RNG))
@@ -128,8 +127,9 @@ const dueMsOf = ({ sinceMs, deadlineMs }: Situation): number => deadlineMs ?? si
 export function situationsOf(mission: Mission, level: Level, self: Self): Situation[] {
   if (level === 'L3') return []
   const decisions = mission.play.situations(self, level)
-  const offered = decisions.flatMap(({ options }) => actionsOf(options))
-  return [...decisions, ...routineSituations(mission, level, self, offered)].toSorted((a, b) => dueMsOf(a) - dueMsOf(b))
+  return [...decisions, ...routineSituations(mission, level, self, decisions)].toSorted(
+    (a, b) => dueMsOf(a) - dueMsOf(b),
+  )
 }
 
 /**

@@ -55,7 +55,7 @@ export const questionKey = ({ item, tag, holder, isSeen, isMissingFromLater }: Q
 /** Returns the node's earlier verdict on the same question. Gossip repeats questions, and each is asked only once. */
 export function earlierVerdict({ memory }: Self, question: Question): Verdict | undefined {
   const key = questionKey(question)
-  return memory.verdicts.findLast(decided => questionKey(decided) === key)?.verdict
+  return memory.verdicts.findLast(decided => decided.item === question.item && questionKey(decided) === key)?.verdict
 }
 
 /** Returns all questions about the first state in the queue, whether decided or not. */

@@ -62,10 +62,14 @@ type Progress = Pick<Reply, 'node' | 'local' | 'n'>
 
 /** Returns the messages of one phase: the first on each link, and those that arrived in time. */
 function messagesOf(facts: readonly StoreFact[], { node, local, n }: Progress, phase: Coordination['phase']): Sent[] {
-  const own = facts
-    .slice(0, n)
+  const operationId = `${node}${local}`
+  const past = facts.slice(0, n)
+  // No message precedes its request, so a long round need not be searched from its start.
+  const start = past.findLastIndex(fact => fact.kind === 'requested' && fact.node === node && fact.local === local)
+  const own = past
+    .slice(start + 1)
     .filter(fact => fact.kind === 'sent' || fact.kind === 'delivered')
-    .filter(({ body }) => body.operationId === `${node}${local}` && body.kind.startsWith(phase))
+    .filter(({ body }) => body.operationId === operationId && body.kind.startsWith(phase))
   const arrived = arrivedIn(own)
   const first = firstPerLink(sentIn(own))
   return sentIn(own).filter(sent => first.includes(sent) || arrived.has(sent.message))
