@@ -82,6 +82,8 @@ export function joinRoutes(router: Express, ports: RouteDependencies, basePath =
     )
     if (code === null || !isOpen) return sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
     if (!hasKey) return sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'wrong-projector-key' })
+    // The projector's requests for stories then skip the queue of its network's other lookups.
+    knownNetworks.add(code, networkOf(request.ip))
     const refusal = await classes.wake(code, networkOf(request.ip))
     if (refusal !== null) return sendError(response, JOIN_ERROR_CODES.unavailable, refusal)
     const session = classes.find(code)

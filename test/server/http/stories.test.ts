@@ -16,7 +16,12 @@ async function endRound({ canStore = true } = {}) {
   const saveStories = vi.fn<typeof store.saveStories>(store.saveStories)
   if (!canStore) saveStories.mockRejectedValueOnce(new StoreError('storage-failed', 'The disk failed.'))
   const time = { aheadMs: 0 }
-  const server = await startHeldServer({ store: { ...store, saveStories }, wallMs: () => Date.now() + time.aheadMs })
+  const readClass = vi.fn<typeof store.readClass>(store.readClass)
+  const readShare = vi.fn<typeof store.readShare>(store.readShare)
+  const server = await startHeldServer({
+    store: { ...store, saveStories, readClass, readShare },
+    wallMs: () => Date.now() + time.aheadMs,
+  })
   const { opened, instructor, students } = await pausedLesson(server.url, server.clock)
   await server.apply(instructor.command({ kind: 'end' }))
   const ids = (await instructor.first('recordings')).recordings.map(({ id }) => id)
@@ -29,7 +34,7 @@ async function endRound({ canStore = true } = {}) {
     }
   }
   return {
-    ...{ store, saveStories, server, time, instructor, request, ...opened },
+    ...{ store, saveStories, readClass, readShare, get, server, time, instructor, request, ...opened },
     token: (await students[0]!.first('welcome')).token,
     featured: async () => (await request('featured')).body.stories[0],
     openingOf: async (cluster: number, key: string) =>
@@ -59,6 +64,23 @@ describe('the stories of a round', () => {
     expect([(await request('first', links!.projector)).status, (await request('first', token)).status]).toEqual([
       200, 403,
     ])
+  })
+
+  test("reach the projector while its network's other lookups are stuck", async () => {
+    const { server, store, readClass, readShare, get, request, code, secret, token } = await endRound()
+    // The server then knows the network only from the projector.
+    await server.restart()
+    await get(`projector/${code}`, secret)
+    let release = (): void => {}
+    const stuck = new Promise<null>(resolve => (release = () => resolve(null)))
+    readClass.mockImplementation(id => (id === code ? store.readClass(id) : stuck))
+    readShare.mockReturnValue(stuck)
+    const lookups = [get('classes/222222/recordings', token), get('recordings/unknown', token)]
+    await expect.poll(() => readClass).toHaveBeenCalledWith('222222')
+    await expect.poll(() => readShare).toHaveBeenCalled()
+    expect([(await get(`projector/${code}`, secret)).status, (await request('first')).status]).toEqual([200, 200])
+    release()
+    await Promise.all(lookups)
   })
 
   test("open their own cluster's replay, for students only once the debrief is over", async () => {
