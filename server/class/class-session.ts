@@ -15,7 +15,6 @@ import { PUBLIC_LINK_NETWORK } from '../infra/networks.ts'
 import { ClassLog } from '../round/class-log.ts'
 import type { Page } from '../round/page.ts'
 import type { Round } from '../round/round.ts'
-import { recordingHeadersOf } from '../round/recordings.ts'
 import { readInBatches } from '../store/read-in-batches.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassStore } from '../store/types.ts'
@@ -436,14 +435,12 @@ export class ClassSession implements CommandContext {
   }
 
   /** Creates a new round, paused, and makes it the current one. */
-  createRound(playing: RoundRecord): Round {
-    const round = this.#rounds.create(
-      playing,
-      recordingHeadersOf(playing).map(header => ({ header, entries: [] })),
-    )
-    this.#rounds.activate(round)
+  async createRound(playing: RoundRecord): Promise<void> {
+    // This comes first, or a page that joins now would load the round from the store.
     this.roundLoader.markLoaded()
-    return round
+    await this.#rounds.begin(playing)
+    // The memory budget may have evicted the class before its round existed.
+    if (this.round !== null) this.roundLoader.markLoaded()
   }
 
   /** Ends the round in memory, if there is one, and gives all pages the reason. */

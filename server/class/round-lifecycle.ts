@@ -6,11 +6,11 @@ import { isPracticeRound } from '#shared/classroom/practice.ts'
 import { withResults } from '#shared/classroom/round-results.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { ABANDONED_AFTER_MS } from '#shared/lesson/sessions/clock.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { ServerReason } from '#shared/wire/errors.ts'
 import { runInSlices } from '../infra/time-slices.ts'
-import type { Replayer } from '../round/cluster/cluster.ts'
 import type { Page } from '../round/page.ts'
-import { createRecordings, cacheFacts, storeResults } from '../round/recordings.ts'
+import { createRecordings, cacheFacts, recordingHeadersOf, storeResults } from '../round/recordings.ts'
 import type { OwnedClass } from '../round/recordings.ts'
 import { Round } from '../round/round.ts'
 import type { RoundDependencies } from '../round/round.ts'
@@ -68,8 +68,11 @@ export class RoundLifecycle {
     return this.#closing > 0
   }
 
-  /** Creates a round, either new or replayed from `logged`. It is paused and not yet visible to any page. */
-  create(playing: RoundRecord, logged: readonly ClusterLog[], replayer?: Replayer): Round {
+  /**
+   * Creates a round, either new or replayed from `logged`. It is paused and not yet visible to any page, and must not
+   * be used until `steps` have run.
+   */
+  create(playing: RoundRecord, logged: readonly ClusterLog[]): { round: Round; steps: Iterator<void> } {
     const ports: RoundDependencies = {
       log: this.#class.log,
       clock: this.#clock,
@@ -102,12 +105,32 @@ export class RoundLifecycle {
         this.#class.failures.reportBug(`Cluster ${cluster}`, error, { code: 'paused-by-cluster-bug', cluster }),
     }
     const { missionId: mission, level } = playing.setup
-    const round = new Round(logged, missions[mission]?.setup.speed(level) ?? 1, initialPlanOf(playing), ports, replayer)
-    return round
+    const speed = missions[mission]?.setup.speed(level) ?? 1
+    let steps: Iterator<void> = [].values()
+    const round = new Round(logged, speed, initialPlanOf(playing), ports, restore => (steps = restore))
+    return { round, steps }
   }
 
-  /** Makes `round` the current round and sends it to all connected pages. */
-  activate(round: Round): void {
+  /**
+   * Creates a new round, paused, makes it the current one and sends it to all pages. That takes a lecture hall a few
+   * hundred ms, so it runs in slices. Has no effect if the class stops being served before the round exists.
+   */
+  async begin(playing: RoundRecord): Promise<void> {
+    // The record already names the new round, so nobody may be shown the previous one's time or scores.
+    this.unload()
+    await createRecordings(this.#class, playing)
+    const logged = recordingHeadersOf(playing).map(header => ({ header, entries: [] }))
+    const { round, steps } = this.create(playing, logged)
+    await runInSlices(steps)
+    await runInSlices(this.#class.scores.foldAhead(round))
+    if (!this.#class.isServed) return
+    this.#activate(round)
+    this.#syncSeats()
+    await runInSlices(this.#sendSnapshots())
+  }
+
+  /** Makes `round` the current round. */
+  #activate(round: Round): void {
     this.current?.dispose()
     // Students who were replaced by a bot in the previous round play their own nodes again.
     this.#class.seats.standIns.clear()
@@ -116,22 +139,31 @@ export class RoundLifecycle {
     const { phase, setup } = this.#class.record
     if (phase === 'round') this.#class.roundListener?.onRoundStarted?.(setup.missionId)
     this.#class.scores.follow(round)
-    for (const page of this.#class.connections.instructors.values()) round.subscribeInstructor(page)
-    for (const id of this.#class.connections.students.keys()) this.#class.seats.sendSnapshot(id)
   }
 
-  /**
-   * Activates a round that was reloaded from the log, and reassigns its seats: students may have joined, left or been
-   * removed in the meantime.
-   */
+  /** Sends the current round to the connected pages, and yields after each. */
+  *#sendSnapshots(): Generator<void, void, void> {
+    const { connections, seats } = this.#class
+    for (const page of connections.instructors.values()) yield this.current?.subscribeInstructor(page)
+    for (const id of connections.students.keys()) yield seats.sendSnapshot(id)
+  }
+
+  /** Activates a round that was reloaded from the log, and sends it to all pages. */
   reactivate(round: Round, logged: readonly ClusterLog[]): void {
-    const { record, connections, questions, scores, seats } = this.#class
-    this.activate(round)
+    const { record, questions, scores } = this.#class
+    this.#activate(round)
+    runToCompletion(this.#sendSnapshots())
     questions.restoreAnswers(logged)
     if (record.question !== undefined) questions.sendToAll()
     scores.sendToAll()
     if (record.phase !== 'round') return
     round.closeEnded()
+    this.#syncSeats()
+  }
+
+  /** Reassigns the seats, because students may have joined, left or been removed while the round was being built. */
+  #syncSeats(): void {
+    const { record, connections, seats } = this.#class
     for (const [cluster, seated] of record.clusters.entries()) {
       for (const [seat, student] of seated.seats.entries()) {
         if (student !== null && !connections.students.has(student)) seats.startGracePeriod(student)

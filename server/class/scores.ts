@@ -110,6 +110,8 @@ export class Scores {
   *foldAhead(round: Round): Generator<void, void, void> {
     for (const cluster of round.clusters) {
       const { tally, metrics } = this.#foldsOf(cluster)
+      cluster.result()
+      yield
       for (let end = FACTS_PER_STEP; end < cluster.facts.length; end += FACTS_PER_STEP) {
         tally.foldTo(end)
         metrics.foldTo(end)

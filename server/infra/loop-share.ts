@@ -3,8 +3,13 @@
 // iteration of the event loop. After that they are queued, the server polls its sockets, and the classes take turns. A
 // class that asks for more than the server can do therefore delays mostly itself.
 
-/** The time for tasks in one iteration of the event loop. A task is never interrupted, so the last may exceed it. */
-const BUDGET_MS = 4
+/** The time for tasks in one iteration of the event loop. A task or a turn that has begun may exceed it. */
+const BUDGET_MS = 1
+/**
+ * The length of a share's turn. Work that nobody is waiting for has short turns, so that it holds up a delivery only
+ * briefly, and leaves most of a busy loop to the clusters that must catch up.
+ */
+const TURN_MS = { foreground: 4, background: 1 }
 
 /** The shares that have queued tasks, in the order of their turns. */
 const waiting = new Set<LoopShare>()
@@ -14,10 +19,12 @@ let isIterationScheduled = false
 /** One party's share of the event loop. Its tasks run in the order of their submission, and must not throw. */
 export class LoopShare {
   readonly #now: () => number
+  readonly #turnMs: number
   readonly #tasks = new Set<() => void>()
 
   /** `now` returns the monotonic time in ms. */
-  constructor(now: () => number) {
+  constructor(now: () => number, priority: keyof typeof TURN_MS = 'foreground') {
+    this.#turnMs = TURN_MS[priority]
     this.#now = now
   }
 
@@ -50,9 +57,9 @@ export class LoopShare {
     })
   }
 
-  /** Runs queued tasks for up to a whole budget. Turns are measured in time, so cheap tasks never pile up. */
+  /** Runs queued tasks for one turn. Turns are measured in time, so cheap tasks never pile up. */
   #takeTurn(): void {
-    const endMs = spentMs + BUDGET_MS
+    const endMs = spentMs + this.#turnMs
     for (const task of this.#tasks) {
       if (spentMs >= endMs) break
       this.#tasks.delete(task)

@@ -1,6 +1,7 @@
 import type { SimMs } from '#shared/sim/model/types.ts'
-import type { LoopShare } from '../infra/loop-share.ts'
+import { LoopShare } from '../infra/loop-share.ts'
 import type { Cluster } from './cluster/cluster.ts'
+import { OverloadDetector } from './overload.ts'
 import type { SeatPages } from './seat-pages.ts'
 import type { CancelTimer, Clock } from '../infra/clock.ts'
 
@@ -23,7 +24,9 @@ export class ClusterPump {
   readonly #seats: SeatPages
   readonly #events: PumpEvents
   readonly #clock: Clock
+  /** Deliveries have their own turns, so that they do not queue behind the round's periodic checks. */
   readonly #share: LoopShare
+  readonly #overload = new OverloadDetector()
   /** One task per cluster, so that a cluster is queued at most once. */
   readonly #tasks = new Map<Cluster, () => void>()
   readonly #timers = new Map<Cluster, CancelTimer>()
@@ -33,11 +36,16 @@ export class ClusterPump {
    */
   readonly #stepTargets = new Map<Cluster, SimMs>()
 
-  constructor(seats: SeatPages, share: LoopShare, clock: Clock, events: PumpEvents) {
+  constructor(seats: SeatPages, clock: Clock, events: PumpEvents) {
     this.#clock = clock
-    this.#share = share
+    this.#share = new LoopShare(() => clock.now())
     this.#seats = seats
     this.#events = events
+  }
+
+  /** Whether the clusters have repeatedly run late in the last few seconds. */
+  get isOverloaded(): boolean {
+    return this.#overload.isOverloaded(this.#clock.now())
   }
 
   /** Advances a cluster as far as it may, sends the updates, and sets the timer for its next event. */
@@ -45,7 +53,9 @@ export class ClusterPump {
     const events = this.#events
     if (!events.mayAdvance()) return
     try {
-      cluster.advance(this.#clock.now())
+      const startMs = this.#clock.now()
+      this.#overload.record(cluster.lagWallMs(startMs), startMs)
+      cluster.advance(startMs)
       this.#seats.flush(cluster.index)
       cluster.markDisplayed(this.#clock.now())
       events.advanced(cluster)

@@ -26,9 +26,16 @@ const SNAPSHOT_INTERVAL_MS = 5_000
 export const TICK_INTERVAL_MS = 500
 /**
  * In a round with more clusters than this, only those on an instructor's stage are streamed as their facts occur. The
- * others are in the background: each is sent once per tick, at its own moment, and only as fast as the page reads.
+ * others are in the background: each is sent at most once per tick, at its own moment, and only as fast as the page
+ * reads.
  */
 const STREAMED_CLUSTERS_MAX = 12
+/**
+ * A background cluster collects its facts for this long, in simulated ms, unless one of them is urgent. Both the server
+ * and the page pay more for a message than for a fact.
+ */
+export const BACKGROUND_BATCH_MS = 2_000
+const URGENT_KINDS: ReadonlySet<Fact['kind']> = new Set(['violated', 'fault-started', 'fault-ended'])
 /** The send buffer above which background clusters wait. The history of a large round would overflow it. */
 const BACKGROUND_UNREAD_BYTES_MAX = 512 * 1024
 const UNREAD_RETRY_MS = 50
@@ -65,11 +72,11 @@ const packFacts = (facts: readonly Fact[], packer: FactPacker): PackedFact[] =>
  * the results. A page that opens late has its own position in the stream until it has caught up.
  */
 export class InstructorFeed {
-  readonly #clusters: readonly Cluster[]
+  readonly #clusters: Cluster[] = []
   readonly #round: RoundInfo
   readonly #subscriptions = new Map<Page, Subscription>()
   /** By cluster index. */
-  readonly #cursors: readonly Set<Cursor>[]
+  readonly #cursors: Set<Cursor>[] = []
   readonly #clock: Clock
   readonly #share: LoopShare
   readonly #due = new Set<Cluster>()
@@ -78,22 +85,25 @@ export class InstructorFeed {
   /** The result of each running cluster, which is reused until the next tick to bound its cost. */
   readonly #results = new Map<Cluster, RoundResult>()
   /** By cluster index. */
-  readonly #incidents: readonly LiveIncidents[]
+  readonly #incidents: LiveIncidents[] = []
 
-  constructor(clusters: readonly Cluster[], share: LoopShare, clock: Clock, round: RoundInfo) {
-    this.#incidents = clusters.map(
-      cluster =>
-        new LiveIncidents(cluster, share, () => {
-          // An incident must not appear beside an older result that says "safe".
-          this.#results.delete(cluster)
-          this.scheduleUpdate(cluster)
-        }),
-    )
+  constructor(share: LoopShare, clock: Clock, round: RoundInfo) {
     this.#clock = clock
-    this.#cursors = clusters.map(() => new Set())
     this.#share = share
-    this.#clusters = clusters
     this.#round = round
+  }
+
+  /** Adds the round's next cluster. All must have been added before the first snapshot. */
+  add(cluster: Cluster): void {
+    this.#clusters.push(cluster)
+    this.#cursors.push(new Set())
+    this.#incidents.push(
+      new LiveIncidents(cluster, this.#share, () => {
+        // An incident must not appear beside an older result that says "safe".
+        this.#results.delete(cluster)
+        this.scheduleUpdate(cluster)
+      }),
+    )
   }
 
   /** Whether a page has yet to be sent some facts, or their incidents. */
@@ -138,6 +148,8 @@ export class InstructorFeed {
   watch(page: Page, cluster: number): void {
     const subscription = this.#subscriptions.get(page)
     if (subscription !== undefined) subscription.watched = cluster
+    const watched = this.#clusters[cluster]
+    if (watched !== undefined) this.scheduleUpdate(watched)
   }
 
   /** Stops sending to all pages. */
@@ -216,10 +228,18 @@ export class InstructorFeed {
     for (const { index } of due) for (const { flush } of this.#cursors[index] ?? []) this.#share.run(flush)
   }
 
+  #isBatchDue({ index, facts, plans, nowMs }: Cluster, cursor: Cursor): boolean {
+    if (cursor.plans !== plans || cursor.summary.incidents !== this.#incidents[index]?.current) return true
+    return facts
+      .slice(cursor.next, cursor.next + FACTS_PER_MESSAGE)
+      .some(({ kind, atMs }) => nowMs - atMs >= BACKGROUND_BATCH_MS || URGENT_KINDS.has(kind))
+  }
+
   /** Sends a cursor's next update, and merges the cursor with any other that is then at the same position. */
   #flush(cluster: Cluster, cursor: Cursor): void {
     const cursors = this.#cursors[cluster.index]
     if (cursors?.has(cursor) !== true) return
+    if (this.#waitsForTick(cluster) && !this.#isBatchDue(cluster, cursor)) return
     const isBehind = (page: Page): boolean => (page.unreadBytes?.() ?? 0) > BACKGROUND_UNREAD_BYTES_MAX
     if (this.#isInBackground(cluster) && [...cursor.pages].every(isBehind))
       return this.#flushAfter(cluster, UNREAD_RETRY_MS)
@@ -245,7 +265,7 @@ export class InstructorFeed {
       cursor.plans = cluster.plans
       send('plans', { cluster: cluster.index, plans: cluster.plans })
     }
-    this.#incidents[cluster.index]?.update()
+    this.#incidents[cluster.index]?.update(this.#isInBackground(cluster))
     const summary = this.#summaryOf(cluster)
     const { result, incidents } = summary
     if (incidents !== cursor.summary.incidents) send('clusterResult', { cluster: cluster.index, result, incidents })
@@ -270,7 +290,7 @@ export class InstructorFeed {
   }
 
   /** Sends the pending updates, the changed results and the current time of every cluster. */
-  tick(wallMs: number): void {
+  tick(wallMs: number, isOverloaded = false): void {
     this.#results.clear()
     for (const cluster of this.#clusters) {
       if (this.#waitsForTick(cluster))
@@ -279,7 +299,7 @@ export class InstructorFeed {
     }
     this.#flushDue()
     const nowMs = this.#clusters.map(cluster => cluster.displayMs(wallMs))
-    for (const page of this.#subscriptions.keys()) page.send('times', { nowMs })
+    for (const page of this.#subscriptions.keys()) page.send('times', { nowMs, ...(isOverloaded && { isOverloaded }) })
   }
 }
 

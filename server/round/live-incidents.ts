@@ -9,6 +9,8 @@ import type { Cluster } from './cluster/cluster.ts'
 
 /** The simulated time between two searches of a running cluster, unless a new kind of harm appears. */
 export const SEARCH_INTERVAL_MS = 5_000
+/** The same for a cluster of a large class whose incidents no instructor view is showing. */
+const BACKGROUND_SEARCH_INTERVAL_MS = 60_000
 
 export class LiveIncidents {
   /** As in `ClusterSummary`. The array is replaced only after a change. */
@@ -29,7 +31,7 @@ export class LiveIncidents {
   }
 
   /** Starts a search if one is due. */
-  update(): void {
+  update(isInBackground = false): void {
     const { facts, nowMs, ended, pace, mission, results } = this.#cluster
     for (const fact of facts.slice(this.#factCount)) {
       if (fact.kind === 'violated') this.#harms.add(fact.invariant)
@@ -38,7 +40,8 @@ export class LiveIncidents {
     this.#factCount = facts.length
     const harmCount = this.#harms.size
     const last = this.#searched
-    const isStale = nowMs > last.atMs + (pace.running ? SEARCH_INTERVAL_MS : 0) || ended !== last.ended
+    const intervalMs = isInBackground ? BACKGROUND_SEARCH_INTERVAL_MS : SEARCH_INTERVAL_MS
+    const isStale = nowMs > last.atMs + (pace.running ? intervalMs : 0) || ended !== last.ended
     if (this.isSearching || harmCount === 0 || (harmCount === last.harmCount && !isStale)) return
     this.#searched = { atMs: nowMs, harmCount, ended }
     this.isSearching = true

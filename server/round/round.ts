@@ -1,12 +1,13 @@
 import type { PlayedBy, SeatReason, SimMs } from '#shared/sim/model/types.ts'
 import { assert } from '#shared/sim/model/assert.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { SentAction } from '#shared/seat/action.ts'
 import { LoopShare } from '../infra/loop-share.ts'
 import { NotStoredError } from './class-log.ts'
 import type { ClassLog } from './class-log.ts'
 import { Cluster } from './cluster/cluster.ts'
-import type { Replayer } from './cluster/cluster.ts'
+import type { ClusterEvents, Replayer } from './cluster/cluster.ts'
 import type { InitialFaultPlan } from './cluster/cluster-plans.ts'
 import { ClusterPump } from './cluster-pump.ts'
 import { InstructorFeed, TICK_INTERVAL_MS } from './instructor-feed.ts'
@@ -52,11 +53,12 @@ export interface RoundDependencies {
 
 /** A round in progress. Owns its clusters, submits inputs to them and controls the passing of simulated time. */
 export class Round {
-  readonly clusters: readonly Cluster[]
+  readonly #clusters: Cluster[] = []
+  readonly clusters: readonly Cluster[] = this.#clusters
   readonly number: number
   /** Sends each student the updates of their own node. */
   readonly seatPages: SeatPages
-  /** The round's share of the event loop. */
+  /** The share of the event loop for all of the round's work but advancing its clusters. */
   readonly share: LoopShare
   readonly #ports: RoundDependencies
   readonly #log: RoundLog
@@ -74,13 +76,16 @@ export class Round {
   #hasSeatChanged = false
   #speed: number
 
-  /** Restores a round from its log, in the paused state. For a new round, the entries are empty. */
+  /**
+   * Restores a round from its log, in the paused state. For a new round, the entries are empty. With a `replayer`, the
+   * round has its clusters only once all steps have run.
+   */
   constructor(
     logged: readonly ClusterLog[],
     speed: number,
     plan: InitialFaultPlan,
     ports: RoundDependencies,
-    replayer?: Replayer,
+    replayer: Replayer = runToCompletion,
   ) {
     this.#ports = ports
     assert(logged[0] !== undefined, 'a round has a cluster')
@@ -88,36 +93,10 @@ export class Round {
     this.number = round
     this.#log = new RoundLog(ports.log, this.number)
     this.seatPages = new SeatPages((cluster, seat) => ports.pageAt(cluster, seat))
-    this.clusters = logged.map(({ header, entries }, index) => {
-      const newCluster: Cluster = new Cluster(
-        index,
-        header,
-        entries,
-        speed,
-        plan,
-        {
-          fact: (fact, cluster) => {
-            if (fact.kind === 'seat-changed') this.#hasSeatChanged = true
-            this.seatPages.take(fact, cluster)
-          },
-          entry: entry => this.#log.appendBestEffort(index, entry),
-          due: input => {
-            this.#inputs.submitPlanned(newCluster, input).catch((error: unknown) => this.#fail(newCluster, error))
-          },
-        },
-        replayer,
-      )
-      this.seatPages.open(newCluster)
-      return newCluster
-    })
-    this.#speed = this.clusters[0]?.pace.speed ?? speed
-    this.share = new LoopShare(() => ports.clock.now())
-    this.#instructorFeed = new InstructorFeed(this.clusters, this.share, ports.clock, {
-      round,
-      mission,
-      level: settings.level,
-    })
-    this.#pump = new ClusterPump(this.seatPages, this.share, ports.clock, {
+    this.#speed = speed
+    this.share = new LoopShare(() => ports.clock.now(), 'background')
+    this.#instructorFeed = new InstructorFeed(this.share, ports.clock, { round, mission, level: settings.level })
+    this.#pump = new ClusterPump(this.seatPages, ports.clock, {
       mayAdvance: () => this.#state.is === 'running' || this.#state.is === 'still',
       advanced: cluster => {
         this.#notifySeatChange()
@@ -133,11 +112,33 @@ export class Round {
         this.#log.append(watermarks.map(({ cluster, toMs }) => ({ cluster, entry: { t: 'watermark', toMs } }))),
       cluster => this.#pump.runInTurn(cluster),
     )
-    for (const [index, { entries }] of logged.entries()) {
+    replayer(this.#restore(logged, plan))
+  }
+
+  /** Creates and replays one cluster after the other. */
+  *#restore(logged: readonly ClusterLog[], plan: InitialFaultPlan): Generator<void, void, void> {
+    for (const [index, { header, entries }] of logged.entries()) {
+      const events: ClusterEvents = {
+        fact: (fact, source) => {
+          if (fact.kind === 'seat-changed') this.#hasSeatChanged = true
+          this.seatPages.take(fact, source)
+        },
+        entry: entry => this.#log.appendBestEffort(index, entry),
+        due: input => {
+          this.#inputs.submitPlanned(cluster, input).catch((error: unknown) => this.#fail(cluster, error))
+        },
+      }
+      let replay: Iterable<void> = []
+      const cluster = new Cluster(index, header, entries, this.#speed, plan, events, steps => (replay = steps))
+      this.#clusters.push(cluster)
+      this.#instructorFeed.add(cluster)
+      this.seatPages.open(cluster)
+      yield* replay
       if (!entries.some(entry => entry.t === 'closed')) continue
-      this.#closing.add(this.clusters[index] as Cluster)
+      this.#closing.add(cluster)
       this.#closed++
     }
+    this.#speed = this.clusters[0]?.pace.speed ?? this.#speed
   }
 
   get running(): boolean {
@@ -357,7 +358,7 @@ export class Round {
     const updateViews = (): void => {
       if (!this.running) return
       const wallMs = this.#ports.clock.now()
-      this.#instructorFeed.tick(wallMs)
+      this.#instructorFeed.tick(wallMs, this.#pump.isOverloaded)
       if (isLobbyDue(wallMs)) this.#ports.changed()
       else this.#ports.timeAdvanced()
     }

@@ -219,8 +219,11 @@ export interface MessagesToClient extends SeatMessages {
   clusterResult: { cluster: number; result: RoundResult; incidents?: readonly Highlight[] }
   /** To instructors, on change: the idle students. */
   idle: { seats: readonly IdleSeat[] }
-  /** To instructors, twice a second while the round runs: the simulated time of each cluster. */
-  times: { nowMs: SimMs[] }
+  /**
+   * To instructors, twice a second while the round runs: the simulated time of each cluster, and whether the server
+   * cannot keep up with the round.
+   */
+  times: { nowMs: SimMs[]; isOverloaded?: true }
   /**
    * To everyone, after a round: the mission's id, the start position if any, and the recording ids. A student receives
    * only their own cluster's.

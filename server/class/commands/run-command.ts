@@ -15,9 +15,7 @@ import { setFaultsHidden } from '#shared/classroom/questions/questions.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
-import { createRecordings } from '../../round/recordings.ts'
 import type { OwnedClass } from '../../round/recordings.ts'
-import type { Round } from '../../round/round.ts'
 import type { DiskQuota } from '../resources/disk-quota.ts'
 import type { RoundLoader } from '../resources/round-loader.ts'
 import { applyChange, applyChangeSilently } from './apply-change.ts'
@@ -101,8 +99,8 @@ export interface CommandContext extends RosterContext, OwnedClass {
   readonly roundLoader: RoundLoader
   /** Returns a seed for a new round. */
   newSeed(): Seed
-  /** Creates a new round, paused. */
-  createRound(playing: RoundRecord): Round
+  /** Creates a new round, paused, and makes it the current one. */
+  createRound(playing: RoundRecord): Promise<void>
   /** Disconnects all pages because the class is closed. */
   disconnectAll(): void
 }
@@ -221,7 +219,7 @@ async function runStartCommand(
   if (planError !== null) return planError
   const sameSeed = context.newSeed()
   const hadQuestion = context.record.question !== undefined
-  const refusal = await applyChange(
+  return applyChangeSilently(
     context,
     commandId,
     record =>
@@ -235,18 +233,15 @@ async function runStartCommand(
         chaos,
         context.connectedIds,
       ),
-    ({ playing }) => {
-      // Runs synchronously with the record change. Otherwise a page that joins now would load the round from the store.
-      context.roundLoader.markLoaded()
-      return createRecordings(context, playing)
+    // Later changes of the record wait for this, so none of them meets a round that has only half started.
+    async ({ playing }) => {
+      if (hadQuestion) context.questions.sendToAll()
+      if (playing === null) return
+      await context.createRound(playing)
+      const { round } = context
+      if (round === null) return
+      await (isSliderChallenge(playing.setup) ? round.pause(null) : round.run(null))
+      logger.info({ class: context.id, round: round.number }, 'Round started.')
     },
-  )
-  if (hadQuestion && refusal === null) context.questions.sendToAll()
-  const { playing } = context.record
-  if (refusal !== null || playing === null || context.round?.number === playing.round) return refusal
-  const round = context.createRound(playing)
-  await (isSliderChallenge(playing.setup) ? round.pause(null) : round.run(null))
-  logger.info({ class: context.id, round: round.number }, 'Round started.')
-  context.changed()
-  return null
+  ).finally(() => context.changed())
 }

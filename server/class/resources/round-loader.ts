@@ -333,9 +333,9 @@ export class RoundLoader implements MemoryTenant {
       for (const record of batch) loading.entriesBytes += estimateRecordBytes(record) * PARSED_PER_STORED
       for (const [cluster, { entries }] of logged.entries()) entries.push(...entriesOf(batch, playing.round, cluster))
     }
-    const replays: Iterator<void>[] = []
-    const round = (loading.round = this.#rounds.create(playing, logged, steps => replays.push(steps)))
-    for (const steps of replays) await runInSlices(steps, signal)
+    const { round, steps } = this.#rounds.create(playing, logged)
+    loading.round = round
+    await runInSlices(steps, signal)
     await runInSlices(context.scores.foldAhead(round), signal)
     signal.throwIfAborted()
     this.#rounds.reactivate(round, logged)

@@ -7,10 +7,10 @@ import type { SimClock } from '#shared/classroom/sim-clock.ts'
  */
 const EARLY_WALL_MS_MAX = 0.5
 /**
- * The largest lag that the simulation catches up on. After a longer wait for the disk or the CPU, the lost time is
- * skipped instead.
+ * The longest hold. A hold delays every event of the cluster, and the sends among those cause holds of their own. A
+ * message whose send was shown later than this therefore looks faster than its latency.
  */
-export const LATE_WALL_MS_MAX = 300
+export const HOLD_WALL_MS_MAX = 20
 
 /** A hold on the simulation: it reaches `atMs` no earlier than `lateWallMs` after the scheduled wall time. */
 interface Delay {
@@ -30,7 +30,7 @@ export class ArrivalDelays {
 
   /** Records a send that was shown `lateWallMs` late. `arrivalsMs` has the arrival times of the message's copies. */
   add(lateWallMs: number, arrivalsMs: readonly SimMs[]): void {
-    const delayWallMs = Math.min(lateWallMs, LATE_WALL_MS_MAX) - EARLY_WALL_MS_MAX
+    const delayWallMs = Math.min(lateWallMs, HOLD_WALL_MS_MAX) - EARLY_WALL_MS_MAX
     if (delayWallMs <= 0) return
     for (const atMs of arrivalsMs) {
       const index = this.#delays.findLastIndex(delay => delay.atMs <= atMs) + 1

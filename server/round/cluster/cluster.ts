@@ -14,6 +14,7 @@ import type { RecordingEntry, RecordingHeader } from '#shared/recording/format.t
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
+import { GRACE_MS } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
@@ -25,7 +26,7 @@ import { HeapFootprint } from './footprint.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { PlannedInputs } from './planned-inputs.ts'
 import { hasUsedFactShare } from './fact-budget.ts'
-import { ArrivalDelays, LATE_WALL_MS_MAX } from './arrival-delay.ts'
+import { ArrivalDelays } from './arrival-delay.ts'
 import { SimClock } from '#shared/classroom/sim-clock.ts'
 import { jitterSteps } from '#shared/chaos/mission-plan.ts'
 
@@ -36,6 +37,13 @@ import { jitterSteps } from '#shared/chaos/mission-plan.ts'
 const INPUT_LEAD_WALL_MS = 12
 /** Maximum simulated time that one step of a replay covers. */
 const REPLAY_STEP_MS = 1_000
+/**
+ * The largest lag that a cluster catches up on, after a wait for the processor or the disk. Only the excess is skipped.
+ * See docs/decisions/47-the-server-catches-up.md.
+ */
+const CATCH_UP_WALL_MS_MAX = 1_000
+/** Maximum simulated time that one call of `advance` catches up on. At a high speed, a second is a long task. */
+const CATCH_UP_STEP_MS = 2_000
 
 /** Drives the steps that replay a cluster's log. The cluster must not be used until all steps have run. */
 export type Replayer = (steps: Generator<void, void, void>) => void
@@ -282,15 +290,20 @@ export class Cluster {
    */
   pause(wallMs: number): void {
     this.#delays.clear()
+    const displayedMs = Math.min(this.#limitLag(this.dueMs(wallMs), CATCH_UP_STEP_MS), this.durableMs)
     this.pace.pause(wallMs)
-    const displayedMs = Math.min(this.pace.simTimeAt(wallMs), this.durableMs)
     this.pace.set(Math.max(this.nowMs, displayedMs, this.#queued.at(-1)?.input.atMs ?? 0), wallMs)
   }
 
   /** Applies the inputs and runs the events that are due at `wallMs`, as far as the durable log allows. */
   advance(wallMs: number): void {
-    this.#skipStall(wallMs)
-    const target = this.#delays.limit(Math.floor(this.pace.simTimeAt(wallMs)), wallMs, this.pace)
+    const dueMs = this.dueMs(wallMs)
+    if (dueMs < this.pace.simTimeAt(wallMs)) {
+      this.pace.set(dueMs, wallMs)
+      // All messages in flight are now later than any arrival delay would make them.
+      this.#delays.clear()
+    }
+    const target = this.#delays.limit(Math.floor(this.#limitLag(dueMs, CATCH_UP_STEP_MS)), wallMs, this.pace)
     while (!this.ended) {
       const first = this.#queued[0]
       const isFirstDue = first !== undefined && first.durable && first.input.atMs <= target
@@ -311,25 +324,6 @@ export class Cluster {
       }
     }
     if (this.ended) this.#queued = []
-    else if (
-      this.pace.running &&
-      target - this.nowMs > LATE_WALL_MS_MAX * this.pace.speed &&
-      this.#waitsForDisk(target)
-    ) {
-      this.pace.set(this.nowMs, wallMs)
-      // All messages in flight are now later than any arrival delay would make them.
-      this.#delays.clear()
-    }
-  }
-
-  /**
-   * Skips the wall time lost in a long server stall. Catching up would make the messages in flight appear to travel
-   * faster than their simulated latency.
-   */
-  #skipStall(wallMs: number): void {
-    if (!this.pace.running) return
-    const dueWallMs = this.nextWallMs()
-    if (wallMs - dueWallMs > LATE_WALL_MS_MAX) this.pace.set(this.pace.simTimeAt(dueWallMs), wallMs)
   }
 
   /**
@@ -348,16 +342,17 @@ export class Cluster {
     this.#undisplayedSends = []
   }
 
-  /** Returns whether a pending write keeps the simulation from reaching `target`. */
-  #waitsForDisk(target: SimMs): boolean {
-    return this.durableMs < target || this.#queued.some(other => !other.durable)
-  }
-
   /**
    * Returns the next wall time at which `advance` has work to do, or Infinity if the cluster is paused, has ended or is
    * only waiting for a write.
    */
   nextWallMs(): number {
+    const nextMs = this.#nextWorkMs()
+    return nextMs === Infinity ? Infinity : this.#delays.wallTimeAt(nextMs, this.pace)
+  }
+
+  /** Returns the time of the next event or input that no write holds up, or Infinity. */
+  #nextWorkMs(): SimMs {
     if (this.ended) return Infinity
     const first = this.#queued[0]
     // A due planned input holds the simulation until the queued inputs are applied. Counting the held events as work
@@ -368,8 +363,7 @@ export class Cluster {
       first === undefined ? (this.#planned.nextAtMs(this.nowMs) ?? Infinity) : Infinity,
     )
     const next = nextEventMs <= Math.min(this.durableMs, first?.input.atMs ?? Infinity) ? nextEventMs : Infinity
-    const soonest = first?.durable === true ? Math.min(next, first.input.atMs) : next
-    return soonest === Infinity ? Infinity : this.#delays.wallTimeAt(soonest, this.pace)
+    return first?.durable === true ? Math.min(next, first.input.atMs) : next
   }
 
   /**
@@ -384,19 +378,30 @@ export class Cluster {
     return Math.min(latestMs, Math.max(this.nowMs, nextMs))
   }
 
-  /**
-   * Returns the simulated time that the cluster would have reached without waiting for writes. After a long wait,
-   * returns the time at which it is blocked instead.
-   */
+  /** Returns the simulated time that the cluster should reach at `wallMs`: its clock, less any lag that it skips. */
   dueMs(wallMs: number): number {
-    const due = this.pace.simTimeAt(wallMs)
-    return due - this.durableMs > LATE_WALL_MS_MAX * this.pace.speed ? Math.max(this.nowMs, this.durableMs) : due
+    // A press during a stall is applied after it, and the state that the student saw must still be in the grace period.
+    const graceMs = this.header.settings.level === 'L3' ? Infinity : GRACE_MS
+    return this.#limitLag(this.pace.simTimeAt(wallMs), Math.min(CATCH_UP_WALL_MS_MAX * this.pace.speed, graceMs))
+  }
+
+  /** Returns for how long the cluster has had overdue work, or has waited for a write. */
+  lagWallMs(wallMs: number): number {
+    return Math.max(0, (this.pace.simTimeAt(wallMs) - this.#upToDateUntilMs()) / this.pace.speed)
+  }
+
+  #limitLag(atMs: number, lagMsMax: number): number {
+    return Math.min(atMs, this.#upToDateUntilMs() + lagMsMax)
+  }
+
+  /** Returns the time until which the cluster needs neither the processor nor a write. Only a running one can lag. */
+  #upToDateUntilMs(): SimMs {
+    if (this.ended || !this.pace.running) return Infinity
+    return Math.max(this.nowMs, Math.min(this.#nextWorkMs(), this.durableMs, this.#queued[0]?.input.atMs ?? Infinity))
   }
 
   /** Returns the time to show in the instructor view. It does not run ahead of the durable log. */
   displayMs(wallMs: number): SimMs {
-    return this.ended
-      ? this.nowMs
-      : Math.max(this.nowMs, Math.min(Math.floor(this.pace.simTimeAt(wallMs)), this.durableMs))
+    return this.ended ? this.nowMs : Math.max(this.nowMs, Math.min(Math.floor(this.dueMs(wallMs)), this.durableMs))
   }
 }

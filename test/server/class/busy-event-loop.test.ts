@@ -32,9 +32,10 @@ describe('a round on a busy event loop', () => {
     await instructor.command({ kind: 'start', chaos: false })
     round = session.round!
     queuedTasks.length = 0
-    vi.spyOn(round.share, 'run').mockImplementation(task => void queuedTasks.push(task))
+    vi.spyOn(LoopShare.prototype, 'run').mockImplementation(task => void queuedTasks.push(task))
   })
   afterEach(async () => {
+    vi.restoreAllMocks()
     vi.useRealTimers()
     await session.dispose()
   })
@@ -58,6 +59,14 @@ describe('a round on a busy event loop', () => {
     takeTurn()
     expect(advance).toHaveBeenCalled()
     expect(instructor.received.times).not.toEqual([])
+  })
+
+  test('advances its clusters although its periodic work is waiting', async () => {
+    vi.restoreAllMocks()
+    vi.spyOn(round.share, 'run').mockImplementation(() => {})
+    const advance = vi.spyOn(round.clusters[0]!, 'advance')
+    await instructor.command({ kind: 'speed', speed: 2 })
+    expect(advance).toHaveBeenCalled()
   })
 
   test('sends facts to the instructor in its turn', async () => {
@@ -106,6 +115,18 @@ test('a long computation lets other work run between its slices', async () => {
   }
   await runInSlices(steps())
   expect(order).toBe('step step other step step ')
+})
+
+test('background work gets a fifth of a busy event loop', async () => {
+  // The shares' common budget must not be waiting for a fake timer of an earlier test.
+  vi.resetModules()
+  const fresh = await import('#server/infra/loop-share.ts')
+  let order = ''
+  for (const priority of ['background', 'foreground'] as const) {
+    const share = new fresh.LoopShare(() => order.length, priority)
+    for (let n = 0; n < 8; n++) share.run(() => (order += priority[0]))
+  }
+  await expect.poll(() => order).toBe('bbffffbffffbbbbb')
 })
 
 test('a room handles a message in its turn', async () => {

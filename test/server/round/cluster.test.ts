@@ -45,6 +45,13 @@ function running(durableMs: number, { speed = 1, index = 0, fromMs = 0 } = {}): 
   return cluster
 }
 
+/** Returns a running cluster that has reached its watermark on time. */
+function runningAt(durableMs: number): Cluster {
+  const cluster = running(durableMs)
+  cluster.sim.runUntil(durableMs)
+  return cluster
+}
+
 describe("an input's timestamp", () => {
   test('is 12 ms of wall time ahead, except during a pause', () => {
     const cluster = running(1_000, { speed: 2 })
@@ -60,11 +67,11 @@ describe("an input's timestamp", () => {
   })
 
   test('never follows the end of the round', () => {
-    expect(running(DURATION_MS).nextTimestamp(DURATION_MS)).toBe(DURATION_MS)
+    expect(runningAt(DURATION_MS).nextTimestamp(DURATION_MS)).toBe(DURATION_MS)
   })
 
-  test('counts from the watermark after a wait of more than 300 ms for the disk', () => {
-    expect([400, 401].map(wallMs => running(100).nextTimestamp(wallMs))).toEqual([412, 112])
+  test('stops advancing after a wait of a second for the disk', () => {
+    expect([1_099, 5_000].map(wallMs => runningAt(100).nextTimestamp(wallMs))).toEqual([1_111, 1_112])
   })
 })
 
@@ -220,7 +227,7 @@ describe('WatermarkWriter', () => {
   })
 
   test('writes nothing beyond the end of the round', () => {
-    expect([DURATION_MS - 1, DURATION_MS].map(ms => writeAt(ms, running(ms)).written)).toEqual([
+    expect([DURATION_MS - 1, DURATION_MS].map(ms => writeAt(ms, runningAt(ms)).written)).toEqual([
       [{ cluster: null, toMs: DURATION_MS }],
       [],
     ])

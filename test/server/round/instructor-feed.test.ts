@@ -1,8 +1,8 @@
-import { afterEach, beforeEach, expect, test, vi } from 'vitest'
+import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { LoopShare } from '#server/infra/loop-share.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import type { InitialFaultPlan } from '#server/round/cluster/cluster-plans.ts'
-import { InstructorFeed, TICK_INTERVAL_MS } from '#server/round/instructor-feed.ts'
+import { BACKGROUND_BATCH_MS, InstructorFeed, TICK_INTERVAL_MS } from '#server/round/instructor-feed.ts'
 import type { Page } from '#server/round/page.ts'
 import { missions } from '#shared/missions/index.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
@@ -17,7 +17,7 @@ afterEach(() => {
 })
 
 test('sends at most one snapshot every 5 s, and none after the page has left', () => {
-  const view = new InstructorFeed([], new LoopShare(() => 0), systemClock, {
+  const view = new InstructorFeed(new LoopShare(() => 0), systemClock, {
     round: 1,
     mission: 'election',
     level: 'L2',
@@ -54,7 +54,8 @@ function followRound(clusterCount: number, unreadBytes = (): number => 0) {
   const events = { fact() {}, entry() {}, due() {} }
   const clusters = Array.from({ length: clusterCount }, (_, n) => new Cluster(n, header, [], 1, PLAN, events))
   const share = { run: (task: () => void) => task() } as LoopShare
-  const feed = new InstructorFeed(clusters, share, systemClock, { round: 1, mission: 'election', level: 'L2' })
+  const feed = new InstructorFeed(share, systemClock, { round: 1, mission: 'election', level: 'L2' })
+  for (const cluster of clusters) feed.add(cluster)
   const updated = new Set<number>()
   const send: Page['send'] = (type, body) => {
     if (type === 'facts') updated.add((body as MessagesToClient['facts']).cluster)
@@ -69,7 +70,7 @@ function followRound(clusterCount: number, unreadBytes = (): number => 0) {
     feed.scheduleUpdate(cluster)
   }
   vi.advanceTimersByTime(1)
-  return { feed, updated }
+  return { feed, updated, clusters, page }
 }
 
 test('streams every cluster of a small class at once', () => {
@@ -123,4 +124,42 @@ test("sends the background clusters' fault plans after the snapshot", () => {
   feed.tick(0)
   vi.advanceTimersByTime(TICK_INTERVAL_MS)
   expect(clustersWithPlan.toSorted((a, b) => a - b)).toEqual([...Array(20).keys()])
+})
+
+describe('a background cluster with a new fact', () => {
+  function addFact() {
+    const { feed, updated, clusters, page } = followRound(20)
+    const { sim } = clusters[7]!
+    const isSentAtTick = (): boolean => {
+      updated.clear()
+      feed.tick(0)
+      vi.advanceTimersByTime(TICK_INTERVAL_MS)
+      return updated.has(7)
+    }
+    isSentAtTick()
+    sim.runUntil(sim.nextFactAtMs()!)
+    return { feed, page, sim, updated, isSentAtTick }
+  }
+
+  test('is sent once the fact has waited for a batch', () => {
+    const { sim, isSentAtTick } = addFact()
+    expect(isSentAtTick()).toBe(false)
+    sim.runUntil(sim.world.nowMs + BACKGROUND_BATCH_MS)
+    expect(isSentAtTick()).toBe(true)
+  })
+
+  test('is sent at the next tick if a fault has started', () => {
+    const { sim, isSentAtTick } = addFact()
+    const atMs = sim.world.nowMs
+    sim.submit({ kind: 'fault', atMs, id: 'h1', type: 'crash', params: { nodes: ['A'] }, durationMs: 5_000 })
+    expect(isSentAtTick()).toBe(true)
+  })
+
+  test('is sent as soon as a page selects it', () => {
+    const { feed, page, updated } = addFact()
+    updated.clear()
+    feed.watch(page, 7)
+    vi.advanceTimersByTime(1)
+    expect([...updated]).toEqual([7])
+  })
 })

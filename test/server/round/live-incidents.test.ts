@@ -49,6 +49,16 @@ describe('the live incidents of a restored cluster', () => {
     expect(onSearched).toHaveBeenCalledTimes(2)
   })
 
+  test('are searched less often in the background, and at once when the cluster is shown', () => {
+    const { cluster, live } = restore()
+    cluster.pace.run(0)
+    cluster.sim.runUntil(cluster.nowMs + SEARCH_INTERVAL_MS + 1)
+    live.update(true)
+    expect(live.isSearching).toBe(false)
+    live.update(false)
+    expect(live.isSearching).toBe(true)
+  })
+
   test('keep their last value if a search fails', () => {
     const { cluster, live, update } = restore()
     const { current } = live

@@ -3,6 +3,7 @@ import { expect, test } from 'vitest'
 import { LoopShare } from '#server/infra/loop-share.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { InstructorFeed } from '#server/round/instructor-feed.ts'
+import { OverloadDetector } from '#server/round/overload.ts'
 import type { Page } from '#server/round/page.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
@@ -32,11 +33,12 @@ test('a cluster that lags behind a queued input reaches it, although a planned f
 
 test('an instructor view that opens late gets every fact, and then the same message objects as the others', async () => {
   const cluster = startCluster([])
-  const feed = new InstructorFeed([cluster], new LoopShare(() => 0), systemClock, {
+  const feed = new InstructorFeed(new LoopShare(() => 0), systemClock, {
     round: 1,
     mission: 'heartbeat',
     level: 'L3',
   })
+  feed.add(cluster)
   const openPage = (): unknown[] => {
     const bodies: unknown[] = []
     const page: Page = { send: (_type, body) => void bodies.push(body), close: () => {} }
@@ -57,4 +59,23 @@ test('an instructor view that opens late gets every fact, and then the same mess
   expect(factNumbers(late)?.length).toBeGreaterThanOrEqual(cluster.facts.length)
   expect(factNumbers(late)).toEqual(factNumbers(early))
   expect(late.at(-1)).toBe(early.at(-1))
+})
+
+test('a fast cluster catches up on a second in several short steps', () => {
+  const cluster = startCluster([])
+  cluster.advance(1_000)
+  expect(cluster.nowMs).toBeLessThan(5_000)
+  while (cluster.nextWallMs() <= 1_000) cluster.advance(1_000)
+  expect([cluster.dueMs(1_000), cluster.lagWallMs(1_000)]).toEqual([10_000, 0])
+})
+
+test.each([
+  ['a lag that keeps coming back', true, 600, [0, 2_000, 4_000]],
+  ['a short lag', false, 400, [0, 2_000, 4_000]],
+  ['one stall that many clusters report', false, 60_000, [0, 10, 20, 900]],
+  ['stalls that are far apart', false, 600, [0, 20_000, 40_000]],
+])('%s is overload: %s', (_, expected, lagMs, timesMs) => {
+  const detector = new OverloadDetector()
+  for (const wallMs of timesMs) detector.record(lagMs, wallMs)
+  expect(detector.isOverloaded(timesMs.at(-1)!)).toBe(expected)
 })

@@ -91,7 +91,7 @@ describe('a round', () => {
     const reply = await command({ kind: 'end' })
     write.release()
     await started
-    expect(reply).toBe('round-over')
+    expect(reply).toBe('no-round')
   })
 
   test('goes on until its last cluster has ended, and gives the others no more inputs', async () => {

@@ -1,10 +1,12 @@
 import { expect, test } from 'vitest'
+import { HOLD_WALL_MS_MAX } from '#server/round/cluster/arrival-delay.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { NO_FAULT_PLAN } from '#server/round/cluster/cluster-plans.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
+import { GRACE_MS } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 
 const mission = missions['election'] as Mission
@@ -20,7 +22,12 @@ interface DisplayedFact {
  * Runs five bots for a few minutes on a server that stalls periodically. `marksDisplayed` says whether `markDisplayed`
  * is called.
  */
-function runWithStalls(seed: number, speed: number, marksDisplayed: boolean, stallMsMax = 60): DisplayedFact[] {
+function runWithStalls(
+  seed: number,
+  speed: number,
+  marksDisplayed: boolean,
+  stallMsMax = HOLD_WALL_MS_MAX,
+): DisplayedFact[] {
   const settings = createSettings(mission, seed, 5, SECONDS * 1_000, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
   const displayed: DisplayedFact[] = []
   const fresh: Fact[] = []
@@ -64,7 +71,7 @@ function latencyErrors(displayed: readonly DisplayedFact[], speed: number): numb
 
 for (const speed of [0.5, 1, 2]) {
   test(
-    `at speed ${speed}, no message appears faster than its latency despite stalls, and few are late`,
+    `at speed ${speed}, no message appears faster than its latency despite short stalls, and few are late`,
     { tags: speed === 1 ? [] : ['slow'] },
     () => {
       for (let seed = 1; seed <= 20; seed++) {
@@ -78,12 +85,9 @@ for (const speed of [0.5, 1, 2]) {
   )
 }
 
-test('no message appears faster than its latency after stalls of up to 900 ms', () => {
-  for (let seed = 1; seed <= 20; seed++) {
-    const errors = latencyErrors(runWithStalls(seed, 1, true, 900), 1)
-    expect(errors.length, `seed ${seed}`).toBeGreaterThan(100)
-    expect(Math.min(...errors), `seed ${seed}`).toBeGreaterThanOrEqual(-1.001)
-  }
+test('stalls change no fact, whether they are caught up on or skipped', () => {
+  const factsWith = (stallMsMax: number) => runWithStalls(1, 1, true, stallMsMax).map(({ fact }) => fact)
+  expect(factsWith(3_000)).toEqual(factsWith(5))
 })
 
 test('arrivals appear early if markDisplayed is never called', () => {
@@ -127,17 +131,38 @@ test('a message sent and delivered within one advance causes no delay', () => {
   expect(cluster.nowMs).toBe(1_091)
 })
 
-test('a wait for the disk clears earlier arrival delays', () => {
-  const { cluster, timesOf } = createQuietCluster(600)
+test('a stall of a second does not delay a message that is in flight throughout', () => {
+  const { cluster, timesOf } = createQuietCluster(2_000)
+  cluster.advance(1_030)
+  cluster.enqueue({ kind: 'halt', atMs: 1_100 }).settle(true)
+  cluster.advance(2_100)
+  cluster.advance(3_030)
+  expect(timesOf('delivered')).toEqual([3_030, 3_030])
+})
+
+test('of a longer stall, only the excess is skipped', () => {
+  const { cluster } = createQuietCluster(600)
+  cluster.advance(6_000)
+  cluster.advance(6_100)
+  expect(cluster.nowMs).toBe(2_100)
+})
+
+test('at a high speed, a press during a stall is applied within the grace period', () => {
+  const { cluster } = createQuietCluster(600)
+  cluster.pace.setSpeed(4, 1_000)
+  expect(cluster.dueMs(2_000)).toBe(1_000 + GRACE_MS)
+})
+
+test.each([
+  { waitMs: 400, reachedMs: 1_600 },
+  { waitMs: 5_000, reachedMs: 2_200 },
+])('a wait of $waitMs ms for the disk is treated as a stall', ({ waitMs, reachedMs }) => {
+  const { cluster } = createQuietCluster(600)
   cluster.durableMs = 1_200
-  cluster.advance(1_090)
-  cluster.markDisplayed(1_090)
-  expect(timesOf('sent')).toEqual([1_030, 1_030])
-  // The disk recovers after 400 ms, and time continues from where it stopped.
-  cluster.advance(1_600)
+  cluster.advance(1_200)
+  cluster.advance(1_200 + waitMs)
+  expect(cluster.nowMs).toBe(1_200)
   cluster.durableMs = 60_000
-  cluster.advance(1_600 + 429)
-  expect(timesOf('delivered')).toEqual([])
-  cluster.advance(1_600 + 430)
-  expect(timesOf('delivered')).toEqual([1_630, 1_630])
+  cluster.advance(1_200 + waitMs)
+  expect(cluster.nowMs).toBe(reachedMs)
 })
