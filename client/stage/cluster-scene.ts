@@ -46,7 +46,8 @@ export class ClusterScene extends PolledScene {
     const previous = this.#lastPoll
     this.#lastPoll = { nowMs, packetsKey: JSON.stringify(this.packets) }
     const isRunning = nowMs !== previous.nowMs && frozen !== true
-    if (isRunning && (this.packets.length > 0 || isSliding(this.state))) return 'moving'
+    const movesAtPolls = this.isCanvas && this.options.sparesProcessor === true
+    if (isRunning && ((this.packets.length > 0 && !movesAtPolls) || isSliding(this.state))) return 'moving'
     return hasChanged || this.#lastPoll.packetsKey !== previous.packetsKey ? 'changed' : 'unchanged'
   }
 

@@ -4,5 +4,5 @@ import type { StageHandle, StageOptions } from './scene.ts'
 
 /** Renders scenes of a cluster into `container` until destroyed. The stage takes no input. */
 export function mountStage(container: HTMLElement, options: StageOptions): StageHandle {
-  return startRenderer(container, { renderer: options.renderer, createScene: host => new ClusterScene(host, options) })
+  return startRenderer(container, { ...options, createScene: host => new ClusterScene(host, options) })
 }

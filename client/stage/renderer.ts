@@ -1,5 +1,5 @@
 // Starts Phaser for a scene, such as the cluster stage or a student's board, and keeps it running: it chooses the
-// renderer, follows the container's size, and lets the game loop sleep while nothing moves.
+// renderer, follows the container's size, and lets the game loop sleep while nothing moves or shows.
 
 import Phaser from 'phaser'
 import { hasHardwareWebGl } from './detect-webgl.ts'
@@ -9,6 +9,11 @@ import type { RendererName } from './scene.ts'
 
 /** How often a scene is polled for changes. */
 const POLL_MS = 100
+/**
+ * Messages move slowly enough for this rate. A screen's own rate would cost two to four times as much, and the
+ * instructor's laptop may also be the server.
+ */
+const FRAMES_PER_SECOND_MAX = 30
 /** WebGL is benchmarked for this long and must reach `FRAMES_PER_SECOND_MIN`. */
 const BENCHMARK_MS = 3000
 const FRAMES_PER_SECOND_MIN = 24
@@ -38,6 +43,11 @@ export abstract class PolledScene extends Phaser.Scene {
     return this.#reducedMotion.matches
   }
 
+  /** Whether the processor paints the frames, instead of a GPU. */
+  protected get isCanvas(): boolean {
+    return this.game.config.renderType === Phaser.CANVAS
+  }
+
   init(): void {
     this.cameras.main.setOrigin(0).setZoom(this.surface.pixelScale)
   }
@@ -59,6 +69,8 @@ export interface RendererOptions {
   renderer?: RendererName | 'auto' | undefined
   /** Whether the page shows through. Otherwise the background has the colour `stage`. */
   isTransparent?: boolean
+  /** Returns whether something opaque lies over the whole scene, which is then not drawn. */
+  isCovered?: (() => boolean) | undefined
   /** The input devices to enable. Default: none. */
   input?: Phaser.Types.Core.InputConfig
   /** Called at the start, and again after a fallback to Canvas. */
@@ -101,15 +113,19 @@ function startGame(
   let hasStarted = false
   const scene = options.createScene({ size, pixelScale, palette })
 
+  // Phaser's `tick` would skip a frame that follows another too closely.
+  const drawFrame = (): void => game.loop.step(performance.now())
+
   const poll = (): void => {
     if (!hasStarted || isDestroyed) return
-    const state = scene.poll()
     const isBenchmarking = renderer === 'webgl' && performance.now() - benchmark.fromMs < BENCHMARK_MS
+    if (!isBenchmarking && (document.hidden || options.isCovered?.() === true)) return game.loop.sleep()
+    const state = scene.poll()
     if (state === 'moving' || isBenchmarking) game.loop.wake()
     else {
       const wasRunning = game.loop.running
       game.loop.sleep()
-      if (state === 'changed' || wasRunning) game.loop.tick()
+      if (state === 'changed' || wasRunning) drawFrame()
     }
   }
 
@@ -142,6 +158,7 @@ function startGame(
     type: renderer === 'webgl' ? Phaser.WEBGL : Phaser.CANVAS,
     parent: container,
     banner: false,
+    fps: { limit: FRAMES_PER_SECOND_MAX, smoothStep: false },
     audio: { noAudio: true },
     ...(options.isTransparent === true ? { transparent: true } : { backgroundColor: palette.stage }),
     width: size.width * pixelScale,
@@ -169,7 +186,7 @@ function startGame(
     Object.assign(size, { width, height })
     game.scale.resize(width * pixelScale, height * pixelScale)
     poll()
-    game.loop.tick()
+    drawFrame()
   })
   resizeObserver.observe(container)
   // Repaint text that was drawn before the font loaded.

@@ -109,6 +109,10 @@ export interface StageScene {
 export type RendererName = 'webgl' | 'canvas'
 
 export interface StageOptions {
+  /** Returns whether a panel hides the stage, which is then not drawn. */
+  isCovered?: () => boolean
+  /** Without a GPU, moves the messages only ten times a second. The pointer's feedback stays smooth. */
+  sparesProcessor?: boolean
   /** Returns the current scene. Called up to once per frame, so it must be cheap. */
   scene(): StageScene
   /** Called when nodes have moved, or a fault has started or ended. */

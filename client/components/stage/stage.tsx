@@ -19,13 +19,15 @@ const LABEL_REFRESH_MS = 500
 const ALL_KINDS = ['node', 'link', 'message'] as const
 
 /** With `onPick`, all kinds of target are pickable by default. */
-export interface StageProps extends Partial<Omit<StageControls, 'focused'>> {
+export interface StageProps extends Partial<Omit<StageControls, 'focused'>>, Pick<StageOptions, 'sparesProcessor'> {
   /** Returns the current scene. Called repeatedly. */
   scene: () => StageScene
   /** Gives each fault's label a Heal button. */
   onHeal?: (faultId: string) => void
   theme: 'dark' | 'light'
   label?: string
+  /** Whether a panel hides the stage. */
+  isCovered?: boolean
 }
 
 /**
@@ -58,6 +60,8 @@ export function Stage(props: StageProps) {
     const refresh = (): void => setScene(latest.current.scene())
     const options: StageOptions = {
       scene: () => latest.current.scene(),
+      isCovered: () => latest.current.isCovered === true,
+      sparesProcessor: latest.current.sparesProcessor === true,
       renderer: parseRenderer(location.search),
       onLayout(next) {
         setPositions(next)

@@ -226,7 +226,7 @@ class InteractiveScene extends ClusterScene {
 export function mountStage(container: HTMLElement, options: StageOptions, controls: () => StageControls): StageHandle {
   let scene: InteractiveScene | null = null
   const renderer = startRenderer(container, {
-    renderer: options.renderer,
+    ...options,
     input: {
       mouse: { preventDefaultDown: false, preventDefaultUp: false, preventDefaultWheel: false },
       // Only drawing takes touches from the browser. Otherwise a swipe scrolls, and a tap arrives as a mouse click.

@@ -8,6 +8,8 @@ import type { SceneLayout } from './scene-layout.ts'
 /** The spacing of a link's dots, and their distance from the nodes. */
 const pitchPx = 9
 const nodeGapPx = 12
+/** The dots are squares. At this size they look round, and Phaser would trace hundreds of circles in every frame. */
+const dotPx = 2
 
 /** Draws a dotted line between each pair of nodes that no partition line separates. */
 export function drawLinks(
@@ -26,6 +28,11 @@ export function drawLinks(
       const dy = to.y - from.y
       const length = Math.hypot(dx, dy)
       for (let along = from.r + nodeGapPx; along < length - to.r - nodeGapPx; along += pitchPx)
-        dots.fillCircle(from.x + (dx * along) / length, from.y + (dy * along) / length, 1.1)
+        dots.fillRect(
+          from.x + (dx * along) / length - dotPx / 2,
+          from.y + (dy * along) / length - dotPx / 2,
+          dotPx,
+          dotPx,
+        )
     }
 }
