@@ -45,6 +45,7 @@ export function connectProjector({ code, key }: ProjectorKey): ProjectorConnecti
   const readAtMs = signal(0)
   let timer: ReturnType<typeof setTimeout> | undefined
   let closed = false
+  let viewJson = ''
   // The endpoint gives the same response for a closed class and a deleted one.
   const checkDeleted = async (): Promise<ProjectorState> => ((await isClassDeleted(code)) ? 'deleted' : 'gone')
   const fetchView = async (): Promise<ProjectorState> => {
@@ -56,8 +57,10 @@ export function connectProjector({ code, key }: ProjectorKey): ProjectorConnecti
       if (reloadIfOutdated(response) || (await detectProxyError(response)) !== null) return 'lost'
       if (response.status === JOIN_ERROR_CODES.noClass) return await checkDeleted()
       if (!response.ok) return stateForStatus(response.status)
-      // The response comes from our own server, so its type is trusted.
-      const next = (await response.json()) as ProjectorView
+      const json = await response.text()
+      // An unchanged view keeps its identity, so that nothing is rendered. It is from our own server, so it is trusted.
+      const next = json === viewJson ? view.value : (JSON.parse(json) as ProjectorView)
+      viewJson = json
       readAtMs.value = performance.now()
       view.value = next
       return 'live'

@@ -34,7 +34,7 @@ const PACKET_RETENTION_MS = 60_000
 export const INCIDENT_HOLD_MS = 30_000
 /** Facts retained per cluster, so that the instructor can drop a message that was sent long ago. */
 const RECENT_FACTS_MAX = 4_096
-/** Minimum interval between panel updates while facts stream in. A violation must appear within a second. */
+/** Minimum interval between two increments of `version`. */
 export const PANEL_REFRESH_MS = 100
 
 export interface InvariantStatusView {
@@ -96,11 +96,17 @@ export interface ObservedCluster {
 }
 
 /**
- * The instructor page's state of a round, built from server messages. `version` increments when panels should
- * re-render. The caller passes in the wall-clock time.
+ * The instructor page's state of a round, built from server messages. The caller passes in the wall-clock time.
  */
 export interface InstructorModel {
+  /**
+   * Increments after a change. Running clusters change all the time, so panels then refresh on a timer, and this
+   * increments only for what the instructor may be waiting to see: a fault, a fault plan or a new speed.
+   */
   readonly version: ReadonlySignal<number>
+  readonly isRunning: boolean
+  /** Whether the server has reported that it cannot keep up with the round. */
+  readonly isServerOverloaded: boolean
   /** The round's mission. During the debrief, the lobby may already name the next one. */
   readonly mission: Mission
   readonly clusters: readonly ObservedCluster[]
@@ -142,6 +148,7 @@ interface MutableCluster extends ObservedCluster {
 export function createInstructorModel(mission: Mission, level: Level): InstructorModel {
   const version = signal(0)
   let speed = 0
+  let isServerOverloaded = false
   let clusters: MutableCluster[] = []
   let timer: ReturnType<typeof setTimeout> | null = null
   const scheduleRefresh = (): void => {
@@ -153,6 +160,12 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
   return {
     version,
     mission,
+    get isRunning() {
+      return speed > 0
+    },
+    get isServerOverloaded() {
+      return isServerOverloaded
+    },
     get clusters() {
       return clusters
     },
@@ -169,7 +182,8 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
       if (cluster === undefined || !cluster.applyFacts(message.facts)) return 'gap'
       if (Object.keys(message.badges).length > 0) cluster.applyBadges(message.badges)
       cluster.clock.sync(message.nowMs, wallMs)
-      scheduleRefresh()
+      if (speed === 0 || message.facts.some(({ kind }) => kind === 'fault-started' || kind === 'fault-ended'))
+        scheduleRefresh()
       return 'taken'
     },
     plans(message) {
@@ -183,9 +197,11 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
       cluster.result = message.result
       cluster.incidents = message.incidents ?? cluster.incidents
       cluster.updateShownIncident()
-      scheduleRefresh()
+      if (speed === 0) scheduleRefresh()
     },
     applyTimes(message, wallMs) {
+      isServerOverloaded = message.isOverloaded === true
+      if (speed === 0) scheduleRefresh()
       for (const cluster of clusters) {
         cluster.reportedMs = message.nowMs[cluster.cluster] ?? cluster.reportedMs
         cluster.clock.sync(cluster.reportedMs, wallMs)

@@ -42,6 +42,18 @@ describe.skipIf(isMissing('chromium'))('the stage as a control', () => {
     return { ...round, inject, playUntilSent }
   }
 
+  test('draws nothing while a panel covers it, and catches up afterwards', async () => {
+    const { page, inject } = await openStage()
+    await page.locator('.more-faults-toggle').click()
+    await expect.poll(() => countFrames(page)).toBe(0)
+    const before = await pixelsOf(page)
+    await inject('crash', { nodes: ['A'] })
+    await page.locator('.fault-label').waitFor({ state: 'attached' })
+    expect([await countFrames(page), (await pixelsOf(page)) === before]).toEqual([0, true])
+    await page.keyboard.press('Escape')
+    await expect.poll(async () => (await pixelsOf(page)) === before).toBe(false)
+  })
+
   test('highlights and picks every link of a stage that CSS has scaled, and then sleeps', async () => {
     const { page } = await openStage({ deviceScaleFactor: 2 })
     await page.locator('.stage-body').evaluate(({ style }) => (style.transform = 'scale(0.7)'))

@@ -44,6 +44,16 @@ describe('the instructor view during a round', () => {
     await view.waitForNone('.cluster-row .mini-partition')
   })
 
+  test('says what to do while the server cannot keep up, and no longer', async () => {
+    const { instructor, openView } = await openClass(site, 3)
+    await startRound(instructor, 3, false, { level: 'L2' })
+    const view = await openView()
+    for (let stall = 0; stall < 5; stall++) await site.clock.tick(3_000)
+    await view.find('.round-headline', attention.overloadedAdvice)
+    await site.clock.advance(11_000)
+    await expect.poll(() => view.texts('.round-headline h2')).not.toContain(attention.overloaded)
+  })
+
   describe('with nine clusters', () => {
     /** The fourth and the last cluster have a violation, and a student of the eighth is away. */
     async function openTroubledRound() {

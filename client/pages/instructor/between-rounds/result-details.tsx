@@ -15,7 +15,7 @@ import { texts } from '#text/instructor-view'
 import { texts as instructorTexts } from '#text/instructor'
 import { texts as directTexts } from '#text/lesson-controls'
 import { openPoll } from '../lesson/poll/open-poll.ts'
-import { subscribeToFacts } from '../state/session.ts'
+import { subscribeToClusters } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 import type { PlayedRound } from './played-round.ts'
 import { clustersByStars, recordingIdOf } from './results.tsx'
@@ -23,7 +23,7 @@ import { clustersByStars, recordingIdOf } from './results.tsx'
 const t = instructorTexts.debrief
 
 export function ResultDetails({ session, played }: { session: InstructorSession; played: PlayedRound }) {
-  subscribeToFacts(session)
+  subscribeToClusters(session)
   const { mission, position, ids } = played
   return (
     <>
@@ -36,7 +36,7 @@ export function ResultDetails({ session, played }: { session: InstructorSession;
 
 /** Lists the mission's discussion questions, each with evidence from this round and a button that asks it. */
 export function DiscussionQuestions({ session, mission }: { session: InstructorSession; mission: Mission }) {
-  subscribeToFacts(session)
+  subscribeToClusters(session)
   return (
     <ol class="debrief-ask">
       {mission.lesson.questions.map(({ question, facts }) => (

@@ -18,7 +18,7 @@ import { CountRoundButton } from '../class/count-round.tsx'
 import { ClusterList } from '../frame/cluster-list.tsx'
 import { SetHomeworkLink } from '../home/set-homework-link.tsx'
 import { safetyIconOf, servedPercent } from '../round/safety-panel.tsx'
-import { subscribeToFacts } from '../state/session.ts'
+import { subscribeToClusters } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import type { PlayedRound } from './played-round.ts'
 
@@ -38,7 +38,7 @@ interface ResultListProps extends SessionProps {
 /** Lists the results of the clusters, in the places that they had during the round. */
 export function ResultList(props: ResultListProps) {
   const { session, lobby } = props
-  subscribeToFacts(session)
+  subscribeToClusters(session)
   // While the server is reloading the round, this page's copy of the round's facts (its event log) may be incomplete.
   const isLoaded = lobby.loadState === '' && session.classView.value !== null
   const clusters = isLoaded ? (session.classView.value?.clusters ?? []) : []

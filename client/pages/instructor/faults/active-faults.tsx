@@ -6,13 +6,12 @@ import { toStageFault } from '../../../model/cluster/stage-fault.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { texts } from '#text/instructor-view'
 import { targetOf } from './fault-commands.ts'
-import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
+import { subscribeToClusters } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 
 /** Lists the active faults of the selected cluster with their measured effects. */
 export function ActiveFaults({ session, cluster }: { session: InstructorSession; cluster: ObservedCluster }) {
-  subscribeToTicks(session)
-  subscribeToFacts(session)
+  subscribeToClusters(session)
   const { observer, nodes } = cluster
   const atMs = cluster.clock.at(performance.now())
   const active = observer.faultsAt(atMs)

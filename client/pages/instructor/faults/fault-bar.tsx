@@ -5,7 +5,7 @@ import { faultIcon } from '../../../components/fault-icons.ts'
 import { Icon, SegmentedControl } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
-import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
+import { subscribeToClusters } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import {
   DELAY_MS,
@@ -44,7 +44,7 @@ interface FaultBarProps extends SessionProps {
 
 /** Offers Partition, Drop, Delay and Crash, chooses where faults apply, and announces the next planned one. */
 export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: FaultBarProps) {
-  subscribeToFacts(session)
+  subscribeToClusters(session)
   const hasChoice = lobby.clusters.length > 1
   return (
     <section class="fault-bar" aria-label={texts.head}>
@@ -90,7 +90,7 @@ export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: Faul
 }
 
 function NextPresetFault({ session, lobby, cluster }: SessionProps & { cluster: ObservedCluster }) {
-  subscribeToTicks(session)
+  subscribeToClusters(session)
   const next = upcomingSteps(session, cluster, lobby.durationMs).find(({ step }) => step.do === 'fault')
   if (next?.step.do !== 'fault') return null
   const remainingMs = next.atMs - cluster.clock.at(performance.now())

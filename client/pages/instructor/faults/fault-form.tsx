@@ -19,7 +19,7 @@ import { faultIcon } from '../../../components/fault-icons.ts'
 import { texts } from '#text/instructor-view'
 import { stageHighlight, describeTarget, faults, resolveParams, startFault } from './fault-commands.ts'
 import { FaultParameterField } from '../../../components/fault-fields.tsx'
-import { requireRound, subscribeToTicks } from '../state/session.ts'
+import { requireRound, subscribeToClusters } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { signal } from '@preact/signals'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
@@ -46,7 +46,7 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
   const form = useRef<HTMLFormElement>(null)
   useKeyboardFocus(form, 'button')
   // Re-render over time: the leader changes, and with it the nodes that selectors resolve to.
-  subscribeToTicks(session)
+  subscribeToClusters(session)
   const [hoveredPreset, setHoveredPreset] = useState<number | null>(null)
   const settings = requireRound(session).faultSettings
   const current = settings.value[type] ?? { values: defaultFormValues(fault), durationMs: fault.defaultDurationMs }

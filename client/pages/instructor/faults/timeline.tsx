@@ -14,7 +14,7 @@ import { buildPlanFromRound } from '../../../model/faults/upcoming-steps.ts'
 import { texts } from '#text/instructor'
 import { describeTarget, targetOf } from './fault-commands.ts'
 import { downloadPlan } from './plans.ts'
-import { requireRound, subscribeToFacts, subscribeToTicks } from '../state/session.ts'
+import { requireRound, subscribeToClusters } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 import { PlanBar } from './plan-bar.tsx'
 import { canUndo, upcomingSteps, moveStep, removeStep } from './plan-draft.ts'
@@ -38,8 +38,7 @@ interface FaultTimelineProps {
 
 /** Shows the past and planned faults of the selected cluster on a timeline, with controls to save and cancel them. */
 export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
-  subscribeToTicks(session)
-  subscribeToFacts(session)
+  subscribeToClusters(session)
   const nowMs = cluster.clock.at(performance.now())
   const { plans } = cluster
   const { mission, selectedStep } = requireRound(session)

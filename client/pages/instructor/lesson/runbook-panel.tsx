@@ -12,7 +12,7 @@ import type { SmallTable } from '#shared/sim/model/view/screen.ts'
 import { upcomingSteps } from '../faults/plan-draft.ts'
 import { describeCondition } from '../faults/timeline.tsx'
 import { shouldAutoRunPlan } from '../faults/plans.ts'
-import { selectedCluster, subscribeToTicks } from '../state/session.ts'
+import { selectedCluster, subscribeToClusters } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
@@ -104,7 +104,7 @@ const NEXT_STEPS_SHOWN = 3
 
 /** Shows what to say and ask at this point in the round, and the faults that are planned next. */
 export function RunbookPanel({ session, lobby, cluster }: SessionProps & { cluster: ObservedCluster | null }) {
-  subscribeToTicks(session)
+  subscribeToClusters(session)
   const { cue } = currentRunbookState(session, lobby, cluster)
   const upcoming = cluster === null ? [] : upcomingSteps(session, cluster, lobby.durationMs)
   return (

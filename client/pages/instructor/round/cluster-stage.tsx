@@ -24,7 +24,7 @@ import {
 import type { FaultRequest } from '../faults/fault-commands.ts'
 import { PartitionBar } from '../faults/partition-bar.tsx'
 import { isAdvanced } from '../state/advanced.ts'
-import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
+import { subscribeToClusters } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { theme } from '../state/theme.ts'
 import { describeIdleSeat } from './headline.tsx'
@@ -34,6 +34,8 @@ import { stepToNextEvent } from './time-controls.tsx'
 
 /** Stage height below which only one line of text fits under a node. */
 const SHORT_STAGE_PX = 360
+/** A server with more clusters needs much of a core, and it may be running on the same laptop as this page. */
+const SMOOTH_CLUSTERS_MAX = 20
 
 /** What the instructor is doing on the stage: choosing the sides of a partition, or using a menu. */
 export type StageTool = { kind: 'partition' } | ({ kind: 'menu' } & MenuAnchor)
@@ -99,6 +101,8 @@ export function ClusterStage(props: ClusterStageProps) {
           theme={theme.value}
           label={texts.stage.truth({ cluster: cluster.name })}
           scene={currentScene}
+          isCovered={isCovered}
+          sparesProcessor={lobby.clusters.length > SMOOTH_CLUSTERS_MAX}
           onPick={(target, point) =>
             target.kind === 'message'
               ? void dropMessage(session, cluster, target.key)
@@ -131,8 +135,7 @@ const highlightLink = (one: string, other: string): FaultPreview => ({
 
 /** Names the cluster and its time, and says why it is paused. */
 function StageStatus({ session, lobby, cluster }: SessionProps & { cluster: ObservedCluster }) {
-  subscribeToTicks(session)
-  subscribeToFacts(session)
+  subscribeToClusters(session)
   const nowMs = cluster.clock.at(performance.now())
   return (
     <p class="stage-status">
@@ -154,7 +157,7 @@ const smallerSide = ([first, second]: readonly [readonly string[], readonly stri
 
 /** Plays a sound when a new partition starts in the selected cluster. */
 function usePartitionSound(session: InstructorSession, cluster: ObservedCluster): void {
-  subscribeToTicks(session)
+  subscribeToClusters(session)
   const partitionCount = cluster.observer.partitionSpans.length
   const previous = useRef({ cluster, partitionCount })
   useEffect(() => {

@@ -8,7 +8,7 @@ import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts
 import { texts as all } from '#text/instructor-view'
 import { formatNames } from '../class/seat-text.ts'
 import { ClusterList, isViolated } from '../frame/cluster-list.tsx'
-import { subscribeToTicks } from '../state/session.ts'
+import { subscribeToClusters } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import { currentAlerts, isAway } from './headline.tsx'
 import { servedPercent } from './safety-panel.tsx'
@@ -25,7 +25,7 @@ interface LiveClusterListProps extends SessionProps {
 /** Lists the clusters with their nodes, safety and availability. */
 export function LiveClusterList(props: LiveClusterListProps) {
   const { session, lobby } = props
-  subscribeToTicks(session)
+  subscribeToClusters(session)
   const clusters = session.classView.value?.clusters ?? []
   const alerts = new Map(currentAlerts(props).map(alert => [alert.cluster, alert]))
   const idleByCluster = groupBy(session.idle.value, ({ cluster }) => cluster)

@@ -3,13 +3,14 @@ import { invariantName } from '#shared/describe/invariant-name.ts'
 import { resolveText } from '#shared/describe/resolve-text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
+import { SPEEDS } from '#shared/wire/messages.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import { Announcer } from '../../../components/announcer.tsx'
 import { findAttentionItems } from '../../../model/cluster/attention.ts'
 import type { AttentionItem } from '../../../model/cluster/attention.ts'
 import { texts as all } from '#text/instructor-view'
 import { formatNames, formatTables } from '../class/seat-text.ts'
-import { selectedCluster, subscribeToFacts, subscribeToTicks } from '../state/session.ts'
+import { selectedCluster, subscribeToClusters } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import { isWaitingToRun } from './time-controls.tsx'
 
@@ -52,18 +53,18 @@ export const describeIdleSeat = ({ idleMs, messages, requests }: IdleSeat): stri
  * next cluster that needs help.
  */
 export function Headline({ session, lobby }: SessionProps) {
-  subscribeToTicks(session)
-  subscribeToFacts(session)
+  subscribeToClusters(session)
   const mission = session.round.value?.mission ?? null
   if (mission === null) return null
-  const [first, ...others] = isWaitingToRun(lobby) || isInterrupted(lobby) ? [] : currentAlerts({ session, lobby })
+  const obstacle = describeObstacle({ session, lobby })
+  const [first, ...others] = obstacle === null ? currentAlerts({ session, lobby }) : []
   // The safety panel already shows the incident in the selected cluster.
   const isExplained = first?.kind === 'violation' && first.cluster === selectedCluster(session)?.cluster
   const inNeed = others.filter(({ kind }) => kind !== 'violation')
   const second = inNeed.find(({ cluster }) => cluster === selectedCluster(session)?.cluster) ?? inNeed[0]
   const { title, details } =
     first === undefined
-      ? describeClassStatus({ session, lobby })
+      ? (obstacle ?? describeClassStatus({ session, lobby }))
       : {
           title: formatHeadline(first, mission),
           details: isExplained ? texts.saved : formatAdviceWithTables(first, mission, lobby),
@@ -84,10 +85,17 @@ export function Headline({ session, lobby }: SessionProps) {
   )
 }
 
-/** Sums up what is not urgent: earlier violations, and single students who are idle, away or waiting. */
-function describeClassStatus({ session, lobby }: SessionProps) {
+/** Describes what holds up the whole class, which takes the place of all alerts. Returns null if nothing does. */
+function describeObstacle({ session, lobby }: SessionProps) {
   if (isWaitingToRun(lobby)) return { title: texts.notStarted, details: texts.notStartedAdvice }
   if (isInterrupted(lobby)) return { title: texts.interrupted, details: '' }
+  if (session.classView.value?.isServerOverloaded !== true) return null
+  const canSlowDown = SPEEDS.some(speed => speed < lobby.speed)
+  return { title: texts.overloaded, details: canSlowDown ? texts.overloadedAdvice : texts.overloadedAtLowestSpeed }
+}
+
+/** Sums up what is not urgent: earlier violations, and single students who are idle, away or waiting. */
+function describeClassStatus({ session, lobby }: SessionProps) {
   const clusters = session.classView.value?.clusters ?? []
   const violatedCount = clusters.filter(({ result }) => result.safety.causes > 0).length
   const away = lobby.clusters.flatMap(({ seats }) => seats.filter(isAway))

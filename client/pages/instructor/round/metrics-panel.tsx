@@ -6,7 +6,7 @@ import { formatMetric, formatObjective } from '../../../model/cluster/format-met
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { texts as all } from '#text/instructor-view'
 import { ClusterCharts } from './charts/charts.tsx'
-import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
+import { subscribeToClusters } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 
 const texts = all.metrics
@@ -22,8 +22,7 @@ export function MetricsPanel({ session, cluster }: { session: InstructorSession;
 }
 
 function MetricValues({ session, cluster }: { session: InstructorSession; cluster: ObservedCluster }) {
-  subscribeToTicks(session)
-  subscribeToFacts(session)
+  subscribeToClusters(session)
   const { result } = cluster
   const resultRows = [
     { label: texts.result, value: <Stars stars={result.stars} />, note: describeShortfall(result) },

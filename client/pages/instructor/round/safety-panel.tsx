@@ -10,7 +10,7 @@ import { InvariantStatus, InvariantStatusIcon } from '../../../components/index.
 import { formatInvariantStatus } from '../../../model/cluster/format-status.ts'
 import type { InvariantStatusView, ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
-import { subscribeToFacts, subscribeToTicks } from '../state/session.ts'
+import { subscribeToClusters } from '../state/session.ts'
 import type { InstructorSession } from '../state/session.ts'
 
 const texts = all.safety
@@ -35,8 +35,7 @@ interface SafetyPanelProps {
 
 /** Shows the selected cluster's incident, its invariants, its liveness and its availability. */
 export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPanelProps) {
-  subscribeToTicks(session)
-  subscribeToFacts(session)
+  subscribeToClusters(session)
   const nowMs = cluster.clock.at(performance.now())
   const { shownIncident, incidents } = cluster
   const statuses = cluster.invariantStatuses(nowMs)

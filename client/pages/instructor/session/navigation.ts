@@ -32,7 +32,7 @@ import { shouldAutoRunPlan } from '../faults/plans.ts'
 import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import { chosenPlan, cueAfterJoining, startActivity } from '../lobby/activity.ts'
 import { updateSetup } from '../setup/round-setup.ts'
-import { subscribeToFacts } from '../state/session.ts'
+import { subscribeToClusters } from '../state/session.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import { cueName } from './names.ts'
 import { conceptCardToVoteOn } from './votes.ts'
@@ -318,7 +318,7 @@ function skipStepAction(session: InstructorSession, running: RunningSession): Na
 function repeatAction({ session, lobby }: SessionProps): NavAction | null {
   const hasPlayed = (session.runningPlan.value?.played.length ?? 0) > 0
   if (!hasPlayed || currentResultPart(lobby) !== 'chart') return null
-  subscribeToFacts(session)
+  subscribeToClusters(session)
   const isTooShort = isRoundTooShort(session.classView.value?.clusters.map(({ result }) => result) ?? [])
   return isTooShort || lobby.isUncounted ? moveAction(session, texts.next.repeat, { kind: 'session-repeat' }) : null
 }

@@ -188,14 +188,19 @@ export interface SessionProps {
   lobby: LobbyView
 }
 
-/** Makes the calling component re-render twice a second, for countdowns. */
+/** Makes the calling component re-render twice a second, for times that go on while a round is paused. */
 export function subscribeToTicks(session: InstructorSession): void {
   void session.tick.value
 }
 
-/** Makes the calling component re-render when facts arrive, at most ten times a second. */
-export function subscribeToFacts(session: InstructorSession): void {
-  void session.classView.value?.version.value
+/**
+ * Makes the calling component follow the clusters. It re-renders twice a second while they run, and otherwise only when
+ * one has changed.
+ */
+export function subscribeToClusters(session: InstructorSession): void {
+  const view = session.classView.value
+  void view?.version.value
+  if (view?.isRunning) subscribeToTicks(session)
 }
 
 /** Returns the round, for code that runs only while one of its clusters is shown. Throws if there is none. */

@@ -2,7 +2,7 @@ import type { ObservedCluster } from '../../../../model/cluster/instructor-model
 import { language } from '#language'
 import { formattersFor } from '#shared/i18n/formatters.ts'
 import { texts as all } from '#text/instructor-view'
-import { subscribeToTicks } from '../../state/session.ts'
+import { subscribeToClusters } from '../../state/session.ts'
 import type { InstructorSession } from '../../state/session.ts'
 import { ErrorsChart, LatencyChart } from './clients.tsx'
 import { LagChart, MissedHeartbeatsChart, QueueChart } from './nodes.tsx'
@@ -74,7 +74,7 @@ const texts = all.metrics
  * heartbeats and clock skew. Redrawn twice a second.
  */
 export function ClusterCharts({ session, cluster }: { session: InstructorSession; cluster: ObservedCluster }) {
-  subscribeToTicks(session)
+  subscribeToClusters(session)
   const metrics = cluster.metrics()
   const nowMs = cluster.clock.at(performance.now())
   const { nodes } = cluster
