@@ -24,4 +24,4 @@ VOLUME /data
 EXPOSE 2567
 HEALTHCHECK --interval=5s --timeout=3s --start-period=20s CMD ["node", "-e", "fetch('http://127.0.0.1:' + (process.env.PORT ?? 2567) + '/readyz').then(({ ok }) => process.exit(ok ? 0 : 1), () => process.exit(1))"]
 # The options are those of `npm start`. There is no shell in between, because SIGTERM has to reach the server.
-CMD ["node", "--max-semi-space-size=8", "--no-parallel-scavenge", "--initial-old-space-size=512", "--heap-growing-percent=300", "lib/netsplit.js", "serve"]
+CMD ["node", "--max-semi-space-size=8", "--no-parallel-scavenge", "--initial-old-space-size=512", "--heap-growing-percent=300", "--no-memory-reducer", "lib/netsplit.js", "serve"]
