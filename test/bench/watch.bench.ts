@@ -11,11 +11,12 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import { answerCarelessly, classRound, runDecisionCards } from '../shared/missions/card-students.ts'
 import { NOISE } from './baseline.ts'
 import { parsePlayCommand, report } from './command.ts'
-import { medianCpuMs, runInterleaved } from './measure.ts'
+import { runInterleaved } from './measure.ts'
+import type { Run } from './measure.ts'
 
 const { command, missions, seeds } = parsePlayCommand('watch', 4)
-const WARM_UPS = 2
-const RUNS = 3
+const WARM_UPS = 1
+const RUNS = 5
 const RATIO_MAX = 2
 const PAGE = { send() {} }
 
@@ -45,20 +46,23 @@ function run(mission: Mission, round: Round, watchers: Watchers): number {
   return sim.world.factCount
 }
 
+/** The process's CPU time would include the compiler's threads, which are busy for longer than the warm-up. */
+const fastestMs = (runs: readonly Run[]): number => Math.min(...runs.map(({ ms }) => ms))
+
 function measure(mission: Mission) {
   const strategy = answerCarelessly(10)
   const rounds = seeds.map(seed => runDecisionCards(mission, { ...classRound(mission, 'guided', seed), strategy }))
   const runAll = (watchers: Watchers) => () => rounds.reduce((sum, round) => sum + run(mission, round, watchers), 0)
   const workloads = { none: runAll('none'), result: runAll('result'), all: runAll('result and seats') }
   const { none, result, all } = runInterleaved(workloads, WARM_UPS, RUNS)
-  const cells = [none[0]?.work ?? 0, ...[none, result, all].map(medianCpuMs)]
-  return { id: mission.id, cells, ratio: medianCpuMs(all) / medianCpuMs(none) - 1 }
+  const cells = [none[0]?.work ?? 0, ...[none, result, all].map(fastestMs)]
+  return { id: mission.id, cells, ratio: fastestMs(all) / fastestMs(none) - 1 }
 }
 
 const measured = missions.map(measure)
 report(command, {
   table: [
-    ['mission', 'facts', 'simulation, CPU ms', 'with the result', 'and the seat views'],
+    ['mission', 'facts', 'simulation, ms', 'with the result', 'and the seat views'],
     ...measured.map(({ id, cells }) => [id, ...cells.map(cell => cell.toFixed(0))]),
   ],
   metrics: measured.map(({ id, ratio }) => ({
