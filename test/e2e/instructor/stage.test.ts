@@ -47,7 +47,7 @@ describe.skipIf(isMissing('chromium'))('the stage as a control', () => {
     await page.locator('.more-faults-toggle').click()
     await expect.poll(() => countFrames(page)).toBe(0)
     const before = await pixelsOf(page)
-    await inject('crash', { nodes: ['A'] })
+    await inject('crash', { nodes: ['A'] }, 30_000)
     await page.locator('.fault-label').waitFor({ state: 'attached' })
     expect([await countFrames(page), (await pixelsOf(page)) === before]).toEqual([0, true])
     await page.keyboard.press('Escape')
