@@ -62,7 +62,7 @@ export class RoundTrace {
   readonly #messagesById = new Map<MessageId, TracedMessage>()
   readonly #messagesByFact: (TracedMessage | undefined)[] = []
   readonly #exchanges = new Map<TracedMessage['exchange'], TracedMessage[]>()
-  /** The request for which a message was sent, by `withoutAttempt`. */
+  /** The request for which a message was sent, by `withoutAttempt`. It matters only until the request ends. */
   readonly #requestsByMessage = new Map<string, RequestId>()
   readonly #lastActions = new Map<NodeId, Fact>()
   /** The action behind each message that waits for an fsync, by the message's body. */
@@ -94,7 +94,7 @@ export class RoundTrace {
       else request.node = node
     }
     if (request && (fact.kind === 'replied' || fact.kind === 'expired' || fact.kind === 'unreachable'))
-      request.end ??= fact
+      this.#onRequestEnded(request, fact)
   }
 
   /** Returns the message that a fact is about or responds to. */
@@ -123,6 +123,14 @@ export class RoundTrace {
 
   #exchangeIdOf(fact: Fact): TracedMessage['exchange'] {
     return this.requestOf(fact)?.start.request ?? this.messageOf(fact)?.exchange ?? fact.n
+  }
+
+  #onRequestEnded(request: TracedRequest, fact: NonNullable<TracedRequest['end']>): void {
+    request.end ??= fact
+    for (const { sent } of this.exchangeOf(fact)) {
+      const key = withoutAttempt(sent.message)
+      if (this.#requestsByMessage.get(key) === fact.request) this.#requestsByMessage.delete(key)
+    }
   }
 
   #onActed(fact: FactOf<'acted'>): void {

@@ -86,7 +86,7 @@ export class Cluster {
   readonly mission: Mission
   readonly sim: Simulation
   readonly pace: SimClock
-  readonly facts: Fact[] = []
+  readonly facts: readonly Fact[]
   readonly footprint = new HeapFootprint()
   /**
    * The durable watermark: a simulated time, persisted in the log, up to which the simulation may advance. A restore
@@ -139,6 +139,7 @@ export class Cluster {
     this.#digests = new LoggedDigests(entries)
     this.#leaders = watchLeaders(mission)
     this.results = watchResult(mission, header, () => this.sim)
+    this.facts = this.results.trace.facts
     this.sim = startSimulation({ mission, faults, sink: fact => this.#onFact(fact) }, header.seed, header.settings)
     const inputs = inputsOf({ entries })
     this.pace = new SimClock(0, inputs.findLast(input => input.kind === 'speed')?.speed ?? speed)
@@ -247,7 +248,6 @@ export class Cluster {
   }
 
   #onFact(fact: Fact): void {
-    this.facts.push(fact)
     this.footprint.take(fact)
     this.#leaders.onFact(fact)
     this.results.onFact(fact)

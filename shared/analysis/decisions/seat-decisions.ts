@@ -62,10 +62,14 @@ interface CardState {
   warned?: NodeDecision | undefined
 }
 
-function eventKeyOf(event: NodeEvent): string {
-  if (event.on === 'message') return `message ${event.message.n}`
-  return event.on === 'request' ? `request ${event.request.n}` : triggerOf(event)
+/** The fact of an event at the node, and whether the student provoked it. */
+interface EventOrigin {
+  fact: FactNo
+  isProvoked: boolean
 }
+
+const eventKeyOf = (event: Exclude<NodeEvent, { on: 'message' }>): string =>
+  event.on === 'request' ? `request ${event.request.n}` : triggerOf(event)
 
 const canPerform = ({ inbox, requests }: Self, { message, request }: Action): boolean =>
   (message === undefined || inbox.some(({ n }) => n === message)) &&
@@ -87,8 +91,9 @@ export class SeatDecisions {
   readonly #provocation: Provocation
   readonly #recentStates = new RecentStates()
   readonly #cards = new Map<string, CardState>()
-  /** The fact of each event at the node, and whether the student provoked it. */
-  readonly #events = new Map<string, { fact: FactNo; isProvoked: boolean }>()
+  /** By inbox number. Most events are messages, and a list takes far less memory than a map. */
+  readonly #messageOrigins: EventOrigin[] = []
+  readonly #otherOrigins = new Map<string, EventOrigin>()
   /** The unprompted moves, by kind and target, that have not cancelled a right answer yet. */
   readonly #unprompted = new Set<string>()
   /** The inbox numbers of the messages that an action has handled. Answering one again does not reopen its card. */
@@ -146,8 +151,14 @@ export class SeatDecisions {
     this.#recentStates.onFact(fact, () => sim.snapshot(this.#seat))
     const event = nodeEventOf(node.self, fact)
     if (event === null || node.level === 'L3') return
-    this.#events.set(eventKeyOf(event), { fact: fact.n, isProvoked: this.#provocation.isProvoked })
+    const origin = { fact: fact.n, isProvoked: this.#provocation.isProvoked }
+    if (event.on === 'message') this.#messageOrigins[event.message.n] = origin
+    else this.#otherOrigins.set(eventKeyOf(event), origin)
     this.#lastEventFact = fact.n
+  }
+
+  #originOf(event: NodeEvent): EventOrigin | undefined {
+    return event.on === 'message' ? this.#messageOrigins[event.message.n] : this.#otherOrigins.get(eventKeyOf(event))
   }
 
   /** Withdraws the decision of a press that the node made. The press has still settled its card. */
@@ -205,7 +216,7 @@ export class SeatDecisions {
     if (mistake === null || asking.openMs <= DECISION_TIMEOUT_MS || asking.delay === 'shown' || asking.delay === delay)
       return
     asking.delay = delay
-    const n = this.#events.get(eventKeyOf(event))?.fact ?? this.#lastEventFact
+    const n = this.#originOf(event)?.fact ?? this.#lastEventFact
     const decision = this.#toDecision('late', { atMs, n }, { self, situation, event, mistake }, null)
     if (delay === 'shown') {
       this.decisions.push(decision)
@@ -243,7 +254,7 @@ export class SeatDecisions {
       isCounted: false,
       card: situation && { key: situation.key, facts: situation.facts },
       request: this.#node.requestIds[request ?? -1],
-      arrival: kind === 'wait' && event?.on === 'message' ? this.#events.get(eventKeyOf(event))?.fact : undefined,
+      arrival: kind === 'wait' && event?.on === 'message' ? this.#originOf(event)?.fact : undefined,
       label: answer === null ? '' : labelOf(this.#mission, verdict, answer),
     }
   }
@@ -305,7 +316,7 @@ export class SeatDecisions {
     const isProvoked =
       event.on === 'timer'
         ? this.#provocation.isTimerProvoked(event.name, this.#node.self)
-        : this.#events.get(eventKeyOf(event))?.isProvoked === true
+        : this.#originOf(event)?.isProvoked === true
     const isVoluntary =
       verdict.mistake === null && !this.#needsAnswer(self, situation) && !this.#isCalledFor(self, action)
     this.#provocation.onAction(this.#node.self, atMs, isProvoked || isVoluntary)

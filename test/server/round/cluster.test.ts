@@ -305,7 +305,7 @@ describe("a cluster's resources", () => {
     const input = { kind: 'act', atMs: 0, seat: 1, action: { kind: 'unknown' } } as const
     const cluster = restore(Array.from({ length: 500 }, () => ({ t: 'input', input })))
     expect(cluster.footprint.bytes).toBe(400 * cluster.facts.length)
-    cluster.facts.length = REPLAY_FACTS_MAX
+    cluster.results.trace.facts.length = REPLAY_FACTS_MAX
     expect([0, 1].map(seat => cluster.isOverBudget(seat))).toEqual([false, true])
   })
 })

@@ -119,9 +119,9 @@ test('refuses to extend past the maximum length or the replay limit, or once a c
   const { session, round } = await pausedRound(1)
   const second = round.clusters[1] as Cluster
   const { length } = second.facts
-  second.facts.length = REPLAY_FACTS_MAX - 1_000
+  second.results.trace.facts.length = REPLAY_FACTS_MAX - 1_000
   expect(await extendRound(round, null)).toEqual({ code: 'recording-full' })
-  second.facts.length = length
+  second.results.trace.facts.length = length
   second.enqueue({ kind: 'end', atMs: 60_000 })
   expect(await extendRound(round, null)).toEqual({ code: 'round-over' })
   expect(round.clusters.map(({ durationMs }) => durationMs)).toEqual([60_000, 60_000])
