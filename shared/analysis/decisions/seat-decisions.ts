@@ -62,12 +62,6 @@ interface CardState {
   warned?: NodeDecision | undefined
 }
 
-/** The fact of an event at the node, and whether the student provoked it. */
-interface EventOrigin {
-  fact: FactNo
-  isProvoked: boolean
-}
-
 const eventKeyOf = (event: Exclude<NodeEvent, { on: 'message' }>): string =>
   event.on === 'request' ? `request ${event.request.n}` : triggerOf(event)
 
@@ -91,9 +85,11 @@ export class SeatDecisions {
   readonly #provocation: Provocation
   readonly #recentStates = new RecentStates()
   readonly #cards = new Map<string, CardState>()
-  /** By inbox number. Most events are messages, and a list takes far less memory than a map. */
-  readonly #messageOrigins: EventOrigin[] = []
-  readonly #otherOrigins = new Map<string, EventOrigin>()
+  /** The fact of each message's arrival, by inbox number. Most events are messages, and a list is smaller than a map. */
+  readonly #arrivalFacts: FactNo[] = []
+  readonly #otherEventFacts = new Map<string, FactNo>()
+  /** The events that the student provoked. */
+  readonly #provokedFacts = new Set<FactNo>()
   /** The unprompted moves, by kind and target, that have not cancelled a right answer yet. */
   readonly #unprompted = new Set<string>()
   /** The inbox numbers of the messages that an action has handled. Answering one again does not reopen its card. */
@@ -151,14 +147,14 @@ export class SeatDecisions {
     this.#recentStates.onFact(fact, () => sim.snapshot(this.#seat))
     const event = nodeEventOf(node.self, fact)
     if (event === null || node.level === 'L3') return
-    const origin = { fact: fact.n, isProvoked: this.#provocation.isProvoked }
-    if (event.on === 'message') this.#messageOrigins[event.message.n] = origin
-    else this.#otherOrigins.set(eventKeyOf(event), origin)
+    if (event.on === 'message') this.#arrivalFacts[event.message.n] = fact.n
+    else this.#otherEventFacts.set(eventKeyOf(event), fact.n)
+    if (this.#provocation.isProvoked) this.#provokedFacts.add(fact.n)
     this.#lastEventFact = fact.n
   }
 
-  #originOf(event: NodeEvent): EventOrigin | undefined {
-    return event.on === 'message' ? this.#messageOrigins[event.message.n] : this.#otherOrigins.get(eventKeyOf(event))
+  #factOf(event: NodeEvent): FactNo | undefined {
+    return event.on === 'message' ? this.#arrivalFacts[event.message.n] : this.#otherEventFacts.get(eventKeyOf(event))
   }
 
   /** Withdraws the decision of a press that the node made. The press has still settled its card. */
@@ -216,7 +212,7 @@ export class SeatDecisions {
     if (mistake === null || asking.openMs <= DECISION_TIMEOUT_MS || asking.delay === 'shown' || asking.delay === delay)
       return
     asking.delay = delay
-    const n = this.#originOf(event)?.fact ?? this.#lastEventFact
+    const n = this.#factOf(event) ?? this.#lastEventFact
     const decision = this.#toDecision('late', { atMs, n }, { self, situation, event, mistake }, null)
     if (delay === 'shown') {
       this.decisions.push(decision)
@@ -254,7 +250,7 @@ export class SeatDecisions {
       isCounted: false,
       card: situation && { key: situation.key, facts: situation.facts },
       request: this.#node.requestIds[request ?? -1],
-      arrival: kind === 'wait' && event?.on === 'message' ? this.#originOf(event)?.fact : undefined,
+      arrival: kind === 'wait' && event?.on === 'message' ? this.#factOf(event) : undefined,
       label: answer === null ? '' : labelOf(this.#mission, verdict, answer),
     }
   }
@@ -316,7 +312,7 @@ export class SeatDecisions {
     const isProvoked =
       event.on === 'timer'
         ? this.#provocation.isTimerProvoked(event.name, this.#node.self)
-        : this.#originOf(event)?.isProvoked === true
+        : this.#provokedFacts.has(this.#factOf(event) ?? -1)
     const isVoluntary =
       verdict.mistake === null && !this.#needsAnswer(self, situation) && !this.#isCalledFor(self, action)
     this.#provocation.onAction(this.#node.self, atMs, isProvoked || isVoluntary)
