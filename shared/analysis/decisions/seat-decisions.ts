@@ -85,7 +85,7 @@ export class SeatDecisions {
   readonly #provocation: Provocation
   readonly #recentStates = new RecentStates()
   readonly #cards = new Map<string, CardState>()
-  /** The fact of each message's arrival, by inbox number. Most events are messages, and a list is smaller than a map. */
+  /** The fact of each arrival, by inbox number. Most events are messages, and a list is smaller than a map. */
   readonly #arrivalFacts: FactNo[] = []
   readonly #otherEventFacts = new Map<string, FactNo>()
   /** The events that the student provoked. */

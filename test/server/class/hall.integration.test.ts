@@ -32,7 +32,7 @@ function stretchTimeouts(): void {
   )
 }
 
-/** The busy thread could reuse an idle connection just as the server closes it. A browser retries, but Node does not. */
+/** A busy thread may reuse a connection just as the server closes it. A browser retries, but Node does not. */
 function disableKeepAlive(): void {
   const realFetch = fetch
   vi.stubGlobal('fetch', (url: string, init?: RequestInit) => {
