@@ -23,7 +23,7 @@ import { benchCommand, report } from './command.ts'
  * a paused node are excluded, as are those still in flight at the end. An input is timestamped slightly ahead and its
  * messages are shown at that time, so this lead is not part of the delay. The mean and p99 use all remaining samples.
  * Earliness uses only samples with reliable timestamps, because a send that this process observed late makes the delay
- * look short (see `isUnreliable`).
+ * look short (see `isUnreliable`). It is a percentile, because a few messages do look early when the server catches up.
  */
 
 const WARM_UP_MS = 15_000
@@ -165,8 +165,8 @@ async function measure(): Promise<void> {
         },
         { name: 'error at p99, to the reference', value: all.p99Ms / unitMs, tolerance: NOISE.tail, goal: 5 },
         {
-          name: 'earliest reliable delivery, to the reference',
-          value: reliable.worstEarlyMs / unitMs,
+          name: 'earliness at p99, to the reference',
+          value: reliable.earlyP99Ms / unitMs,
           tolerance: { absolute: 1 },
           goal: 1,
         },
@@ -189,6 +189,7 @@ interface ErrorStats {
   p99Ms: number
   p999Ms: number
   worstLateMs: number
+  earlyP99Ms: number
   worstEarlyMs: number
   lateShare: number
 }
@@ -203,6 +204,7 @@ function computeErrorStats(deliveries: readonly Delivery[]): ErrorStats {
     p99Ms: percentile(sorted, 99),
     p999Ms: percentile(sorted, 99.9),
     worstLateMs: sorted.at(-1) ?? NaN,
+    earlyP99Ms: Math.max(0, -percentile(sorted, 1)),
     worstEarlyMs: Math.max(0, -(sorted[0] ?? NaN)),
     lateShare: errors.filter(item => item > LATE_MS).length / errors.length,
   }
