@@ -1,6 +1,5 @@
 import type { Operation } from 'fast-json-patch'
 import { isNodeDownBy } from '../faults/effects.ts'
-import { clockAt } from '../sim/engine/clock.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import { ALWAYS_MIN_RNG } from '../sim/engine/rng.ts'
 import { cloneJson } from '../util/json.ts'
@@ -170,13 +169,13 @@ export class SeatView {
    */
   #selfNow(): Self {
     const { sim, mission } = this.#cluster
-    const { isUp, pausedAtMs, clock } = this.#node
+    const { isUp, pausedAtMs } = this.#node
     const self = { ...sim.snapshot(this.#seat) }
     if (!isUp) {
       // Use a constant generator, so that the page does not learn the draws that the restarted node will make.
       const fresh = mission.protocol.initialState(self.id, self.peers, self.clockMs, self.timings, true, ALWAYS_MIN_RNG)
       self.memory = cloneJson(fresh.memory)
-    } else if (pausedAtMs === null) self.clockMs = clockAt(clock, sim.world.nowMs)
+    } else if (pausedAtMs === null) self.clockMs = sim.self(this.#seat).clockMs
     return withoutHiddenFields(self, mission.protocol.hiddenFields)
   }
 
