@@ -1,5 +1,5 @@
 // Starts Phaser for a scene, such as the cluster stage or a student's board, and keeps it running: it chooses the
-// renderer, follows the container's size, and lets the game loop sleep while nothing moves or shows.
+// renderer, follows the container's size, and lets the game loop sleep while the scene is still or hidden.
 
 import Phaser from 'phaser'
 import { hasHardwareWebGl } from './detect-webgl.ts'

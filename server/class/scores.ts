@@ -110,6 +110,7 @@ export class Scores {
   *foldAhead(round: Round): Generator<void, void, void> {
     for (const cluster of round.clusters) {
       const { tally, metrics } = this.#foldsOf(cluster)
+      // The cluster caches its result.
       cluster.result()
       yield
       for (let end = FACTS_PER_STEP; end < cluster.facts.length; end += FACTS_PER_STEP) {

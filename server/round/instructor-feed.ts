@@ -31,8 +31,8 @@ export const TICK_INTERVAL_MS = 500
  */
 const STREAMED_CLUSTERS_MAX = 12
 /**
- * A background cluster collects its facts for this long, in simulated ms, unless one of them is urgent. Both the server
- * and the page pay more for a message than for a fact.
+ * A background cluster collects its facts for this long, in simulated ms, unless one of them is urgent. A few large
+ * updates take less CPU time than many small ones, on the server and in the page.
  */
 export const BACKGROUND_BATCH_MS = 2_000
 const URGENT_KINDS: ReadonlySet<Fact['kind']> = new Set(['violated', 'fault-started', 'fault-ended'])

@@ -48,7 +48,7 @@ export interface TracedRequest {
 /** Returns what a message's id has in common with those of its retransmissions. */
 export const withoutAttempt = (message: MessageId): string => message.slice(0, message.lastIndexOf('#'))
 
-/** A message's lists start as this one and grow by `concat`, because a first `push` reserves room for 17 items. */
+/** A shared empty list. Lists grow from it by `concat` to save memory: in V8, a first `push` reserves 17 items. */
 const NONE: readonly never[] = []
 
 export class RoundTrace {

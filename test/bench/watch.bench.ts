@@ -46,7 +46,7 @@ function run(mission: Mission, round: Round, watchers: Watchers): number {
   return sim.world.factCount
 }
 
-/** The process's CPU time would include the compiler's threads, which are busy for longer than the warm-up. */
+/** Returns the shortest wall time. CPU time would include the compiler's threads, which outlast the warm-up. */
 const fastestMs = (runs: readonly Run[]): number => Math.min(...runs.map(({ ms }) => ms))
 
 function measure(mission: Mission) {

@@ -7,8 +7,8 @@ import type { SimClock } from '#shared/classroom/sim-clock.ts'
  */
 const EARLY_WALL_MS_MAX = 0.5
 /**
- * The longest hold. A hold delays every event of the cluster, and the sends among those cause holds of their own. A
- * message whose send was shown later than this therefore looks faster than its latency.
+ * The longest time for which an arrival is held back. It is short because the whole cluster waits, which makes further
+ * sends late. A message whose send was shown later than this looks faster than its latency.
  */
 export const HOLD_WALL_MS_MAX = 20
 

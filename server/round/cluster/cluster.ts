@@ -42,7 +42,7 @@ const REPLAY_STEP_MS = 1_000
  * See docs/decisions/47-the-server-catches-up.md.
  */
 const CATCH_UP_WALL_MS_MAX = 1_000
-/** Maximum simulated time that one call of `advance` catches up on. At a high speed, a second is a long task. */
+/** Maximum simulated time that one call of `advance` catches up on, so that a fast round cannot block the server. */
 const CATCH_UP_STEP_MS = 2_000
 
 /** Drives the steps that replay a cluster's log. The cluster must not be used until all steps have run. */

@@ -25,7 +25,7 @@ export function takeSnapshot(run: Run, seat: number): Self {
   const cache = run.snapshots[seat] as SnapshotCache
   const { latest } = cache
   const unchanged = cache.isStale ? null : latest
-  // An action emits facts, so an observer may ask while it is only half done.
+  // An action emits facts, so an observer may take a snapshot while the action is still changing the state.
   cache.isStale = cache.openChanges > 0
   return (cache.latest = {
     ...self,
@@ -36,7 +36,10 @@ export function takeSnapshot(run: Run, seat: number): Self {
   })
 }
 
-/** Shares the entries of the mission's immutable lists with `disk`, so that a long log is compared by identity. */
+/**
+ * Copies a disk, but shares the entries of its immutable lists, so that a long log is compared by identity. Unlike
+ * `snapshotDisk`, it treats a new order of keys as a change, because observers run mission code on the copy.
+ */
 function copyDisk({ mission }: Run, disk: Disk, earlier: Disk): Disk {
   const { immutableLists } = mission.protocol
   if (immutableLists === undefined) return cloneChanges(disk, earlier)

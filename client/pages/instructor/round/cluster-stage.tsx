@@ -34,7 +34,7 @@ import { stepToNextEvent } from './time-controls.tsx'
 
 /** Stage height below which only one line of text fits under a node. */
 const SHORT_STAGE_PX = 360
-/** A server with more clusters needs much of a core, and it may be running on the same laptop as this page. */
+/** With more clusters, the stage may draw fewer frames, to leave CPU time for a server on the same laptop. */
 const SMOOTH_CLUSTERS_MAX = 20
 
 /** What the instructor is doing on the stage: choosing the sides of a partition, or using a menu. */

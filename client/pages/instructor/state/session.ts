@@ -188,7 +188,7 @@ export interface SessionProps {
   lobby: LobbyView
 }
 
-/** Makes the calling component re-render twice a second, for times that go on while a round is paused. */
+/** Makes the calling component re-render twice a second, for clocks that keep running while a round is paused. */
 export function subscribeToTicks(session: InstructorSession): void {
   void session.tick.value
 }
