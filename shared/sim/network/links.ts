@@ -12,6 +12,18 @@ import type { FactNo, NodeId, SimMs } from '../model/types.ts'
 import type { Channel, LinkFaultEffects, LinkTable } from '../model/run.ts'
 import type { ActiveFault, Reordering, World } from '../model/world.ts'
 
+/** What the outcome of a message depends on, besides its link. */
+export interface LinkContext extends Pick<World, 'seed' | 'nowMs'> {
+  settings: Pick<World['settings'], 'latency' | 'linkLatenciesMs'>
+}
+
+type LinkFault = Omit<ActiveFault, 'endsAtMs' | 'clockShiftsMs'>
+
+/** What a link table is built from. */
+interface FaultContext extends Pick<World, 'seed'> {
+  faults: readonly LinkFault[]
+}
+
 // Link conditions that change from second to second: the state of a Gilbert-Elliott channel, and correlated latency.
 // Neither is stored. Each second has its own random draw, and the state at any time is found by scanning back to the
 // last draw that determined it. Adding or removing a message therefore affects no other message, and a fork sees the
@@ -63,8 +75,8 @@ const MILLION = 1_000_000
 function addEffect(
   link: LinkFaultEffects,
   effect: LinkEffect,
-  { id, fact, startedMs }: ActiveFault,
-  world: World,
+  { id, fact, startedMs }: LinkFault,
+  world: FaultContext,
   index: number,
 ): void {
   const purpose = (label: string): number => hashText(`${label} ${id}`)
@@ -101,8 +113,8 @@ function addEffect(
 }
 
 function buildLink(
-  world: World,
-  faults: readonly ActiveFault[],
+  world: FaultContext,
+  faults: readonly LinkFault[],
   registry: FaultRegistry,
   ids: readonly NodeId[],
   from: number,
@@ -134,7 +146,7 @@ function buildLink(
 }
 
 /** Builds the link table from the active faults. Returns null if no fault is active. */
-export function buildLinkTable(world: World, registry: FaultRegistry, ids: readonly NodeId[]): LinkTable | null {
+export function buildLinkTable(world: FaultContext, registry: FaultRegistry, ids: readonly NodeId[]): LinkTable | null {
   if (world.faults.length === 0) return null
   // Sort by id, so that the precedence among faults does not depend on which began first.
   const faults = world.faults.toSorted((a, b) => (a.id < b.id ? -1 : 1))
@@ -162,7 +174,7 @@ export interface CopyOutcome {
 export type SendOutcome = { lost: 'cut' | 'loss'; because: FactNo } | { copies: CopyOutcome[]; because: FactNo[] }
 
 /** Returns the loss if a partition or a lossy link drops the message on sending, otherwise null. */
-function drawLoss(world: World, link: LinkFaultEffects, key: number): SendOutcome | null {
+function drawLoss(world: LinkContext, link: LinkFaultEffects, key: number): SendOutcome | null {
   if (link.partition !== null) return { lost: 'cut', because: link.partition }
   for (const loss of link.losses) {
     if (isBelowPpm(drawHashed(world.seed, loss.purpose, key, 0), loss.ppm)) return { lost: 'loss', because: loss.fact }
@@ -174,7 +186,7 @@ function drawLoss(world: World, link: LinkFaultEffects, key: number): SendOutcom
   return null
 }
 
-function drawExtraLatencyMs(world: World, link: LinkFaultEffects, key: number, copy: number): number {
+function drawExtraLatencyMs(world: LinkContext, link: LinkFaultEffects, key: number, copy: number): number {
   let ms = 0
   for (const latency of link.latencies) {
     if (!isBelowPpm(drawHashed(world.seed, latency.selectionPurpose, key, copy), latency.ppm)) continue
@@ -192,7 +204,7 @@ function drawExtraLatencyMs(world: World, link: LinkFaultEffects, key: number, c
   return ms
 }
 
-function drawCopyOutcome(world: World, link: LinkFaultEffects, message: string, copy: number): CopyOutcome {
+function drawCopyOutcome(world: LinkContext, link: LinkFaultEffects, message: string, copy: number): CopyOutcome {
   const key = hashOneOffText(message)
   const applies = ({ purpose, ppm }: { purpose: number; ppm: number }): boolean =>
     isBelowPpm(drawHashed(world.seed, purpose, key, copy), ppm)
@@ -206,7 +218,7 @@ function drawCopyOutcome(world: World, link: LinkFaultEffects, message: string, 
 }
 
 /** Decides what happens to a message on sending, in the order that `LinkEffect` documents. */
-export function drawSendOutcome(world: World, link: LinkFaultEffects, message: string): SendOutcome {
+export function drawSendOutcome(world: LinkContext, link: LinkFaultEffects, message: string): SendOutcome {
   const key = hashOneOffText(message)
   const lost = drawLoss(world, link, key)
   if (lost !== null) return lost
@@ -223,11 +235,11 @@ export function drawSendOutcome(world: World, link: LinkFaultEffects, message: s
 }
 
 /** Returns the message's latency on a link without faults. */
-export function faultFreeLatencyMs(world: World, message: string): number {
+export function faultFreeLatencyMs(world: LinkContext, message: string): number {
   return drawBaseLatencyMs(world, message, 0)
 }
 
-function drawBaseLatencyMs({ settings, seed }: World, message: string, copy: number): number {
+function drawBaseLatencyMs({ settings, seed }: LinkContext, message: string, copy: number): number {
   // A message's id begins with the name of its link.
   return (
     settings.linkLatenciesMs?.[message.slice(0, message.indexOf(' '))] ??
