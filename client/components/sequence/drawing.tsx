@@ -20,6 +20,7 @@ import {
   requestWidths,
   remarkOn,
   showsDelay,
+  textWidth,
 } from '../../model/sequence/geometry.ts'
 import type { Segment } from '../../model/sequence/geometry.ts'
 import type { Label } from '../../model/sequence/labels.ts'
@@ -114,7 +115,10 @@ function LaneName({ lane, box, isOwn }: PlacedLane & { isOwn: boolean }) {
   const [x, y] = centerOf({ ...box, left: 0, right: box.left })
   return (
     <g class={isOwn ? 'seq-name is-own' : 'seq-name'}>
-      <rect {...rectOf(boxAround([x, y], isOwn ? 62 : 32, 32))} rx={16} />
+      <rect
+        {...rectOf(boxAround([x, y], isOwn ? 62 : Math.max(32, textWidth(lane.node, NAME_FONT) + 8), 32))}
+        rx={16}
+      />
       <Text box={boxAround([isOwn ? x - 15 : x, y], 0)} text={lane.node} font={NAME_FONT} />
       {isOwn && <Text box={boxAround([x + 10, y], 0)} text={texts.you} />}
       {lane.role !== null && (

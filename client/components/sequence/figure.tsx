@@ -1,6 +1,5 @@
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { formatClock } from '#shared/i18n/format.ts'
 import { clamp } from '#shared/util/arithmetic.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { DiagramView } from '#shared/sim/model/view/sequence.ts'
@@ -8,7 +7,7 @@ import { texts } from '#text/sequence'
 import { readKey } from '../../model/read-key.ts'
 import { cursorAt, layoutOverview, layoutSequence } from '../../model/sequence/layout.ts'
 import type { SequenceLayout } from '../../model/sequence/layout.ts'
-import { describeDiagram } from '../../model/sequence/text-form.ts'
+import { describeDiagram, formatInstant } from '../../model/sequence/text-form.ts'
 import type { DiagramSentence } from '../../model/sequence/text-form.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { SequenceDrawing } from './drawing.tsx'
@@ -29,10 +28,10 @@ export interface SequenceFigureProps {
   renderControls?: ((layout: SequenceLayout) => ComponentChildren) | undefined
 }
 
-function Sentence({ atMs, text }: DiagramSentence) {
+function Sentence({ diagram, atMs, text }: DiagramSentence & Pick<DiagramView, 'diagram'>) {
   return (
     <>
-      <b>{formatClock(atMs, 'm:ss')}</b> {text}
+      <b>{formatInstant(diagram, atMs)}</b> {text}
     </>
   )
 }
@@ -119,7 +118,7 @@ export function SequenceFigure({
         )}
       </div>
       <p class="seq-caption" aria-live="polite" aria-atomic="true" data-hint={texts.instructions}>
-        {selected && <Sentence {...selected} />}
+        {selected && <Sentence diagram={diagram} {...selected} />}
       </p>
       <ol
         class={showsText ? 'seq-sentences' : 'sr-only'}
@@ -128,7 +127,7 @@ export function SequenceFigure({
       >
         {sentences.map(sentence => (
           <li>
-            <Sentence {...sentence} />
+            <Sentence diagram={diagram} {...sentence} />
           </li>
         ))}
       </ol>

@@ -2,7 +2,7 @@
 // how much of the diagram is uncovered, so the figure stays still from step to step.
 
 import { groupBy } from '#shared/util/group-by.ts'
-import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
+import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { Bounds, Point } from '#shared/sim/model/view/board.ts'
 import type {
@@ -39,6 +39,7 @@ import { placeInBar, placeInGap, splitGap } from './labels.ts'
 import type { Label, LabelSpace } from './labels.ts'
 import { layoutRows } from './rows.ts'
 import type { Rows } from './rows.ts'
+import { formatInstant } from './text-form.ts'
 import { buildTimeAxis, findCompressed, xAt } from './time-axis.ts'
 import type { TimeAxis } from './time-axis.ts'
 
@@ -263,12 +264,14 @@ const repeatsLabel = (placed: readonly Pick<PlacedMark, 'mark'>[], mark: LaneMar
   placed.find(other => other.mark.kind === 'related' && other.mark.node === mark.node)?.mark !== mark
 
 /** Ticks are at events, the most important first, because the time between two of them cannot be read off. */
-function placeTicks({ marks, faults, requests }: SequenceDiagram, axis: TimeAxis, axisY: number): TextBox[] {
+function placeTicks(diagram: SequenceDiagram, axis: TimeAxis, axisY: number): TextBox[] {
+  const { marks, faults, requests } = diagram
   const ticks: TextBox[] = []
   const starts = [...faults, ...requests].map(({ fromMs }) => ({ atMs: fromMs }))
   for (const { atMs } of [...marks, ...starts, ...axis]) {
-    const text = formatClock(atMs, 'm:ss')
+    const text = formatInstant(diagram, atMs)
     const box = boxAround([xAt(axis, atMs), axisY + 14], textWidth(text, SMALL_FONT), SMALL_FONT)
+    if (box.right > xAt(axis, Infinity) + RIGHT_MARGIN) continue
     if (!ticks.some(tick => tick.text === text || overlaps(grow(tick.box, TICK_CLEARANCE), box)))
       ticks.push({ text, box })
   }

@@ -1,8 +1,16 @@
 // A sequence diagram in sentences. It gives away nothing that the figure still covers.
 
+import { formatClock } from '#shared/i18n/format.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { hasExpired } from '#shared/sim/model/view/sequence.ts'
-import type { DiagramView, FaultSpan, LaneMark, MessageArrow, RequestBar } from '#shared/sim/model/view/sequence.ts'
+import type {
+  DiagramView,
+  FaultSpan,
+  LaneMark,
+  MessageArrow,
+  RequestBar,
+  SequenceDiagram,
+} from '#shared/sim/model/view/sequence.ts'
 import { texts } from '#text/sequence'
 import { spansOf } from './demands.ts'
 
@@ -12,6 +20,9 @@ export interface DiagramSentence {
   atMs: SimMs
   text: string
 }
+
+export const formatInstant = ({ clockStyle = 'm:ss' }: SequenceDiagram, atMs: SimMs): string =>
+  formatClock(atMs, clockStyle)
 
 /** Returns an id for a state of a lane, which has none in the diagram. */
 export const stateIdOf = (node: NodeId, fromMs: SimMs): string => `state ${node} ${fromMs}`
@@ -31,7 +42,8 @@ function describeMessage(view: DiagramView, message: MessageArrow): string {
   if (message.isLie) return texts.message.lie(message)
   const fate = visibleFateOf(view, message)
   if (fate === 'in-flight') return message.isDelayed ? texts.message.held(message) : texts.message.inFlight(message)
-  if (fate === 'delivered') return message.isDelayed ? texts.message.late(message) : texts.message.delivered(message)
+  const arrival = { ...message, time: formatInstant(view.diagram, message.endMs) }
+  if (fate === 'delivered') return message.isDelayed ? texts.message.late(arrival) : texts.message.delivered(arrival)
   const fault = view.diagram.faults.find(({ id }) => id === message.fault)
   return fault === undefined
     ? texts.message.lost(message)

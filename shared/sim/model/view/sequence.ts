@@ -1,6 +1,7 @@
 // A sequence diagram as plain data: what happened and when, without any geometry. Time runs to the right, and each node
 // has a lane. Every `id` is unique in its diagram, and the same for the same thing in a fork of the round.
 
+import type { ClockStyle } from '../../../i18n/format.ts'
 import type { MessageFamily, NodeId, SimMs } from '../types.ts'
 
 /** What a lane's bar shows for a node's state. */
@@ -119,6 +120,8 @@ export interface SequenceDiagram {
    * that can be clicked has its own label. An edit then moves nothing but its consequences.
    */
   isToScale?: true
+  /** The format of its times, if seconds are too coarse. */
+  clockStyle?: ClockStyle
 }
 
 /** The part of a diagram that is shown, so that one figure can be uncovered step by step. */
