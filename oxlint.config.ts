@@ -38,7 +38,18 @@ const LAYERS: Record<string, string[][]> = {
     ['boot'],
     ['sound', 'style'],
   ],
-  server: [['.'], ['socket', 'demo'], ['http'], ['work'], ['ownership'], ['class'], ['round'], ['store'], ['infra']],
+  server: [
+    ['programs'],
+    ['.'],
+    ['socket', 'demo'],
+    ['http'],
+    ['work'],
+    ['ownership'],
+    ['class'],
+    ['round'],
+    ['store'],
+    ['infra'],
+  ],
 }
 
 /** Directories that must compute the same result in every JavaScript engine: no packages, clock, randomness or I/O. */
@@ -195,6 +206,8 @@ export default defineConfig({
   overrides: [
     ...importRules,
     ...missionLayoutRules,
+    // A starter offers functions that only the student's code will call.
+    { files: ['server/programs/starters/*'], rules: { 'no-unused-vars': 'off' } },
     // A mission's whole algorithm belongs in one file.
     { files: ['shared/missions/*/protocol.ts'], rules: { 'max-lines': ['warn', { max: 1_000 }] } },
     {

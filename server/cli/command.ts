@@ -2,6 +2,7 @@ import { CommanderError } from '@commander-js/extra-typings'
 import { VERSION } from '#shared/version.ts'
 import type { CommandDefinition, CommandResult, ExitStatus } from './definition.ts'
 import { refuseUnknownCommand, StrictCommand } from './options.ts'
+import { sanitize } from './print.ts'
 import { UsageError } from './usage.ts'
 
 const HELP_NOTES = `
@@ -31,6 +32,10 @@ const commands: { readonly [name: string]: { summary: string; load: () => Promis
   classes: {
     summary: 'lists the classes, deletes one, or issues a new instructor key',
     load: async () => (await import('./commands/classes.ts')).defineClasses,
+  },
+  run: {
+    summary: 'runs your own program as the nodes of a cluster, under faults, and checks it',
+    load: async () => (await import('../programs/command.ts')).defineRun,
   },
   sim: {
     summary: 'plays a mission with bots, for one seed or many, and lists the violations',
@@ -112,12 +117,6 @@ async function run(args: readonly string[]): Promise<CommandResult | null> {
     return { lines: [helpOrVersion.trimEnd()], status: 0 }
   }
 }
-
-/**
- * Replaces control and bidirectional characters, so that text from an untrusted file cannot manipulate the terminal.
- */
-const sanitize = (text: string): string =>
-  text.replace(/[^\P{Cc}\n]|[\u200e\u200f\u061c\u202a-\u202e\u2066-\u2069]/gu, '?')
 
 /**
  * Runs a command line. A `UsageError` becomes exit status 2. Returns null if the command keeps running, as `serve`

@@ -1,4 +1,4 @@
-import { closeSync, openSync, readFileSync, statSync, writeSync } from 'node:fs'
+import { closeSync, mkdirSync, openSync, readFileSync, statSync, writeSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
@@ -18,6 +18,7 @@ export function describeFileError(error: unknown): string {
     ENOENT: 'there is no such file or folder',
     EACCES: 'permission was denied',
     EPERM: 'permission was denied',
+    EEXIST: 'a file has that name',
     EISDIR: 'it is a folder',
     ENOTDIR: 'a part of its path is not a folder',
     ENOSPC: 'the disk is full',
@@ -117,4 +118,13 @@ export function writeChunks(file: string, parts: Iterable<string>): void {
 /** Writes all of `bytes`. A single write to a pipe may be partial. */
 function writeAll(fd: number, bytes: Buffer): void {
   for (let written = 0; written < bytes.length;) written += writeSync(fd, bytes, written)
+}
+
+/** Creates a folder with its parents. Returns false if it already existed. Throws `UsageError` if that fails. */
+export function createFolder(folder: string): boolean {
+  try {
+    return mkdirSync(resolveUserPath(folder), { recursive: true }) !== undefined
+  } catch (error) {
+    throw new UsageError(`Cannot create the folder ${folder}: ${describeFileError(error)}.`)
+  }
 }

@@ -47,3 +47,9 @@ export function formatMetric(value: number | null, unit: 'ms' | 'count' | 'perce
 
 /** Indents lines by two spaces. */
 export const indented = (lines: readonly string[]): string[] => lines.map(line => `  ${line}`)
+
+/**
+ * Replaces control and bidirectional characters, so that text from an untrusted file cannot manipulate the terminal.
+ */
+export const sanitize = (text: string): string =>
+  text.replace(/[^\P{Cc}\n]|[\u200e\u200f\u061c\u202a-\u202e\u2066-\u2069]/gu, '?')

@@ -1,7 +1,13 @@
 import { existsSync } from 'node:fs'
+import { join } from 'node:path'
+
+const isSource = import.meta.url.endsWith('.ts')
 
 /** Whether this is a clone of the repository, where the sources are beside `lib`, and not the installed package. */
-export const isClone = import.meta.url.endsWith('.ts') || existsSync(new URL('../server', import.meta.url))
+export const isClone = isSource || existsSync(new URL('../server', import.meta.url))
+
+/** Resolves a path against the folder of package.json, both from the sources and from the compiled files in `lib`. */
+export const packagePath = (path: string): string => join(import.meta.dirname, isSource ? '../..' : '..', path)
 
 /** How the user starts this program's command line, for messages that suggest a command. */
 export const COMMAND = isClone ? 'npm run -s netsplit --' : 'netsplit'

@@ -7,9 +7,11 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
+import { pathToFileURL } from 'node:url'
 import type { Page } from 'playwright-core'
 import { PNG } from 'pngjs'
 import { formatAddress } from '#client/model/puzzle/address.ts'
+import { DEFAULT_TIMING } from '#server/programs/limits.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { leaderMapWorksheet } from '#shared/lesson/sheets/leader-map/sheet.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
@@ -23,6 +25,7 @@ import { advanceToOption, chooseOption } from '../e2e/student/steps.ts'
 import { expectOk, factsOf, joinAt, openClassAt, startTestServer, until } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
 import { httpRequest } from '../server/harness/played-class.ts'
+import { runBriefly, solutionOf } from '../server/programs/programs.ts'
 import { pressSpaceFor, stepThroughStory } from '../e2e/instructor/steps.ts'
 import { encodeGif, requireFfmpeg, film } from './animation.ts'
 
@@ -217,6 +220,14 @@ async function breakPuzzle(): Promise<void> {
   await capture('course', page)
 }
 
+async function reportProgram(): Promise<void> {
+  const command = solutionOf('broadcast', { hasBug: true })
+  const { report } = await runBriefly('broadcast', command, { ...DEFAULT_TIMING, nodeCount: 5, faults: ['partition'] })
+  const page = await browser.newPage({ viewport: { width: 1366, height: 700 } })
+  await page.goto(pathToFileURL(report!).href)
+  await capture('program', page)
+}
+
 requireFfmpeg()
 mkdirSync(FOLDER, { recursive: true })
 drawing.everyFrame = true
@@ -230,6 +241,7 @@ try {
   await reviewRound(classroom, recording)
   await gradeSheets(classroom, recording)
   await breakPuzzle()
+  await reportProgram()
 } finally {
   await browser.close()
   await server.stop()

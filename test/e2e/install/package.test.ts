@@ -131,6 +131,17 @@ describe('the npm package', () => {
     expect(check).toMatchObject({ status: 0, stdout: expect.stringContaining('round.jsonl: fine.') })
   })
 
+  test('writes a starter, names its guide, and reports a bug that was put into the starter', async () => {
+    const { stdout } = await netsplit('run', '--starter', 'javascript')
+    expect(readFileSync(/\S+programs\.md/.exec(stdout)?.[0] ?? '', 'utf8')).toContain('# Build it')
+    const starter = join(folder, 'node.mjs')
+    writeFileSync(starter, readFileSync(starter, 'utf8').replace('request.body.echo', '7'))
+    expect(await netsplit('run', 'echo', '--', 'node', 'node.mjs')).toMatchObject({
+      status: 1,
+      stdout: expect.stringMatching(/but returned 7\.\n +Served .* per request\.\n.*seed-1.report\.html/),
+    })
+  })
+
   test('simulates many seeds in worker threads', async () => {
     expect(await netsplit('sim', '--seeds', '20', '--jobs', '2', '--minutes', '1')).toMatchObject({ status: 0 })
   })

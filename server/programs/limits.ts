@@ -1,0 +1,30 @@
+// The limits and the timing of a run. docs/programs.md lists them.
+
+export const NODES_MAX = 25
+export const SEEDS_MAX = 100
+
+export const MEGABYTE = 1_000_000
+export const LINE_BYTES_MAX = MEGABYTE
+/** The most lines and bytes that all nodes, services and clients of a run may send together. */
+export const LINES_MAX = 200_000
+export const BYTES_MAX = 48 * MEGABYTE
+export const UNREAD_BYTES_MAX = 8 * MEGABYTE
+/** The size of one node's log. The rest of its stderr is read and discarded. */
+export const LOG_CHARS_MAX = 4 * MEGABYTE
+/** The deepest nesting in a message to a client or a service. The checkers compare values recursively. */
+export const DEPTH_MAX = 200
+
+export const DEFAULT_TIMING = {
+  /** How long a node may take to answer `init` or `topology`. */
+  setupTimeoutMs: 10_000,
+  /** How long a client waits, unless its workload sets a shorter time. */
+  requestTimeoutMs: 5_000,
+  /** The load without faults: before the first fault and after each one. A run without faults lasts twice as long. */
+  gapMs: 3_000,
+  faultMs: 6_000,
+  crashMs: 1_000,
+  /** The time for replicas to converge, between the load and the final reads. */
+  settleMs: 10_000,
+}
+
+export type Timing = typeof DEFAULT_TIMING

@@ -1,0 +1,221 @@
+// Carries and records the messages of a run. The sender of a line is the node on whose pipe it came, whatever its `src`
+// says, and the line is delivered unchanged. The game's link table decides what a fault does to it.
+
+import { formatJson } from '#shared/consistency/json.ts'
+import { faults } from '#shared/faults/index.ts'
+import { createRng } from '#shared/sim/engine/rng.ts'
+import type { LinkTable } from '#shared/sim/model/run.ts'
+import { buildLinkTable, drawSendOutcome, linkAt } from '#shared/sim/network/links.ts'
+import type { LinkContext } from '#shared/sim/network/links.ts'
+import { groupBy } from '#shared/util/group-by.ts'
+import { formatInteger } from '../cli/print.ts'
+import type { RunClock } from './clock.ts'
+import { excerpt, RunFailure } from './failure.ts'
+import type { FailureCode } from './failure.ts'
+import { BYTES_MAX, LINES_MAX, MEGABYTE, UNREAD_BYTES_MAX } from './limits.ts'
+import { parseBody, parseEnvelope } from './protocol.ts'
+import type { Body } from './protocol.ts'
+import type { AppliedFault } from './schedule.ts'
+import { createServices } from './services.ts'
+import type { Service } from './services.ts'
+
+/** The latency of every message that is not a client's. It is constant, so only a fault reorders messages. */
+const LATENCY_MS = 5
+/** A duplicate comes this much later, so that other messages can arrive in between. */
+const DUPLICATE_DELAY_MS = 200
+
+/** One copy of a message. `from` and `to` name a node, a client or a service. */
+export interface Message {
+  id: number
+  from: string
+  to: string
+  /** The type of its body, as a short label. */
+  type: string
+  line: string
+  sentMs: number
+  /** When it was delivered or lost. Infinite while it is in flight. */
+  endMs: number
+  fate: 'delivered' | 'lost' | 'in-flight'
+  /** The fault that dropped it, delayed it or made this copy. */
+  fault: AppliedFault | null
+}
+
+export const isDuplicate = ({ fault }: Message): boolean => fault?.type === 'duplicate'
+
+interface NetworkOptions {
+  ids: readonly string[]
+  seed: number
+  clock: RunClock
+  /** Writes a line to a node's stdin, and returns the number of bytes that the node has not read. */
+  write(node: string, line: string): number
+}
+
+export class Network {
+  /** In the order in which they were sent. */
+  readonly messages: Message[] = []
+  private readonly options: NetworkOptions
+  private readonly services: ReadonlyMap<string, Service>
+  private readonly clients = new Map<string, (message: Message) => void>()
+  /** For each node that is starting or paused, the messages that wait for it. */
+  private readonly held = new Map<string, Message[]>()
+  private fault: AppliedFault | null = null
+  private links: LinkTable | null = null
+  private lineCount = 0
+  private byteCount = 0
+
+  constructor(options: NetworkOptions) {
+    this.options = options
+    this.services = createServices(createRng(options.seed, 'services'))
+  }
+
+  /** The messages that were neither sent by a client nor to one. */
+  get internalMessages(): Message[] {
+    return this.messages.filter(({ from, to }) => !this.clients.has(from) && !this.clients.has(to))
+  }
+
+  /** Adds a client, and returns its number: its address is `c1` for the number 1. */
+  connectClient(receive: (message: Message) => void): number {
+    this.clients.set(`c${this.clients.size + 1}`, receive)
+    return this.clients.size
+  }
+
+  /** Replaces the active fault. */
+  setFault(fault: AppliedFault | null): void {
+    this.fault = fault
+    const active = fault?.params.map(params => ({ ...fault, params, startedMs: fault.fromMs, fact: 0, phase: 0 }))
+    this.links = buildLinkTable({ seed: this.options.seed, faults: active ?? [] }, faults, this.options.ids)
+  }
+
+  /**
+   * Holds back the messages for a paused node, or those from other nodes for a node that is starting: a program may
+   * rely on getting `init` and `topology` first. A starting node that contacts another node ends the hold.
+   */
+  hold(node: string): void {
+    this.held.set(node, [])
+  }
+
+  release(node: string): void {
+    const waiting = this.held.get(node) ?? []
+    this.held.delete(node)
+    for (const message of waiting) this.deliver(message)
+  }
+
+  /** Sends a line that a node has printed. Throws `RunFailure` if it is no valid message or exceeds a limit. */
+  sendLine(from: string, line: string): void {
+    this.count(line)
+    if (line.trim() === '') return
+    const { ids } = this.options
+    const { dest, type } = parseEnvelope(from, line)
+    if (!ids.includes(dest) && !this.clients.has(dest) && !this.services.has(dest))
+      throw new RunFailure(
+        'unknown-dest',
+        `${from} sent a message to "${excerpt(dest, 40)}", which does not exist: \`${excerpt(line)}\`. ` +
+          `Set dest to one of node_ids, the src of a request, or a service (${[...this.services.keys()].join(', ')}).`,
+        from,
+      )
+    if (ids.includes(dest) && !this.isUnder('pause', from)) this.release(from)
+    this.transmit({ from, to: dest, type, line })
+  }
+
+  /** Sends a message of a client or a service. Like Maelstrom's, it has an `id`, which some programs require. */
+  sendBody(from: string, to: string, body: Body): void {
+    const line = formatJson({ id: this.messages.length, src: from, dest: to, body })
+    this.count(line)
+    this.transmit({ from, to, type: body.type, line })
+  }
+
+  private isUnder(type: 'crash' | 'pause', node: string): boolean {
+    return this.fault?.type === type && this.fault.node === node
+  }
+
+  private transmit(content: Pick<Message, 'from' | 'to' | 'type' | 'line'>): void {
+    const { ids, seed, clock } = this.options
+    const { from, to } = content
+    const record = (fault: AppliedFault | null): Message => {
+      const id = this.messages.length
+      const message: Message = { id, ...content, sentMs: clock.nowMs, endMs: Infinity, fate: 'in-flight', fault }
+      this.messages.push(message)
+      return message
+    }
+    const deliverAfter = (ms: number, message: Message): void => clock.after(ms, () => this.deliver(message))
+
+    if (this.clients.has(from) || this.clients.has(to)) return this.deliver(record(null))
+    const isBetweenNodes = ids.includes(from) && ids.includes(to)
+    const link = isBetweenNodes ? linkAt(this.links, ids.length, ids.indexOf(from), ids.indexOf(to)) : null
+    if (link === null) return deliverAfter(LATENCY_MS, record(null))
+    const context: LinkContext = {
+      seed,
+      nowMs: clock.nowMs,
+      settings: { latency: { shape: 'constant', ms: LATENCY_MS } },
+    }
+    const outcome = drawSendOutcome(context, link, String(this.messages.length))
+    if ('lost' in outcome) return this.finish(record(this.fault), 'lost')
+    for (const [copy, { ms }] of outcome.copies.entries())
+      deliverAfter(ms + copy * DUPLICATE_DELAY_MS, record(copy > 0 || ms > LATENCY_MS ? this.fault : null))
+  }
+
+  private finish(message: Message, fate: 'delivered' | 'lost'): void {
+    message.fate = fate
+    message.endMs = this.options.clock.nowMs
+  }
+
+  private deliver(message: Message): void {
+    const { ids, write } = this.options
+    const { from, to, line } = message
+    const isPaused = this.isUnder('pause', to)
+    const isDown = this.isUnder('crash', to)
+    if (isPaused || isDown) message.fault = this.fault
+    if (isDown) return this.finish(message, 'lost')
+    const waiting = this.held.get(to)
+    if (waiting !== undefined && (isPaused || ids.includes(from))) {
+      waiting.push(message)
+      return
+    }
+
+    this.finish(message, 'delivered')
+    const service = this.services.get(to)
+    const client = this.clients.get(to)
+    if (service !== undefined) this.answer(service, message)
+    else if (client !== undefined) client(message)
+    else if (write(to, line) > UNREAD_BYTES_MAX)
+      throw this.limitFailure(
+        'stdin-unread',
+        `${to} left more than ${UNREAD_BYTES_MAX / MEGABYTE} MB unread on stdin.`,
+        'Do not block the loop that reads stdin, or send less.',
+      )
+  }
+
+  private answer(service: Service, { from, to, line }: Message): void {
+    const request = parseBody(from, line)
+    // A node can forward a request, and the reply then goes to the original sender.
+    const { src } = parseEnvelope(from, line)
+    const receiver = this.clients.has(src) || this.options.ids.includes(src) ? src : from
+    this.sendBody(to, receiver, { ...service(from, request), in_reply_to: request['msg_id'] })
+  }
+
+  private count(line: string): void {
+    this.byteCount += Buffer.byteLength(line)
+    if (++this.lineCount > LINES_MAX)
+      throw this.limitFailure(
+        'too-many-lines',
+        `The run reached its limit of ${formatInteger(LINES_MAX)} lines.`,
+        'Send fewer messages: wait between retries, and do not forward a message in a circle.',
+      )
+    if (this.byteCount > BYTES_MAX)
+      throw this.limitFailure(
+        'too-many-bytes',
+        `The run reached its limit of ${BYTES_MAX / MEGABYTE} MB of messages.`,
+        'Send less often, or only what the receiver lacks.',
+      )
+  }
+
+  /** Names the type with the most messages, or for a limit on bytes the one with the most text. */
+  private limitFailure(code: FailureCode, limit: string, advice: string): RunFailure {
+    const weightOf = ({ line }: Message): number => (code === 'too-many-lines' ? 1 : line.length)
+    const [busiest] = [...groupBy(this.messages, ({ type }) => type)]
+      .map(([type, all]) => ({ type, count: all.length, weight: all.reduce((sum, one) => sum + weightOf(one), 0) }))
+      .sort((a, b) => b.weight - a.weight)
+    const traffic = busiest && `The busiest message type was ${busiest.type}, with ${formatInteger(busiest.count)}.`
+    return new RunFailure(code, [limit, traffic, advice].join(' '))
+  }
+}

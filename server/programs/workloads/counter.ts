@@ -1,0 +1,153 @@
+// Eventually consistent counters. Nodes usually exchange sums, so an add can seldom be traced through their messages.
+// Instead the deltas are large and random, which makes it unlikely that a difference equals some of them by chance.
+
+import { formatTimes } from '#shared/consistency/linearizable/explain/format.ts'
+import { formatList } from '#shared/i18n/format.ts'
+import { groupBy, groupByEach } from '#shared/util/group-by.ts'
+import { formatCount } from '../../cli/print.ts'
+import type { ClientRequest } from '../client.ts'
+import { isDuplicate } from '../network.ts'
+import type { Message } from '../network.ts'
+import { numbersIn } from './trace.ts'
+import { crashesBetween, READ_EVERY_NODE, responderOf } from './workload.ts'
+import type { Evidence, RunHistory, Violation, Workload } from './workload.ts'
+
+/** The sum of the longest run's deltas fits a signed 32-bit integer. */
+const DELTA_MIN = 10_000
+const DELTA_MAX = 99_999
+
+const deltaOf = ({ body }: ClientRequest): number => Number(body['delta'])
+const totalOf = (adds: readonly ClientRequest[]): number => adds.reduce((sum, add) => sum + deltaOf(add), 0)
+const valueOf = ({ reply }: ClientRequest): number => Number(reply?.body['value'])
+
+/** Returns a test for whether some of the adds sum to a number. Bit n of `sums` stands for the sum `lowest + n`. */
+function subsetSums(adds: readonly ClientRequest[]): (sum: number) => boolean {
+  const lowest = totalOf(adds.filter(add => deltaOf(add) < 0))
+  const sums = adds.reduce((bits, add) => bits | (bits << BigInt(Math.abs(deltaOf(add)))), 1n)
+  return sum => sum >= lowest && ((sums >> BigInt(sum - lowest)) & 1n) === 1n
+}
+
+type Finding = Evidence & { adds: readonly ClientRequest[] }
+
+/** Looks for adds that were acknowledged before a crash of their node, and whose sum is exactly `shortfall`. */
+function matchCrashes(history: RunHistory, acknowledged: readonly ClientRequest[], shortfall: number): Finding | null {
+  const crashesAfter = (add: ClientRequest) =>
+    crashesBetween(history, add.fromMs, Infinity).filter(({ node }) => node === responderOf(add))
+  const beforeCrashes = acknowledged.filter(add => crashesAfter(add).length > 0)
+  const byNode = [...groupBy(beforeCrashes, responderOf).values()]
+  const candidates = [beforeCrashes, ...byNode.flatMap(adds => adds.map((_, index) => adds.slice(index)))]
+  const match = candidates.find(adds => totalOf(adds) === shortfall)
+  if (match === undefined) return null
+  const lastAdds = [...groupBy(match, responderOf).values()].map(adds => adds.at(-1)!)
+  const nodes = formatList(lastAdds.map(responderOf).sort())
+  return {
+    sentence: `The difference equals ${formatCount(match.length, 'add')} that ${nodes} acknowledged before crashing.`,
+    adds: lastAdds,
+    faults: lastAdds.flatMap(crashesAfter),
+  }
+}
+
+/**
+ * For nodes that exchange deltas: looks for an add that reached the reader more than once, or else was always lost on
+ * its way there, and whose sign fits the `excess`.
+ */
+function matchDelta(
+  incoming: readonly Message[],
+  acknowledged: readonly ClientRequest[],
+  excess: number,
+): Finding | null {
+  const sizes = new Set(acknowledged.map(add => Math.abs(deltaOf(add))))
+  const bySize = groupByEach(incoming, message => new Set(numbersIn(message).filter(number => sizes.has(number))))
+  // A node's first sum equals its first delta, so a few matches prove nothing.
+  if (bySize.size < sizes.size / 4) return null
+  for (const add of acknowledged) {
+    const carriers = bySize.get(Math.abs(deltaOf(add))) ?? []
+    const delivered = carriers.filter(({ fate }) => fate === 'delivered')
+    const [first] = carriers
+    if (first === undefined || first.to === add.node) continue
+    const carried = `the delta ${deltaOf(add)} to ${first.to}`
+    if (deltaOf(add) * excess > 0 && delivered.length > 1)
+      return {
+        sentence: `The network delivered ${carried} ${formatTimes(delivered.length)}.`,
+        adds: [add],
+        messages: delivered.slice(0, 2),
+      }
+    if (deltaOf(add) * excess < 0 && delivered.length === 0)
+      return {
+        sentence: `Every message that carried ${carried} was lost.`,
+        adds: [add],
+        messages: [first, carriers.at(-1)!],
+      }
+  }
+  return null
+}
+
+/** Counts the messages to the reader, and selects the last dropped, duplicated and delivered one from each sender. */
+function describeTraffic(incoming: readonly Message[], reader: string): Finding {
+  if (incoming.length === 0) return { sentence: `No node or service sent ${reader} a message.`, adds: [] }
+  const lastOfEach = (list: readonly Message[]) => [...new Map(list.map(message => [message.from, message])).values()]
+  const lost = incoming.filter(({ fate }) => fate === 'lost')
+  const duplicates = incoming.filter(isDuplicate)
+  const delivered = incoming.filter(message => message.fate === 'delivered' && !isDuplicate(message))
+  // A duplicate is recorded directly after its original.
+  const withOriginal = (copy: Message): Message[] => [copy, ...delivered.filter(({ id }) => id === copy.id - 1)]
+  const sent = formatCount(lost.length + delivered.length, 'message')
+  return {
+    sentence: `Of ${sent} to ${reader}, the network dropped ${lost.length || 'none'} and duplicated ${duplicates.length || 'none'}.`,
+    adds: [],
+    messages: [...lastOfEach(lost), ...lastOfEach(duplicates).flatMap(withOriginal), ...lastOfEach(delivered)],
+  }
+}
+
+function check(history: RunHistory): Violation | null {
+  const adds = history.requests.filter(({ body }) => body.type === 'add')
+  const acknowledged = adds.filter(({ status }) => status === 'ok')
+  const indeterminate = adds.filter(({ status }) => status === 'info')
+  const expected = totalOf(acknowledged)
+  const isPossibleExcess = subsetSums(indeterminate)
+  const read = history.finalReads.find(one => !isPossibleExcess(valueOf(one) - expected))
+  if (read === undefined) return null
+
+  const value = valueOf(read)
+  const difference = `${Math.abs(value - expected)} ${value < expected ? 'less' : 'more'}`
+  const proviso =
+    indeterminate.length === 0
+      ? ''
+      : `, which ${formatCount(indeterminate.length, 'add')} with an unknown outcome cannot explain`
+  const reader = responderOf(read)
+  const incoming = history.messages.filter(({ from, to, endMs }) => to === reader && from !== to && endMs <= read.toMs)
+  const finding =
+    matchCrashes(history, acknowledged, expected - value) ??
+    matchDelta(incoming, acknowledged, value - expected) ??
+    describeTraffic(incoming, reader)
+  return {
+    ...finding,
+    code: 'wrong-sum',
+    invariant: 'every node eventually has the sum of the acknowledged adds',
+    sentence: `The final read at ${reader} returned ${difference} than the sum of the acknowledged adds${proviso}. ${finding.sentence}`,
+    requests: [
+      { request: read, label: 'read', result: `${value}, not ${expected}` },
+      ...finding.adds.map(request => ({ request, label: `add ${deltaOf(request)}` })),
+    ],
+  }
+}
+
+const defineCounter = (canDecrease: boolean): Workload => ({
+  synopsis: ['add {delta} -> add_ok', 'read -> read_ok {value}'],
+  requestsPerSecond: 10,
+  createLoad(draw) {
+    let count = 0
+    return () => {
+      if (++count % 3 === 0) return { type: 'read' }
+      const sign = canDecrease && draw(0, 1) === 0 ? -1 : 1
+      return { type: 'add', delta: sign * draw(DELTA_MIN, DELTA_MAX) }
+    }
+  },
+  findMissingField: ({ type, value }) =>
+    type === 'read_ok' && !Number.isSafeInteger(value) ? 'an integer below 2^53 in the field value' : null,
+  finalReads: READ_EVERY_NODE,
+  check,
+})
+
+export const gCounter = defineCounter(false)
+export const pnCounter = defineCounter(true)

@@ -1,0 +1,26 @@
+import { quoteValue } from '../protocol.ts'
+import { FIRST_VALUE, responderOf } from './workload.ts'
+import type { Workload } from './workload.ts'
+
+/** A node returns the text that it was sent. */
+export const echo: Workload = {
+  synopsis: ['echo {echo} -> echo_ok {echo}'],
+  requestsPerSecond: 10,
+  createLoad() {
+    let value = FIRST_VALUE
+    return () => ({ type: 'echo', echo: `hello ${value++}` })
+  },
+  findMissingField: reply => (reply.type === 'echo_ok' && reply['echo'] === undefined ? 'the field echo' : null),
+  check({ requests }) {
+    const request = requests.find(({ status, body, reply }) => status === 'ok' && reply?.body['echo'] !== body['echo'])
+    if (request === undefined) return null
+    const sent = quoteValue(request.body['echo'])
+    const result = quoteValue(request.reply?.body['echo'])
+    return {
+      code: 'wrong-echo',
+      invariant: 'a node returns the value that it was sent',
+      sentence: `${responderOf(request)} was sent ${sent}, but returned ${result}.`,
+      requests: [{ request, label: `echo ${sent}`, result }],
+    }
+  },
+}

@@ -1,0 +1,104 @@
+import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { execa, execaSync } from 'execa'
+import { beforeEach, describe, expect, test } from 'vitest'
+import type { RunOutput } from '#server/programs/command.ts'
+import { exercises, listCommands } from '#shared/lesson/exercises.ts'
+import { findTopic } from '#shared/lesson/topics.ts'
+import { temporaryFolder } from '../../cleanup.ts'
+import { documentAt } from '../../docs/documents.ts'
+import { BUILT_PROGRAM, programEnvironment } from '../../tools/built-program.ts'
+import { netsplit } from '../cli/run.ts'
+
+let folder = ''
+beforeEach(() => {
+  folder = temporaryFolder('run')
+})
+
+const start = (...args: string[]) =>
+  execa(process.execPath, [BUILT_PROGRAM, 'run', ...args], {
+    cwd: folder,
+    env: programEnvironment({ INIT_CWD: folder }),
+    reject: false,
+  })
+
+describe('netsplit run', () => {
+  test('runs the seeds of a starter side by side, with progress on stderr and JSON on stdout', async () => {
+    await netsplit(['run', '--starter', 'javascript'], folder)
+    const { exitCode, stdout, stderr } = await start(...'echo --nodes 1 --seeds 2 --json -- node node.mjs'.split(' '))
+    expect(exitCode).toBe(0)
+    expect(stderr).toMatch(/^Seed 1: starting.*\nSeed 2: starting/)
+    const run = {
+      verdict: 'fine',
+      code: 'no-violation',
+      served: expect.any(Number),
+      messagesPerRequest: 0,
+      report: null,
+    }
+    expect(JSON.parse(stdout)).toMatchObject({
+      format: 'run/1',
+      workload: 'echo',
+      verdict: 'fine',
+      runs: [
+        { seed: 1, ...run },
+        { seed: 2, ...run },
+      ],
+    })
+  })
+
+  test.each([
+    [2, ['false'], 1],
+    [3, ['cat', '/dev/zero'], 2],
+  ])('exits with %i for %j, after %i of 2 seeds', async (status, program, count) => {
+    const { exitCode, stdout } = await start('echo', '--seeds', '2', '--jobs', '1', '--json', '--', ...program)
+    expect([exitCode, (JSON.parse(stdout) as RunOutput).runs.length]).toEqual([status, count])
+  })
+
+  test('gives the nodes of each run empty folders', async () => {
+    for (const number of [1, 2]) {
+      await start('echo', '--nodes', '1', '--out', 'results', '--', 'sh', '-c', 'echo once >> file')
+      expect(readFileSync(join(folder, `results/echo-${number}/seed-1/n0/file`), 'utf8')).toBe('once\n')
+    }
+  })
+
+  test.each([
+    ['kafka -- x', 'Expected a workload: echo, unique-ids'],
+    ['echo', 'Expected your program after --'],
+    ['echo --nodes 26 -- x', 'from 1 to 25'],
+    ['echo --faults crash,fire -- x', 'must be one of partition'],
+    ['echo --nodes 1 --faults loss -- x', 'needs --nodes 2 or more'],
+    ['echo --out node.py -- x', 'a file has that name'],
+    ['--starter python', 'node.py already exists'],
+  ])('refuses %s', async (args, message) => {
+    writeFileSync(join(folder, 'node.py'), 'mine')
+    expect(await netsplit(['run', ...args.split(' ')], folder)).toMatchObject({
+      status: 2,
+      err: expect.stringContaining(message),
+    })
+    expect(readFileSync(join(folder, 'node.py'), 'utf8')).toBe('mine')
+  })
+
+  test.each(['SIGINT', 'SIGTERM', 'SIGKILL'] as const)('leaves no process behind after %s', async signal => {
+    const file = join(folder, 'pids')
+    const script = `trap '' INT TERM HUP; read init; sleep 100 & echo $$,$! > pids; mv pids "${file}"; wait`
+    const command = start('echo', '--nodes', '1', '--', 'sh', '-c', script)
+    await expect.poll(() => existsSync(file)).toBe(true)
+    const pids = readFileSync(file, 'utf8').trim()
+    // A zombie has ended, although nothing may ever collect it in a container.
+    const countRunning = () =>
+      execaSync('ps', ['-o', 'stat=', '-p', pids], { reject: false }).stdout.match(/^[^Z]/gm)?.length ?? 0
+    expect(countRunning()).toBe(2)
+    command.kill(signal)
+    expect((await command).exitCode).toBe(signal === 'SIGINT' ? 130 : undefined)
+    await expect.poll(countRunning).toBe(0)
+  })
+})
+
+describe.each(exercises)('the exercise $workload', exercise => {
+  test('has its commands in the guide', () => {
+    for (const command of listCommands(exercise, 'python')) expect(documentAt('docs/programs.md')).toContain(command)
+  })
+
+  test('belongs to a topic of the course, unless it is echo', () =>
+    expect(findTopic(exercise.topicId ?? '') === undefined).toBe(exercise.workload === 'echo'))
+})

@@ -1,0 +1,193 @@
+// Runs real programs, with short phases.
+
+import { describe, expect, test } from 'vitest'
+import { LOG_CHARS_MAX } from '#server/programs/limits.ts'
+import { isMissing } from '../../needs.ts'
+import { runBriefly, solutionOf, starterWith } from './programs.ts'
+
+const shell = (script: string): string[] => ['sh', '-c', script]
+/** A statement that sets `isRestart`. */
+const DETECT_RESTART = `import fs from 'node:fs'; const isRestart = fs.existsSync('seen'); fs.writeFileSync('seen', '');`
+
+describe('an exercise', () => {
+  test.each([
+    ['broadcast', 'fine', /^No violation found\.$/],
+    ['broadcast', 'violated', /A partition dropped every message that carried it/],
+    ['unique-ids', 'fine', /^No violation found\.$/],
+    ['unique-ids', 'violated', /twice\. In between, n0 crashed and restarted/],
+  ] as const)('%s is %s', async (workload, verdict, sentence) => {
+    const result = await runBriefly(
+      workload,
+      solutionOf(workload, { hasBug: verdict === 'violated' }),
+      workload === 'broadcast' ? { nodeCount: 3, faults: ['partition'], settleMs: 1_000 } : { faults: ['crash'] },
+    )
+    expect(result).toMatchObject({ verdict, sentence: expect.stringMatching(sentence) })
+  })
+
+  test.skipIf(isMissing('python3'))("can be solved with the Python starter's calls and timers", async () => {
+    const code = `
+waiting = []
+on("generate")(waiting.append)
+def serve():
+    if waiting:
+        request = waiting.pop()
+        rpc("lin-tso", {"type": "ts"}, lambda ts: reply(request, {"type": "generate_ok", "id": ts["body"]["ts"]}))
+every(0.01, serve)`
+    expect(await runBriefly('unique-ids', starterWith(code, 'python'))).toMatchObject({
+      verdict: 'fine',
+      messagesPerRequest: 2,
+    })
+  })
+})
+
+describe('a program may', () => {
+  test.each([
+    [
+      'call a service before init_ok',
+      `on('init', request => { nodeId = 'n0'; rpc('lin-tso', { type: 'ts' }, () => reply(request, { type: 'init_ok' })) })`,
+    ],
+    [
+      'end lines with CRLF, and print empty ones',
+      String.raw`console.log = line => process.stdout.write(line + '\r\n\r\n')`,
+    ],
+  ])('%s', async (_, code) =>
+    expect((await runBriefly('echo', starterWith(code))).sentence).toBe('No violation found.'),
+  )
+
+  test('forward its requests to a service', async () => {
+    const proxy = `for (const type of ['read', 'write', 'cas']) on(type, request => console.log(JSON.stringify({ ...request, dest: 'lin-kv' })))`
+    const result = await runBriefly('lin-kv', starterWith(proxy), { nodeCount: 2 })
+    expect(result).toMatchObject({ verdict: 'fine', served: result.requests })
+  })
+
+  test('flood stderr, whose start is stored with times', async () => {
+    const flood = ['sh', '-c', 'yes debugging | head -c 6000000 >&2; exec "$@"', 'sh', ...starterWith('')]
+    const { verdict, read } = await runBriefly('echo', flood)
+    expect(verdict).toBe('fine')
+    expect(read('n0.log').slice(0, 40)).toMatch(/^(\d\d:\d\d\.\d{3} debugging\n){2}$/)
+    expect(read('n0.log').length).toBeLessThan(LOG_CHARS_MAX + 100)
+  })
+})
+
+test('the final reads of lin-kv find a write that is lost after the load', async () => {
+  const code = `
+    const store = new Map()
+    const forget = setTimeout(() => store.clear(), 200)
+    for (const type of ['read', 'write', 'cas']) on(type, request => {
+      const { key, value, from, to } = request.body
+      forget.refresh()
+      if (type === 'cas' && store.get(key) !== from) return reply(request, { type: 'error', code: 22 })
+      if (type !== 'read') store.set(key, value ?? to)
+      reply(request, { type: type + '_ok', value: store.get(key) ?? null })
+    })`
+  expect((await runBriefly('lin-kv', starterWith(code), { settleMs: 800 })).code).toBe('not-linearizable')
+})
+
+describe('a crash', () => {
+  test('discards an unfinished line', async () => {
+    const code = `${DETECT_RESTART} if (!isRestart) on('echo', () => process.stdout.write('{"src":'))`
+    expect((await runBriefly('echo', starterWith(code), { faults: ['crash'] })).sentence).toBe('No violation found.')
+  })
+
+  test('loses memory, and is followed by init and topology', async () => {
+    const { sentence, read } = await runBriefly('broadcast', solutionOf('broadcast', { hasBug: false }), {
+      faults: ['crash'],
+    })
+    expect(sentence).toContain('n0 had received it from the client, then crashed')
+    expect(
+      read('messages.jsonl')
+        .match(/(?<="type":")(init|topology)(?=")/g)
+        ?.join(' '),
+    ).toBe('init topology '.repeat(4).trim())
+  })
+})
+
+test('a pause stops the timers of a process that a shell has started', async () => {
+  const code = `let last = 0; every(0.01, () => { if (last > 0 && Date.now() - last > 200) log('gap'); last = Date.now() })`
+  const { verdict, read } = await runBriefly('echo', ['sh', '-c', '"$@"; true', 'sh', ...starterWith(code)], {
+    faults: ['pause'],
+  })
+  expect(verdict).toBe('fine')
+  expect(read('n0.log')).toContain('gap')
+})
+
+describe('a bad program', () => {
+  test.each([
+    ['cannot-start', ['no-such-program'], 'Name an installed program'],
+    ['cannot-start', [import.meta.filename], 'chmod +x'],
+    ['exited', ['true'], 'n0 exited with status 0. Read stdin in a loop'],
+    ['exited', shell('sleep 60 & kill -SEGV $$'), 'n0 was ended by SIGSEGV'],
+    [
+      'invalid-json',
+      shell(String.raw`printf '\033[2JStarting\n'; sleep 60`),
+      '`?[2JStarting`. Print only messages to stdout',
+    ],
+    ['line-too-long', ['cat', '/dev/zero'], 'more than 1 MB'],
+    ['too-many-lines', ['yes', ''], '200,000 lines'],
+    [
+      'stdin-unread',
+      ['yes', `{"src":"n0","dest":"n0","body":{"type":"state","text":"${'x'.repeat(500)}"}}`],
+      'unread on stdin. The busiest message type was state',
+    ],
+  ])('ends as %s (case %$)', async (code, command, advice) =>
+    expect(await runBriefly('echo', command)).toMatchObject({ code, sentence: expect.stringContaining(advice) }),
+  )
+
+  test.each([
+    ['', 'Its stdout is empty. Reply with init_ok, and flush stdout'],
+    ['{}', 'Its stdout ends without a newline: `{}`'],
+  ])('that prints "%s" for init is told so, with its stderr', async (output, advice) => {
+    const result = await runBriefly('echo', shell(`echo started >&2; printf '${output}'; sleep 60`), {
+      setupTimeoutMs: 1_500,
+    })
+    expect(result).toMatchObject({
+      verdict: 'unusable',
+      code: 'no-init',
+      sentence: expect.stringContaining(advice),
+      stderr: ['started'],
+    })
+  })
+
+  const refuse = `const refuse = request => reply(request, { type: 'error', code: 11 });`
+
+  test.each([
+    ['exited', 'g-set', '', 'exited with status 1'],
+    ['no-topology', 'broadcast', `on('topology', refuse)`, 'reply with topology_ok'],
+    [
+      'nothing-served',
+      'g-set',
+      `on('add', refuse); on('read', request => reply(request, { type: 'read_ok', value: [] }))`,
+      'No add request was served',
+    ],
+    [
+      'no-final-read',
+      'g-counter',
+      `
+       on('add', request => reply(request, { type: 'add_ok' }))
+       on('read', request => { reply(request, { type: 'read_ok', value: 0 }); on('read', refuse) })`,
+      'Serve reads again',
+    ],
+  ] as const)('is unusable as %s', async (code, workload, program, advice) =>
+    expect(
+      await runBriefly(workload, starterWith(refuse + program), { faults: ['partition'], faultMs: 200 }),
+    ).toMatchObject({
+      verdict: 'unusable',
+      code,
+      sentence: expect.stringContaining(advice),
+    }),
+  )
+
+  test('is unknown if it serves nothing after a restart', async () => {
+    const program = starterWith(`${DETECT_RESTART} ${refuse} if (isRestart) on('echo', refuse)`)
+    expect(await runBriefly('echo', program, { faults: ['crash'], gapMs: 400 })).toMatchObject({
+      verdict: 'unknown',
+      code: 'silent-after-restart',
+    })
+  })
+
+  test('is not blamed for a timeout while the machine stalls', async () => {
+    const result = runBriefly('echo', ['sleep', '60'], { setupTimeoutMs: 200 })
+    Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300)
+    expect(await result).toMatchObject({ verdict: 'unknown', code: 'overloaded' })
+  })
+})
