@@ -19,6 +19,7 @@ import { loadProgress } from '../../link/storage/progress.ts'
 import type { Progress } from '../../link/storage/progress.ts'
 import { findNext, findNextInTopic, isFinished, starsOf } from '../../model/course/items.ts'
 import { courseItems, describeTopicEnd, isPostponed, stepsOf } from '../../model/course/outline.ts'
+import { BuildIt } from './build-it.tsx'
 import { StepSection } from './step.tsx'
 
 const scoredItems = courseItems.filter(({ kind }) => kind !== 'ending')
@@ -164,6 +165,7 @@ export function CoursePage() {
             progress={progress}
           />
         ))}
+        <BuildIt topicId={topic.id} />
         <Materials topic={topic} />
       </main>
     </div>

@@ -26,10 +26,18 @@ describe('the course page', () => {
       await tab.find(`a[href$="=${stage}"]`, name)
   })
 
+  test("gives the commands of a topic's exercise in the chosen language", async () => {
+    const tab = await site.visit('/course#exactly-once')
+    await tab.user.click(await tab.find('summary', texts.build.name))
+    await tab.click('radio', 'JavaScript')
+    await tab.find('code', 'netsplit run broadcast --nodes 5 --faults partition -- node node.mjs')
+  })
+
   test('draws no step that a topic lacks', async () => {
     const tab = await site.visit('/course#two-phase-commit')
     await tab.find('h1', 'Two-phase commit')
     expect(tab.texts('h2')).toEqual([texts.steps.break.name])
+    expect(tab.texts('summary')).toEqual([])
   })
 
   test.each(['/cards', '/lab', '/sheet'])('leads to %s, and back to the same topic', async path => {
