@@ -89,6 +89,11 @@ export class ResultBackfill {
     const metrics = await this.#replays.score(classId, () => readRawRecording(store, recording))
     if (metrics === null)
       logger.warn({ class: classId, round, cluster }, 'A recording is unreadable and stays unscored.')
+    else if (isUnscored(metrics))
+      logger.warn(
+        { class: classId, round, cluster },
+        'This version cannot score a recording. See "Update to version 2.0" in docs/operators/deployment.md.',
+      )
     await store.saveResult({ recordingId, body: JSON.stringify(metrics) }, !isUnscored(metrics))
   }
 }

@@ -1,0 +1,65 @@
+// `version-1.1.1/database.sql` is the dump of a database that Netsplit 1.1.1 wrote: three listed students, each with a
+// played round, a homework round and a worksheet. `class.json` has the class's key, and what 1.1.1 reported and
+// exported. Neither file may be regenerated with a later version.
+
+import { readFileSync } from 'node:fs'
+import { join } from 'node:path'
+import { beforeEach, describe, expect, test, vi } from 'vitest'
+import { fetchSeatings } from '#client/link/api/rounds.ts'
+import { fetchClassWork, fetchSubmission } from '#client/link/api/work.ts'
+import { DATA_FILE } from '#server/store/lock.ts'
+import { withDatabase } from '#server/store/sqlite-connection.ts'
+import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
+import { guessColumns, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
+import { withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
+import { buildTermTable } from '#shared/lesson/term/table.ts'
+import { assert } from '#shared/sim/model/assert.ts'
+import { closeLater, temporaryFolder } from '../../cleanup.ts'
+import { startTestServer } from '../harness/classroom.ts'
+import { routeFetchTo, unwrap } from '../work/work-fixtures.ts'
+import stored from './version-1.1.1/class.json' with { type: 'json' }
+
+const { instructor } = stored
+
+function createDataFolder(): string {
+  const folder = temporaryFolder()
+  const dump = readFileSync(new URL('version-1.1.1/database.sql', import.meta.url), 'utf8')
+  withDatabase(join(folder, DATA_FILE), {}, db => db.exec(dump))
+  return folder
+}
+
+describe('a class of version 1.1.1', { tags: 'slow' }, () => {
+  beforeEach(async () => {
+    // Otherwise the class would expire one day.
+    vi.useFakeTimers({ now: stored.stoppedAtMs, toFake: ['Date'], shouldAdvanceTime: true })
+    closeLater(() => vi.useRealTimers())
+    const server = await startTestServer({ folder: createDataFolder() })
+    closeLater(() => server.stop())
+    routeFetchTo(() => server.url)
+  })
+
+  test('has its students, their work and their grades', async () => {
+    const work = await unwrap(fetchClassWork(instructor))
+    const submissions = await Promise.all(work.pieces.map(piece => unwrap(fetchSubmission(instructor, piece))))
+    expect(work).toMatchObject(stored.work)
+    expect(submissions.map(({ content }) => content)).toEqual(stored.contents)
+  })
+
+  test('has the results of its round without any upload', async () => {
+    const { rounds } = await unwrap(fetchSeatings(instructor))
+    expect(rounds[0]?.clusters.map(({ metrics }) => metrics)).toEqual(stored.metrics)
+  })
+
+  test('exports the same points to a gradebook', async () => {
+    const work = await unwrap(fetchClassWork(instructor))
+    const { rounds } = await unwrap(fetchSeatings(instructor))
+    const { points, thresholds } = work.scale!
+    const term = buildTermTable(withAutomaticGrades(work, thresholds), rounds)
+    const list = [['Name', 'Email address'], ...stored.work.students.map(({ name, listKey }) => [name, listKey])]
+    const read = readRoster(list, guessColumns(list))
+    assert(read.ok, 'the list is readable')
+    const matches = new Map(read.roster.people.map((person, index) => [person, work.students[index]!]))
+    const csv = gradebookCsv(term, read.roster, matches, { points, titleOf: ({ name }) => name, roundsTitle: 'Rounds' })
+    expect(csv).toBe(stored.gradebook)
+  })
+})
