@@ -50,7 +50,7 @@ const commands: { readonly [name: string]: { summary: string; load: () => Promis
     load: async () => (await import('./commands/replay.ts')).defineReplay,
   },
   report: {
-    summary: 'reports on a recorded round and on each of its nodes: text, JSON or a table',
+    summary: 'reports on a recorded round and on each of its nodes: text or JSON',
     load: async () => (await import('./commands/report.ts')).defineReport,
   },
   check: {
