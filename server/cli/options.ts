@@ -35,9 +35,10 @@ export class StrictCommand extends Command {
     if (code === 'commander.invalidArgument' || code === 'commander.conflictingOption') throw new UsageError(sentence)
     const help = this.createHelp()
     const options = [...help.visibleOptions(this), ...help.visibleGlobalOptions(this)].map(({ long }) => long)
+    const hint = this.usage().includes(' -- ') ? ' Put -- before your own command.' : ''
     throw new UsageError(
       code === 'commander.unknownOption'
-        ? `${sentence} The options of ${this.name()} are ${options.join(', ')}.`
+        ? `${sentence} The options of ${this.name()} are ${options.join(', ')}.${hint}`
         : `${sentence} Usage: ${help.commandUsage(this)}`,
     )
   }

@@ -13,10 +13,11 @@ export interface ClientRequest {
   body: Body
   /** The id of the request's message. Message ids give the exact order of events within a millisecond. */
   id: number
+  line: string
   fromMs: number
   toMs: number
   status: OperationStatus
-  reply: { id: number; from: string; body: Body } | null
+  reply: { id: number; from: string; line: string; body: Body } | null
   /** Set if it timed out while deliveries were late for half of the time or more. */
   isLostToLag: boolean
 }
@@ -55,11 +56,10 @@ export class Client {
     const { node, number: client, network, clock } = this
     clock.signal.throwIfAborted()
     const { nowMs: fromMs, lagMs: earlierLagMs } = clock
-    const id = network.messages.length
     const messageId = ++this.messageId
+    const { id, line } = network.sendBody(`c${client}`, node, { ...body, msg_id: messageId })
     const reply = await new Promise<ClientRequest['reply']>(end => {
       this.pending = { body, end }
-      network.sendBody(`c${client}`, node, { ...body, msg_id: messageId })
       clock.after(timeoutMs, () => {
         if (this.messageId === messageId) this.abandon()
       })
@@ -67,7 +67,7 @@ export class Client {
     clock.signal.throwIfAborted()
     const status = reply === null ? 'info' : this.statusOf(body, reply.body)
     const isLostToLag = reply === null && clock.lagMs - earlierLagMs >= timeoutMs / 2
-    return { client, node, body, id, fromMs, toMs: clock.nowMs, status, reply, isLostToLag }
+    return { client, node, body, id, line, fromMs, toMs: clock.nowMs, status, reply, isLostToLag }
   }
 
   /** Ends the pending request without a reply, as a timeout or a broken connection does. */
@@ -97,7 +97,7 @@ export class Client {
       throw malformed(`Answer ${type} with the type ${type}_ok or error.`)
     const missing = this.rules.findMissingField(body)
     if (missing !== null) throw malformed(`Give ${body.type} ${missing}.`)
-    this.pending.end({ id, from, body })
+    this.pending.end({ id, from, line, body })
     this.pending = null
   }
 }

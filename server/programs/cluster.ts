@@ -141,6 +141,7 @@ export class ProgramCluster {
     for (const [index, fault] of schedule.entries()) {
       onPhase?.(`${fault.type} at ${fault.node} (${index + 1}/${schedule.length})`)
       await this.applyFault(fault)
+      onPhase?.(`healed (${index + 1}/${schedule.length})`)
       await this.clock.sleep(timing.gapMs)
     }
     this.isLoadOver = true

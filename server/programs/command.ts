@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { Option } from '@commander-js/extra-typings'
 import type { Command } from '@commander-js/extra-typings'
 import pMap, { pMapSkip } from 'p-map'
-import { capitalize } from '#shared/i18n/format.ts'
+import { capitalize, formatList } from '#shared/i18n/format.ts'
 import { STARTERS } from '#shared/lesson/exercises.ts'
 import type { StarterLanguage } from '#shared/lesson/exercises.ts'
 import type { CommandDefinition, CommandResult } from '../cli/definition.ts'
@@ -41,8 +41,8 @@ const GUIDE = `The exercises and the protocol: ${packagePath('docs/programs.md')
 const EXAMPLE = `${COMMAND} run broadcast --faults partition -- python3 node.py`
 
 const DESCRIPTION = `Runs your program as each node of a cluster, injects faults, and checks the
-replies to its clients. The program speaks Maelstrom's protocol: one JSON message
-per line on stdin and stdout. It runs with your rights, without a sandbox.`
+replies to its clients. The program speaks Maelstrom's protocol: one JSON
+message per line on stdin and stdout. There is no sandbox.`
 
 const workloadRows = Object.entries(workloads).flatMap(([name, { synopsis }]) =>
   synopsis.map((request, index) => [index === 0 ? name : '', request]),
@@ -125,14 +125,27 @@ async function runWorkload(name: string, program: string[], options: RunOptions)
   const files = `Logs and messages: ${folder}`
   if (runs === null) return { lines: [], notes: [`Stopped. ${files}`], status: 130 }
   const [verdict, status] = STATUSES.find(([one]) => runs.some(run => run.verdict === one)) ?? (['fine', 0] as const)
-  if (options.json)
-    return { lines: [JSON.stringify({ format: 'run/1', workload: name, verdict, runs } satisfies RunOutput)], status }
+  const notes = listSlips(program, runs)
+  const output: RunOutput = { format: 'run/1', workload: name, verdict, runs }
+  if (options.json) return { lines: [JSON.stringify(output)], notes, status }
 
   // Seeds that ran side by side are usually unusable for the same reason.
   const distinct = runs.filter(run => run.verdict !== 'unusable' || run === runs.find(({ code }) => code === run.code))
-  const count = runs.filter(run => run.verdict === verdict).length
-  const summary = `${verdict === 'fine' ? 'No violation found' : capitalize(verdict)} in ${count} of ${runs.length} seeds.`
-  return { lines: [...distinct.flatMap(formatRun), '', ...(runs.length > 1 ? [summary] : []), files], status }
+  const seeds = `${runs.filter(run => run.verdict === verdict).length} of ${formatCount(runs.length, 'seed')}`
+  const setup = `${formatCount(nodeCount, 'node')}, with ${faults.length === 0 ? 'no faults' : formatList(faults)}`
+  const summary = `${verdict === 'fine' ? 'No violation found' : capitalize(verdict)} in ${seeds}, on ${setup}.`
+  return { lines: [...distinct.flatMap(formatRun), '', summary, files], notes, status }
+}
+
+/** Points out likely slips in the program's arguments. They are allowed, because a program can take any. */
+function listSlips(program: readonly string[], runs: readonly RunResult[]): string[] {
+  const hasExited = runs.some(({ code }) => code === 'exited')
+  return program.flatMap(word => {
+    if (/^--(faults|nodes|seeds?|json)\b/.test(word))
+      return `${word} went to your program. For Netsplit, put it before the --.`
+    const isMissingScript = /^[\w./-]+\.(py|[cm]?js|ts|rb|sh|jar)$/.test(word) && !existsSync(resolveUserPath(word))
+    return hasExited && isMissingScript ? `There is no file ${resolveUserPath(word)}. Check its name.` : []
+  })
 }
 
 /** Creates `NAME-1`, or the next that is free. No node finds the files of an earlier run, and nothing is deleted. */
@@ -207,12 +220,13 @@ function createProgress(seedCount: number) {
 }
 
 function formatRun(run: RunResult): string[] {
-  const { seed, verdict, sentence, requests, served, messagesPerRequest, lateReplies, report, stderr } = run
+  const { seed, verdict, sentence, requests, served, unanswered, messagesPerRequest, lateReplies, report, stderr } = run
   const details: string[] = []
   if (requests > 0)
     details.push(
-      `Served ${formatInteger(served)} of ${formatCount(requests, 'request')}, with ${formatCount(messagesPerRequest, 'message')} per request.`,
+      `Served ${formatInteger(served)} of ${formatCount(requests, 'request')}, with ${formatCount(messagesPerRequest, 'internal message')} per request.`,
     )
+  if (unanswered > 0) details.push(`${formatCount(unanswered, 'request')} got no reply in time.`)
   if (lateReplies > 0) details.push(`Ignored ${formatCount(lateReplies, 'reply', 'replies')} that came late or twice.`)
   if (stderr.length > 0) details.push("The end of that node's stderr:", ...indented(stderr))
   if (report !== null) details.push(`Open the diagram: ${report}`)

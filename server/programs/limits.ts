@@ -4,7 +4,7 @@ export const NODES_MAX = 25
 export const SEEDS_MAX = 100
 
 export const MEGABYTE = 1_000_000
-export const LINE_BYTES_MAX = MEGABYTE
+export const LINE_BYTES_MAX = 1 * MEGABYTE
 /** The most lines and bytes that all nodes, services and clients of a run may send together. */
 export const LINES_MAX = 200_000
 export const BYTES_MAX = 48 * MEGABYTE

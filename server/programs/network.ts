@@ -38,6 +38,8 @@ export interface Message {
   fate: 'delivered' | 'lost' | 'in-flight'
   /** The fault that dropped it, delayed it or made this copy. */
   fault: AppliedFault | null
+  /** Set on a request that a service has handled. `missed` is the message of `ServiceResult.missedId`. */
+  handled?: { reply: Message; missed: Message | undefined }
 }
 
 export const isDuplicate = ({ fault }: Message): boolean => fault?.type === 'duplicate'
@@ -118,10 +120,12 @@ export class Network {
   }
 
   /** Sends a message of a client or a service. Like Maelstrom's, it has an `id`, which some programs require. */
-  sendBody(from: string, to: string, body: Body): void {
-    const line = formatJson({ id: this.messages.length, src: from, dest: to, body })
+  sendBody(from: string, to: string, body: Body): Message {
+    const id = this.messages.length
+    const line = formatJson({ id, src: from, dest: to, body })
     this.count(line)
     this.transmit({ from, to, type: body.type, line })
+    return this.messages[id]!
   }
 
   private isUnder(type: 'crash' | 'pause', node: string): boolean {
@@ -185,12 +189,17 @@ export class Network {
       )
   }
 
-  private answer(service: Service, { from, to, line }: Message): void {
+  private answer(service: Service, message: Message): void {
+    const { from, to, line } = message
     const request = parseBody(from, line)
     // A node can forward a request, and the reply then goes to the original sender.
     const { src } = parseEnvelope(from, line)
     const receiver = this.clients.has(src) || this.options.ids.includes(src) ? src : from
-    this.sendBody(to, receiver, { ...service(from, request), in_reply_to: request['msg_id'] })
+    const { reply, missedId = -1 } = service(message, request)
+    message.handled = {
+      reply: this.sendBody(to, receiver, { ...reply, in_reply_to: request['msg_id'] }),
+      missed: this.messages[missedId],
+    }
   }
 
   private count(line: string): void {

@@ -1,7 +1,7 @@
 // Runs a student's program as one node. The program leads a process group of its own, so a signal also reaches the
 // processes that it has started, as a shell script or `go run` does.
 
-import { statSync } from 'node:fs'
+import { existsSync, statSync } from 'node:fs'
 import type { Writable } from 'node:stream'
 import { fileURLToPath } from 'node:url'
 import { execa } from 'execa'
@@ -15,8 +15,8 @@ import { IS_WINDOWS, signalGroup } from './process-group.ts'
 
 /** How long the pipes of a dead process are still read. A process that left the group could hold them open for ever. */
 const DRAIN_MS = 1_000
-const TAIL_CHARS = 2_000
-const TAIL_LINES = 12
+const TAIL_CHARS = 5_000
+const TAIL_LINES = 30
 
 const runningGroups = new Set<number>()
 let watchdog: Writable | undefined
@@ -38,11 +38,12 @@ function notifyWatchdog(): void {
 
 /**
  * Makes the paths in a command absolute, because each node runs in a folder of its own. The program is a path if it has
- * a slash. An argument is one if it names a file, or names a folder with a slash or a dot: `run` in `cargo run` is not.
+ * a slash, or names a file with an extension. An argument is one if it names a file, or names a folder with a slash or
+ * a dot: `run` in `cargo run` is not.
  */
 export function resolveCommand(command: readonly string[]): string[] {
   const isPath = (word: string, index: number): boolean => {
-    if (index === 0) return /[/\\]/.test(word)
+    if (index === 0) return /[/\\]/.test(word) || (word.includes('.') && existsSync(resolveUserPath(word)))
     try {
       return statSync(resolveUserPath(word)).isFile() || /[./\\]/.test(word)
     } catch {
@@ -186,6 +187,6 @@ function describeFailedStart(program: string, result: Pick<Result, 'code'>): Run
 
 function describeExit(node: string, { exitCode, signal }: Pick<Result, 'exitCode' | 'signal'>): RunFailure {
   const how = signal === undefined ? `exited with status ${exitCode ?? 0}` : `was ended by ${signal}`
-  const advice = exitCode === 0 ? 'Read stdin in a loop' : 'Fix the error that ended it'
-  return new RunFailure('exited', `${node} ${how}. ${advice}: a node must run until stdin is closed.`, node)
+  const advice = exitCode === 0 ? 'Read stdin in a loop, until it is closed.' : 'Fix the error that ended it.'
+  return new RunFailure('exited', `${node} ${how}. ${advice}`, node)
 }

@@ -1,7 +1,6 @@
 // Turns a violation into one HTML file. The page is client/pages/program-report, which the build packs into a template.
 
 import { readFileSync } from 'node:fs'
-import { formatJson } from '#shared/consistency/json.ts'
 import { faults as faultTypes } from '#shared/faults/index.ts'
 import { REPORT_PLACEHOLDER } from '#shared/review/program-report.ts'
 import type { ProgramReport, ReportSection } from '#shared/review/program-report.ts'
@@ -23,7 +22,7 @@ const LANES_MAX = 5
 const MESSAGES_MAX = 21
 const REQUESTS_MAX = 6
 const LABEL_LENGTH_MAX = 30
-const LINE_LENGTH_MAX = 2_000
+const LINE_LENGTH_MAX = 600
 /** The time that the diagram shows before its first item and after its last. */
 const MARGIN_MS = 5
 /** Of a node's stderr, this many lines are listed for each of its drawn events, if they are this close to it. */
@@ -143,13 +142,12 @@ function listBodies({ requests, messages }: Selection): ReportSection {
     const remark = fault === null ? '' : ` (${fate === 'lost' ? 'lost: ' : ''}${fault.type})`
     return { id, atMs: sentMs, route: `${from} to ${to}${remark}`, text: line }
   })
-  for (const { id, client, node, body, fromMs, toMs, reply } of requests.map(({ request }) => request)) {
-    rows.push({ id, atMs: fromMs, route: `c${client} to ${node}`, text: formatJson(body) })
-    if (reply !== null)
-      rows.push({ id: reply.id, atMs: toMs, route: `${reply.from} to c${client}`, text: formatJson(reply.body) })
+  for (const { id, client, node, line, fromMs, toMs, reply } of requests.map(({ request }) => request)) {
+    rows.push({ id, atMs: fromMs, route: `c${client} to ${node}`, text: line })
+    if (reply !== null) rows.push({ id: reply.id, atMs: toMs, route: `${reply.from} to c${client}`, text: reply.line })
   }
   return {
-    title: 'The messages in the diagram',
+    title: 'The requests, replies and messages in the diagram',
     rows: rows
       .sort((a, b) => a.id - b.id)
       .map(({ atMs, route, text }) => ({
@@ -189,14 +187,15 @@ export function buildReport(violation: Violation, history: RunHistory, logOf: (n
   const logs = nodes.map(node => listNearbyLog(node, logOf(node), diagram))
   const requestCount = `${requests.length} of ${formatCount(history.requests.length, 'request')}`
   const messageCount = ` and ${messages.length} of ${formatCount(history.messages.length, 'message')}`
+  const legend = violation.statesOf ? ' A value counts as received once it is on the stdin of a node.' : ''
   return {
     heading: `Violated: ${violation.invariant}`,
     sentence: violation.sentence,
-    note: `Showing ${requestCount}${history.messages.length > 0 ? messageCount : ''}.`,
+    note: `Showing ${requestCount}${history.messages.length > 0 ? messageCount : ''}.${legend}`,
     view: {
       diagram,
       untilMs: diagram.toMs,
-      focus: [...messages.slice(0, 1), violation.requests[0].request].map(({ id }) => String(id)),
+      focus: [String(violation.requests[0].request.id)],
       covered: [],
     },
     sections: [listBodies(selection), ...logs.filter(({ rows }) => rows.length > 0)],

@@ -21,6 +21,8 @@ export interface RunResult {
   /** The clients' requests, without `init` and `topology`. */
   requests: number
   served: number
+  /** The requests that ended without any reply. */
+  unanswered: number
   /** Counts the messages that nodes and services sent to each other. */
   messagesPerRequest: number
   /** The number of replies that came after a timeout, or a second time. */
@@ -111,6 +113,7 @@ export async function runProgram(settings: RunSettings, signal?: AbortSignal): P
       ...outcome,
       requests: requests.length,
       served: requests.filter(({ status }) => status === 'ok').length,
+      unanswered: requests.filter(({ reply }) => reply === null).length,
       messagesPerRequest: requests.length === 0 ? 0 : Math.round((10 * sentCount) / requests.length) / 10,
       lateReplies: cluster.clients.reduce((sum, client) => sum + client.lateReplyCount, 0),
     }

@@ -68,18 +68,41 @@ function matchDelta(
     const carried = `the delta ${deltaOf(add)} to ${first.to}`
     if (deltaOf(add) * excess > 0 && delivered.length > 1)
       return {
-        sentence: `The network delivered ${carried} ${formatTimes(delivered.length)}.`,
+        sentence: `For example, the network delivered ${carried} ${formatTimes(delivered.length)}.`,
         adds: [add],
         messages: delivered.slice(0, 2),
       }
     if (deltaOf(add) * excess < 0 && delivered.length === 0)
       return {
-        sentence: `Every message that carried ${carried} was lost.`,
+        sentence: `For example, every message that carried ${carried} was lost.`,
         adds: [add],
         messages: [first, carriers.at(-1)!],
       }
   }
   return null
+}
+
+/**
+ * For nodes that use a store: looks for a write that missed an update, unless some node has the right sum. Otherwise
+ * looks for a stale result among the reader's last reads.
+ */
+function matchStore({ messages }: RunHistory, read: ClientRequest, isSumIntact: boolean): Finding | null {
+  const isInternal = (message: Message): boolean => messages.includes(message)
+  const reads = messages.filter(({ type, handled, sentMs }) => type === 'read' && handled && sentMs <= read.toMs)
+  const ownReads = reads.filter(({ from }) => from === responderOf(read))
+  const stale = ownReads.findLast(one => one.handled?.missed && (one.sentMs >= read.fromMs || one === ownReads.at(-1)))
+  const write = isSumIntact ? undefined : messages.find(({ type, handled }) => type === 'write' && handled?.missed)
+  const request = write ?? stale
+  const missed = request?.handled?.missed
+  if (request === undefined || missed === undefined) return null
+  const lastRead = reads.findLast(({ id, from }) => from === request.from && id <= request.id)
+  return {
+    sentence: write
+      ? `A write of ${write.from} to ${write.to} replaced a value from ${missed.from} that ${write.from} had not read.`
+      : `${request.to} answered its read with an old value, which sequential consistency allows.`,
+    adds: [],
+    messages: [request, missed, ...(lastRead?.handled ? [lastRead, lastRead.handled.reply] : [])].filter(isInternal),
+  }
 }
 
 /** Counts the messages to the reader, and selects the last dropped, duplicated and delivered one from each sender. */
@@ -105,26 +128,27 @@ function check(history: RunHistory): Violation | null {
   const indeterminate = adds.filter(({ status }) => status === 'info')
   const expected = totalOf(acknowledged)
   const isPossibleExcess = subsetSums(indeterminate)
-  const read = history.finalReads.find(one => !isPossibleExcess(valueOf(one) - expected))
+  const wrongReads = history.finalReads.filter(one => !isPossibleExcess(valueOf(one) - expected))
+  const [read] = wrongReads
   if (read === undefined) return null
 
   const value = valueOf(read)
-  const difference = `${Math.abs(value - expected)} ${value < expected ? 'less' : 'more'}`
   const proviso =
     indeterminate.length === 0
       ? ''
-      : `, which ${formatCount(indeterminate.length, 'add')} with an unknown outcome cannot explain`
+      : `, a difference that ${formatCount(indeterminate.length, 'add')} with an unknown outcome cannot explain`
   const reader = responderOf(read)
   const incoming = history.messages.filter(({ from, to, endMs }) => to === reader && from !== to && endMs <= read.toMs)
   const finding =
     matchCrashes(history, acknowledged, expected - value) ??
+    matchStore(history, read, wrongReads.length < history.finalReads.length) ??
     matchDelta(incoming, acknowledged, value - expected) ??
     describeTraffic(incoming, reader)
   return {
     ...finding,
     code: 'wrong-sum',
-    invariant: 'every node eventually has the sum of the acknowledged adds',
-    sentence: `The final read at ${reader} returned ${difference} than the sum of the acknowledged adds${proviso}. ${finding.sentence}`,
+    invariant: 'every node must eventually have the sum of the acknowledged adds',
+    sentence: `The final read at ${reader} returned ${value}, but the acknowledged adds sum to ${expected}${proviso}. ${finding.sentence}`,
     requests: [
       { request: read, label: 'read', result: `${value}, not ${expected}` },
       ...finding.adds.map(request => ({ request, label: `add ${deltaOf(request)}` })),

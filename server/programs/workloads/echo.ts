@@ -18,7 +18,7 @@ export const echo: Workload = {
     const result = quoteValue(request.reply?.body['echo'])
     return {
       code: 'wrong-echo',
-      invariant: 'a node returns the value that it was sent',
+      invariant: 'a node must return the value that it was sent',
       sentence: `${responderOf(request)} was sent ${sent}, but returned ${result}.`,
       requests: [{ request, label: `echo ${sent}`, result }],
     }

@@ -4,7 +4,6 @@
 import type { Operation } from '#shared/consistency/history.ts'
 import { observedValue, writtenValue } from '#shared/consistency/linearizable/relaxation-rules.ts'
 import type { Verdict, Witness } from '#shared/consistency/verdict.ts'
-import { uncapitalize } from '#shared/i18n/format.ts'
 import { withFailedOperations } from '../../cli/checker/failed-operations.ts'
 import { linearizable } from '../../cli/checker/linearizable/index.ts'
 import type { ClientRequest } from '../client.ts'
@@ -82,10 +81,7 @@ function explain(history: RunHistory, { operations, sentence }: Witness): Violat
   )
   const sentences = [excerpt(sentence, SENTENCE_LENGTH_MAX)]
   if (missed && trace)
-    sentences.push(
-      `The value ${writtenValue(missed)} was sent to ${requestOf(missed).node}.`,
-      `By the end of the ${wrong.f}, ${uncapitalize(trace.sentence)}`,
-    )
+    sentences.push(`The value ${writtenValue(missed)} was sent to ${requestOf(missed).node}.`, trace.sentence)
   if (duringRead.length === 0) sentences.push(`${reader} sent and received no other message during the ${wrong.f}.`)
   return {
     ...trace,

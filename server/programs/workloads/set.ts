@@ -39,7 +39,7 @@ function defineSet(addType: string, valueField: string, listField: string): Work
             : 'which no client had sent'
         return {
           code: 'unexpected-value',
-          invariant: `a read returns only ${valueField}s that were added`,
+          invariant: `a read must return only ${valueField}s that were added`,
           sentence: `${responderOf(read)} returned ${typeof value === 'string' ? 'the string ' : ''}${result}, ${objection}.`,
           requests: [{ request: read, label: 'read', result }, ...(add === undefined ? [] : [labelled(add)])],
         }
@@ -59,7 +59,7 @@ function defineSet(addType: string, valueField: string, listField: string): Work
       return {
         ...trace,
         code: 'missing-value',
-        invariant: `every node eventually has every acknowledged ${valueField}`,
+        invariant: `every node must eventually have every acknowledged ${valueField}`,
         sentence: `${responderOf(add)} acknowledged ${value}, but the final read at ${responderOf(read)} did not return it. ${trace.sentence}`,
         requests: [{ request: read, label: 'read', result: `${value} missing` }, labelled(add)],
       }

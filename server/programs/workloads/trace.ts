@@ -1,7 +1,7 @@
 // Follows one value through the messages of a program whose protocol is unknown. A message *carries* the value if its
 // text contains that number. A program can also encode a value, so a sentence speaks only of what is visible.
 
-import { formatList } from '#shared/i18n/format.ts'
+import { formatList, formatSecondsWithUnit, uncapitalize } from '#shared/i18n/format.ts'
 import type { Lane } from '#shared/sim/model/view/sequence.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import type { ClientRequest } from '../client.ts'
@@ -46,9 +46,11 @@ export function traceValue(history: RunHistory, value: number, write: ClientRequ
     const numbers = numbersIn(message)
     return numbers.filter(one => one === value).length > numbers.filter(one => successors.includes(one)).length
   }
-  const carriers = history.messages
-    .filter(({ from, to, sentMs }) => from !== to && sentMs >= write.fromMs && sentMs <= read.toMs)
+  const allCarriers = history.messages
+    .filter(({ from, to, sentMs }) => from !== to && sentMs >= write.fromMs)
     .filter(carries)
+  const carriers = allCarriers.filter(({ sentMs }) => sentMs <= read.toMs)
+  const late = allCarriers.find(({ to, fate, endMs }) => to === reader && fate === 'delivered' && endMs >= read.toMs)
   const crashes = crashesBetween(history, write.fromMs, read.toMs)
   const crashAfter = ({ node, atMs }: Receipt) => crashes.find(crash => crash.node === node && crash.fromMs >= atMs)
 
@@ -87,7 +89,7 @@ export function traceValue(history: RunHistory, value: number, write: ClientRequ
     const crashed = receipts.find(crashAfter)
     if (crashed !== undefined) return [`${unseen}. ${crashed.node} received it, then crashed.`, crashed.message]
     if (history.messages.length === 0) return ['No node sent a message to another.', null]
-    return [`${unseen}, although one may have held it in an encoded form.`, null]
+    return [late ? `${unseen}.` : `${unseen}, although one may have held it in an encoded form.`, null]
   }
 
   const statesAfter = (receipt: Receipt): Lane['states'] => {
@@ -95,9 +97,13 @@ export function traceValue(history: RunHistory, value: number, write: ClientRequ
     const received = { fromMs: receipt.atMs, label: `received ${value}`, tone: 'active' } as const
     return crash === undefined ? [received] : [received, { fromMs: crash.fromMs, label: '', tone: 'idle' }]
   }
-  const [sentence, decisive] = explain()
+  const [observation, decisive] = explain()
+  // Later messages could contradict a statement about the whole run.
+  const isPartial = carriers.length < allCarriers.length
+  const sentence = isPartial ? `Before the wrong reply, ${uncapitalize(observation)}` : observation
+  const delay = late && atReader === undefined ? formatSecondsWithUnit(late.endMs - read.toMs, 'exact') : null
   return {
-    sentence,
+    sentence: delay === null ? sentence : `${sentence} It reached ${reader} ${delay} too late.`,
     isDirect: atReader !== undefined || toReader.length > 0,
     messages: [
       ...pathTo(decisive),

@@ -12,7 +12,7 @@ function explainDuplicate(history: RunHistory, first: ClientRequest, second: Cli
     earlier === later ? `${later} returned the id ${id} twice.` : `${earlier} and ${later} both returned the id ${id}.`
   return {
     code: 'duplicate-id',
-    invariant: 'no id is returned twice',
+    invariant: 'ids must be unique',
     sentence: crash === undefined ? duplicate : `${duplicate} In between, ${later} crashed and restarted.`,
     requests: [
       { request: second, label: 'generate', result: id },

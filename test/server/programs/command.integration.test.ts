@@ -54,6 +54,12 @@ describe('netsplit run', () => {
     expect([exitCode, (JSON.parse(stdout) as RunOutput).runs.length]).toEqual([status, count])
   })
 
+  test('points out a mistyped file, and an option that went to the program', async () => {
+    const { stdout, stderr } = await start('echo', '--', 'sh', 'nod.sh', '--faults', 'crash')
+    expect(stderr).toMatch(/There is no file .*nod\.sh.*\n.*--faults went to your program/)
+    expect(stdout).toContain('on 3 nodes, with no faults.')
+  })
+
   test('gives the nodes of each run empty folders', async () => {
     for (const number of [1, 2]) {
       await start('echo', '--nodes', '1', '--out', 'results', '--', 'sh', '-c', 'echo once >> file')
@@ -64,6 +70,7 @@ describe('netsplit run', () => {
   test.each([
     ['kafka -- x', 'Expected a workload: echo, unique-ids'],
     ['echo', 'Expected your program after --'],
+    ['echo python3 -u node.py', 'Put -- before your own command'],
     ['echo --nodes 26 -- x', 'from 1 to 25'],
     ['echo --faults crash,fire -- x', 'must be one of partition'],
     ['echo --nodes 1 --faults loss -- x', 'needs --nodes 2 or more'],

@@ -16,10 +16,11 @@ export const served = (atMs: number, node: string, body: Body, reply: JsonObject
   client: Number(node.slice(1)) + 1,
   node,
   body,
+  line: JSON.stringify({ body }),
   fromMs: atMs,
   toMs: atMs + 2,
   status: 'ok',
-  reply: { id: atMs + 2, from: node, body: { type: `${body.type}_ok`, ...reply } },
+  reply: { id: atMs + 2, from: node, line: '', body: { type: `${body.type}_ok`, ...reply } },
   isLostToLag: false,
 })
 

@@ -11,7 +11,7 @@ import type { ProgramFault } from '#server/programs/schedule.ts'
 import { workloads } from '#server/programs/workloads/index.ts'
 import type { WorkloadId } from '#server/programs/workloads/index.ts'
 import type { Json } from '#shared/util/json.ts'
-import { historyOf } from './histories.ts'
+import { FINAL_MS, historyOf, served } from './histories.ts'
 
 const ids = ['n0', 'n1', 'n2']
 let clock: RunClock
@@ -247,6 +247,25 @@ describe('a service', () => {
     expect(values[0]).toBeLessThan(30)
     expect(values).toEqual(values.toSorted((a, b) => a - b))
     expect(values.at(-1)).toBe(30)
+  })
+
+  function explainWrongSum(): string | undefined {
+    const read = served(clock.nowMs + FINAL_MS, 'n1', { type: 'read' }, { value: 1 })
+    return workloads['g-counter'].check(historyOf([read], network.messages))?.sentence
+  }
+
+  test('lets a wrong sum be explained by a stale read', () => {
+    for (let value = 1; value <= 30; value++) call('n0', 'seq-kv', { type: 'write', value })
+    call('n1', 'seq-kv', { type: 'read' })
+    expect(explainWrongSum()).toContain('seq-kv answered its read with an old value')
+  })
+
+  test.each([
+    ['n1 read, n0 write, n1 write', 'A write of n1 to lin-kv replaced a value from n0 that n1 had not read.'],
+    ['n0 write, n1 read, n1 write, n1 write', 'the network dropped none'],
+  ])('lets a wrong sum be explained by a lost update, if there is one: %s', (steps, sentence) => {
+    for (const [node = '', type = ''] of steps.split(', ').map(step => step.split(' '))) call(node, 'lin-kv', { type })
+    expect(explainWrongSum()).toContain(sentence)
   })
 
   test('lin-tso counts upwards across nodes', () =>

@@ -86,7 +86,16 @@ describe('broadcast', () => {
       [gossip(110, 'n0', 'n2', [17_000_001, 70_000_012, 0.7000001])],
       [],
     ],
-    ['A message that carried it to n2 was still in flight.', [gossip(FINAL_MS - 1, 'n0', 'n2', VALUE)], []],
+    [
+      'A message that carried it to n2 was still in flight. It reached n2 0.002 s too late.',
+      [gossip(FINAL_MS - 1, 'n0', 'n2', VALUE)],
+      [],
+    ],
+    [
+      'Before the wrong reply, no message visibly carried it to n2. It reached n2 4.003 s too late.',
+      [gossip(FINAL_MS + 4_000, 'n0', 'n2', VALUE)],
+      [],
+    ],
   ])('explains an omission: %s', (text, messages, faults) =>
     expect(check(historyOf(omission, messages, faults))?.sentence).toBe(
       `n0 acknowledged 7000001, but the final read at n2 did not return it. ${text}`,
@@ -147,13 +156,13 @@ describe('a counter', () => {
     ['The difference equals 1 add that n0 acknowledged before crashing.', 20_500, [], [aFault('crash', 'n0', 500)]],
     ['No node or service sent n2 a message.', 0, [], [aFault('crash', 'n0', 500)]],
     [
-      'Every message that carried the delta 11000 to n2 was lost.',
+      'every message that carried the delta 11000 to n2 was lost.',
       20_500,
       [gossip(110, 'n0', 'n2', 11_000, partition)],
       [],
     ],
     [
-      'The network delivered the delta 11000 to n2 twice.',
+      'the network delivered the delta 11000 to n2 twice.',
       42_500,
       [110, 120].map(atMs => gossip(atMs, 'n0', 'n2', 11_000)),
       [],
@@ -191,7 +200,7 @@ describe('lin-kv', () => {
       [served(0, 'n0', write), failed(50, 'n1', cas), keyMissing],
       [gossip(51, 'n1', 'n2', cas)],
     )
-    expect(check(history)?.sentence).toContain('no message visibly carried it to n2')
+    expect(check(history)?.sentence).toContain('No message visibly carried it to n2')
   })
 
   test.each([20, 22])('checks a cas that was refused with error %i', code =>
