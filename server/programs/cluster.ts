@@ -182,7 +182,7 @@ export class ProgramCluster {
     const nextRequest = workload.createLoad(draw)
     const timeoutMs = workload.timeoutMs ?? timing.requestTimeoutMs
     // Even in a large cluster, each client sends a request between two faults.
-    const pauseMsMax = Math.ceil(Math.min((2_000 * clients.length) / workload.requestsPerSecond, timing.gapMs / 2))
+    const pauseMsMax = Math.ceil(Math.min((2_000 * clients.length) / workload.requestsPerSecond, timing.gapMs))
     await Promise.all(
       clients.map(async client => {
         while (!this.isLoadOver) {

@@ -144,6 +144,11 @@ function check(history: RunHistory): Violation | null {
     matchStore(history, read, wrongReads.length < history.finalReads.length) ??
     matchDelta(incoming, acknowledged, value - expected) ??
     describeTraffic(incoming, reader)
+  const crash = crashesBetween(history, 0, read.fromMs).findLast(({ node }) => node === reader)
+  if (crash !== undefined && finding.faults === undefined) {
+    finding.sentence += ` ${reader} had also crashed and restarted.`
+    finding.faults = [crash]
+  }
   return {
     ...finding,
     code: 'wrong-sum',

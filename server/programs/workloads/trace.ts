@@ -103,7 +103,7 @@ export function traceValue(history: RunHistory, value: number, write: ClientRequ
   const sentence = isPartial ? `Before the wrong reply, ${uncapitalize(observation)}` : observation
   const delay = late && atReader === undefined ? formatSecondsWithUnit(late.endMs - read.toMs, 'exact') : null
   return {
-    sentence: delay === null ? sentence : `${sentence} It reached ${reader} ${delay} too late.`,
+    sentence: delay === null ? sentence : `${sentence} It arrived ${delay} too late.`,
     isDirect: atReader !== undefined || toReader.length > 0,
     messages: [
       ...pathTo(decisive),

@@ -87,12 +87,12 @@ describe('broadcast', () => {
       [],
     ],
     [
-      'A message that carried it to n2 was still in flight. It reached n2 0.002 s too late.',
+      'A message that carried it to n2 was still in flight. It arrived 0.002 s too late.',
       [gossip(FINAL_MS - 1, 'n0', 'n2', VALUE)],
       [],
     ],
     [
-      'Before the wrong reply, no message visibly carried it to n2. It reached n2 4.003 s too late.',
+      'Before the wrong reply, no message visibly carried it to n2. It arrived 4.003 s too late.',
       [gossip(FINAL_MS + 4_000, 'n0', 'n2', VALUE)],
       [],
     ],
@@ -154,6 +154,7 @@ describe('a counter', () => {
 
   test.each([
     ['The difference equals 1 add that n0 acknowledged before crashing.', 20_500, [], [aFault('crash', 'n0', 500)]],
+    ['n2 had also crashed and restarted.', 0, [], [aFault('crash', 'n2', 500)]],
     ['No node or service sent n2 a message.', 0, [], [aFault('crash', 'n0', 500)]],
     [
       'every message that carried the delta 11000 to n2 was lost.',
