@@ -64,7 +64,7 @@ describe('the cards page', () => {
     await student.getByRole('button', { name: 'Rules' }).click()
     const [tab] = await Promise.all([
       student.waitForEvent('popup'),
-      student.locator('.drawer').getByRole('link', { name: 'Quorums' }).click(),
+      student.locator('.drawer').getByRole('link', { name: 'Quorums' }).first().click(),
     ])
     await tab.getByText('Five replicas. A write waits for 4.').waitFor()
     await tab.close()

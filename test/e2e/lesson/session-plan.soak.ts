@@ -23,7 +23,7 @@ describe.skipIf(isMissing('chromium'))('a session plan', () => {
     await page.getByRole('button', { name: 'Remove: Step 1' }).click()
     await page.getByRole('button', { name: 'Undo' }).click()
     await page.getByRole('textbox', { name: 'Say' }).fill('Good morning.')
-    await page.getByRole('radio', { name: 'Quorums' }).check()
+    await page.getByRole('radio', { name: 'Quorums', exact: true }).check()
     await page.getByRole('button', { name: 'Move up: Quorums' }).click()
     await page.getByRole('button', { name: 'Save', exact: true }).click()
     await page.getByText('Saved under').waitFor()
