@@ -28,10 +28,12 @@ async function recover(): Promise<void> {
   await pendingNavigation
   // A stalled request blocks rendering, and other requests for the same file.
   stop()
+  const urls = new Set([...listPageFiles(document), ...[...document.scripts].map(fileOf).filter(isAsset)])
+  // WebKit may still run the page's module, even without its text. A script in another document does not run.
+  for (const script of document.querySelectorAll('script[type="module"]')) new Document().adoptNode(script)
   document.body ??= document.createElement('body')
   document.body.textContent = ''
   if (failedStarts >= RELOADS_MAX || !updateHistoryState({ failedStarts: failedStarts + 1 })) return showLoadFailure()
-  const urls = new Set([...listPageFiles(document), ...[...document.scripts].map(fileOf).filter(isAsset)])
   // The reload also replaces the names of files that an update has removed.
   await Promise.allSettled([...urls].map(url => downloadAsset(url).finally(showWaiting(url))))
   showWaiting()

@@ -13,6 +13,8 @@ import { marionetteDriver } from './browser-driver.ts'
 import { newIsolatedPage } from './isolated-page.ts'
 import { leaveDuringLoad, visitThroughProxy } from './spoiled-visit.ts'
 import { buildWatchedDist } from './watched-dist.ts'
+import { openWebKit } from './webkit.ts'
+import { createExpectText } from './whole-round.ts'
 
 type Fault = readonly [file: RegExp, fault: ResponseFault, nth?: number]
 
@@ -64,6 +66,20 @@ describe.skipIf(isMissing('chromium'))('spoiled downloads', () => {
     // The second request for the mission is the browser's own, after the loader has downloaded it.
     const spoil = spoilOnce([/\/index-.{8}\.js/, 'stalled'], [/\/common-.{8}\.js/, 'cut'], [/\/paxos-/, 'stalled', 2])
     await visitThroughProxy(app, { clock, engine: 'webkit', language: 'en', spoil })
+  })
+
+  test.skipIf(isMissing('webkit'))("WebKit shows no error if a page's text fails and its CSS is late", async () => {
+    const proxy = await BlockingProxy.start(app.served.url, 'open')
+    onTestFinished(() => proxy.stop())
+    proxy.spoil = spoilOnce([/\/text\.en\.first-/, '503'])
+    proxy.delayMs = path => (path.endsWith('.css') ? 1_000 : 0)
+    const browser = await openWebKit()
+    try {
+      await browser.goto(proxy.url)
+      await createExpectText(browser)('[type="submit"]')
+    } finally {
+      await browser.close()
+    }
   })
 
   test.skipIf(isMissing('firefox'))('Firefox leaves a page while it loads a lazy file', async () => {
