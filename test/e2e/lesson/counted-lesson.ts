@@ -27,7 +27,7 @@ declare global {
  */
 function holdLongTimers(): void {
   const SHORT_MS_MAX = 3_000
-  const { setTimeout, setInterval, clearTimeout } = window
+  const { setTimeout, setInterval, clearInterval } = window
   const timers = new Map<number, { run: () => void; dueAtMs: number; periodMs: number }>()
   let nowMs = 0
   const hold = (start: Window['setTimeout'], isRepeated: boolean) =>
@@ -37,7 +37,8 @@ function holdLongTimers(): void {
       timers.set(id, { run, dueAtMs: nowMs + ms, periodMs: isRepeated ? ms : Infinity })
       return id
     }
-  const clear = (id: number): void => void (timers.delete(id), clearTimeout(id))
+  // `clearInterval` clears timeouts too, but `clearTimeout` misses the intervals of `throttleRendering`.
+  const clear = (id: number): void => void (timers.delete(id), clearInterval(id))
   Object.assign(window, { setTimeout: hold(setTimeout, false), setInterval: hold(setInterval, true) })
   Object.assign(window, { clearTimeout: clear, clearInterval: clear })
   window.passTime = async ms => {
