@@ -5,10 +5,9 @@ import { withoutRemovedVoters } from '#shared/classroom/questions/questions.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
-import type { ServerReason } from '#shared/wire/errors.ts'
+import type { ServerReason, ServerError } from '#shared/wire/errors.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
-import type { ServerError } from '#shared/wire/errors.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
 import { PUBLIC_LINK_NETWORK } from '../infra/networks.ts'
@@ -36,8 +35,7 @@ import { Questions } from './questions.ts'
 import { RecordStore } from './record-store.ts'
 import { handleMessage } from './receive.ts'
 import { studentAuthor, instructorAuthor } from './reply.ts'
-import { DiskQuota } from './resources/disk-quota.ts'
-import type { DiskLimits } from './resources/disk-quota.ts'
+import { DiskQuota, CLASS_BYTES_MAX } from './resources/disk-quota.ts'
 import type { MemoryBudget } from './resources/memory-budget.ts'
 import { RoundLoader } from './resources/round-loader.ts'
 import { RoundLifecycle } from './round-lifecycle.ts'
@@ -61,7 +59,8 @@ export interface ClassSessionOptions {
   record: ClassRecord
   /** The memory budget and the disk limits are shared by all classes on the server. */
   memory: MemoryBudget
-  disk: DiskLimits
+  /** Replaces the default limit on the size of the class's log and recordings. */
+  diskBytesMax?: number | undefined
   clock: Clock
   /** Time after which a bot replaces a disconnected student, in wall-clock ms. */
   gracePeriodMs: number
@@ -131,15 +130,13 @@ export class ClassSession implements CommandContext {
     this.connections = new Connections(config.clock)
     this.autoResume = new AutoResume(this, config.clock)
     this.recordStore = new RecordStore(
-      config.store,
-      config.classId,
-      config.ownerEpoch,
+      this,
       config.record,
       why => this.stopServing(why),
       config.wallMs,
       record => this.questions.withResult(withoutRemovedVoters(this.record, record)),
     )
-    this.quota = new DiskQuota(config.disk, {
+    this.quota = new DiskQuota(config.diskBytesMax ?? CLASS_BYTES_MAX, {
       low: reason => this.connections.notifyInstructors({ reason, kind: 'warning' }),
       exceeded: reason => this.#rounds.endEarly(reason),
     })
@@ -295,7 +292,7 @@ export class ClassSession implements CommandContext {
       throw new JoinRefused(JOIN_ERROR_CODES.full, { code: 'too-many-joins' })
     this.#requireAdmission(options)
     const before = this.connections.instructors.get(who.device)
-    if (before !== undefined) this.round?.unsubscribeInstructor(before)
+    if (before !== undefined) this.round?.instructorFeed.unsubscribe(before)
     this.connections.register(who, page)
     page.send('instructorWelcome', {
       nextSeq: this.commandDeduplicator.nextSeq(instructorAuthor(who.device)),
@@ -391,7 +388,7 @@ export class ClassSession implements CommandContext {
   leave(who: Identity, page: Page): void {
     if (!this.connections.unregister(who, page)) return
     if (who.role === 'instructor') {
-      this.round?.unsubscribeInstructor(page)
+      this.round?.instructorFeed.unsubscribe(page)
       return this.#sendInstructorCount()
     }
     this.newcomers.recordDisconnect(who.id)

@@ -111,31 +111,19 @@ export function writeLobby(lobby: Lobby, context: Dependencies, forceTime = fals
     student: id,
     name: nameInGame(name),
   }))
-  assignList(lobby.waiting, waiting, () => new LobbyStudent())
+  syncList(lobby.waiting, waiting, LobbyStudent, assign)
   const chosen = Object.entries(record.setup.chosen ?? {}).map(([name, value]) => ({ name, value }))
-  assignList(lobby.chosen, chosen, () => new LobbyParameter())
+  syncList(lobby.chosen, chosen, LobbyParameter, assign)
   lobby.shown = childFor(record.shown, lobby.shown, toLobbySlide)
   const clusters = lobbyClusters(context)
   const names = new Map(record.students.map(({ id, name }) => [id, name]))
   const tables = tablesOf(record)
   const seated = clusters.flatMap(({ seats }) => seats.filter(student => student !== null))
   const studentsByTable = groupBy(seated, student => tables.get(student))
-  while (lobby.clusters.length > clusters.length) lobby.clusters.pop()
-  for (const [index, { name, seats }] of clusters.entries()) {
-    let cluster = lobby.clusters[index]
-    if (cluster === undefined) {
-      cluster = new LobbyCluster()
-      lobby.clusters.push(cluster)
-    }
+  syncList(lobby.clusters, clusters, LobbyCluster, (cluster, { name, seats }, index) => {
     assign(cluster, { name })
     const roles = upcomingRoles(record, seats)
-    while (cluster.seats.length > seats.length) cluster.seats.pop()
-    for (const [seatIndex, student] of seats.entries()) {
-      let seat = cluster.seats[seatIndex]
-      if (seat === undefined) {
-        seat = new LobbySeat()
-        cluster.seats.push(seat)
-      }
+    syncList(cluster.seats, seats, LobbySeat, (seat, student, seatIndex) => {
       const isHere = student !== null && connectedIds.has(student)
       const table = tables.get(student ?? '') ?? 0
       assign(seat, {
@@ -149,8 +137,8 @@ export function writeLobby(lobby: Lobby, context: Dependencies, forceTime = fals
         playedBy:
           record.phase === 'round' && round !== null ? round.playedBy(index, seatIndex) : isHere ? 'student' : 'bot',
       })
-    }
-  }
+    })
+  })
 }
 
 /** The immutable value from which `childFor` made each child schema. */
@@ -174,7 +162,7 @@ function toLobbySlide({ slide, sinceMs }: ActiveSlide): LobbySlide {
   if (slide.kind === 'mistakes') {
     for (const { code, missionId, rounds } of slide.trends) {
       const trend = new LobbyTrend({ code, missionId })
-      assignList(trend.rounds, rounds, () => new LobbyTrendRound())
+      syncList(trend.rounds, rounds, LobbyTrendRound, assign)
       result.trends.push(trend)
     }
   } else if (slide.kind === 'puzzle') {
@@ -205,17 +193,18 @@ export function lobbyClusters({
   return formClusters(studentsToSeat(record, connectedIds), record.setup.clusterSize, [], tablesOf(record)) ?? []
 }
 
-/** Makes a list of child schemas equal to `items`. It reuses the children, so that only changed fields are sent. */
-function assignList<T extends object>(
+/** Makes a list of child schemas match `items`. It reuses the children, so that only changed fields are sent. */
+function syncList<T, Item>(
   list: Pick<T[], 'length' | 'push' | 'pop' | 'at'>,
-  items: readonly Partial<NoInfer<T>>[],
-  create: () => T,
+  items: readonly Item[],
+  Child: new () => T,
+  update: NoInfer<(child: T, item: Item, index: number) => void>,
 ): void {
   while (list.length > items.length) list.pop()
   for (const [index, item] of items.entries()) {
-    const child = list.at(index) ?? create()
-    assign(child, item)
+    const child = list.at(index) ?? new Child()
     if (index === list.length) list.push(child)
+    update(child, item, index)
   }
 }
 

@@ -9,15 +9,15 @@ import {
   voteAgain,
 } from '#shared/classroom/questions/questions.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
-import type { ClassChange, ClassRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
+import type { ClassChange, ClassRecord, CommandOrigin, RecordUpdate } from '#shared/classroom/class-record.ts'
 import { disclosureOf } from '#shared/classroom/questions/question.ts'
 import type { Answer, Answers, Disclosure, Question, CorrectAnswer } from '#shared/classroom/questions/question.ts'
 import type { QuestionView, Votes } from '#shared/wire/question.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { questionWithoutNotes, withoutNotes } from '#shared/lesson/markup/notes.ts'
+import { inputsOf } from '#shared/recording/format.ts'
 import { applyChange, applyChangeSilently } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
-import type { ChangeResult } from './record-store.ts'
 import { NotStoredError } from '../round/class-log.ts'
 import type { Page } from '../round/page.ts'
 import type { IdempotencyKey, ClusterLog } from '../round/round-log.ts'
@@ -28,7 +28,7 @@ const TALLY_WALL_MS = 500
 /** The answer of a student who is not playing, queued for writing to the class record. */
 interface QueuedAnswer {
   response: { question: number } & Answer
-  readonly result: Promise<ChangeResult>
+  readonly result: Promise<ClassChange>
 }
 type Viewer = { role: 'instructor' } | { role: 'projector' } | { role: 'student'; id: string }
 
@@ -70,23 +70,18 @@ export class Questions {
   }
 
   /** Applies a change that opens a question, and sends the question to all pages. */
-  async open(commandId: CommandOrigin, update: (record: ClassRecord) => ClassChange): Promise<ServerError | null> {
+  async open(commandId: CommandOrigin, update: RecordUpdate): Promise<ServerError | null> {
     return this.#broadcastUnlessRefused(await applyChange(this.#context, commandId, update))
   }
 
   /** Closes the vote. `nextDisclosure` sets how much of the result the class sees. */
   async close(commandId: CommandOrigin, nextDisclosure?: Disclosure): Promise<ServerError | null> {
-    return this.#broadcastUnlessRefused(
-      await applyChangeSilently(this.#context, commandId, record => closeQuestion(record, nextDisclosure)),
-    )
+    return this.#change(commandId, record => closeQuestion(record, nextDisclosure))
   }
 
   /** Reopens the question for a second vote. */
   async voteAgain(commandId: CommandOrigin): Promise<ServerError | null> {
-    const refusal = await applyChangeSilently(this.#context, commandId, record =>
-      voteAgain(record, this.#answersTo(record.question)),
-    )
-    return this.#broadcastUnlessRefused(refusal)
+    return this.#change(commandId, record => voteAgain(record, this.#answersTo(record.question)))
   }
 
   /** Sets the right answer. Students receive an update only if the answer is already disclosed to them. */
@@ -99,7 +94,11 @@ export class Questions {
   }
 
   async dismiss(commandId: CommandOrigin): Promise<ServerError | null> {
-    return this.#broadcastUnlessRefused(await applyChangeSilently(this.#context, commandId, dismissQuestion))
+    return this.#change(commandId, dismissQuestion)
+  }
+
+  async #change(commandId: CommandOrigin, update: RecordUpdate): Promise<ServerError | null> {
+    return this.#broadcastUnlessRefused(await applyChangeSilently(this.#context, commandId, update))
   }
 
   /** Dismisses the current question, if any. Called before the round resumes. Rejects with `NotStoredError`. */
@@ -221,9 +220,9 @@ export class Questions {
     if (question === undefined) return
     const { options } = questionWithoutNotes(question)
     for (const [cluster, { entries }] of logged.entries()) {
-      for (const entry of entries) {
-        if (entry.t !== 'input' || entry.input.kind !== 'prediction' || entry.input.n !== question.n) continue
-        const { seat, answer, confidence } = entry.input
+      for (const input of inputsOf({ entries })) {
+        if (input.kind !== 'prediction' || input.n !== question.n) continue
+        const { seat, answer, confidence } = input
         this.#addFromSeat(question.n, `${cluster}.${seat}`, {
           option: options.indexOf(withoutNotes(answer)),
           confidence,

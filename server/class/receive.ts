@@ -94,7 +94,7 @@ export async function handleMessage(
       return replyWith(page, seq, () => changeTable(session, who.id, table))
     }
     case 'watch':
-      return session.round?.watch(page, message.body.cluster)
+      return session.round?.instructorFeed.watch(page, message.body.cluster)
     case 'look': {
       const { cluster, seat } = message.body
       const snapshot = who.role === 'instructor' ? (session.round?.seatPages.snapshotOf(cluster, seat) ?? null) : null

@@ -1,23 +1,19 @@
 import { missions } from '#platform'
-import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
+import type { ClassChange, ClassRecord, RecordUpdate, Student } from '#shared/classroom/class-record.ts'
 import { syncSession } from '#shared/lesson/sessions/transitions.ts'
-import type { ServerError } from '#shared/wire/errors.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import { SerialQueue } from '../infra/serial-queue.ts'
 import type { OwnedClass } from '../round/recordings.ts'
 import { StoreError } from '../store/types.ts'
-import type { ClassRow, ClassStore } from '../store/types.ts'
+import type { ClassRow } from '../store/types.ts'
 
-export type ChangeResult = { ok: true; record: ClassRecord } | { ok: false; reason: ServerError }
-
-type Update = (record: ClassRecord) => ClassChange
-type AfterPersist = (record: ClassRecord) => Promise<void> | void
+export type AfterPersist = (record: ClassRecord) => Promise<void> | void
 
 interface QueuedChange {
-  readonly update: Update
+  readonly update: RecordUpdate
   readonly afterPersist: AfterPersist | undefined
-  resolve(result: ChangeResult): void
+  resolve(result: ClassChange): void
   reject(error: unknown): void
 }
 
@@ -45,7 +41,7 @@ export async function writeRecord(
   before: ClassRecord,
   record: ClassRecord,
   nowMs: number,
-): Promise<ChangeResult> {
+): Promise<ClassChange> {
   const remainingIds = new Set(record.exercises?.map(exercise => exercise.id))
   const withdrawnItems = (before.exercises ?? [])
     .filter(exercise => !remainingIds.has(exercise.id))
@@ -65,14 +61,19 @@ export async function writeRecord(
   }
 }
 
+/** Deletes the work of everybody except `students`. It works in batches, because running rounds share the disk. */
+export async function deleteWorkOfOthers({ store, id, ownerEpoch }: OwnedClass, students: readonly Student[]) {
+  const retainedIds = students.map(student => student.id)
+  let hasMore = true
+  while (hasMore) hasMore = await store.trimWork(id, ownerEpoch, retainedIds)
+}
+
 /**
  * Holds the persisted record of a class and serialises changes to it. Each change is computed from the previous record
  * and persisted before it becomes visible, so pages never see state that a restart would lose.
  */
 export class RecordStore {
-  readonly #store: ClassStore
-  readonly #classId: string
-  readonly #ownerEpoch: number
+  readonly #class: OwnedClass
   readonly #onOwnershipLost: (why: string) => void
   readonly wallMs: () => number
   readonly #reconcile: (record: ClassRecord) => ClassRecord
@@ -83,17 +84,13 @@ export class RecordStore {
 
   /** `reconcile` is applied to every changed record, so that what follows from a change is part of the same write. */
   constructor(
-    store: ClassStore,
-    classId: string,
-    ownerEpoch: number,
+    owned: OwnedClass,
     record: ClassRecord,
     onOwnershipLost: (why: string) => void,
     wallMs: () => number = Date.now,
     reconcile = (changed: ClassRecord): ClassRecord => changed,
   ) {
-    this.#store = store
-    this.#classId = classId
-    this.#ownerEpoch = ownerEpoch
+    this.#class = owned
     this.#record = record
     this.#onOwnershipLost = onOwnershipLost
     this.wallMs = wallMs
@@ -108,7 +105,7 @@ export class RecordStore {
    * Queues a change. If the record changes, `afterPersist` runs before the next change. An error in `afterPersist`
    * rejects the returned promise.
    */
-  change(update: Update, afterPersist?: AfterPersist): Promise<ChangeResult> {
+  change(update: RecordUpdate, afterPersist?: AfterPersist): Promise<ClassChange> {
     return new Promise((resolve, reject) => this.#enqueueChanges([{ update, afterPersist, resolve, reject }]))
   }
 
@@ -116,7 +113,7 @@ export class RecordStore {
    * Like `change`, but consecutive changes of one kind share a write, and fail together. Each `update` gets the record
    * from the one before it, whose `afterPersist` has not run yet. The result has the record that was written.
    */
-  changeInBatch(kind: BatchKind, update: Update, afterPersist?: AfterPersist): Promise<ChangeResult> {
+  changeInBatch(kind: BatchKind, update: RecordUpdate, afterPersist?: AfterPersist): Promise<ClassChange> {
     return new Promise((resolve, reject) => {
       if (this.#openBatch?.kind !== kind) {
         const changes: QueuedChange[] = []
@@ -135,11 +132,7 @@ export class RecordStore {
   /** Deletes the work of all students who are no longer on the roster, including any that a failed call left behind. */
   deleteOrphanedWork(): Promise<void> {
     // Queued with the changes, so that no student can join and save work between reading the roster and deleting.
-    return this.#enqueue(async () => {
-      const rosterIds = this.#record.students.map(({ id }) => id)
-      let hasMore = true
-      while (hasMore) hasMore = await this.#store.trimWork(this.#classId, this.#ownerEpoch, rosterIds)
-    })
+    return this.#enqueue(() => deleteWorkOfOthers(this.#class, this.#record.students))
   }
 
   /**
@@ -183,7 +176,7 @@ export class RecordStore {
       if (outcome.ok) record = outcome.record
       if (performance.now() >= endMs) break
     }
-    const result: ChangeResult = record === this.#record ? { ok: true, record } : await this.#persist(record)
+    const result: ClassChange = record === this.#record ? { ok: true, record } : await this.#persist(record)
     if (result.ok) this.#record = result.record
     for (const { change, outcome, hasEffect } of computed) {
       if (result.ok && hasEffect) await change.afterPersist?.(result.record)
@@ -192,13 +185,12 @@ export class RecordStore {
     return computed.length
   }
 
-  async #persist(changed: ClassRecord): Promise<ChangeResult> {
+  async #persist(changed: ClassRecord): Promise<ClassChange> {
     // A change that starts or ends a round advances the session plan in the same write.
     const nowMs = this.wallMs()
     const record = syncSession(missions, this.#reconcile(changed), nowMs)
     try {
-      const owned = { store: this.#store, id: this.#classId, ownerEpoch: this.#ownerEpoch }
-      return await writeRecord(owned, this.#record, record, nowMs)
+      return await writeRecord(this.#class, this.#record, record, nowMs)
     } catch (error) {
       if (!(error instanceof StoreError)) throw error
       if (error.isRefusal) return { ok: false, reason: { code: 'storage-refused' } }

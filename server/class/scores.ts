@@ -1,12 +1,12 @@
 import { missions } from '#platform'
+import { setOptions } from '#shared/classroom/class-phases.ts'
 import type { MistakeCount } from '#shared/classroom/mistake-counts.ts'
 import { isPracticeRound } from '#shared/classroom/practice.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { CommandOrigin } from '#shared/classroom/class-record.ts'
-import { setScoresLive } from '#shared/classroom/questions/questions.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import { countMistakes } from '#shared/lesson/mistakes/kinds.ts'
-import type { RoundResult } from '#shared/sim/model/results.ts'
+import { getOrInsert } from '#shared/util/collections.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { applyChange } from './commands/apply-change.ts'
@@ -21,64 +21,34 @@ const UPDATE_INTERVAL_MS = 1_000
 /** Number of facts that `foldAhead` processes before it yields. */
 const FACTS_PER_STEP = 200
 
-/** The public results of one cluster. Added faults are counted incrementally, from the facts since the last read. */
-class ClusterResults {
-  readonly #cluster: Cluster
-  #addedFaultCount = 0
-  #nextFact = 0
-
-  constructor(cluster: Cluster) {
-    this.#cluster = cluster
-  }
-
-  /** Updates the results with the unprocessed facts before index `end`. */
-  foldTo(end = Infinity): void {
-    const { facts } = this.#cluster
-    for (let fact = facts[this.#nextFact]; fact !== undefined && this.#nextFact < end; fact = facts[++this.#nextFact])
-      if (fact.kind === 'fault-started' && isAddedFault(fact.fault)) this.#addedFaultCount++
-  }
-
-  result(): RoundResult {
-    return this.#cluster.result()
-  }
-
-  /** Returns what the chart shows. Added faults count only once the round is over, because they may be hidden. */
-  chartResult(): ClusterResult {
-    this.foldTo()
-    const { scoredBy, stars, shortfall, availability, safety, challenge } = this.result()
-    const { header, ended } = this.#cluster
-    return {
-      name: header.cluster,
-      ...(scoredBy && { scoredBy }),
-      stars,
-      shortfall,
-      availability,
-      safety,
-      ...(challenge && { challenge }),
-      addedFaultCount: ended ? this.#addedFaultCount : 0,
-    }
-  }
-}
-
-type Results = Pick<ClusterResults, 'result' | 'chartResult'>
-
-/** Returns a snapshot of a cluster's final results that holds no reference to the cluster. */
-function snapshotResults(tally: Results): Results {
-  const result = tally.result()
-  const chartResult = tally.chartResult()
+/** Returns what the chart shows. Added faults count only once the round is over, because they may be hidden. */
+function chartResultOf(cluster: Cluster): ClusterResult {
+  const { scoredBy, stars, shortfall, availability, safety, challenge } = cluster.result()
+  const { header, ended, results } = cluster
   return {
-    result: () => result,
-    chartResult: () => chartResult,
+    name: header.cluster,
+    ...(scoredBy && { scoredBy }),
+    stars,
+    shortfall,
+    availability,
+    safety,
+    ...(challenge && { challenge }),
+    addedFaultCount: ended ? results.trace.faults.filter(({ start }) => isAddedFault(start.fault)).length : 0,
   }
 }
+
+/** A cluster's results. They hold no reference to the cluster, so they can outlive it. */
+const resultsOf = (cluster: Cluster) => ({ result: cluster.result(), chart: chartResultOf(cluster) })
 
 type Dependencies = Pick<ClassContext, 'record' | 'recordStore' | 'round' | 'connections' | 'changed'>
 
 /** Provides the scores of the current or most recent round to the projector view and, when permitted, to students. */
 export class Scores {
   readonly #context: Dependencies
-  #tallies: readonly Results[] = []
-  readonly #folds = new WeakMap<Cluster, { tally: ClusterResults; metrics: ClusterMetrics }>()
+  #clusters: readonly Cluster[] = []
+  /** The results of a finished round whose clusters were unloaded. */
+  #retained: readonly ReturnType<typeof resultsOf>[] = []
+  readonly #folds = new WeakMap<Cluster, ClusterMetrics>()
   readonly #metrics: LiveMetrics
   #lastSentMs = -Infinity
   /** The last update sent to each student, as JSON. */
@@ -91,16 +61,16 @@ export class Scores {
 
   /** Whether scores are available, either from a round in memory or retained from an unloaded one. */
   get areAvailable(): boolean {
-    return this.#tallies.length > 0
+    return this.#clusters.length > 0 || this.#retained.length > 0
   }
 
-  #foldsOf(cluster: Cluster) {
-    const folds = this.#folds.get(cluster) ?? {
-      tally: new ClusterResults(cluster),
-      metrics: new ClusterMetrics(cluster),
-    }
-    this.#folds.set(cluster, folds)
-    return folds
+  #metricsOf(cluster: Cluster): ClusterMetrics {
+    return getOrInsert(this.#folds, cluster, () => new ClusterMetrics(cluster))
+  }
+
+  #resultsAt(index: number) {
+    const cluster = this.#clusters[index]
+    return cluster === undefined ? this.#retained[index] : resultsOf(cluster)
   }
 
   /**
@@ -109,13 +79,11 @@ export class Scores {
    */
   *foldAhead(round: Round): Generator<void, void, void> {
     for (const cluster of round.clusters) {
-      const { tally, metrics } = this.#foldsOf(cluster)
       // The cluster caches its result.
       cluster.result()
       yield
       for (let end = FACTS_PER_STEP; end < cluster.facts.length; end += FACTS_PER_STEP) {
-        tally.foldTo(end)
-        metrics.foldTo(end)
+        this.#metricsOf(cluster).foldTo(end)
         yield
       }
     }
@@ -123,20 +91,21 @@ export class Scores {
 
   /** Switches to the scores of `round`, or clears them if it is null. */
   follow(round: Round | null): void {
-    const folds = round?.clusters.map(cluster => this.#foldsOf(cluster)) ?? []
-    this.#tallies = folds.map(({ tally }) => tally)
+    this.#clusters = round?.clusters ?? []
+    this.#retained = []
     this.#lastSent.clear()
-    this.#metrics.follow(folds.map(({ metrics }) => metrics))
+    this.#metrics.follow(this.#clusters.map(cluster => this.#metricsOf(cluster)))
   }
 
   /** Retains the results of a finished round and releases the references to its clusters. */
   retainResults(): void {
-    this.#tallies = this.#tallies.map(snapshotResults)
+    this.#retained = this.#clusters.map(resultsOf)
+    this.#clusters = []
     this.#metrics.follow([])
   }
 
   async setLive(commandId: CommandOrigin, live: boolean): Promise<ServerError | null> {
-    const refusal = await applyChange(this.#context, commandId, record => setScoresLive(record, live))
+    const refusal = await applyChange(this.#context, commandId, record => setOptions(record, { scoresLive: live }))
     if (refusal === null && live) this.sendToAll()
     return refusal
   }
@@ -157,9 +126,7 @@ export class Scores {
   }
 
   #foldNewFacts(cluster: Cluster): void {
-    const { tally, metrics } = this.#foldsOf(cluster)
-    tally.foldTo()
-    metrics.foldTo()
+    this.#metricsOf(cluster).foldTo()
     cluster.results.causes()
   }
 
@@ -183,9 +150,8 @@ export class Scores {
   sendTo(id: string): void {
     const { record, connections } = this.#context
     const place = seatOf(record, id)
-    const tally = this.#tallies[place?.cluster ?? -1]
-    if (tally === undefined || !this.#arePublic) return
-    const result = tally.result()
+    const result = place !== null && this.#arePublic ? this.#resultsAt(place.cluster)?.result : undefined
+    if (result === undefined) return
     const text = JSON.stringify(result)
     if (this.#lastSent.get(id) === text) return
     this.#lastSent.set(id, text)
@@ -220,7 +186,7 @@ export class Scores {
 
   /** Returns the results of all clusters, to be stored when the round ends. */
   chartResults(): ClusterResult[] {
-    return this.#tallies.map(tally => tally.chartResult())
+    return [...this.#retained.map(({ chart }) => chart), ...this.#clusters.map(chartResultOf)]
   }
 
   /** Returns how many students met and made each mistake in the round that is in memory, to be stored when it ends. */
@@ -234,7 +200,7 @@ export class Scores {
   projectorView(cluster: number): Pick<ProjectorCluster, 'availability' | 'result'> {
     const { phase } = this.#context.record
     const result =
-      (phase === 'round' && !this.#areSecret) || phase === 'debrief' ? this.#tallies[cluster]?.chartResult() : undefined
+      (phase === 'round' && !this.#areSecret) || phase === 'debrief' ? this.#resultsAt(cluster)?.chart : undefined
     return { availability: result?.availability ?? null, result: this.#arePublic ? (result ?? null) : null }
   }
 }

@@ -7,21 +7,12 @@ export const TICK_MS = 50
 const START_MS = 1_000_000
 
 /** Has the part of Node's `Timeout` that the server uses. */
-class Timer {
+interface Timer {
   atMs: number
   readonly callback: () => void
   /** Null for a timer that fires once. */
   readonly intervalMs: number | null
-
-  constructor(atMs: number, callback: () => void, intervalMs: number | null) {
-    this.atMs = atMs
-    this.callback = callback
-    this.intervalMs = intervalMs
-  }
-
-  unref(): this {
-    return this
-  }
+  unref(): Timer
 }
 
 /** A clock that advances only when it is told to, with timers that follow it. */
@@ -35,16 +26,19 @@ export class ManualClock implements Clock {
   }
 
   after(ms: number, callback: () => void): CancelTimer {
-    return this.#start(new Timer(this.nowMs + ms, callback, null))
+    const timer = this.#start(callback, ms, null)
+    return () => void this.#timers.delete(timer)
   }
 
   every(ms: number, callback: () => void): CancelTimer {
-    return this.#start(new Timer(this.nowMs + ms, callback, ms))
+    const timer = this.#start(callback, ms, ms)
+    return () => void this.#timers.delete(timer)
   }
 
-  #start(timer: Timer): CancelTimer {
+  #start(callback: () => void, ms: number, intervalMs: number | null): Timer {
+    const timer: Timer = { atMs: this.nowMs + ms, callback, intervalMs, unref: () => timer }
     this.#timers.add(timer)
-    return () => void this.#timers.delete(timer)
+    return timer
   }
 
   /**
@@ -53,14 +47,10 @@ export class ManualClock implements Clock {
    */
   install(): () => void {
     const { setTimeout, setInterval, setImmediate, clearTimeout, clearInterval } = globalThis
-    const add = (timer: Timer): Timer => {
-      this.#timers.add(timer)
-      return timer
-    }
     const clear = (timer: Timer): void => void this.#timers.delete(timer)
     Object.assign(globalThis, {
-      setTimeout: (callback: () => void, ms = 0) => add(new Timer(this.nowMs + ms, callback, null)),
-      setInterval: (callback: () => void, ms: number) => add(new Timer(this.nowMs + ms, callback, ms)),
+      setTimeout: (callback: () => void, ms = 0) => this.#start(callback, ms, null),
+      setInterval: (callback: () => void, ms: number) => this.#start(callback, ms, ms),
       setImmediate: (callback: () => void) => void this.#immediates.push(callback),
       clearTimeout: clear,
       clearInterval: clear,

@@ -19,7 +19,6 @@ import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { ClassWork } from '#shared/wire/work.ts'
 import { ClassSession } from '../class/class-session.ts'
-import { createDiskLimits } from '../class/resources/disk-quota.ts'
 import { MemoryBudget } from '../class/resources/memory-budget.ts'
 import { historyOf, roundsFor } from '../http/played-rounds.ts'
 import { buildProjectorView } from '../http/projector.ts'
@@ -74,7 +73,6 @@ export class DemoClass {
       instructorSecretHash: hashSecret(this.#secret),
       record: createClassRecord(missions[DEMO_MISSION_ID] ?? fail('the mission is not loaded'), title),
       memory: new MemoryBudget(),
-      disk: createDiskLimits(),
       clock,
       wallMs: () => clock.nowMs + wallOffsetMs,
       gracePeriodMs: 0,

@@ -22,11 +22,10 @@ export class MemoryStore implements ClassStore, StoryStore {
     return { lastSeq: this.#records.length }
   }
 
-  async read(_classId: string, { round, cluster, fromSeq = 1, limit }: RecordFilter = {}): Promise<StoredRecord[]> {
+  async read(_classId: string, { round, fromSeq = 1, limit }: RecordFilter = {}): Promise<StoredRecord[]> {
     return this.#records
       .slice(fromSeq - 1)
       .filter(record => round === undefined || record.round === round)
-      .filter(record => cluster === undefined || record.cluster === cluster)
       .slice(0, limit)
   }
 

@@ -302,13 +302,13 @@ export class Tour {
     }
   }
 
-  async #runUntil(isReached: () => boolean, isVisitorPlaying = false): Promise<void> {
+  async #runUntil(isReached: () => boolean): Promise<void> {
     const { session, students } = this.demo
     // A bot stands in for a visitor who was idle.
-    if (!isVisitorPlaying) session.seats.returnToStudent(students[0]?.id ?? '')
+    session.seats.returnToStudent(students[0]?.id ?? '')
     for (let ms = 0; !isReached(); ms += TICK_MS) {
       if (ms > JUMP_MS_MAX) fail('the demo class did not reach its next moment')
-      await this.#tick(isVisitorPlaying)
+      await this.#tick(false)
     }
   }
 

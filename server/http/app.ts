@@ -14,6 +14,7 @@ import { logger } from '../infra/logger.ts'
 import { healthRoutes } from './health.ts'
 import { closeStalledConnections } from './stalled-responses.ts'
 import type { ProxyTrust } from '../infra/proxies.ts'
+import { requireValid, RequestRefused } from '../infra/refusal.ts'
 import { ClassAccess } from './class-access.ts'
 import { TooManyGuesses } from './guess-limit.ts'
 import { joinRoutes } from './join-routes.ts'
@@ -130,16 +131,15 @@ export function createApps(settings: AppOptions): { app: Express; publicApp: Exp
   router.post('/api/classes', json, async (request, response) => {
     const network = networkOf(request.ip)
     if (request.is('application/json') === false) return sendError(response, 415, { code: 'json-required' })
-    const parsed = parseCreateClass(request.body)
-    if (!parsed.ok) return sendError(response, 400, parsed.reason)
+    const { title, realNames, key } = requireValid(parseCreateClass(request.body))
     if (checkOpenClassKey !== null) {
-      if (parsed.value.key === '') return sendError(response, 401, { code: 'open-class-key-required' })
-      const outcome = await checkOpenClassKey(request, parsed.value.key)
+      if (key === '') return sendError(response, 401, { code: 'open-class-key-required' })
+      const outcome = await checkOpenClassKey(request, key)
       if (outcome === 'throttled') throw new TooManyGuesses()
       if (outcome === 'wrong') return sendError(response, 401, { code: 'wrong-open-class-key' })
     }
     if (!(await classCreations.consume(network))) return sendError(response, 429, { code: 'too-many-classes' })
-    const result = await classes.open(parsed.value.title, network, parsed.value.realNames)
+    const result = await classes.open(title, network, realNames)
     if (!result.ok) {
       await classCreations.refund(network)
       return sendError(response, result.status, result.reason)
@@ -177,9 +177,8 @@ export function createApps(settings: AppOptions): { app: Express; publicApp: Exp
 function handleErrors(basePath = ''): ErrorRequestHandler {
   return (error: unknown, request, response, next) => {
     if (response.headersSent) return next(error)
+    if (error instanceof RequestRefused) return sendError(response, error.status, error.reason)
     if (error instanceof ClassElsewhere) return redirectToServer(request, response, basePath, error.publicAddress)
-    if (error instanceof TooManyGuesses)
-      return sendError(response, JOIN_ERROR_CODES.tooMany, { code: 'too-many-attempts' })
     if (error instanceof StoreError && error.code === 'stale-key')
       return sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'wrong-instructor-key' })
     if (error instanceof StoreError && error.isRefusal)
@@ -188,15 +187,8 @@ function handleErrors(basePath = ''): ErrorRequestHandler {
       return sendError(response, JOIN_ERROR_CODES.storageRefused, { code: 'storage-limit-reached' })
     const status = statusOf(error)
     if (status >= 500 && !(error instanceof StoreError)) logger.error({ err: error }, 'A request failed.')
-    sendError(
-      response,
-      status,
-      status === 413
-        ? { code: 'request-too-large' }
-        : status < 500
-          ? { code: 'unreadable-request' }
-          : { code: 'unavailable' },
-    )
+    const code = status === 413 ? 'request-too-large' : status < 500 ? 'unreadable-request' : 'unavailable'
+    sendError(response, status, { code })
   }
 }
 

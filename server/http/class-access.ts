@@ -5,10 +5,10 @@ import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
 import type { Request, Response } from 'express'
 import { recordOf } from '../class/record-store.ts'
 import { KnownNetworks, networkOf } from '../infra/networks.ts'
+import { RequestRefused, instructorOnlyError } from '../infra/refusal.ts'
 import type { ClassRow, Store } from '../store/types.ts'
 import { identifyRequester, readBearerKeys } from './bearer-keys.ts'
 import type { BearerKey, Requester } from './bearer-keys.ts'
-import { sendError } from './errors.ts'
 import { FairLookups } from './fair-lookups.ts'
 import { GuessLimit } from './guess-limit.ts'
 import type { GuessRequest, Verdict } from './guess-limit.ts'
@@ -50,31 +50,44 @@ export class ClassAccess {
   }
 
   /**
-   * Authenticates a request to the class in its path parameter `:code`. Resolves to null after sending an error
-   * response. Rejects with `TooManyGuesses` for right and wrong codes alike, so that the limit hides which ones exist.
+   * Authenticates a request to the class in its path parameter `:code`. Rejects with `RequestRefused`. It is
+   * `TooManyGuesses` for right and wrong codes alike, so that the limit hides which ones exist.
    */
-  async authenticate(
+  async authenticate(request: Request, response: Response, options: AuthenticateOptions = {}): Promise<Authenticated> {
+    response.setHeader('Cache-Control', 'no-store')
+    const { found, isExempt } = await this.guesses.require(
+      request,
+      this.#lookUp(request, requireKeys(request), options),
+    )
+    if (found === null) throw new RequestRefused(JOIN_ERROR_CODES.noClass, NO_CLASS)
+    if (isExempt) this.knownNetworks.add(found.row.classId, networkOf(request.ip))
+    return found
+  }
+
+  /** Like `authenticate`, but returns only the class, and refuses everybody except its instructors. */
+  async requireInstructor(request: Request, response: Response): Promise<ClassRow> {
+    const { row, requester } = await this.authenticate(request, response)
+    if (requester.role !== 'instructor') throw instructorOnlyError()
+    return row
+  }
+
+  /** Like `requireInstructor`, but refuses co-instructors too. */
+  async requirePrimaryInstructor(
     request: Request,
     response: Response,
-    options: AuthenticateOptions = {},
-  ): Promise<Authenticated | null> {
-    response.setHeader('Cache-Control', 'no-store')
-    const keys = requireKeys(request, response)
-    if (keys === null) return null
-    const { found, isExempt } = await this.guesses.require(request, this.#lookUp(request, keys, options))
-    if (found === null) sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
-    else if (isExempt) this.knownNetworks.add(found.row.classId, networkOf(request.ip))
-    return found
+    options?: AuthenticateOptions,
+  ): Promise<ClassRow> {
+    const { row, requester } = await this.authenticate(request, response, options)
+    if (requester.role === 'instructor' && requester.rank === 'primary') return row
+    throw new RequestRefused(JOIN_ERROR_CODES.badSecret, { code: 'owner-only' })
   }
 
   /**
    * Like `authenticate`, for a class that was found by another secret, such as a recording id. Only a request whose
    * keys are all wrong can be refused by the limit.
    */
-  async authenticateIn(row: ClassRow, request: Request, response: Response): Promise<Requester | null> {
-    const keys = requireKeys(request, response)
-    if (keys === null) return null
-    const { requester, wrongKeys } = identifyRequester(row, keys)
+  async authenticateIn(row: ClassRow, request: Request): Promise<Requester> {
+    const { requester, wrongKeys } = identifyRequester(row, requireKeys(request))
     const isExempt = requester.role !== 'anyone' || wrongKeys === 0
     await this.guesses.require(request, { wrongGuesses: wrongKeys, isExempt })
     return requester
@@ -100,8 +113,8 @@ export class ClassAccess {
   }
 }
 
-function requireKeys({ headers }: Request, response: Response): readonly BearerKey[] | null {
+function requireKeys({ headers }: Request): readonly BearerKey[] {
   const keys = readBearerKeys(headers)
-  if (keys === null) sendError(response, 400, { code: 'too-many-keys', max: KEYS_PER_REQUEST_MAX })
+  if (keys === null) throw new RequestRefused(400, { code: 'too-many-keys', max: KEYS_PER_REQUEST_MAX })
   return keys
 }

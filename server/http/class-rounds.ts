@@ -1,19 +1,17 @@
-import type { Express, Router } from 'express'
+import type { Express } from 'express'
 import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { placesOf, seatingOf } from '#shared/classroom/seatings.ts'
 import type { RecordingHeader } from '#shared/recording/format.ts'
 import { parseCachedResult } from '#shared/wire/cached-result.ts'
-import type { ClassHistory, PlayedRound, PlayedRounds, SeatedRound, SeatedRounds } from '#shared/wire/rounds.ts'
+import type { PlayedRound, PlayedRounds, SeatedRound, SeatedRounds } from '#shared/wire/rounds.ts'
 import { isPlaying } from './recording-access.ts'
 import type { RouteDependencies } from './recording-access.ts'
 import { recordOf } from '../class/record-store.ts'
-import type { Requester } from './bearer-keys.ts'
-import type { NewRecording, ResultRow } from '../store/types.ts'
+import type { NewRecording, ResultRow, ClassRow } from '../store/types.ts'
 import type { ResultBackfill } from '../work/result-backfill.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { sendError } from './errors.ts'
-import type { ServerError } from '#shared/wire/errors.ts'
 import { historyOf, roundsFor } from './played-rounds.ts'
 
 /** Registers the routes that list the finished rounds of an open or closed class, for its instructors and students. */
@@ -24,59 +22,39 @@ export function roundRoutes(
 ): void {
   const { classes, store, access, studentRouter } = ports
 
-  /**
-   * Registers a route that responds with `buildResponse` of the finished rounds' recordings if `isAllowed` accepts the
-   * requester.
-   */
-  const addRoute = (
-    routes: Router,
-    resource: 'recordings' | 'seatings' | 'history',
-    isAllowed: (requester: Requester) => boolean,
-    refusal: ServerError,
-    buildResponse: (
-      played: NewRecording[],
-      record: ClassRecord | null,
-      requester: Requester,
-      classId: string,
-    ) => PlayedRounds | Promise<SeatedRounds> | ClassHistory,
-  ): void => {
-    routes.get(`/api/classes/:code/${resource}`, async (request, response) => {
-      const authenticated = await access.authenticate(request, response)
-      if (authenticated === null) return
-      const { row, requester } = authenticated
-      if (!isAllowed(requester)) return sendError(response, JOIN_ERROR_CODES.badSecret, refusal)
-      const record = recordOf(row)
-      // A large class has thousands of recordings, and all its students ask for their own at the same moment.
-      const places = requester.role === 'student' && record !== null ? placesOf(record, requester.id) : undefined
-      const played = (await store.listRecordings(row.classId, places)).filter(
-        ({ round }) => !row.open || !isPlaying(classes.find(row.classId)?.record ?? record, round),
-      )
-      response.json(await buildResponse(played, record, requester, row.classId))
-    })
+  /** Lists the recordings of a class's finished rounds, or only those at `places`. */
+  async function listFinished(row: ClassRow, places?: ReturnType<typeof placesOf>): Promise<NewRecording[]> {
+    const recordings = await store.listRecordings(row.classId, places)
+    const record = classes.find(row.classId)?.record ?? recordOf(row)
+    return recordings.filter(({ round }) => !row.open || !isPlaying(record, round))
   }
-  addRoute(
-    studentRouter,
-    'recordings',
-    ({ role }) => role !== 'anyone',
-    { code: 'members-only' },
-    (played, record, requester) => ({ rounds: roundsFor(played, record, requester) }),
-  )
-  addRoute(router, 'history', ({ role }) => role === 'instructor', { code: 'instructor-only' }, historyOf)
-  addRoute(
-    router,
-    'seatings',
-    ({ role }) => role === 'instructor',
-    { code: 'instructor-only' },
-    async (played, record, requester, classId) => {
-      await classes.find(classId)?.studentResultsStored
-      const results = await store.listResults(classId)
-      const counted = roundsFor(played, record, requester).filter(({ isUncounted }) => !isUncounted)
-      const rounds = withSeats(counted.toReversed(), played, record, results)
-      if (rounds.some(({ clusters }) => clusters.some(({ metrics }) => metrics === undefined)))
-        void backfill.fillClass(classId)
-      return { rounds }
-    },
-  )
+
+  studentRouter.get('/api/classes/:code/recordings', async (request, response) => {
+    const { row, requester } = await access.authenticate(request, response)
+    if (requester.role === 'anyone') return sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'members-only' })
+    const record = recordOf(row)
+    // A large class has thousands of recordings, and all its students ask for their own at the same moment.
+    const places = requester.role === 'student' && record !== null ? placesOf(record, requester.id) : undefined
+    response.json({ rounds: roundsFor(await listFinished(row, places), record, requester) } satisfies PlayedRounds)
+  })
+
+  router.get('/api/classes/:code/history', async (request, response) => {
+    const row = await access.requireInstructor(request, response)
+    response.json(historyOf(await listFinished(row), recordOf(row)))
+  })
+
+  router.get('/api/classes/:code/seatings', async (request, response) => {
+    const row = await access.requireInstructor(request, response)
+    const record = recordOf(row)
+    const played = await listFinished(row)
+    await classes.find(row.classId)?.studentResultsStored
+    const results = await store.listResults(row.classId)
+    const counted = roundsFor(played, record, { role: 'instructor' }).filter(({ isUncounted }) => !isUncounted)
+    const rounds = withSeats(counted.toReversed(), played, record, results)
+    if (rounds.some(({ clusters }) => clusters.some(({ metrics }) => metrics === undefined)))
+      void backfill.fillClass(row.classId)
+    response.json({ rounds } satisfies SeatedRounds)
+  })
 }
 
 /**
@@ -85,11 +63,7 @@ export function roundRoutes(
  */
 export function resultUploadRoute(router: Express, { store, access, json }: RouteDependencies): void {
   router.put('/api/classes/:code/results/:id', json, async (request, response) => {
-    const authenticated = await access.authenticate(request, response)
-    if (authenticated === null) return
-    const { row, requester } = authenticated
-    if (requester.role !== 'instructor')
-      return sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'instructor-only' })
+    const row = await access.requireInstructor(request, response)
     const recording = await store.readRecording(request.params.id)
     if (recording?.classId !== row.classId) return sendError(response, 404, { code: 'recording-not-found' })
     const metrics = parseCachedResult(request.body)

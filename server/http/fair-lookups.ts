@@ -1,5 +1,4 @@
-import { KeyedQueues } from '../infra/keyed-queues.ts'
-import { SerialQueue } from '../infra/serial-queue.ts'
+import { KeyedQueues, ParallelQueues } from '../infra/keyed-queues.ts'
 import { StoreError } from '../store/types.ts'
 
 /** Number of lookups that the store runs at once, each for another network. */
@@ -18,7 +17,7 @@ export class FairLookups<T> {
   readonly #lookUp: (id: string) => Promise<T>
   readonly #pending = new Map<string, Promise<T>>()
   readonly #networkQueues = new KeyedQueues()
-  readonly #lanes = Array.from({ length: CONCURRENT_NETWORKS }, () => new SerialQueue())
+  readonly #lanes = new ParallelQueues(CONCURRENT_NETWORKS)
 
   constructor(lookUp: (id: string) => Promise<T>) {
     this.#lookUp = lookUp
@@ -36,12 +35,8 @@ export class FairLookups<T> {
     if (!isKnown && this.#networkQueues.sizeOf(network) >= queuedMax)
       return Promise.reject(new StoreError('overloaded', 'Too many lookups are pending.'))
     const lookUp = (): Promise<T> => this.#lookUp(id).finally(() => this.#pending.delete(key))
-    const read = isKnown ? lookUp() : this.#networkQueues.run(network, () => this.#shortestLane.run(lookUp))
+    const read = isKnown ? lookUp() : this.#networkQueues.run(network, () => this.#lanes.run(lookUp))
     this.#pending.set(key, read)
     return read
-  }
-
-  get #shortestLane(): SerialQueue {
-    return this.#lanes.reduce((lane, other) => (other.size < lane.size ? other : lane))
   }
 }

@@ -1,6 +1,7 @@
 // Endpoints for operators and monitoring: liveness (`/healthz`), readiness (`/readyz`) and Prometheus metrics
 // (`/metrics`).
 
+import { setTimeout as delay } from 'node:timers/promises'
 import type { Express } from 'express'
 import { collectDefaultMetrics, Gauge, Registry } from 'prom-client'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
@@ -36,12 +37,7 @@ export function healthRoutes(
     ),
   )
   const isStoreReady = (): Promise<boolean> =>
-    Promise.race([
-      probeStore(),
-      new Promise<false>(resolve => {
-        setTimeout(resolve, STORE_TIMEOUT_MS, false).unref()
-      }),
-    ])
+    Promise.race([probeStore(), delay(STORE_TIMEOUT_MS, false, { ref: false })])
   router.get('/readyz', async (_request, response) => {
     if (!classes.isReady) return sendError(response, 503, { code: 'not-ready' })
     if (!(await isStoreReady())) return sendError(response, 503, { code: 'store-not-responding' })

@@ -12,6 +12,7 @@ import { findInstructorRank, findStudentByToken, refuseToken } from '../class/at
 import { recordOf } from '../class/record-store.ts'
 import { networkOf } from '../infra/networks.ts'
 import { isPublicRequest } from '../infra/proxies.ts'
+import { requireValid } from '../infra/refusal.ts'
 import { ClassElsewhere } from '../ownership/class-registry.ts'
 import { reserveConnection } from '../ownership/reservations.ts'
 import { readSingleKey } from './bearer-keys.ts'
@@ -95,25 +96,23 @@ export function joinRoutes(router: Express, ports: RouteDependencies, basePath =
   // The `/preflight` page tests connectivity by joining as a student does. Its Colyseus seat reservation is stateless,
   // so any server can accept the WebSocket connection that follows.
   studentRouter.post(`/matchmake/joinById/${PREFLIGHT_RESERVATION.roomId}`, json, (request, response) => {
-    const options = parseJoinOptions(request.body)
-    if (options.ok) response.setHeader('Cache-Control', 'no-store').json(PREFLIGHT_RESERVATION)
-    else sendError(response, JOIN_ERROR_CODES.malformed, options.reason)
+    requireValid(parseJoinOptions(request.body))
+    response.setHeader('Cache-Control', 'no-store').json(PREFLIGHT_RESERVATION)
   })
 
   // Admission is checked here, before Colyseus reserves a place, so that joins share the limit on wrong guesses.
   studentRouter.post('/matchmake/:method/:code', json, async (request, response) => {
     if (request.params.method !== 'joinById')
       return sendError(response, JOIN_ERROR_CODES.malformed, { code: 'class-code-required' })
-    const options = parseJoinOptions(request.body)
-    if (!options.ok) return sendError(response, JOIN_ERROR_CODES.malformed, options.reason)
-    if (options.value.role !== 'student' && isPublicRequest(request))
+    const options = requireValid(parseJoinOptions(request.body))
+    if (options.role !== 'student' && isPublicRequest(request))
       return sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'public-link-students-only' })
     const network = networkOf(request.ip)
     const code = parseClassCode(request.params.code)
     const { found, isValid } = await guesses.require(
       request,
       readKeys(request, code).then(keys => {
-        const credentials = keys === null ? null : checkCredentials(keys, options.value)
+        const credentials = keys === null ? null : checkCredentials(keys, options)
         const isWrong = keys === null || (keys.open && credentials === false)
         const isExempt = credentials === true || (!isWrong && isKnown(request, code))
         return { found: keys, isValid: credentials, wrongGuesses: isWrong ? 1 : 0, isExempt }
@@ -122,9 +121,9 @@ export function joinRoutes(router: Express, ports: RouteDependencies, basePath =
     if (code === null || found === null) return sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
     if (!found.open) return sendError(response, JOIN_ERROR_CODES.ended, { code: 'class-ended' })
     if (isValid === false) {
-      if (options.value.role === 'instructor')
+      if (options.role === 'instructor')
         return sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'wrong-instructor-key' })
-      const { code: status, reason } = refuseToken(found.record, options.value.token ?? '')
+      const { code: status, reason } = refuseToken(found.record, options.token ?? '')
       return sendError(response, status, reason)
     }
     const refusal = await classes.wake(code, network).catch((error: unknown) => {
@@ -133,13 +132,13 @@ export function joinRoutes(router: Express, ports: RouteDependencies, basePath =
       throw error
     })
     if (refusal !== null) return sendError(response, JOIN_ERROR_CODES.unavailable, refusal)
-    const admission = classes.find(code)?.checkAdmission(options.value)
+    const admission = classes.find(code)?.checkAdmission(options)
     if (admission === undefined) return sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
     if (!admission.ok) return sendError(response, admission.code, admission.reason)
     knownNetworks.add(code, network)
     // The origin has been checked against the host, and a proxy does not change it.
     const host = URL.parse(request.headers.origin ?? '')?.host ?? request.headers.host
-    const reservation = await reserveConnection(code, options.value, `${host}${basePath}`)
+    const reservation = await reserveConnection(code, options, `${host}${basePath}`)
     // A browser would reuse a keep-alive connection to rejoin after a network change, and would get no response.
     response.setHeader('Connection', 'close').setHeader('Cache-Control', 'no-store').json(reservation)
   })

@@ -4,8 +4,8 @@ import express from 'express'
 import type { Express, Request, Response } from 'express'
 import { SAVED_LESSONS_MAX, SESSION_BYTES_MAX } from '#shared/classroom/session/plan.ts'
 import { parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
-import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { RateLimiter } from '../infra/rate-limiter.ts'
+import { tooManyRequestsError } from '../infra/refusal.ts'
 import type { ClassRow } from '../store/types.ts'
 import { sendError } from './errors.ts'
 import type { RouteDependencies } from './recording-access.ts'
@@ -20,43 +20,31 @@ export function lessonRoutes(router: Express, { store, access }: RouteDependenci
   // As text, so that only an instructor's request is parsed.
   const text = express.text({ limit: SESSION_BYTES_MAX, type: 'application/json' })
 
-  const forInstructor =
-    (handle: (row: ClassRow, request: Request, response: Response) => Promise<void>) =>
-    async (request: Request, response: Response): Promise<void> => {
-      const found = await access.authenticate(request, response)
-      if (found === null) return
-      if (found.requester.role !== 'instructor')
-        return sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'instructor-only' })
-      if (!(await requests.consume(found.row.classId)))
-        return sendError(response, JOIN_ERROR_CODES.tooMany, { code: 'too-many-requests' })
-      await handle(found.row, request, response)
-    }
+  async function authorize(request: Request, response: Response): Promise<ClassRow> {
+    const row = await access.requireInstructor(request, response)
+    if (!(await requests.consume(row.classId))) throw tooManyRequestsError()
+    return row
+  }
 
-  router.get(
-    PATH,
-    forInstructor(async (row, _request, response) => {
-      response.json(await store.listLessons(row.classId))
-    }),
-  )
+  router.get(PATH, async (request, response) => {
+    const row = await authorize(request, response)
+    response.json(await store.listLessons(row.classId))
+  })
 
-  router.post(
-    PATH,
-    text,
-    forInstructor(async (row, request, response) => {
-      const parsed = parseSessionPlan(String(request.body))
-      if (!parsed.ok || parsed.plan.title === undefined) return sendError(response, 400, { code: 'unreadable-request' })
-      const lesson = { title: parsed.plan.title, body: JSON.stringify(parsed.plan) }
-      if (await store.guardedByKey(row).saveLesson(row.classId, lesson, SAVED_LESSONS_MAX)) response.status(204).end()
-      else sendError(response, 409, { code: 'too-many-lessons', max: SAVED_LESSONS_MAX })
-    }),
-  )
+  router.post(PATH, text, async (request, response) => {
+    const row = await authorize(request, response)
+    const parsed = parseSessionPlan(String(request.body))
+    if (!parsed.ok || parsed.plan.title === undefined) return sendError(response, 400, { code: 'unreadable-request' })
+    const lesson = { title: parsed.plan.title, body: JSON.stringify(parsed.plan) }
+    if (await store.guardedByKey(row).saveLesson(row.classId, lesson, SAVED_LESSONS_MAX)) response.status(204).end()
+    else sendError(response, 409, { code: 'too-many-lessons', max: SAVED_LESSONS_MAX })
+  })
 
-  router.delete(
-    PATH,
-    forInstructor(async (row, { query: { title } }, response) => {
-      if (typeof title !== 'string') return sendError(response, 400, { code: 'unreadable-request' })
-      await store.guardedByKey(row).removeLesson(row.classId, title)
-      response.status(204).end()
-    }),
-  )
+  router.delete(PATH, async (request, response) => {
+    const row = await authorize(request, response)
+    const { title } = request.query
+    if (typeof title !== 'string') return sendError(response, 400, { code: 'unreadable-request' })
+    await store.guardedByKey(row).removeLesson(row.classId, title)
+    response.status(204).end()
+  })
 }

@@ -1,13 +1,12 @@
 import type { json, Request, Response, Router } from 'express'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
-import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { networkOf } from '../infra/networks.ts'
 import { recordOf } from '../class/record-store.ts'
+import { RequestRefused, unavailableError } from '../infra/refusal.ts'
 import type { NewRecording, ShareLink, Store } from '../store/types.ts'
 import type { StoryService } from '../work/stories/story-service.ts'
 import type { ClassAccess } from './class-access.ts'
-import { sendError } from './errors.ts'
 import { FairLookups } from './fair-lookups.ts'
 import { GuessLimit } from './guess-limit.ts'
 import type { PublicLink } from './public-link/link.ts'
@@ -74,25 +73,25 @@ export class RecordingFinder {
 }
 
 /**
- * Finds a recording by its own id or a share link's. Returns null after sending an error response, or if the requester
+ * Finds a recording by its own id or a share link's. Throws `RequestRefused` if there is none, or if the requester
  * has disconnected. The recording of a round in progress is refused to all requesters.
  */
 export async function findRecording(
   { classes, access, recordings, publicLink, wallMs }: RouteDependencies,
   request: Request<{ id: string }>,
   response: Response,
-): Promise<RecordingLookup | null> {
+): Promise<RecordingLookup> {
   const { stored, share } = await recordings.find(request)
   if (stored !== null && isHiddenClass(publicLink, request, stored.classId))
-    return reject(response, 404, { code: 'recording-not-found' })
-  if (share !== null && wallMs() >= share.untilMs) return reject(response, 410, { code: 'link-expired' })
+    throw new RequestRefused(404, { code: 'recording-not-found' })
+  if (share !== null && wallMs() >= share.untilMs) throw new RequestRefused(410, { code: 'link-expired' })
   // Skip the remaining reads if the requester has disconnected.
-  if (response.destroyed) return null
-  if (stored === null) return reject(response, 404, { code: 'recording-not-found' })
+  if (response.destroyed) throw unavailableError()
+  if (stored === null) throw new RequestRefused(404, { code: 'recording-not-found' })
   const row = classes.find(stored.classId) === null ? await access.readClass(request, stored.classId) : null
   const record = classes.find(stored.classId)?.record ?? (row === null ? null : recordOf(row))
   if (row?.open !== false && isPlaying(record, stored.round))
-    return reject(response, 409, { code: 'recording-in-progress' })
+    throw new RequestRefused(409, { code: 'recording-in-progress' })
   return { stored, share, isErased: record === null }
 }
 
@@ -103,9 +102,4 @@ export async function findRecording(
  */
 export function isPlaying(record: ClassRecord | null, round: number): boolean {
   return record?.phase === 'round' && record.round === round
-}
-
-function reject(response: Response, status: number, error: ServerError): null {
-  sendError(response, status, error)
-  return null
 }

@@ -110,7 +110,6 @@ export function recordingRoutes(ports: RouteDependencies): void {
 
   studentRouter.get('/api/recordings/:id', async (request, response) => {
     const lookup = await findRecording(ports, request, response)
-    if (lookup === null) return
     const { stored, share, isErased } = lookup
     // A question typed by the instructor may name a student, so typed text is sent only to class members and through
     // share links that were created with student names enabled.
@@ -121,7 +120,6 @@ export function recordingRoutes(ports: RouteDependencies): void {
 
   studentRouter.get('/api/recordings/:id/facts', async (request, response) => {
     const lookup = await findRecording(ports, request, response)
-    if (lookup === null) return
     await classes.find(lookup.stored.classId)?.factsCached
     const facts = await downloads.facts(lookup.stored, response)
     if (facts === null) return
@@ -131,7 +129,6 @@ export function recordingRoutes(ports: RouteDependencies): void {
 
   studentRouter.get('/api/recordings/:id/about', async (request, response) => {
     const lookup = await findRecording(ports, request, response)
-    if (lookup === null) return
     const text = await downloads.text(lookup.stored, { includesTypedText: true, isErased: lookup.isErased }, response)
     if (text === null) return
     const { share } = lookup
@@ -147,8 +144,7 @@ export function recordingRoutes(ports: RouteDependencies): void {
     }
     // A share link gives every requester the same response, so keys are ignored.
     if (share !== null) return send(metadataForShare(share, stored, record))
-    const requester = await access.authenticateIn(row, request, response)
-    if (requester === null) return
+    const requester = await access.authenticateIn(row, request)
     const recordings = requester.role === 'instructor' ? await store.listRecordings(stored.classId) : [stored]
     const round = recordings.filter(recording => recording.round === stored.round)
     await send(metadataFor({ stored, record, round }, requester))

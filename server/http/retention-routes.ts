@@ -18,6 +18,7 @@ import {
 } from '../ownership/retention.ts'
 import { DAY_MS } from '../ownership/wall-clock.ts'
 import { recordOf } from '../class/record-store.ts'
+import { requireValid } from '../infra/refusal.ts'
 import { FOREVER_MS } from '../store/limits.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassRow } from '../store/types.ts'
@@ -27,7 +28,7 @@ import type { ClassRow } from '../store/types.ts'
  * `/api/privacy`, they require the primary instructor's key; a co-instructor's is refused.
  */
 export function retentionRoutes(router: Express, ports: RouteDependencies): void {
-  const { classes, store, json, wallMs } = ports
+  const { classes, store, access, json, wallMs } = ports
 
   ports.studentRouter.get('/api/privacy', (_request, response) => {
     const policy: RetentionPolicy = {
@@ -38,13 +39,12 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
   })
 
   router.get('/api/classes/:code/keeping', async (request, response) => {
-    const row = await requirePrimaryInstructor(ports, request, response, 'binned too')
-    if (row !== null) await sendRetention(row, response)
+    const row = await access.requirePrimaryInstructor(request, response, { includesBinned: true })
+    await sendRetention(row, response)
   })
 
   router.post('/api/classes/:code/back', async (request, response) => {
-    const row = await requirePrimaryInstructor(ports, request, response, 'binned too')
-    if (row === null) return
+    const row = await access.requirePrimaryInstructor(request, response, { includesBinned: true })
     // A repeated request finds the class already restored.
     if ((await store.readClass(row.classId)) === null) {
       try {
@@ -53,23 +53,21 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
       } catch (error) {
         if (!(error instanceof StoreError) || error.code !== 'unknown-class') throw error
         // Since the read, another request has restored the class or it has been deleted permanently.
-        if ((await requirePrimaryInstructor(ports, request, response)) === null) return
+        await access.requirePrimaryInstructor(request, response)
       }
     }
     await sendRetention(row, response)
   })
 
   router.put('/api/classes/:code/keeping', json, async (request, response) => {
-    const row = await requirePrimaryInstructor(ports, request, response)
-    if (row === null) return
-    const parsed = parseRetention(request.body)
-    if (!parsed.ok) return sendError(response, 400, parsed.reason)
+    const row = await access.requirePrimaryInstructor(request, response)
+    const { retention } = requireValid(parseRetention(request.body))
     const untilMs = {
       usual: await requiredRetentionMs(row.classId),
       year: wallMs() + EXTENDED_RETENTION_DAYS * DAY_MS,
       always: FOREVER_MS,
     } satisfies { [K in RetentionOption]: number | null }
-    await store.guardedByKey(row).setRetention(row.classId, untilMs[parsed.value.retention])
+    await store.guardedByKey(row).setRetention(row.classId, untilMs[retention])
     // A link or homework may have been added since the dates were read.
     await store.extendRetention(row.classId, (await requiredRetentionMs(row.classId)) ?? 0)
     await sendRetention(row, response)
@@ -80,13 +78,7 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
     ['/api/classes/:code', eraseClass],
   ] as const) {
     router.delete(path, async (request: Request<{ code: string }>, response: Response) => {
-      const row = await requirePrimaryInstructor(
-        ports,
-        request,
-        response,
-        erase === eraseClass ? 'binned too' : 'found',
-      )
-      if (row === null) return
+      const row = await access.requirePrimaryInstructor(request, response, { includesBinned: erase === eraseClass })
       // The owner knows whether a round is in progress, and has to disconnect the pages.
       if ((await classes.routeToOwner(row.classId, networkOf(request.ip))) === CLASS_RESTORING)
         return sendError(response, JOIN_ERROR_CODES.unavailable, CLASS_RESTORING)
@@ -128,21 +120,4 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
       deletedAtMs: untilMs === FOREVER_MS ? null : Math.max(defaultExpiryMs, untilMs ?? 0),
     } satisfies ClassRetention)
   }
-}
-
-/**
- * Returns the class if the request has its primary instructor's key. Otherwise sends an error response and returns
- * null. A soft-deleted class is found only if `which` is 'binned too'.
- */
-async function requirePrimaryInstructor(
-  ports: RouteDependencies,
-  request: Request<{ code: string }>,
-  response: Response,
-  which: 'found' | 'binned too' = 'found',
-): Promise<ClassRow | null> {
-  const found = await ports.access.authenticate(request, response, { includesBinned: which === 'binned too' })
-  if (found === null) return null
-  if (found.requester.role === 'instructor' && found.requester.rank === 'primary') return found.row
-  sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'owner-only' })
-  return null
 }

@@ -1,8 +1,8 @@
 import type { Express, Request, Response } from 'express'
 import { parseShareRequest } from '#shared/wire/parse.ts'
-import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { SHARES_MAX } from '#shared/wire/share.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
+import { requireValid, RequestRefused, instructorOnlyError } from '../infra/refusal.ts'
 import { newSecret } from '../infra/secrets.ts'
 import { findRecording } from './recording-access.ts'
 import type { RouteDependencies } from './recording-access.ts'
@@ -21,23 +21,14 @@ export function shareRoutes(router: Express, ports: RouteDependencies): void {
 
   router.get('/api/recordings/:id/shares', async (request, response) => {
     const authorized = await requireInstructorRecording(ports, request, response)
-    if (authorized === null) return
     const shares = (await store.listShares(authorized.stored.recordingId)).filter(({ untilMs }) => untilMs > wallMs())
     response.setHeader('Cache-Control', 'no-store').json({ shares: shares.map(toShareResponse) })
   })
 
   router.post('/api/recordings/:id/shares', json, async (request, response) => {
-    const authorized = await requireInstructorRecording(ports, request, response)
-    if (authorized === null) return
-    const { stored, guardedStore } = authorized
-    const parsed = parseShareRequest(request.body)
-    if (!parsed.ok) return sendError(response, 400, parsed.reason)
-    const share = {
-      shareId: newSecret(),
-      recordingId: stored.recordingId,
-      names: parsed.value.names,
-      untilMs: wallMs() + parsed.value.days * DAY_MS,
-    }
+    const { stored, guardedStore } = await requireInstructorRecording(ports, request, response)
+    const { names, days } = requireValid(parseShareRequest(request.body))
+    const share = { shareId: newSecret(), recordingId: stored.recordingId, names, untilMs: wallMs() + days * DAY_MS }
     if (!(await guardedStore.createShare(share, { classId: stored.classId, activeMax: SHARES_MAX, nowMs: wallMs() })))
       return sendError(response, 409, { code: 'too-many-links', max: SHARES_MAX })
     response.status(201).setHeader('Cache-Control', 'no-store').json(toShareResponse(share))
@@ -45,31 +36,24 @@ export function shareRoutes(router: Express, ports: RouteDependencies): void {
 
   router.delete('/api/recordings/:id/shares/:shareId', async (request, response) => {
     const authorized = await requireInstructorRecording(ports, request, response)
-    if (authorized === null) return
     await authorized.guardedStore.removeShare(authorized.stored.recordingId, request.params.shareId)
     response.status(204).end()
   })
 }
 
 /**
- * Returns the recording if the request has its own id (not a link's) and an instructor's key. Otherwise sends an error
- * response and returns null. `guardedStore` checks the key again when it writes.
+ * Returns the recording if the request has its own id (not a link's) and an instructor's key. Otherwise throws
+ * `RequestRefused`. `guardedStore` checks the key again when it writes.
  */
 async function requireInstructorRecording(
   ports: RouteDependencies,
   request: Request<{ id: string }>,
   response: Response,
-): Promise<{ stored: NewRecording; guardedStore: Store } | null> {
+): Promise<{ stored: NewRecording; guardedStore: Store }> {
   const lookup = await findRecording(ports, request, response)
-  if (lookup === null) return null
   const row = lookup.share === null ? await ports.access.readClass(request, lookup.stored.classId) : null
-  if (row === null) {
-    sendError(response, 404, { code: 'recording-not-found' })
-    return null
-  }
-  const requester = await ports.access.authenticateIn(row, request, response)
-  if (requester === null) return null
-  if (requester.role === 'instructor') return { stored: lookup.stored, guardedStore: ports.store.guardedByKey(row) }
-  sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'instructor-only' })
-  return null
+  if (row === null) throw new RequestRefused(404, { code: 'recording-not-found' })
+  const requester = await ports.access.authenticateIn(row, request)
+  if (requester.role !== 'instructor') throw instructorOnlyError()
+  return { stored: lookup.stored, guardedStore: ports.store.guardedByKey(row) }
 }

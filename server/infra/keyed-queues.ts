@@ -20,3 +20,16 @@ export class KeyedQueues {
     }
   }
 }
+
+/** Runs a limited number of tasks at a time. Each task waits in the queue that is shortest when it arrives. */
+export class ParallelQueues {
+  readonly #queues: readonly SerialQueue[]
+
+  constructor(count: number) {
+    this.#queues = Array.from({ length: count }, () => new SerialQueue())
+  }
+
+  run<T>(work: () => Promise<T>): Promise<T> {
+    return this.#queues.reduce((shortest, queue) => (queue.size < shortest.size ? queue : shortest)).run(work)
+  }
+}

@@ -16,7 +16,6 @@ import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
 import type { ClusterStatus } from '#shared/wire/preflight.ts'
 import { ClassSession } from '../class/class-session.ts'
 import { recordOf } from '../class/record-store.ts'
-import { createDiskLimits } from '../class/resources/disk-quota.ts'
 import { MemoryBudget } from '../class/resources/memory-budget.ts'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
 import { logger } from '../infra/logger.ts'
@@ -131,7 +130,6 @@ export class ClassRegistry {
     this.#sharedOptions = {
       ...timing,
       memory: new MemoryBudget(),
-      disk: createDiskLimits(),
       wallMs: () => wallClock.nowMs(),
     }
   }

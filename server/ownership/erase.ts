@@ -5,6 +5,7 @@ import type { RecordingEntry } from '#shared/recording/format.ts'
 import { closeClass } from '#shared/classroom/class-phases.ts'
 import { createAnonymiser } from '#shared/recording/anonymise.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
+import { deleteWorkOfOthers } from '../class/record-store.ts'
 import type { ClassRegistry } from './class-registry.ts'
 import { deleteClassNow } from './retention.ts'
 import { readInBatches } from '../store/read-in-batches.ts'
@@ -59,9 +60,8 @@ export async function erasePersonalData(
     await classes.runExclusive(classId, async () => {
       const { ownerEpoch } = await guardedStore.acquire(classId)
       await store.closeClass(classId, ownerEpoch, classes.wallClock.nowMs())
-      // Deletes in batches, because running rounds share the disk. `rewrite` deletes any work that arrives meanwhile.
-      let hasWork = true
-      while (hasWork) hasWork = await store.trimWork(classId, ownerEpoch, [])
+      // `rewrite` deletes any work that arrives meanwhile.
+      await deleteWorkOfOthers({ store, id: classId, ownerEpoch }, [])
       await store.rewrite(classId, ownerEpoch, null, await stripTypedText(store, classId))
     })
     return null

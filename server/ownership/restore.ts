@@ -1,7 +1,6 @@
 import { dropUnknownParameters } from '#shared/classroom/class-phases.ts'
 import { upgradeResultSlides } from '#shared/sim/model/stored-names.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
-import type { Seed } from '#shared/sim/model/types.ts'
 import { missions } from '#shared/missions/index.ts'
 import { ClassSession } from '../class/class-session.ts'
 import type { ClassSessionOptions } from '../class/class-session.ts'
@@ -10,22 +9,16 @@ import { restoresCounter } from '../infra/metrics.ts'
 import { recordOf } from '../class/record-store.ts'
 import { storeErrors } from '../store/errors.ts'
 import type { Store } from '../store/types.ts'
-import type { Clock } from '../infra/clock.ts'
 
 /**
  * Clocks and randomness for a class. `newSeed` supplies the seeds of new rounds (default: random). `wallMs` is the wall
  * clock for retention (default: the system clock).
  */
-export interface ClassTimingOptions {
-  clock: Clock
-  gracePeriodMs: number
-  newSeed?: () => Seed
-  wallMs?: () => number
-}
+export type ClassTimingOptions = Pick<ClassSessionOptions, 'clock' | 'gracePeriodMs' | 'newSeed' | 'wallMs'>
 
 /** The dependencies that all classes on a server share. */
 export type SharedOptions = ClassTimingOptions &
-  Pick<ClassSessionOptions, 'memory' | 'disk' | 'onResultsMissing' | 'roundListener'>
+  Pick<ClassSessionOptions, 'memory' | 'diskBytesMax' | 'onResultsMissing' | 'roundListener'>
 
 /** The options of a class's room. They are plain JSON, because another server may be the one to create the room. */
 export type ClassRoomOptions = {

@@ -1,3 +1,4 @@
+import { getOrInsert } from '#shared/util/collections.ts'
 import { StoreError } from '../store/types.ts'
 import type { NewRecord, ClassStore, StoredRecord } from '../store/types.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
@@ -119,9 +120,7 @@ export class ClassLog {
 
   #trackInput({ author, clientSeq }: NewRecord, done: Promise<void>): void {
     if (author === null || clientSeq === null) return
-    const known = this.#priorAppend.get(author) ?? new Map<number, Promise<void>>()
-    known.set(clientSeq, done)
-    this.#priorAppend.set(author, known)
+    getOrInsert(this.#priorAppend, author, () => new Map()).set(clientSeq, done)
   }
 
   #untrackInput({ author, clientSeq }: NewRecord): void {

@@ -27,30 +27,18 @@ export function recordingHeadersOf(playing: RoundRecord): RecordingHeader[] {
   const { missionId: id, stage, level, clusterSize, chosen, position } = playing.setup
   const mission = missions[id]
   assert(mission !== undefined, `there is no mission ${id}`)
-  return playing.clusters.map(({ seed, name, playedBy, turn }) => ({
-    ...createHeader(
-      mission,
-      seed,
-      {
-        ...createSettings(
-          mission,
-          seed,
-          nodeCountOf(mission, clusterSize),
-          playing.durationMs,
-          level,
-          playedBy,
-          {},
-          chosen,
-        ),
-        ...(stage === undefined ? {} : { stage }),
-        ...(turn === undefined ? {} : { turn }),
-        ...(position === undefined ? {} : { position }),
-      },
-      name,
-      playing.round,
-    ),
-    ...(playing.roundNumber === undefined ? {} : { roundNumber: playing.roundNumber }),
-  }))
+  const { round, roundNumber, durationMs } = playing
+  const nodes = nodeCountOf(mission, clusterSize)
+  return playing.clusters.map(({ seed, name, playedBy, turn }) => {
+    const settings = {
+      ...createSettings(mission, seed, nodes, durationMs, level, playedBy, {}, chosen),
+      ...(stage === undefined ? {} : { stage }),
+      ...(turn === undefined ? {} : { turn }),
+      ...(position === undefined ? {} : { position }),
+    }
+    const header = createHeader(mission, seed, settings, name, round)
+    return roundNumber === undefined ? header : { ...header, roundNumber }
+  })
 }
 
 /** Reads the recording rows of one round. Rejects with `StoreError`. */

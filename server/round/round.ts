@@ -8,7 +8,7 @@ import { NotStoredError } from './class-log.ts'
 import type { ClassLog } from './class-log.ts'
 import { Cluster } from './cluster/cluster.ts'
 import type { ClusterEvents, Replayer } from './cluster/cluster.ts'
-import type { InitialFaultPlan } from './cluster/cluster-plans.ts'
+import type { InitialFaultPlan } from './cluster/planned-inputs.ts'
 import { ClusterPump } from './cluster-pump.ts'
 import { InstructorFeed, TICK_INTERVAL_MS } from './instructor-feed.ts'
 import type { Page } from './page.ts'
@@ -62,7 +62,7 @@ export class Round {
   readonly share: LoopShare
   readonly #ports: RoundDependencies
   readonly #log: RoundLog
-  readonly #instructorFeed: InstructorFeed
+  readonly instructorFeed: InstructorFeed
   readonly #pump: ClusterPump
   readonly #inputs: RoundInputs
   readonly #watermarks: WatermarkWriter
@@ -95,12 +95,12 @@ export class Round {
     this.seatPages = new SeatPages((cluster, seat) => ports.pageAt(cluster, seat))
     this.#speed = speed
     this.share = new LoopShare(() => ports.clock.now(), 'background')
-    this.#instructorFeed = new InstructorFeed(this.share, ports.clock, { round, mission, level: settings.level })
+    this.instructorFeed = new InstructorFeed(this.share, ports.clock, { round, mission, level: settings.level })
     this.#pump = new ClusterPump(this.seatPages, ports.clock, {
       mayAdvance: () => this.#state.is === 'running' || this.#state.is === 'still',
       advanced: cluster => {
         this.#notifySeatChange()
-        this.#instructorFeed.scheduleUpdate(cluster)
+        this.instructorFeed.scheduleUpdate(cluster)
       },
       ended: cluster => this.#close(cluster),
       failed: (cluster, error) => this.#fail(cluster, error),
@@ -131,7 +131,7 @@ export class Round {
       let replay: Iterable<void> = []
       const cluster = new Cluster(index, header, entries, this.#speed, plan, events, steps => (replay = steps))
       this.#clusters.push(cluster)
-      this.#instructorFeed.add(cluster)
+      this.instructorFeed.add(cluster)
       this.seatPages.open(cluster)
       yield* replay
       if (!entries.some(entry => entry.t === 'closed')) continue
@@ -176,22 +176,8 @@ export class Round {
 
   // Instructor view.
 
-  /** Whether an instructor view has yet to be sent some facts. */
-  get hasUnsentFacts(): boolean {
-    return this.#instructorFeed.hasUnsentFacts
-  }
-
   subscribeInstructor(page: Page): void {
-    this.#instructorFeed.sendSnapshot(page, this.#ports.clock.now())
-  }
-
-  /** Notes which cluster an instructor's page shows on its stage. */
-  watch(page: Page, cluster: number): void {
-    this.#instructorFeed.watch(page, cluster)
-  }
-
-  unsubscribeInstructor(page: Page): void {
-    this.#instructorFeed.unsubscribe(page)
+    this.instructorFeed.sendSnapshot(page, this.#ports.clock.now())
   }
 
   // Inputs.
@@ -233,10 +219,6 @@ export class Round {
       )
       this.#ports.playerChanged(cluster, seat, playedBy)
     }
-  }
-
-  async halt(clusters: readonly Cluster[], requestId: IdempotencyKey): Promise<void> {
-    await this.submit(clusters, atMs => ({ kind: 'halt', atMs }), requestId)
   }
 
   /** Ends the round now. `RoundDependencies.over` is called afterwards. */
@@ -313,7 +295,7 @@ export class Round {
       cluster.pace.set(Math.max(toMs, cluster.nowMs), this.#ports.clock.now())
       this.#pump.stepTo(cluster, toMs)
     }
-    this.#instructorFeed.tick(this.#ports.clock.now())
+    this.instructorFeed.tick(this.#ports.clock.now())
     this.#ports.changed()
   }
 
@@ -322,7 +304,7 @@ export class Round {
     this.#state = { is: 'disposed' }
     for (const cluster of this.clusters) cluster.pause(this.#ports.clock.now())
     this.#pump.dispose()
-    this.#instructorFeed.dispose()
+    this.instructorFeed.dispose()
     this.#stopTicks?.()
     this.#stopTicks = null
   }
@@ -344,7 +326,7 @@ export class Round {
     if (!this.running) {
       this.#stopTicks?.()
       this.#stopTicks = null
-      this.#instructorFeed.tick(this.#ports.clock.now())
+      this.instructorFeed.tick(this.#ports.clock.now())
       return
     }
     this.#watermarks.writeAhead(this.#ports.clock.now())
@@ -358,7 +340,7 @@ export class Round {
     const updateViews = (): void => {
       if (!this.running) return
       const wallMs = this.#ports.clock.now()
-      this.#instructorFeed.tick(wallMs, this.#pump.isOverloaded)
+      this.instructorFeed.tick(wallMs, this.#pump.isOverloaded)
       if (isLobbyDue(wallMs)) this.#ports.changed()
       else this.#ports.timeAdvanced()
     }

@@ -8,8 +8,6 @@ import type {
   NewRecording,
   RecordFilter,
   RecordRewrite,
-  ShareLimit,
-  ShareLink,
   Store,
   StoreError,
   StoreErrorCode,
@@ -24,9 +22,6 @@ export type StoredRecordText = RecordText & { readonly seq: number }
 export type RecordingText = WithText<Omit<NewRecording, 'startedAtMs'>, 'header'> & {
   readonly startedAtMs: number | null
 }
-
-/** A share link as a table row. SQLite has no boolean type, so `names` is 0 or 1. */
-export type ShareRow = Omit<ShareLink, 'names'> & { readonly names: 0 | 1 }
 
 /**
  * The calls whose arguments or result have another form in the database than in `Store`: JSON as text, a boolean as a
@@ -47,13 +42,9 @@ interface ConvertedCalls {
   readBinned(classId: string): ClassRowText | null
   append(classId: string, ownerEpoch: number, firstSeq: number, records: readonly RecordText[]): { lastSeq: number }
   read(classId: string, filter: RecordFilter): StoredRecordText[]
-  lastSeq(classId: string, ownerEpoch: number | null): number
   createRecording(recording: RecordingText, ownerEpoch: number): void
   readRecording(recordingId: string): RecordingText | null
   listRecordings(classId: string, places: readonly Pick<RecordingText, 'round' | 'cluster'>[] | null): RecordingText[]
-  createShare(share: ShareRow, limit: ShareLimit | null): boolean
-  readShare(shareId: string): ShareRow | null
-  listShares(recordingId: string): ShareRow[]
 }
 
 /**
@@ -86,15 +77,10 @@ export type SqliteWorkerRequest =
 
 export type StoreCallOutcome =
   | { readonly ok: true; readonly value: unknown }
-  | { readonly ok: false; readonly code: StoreErrorCode; readonly message: string; readonly expectedSeq: number | null }
+  | { readonly ok: false; readonly code: StoreErrorCode; readonly message: string }
 
 /** Converts a `StoreError` to the outcome of a failed call. */
-export const toFailedOutcome = ({ code, message, expectedSeq }: StoreError): StoreCallOutcome => ({
-  ok: false,
-  code,
-  message,
-  expectedSeq,
-})
+export const toFailedOutcome = ({ code, message }: StoreError): StoreCallOutcome => ({ ok: false, code, message })
 
 /** The worker's reply: one outcome per call of the group, sent once the successful calls are durable. */
 export interface SqliteWorkerReply {

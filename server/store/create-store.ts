@@ -1,16 +1,8 @@
-import type {
-  StoreCall,
-  ClassRowText,
-  PassThroughName,
-  RecordingText,
-  RecordText,
-  ShareRow,
-  StoredRecordText,
-} from './calls.ts'
+import type { StoreCall, ClassRowText, PassThroughName, RecordingText, RecordText, StoredRecordText } from './calls.ts'
 import { withFailureLog } from './failure-log.ts'
-import type { CommitCounts, GroupCommitter } from './group-commit.ts'
+import type { GroupCommitter } from './group-commit.ts'
 import { sqlCalls } from './sql/all-calls.ts'
-import type { ClassRow, JsonValue, NewRecord, NewRecording, ShareLink, Store, StoredRecord } from './types.ts'
+import type { ClassRow, JsonValue, NewRecord, NewRecording, Store, StoredRecord } from './types.ts'
 
 const parse = (text: string): JsonValue => JSON.parse(text) as JsonValue
 const toRecord = (record: StoredRecordText): StoredRecord => ({ ...record, body: parse(record.body) })
@@ -19,14 +11,7 @@ const toRecording = ({ startedAtMs, header, ...recording }: RecordingText): NewR
   header: parse(header),
   ...(startedAtMs === null ? {} : { startedAtMs }),
 })
-const toShare = (row: ShareRow): ShareLink => ({ ...row, names: row.names === 1 })
-const toText = ({ round, cluster, author, clientSeq, body }: NewRecord): RecordText => ({
-  round,
-  cluster,
-  author,
-  clientSeq,
-  body: JSON.stringify(body),
-})
+const toText = (record: NewRecord): RecordText => ({ ...record, body: JSON.stringify(record.body) })
 
 /** Parsing a body this long takes about a millisecond. A full roster makes one ten times as long. */
 const CACHED_BODY_CHARS_MIN = 50_000
@@ -66,10 +51,7 @@ function passThrough(groups: GroupCommitter): Pick<Store, PassThroughName> {
  * Builds the public `Store` on top of group commit, converting JSON values to and from text. `release` is called after
  * the store has closed, to free resources such as the directory lock.
  */
-export function createStore(
-  committer: GroupCommitter,
-  release: () => void = () => {},
-): Store & { counts(): CommitCounts } {
+export function createStore(committer: GroupCommitter, release: () => void = () => {}): Store {
   const groups = withFailureLog(committer)
   const toRow = createRowParser()
   let closing: Promise<void> | null = null
@@ -82,11 +64,8 @@ export function createStore(
     saveStories: async (...args) => groups.submit({ name: 'saveStories', args }, args[2].length),
     saveLesson: async (...args) => groups.submit({ name: 'saveLesson', args }, args[1].body.length),
 
-    createClass: async ({ classId, createdAtMs, instructorSecretHash, body }, processId) =>
-      groups.submit({
-        name: 'createClass',
-        args: [{ classId, createdAtMs, instructorSecretHash, body: JSON.stringify(body) }, processId ?? null],
-      }),
+    createClass: async (row, processId) =>
+      groups.submit({ name: 'createClass', args: [{ ...row, body: JSON.stringify(row.body) }, processId ?? null] }),
     async readClass(classId) {
       const row = await groups.submit({ name: 'readClass', args: [classId] })
       return row === null ? null : toRow(row)
@@ -117,16 +96,9 @@ export function createStore(
     },
     read: async (classId, filter = {}) =>
       (await groups.submit({ name: 'read', args: [classId, filter] })).map(toRecord),
-    lastSeq: async (classId, ownerEpoch) => groups.submit({ name: 'lastSeq', args: [classId, ownerEpoch ?? null] }),
-    async createRecording({ recordingId, classId, round, cluster, header, startedAtMs = null }, ownerEpoch) {
-      const text = JSON.stringify(header)
-      await groups.submit(
-        {
-          name: 'createRecording',
-          args: [{ recordingId, classId, round, cluster, header: text, startedAtMs }, ownerEpoch],
-        },
-        text.length,
-      )
+    async createRecording({ header, startedAtMs = null, ...recording }, ownerEpoch) {
+      const row = { ...recording, header: JSON.stringify(header), startedAtMs }
+      await groups.submit({ name: 'createRecording', args: [row, ownerEpoch] }, row.header.length)
     },
     async readRecording(recordingId) {
       const row = await groups.submit({ name: 'readRecording', args: [recordingId] })
@@ -134,13 +106,6 @@ export function createStore(
     },
     listRecordings: async (classId, places) =>
       (await groups.submit({ name: 'listRecordings', args: [classId, places ?? null] })).map(toRecording),
-    createShare: async (share, limit) =>
-      groups.submit({ name: 'createShare', args: [{ ...share, names: share.names ? 1 : 0 }, limit ?? null] }),
-    async readShare(shareId) {
-      const row = await groups.submit({ name: 'readShare', args: [shareId] })
-      return row === null ? null : toShare(row)
-    },
-    listShares: async recordingId => (await groups.submit({ name: 'listShares', args: [recordingId] })).map(toShare),
     guardedByKey({ classId, instructorSecretHash }) {
       const guard = { classId, instructorSecretHash }
       const submit = (call: StoreCall, bytes?: number): Promise<never> => {
@@ -150,7 +115,6 @@ export function createStore(
       }
       return createStore({ ...groups, submit }, release)
     },
-    counts: () => groups.counts(),
     close: () => (closing ??= groups.close().then(release)),
   }
 }

@@ -20,11 +20,7 @@ export const storeErrors = {
     ),
   staleKey: (classId: string) => new StoreError('stale-key', `The instructor key of class ${classId} was replaced.`),
   sequenceGap: (classId: string, actual: number, expected: number) =>
-    new StoreError(
-      'sequence-gap',
-      `The next record of class ${classId} is number ${expected}, not ${actual}.`,
-      expected,
-    ),
+    new StoreError('sequence-gap', `The next record of class ${classId} is number ${expected}, not ${actual}.`),
   duplicateInput: (classId: string, author: string, clientSeq: number) =>
     new StoreError('duplicate-input', `Input ${clientSeq} of ${author} in class ${classId} is stored already.`),
   classTaken: (classId: string) => new StoreError('class-taken', `There is a class ${classId} already.`),
@@ -56,18 +52,4 @@ export const storeErrors = {
   storageRefused: (why: string) => new StoreError('storage-refused', `The storage refused the call: ${why}`),
   storageFailed: (what: string, isFull = false) =>
     new StoreError(isFull ? 'storage-full' : 'storage-failed', `The storage failed: ${what}`),
-}
-
-/** Returns the first record whose (author, clientSeq) pair occurs earlier in the list, or null. */
-export function findDuplicateInput<T extends { author: string | null; clientSeq: number | null }>(
-  records: readonly T[],
-): T | null {
-  const keys = new Set<string>()
-  for (const record of records) {
-    if (record.author === null || record.clientSeq === null) continue
-    const input = JSON.stringify([record.author, record.clientSeq])
-    if (keys.has(input)) return record
-    keys.add(input)
-  }
-  return null
 }

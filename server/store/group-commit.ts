@@ -15,19 +15,9 @@ export interface StoreBackend {
   close(): Promise<void>
 }
 
-/**
- * How many store calls, and how many groups of calls (transactions), were sent to the backend since the store was
- * opened.
- */
-export interface CommitCounts {
-  readonly groups: number
-  readonly calls: number
-}
-
 export interface GroupCommitter {
   /** Queues a call and resolves with its result. `bytes` counts towards the limit on pending bytes. */
   submit<K extends StoreCallName>(call: StoreCall & { name: K }, bytes?: number): Promise<ReturnType<StoreCalls[K]>>
-  counts(): CommitCounts
   /** Finishes the pending calls, then closes the backend. */
   close(): Promise<void>
 }
@@ -50,7 +40,6 @@ export function createGroupCommitter(backend: StoreBackend): GroupCommitter {
   let bytesHeld = 0
   let closed = false
   let whenIdle: (() => void) | null = null
-  const totals = { groups: 0, calls: 0 }
 
   function settle(outcomes: readonly StoreCallOutcome[]): void {
     const settled = inFlight
@@ -60,7 +49,7 @@ export function createGroupCommitter(backend: StoreBackend): GroupCommitter {
       const outcome = outcomes[index]
       if (outcome?.ok === true) resolve(outcome.value)
       else if (outcome === undefined) reject(storeErrors.storageFailed('an answer is missing'))
-      else reject(new StoreError(outcome.code, outcome.message, outcome.expectedSeq))
+      else reject(new StoreError(outcome.code, outcome.message))
     }
     sendNext()
   }
@@ -82,8 +71,6 @@ export function createGroupCommitter(backend: StoreBackend): GroupCommitter {
     }
     inFlight = queued
     queued = []
-    totals.groups += 1
-    totals.calls += inFlight.length
     const stopTimer = groupCommitSeconds.startTimer()
     backend
       .run(inFlight.map(({ call }) => call))
@@ -102,7 +89,6 @@ export function createGroupCommitter(backend: StoreBackend): GroupCommitter {
         queued.push({ call, bytes, resolve: resolve as (value: unknown) => void, reject })
         sendNext()
       }),
-    counts: () => ({ ...totals }),
     async close() {
       closed = true
       if (inFlight.length > 0)

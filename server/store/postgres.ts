@@ -15,7 +15,7 @@ import { createStore } from './create-store.ts'
 import { toFailedOutcome } from './calls.ts'
 import type { StoreCall, StoreCallOutcome } from './calls.ts'
 import { createGroupCommitter } from './group-commit.ts'
-import type { CommitCounts, GroupCommitter, StoreBackend } from './group-commit.ts'
+import type { GroupCommitter, StoreBackend } from './group-commit.ts'
 import { storeErrors } from './errors.ts'
 import {
   connectPostgres,
@@ -61,7 +61,7 @@ export interface PostgresOptions {
  * Opens the PostgreSQL store, checks the database and migrates its schema. Rejects with 'storage-failed', the reason
  * and a remedy if the database cannot be used.
  */
-export async function openPostgresStore({ url }: PostgresOptions): Promise<Store & { counts(): CommitCounts }> {
+export async function openPostgresStore({ url }: PostgresOptions): Promise<Store> {
   // The first connection finds the schema of the tables. All later ones use the same, whatever their session says.
   let searchPath: string | null = null
   const main = createPostgresBackend(url, STATEMENT_TIMEOUT_MS, async client => {
@@ -102,7 +102,6 @@ function routeCalls(main: PostgresBackend, lookups: PostgresBackend): GroupCommi
           return mainQueue.submit(call, bytes)
       }
     },
-    counts: () => mainQueue.counts(),
     async close() {
       await Promise.all([mainQueue.close(), lookupQueue.close()])
     },

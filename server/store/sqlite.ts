@@ -5,7 +5,7 @@ import { logger } from '../infra/logger.ts'
 import { createStore } from './create-store.ts'
 import type { SqliteWorkerReply, StoreCallOutcome, SqliteWorkerRequest, SqliteWorkerOptions } from './calls.ts'
 import { createGroupCommitter } from './group-commit.ts'
-import type { CommitCounts, StoreBackend } from './group-commit.ts'
+import type { StoreBackend } from './group-commit.ts'
 import { DATA_FILE, LOCK_FILE, lockFolder } from './lock.ts'
 import { StoreError } from './types.ts'
 import type { Store } from './types.ts'
@@ -84,7 +84,7 @@ export async function openSqliteStore({
   folder,
   databaseBytesMax = null,
   isShared = false,
-}: SqliteOptions): Promise<Store & { counts(): CommitCounts }> {
+}: SqliteOptions): Promise<Store> {
   const path = resolve(folder)
   const unlock = isShared ? () => {} : createAndLockFolder(path)
   if (hasOrphanedLog(join(path, DATA_FILE))) {

@@ -38,7 +38,6 @@ export interface StoredRecord extends NewRecord {
 /** A filter on the records of a class. Omitted fields match everything. */
 export interface RecordFilter {
   readonly round?: number | undefined
-  readonly cluster?: number | null | undefined // null matches only the records that apply to every cluster
   readonly fromSeq?: number | undefined // inclusive
   readonly limit?: number | undefined
 }
@@ -139,7 +138,7 @@ export interface RecordRewrite {
 
 export type StoreErrorCode =
   | 'stale-owner' // another process has acquired the class since: stop serving it
-  | 'sequence-gap' // firstSeq is not the next sequence number; see `expectedSeq`
+  | 'sequence-gap' // firstSeq is not the next sequence number
   | 'duplicate-input' // (author, clientSeq) is already stored: acknowledge it again, but do not apply it
   | 'class-taken'
   | 'recording-taken'
@@ -163,14 +162,11 @@ export type StoreErrorCode =
 /** The error with which every store call rejects. `message` is a sentence fit for the log or for an instructor. */
 export class StoreError extends Error {
   readonly code: StoreErrorCode
-  /** For 'sequence-gap', the sequence number that the next record must have. */
-  readonly expectedSeq: number | null
 
-  constructor(code: StoreErrorCode, message: string, expectedSeq: number | null = null) {
+  constructor(code: StoreErrorCode, message: string) {
     super(message)
     this.name = 'StoreError'
     this.code = code
-    this.expectedSeq = expectedSeq
   }
 
   /** Whether the error is transient: the caller has not lost the class, and the same call may succeed later. */

@@ -17,7 +17,9 @@ import { itemKey } from '#shared/wire/work.ts'
 import type { WorkItem } from '#shared/wire/work.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { findMission } from '#shared/sim/model/missions-by-id.ts'
-import type { ReplayPool, ReplaySender } from './replay/pool.ts'
+import { unprocessableError } from '../infra/refusal.ts'
+import type { ReplayPool } from './replay/pool.ts'
+import type { WorkContext } from './roster.ts'
 
 export const UNKNOWN_HOMEWORK: ServerError = { code: 'homework-not-found' }
 
@@ -70,20 +72,18 @@ export function withExerciseChange(record: ClassRecord, id: string, change: Exer
 }
 
 /** Verifies a submitted homework code by replaying it, in a worker thread, against the exercise that was assigned. */
-export async function checkHomeworkRound(submission: {
-  record: ClassRecord
-  item: WorkItem
-  content: Json
-  sender: ReplaySender
-  replays: ReplayPool
-}): Promise<{ ok: true; summary: VerifiedResult } | { ok: false; reason: ServerError }> {
-  const { record, item, content, sender, replays } = submission
-  const exercise = record.exercises?.find(candidate => itemKey(roundItemOf(candidate)) === itemKey(item))
+export async function checkHomeworkRound(
+  context: WorkContext,
+  item: WorkItem,
+  content: Json,
+  replays: ReplayPool,
+): Promise<VerifiedResult> {
+  const exercise = context.record.exercises?.find(candidate => itemKey(roundItemOf(candidate)) === itemKey(item))
   const mission = findMission(missions, item.name)
-  if (exercise === undefined || mission === undefined) return { ok: false, reason: UNKNOWN_HOMEWORK }
-  const verdict = await replays.verify(sender, { exercise, mission }, typeof content === 'string' ? content : '')
-  if (verdict.ok) return { ok: true, summary: verdict.result }
-  if (verdict.refusal === 'other-version') return { ok: false, reason: { code: 'round-outdated' } }
-  if (verdict.refusal === 'runaway') return { ok: false, reason: { code: 'round-too-costly' } }
-  return { ok: false, reason: { code: 'round-not-verified', detail: verdict.refusal } }
+  if (exercise === undefined || mission === undefined) throw unprocessableError(UNKNOWN_HOMEWORK)
+  const verdict = await replays.verify(context, { exercise, mission }, typeof content === 'string' ? content : '')
+  if (verdict.ok) return verdict.result
+  if (verdict.refusal === 'other-version') throw unprocessableError({ code: 'round-outdated' })
+  if (verdict.refusal === 'runaway') throw unprocessableError({ code: 'round-too-costly' })
+  throw unprocessableError({ code: 'round-not-verified', detail: verdict.refusal })
 }

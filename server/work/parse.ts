@@ -13,7 +13,7 @@ import { LEVELS } from '#shared/sim/model/types.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { ExerciseChange } from '#shared/wire/homework.ts'
 import { singleLineTextSchema } from '#shared/wire/single-line-text.ts'
-import type { ParseResult } from '#shared/wire/parse.ts'
+import { createBodyParser } from '#shared/wire/parse.ts'
 import { CONTENT_DEPTH_MAX, ITEM_NAME_PATTERN, FEEDBACK_LENGTH_MAX, GRADE_LEVELS } from '#shared/wire/work.ts'
 import type {
   WorkImport,
@@ -36,16 +36,7 @@ const identifier = z.string().regex(ITEM_NAME_PATTERN)
 /** A loose bound, since one character may take several UTF-16 code units. `cleanName` checks the real length. */
 const name = z.string().max(NAME_LENGTH_MAX * 16)
 
-function parser<T>(shape: z.ZodType<T>, detail: string): (body: unknown) => ParseResult<T> {
-  return body => {
-    const result = shape.safeParse(body)
-    return result.success
-      ? { ok: true, value: result.data }
-      : { ok: false, reason: { code: 'invalid-request', detail } }
-  }
-}
-
-export const parsePieceWrite = parser<PieceWrite>(
+export const parsePieceWrite = createBodyParser<PieceWrite>(
   z.strictObject({
     baseRevision: count,
     writer: identifier,
@@ -56,7 +47,7 @@ export const parsePieceWrite = parser<PieceWrite>(
   `expected "baseRevision", "writer", "count", "submit", and a "content" at most ${CONTENT_DEPTH_MAX} levels deep`,
 )
 
-export const parseGrade = parser<GradeRequest>(
+export const parseGrade = createBodyParser<GradeRequest>(
   z.strictObject({
     of: count,
     level: z.enum(GRADE_LEVELS).nullable(),
@@ -65,39 +56,39 @@ export const parseGrade = parser<GradeRequest>(
   `expected "of", a "level" (${GRADE_LEVELS.join(', ')}) and a "line" of at most ${FEEDBACK_LENGTH_MAX} characters`,
 )
 
-export const parseSubmissionOnBehalf = parser<WorkImport>(
+export const parseSubmissionOnBehalf = createBodyParser<WorkImport>(
   z.strictObject({ who: z.union([z.strictObject({ student: identifier }), z.strictObject({ name })]), content }),
   'expected "content", and "who" with a "student" or a "name"',
 )
 
-export const parseEnrolment = parser(
+export const parseEnrolment = createBodyParser(
   z.strictObject({ name, namesake: z.enum(['ask', 'claim']).optional() }),
   'expected a "name", and optionally "namesake" (ask, claim)',
 )
 
-export const parseRemoval = parser<StudentRemoval>(
+export const parseRemoval = createBodyParser<StudentRemoval>(
   z.strictObject({ students: z.array(identifier).max(ROSTER_SIZE_MAX), isProvisionalOnly: z.boolean().optional() }),
   `expected the ids of at most ${ROSTER_SIZE_MAX} "students", and optionally "isProvisionalOnly"`,
 )
 
-export const parseClassList = parser<{ people: ListedPerson[] }>(
+export const parseClassList = createBodyParser<{ people: ListedPerson[] }>(
   z.strictObject({
     people: z.array(z.strictObject({ key: z.string().trim().min(1).max(LIST_KEY_LENGTH_MAX), name: z.string() })),
   }),
   `expected "people", each with a "name" and a "key" of 1 to ${LIST_KEY_LENGTH_MAX} characters`,
 )
 
-export const parseAdmission = parser(
+export const parseAdmission = createBodyParser(
   z.strictObject({ admission: z.enum(ADMISSION_POLICIES) }),
   `expected "admission" (${ADMISSION_POLICIES.join(', ')})`,
 )
 
-export const parseRoundState = parser(
+export const parseRoundState = createBodyParser(
   z.strictObject({ round: z.int().min(1), isCounted: z.boolean() }),
   'expected "round" from 1, and "isCounted"',
 )
 
-export const parseMerges = parser<{ merges: StudentMerge[] }>(
+export const parseMerges = createBodyParser<{ merges: StudentMerge[] }>(
   z.strictObject({ merges: z.array(z.strictObject({ from: identifier, into: identifier })).max(ROSTER_SIZE_MAX) }),
   `expected at most ${ROSTER_SIZE_MAX} "merges", each with the student ids "from" and "into"`,
 )
@@ -105,7 +96,7 @@ export const parseMerges = parser<{ merges: StudentMerge[] }>(
 /** The due date in ms since 1970, no later than the start of 2100. */
 const dueAtMs = z.int().min(0).max(Date.UTC(2100, 0))
 
-export const parseExercise = parser<ExerciseSpec>(
+export const parseExercise = createBodyParser<ExerciseSpec>(
   z.strictObject({
     mission: identifier,
     level: z.enum(LEVELS),
@@ -123,11 +114,11 @@ export const parseExercise = parser<ExerciseSpec>(
   `expected "mission", "level", "nodes", "seed", "dueAtMs", "minutes" (${EXERCISE_MINUTES.join(', ')}), at most ${EXERCISE_SHEETS_MAX} "sheets", and optionally the URL of a "site" without a trailing slash`,
 )
 
-export const parseExerciseChange = parser<ExerciseChange>(z.strictObject({ dueAtMs }), 'expected "dueAtMs"')
+export const parseExerciseChange = createBodyParser<ExerciseChange>(z.strictObject({ dueAtMs }), 'expected "dueAtMs"')
 
 const percent = z.number().min(0).max(100)
 
-export const parseGradingScale = parser<GradingScale>(
+export const parseGradingScale = createBodyParser<GradingScale>(
   z.strictObject({
     points: z.record(z.enum(GRADE_LEVELS), z.number().min(0).max(POINTS_MAX)),
     thresholds: z.strictObject({ minimum: percent, target: percent, excellent: percent }).nullable(),

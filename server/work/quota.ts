@@ -6,7 +6,7 @@
 
 import { RateLimiterMemory } from 'rate-limiter-flexible'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { WorkRefused } from './refusal.ts'
+import { RequestRefused } from '../infra/refusal.ts'
 
 const HOUR_S = 3_600
 /** Net growth per hour, in bytes. Forty worksheets take 0.2 MB. */
@@ -23,7 +23,7 @@ export class GrowthQuota {
 
   /**
    * Counts `addedBytes`, which is negative if the work shrinks, and runs `write`. The count is undone if the write
-   * fails. Throws `WorkRefused` if the growth fits in neither allowance.
+   * fails. Throws `RequestRefused` if the growth fits in neither allowance.
    */
   async charge(
     sender: { code: string; network: string; isVerified: boolean },
@@ -38,7 +38,7 @@ export class GrowthQuota {
     const { consumedPoints: networkBytes } = await this.#networks.penalty(networkKey, excessBytes)
     try {
       if (excessBytes > 0 && networkBytes > this.#networks.points)
-        throw new WorkRefused(JOIN_ERROR_CODES.full, { code: 'network-quota-exceeded' })
+        throw new RequestRefused(JOIN_ERROR_CODES.full, { code: 'network-quota-exceeded' })
       await write()
     } catch (error) {
       await Promise.all([this.#classes.reward(classKey, addedBytes), this.#networks.reward(networkKey, excessBytes)])

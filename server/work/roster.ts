@@ -1,6 +1,13 @@
 import { isAdmitted, newNameRefusal, setAdmission } from '#shared/classroom/admission.ts'
 import { acceptChange, rejectChange } from '#shared/classroom/class-record.ts'
-import type { AdmissionPolicy, ClassChange, ClassRecord, Student, StoredToken } from '#shared/classroom/class-record.ts'
+import type {
+  AdmissionPolicy,
+  ClassChange,
+  ClassRecord,
+  Student,
+  StoredToken,
+  RecordUpdate,
+} from '#shared/classroom/class-record.ts'
 import { findLookAlikes } from '#shared/classroom/distinct-name.ts'
 import { cleanName } from '#shared/classroom/names.ts'
 import { seatOf, isListed } from '#shared/classroom/seats.ts'
@@ -38,7 +45,7 @@ import type { Newcomer } from '../class/attendance/newcomers.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { withSeatLocations, cleanUpRemoved } from '../class/commands/roster.ts'
 import type { RemovedStudent } from '../class/commands/roster.ts'
-import { recordOf, writeRecord } from '../class/record-store.ts'
+import { recordOf, writeRecord, deleteWorkOfOthers } from '../class/record-store.ts'
 import { derivePersonalToken, hashSecret, newSeatToken, newStudentId } from '../infra/secrets.ts'
 import { runInSlices } from '../infra/time-slices.ts'
 import { CLASS_RESTORING } from '../ownership/class-registry.ts'
@@ -47,7 +54,7 @@ import { StoreError } from '../store/types.ts'
 import type { ClassRow, Store } from '../store/types.ts'
 import type { WorkFence } from '../store/work/types.ts'
 import { homeworkRetentionEndMs } from '../ownership/retention.ts'
-import { notInClassError, UNPROCESSABLE, WorkRefused } from './refusal.ts'
+import { notInClassError, UNPROCESSABLE, RequestRefused } from '../infra/refusal.ts'
 import type { ReplaySender } from './replay/pool.ts'
 
 /** The context of a work request: a snapshot of the class when the request arrived, and its sender. */
@@ -55,7 +62,7 @@ export interface WorkContext extends ReplaySender {
   readonly open: boolean
   readonly record: ClassRecord
   /**
-   * Throws `WorkRefused` unless the request's key still proves the same identity in this state of the class. A key may
+   * Throws `RequestRefused` unless the request's key still proves the same identity in this state of the class. A key may
    * be replaced while a request waits, so every write calls this on the state that it changes.
    */
   requireAuthorized(state: ClassState): void
@@ -64,8 +71,8 @@ export interface WorkContext extends ReplaySender {
 /** The stored values that determine which keys are valid. */
 export type ClassState = Pick<ClassRow, 'instructorSecretHash'> & { readonly body: ClassRecord }
 
-const refusalOf = (reason: ServerError): WorkRefused =>
-  new WorkRefused(reason.code === 'write-failed' ? JOIN_ERROR_CODES.unavailable : UNPROCESSABLE, reason)
+const refusalOf = (reason: ServerError): RequestRefused =>
+  new RequestRefused(reason.code === 'write-failed' ? JOIN_ERROR_CODES.unavailable : UNPROCESSABLE, reason)
 
 const NOBODY: ReadonlySet<string> = new Set()
 
@@ -86,7 +93,7 @@ function requireStudent({ students }: ClassRecord, id: string): StudentCredentia
 }
 
 /**
- * Returns the student who has exactly this typed name after cleaning, if any. Throws `WorkRefused` if the name is
+ * Returns the student who has exactly this typed name after cleaning, if any. Throws `RequestRefused` if the name is
  * invalid, is on the class list or only resembles one on the roster: enrolling it would append a number, and every
  * retry would add another student.
  */
@@ -112,7 +119,7 @@ export function applyMerge({ open }: WorkContext, record: ClassRecord, { from, i
 }
 
 /** Wraps an update of an open class so that it first checks the request's key against the record that it changes. */
-function authorized(context: WorkContext, session: ClassSession, update: (record: ClassRecord) => ClassChange) {
+function authorized(context: WorkContext, session: ClassSession, update: RecordUpdate) {
   return (record: ClassRecord): ClassChange => {
     context.requireAuthorized({ body: record, instructorSecretHash: session.instructorSecretHash })
     return update(record)
@@ -121,7 +128,7 @@ function authorized(context: WorkContext, session: ClassSession, update: (record
 
 /**
  * Roster operations for the work routes, on a class that is in memory, dormant (open but only on disk) or closed. They
- * throw `WorkRefused`.
+ * throw `RequestRefused`.
  */
 export class Roster {
   readonly #classes: ClassRegistry
@@ -140,7 +147,7 @@ export class Roster {
     if (!open) return null
     const refusal = await this.#classes.wake(code, network)
     const session = this.#classes.find(code)
-    if (session === null) throw new WorkRefused(JOIN_ERROR_CODES.unavailable, refusal ?? CLASS_RESTORING)
+    if (session === null) throw new RequestRefused(JOIN_ERROR_CODES.unavailable, refusal ?? CLASS_RESTORING)
     return session
   }
 
@@ -189,8 +196,8 @@ export class Roster {
     const endMs = homeworkRetentionEndMs(record, nowMs)
     const refusal = newNameRefusal(record)
     if (refusal !== null) throw refusalOf(refusal)
-    if (endMs === null && !open) throw new WorkRefused(JOIN_ERROR_CODES.ended, { code: 'class-ended' })
-    if (endMs !== null && nowMs > endMs) throw new WorkRefused(JOIN_ERROR_CODES.ended, { code: 'enrolment-ended' })
+    if (endMs === null && !open) throw new RequestRefused(JOIN_ERROR_CODES.ended, { code: 'class-ended' })
+    if (endMs !== null && nowMs > endMs) throw new RequestRefused(JOIN_ERROR_CODES.ended, { code: 'enrolment-ended' })
     const connectedIds = this.#classes.find(code)?.connectedIds ?? NOBODY
     if (namesake === 'ask' && findAbsentNamesakes(record, name, connectedIds).length > 0) return { hasNamesake: true }
     return this.#addTypedName(context, { name, joinedBy: 'work', isClaim: namesake === 'claim' })
@@ -288,7 +295,7 @@ export class Roster {
   async recordSignIn(context: WorkContext, id: string): Promise<void> {
     if (!isFirstLinkUse(context.record, id)) return
     await this.change(context, record => recordLinkUse(record, id)).catch((error: unknown) => {
-      if (!(error instanceof WorkRefused || error instanceof StoreError)) throw error
+      if (!(error instanceof RequestRefused || error instanceof StoreError)) throw error
     })
   }
 
@@ -308,7 +315,7 @@ export class Roster {
     if (session !== null) await cleanUpRemoved(session, removed)
   }
 
-  /** Throws `WorkRefused` if the request's key has been replaced since the request arrived. */
+  /** Throws `RequestRefused` if the request's key has been replaced since the request arrived. */
   async requireAuthorized(context: WorkContext): Promise<void> {
     await this.#stateOf(context)
   }
@@ -331,11 +338,7 @@ export class Roster {
    * Changes the record of an open or closed class and returns it once it is persisted. With `removesStudents`, it also
    * deletes their work if the class is closed. In an open class, the session does that.
    */
-  async change(
-    context: WorkContext,
-    update: (record: ClassRecord) => ClassChange,
-    removesStudents = false,
-  ): Promise<ClassRecord> {
+  async change(context: WorkContext, update: RecordUpdate, removesStudents = false): Promise<ClassRecord> {
     const session = await this.owner(context)
     const result = await (session?.recordStore.change(authorized(context, session, update)) ??
       this.#changeClosedClass(context, update, removesStudents))
@@ -348,11 +351,7 @@ export class Roster {
    * requests could keep taking the class from a server that is deleting it. The record is read again afterwards, so
    * that an erasure of names is either seen here or fences the write.
    */
-  #changeClosedClass(
-    context: WorkContext,
-    update: (record: ClassRecord) => ClassChange,
-    removesStudents: boolean,
-  ): Promise<ClassChange> {
+  #changeClosedClass(context: WorkContext, update: RecordUpdate, removesStudents: boolean): Promise<ClassChange> {
     const { code } = context
     return this.#classes.runExclusive(code, async () => {
       const dryRun = update((await this.#stateOf(context)).body)
@@ -363,9 +362,7 @@ export class Roster {
       if (!change.ok) return change
       const owned = { store: this.#store, id: code, ownerEpoch }
       const written = await writeRecord(owned, body, change.record, this.#classes.wallClock.nowMs())
-      const rosterIds = change.record.students.map(({ id }) => id)
-      let hasMore = written.ok && removesStudents
-      while (hasMore) hasMore = await this.#store.trimWork(code, ownerEpoch, rosterIds)
+      if (written.ok && removesStudents) await deleteWorkOfOthers(owned, change.record.students)
       return written
     })
   }
@@ -374,7 +371,7 @@ export class Roster {
   async #stateOf(context: WorkContext): Promise<ClassState> {
     const row = await this.#store.readClass(context.code)
     const body = row === null ? null : recordOf(row)
-    if (row === null || body === null) throw new WorkRefused(JOIN_ERROR_CODES.noClass, { code: 'class-not-found' })
+    if (row === null || body === null) throw new RequestRefused(JOIN_ERROR_CODES.noClass, { code: 'class-not-found' })
     const state = { body, instructorSecretHash: row.instructorSecretHash }
     context.requireAuthorized(state)
     return state

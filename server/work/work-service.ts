@@ -17,7 +17,6 @@ import type {
   EarlierVersionWithContent,
   GradeRequest,
   GradeResult,
-  ItemKind,
   PieceWrite,
   PieceWriteResult,
   StudentMerge,
@@ -35,7 +34,6 @@ import { hasPersonalLink } from '#shared/classroom/tokens.ts'
 import { isProvisional } from '#shared/classroom/typed-names.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import type { ServerError } from '#shared/wire/errors.ts'
 import { checkHomeworkRound, UNKNOWN_HOMEWORK } from './homework.ts'
 import {
   classifyWrite,
@@ -55,28 +53,16 @@ import {
 } from './piece.ts'
 import type { Piece } from './piece.ts'
 import { GrowthQuota } from './quota.ts'
-import { notInClassError, tooManyRequestsError, UNPROCESSABLE, WorkRefused } from './refusal.ts'
-import type { ReplayPool, ReplaySender } from './replay/pool.ts'
+import {
+  notInClassError,
+  tooManyRequestsError,
+  UNPROCESSABLE,
+  RequestRefused,
+  unprocessableError,
+} from '../infra/refusal.ts'
+import type { ReplayPool } from './replay/pool.ts'
 import type { WorkContext } from './roster.ts'
 import { applyMerge, findStudentByName, Roster } from './roster.ts'
-
-/** A submission to validate. Its size and depth have been checked, but not its content. */
-interface Submission {
-  readonly record: ClassRecord
-  readonly item: WorkItem
-  readonly content: Json
-  readonly sender: ReplaySender
-  readonly replays: ReplayPool
-}
-
-/**
- * The result of a check. `summary` is included in every listing of the submission, so it should be at most a few
- * hundred bytes. `reason` is shown to the submitter.
- */
-type CheckResult = { ok: true; summary: Json } | { ok: false; reason: ServerError }
-
-/** Validates a submission before it is stored. */
-type SubmissionCheck = (submission: Submission) => CheckResult | Promise<CheckResult>
 
 /**
  * Returns whether a worksheet's occasion (the round or homework exercise that it was filled in for) exists in the
@@ -101,12 +87,10 @@ function isWithdrawn(before: ClassRecord, after: ClassRecord, item: WorkItem): b
  * Checks that the content is a valid worksheet that matches its item. Counts on the worksheet are not verified here,
  * because readers recompute them. Its `given` and `from` are the student's claims, and are shown as unverified.
  */
-function checkSheet({ record, item, content }: Submission): CheckResult {
+function checkSheet(record: ClassRecord, item: WorkItem, content: Json): void {
   const parsed = parseSheetWork(content)
-  if (!parsed.ok) return { ok: false, reason: { code: 'invalid-sheet', detail: parsed.error } }
-  return parsed.work.sheet === item.name && isAssigned(record, item)
-    ? { ok: true, summary: null }
-    : { ok: false, reason: { code: 'wrong-sheet' } }
+  if (!parsed.ok) throw unprocessableError({ code: 'invalid-sheet', detail: parsed.error })
+  if (parsed.work.sheet !== item.name || !isAssigned(record, item)) throw unprocessableError({ code: 'wrong-sheet' })
 }
 
 /** The most characters in a row by which a trivial draft differs from a blank one: about a word. */
@@ -121,12 +105,6 @@ function isTrivialDraft(content: Json, text: string): boolean {
   let start = 0
   while (start < blank.length && blank[start] === draft[start]) start++
   return draft.length - blank.length <= TRIVIAL_CHARS_MAX && draft.endsWith(blank.slice(start + TRIVIAL_CHARS_MAX))
-}
-
-/** The check for each kind of item. */
-const submissionChecks: { readonly [K in ItemKind]: SubmissionCheck } = {
-  round: checkHomeworkRound,
-  sheet: checkSheet,
 }
 
 /** Maximum number of queued writes per student. A page has at most one in flight per open worksheet. */
@@ -147,37 +125,37 @@ const asSeenBy = <Version extends EarlierVersion>(reader: Reader, version: Versi
 
 const STUDENT_QUOTA = { itemsMax: PIECES_MAX, bytesMax: STUDENT_BYTES_MAX }
 
-/** Converts the store's refusals over a student's quota to `WorkRefused`, and rethrows any other error. */
+/** Converts the store's refusals over a student's quota to `RequestRefused`, and rethrows any other error. */
 function throwQuotaRefusal(error: unknown): never {
   const code = error instanceof StoreError ? error.code : null
   if (code === 'too-many-items')
-    throw new WorkRefused(JOIN_ERROR_CODES.full, { code: 'too-many-work-items', max: PIECES_MAX })
+    throw new RequestRefused(JOIN_ERROR_CODES.full, { code: 'too-many-work-items', max: PIECES_MAX })
   if (code === 'quota-exceeded')
-    throw new WorkRefused(JOIN_ERROR_CODES.full, { code: 'student-quota-exceeded', maxMb: STUDENT_BYTES_MAX / 1e6 })
+    throw new RequestRefused(JOIN_ERROR_CODES.full, { code: 'student-quota-exceeded', maxMb: STUDENT_BYTES_MAX / 1e6 })
   throw error
 }
 
-/** Serialises content for storage. Throws `WorkRefused` (413) if it exceeds the limit for its kind of item. */
+/** Serialises content for storage. Throws `RequestRefused` (413) if it exceeds the limit for its kind of item. */
 function serializeContent({ kind }: WorkItem, content: Json): string {
   const text = JSON.stringify(content)
   if (Buffer.byteLength(text) > CONTENT_BYTES_MAX[kind])
-    throw new WorkRefused(413, { code: 'work-too-large', maxKb: CONTENT_BYTES_MAX[kind] / 1_000 })
+    throw new RequestRefused(413, { code: 'work-too-large', maxKb: CONTENT_BYTES_MAX[kind] / 1_000 })
   return text
 }
 
 /**
- * Returns the instructor's view of a piece of work. Throws `WorkRefused` if nothing was submitted, without revealing
+ * Returns the instructor's view of a piece of work. Throws `RequestRefused` if nothing was submitted, without revealing
  * whether there is a draft.
  */
 export function requireSubmission(piece: Piece): SubmittedPiece {
   const submission = toSubmittedPiece(piece.student, piece)
-  if (submission === null) throw new WorkRefused(UNPROCESSABLE, { code: 'no-submission' })
+  if (submission === null) throw unprocessableError({ code: 'no-submission' })
   return submission
 }
 
 /**
  * Stores students' drafts, submissions and grades. Each write is idempotent and resolves once it is persisted. It
- * rejects with `WorkRefused`, or with `StoreError` if the outcome is unknown, in which case the caller should retry.
+ * rejects with `RequestRefused`, or with `StoreError` if the outcome is unknown, in which case the caller should retry.
  */
 export class WorkService {
   readonly roster: Roster
@@ -215,7 +193,7 @@ export class WorkService {
       .toSorted((a, b) => b.atMs - a.atMs || b.ordinal - a.ordinal)
   }
 
-  /** Returns an earlier version of a piece. Throws `WorkRefused` if there is none that `reader` may see. */
+  /** Returns an earlier version of a piece. Throws `RequestRefused` if there is none that `reader` may see. */
   async readHistory(
     code: string,
     student: string,
@@ -225,7 +203,7 @@ export class WorkService {
   ): Promise<EarlierVersionWithContent> {
     const row = await this.#store.readHistory(code, student, itemKey(item), ordinal)
     const version = row && { ...toEarlierVersion(ordinal, row.head), content: parseContent(row.content) }
-    if (version === null || !canRead(reader, version)) throw new WorkRefused(UNPROCESSABLE, { code: 'no-submission' })
+    if (version === null || !canRead(reader, version)) throw unprocessableError({ code: 'no-submission' })
     return asSeenBy(reader, version)
   }
 
@@ -236,8 +214,7 @@ export class WorkService {
     const arrivedAtMs = this.#nowMs
     const attemptKey = `${code} ${student} ${itemKey(item)}`
     const writer = context.record.students.find(({ id }) => id === student)
-    if (writer !== undefined && isBarredFromWork(writer))
-      throw new WorkRefused(UNPROCESSABLE, { code: 'link-required' })
+    if (writer !== undefined && isBarredFromWork(writer)) throw unprocessableError({ code: 'link-required' })
     const isProvisionalWriter = writer !== undefined && isProvisional(writer)
     const text = serializeContent(item, content)
     if (this.#studentQueues.sizeOf(`${code} ${student}`) >= QUEUED_WRITES_MAX) throw tooManyRequestsError()
@@ -251,10 +228,10 @@ export class WorkService {
       let piece = withDraft(before, write, text)
       if (write.submit && text !== before.content) {
         if ((before.handed?.n ?? 0) >= SUBMISSIONS_MAX)
-          throw new WorkRefused(JOIN_ERROR_CODES.full, { code: 'too-many-submissions', max: SUBMISSIONS_MAX })
+          throw new RequestRefused(JOIN_ERROR_CODES.full, { code: 'too-many-submissions', max: SUBMISSIONS_MAX })
         const atMs = this.#firstAttemptAtMs(attemptKey, text, arrivedAtMs)
         const summary = await this.#check(context, item, content).catch((error: unknown) => {
-          if (error instanceof WorkRefused && error.status === UNPROCESSABLE) this.#firstAttempts.delete(attemptKey)
+          if (error instanceof RequestRefused && error.status === UNPROCESSABLE) this.#firstAttempts.delete(attemptKey)
           throw error
         })
         piece = withSubmission(piece, text, { atMs, by: 'student', found: summary })
@@ -326,9 +303,8 @@ export class WorkService {
     for (const merge of merges) {
       await yieldIfDue()
       const dryRun = applyMerge(context, record, merge)
-      if (!dryRun.ok) throw new WorkRefused(UNPROCESSABLE, dryRun.reason)
-      if (merges.length > 1 && !linkedIds.has(merge.into))
-        throw new WorkRefused(UNPROCESSABLE, { code: 'merge-singly' })
+      if (!dryRun.ok) throw unprocessableError(dryRun.reason)
+      if (merges.length > 1 && !linkedIds.has(merge.into)) throw unprocessableError({ code: 'merge-singly' })
       record = dryRun.record
     }
     for (let start = 0; start < merges.length; start += MERGES_PER_WRITE)
@@ -370,7 +346,7 @@ export class WorkService {
     const quota = quotaMode === 'counted' && addedBytes > 0 && { quota: STUDENT_QUOTA }
     const write = (): Promise<void> =>
       this.roster.writeIfAuthorized(context, piece.student, (fence, record) => {
-        if (isWithdrawn(context.record, record, piece.item)) throw new WorkRefused(UNPROCESSABLE, UNKNOWN_HOMEWORK)
+        if (isWithdrawn(context.record, record, piece.item)) throw unprocessableError(UNKNOWN_HOMEWORK)
         return this.#store.putWork(context.code, fence, row, this.#nowMs, { archive, ...quota })
       })
     await (quotaMode === 'free' ? write() : this.#quota.charge(context, addedBytes, write).catch(throwQuotaRefusal))
@@ -397,16 +373,10 @@ export class WorkService {
     return this.#studentQueues.run(`${code} ${student}`, work)
   }
 
-  /** Runs the check for the item's kind and returns its summary. Throws `WorkRefused` if the check fails. */
+  /** Runs the check for the item's kind and returns its summary. Throws `RequestRefused` if the check fails. */
   async #check(context: WorkContext, item: WorkItem, content: Json): Promise<Json> {
-    const result = await submissionChecks[item.kind]({
-      record: context.record,
-      item,
-      content,
-      sender: context,
-      replays: this.#replays,
-    })
-    if (!result.ok) throw new WorkRefused(UNPROCESSABLE, result.reason)
-    return result.summary
+    if (item.kind === 'round') return checkHomeworkRound(context, item, content, this.#replays)
+    checkSheet(context.record, item, content)
+    return null
   }
 }

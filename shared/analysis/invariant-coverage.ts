@@ -12,6 +12,7 @@ import { clusterInfoOf } from '../sim/create-world.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { MissionModel } from '../sim/model/mission-model.ts'
 import type { RoundStart, SimMs } from '../sim/model/types.ts'
+import { getOrInsert } from '../util/collections.ts'
 
 /**
  * `kept` and `broken`: upheld or violated `times` times. `due`: a situation that may still violate it is in
@@ -63,9 +64,7 @@ export function watchCoverage(mission: MissionModel, round: RoundStart): Coverag
       string,
       NonNullable<FactHandlers<CoverageState>[Fact['kind']]>,
     ][]) {
-      const handlers = folds.get(kind) ?? []
-      handlers.push(fact => fold(state, fact as never, checker, cluster))
-      folds.set(kind, handlers)
+      getOrInsert(folds, kind, () => []).push(fact => fold(state, fact as never, checker, cluster))
     }
   }
   const outcomeOf = ({ coverage, state, violationCount }: TrackedInvariant, nowMs: SimMs): InvariantOutcome => {

@@ -169,6 +169,13 @@ export function startDebrief(record: ClassRecord): ClassChange {
   return acceptChange({ ...rest, phase: isPracticeRound(record, record.round) ? 'briefing' : 'debrief' })
 }
 
+/** The options that an instructor can change in any phase. */
+type ClassOption = 'scoresLive' | 'projectorHidesFaults' | 'standInAfterS' | 'sharedLaptops' | 'realNames'
+
+/** Changes options of a class. Refused once the class is closed. */
+export const setOptions = (record: ClassRecord, options: Pick<ClassRecord, ClassOption>): ClassChange =>
+  record.phase === 'closed' ? rejectChange({ code: 'class-ended' }) : acceptChange({ ...record, ...options })
+
 export function closeClass(record: ClassRecord): ClassChange {
   return record.phase === 'closed'
     ? rejectChange({ code: 'class-ended' })

@@ -70,7 +70,7 @@ export interface ClassRecord {
   puzzleWins?: PuzzleWins
   /** The anonymous survey totals of versions up to 1.1. Nothing reads them, but every write must preserve them. */
   survey?: unknown
-  /** Whether students and the projector view see scores during a round. */
+  /** Whether students and the projector view see scores during a round. They reveal what no node could know. */
   scoresLive?: boolean
   /** Whether the projector view leaves out the running faults. Default: true. */
   projectorHidesFaults?: boolean
@@ -89,7 +89,7 @@ export interface ClassRecord {
   session?: RunningSession
   /** Present from when the class is given the public link with this origin until its lesson ends. Time in Unix ms. */
   publicLink?: { url: string; closesAtMs: number }
-  /** Whether one browser may take several seats. */
+  /** Whether one browser may take several seats. Seats that are already taken are unaffected. */
   sharedLaptops?: boolean
   /** Whether the join page asks for a real name instead of proposing a nickname. */
   realNames?: boolean
@@ -214,6 +214,8 @@ interface RoundCluster {
 const APPLIED_COMMANDS_MAX = 64
 
 export type ClassChange = { ok: true; record: ClassRecord } | { ok: false; reason: ServerError }
+
+export type RecordUpdate = (record: ClassRecord) => ClassChange
 
 export const rejectChange = (reason: ServerError): ClassChange => ({ ok: false, reason })
 

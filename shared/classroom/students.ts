@@ -155,27 +155,6 @@ export function renameStudent(record: ClassRecord, id: string, rawName: string):
   return updateStudent(record, id, student => ({ ...student, ...nameFields(distinctName(cleaned.name, taken)) }))
 }
 
-/** Sets the seconds of inactivity after which a bot stands in for a student. 0 means never. */
-export function setStandInDelay(record: ClassRecord, afterS: number): ClassChange {
-  return record.phase === 'closed'
-    ? rejectChange({ code: 'class-ended' })
-    : acceptChange({ ...record, standInAfterS: afterS })
-}
-
-/** Sets whether the join page asks for real names. Students who have joined keep their names. */
-export function askForRealNames(record: ClassRecord, isOn: boolean): ClassChange {
-  return record.phase === 'closed'
-    ? rejectChange({ code: 'class-ended' })
-    : acceptChange({ ...record, realNames: isOn })
-}
-
-/** Sets whether one browser may take several seats. Seats that are already taken are unaffected. */
-export function allowSharedLaptops(record: ClassRecord, allowed: boolean): ClassChange {
-  return record.phase === 'closed'
-    ? rejectChange({ code: 'class-ended' })
-    : acceptChange({ ...record, sharedLaptops: allowed })
-}
-
 /** Removes students from the roster. Bots take their seats, and their tokens become invalid. Ignores unknown ids. */
 export function removeStudents(record: ClassRecord, ids: readonly string[]): ClassRecord {
   const removed = new Set<string | null | undefined>(ids)

@@ -5,7 +5,7 @@
 import { assert } from '../sim/model/assert.ts'
 import { checksumHex } from '../sim/engine/hash.ts'
 import type { Input } from '../sim/model/inputs.ts'
-import type { Seed, NodeId, Settings, SimMs } from '../sim/model/types.ts'
+import type { Seed, NodeId, Settings, SimMs, FactNo } from '../sim/model/types.ts'
 
 export const RECORDING_FORMAT = 'netsplit-recording/1'
 /** Maximum length of a recording, in characters. A typical round has well under one million. */
@@ -160,4 +160,38 @@ export function recordingEndMs(recording: Pick<Recording, 'entries'>): SimMs {
     if (atMs > end) end = atMs
   }
   return end
+}
+
+/** Compares the facts of a run with the digests of its recording. */
+export class DigestVerifier {
+  readonly expected = new Map<FactNo, string>()
+  last: FactNo = -1
+  compared = 0
+  agreedUntil: FactNo = -1
+  divergedAt: FactNo | null = null
+
+  constructor(entries: readonly RecordingEntry[]) {
+    for (const entry of entries) {
+      if (entry.t !== 'digest') continue
+      this.expected.set(entry.fact, entry.digest)
+      this.last = entry.fact
+    }
+  }
+
+  /** Compares the recorded digest for `fact`, if there is one. Call it immediately after each fact. */
+  check(fact: FactNo, digestNow: () => string): void {
+    const digest = this.expected.get(fact)
+    if (digest !== undefined) this.compare(fact, digest === digestNow())
+  }
+
+  /** Returns whether a run that continues the recording must add a digest at this fact. */
+  isDue(fact: FactNo): boolean {
+    return (fact + 1) % FACTS_PER_DIGEST === 0 && fact > this.last
+  }
+
+  compare(fact: FactNo, same: boolean): void {
+    this.compared++
+    if (same && this.divergedAt === null) this.agreedUntil = fact
+    else this.divergedAt ??= this.agreedUntil + 1
+  }
 }

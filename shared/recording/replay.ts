@@ -3,8 +3,15 @@
 // `seek.ts` uses for random access.
 
 import { faults } from '../faults/index.ts'
-import { decodeRecording, recordingEndMs, RECORDING_CHARS_MAX, REPLAY_FACTS_MAX, plannedDurationMs } from './format.ts'
-import type { RecordingEntry, RecordingHeader, Recording, SimVersions } from './format.ts'
+import {
+  decodeRecording,
+  recordingEndMs,
+  RECORDING_CHARS_MAX,
+  REPLAY_FACTS_MAX,
+  plannedDurationMs,
+  DigestVerifier,
+} from './format.ts'
+import type { RecordingHeader, Recording, SimVersions } from './format.ts'
 import { simVersionMismatch } from './header.ts'
 import { createEntryValidator, validateHeader } from './validate.ts'
 import { assert, AssertionFailed, fail } from '../sim/model/assert.ts'
@@ -147,35 +154,6 @@ export function isVerified({
   closed,
 }: Pick<ReplayResult, 'digestOk' | 'digestsCompared' | 'closed'>): boolean {
   return digestOk && digestsCompared > 0 && closed
-}
-
-/** Compares the facts of a run with the digests of its recording. */
-export class DigestVerifier {
-  readonly expected = new Map<FactNo, string>()
-  last: FactNo = -1
-  compared = 0
-  agreedUntil: FactNo = -1
-  divergedAt: FactNo | null = null
-
-  constructor(entries: readonly RecordingEntry[]) {
-    for (const entry of entries) {
-      if (entry.t !== 'digest') continue
-      this.expected.set(entry.fact, entry.digest)
-      this.last = entry.fact
-    }
-  }
-
-  /** Compares the recorded digest for `fact`, if there is one. Call it immediately after each fact. */
-  check(fact: FactNo, digestNow: () => string): void {
-    const digest = this.expected.get(fact)
-    if (digest !== undefined) this.compare(fact, digest === digestNow())
-  }
-
-  compare(fact: FactNo, same: boolean): void {
-    this.compared++
-    if (same && this.divergedAt === null) this.agreedUntil = fact
-    else this.divergedAt ??= this.agreedUntil + 1
-  }
 }
 
 /**

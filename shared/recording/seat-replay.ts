@@ -12,6 +12,7 @@ import type { NodeWorld } from '../sim/model/world.ts'
 import { visibleTo } from '../seat/visibility.ts'
 import type { VisibleFact } from '../seat/visibility.ts'
 import type { SelfSnapshot } from '../seat/messages.ts'
+import { partitionPoint } from '../util/collections.ts'
 
 /** A student page that is driven by simulated time. `setTime` sets the time of the messages that follow. */
 export interface TimedPage extends SeatUpdateSink {
@@ -145,11 +146,8 @@ export class SeatReplay {
    * snapshot sent at that restart. Also returns the tally, and the highest value that the clock showed before any jump.
    */
   #historyUntil(ms: SimMs): { past: TimedFact[]; clockMinMs: ClockMs; tally: ClientTally } {
-    const {
-      facts,
-      recording: { header },
-    } = this.#replayed
-    const clock = createClock(header.settings.clockOffsetsMs[this.#seat] ?? 0)
+    const { facts, recording } = this.#replayed
+    const clock = createClock(recording.header.settings.clockOffsetsMs[this.#seat] ?? 0)
     const past: TimedFact[] = []
     let clockMinMs = 0
     let tally = EMPTY_TALLY
@@ -207,25 +205,12 @@ export class SeatReplay {
 
   /** Returns the distinct times of this node's facts after the page's position, up to and including `ms`. */
   #stepsUntil(ms: SimMs): SimMs[] {
-    const { facts } = this.#replayed
-    const times: SimMs[] = []
-    for (let index = this.#firstAfter(this.#atMs); index < this.#ownFacts.length; index++) {
-      const { atMs } = facts[this.#ownFacts[index] as number] as Fact
-      if (atMs > ms) break
-      if (times.at(-1) !== atMs) times.push(atMs)
-    }
-    return times
+    const due = this.#ownFacts.slice(this.#firstAfter(this.#atMs), this.#firstAfter(ms))
+    return [...new Set(due.map(n => (this.#replayed.facts[n] as Fact).atMs))]
   }
 
   /** Returns the index in `#ownFacts` of the first fact after `ms`. */
   #firstAfter(ms: SimMs): number {
-    let low = 0
-    let high = this.#ownFacts.length
-    while (low < high) {
-      const middle = (low + high) >> 1
-      if ((this.#replayed.facts[this.#ownFacts[middle] as number] as Fact).atMs <= ms) low = middle + 1
-      else high = middle
-    }
-    return low
+    return partitionPoint(this.#ownFacts, n => (this.#replayed.facts[n] as Fact).atMs <= ms)
   }
 }

@@ -7,6 +7,7 @@ import { resumeSimulation } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { SimMs } from '../sim/model/types.ts'
 import type { World } from '../sim/model/world.ts'
+import { partitionPoint } from '../util/collections.ts'
 
 interface SeekPosition {
   sim: Simulation
@@ -96,14 +97,7 @@ export class ReplaySeeker {
 
 /** Returns the last checkpoint at or before `atMs`. There is always one at time 0. */
 function findCheckpoint(checkpoints: readonly Checkpoint[], atMs: SimMs): Checkpoint {
-  let low = 0
-  let high = checkpoints.length - 1
-  while (low < high) {
-    const middle = (low + high + 1) >> 1
-    if ((checkpoints[middle]?.atMs ?? Infinity) <= atMs) low = middle
-    else high = middle - 1
-  }
-  const checkpoint = checkpoints[low]
+  const checkpoint = checkpoints[partitionPoint(checkpoints, other => other.atMs <= atMs) - 1]
   if (checkpoint === undefined) throw new Error('the replay has no checkpoint at 0')
   return checkpoint
 }

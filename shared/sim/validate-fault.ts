@@ -142,3 +142,7 @@ export function phaseMsOf(fault: Fault, params: FaultParams): number | null {
   const ms = fault.phaseMs?.(params) ?? null
   return ms === null ? null : Math.max(PHASE_MS_MIN, ms)
 }
+
+/** Returns whether a value has the shape of a fault's parameters, whatever its fields are. */
+export const isFaultParams = (params: Json): params is FaultParams =>
+  typeof params === 'object' && params !== null && !Array.isArray(params)

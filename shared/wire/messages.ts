@@ -3,7 +3,7 @@
 // from 1 for the lifetime of its token. The reply (`ack` or `nack`) echoes that number, and resending a request is
 // safe.
 
-import type { AdmissionPolicy } from '../classroom/class-record.ts'
+import type { AdmissionPolicy, RoundSetup } from '../classroom/class-record.ts'
 import type { RoundResult } from '../sim/model/results.ts'
 import type { Highlight } from '../sim/model/incident.ts'
 import type { ClusterResult, RoundResults } from '../classroom/stored-results.ts'
@@ -42,17 +42,17 @@ export type JoinOptions =
   | {
       role: 'student'
       name: string
-      token?: string
-      pageLoadId?: string
-      isReconnect?: true
-      existingToken?: string
-      namesake?: NamesakeChoice
+      token?: string | undefined
+      pageLoadId?: string | undefined
+      isReconnect?: true | undefined
+      existingToken?: string | undefined
+      namesake?: NamesakeChoice | undefined
     }
   /**
    * `secret` is the instructor's or the co-instructor's key. `device` identifies one of their pages, so that several
    * can be connected at once. A page without `device` replaces the previous page without one.
    */
-  | { role: 'instructor'; secret: string; device?: string }
+  | { role: 'instructor'; secret: string; device?: string | undefined }
 
 export interface MessagesToServer {
   /**
@@ -85,20 +85,11 @@ export interface MessagesToServer {
 }
 
 export type InstructorCommand =
-  /** Configures the next round. `minutes` is its wall-clock length and defaults to five. */
-  | {
-      kind: 'set-up'
-      missionId: string
-      /** A challenge overrides the level, the length, the parameters and the start position. */
-      stage?: Stage | undefined
-      level: Level
-      clusterSize: number
-      minutes?: number | undefined
-      /** Cluster-wide parameters. Omitted ones have their defaults. */
-      chosen?: { readonly [name: string]: number } | undefined
-      /** A start position, which must allow `clusterSize` nodes. Defaults to the mission's initial state. */
-      position?: string | undefined
-    }
+  /**
+   * Configures the next round. `minutes` is its wall-clock length and defaults to five.
+   * A challenge overrides the level, the length, the parameters and the start position.
+   */
+  | ({ kind: 'set-up' } & RoundSetup)
   /** Moves from the lobby or debrief to the briefing. Students keep their seats. */
   | { kind: 'brief' }
   /** Sets the fault plan for the following rounds, between rounds. Null restores the mission's own plans. */

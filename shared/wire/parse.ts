@@ -20,7 +20,6 @@ import type { InstructorCommand, JoinOptions, MessagesToServer } from './message
 import { singleLineTextSchema } from './single-line-text.ts'
 import { sessionCommandSchemas } from './session/schemas.ts'
 import { RETENTION_OPTIONS } from './retention.ts'
-import type { RetentionOption } from './retention.ts'
 import { SHARE_DAYS_MAX } from './share.ts'
 import type { ShareRequest } from './share.ts'
 import { LEVELS, STAGES } from '../sim/model/types.ts'
@@ -199,42 +198,18 @@ function validate<T>(schema: z.ZodType<T>, value: unknown): ParseResult<T> {
 export function createMessageParser(
   missions: MissionsById,
 ): (type: unknown, body: unknown) => ParseResult<BrowserMessage> {
-  const command = z.strictObject({ seq, command: commandSchema(planSchema(missions)) })
-  return (type, body) => {
-    switch (type) {
-      case 'act':
-        return withType('act', validate(messageSchemas.act, body))
-      case 'attack':
-        return withType('attack', validate(messageSchemas.attack, body))
-      case 'bet':
-        return withType('bet', validate(messageSchemas.bet, body))
-      case 'answer':
-        return withType('answer', validate(messageSchemas.answer, body))
-      case 'play':
-        return withType('play', validate(messageSchemas.play, body))
-      case 'table':
-        return withType('table', validate(messageSchemas.table, body))
-      case 'command':
-        return withType('command', validate(command, body))
-      case 'watch':
-        return withType('watch', validate(messageSchemas.watch, body))
-      case 'look':
-        return withType('look', validate(messageSchemas.look, body))
-      case 'ping':
-        return withType('ping', validate(messageSchemas.ping, body))
-      case 'resync':
-        return withType('resync', validate(messageSchemas.resync, body ?? {}))
-      default:
-        return { ok: false, reason: { code: 'unknown-message-type' } }
-    }
+  const schemas: { [K in keyof MessagesToServer]: z.ZodType<MessagesToServer[K]> } = {
+    ...messageSchemas,
+    command: z.strictObject({ seq, command: commandSchema(planSchema(missions)) }),
   }
-}
-
-function withType<K extends keyof MessagesToServer>(
-  type: K,
-  parsed: ParseResult<MessagesToServer[K]>,
-): ParseResult<{ type: K; body: MessagesToServer[K] }> {
-  return parsed.ok ? { ok: true, value: { type, body: parsed.value } } : parsed
+  const schemasByType = new Map<unknown, z.ZodType>(Object.entries(schemas))
+  return (type, body) => {
+    const schema = schemasByType.get(type)
+    if (schema === undefined) return { ok: false, reason: { code: 'unknown-message-type' } }
+    const parsed = validate(schema, type === 'resync' ? (body ?? {}) : body)
+    // The cast is safe because `schemas` pairs each type with its body.
+    return parsed.ok ? { ok: true, value: { type, body: parsed.value } as BrowserMessage } : parsed
+  }
 }
 
 const withSeq = z.object({ seq })
@@ -265,27 +240,7 @@ const joinOptions = z.discriminatedUnion('role', [
 ])
 
 /** Validates the options that a page sends when it joins. */
-export function parseJoinOptions(options: unknown): ParseResult<JoinOptions> {
-  const parsed = validate(joinOptions, options)
-  if (!parsed.ok) return parsed
-  if (parsed.value.role === 'instructor') {
-    const { role, secret, device } = parsed.value
-    return { ok: true, value: device === undefined ? { role, secret } : { role, secret, device } }
-  }
-  const { role, name, token: studentToken, existingToken, namesake, pageLoadId, isReconnect } = parsed.value
-  return {
-    ok: true,
-    value: {
-      role,
-      name,
-      ...(studentToken === undefined ? {} : { token: studentToken }),
-      ...(existingToken === undefined ? {} : { existingToken }),
-      ...(namesake === undefined ? {} : { namesake }),
-      ...(pageLoadId === undefined ? {} : { pageLoadId }),
-      ...(isReconnect === undefined ? {} : { isReconnect }),
-    },
-  }
-}
+export const parseJoinOptions = (options: unknown): ParseResult<JoinOptions> => validate(joinOptions, options)
 
 /** Validates the body of `POST /api/classes`. */
 export function parseCreateClass(body: unknown): ParseResult<{ title: string; realNames: boolean; key: string }> {
@@ -296,27 +251,24 @@ export function parseCreateClass(body: unknown): ParseResult<{ title: string; re
   )
 }
 
-/** Validates the body of `PUT /api/classes/CODE/keeping`. */
-export function parseRetention(body: unknown): ParseResult<{ retention: RetentionOption }> {
-  const result = z.strictObject({ retention: z.enum(RETENTION_OPTIONS) }).safeParse(body)
-  return result.success
-    ? { ok: true, value: result.data }
-    : {
-        ok: false,
-        reason: { code: 'invalid-request', detail: `expected "retention", one of ${RETENTION_OPTIONS.join(', ')}` },
-      }
+/** Creates the parser of an HTTP body. `detail` tells the sender of an invalid body what was expected. */
+export function createBodyParser<T>(shape: z.ZodType<T>, detail: string): (body: unknown) => ParseResult<T> {
+  return body => {
+    const result = shape.safeParse(body)
+    return result.success
+      ? { ok: true, value: result.data }
+      : { ok: false, reason: { code: 'invalid-request', detail } }
+  }
 }
 
+/** Validates the body of `PUT /api/classes/CODE/keeping`. */
+export const parseRetention = createBodyParser(
+  z.strictObject({ retention: z.enum(RETENTION_OPTIONS) }),
+  `expected "retention", one of ${RETENTION_OPTIONS.join(', ')}`,
+)
+
 /** Validates the body of `POST /api/recordings/ID/shares`. */
-export function parseShareRequest(body: unknown): ParseResult<ShareRequest> {
-  const result = z.strictObject({ names: z.boolean(), days: z.int().min(1).max(SHARE_DAYS_MAX) }).safeParse(body)
-  return result.success
-    ? { ok: true, value: result.data }
-    : {
-        ok: false,
-        reason: {
-          code: 'invalid-request',
-          detail: `expected "names", true or false, and "days", a whole number from 1 to ${SHARE_DAYS_MAX}`,
-        },
-      }
-}
+export const parseShareRequest = createBodyParser<ShareRequest>(
+  z.strictObject({ names: z.boolean(), days: z.int().min(1).max(SHARE_DAYS_MAX) }),
+  `expected "names", true or false, and "days", a whole number from 1 to ${SHARE_DAYS_MAX}`,
+)

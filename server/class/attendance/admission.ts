@@ -99,7 +99,7 @@ export interface AdmissionState {
  */
 function hasSeatAlready(
   record: ClassRecord,
-  { existingToken, pageLoadId }: { existingToken?: string; pageLoadId?: string },
+  { existingToken, pageLoadId }: Extract<JoinOptions, { role: 'student' }>,
   state: AdmissionState,
 ): boolean {
   const previousStudent = existingToken === undefined ? null : findStudentByToken(record, existingToken)

@@ -51,36 +51,29 @@ export class Connections {
 
   /** Registers a page. A page that it replaces is closed, and stays closed only if it is another tab. */
   register(who: Identity, page: Page): void {
-    if (who.role === 'instructor') {
-      const previous = this.#instructors.get(who.device) ?? null
-      this.#instructors.set(who.device, page)
-      closeReplaced(previous, page, { code: 'instructor-page-replaced' })
-      return
-    }
-    const previous = this.#students.get(who.id) ?? null
-    this.#students.set(who.id, page)
-    this.cancelGracePeriod(who.id)
-    closeReplaced(previous, page, { code: 'seat-replaced' })
+    const [pages, key] = this.#entryOf(who)
+    const previous = pages.get(key) ?? null
+    pages.set(key, page)
+    if (who.role === 'student') this.cancelGracePeriod(who.id)
+    closeReplaced(previous, page, { code: who.role === 'instructor' ? 'instructor-page-replaced' : 'seat-replaced' })
+  }
+
+  #entryOf(who: Identity): [pages: Map<string, Page>, key: string] {
+    return who.role === 'instructor' ? [this.#instructors, who.device] : [this.#students, who.id]
   }
 
   /** Notifies the user's current page that it replaced another one, which may have belonged to a different person. */
   notifyOfReplacement(who: Identity): void {
-    if (who.role === 'instructor')
-      this.#instructors
-        .get(who.device)
-        ?.send('notice', { reason: { code: 'other-instructor-page-closed' }, kind: 'info' })
-    else
-      this.#students.get(who.id)?.send('notice', {
-        reason: { code: 'other-seat-page-closed' },
-        kind: 'warning',
-      })
+    const [pages, key] = this.#entryOf(who)
+    const page = pages.get(key)
+    if (who.role === 'student') page?.send('notice', { reason: { code: 'other-seat-page-closed' }, kind: 'warning' })
+    else page?.send('notice', { reason: { code: 'other-instructor-page-closed' }, kind: 'info' })
   }
 
   /** Unregisters a page. Returns false if a newer page has already replaced it. */
   unregister(who: Identity, page: Page): boolean {
-    if (who.role === 'instructor')
-      return this.#instructors.get(who.device) === page && this.#instructors.delete(who.device)
-    return this.#students.get(who.id) === page && this.#students.delete(who.id)
+    const [pages, key] = this.#entryOf(who)
+    return pages.get(key) === page && pages.delete(key)
   }
 
   /**

@@ -1,10 +1,8 @@
 import { recordAppliedCommand, commandId } from '#shared/classroom/class-record.ts'
-import type { ClassChange, ClassRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
+import type { CommandOrigin, RecordUpdate } from '#shared/classroom/class-record.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassContext } from '../context.ts'
-
-type RecordUpdate = (record: ClassRecord) => ClassChange
-type AfterPersist = (record: ClassRecord) => Promise<void> | void
+import type { AfterPersist } from '../record-store.ts'
 
 /**
  * Applies an instructor's command to the class record, at most once, and updates the lobby. Resolves to null once

@@ -2,12 +2,11 @@ import { missions } from '#platform'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
-import { NO_FAULT_PLAN } from '../../round/cluster/cluster-plans.ts'
-import type { InitialFaultPlan } from '../../round/cluster/cluster-plans.ts'
+import type { ClassRecord, RoundRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
+import { NO_FAULT_PLAN } from '../../round/cluster/planned-inputs.ts'
+import type { InitialFaultPlan } from '../../round/cluster/planned-inputs.ts'
 import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { Round } from '../../round/round.ts'
-import type { IdempotencyKey } from '../../round/round-log.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import { stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
 import { faultIdSuffix } from './command-deduplicator.ts'
@@ -58,7 +57,7 @@ export async function replaceFaultPlan(
   round: Round,
   clusters: readonly Cluster[],
   plan: FaultPlan,
-  commandId: { author: string; seq: number },
+  commandId: CommandOrigin,
 ): Promise<Rejection | null> {
   // The clusters of a round have the same mission, size and start position.
   for (const { mission, sim, header } of clusters.slice(0, 1)) {
@@ -70,17 +69,7 @@ export async function replaceFaultPlan(
     if (problem !== null) return { code: 'unfit-plan', error: problem }
   }
   const { steps, seed } = plan
-  await round.submit(
-    clusters,
-    atMs => ({
-      kind: 'plan',
-      atMs,
-      id: `p${faultIdSuffix(commandId)}`,
-      steps,
-      seed,
-      instead: true,
-    }),
-    commandId satisfies IdempotencyKey,
-  )
+  const id = `p${faultIdSuffix(commandId)}`
+  await round.submit(clusters, atMs => ({ kind: 'plan', atMs, id, steps, seed, instead: true }), commandId)
   return null
 }

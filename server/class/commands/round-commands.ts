@@ -1,14 +1,12 @@
 import type { CommandOrigin } from '#shared/classroom/class-record.ts'
 import { resolveAlike } from '#shared/chaos/counterparts.ts'
-import type { FaultParams } from '#shared/sim/model/fault.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
-import { validateFaultStart } from '#shared/sim/validate-fault.ts'
+import { validateFaultStart, isFaultParams } from '#shared/sim/validate-fault.ts'
 import { findInFlight } from '#shared/sim/network/intercept.ts'
 import { FAULTS_MAX } from '#shared/sim/model/limits.ts'
 import { allowedSpeeds } from '#shared/wire/messages.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
-import type { SessionCommand } from '#shared/wire/session/messages.ts'
 import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { Round } from '../../round/round.ts'
 import type { ClassContext } from '../context.ts'
@@ -47,44 +45,11 @@ export async function extendRound(round: Round, commandId: IdempotencyKey): Prom
 type RoundCommandContext = Pick<ClassContext, 'record' | 'round' | 'changed'> & { readonly questions: Questions }
 
 /** Commands that must not be observable from a student's page. */
-const HIDDEN_COMMANDS: ReadonlySet<InstructorCommand['kind']> = new Set([
-  'fault',
-  'heal',
-  'halt',
-  'run-plan',
-  'set-clocks',
-  'drop-message',
-])
+const HIDDEN_COMMANDS = ['fault', 'heal', 'halt', 'run-plan', 'set-clocks', 'drop-message'] as const
 
-type RoundCommand = Exclude<
-  InstructorCommand,
-  {
-    kind:
-      | 'set-up'
-      | 'brief'
-      | 'plan'
-      | 'start'
-      | 'rename'
-      | 'remove'
-      | 'move'
-      | 'bot'
-      | 'message'
-      | 'ask'
-      | 'close-question'
-      | 'vote-again'
-      | 'mark-answer'
-      | 'show-attack'
-      | 'predict-attack'
-      | 'dismiss'
-      | 'scores'
-      | 'projector-faults'
-      | 'stand-in'
-      | 'shared-laptops'
-      | 'real-names'
-      | 'close'
-      | SessionCommand['kind']
-  }
->
+/** The commands that control a round's time. */
+type TimeCommandKind = 'pause' | 'resume' | 'speed' | 'step' | 'extend' | 'end'
+type RoundCommand = Extract<InstructorCommand, { kind: TimeCommandKind | (typeof HIDDEN_COMMANDS)[number] }>
 
 /** Runs an instructor command on the round in progress. Resolves to null, or to the reason for refusal. */
 export async function runRoundCommand(
@@ -99,7 +64,7 @@ export async function runRoundCommand(
   const refusal = await dispatchRoundCommand(round, command, commandId)
   // Faults change nothing in the lobby, and a state patch outside the regular timer updates would reveal to students
   // that a fault was injected.
-  if (!HIDDEN_COMMANDS.has(command.kind)) context.changed()
+  if (!HIDDEN_COMMANDS.some(kind => kind === command.kind)) context.changed()
   return refusal
 }
 
@@ -136,7 +101,7 @@ async function dispatchRoundCommand(
     case 'extend':
       return extendRound(round, commandId)
     case 'halt':
-      await round.halt(targets, commandId)
+      await round.submit(targets, atMs => ({ kind: 'halt', atMs }), commandId)
       return null
     case 'run-plan':
       return replaceFaultPlan(round, targets, command.plan, commandId)
@@ -167,9 +132,6 @@ function targetsOf(round: Round, cluster: number | null): readonly Cluster[] | n
   return target === undefined ? null : [target]
 }
 
-const isObject = (params: Json): params is FaultParams =>
-  typeof params === 'object' && params !== null && !Array.isArray(params)
-
 /** Starts a fault in all the given clusters, or in none. Resolves to null, or to the first reason for refusal. */
 async function startFault(
   round: Round,
@@ -186,7 +148,7 @@ async function startFault(
     if (cluster.ended) return { code: 'cluster-ended', cluster: cluster.header.cluster }
     if (cluster.sim.world.faults.length >= FAULTS_MAX) return { code: 'too-many-active-faults', max: FAULTS_MAX }
     const resolved =
-      seed !== undefined && isObject(params)
+      seed !== undefined && isFaultParams(params)
         ? resolveAlike(fault, params, seed, modelSituation, cluster.situation)
         : params
     const refusal = validateFaultStart(fault, resolved, durationMs, cluster.sim.ids, cluster.mission)

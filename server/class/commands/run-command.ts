@@ -8,10 +8,10 @@ import {
   sharesSeed,
   startBriefing,
   startRound,
+  setOptions,
 } from '#shared/classroom/class-phases.ts'
-import { allowSharedLaptops, askForRealNames, renameStudent, setStandInDelay } from '#shared/classroom/students.ts'
+import { renameStudent } from '#shared/classroom/students.ts'
 import type { ClassChange, ClassRecord, CommandOrigin, RoundRecord } from '#shared/classroom/class-record.ts'
-import { setFaultsHidden } from '#shared/classroom/questions/questions.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
@@ -156,13 +156,13 @@ export async function runCommand(
     case 'scores':
       return context.scores.setLive(commandId, command.live)
     case 'projector-faults':
-      return applyChange(context, commandId, record => setFaultsHidden(record, command.hidden))
+      return applyChange(context, commandId, record => setOptions(record, { projectorHidesFaults: command.hidden }))
     case 'stand-in':
-      return applyChange(context, commandId, record => setStandInDelay(record, command.afterS))
+      return applyChange(context, commandId, record => setOptions(record, { standInAfterS: command.afterS }))
     case 'shared-laptops':
-      return applyChange(context, commandId, record => allowSharedLaptops(record, command.allowed))
+      return applyChange(context, commandId, record => setOptions(record, { sharedLaptops: command.allowed }))
     case 'real-names':
-      return applyChange(context, commandId, record => askForRealNames(record, command.on))
+      return applyChange(context, commandId, record => setOptions(record, { realNames: command.on }))
     case 'rename':
       return applyChange(context, commandId, record => renameStudent(record, command.student, command.name))
     case 'remove':

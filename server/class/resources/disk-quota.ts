@@ -5,7 +5,7 @@ import { MB, ROW_BYTES } from '../../store/limits.ts'
 import type { NewRecord } from '../../store/types.ts'
 
 /** Default storage quota of a class. 300 students use up to 15 MB in a round, and 30 MB in a challenge. */
-const CLASS_BYTES_MAX = 1_000 * MB
+export const CLASS_BYTES_MAX = 1_000 * MB
 /** Fraction of a storage limit at which instructors are warned. */
 export const WARNING_SHARE = 0.8
 /**
@@ -19,13 +19,6 @@ const PLANS_BYTES_MAX = 10 * MB
  */
 const HEADER_BYTES = 1_000
 const STORED_FACT_BYTES = 16
-
-/** The disk limits of each class on a server. Classes share no allowance, so none can use up another's. */
-export interface DiskLimits {
-  readonly classBytesMax: number
-}
-
-export const createDiskLimits = (classBytesMax = CLASS_BYTES_MAX): DiskLimits => ({ classBytesMax })
 
 export interface QuotaEvents {
   /** Called once when the quota is nearly used up. `reason` is a warning for the instructor. */
@@ -44,21 +37,20 @@ export const estimateRecordBytes = ({ body }: NewRecord): number => ROW_BYTES + 
 
 /** Tracks the disk usage of a class. Usage is computed from the log, so a restart does not reset it. */
 export class DiskQuota {
-  readonly #limits: DiskLimits
+  readonly #bytesMax: number
   readonly #events: QuotaEvents
   #bytes = 0
   #plansBytes = 0
   #hasWarned = false
 
-  constructor(limits: DiskLimits, events: QuotaEvents) {
-    this.#limits = limits
+  constructor(bytesMax: number, events: QuotaEvents) {
+    this.#bytesMax = bytesMax
     this.#events = events
   }
 
   /** The reason why no further round may start, or null while the class is within its quota. */
   get refusal(): ServerError | null {
-    const { classBytesMax } = this.#limits
-    return this.#bytes < classBytesMax ? null : { code: 'class-quota-exceeded', maxMb: classBytesMax / MB }
+    return this.#bytes < this.#bytesMax ? null : { code: 'class-quota-exceeded', maxMb: this.#bytesMax / MB }
   }
 
   /** Adds records to the usage without checking any limit. */
@@ -76,14 +68,13 @@ export class DiskQuota {
    * plans are ever refused.
    */
   admit(records: readonly NewRecord[]): ServerError | null {
-    const { classBytesMax } = this.#limits
     if (this.#plansBytes >= PLANS_BYTES_MAX && records.map(entryOf).some(isPlan))
       return { code: 'plan-quota-exceeded', maxMb: PLANS_BYTES_MAX / MB }
     this.count(records)
     if (this.refusal !== null) this.#events.exceeded(this.refusal)
-    else if (!this.#hasWarned && this.#bytes >= classBytesMax * WARNING_SHARE) {
+    else if (!this.#hasWarned && this.#bytes >= this.#bytesMax * WARNING_SHARE) {
       this.#hasWarned = true
-      this.#events.low({ code: 'class-quota-low', maxMb: classBytesMax / MB })
+      this.#events.low({ code: 'class-quota-low', maxMb: this.#bytesMax / MB })
     }
     return null
   }

@@ -3,7 +3,7 @@ import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import type { RoundLoadState } from '#shared/classroom/phase.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import type { RecordingEntry, RecordingHeader, SimVersions } from '#shared/recording/format.ts'
-import type { ServerError } from '#shared/wire/errors.ts'
+import type { ServerError, PauseReason } from '#shared/wire/errors.ts'
 import { runInSlices } from '../../infra/time-slices.ts'
 import { NotStoredError } from '../../round/class-log.ts'
 import type { OwnedClass } from '../../round/recordings.ts'
@@ -96,12 +96,6 @@ const HEADROOM = 1.5
 /** Approximate ratio of a parsed entry's heap size to its stored size. */
 const PARSED_PER_STORED = 2
 
-const WHY_PAUSED = {
-  restart: { code: 'paused-by-restart' },
-  deserted: { code: 'paused-while-empty' },
-  evicted: { code: 'paused-for-memory' },
-} as const
-
 interface Loading {
   readonly is: 'reading'
   readonly abort: AbortController
@@ -150,7 +144,7 @@ export class RoundLoader implements MemoryTenant {
   readonly #budget: MemoryBudget
   readonly #now: () => number
   #state: LoadState = { is: 'stored' }
-  #whyPaused: keyof typeof WHY_PAUSED = 'restart'
+  #whyPaused: PauseReason = { code: 'paused-by-restart' }
   #loading: Promise<void> = Promise.resolve()
   /** The last time at which the round was in use or requested, in wall-clock ms. */
   #lastUsedMs = 0
@@ -227,12 +221,12 @@ export class RoundLoader implements MemoryTenant {
   check(): void {
     const state = this.#state
     const nowMs = this.#now()
-    if (this.isInUse || this.#rounds.isClosing || this.#rounds.current?.hasUnsentFacts === true)
+    if (this.isInUse || this.#rounds.isClosing || this.#rounds.current?.instructorFeed.hasUnsentFacts === true)
       this.#lastUsedMs = nowMs
     const unusedMs = nowMs - this.#lastUsedMs
     if (state.is !== 'held' && this.#displayedRound === null) this.#setState({ is: 'stored' })
     else if (unusedMs >= (this.#isFinished ? FINISHED_ROUND_LINGER_MS : UNLOAD_UNWATCHED_AFTER_MS))
-      this.#unload({ is: 'stored' }, 'deserted')
+      this.#unload({ is: 'stored' }, { code: 'paused-while-empty' })
     else if (state.is === 'retrying' && nowMs >= state.atMs) this.#load()
     else if (
       state.is === 'no-room' &&
@@ -244,10 +238,10 @@ export class RoundLoader implements MemoryTenant {
 
   evict(): void {
     logger.warn({ class: this.#class.id }, 'Memory is low: a round was unloaded.')
-    this.#unload(
-      this.#isFinished ? { is: 'stored' } : { is: 'no-room', neededBytes: this.heapBytes * HEADROOM },
-      'evicted',
-    )
+    const next: LoadState = this.#isFinished
+      ? { is: 'stored' }
+      : { is: 'no-room', neededBytes: this.heapBytes * HEADROOM }
+    this.#unload(next, { code: 'paused-for-memory' })
   }
 
   /** The reason why the round in progress cannot accept inputs, or null if it is in memory or there is none. */
@@ -292,7 +286,7 @@ export class RoundLoader implements MemoryTenant {
     if (isServed && PUBLIC_LOAD_STATES[next.is] !== PUBLIC_LOAD_STATES[before.is]) this.#class.changed()
   }
 
-  #unload(next: LoadState, why: keyof typeof WHY_PAUSED): void {
+  #unload(next: LoadState, why: PauseReason): void {
     if (this.#state.is === 'held') this.#whyPaused = why
     this.#rounds.unload()
     this.#setState(next)
@@ -345,8 +339,8 @@ export class RoundLoader implements MemoryTenant {
 
   #resumeOrExplain(logged: readonly ClusterLog[]): void {
     const { autoResume, failures } = this.#class
-    const reason = WHY_PAUSED[this.#whyPaused]
-    if (this.#whyPaused === 'restart' && wasRunning(logged)) autoResume.start(this.#interruptedAtMs, reason)
+    const reason = this.#whyPaused
+    if (reason.code === 'paused-by-restart' && wasRunning(logged)) autoResume.start(this.#interruptedAtMs, reason)
     else failures.explainPause(reason)
   }
 

@@ -1,10 +1,9 @@
 import { faultRegistry } from '#shared/faults/index.ts'
 import type { RunSpec } from './failure.ts'
 import { nodeIds, specialSeatOf } from '#shared/sim/create-world.ts'
-import type { FaultParams } from '#shared/sim/model/fault.ts'
 import type { Fields } from '#shared/sim/model/fields.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
-import { validateFaultParams } from '#shared/sim/validate-fault.ts'
+import { validateFaultParams, isFaultParams } from '#shared/sim/validate-fault.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
 
@@ -72,9 +71,9 @@ export function withoutSeats(
 
 function renameParams(type: string, params: Json, renamed: NodeRenaming, ids: readonly NodeId[]): Json | null {
   const fault = Object.hasOwn(faultRegistry, type) ? faultRegistry[type] : undefined
-  if (fault === undefined || params === null || typeof params !== 'object' || Array.isArray(params)) return null
+  if (fault === undefined || !isFaultParams(params)) return null
   const changed = Object.fromEntries(
-    Object.entries(params as FaultParams).map(([name, value]): [string, Json] => {
+    Object.entries(params).map(([name, value]): [string, Json] => {
       const field = fault.fields[name]?.type
       if (field === 'node') return [name, renamed.get(String(value)) ?? null]
       return [

@@ -2,7 +2,7 @@ import { faultRegistry } from '#shared/faults/index.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { TIME_MS_MAX } from '#shared/sim/model/limits.ts'
-import { validateFaultParams } from '#shared/sim/validate-fault.ts'
+import { validateFaultParams, isFaultParams } from '#shared/sim/validate-fault.ts'
 import type { Json, NodeId, SimMs } from '#shared/sim/model/types.ts'
 
 type FaultInput = Extract<Input, { kind: 'fault' }>
@@ -19,9 +19,7 @@ export interface FaultComplexity {
 
 /** Returns the parameters of a known fault as an object. Returns null otherwise, and they are then left unchanged. */
 function paramsOf({ type, params }: FaultInput): FaultParams | null {
-  return Object.hasOwn(faultRegistry, type) && params !== null && typeof params === 'object' && !Array.isArray(params)
-    ? (params as FaultParams)
-    : null
+  return Object.hasOwn(faultRegistry, type) && isFaultParams(params) ? params : null
 }
 
 /**

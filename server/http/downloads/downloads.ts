@@ -1,6 +1,6 @@
 import type { Writable } from 'node:stream'
 import type { RecordingHeader } from '#shared/recording/format.ts'
-import { SerialQueue } from '../../infra/serial-queue.ts'
+import { KeyedQueues, ParallelQueues } from '../../infra/keyed-queues.ts'
 import { readInBatches } from '../../store/read-in-batches.ts'
 import { StoreError } from '../../store/types.ts'
 import type { NewRecording, RawRecord, Store } from '../../store/types.ts'
@@ -80,8 +80,8 @@ export class RecordingDownloads {
   readonly #heldBytesMax: number
   readonly #texts = new Map<string, Download<EncodedRecording>>()
   readonly #facts = new Map<string, Download<Compressed>>()
-  readonly #byClass = new Map<string, SerialQueue>()
-  readonly #lanes = Array.from({ length: CONCURRENT_CLASSES }, () => new SerialQueue())
+  readonly #byClass = new KeyedQueues()
+  readonly #lanes = new ParallelQueues(CONCURRENT_CLASSES)
 
   constructor(store: Store, heldBytesMax = HELD_BYTES_MAX) {
     this.#store = store
@@ -149,15 +149,7 @@ export class RecordingDownloads {
     )
   }
 
-  async #enqueue<T>(classId: string, work: () => Promise<T>): Promise<T> {
-    const queue = this.#byClass.get(classId) ?? new SerialQueue()
-    this.#byClass.set(classId, queue)
-    try {
-      return await queue.run(() =>
-        this.#lanes.reduce((item, other) => (other.size < item.size ? other : item)).run(work),
-      )
-    } finally {
-      if (queue.size === 0) this.#byClass.delete(classId)
-    }
+  #enqueue<T>(classId: string, work: () => Promise<T>): Promise<T> {
+    return this.#byClass.run(classId, () => this.#lanes.run(work))
   }
 }

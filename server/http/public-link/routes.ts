@@ -1,4 +1,4 @@
-import type { Request, Response, Express } from 'express'
+import type { Response, Express } from 'express'
 import { z } from 'zod'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
@@ -30,14 +30,6 @@ export function publicLinkRoutes(router: Express, { store, access, publicLink, j
     response.setHeader('Cache-Control', 'no-store').json(status)
   }
 
-  /** Resolves to the code of the class, or to null after sending an error response. */
-  async function requireInstructor(request: Request, response: Response): Promise<string | null> {
-    const found = await access.authenticate(request, response)
-    if (found?.requester.role === 'instructor') return found.row.classId
-    if (found !== null) sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'instructor-only' })
-    return null
-  }
-
   // The projector view asks too.
   router.get(PATH, async (request, response) => {
     const code = parseClassCode(request.params.code)
@@ -47,15 +39,14 @@ export function publicLinkRoutes(router: Express, { store, access, publicLink, j
   })
 
   router.put(PATH, json, async (request, response) => {
-    const code = await requireInstructor(request, response)
-    if (code === null) return
+    const { classId: code } = await access.requireInstructor(request, response)
     if (publicLink?.isSecret(openRequest.safeParse(request.body).data?.secret ?? '') !== true)
       return sendError(response, 401, { code: 'public-link-secret-required' })
     respond(response, code, await publicLink.open(code, networkOf(request.ip)))
   })
 
   router.delete(PATH, async (request, response) => {
-    const code = await requireInstructor(request, response)
-    if (code !== null) respond(response, code, (await publicLink?.close(code, networkOf(request.ip))) ?? null)
+    const { classId: code } = await access.requireInstructor(request, response)
+    respond(response, code, (await publicLink?.close(code, networkOf(request.ip))) ?? null)
   })
 }

@@ -1,5 +1,6 @@
+import { promisify } from 'node:util'
 import express from 'express'
-import type { Request, RequestHandler, Response } from 'express'
+import type { Request, RequestHandler, Response, Router } from 'express'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { isListed } from '#shared/classroom/seats.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
@@ -10,11 +11,10 @@ import type { WorkItem } from '#shared/wire/work.ts'
 import { recordOf } from '../../class/record-store.ts'
 import { networkOf } from '../../infra/networks.ts'
 import { RateLimiter } from '../../infra/rate-limiter.ts'
-import { tooManyRequestsError, WorkRefused, unavailableError } from '../../work/refusal.ts'
+import { tooManyRequestsError, RequestRefused, unavailableError, requireValid } from '../../infra/refusal.ts'
 import type { ClassState, Roster, WorkContext } from '../../work/roster.ts'
 import { identifyRequester, readBearerKeys } from '../bearer-keys.ts'
 import type { Requester } from '../bearer-keys.ts'
-import { sendError } from '../errors.ts'
 import type { RouteDependencies } from '../recording-access.ts'
 import { explainRefusedToken } from '../../class/attendance/admission.ts'
 
@@ -32,7 +32,7 @@ const BODY_BYTES_MAX = Math.max(...Object.values(CONTENT_BYTES_MAX)) + 4_096
 
 const readJson = express.json({ limit: BODY_BYTES_MAX, type: 'application/json', strict: true })
 
-/** An authorised request. `item` and `body` throw `WorkRefused` if their part of the request is malformed. */
+/** An authorised request. `item` and `body` throw `RequestRefused` if their part of the request is malformed. */
 interface AuthorizedRequest<A extends Requester> {
   context: WorkContext
   requester: A
@@ -45,14 +45,19 @@ interface AuthorizedRequest<A extends Requester> {
   body: <T>(parse: (body: unknown) => ParseResult<T>) => Promise<T>
 }
 
-/**
- * Creates a route handler that requires `role` and sends the result of `handler` as JSON. The role `anyone` admits all
- * requesters.
- */
-export type RoleGuard = <R extends Requester['role']>(
-  role: R,
-  handler: (authorized: AuthorizedRequest<Extract<Requester, { role: R }>>) => object | Promise<object>,
-) => RequestHandler
+/** Handles an authorised request. Its result is sent as JSON, and no result as an empty object. */
+type Handler<R extends Requester['role']> = (
+  authorized: AuthorizedRequest<Extract<Requester, { role: R }>>,
+) => object | Promise<object | void>
+
+/** Adds routes below `/api/classes/:code/work` that only the role `R` may use. */
+type GuardedRouter<R extends Requester['role']> = Record<
+  'get' | 'put' | 'post' | 'delete',
+  (path: string, handler: Handler<R>) => void
+>
+
+/** The router for each role. The public link serves those of `anyone` and `student`. */
+export type WorkRouters = { [R in Requester['role']]: GuardedRouter<R> }
 
 const ROLE_ERRORS = {
   student: { code: 'not-enrolled' },
@@ -60,35 +65,33 @@ const ROLE_ERRORS = {
 } as const
 
 /** Creates the authorisation and rate limiting for the work routes. A body is read only after both checks pass. */
-export function createRoleGuard(ports: RouteDependencies, roster: Roster): RoleGuard {
+export function createWorkRouters(router: Router, ports: RouteDependencies, roster: Roster): WorkRouters {
   const limiters = {
     student: new RateLimiter({ points: REQUESTS_MAX.student, windowS: WINDOW_S }),
     instructor: new RateLimiter({ points: REQUESTS_MAX.instructor, windowS: WINDOW_S }),
     anyone: new RateLimiter({ points: REQUESTS_MAX.anyone, windowS: WINDOW_S }),
   }
 
-  /** Authorises a request. On refusal, either sends an error response and returns null, or throws `WorkRefused`. */
+  /** Authorises a request, or throws `RequestRefused`. */
   async function authorize(
     role: Requester['role'],
     request: Request,
     response: Response,
-  ): Promise<{ context: WorkContext; requester: Requester } | null> {
-    const authenticated = await ports.access.authenticate(request, response, {
+  ): Promise<{ context: WorkContext; requester: Requester }> {
+    const { row, requester } = await ports.access.authenticate(request, response, {
       exercise: exerciseOf(request),
       isPublic: role === 'anyone',
     })
-    if (authenticated === null) return null
-    const { row, requester } = authenticated
     const keys = readBearerKeys(request.headers) ?? []
-    const refuse = (needed: keyof typeof ROLE_ERRORS, current: ClassRecord | null): WorkRefused => {
+    const refuse = (needed: keyof typeof ROLE_ERRORS, current: ClassRecord | null): RequestRefused => {
       const reason = needed === 'student' ? explainRefusedToken(current, keys[0]?.key ?? '') : null
-      return new WorkRefused(JOIN_ERROR_CODES.badSecret, reason ?? ROLE_ERRORS[needed])
+      return new RequestRefused(JOIN_ERROR_CODES.badSecret, reason ?? ROLE_ERRORS[needed])
     }
     if (role !== 'anyone' && requester.role !== role) throw refuse(role, recordOf(row))
     const network = networkOf(request.ip)
     const record = recordOf(row)
     const key = `${row.classId} ${requester.role === 'student' ? requester.id : requester.role === 'instructor' ? requester.rank : network}`
-    if (record === null) throw new WorkRefused(JOIN_ERROR_CODES.ended, { code: 'names-erased' })
+    if (record === null) throw new RequestRefused(JOIN_ERROR_CODES.ended, { code: 'names-erased' })
     if (!(await limiters[requester.role].consume(key))) throw tooManyRequestsError()
     const requireAuthorized = (state: ClassState): void => {
       if (role === 'anyone') return
@@ -96,7 +99,7 @@ export function createRoleGuard(ports: RouteDependencies, roster: Roster): RoleG
       if (current.role !== role) throw refuse(role, state.body)
       // The student was merged into another. The page retries, and is then the other student.
       if (current.role === 'student' && requester.role === 'student' && current.id !== requester.id)
-        throw new WorkRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
+        throw new RequestRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
     }
     const studentId = requester.role === 'student' ? requester.id : null
     const isOnList = record.students.some(student => student.id === studentId && isListed(student))
@@ -115,11 +118,9 @@ export function createRoleGuard(ports: RouteDependencies, roster: Roster): RoleG
     }
   }
 
-  return (role, handler) => async (request, response) => {
-    response.setHeader('Cache-Control', 'no-store')
-    try {
+  function guard<R extends Requester['role']>(role: R, handler: Handler<R>): RequestHandler {
+    return async (request, response) => {
       const authorized = await authorize(role, request, response)
-      if (authorized === null) return
       // Any server can read. The owner of the class checks each write and counts it against the limits.
       if (request.method !== 'GET') await roster.owner(authorized.context)
       if (authorized.requester.role === 'student')
@@ -127,18 +128,27 @@ export function createRoleGuard(ports: RouteDependencies, roster: Roster): RoleG
       const result = await handler({
         context: authorized.context,
         // The cast is safe because `authorize` refuses other roles.
-        requester: authorized.requester as Extract<Requester, { role: typeof role }>,
+        requester: authorized.requester as Extract<Requester, { role: R }>,
         student: String(request.params['student']),
         exercise: String(request.params['exercise']),
         ordinal: Number(/^\d{1,6}$/.exec(String(request.params['ordinal']))?.[0] ?? 0),
         item: () => itemOf(request),
         body: parse => bodyOf(request, response, parse),
       })
-      response.json(result)
-    } catch (error) {
-      if (!(error instanceof WorkRefused)) throw error
-      sendError(response, error.status, error.reason)
+      response.json(result ?? {})
     }
+  }
+
+  function routerFor<R extends Requester['role']>(role: R, routes: Router): GuardedRouter<R> {
+    const add = (method: keyof GuardedRouter<R>) => (path: string, handler: Handler<R>) =>
+      routes[method](`/api/classes/:code/work${path}`, guard(role, handler))
+    return { get: add('get'), put: add('put'), post: add('post'), delete: add('delete') }
+  }
+
+  return {
+    anyone: routerFor('anyone', ports.studentRouter),
+    student: routerFor('student', ports.studentRouter),
+    instructor: routerFor('instructor', router),
   }
 }
 
@@ -148,7 +158,7 @@ function exerciseOf({ params, query }: Request): string | undefined {
   return typeof id === 'string' ? id : undefined
 }
 
-/** Returns a signal that aborts with `WorkRefused` if the connection closes before the response has been sent. */
+/** Returns a signal that aborts with `RequestRefused` if the connection closes before the response has been sent. */
 function disconnectSignalOf(response: Response): AbortSignal {
   const controller = new AbortController()
   const abort = (): void => {
@@ -162,7 +172,7 @@ function disconnectSignalOf(response: Response): AbortSignal {
 function itemOf(request: Request): WorkItem {
   const item = parseItemKey(String(request.params['item']))
   if (item === null)
-    throw new WorkRefused(JOIN_ERROR_CODES.malformed, {
+    throw new RequestRefused(JOIN_ERROR_CODES.malformed, {
       code: 'invalid-request',
       detail: 'an item key consists of a kind, a name and an occasion',
     })
@@ -170,10 +180,6 @@ function itemOf(request: Request): WorkItem {
 }
 
 async function bodyOf<T>(request: Request, response: Response, parse: (body: unknown) => ParseResult<T>): Promise<T> {
-  await new Promise<void>((resolve, reject) => {
-    readJson(request, response, (error?: unknown) => (error instanceof Error ? reject(error) : resolve()))
-  })
-  const parsed = parse(request.body)
-  if (!parsed.ok) throw new WorkRefused(JOIN_ERROR_CODES.malformed, parsed.reason)
-  return parsed.value
+  await promisify(readJson)(request, response)
+  return requireValid(parse(request.body))
 }

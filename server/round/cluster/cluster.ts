@@ -9,9 +9,9 @@ import { watchResult } from '#shared/analysis/stars.ts'
 import type { ResultWatcher } from '#shared/analysis/stars.ts'
 import { roundMetricsOf } from '#shared/analysis/stored-metrics.ts'
 import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
-import { inputsOf, plannedDurationMs } from '#shared/recording/format.ts'
+import { inputsOf, plannedDurationMs, DigestVerifier } from '#shared/recording/format.ts'
 import type { RecordingEntry, RecordingHeader } from '#shared/recording/format.ts'
-import { assert } from '#shared/sim/model/assert.ts'
+import { assert, fail } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { GRACE_MS } from '#shared/sim/model/limits.ts'
@@ -20,8 +20,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
-import type { InitialFaultPlan } from './cluster-plans.ts'
-import { LoggedDigests } from './digests.ts'
+import type { InitialFaultPlan } from './planned-inputs.ts'
 import { HeapFootprint } from './footprint.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { PlannedInputs } from './planned-inputs.ts'
@@ -108,7 +107,7 @@ export class Cluster {
   readonly #delays = new ArrivalDelays()
   /** The messages sent since the last call of `markDisplayed`. */
   #undisplayedSends: Sent[] = []
-  readonly #digests: LoggedDigests
+  readonly #digests: DigestVerifier
   #events: ClusterEvents
 
   /**
@@ -136,7 +135,7 @@ export class Cluster {
       { ...plan, steps: jitterSteps(plan.steps, header.seed) },
       header.settings.durationMs,
     )
-    this.#digests = new LoggedDigests(entries)
+    this.#digests = new DigestVerifier(entries)
     this.#leaders = watchLeaders(mission)
     this.results = watchResult(mission, header, () => this.sim)
     this.facts = this.results.trace.facts
@@ -201,7 +200,7 @@ export class Cluster {
   }
   /** The fault plans that have not been cancelled. The array is replaced on each change. */
   get plans(): readonly ActivePlan[] {
-    return this.#planned.plans.started
+    return this.#planned.started
   }
 
   /** What decides how a new fault would affect the cluster. */
@@ -253,6 +252,8 @@ export class Cluster {
     this.results.onFact(fact)
     if (fact.kind === 'sent' && fact.arrivals.length > 0) this.#undisplayedSends.push(fact)
     this.#digests.check(fact.n, () => this.sim.digest())
+    if (this.#digests.divergedAt !== null)
+      fail(`fact ${fact.n} or one before it is not what the log says: this program computes another history`)
     if (this.#digests.isDue(fact.n)) this.#events.entry({ t: 'digest', fact: fact.n, digest: this.sim.digest() })
     this.#events.fact(fact, this)
   }

@@ -1,8 +1,17 @@
 import type { PlanInput, PlanContext } from '#shared/chaos/plan-runner.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { SimMs } from '#shared/sim/model/types.ts'
-import { ClusterFaultPlans } from './cluster-plans.ts'
-import type { InitialFaultPlan } from './cluster-plans.ts'
+import type { SimMs, Seed } from '#shared/sim/model/types.ts'
+import { RunningPlan } from '#shared/chaos/plan-runner.ts'
+import type { ActivePlan } from '#shared/wire/messages.ts'
+import type { MissionStep } from '#shared/sim/model/plan.ts'
+
+/** The fault plan that a round starts with: its steps, the prefix of its fault ids, and its seed. */
+export interface InitialFaultPlan {
+  steps: readonly MissionStep[]
+  name: string
+  seed: Seed | null
+}
+export const NO_FAULT_PLAN: InitialFaultPlan = { steps: [], name: '', seed: null }
 
 /** Returns the id that links an input to a step of a fault plan, or undefined if the input has none. */
 const stepOf = (input: Input | PlanInput): string | undefined =>
@@ -13,16 +22,37 @@ const stepOf = (input: Input | PlanInput): string | undefined =>
  * of those that could not be persisted. While such an input is due, the simulation waits until it is in the log.
  */
 export class PlannedInputs {
-  readonly plans: ClusterFaultPlans
+  /**
+   * The running fault plans: the round's initial plan and those that the instructor started. A manual `halt` cancels
+   * all of them. Only a round that version 1.1 began can have several at once.
+   */
+  #plans: RunningPlan[] = []
+  /** The start parameters of each plan, parallel to `#plans`. */
+  #started: readonly ActivePlan[] = []
   #durationMs: SimMs
   /** The inputs to submit now, because they are due or their write failed. */
   #due: Input[] = []
   /** Whether the `end` input has yet to be submitted. */
   #isEndPending = true
 
-  constructor(plan: InitialFaultPlan, durationMs: SimMs) {
-    this.plans = new ClusterFaultPlans(plan)
+  constructor({ steps, name, seed }: InitialFaultPlan, durationMs: SimMs) {
+    if (steps.length > 0) this.#start({ name, fromMs: 0, steps, seed })
     this.#durationMs = durationMs
+  }
+
+  /**
+   * The start parameters of the plans that have not been cancelled. Finished plans may be omitted. The array is
+   * replaced on each change, so it can be compared by identity.
+   */
+  get started(): readonly ActivePlan[] {
+    return this.#started
+  }
+
+  /** Starts a plan and discards the finished ones. */
+  #start(plan: ActivePlan): void {
+    const isUnfinished = this.#plans.map(running => running.nextAtMs() !== null)
+    this.#started = [...this.#started.filter((_, index) => isUnfinished[index]), plan]
+    this.#plans = [...this.#plans.filter((_, index) => isUnfinished[index]), new RunningPlan(plan.steps, plan)]
   }
 
   /** The time at which the round ends. */
@@ -32,13 +62,13 @@ export class PlannedInputs {
 
   /** Returns the next time at which a plan must be evaluated, or Infinity if there is none before the end. */
   nextEvaluationMs(): SimMs {
-    const atMs = this.plans.nextAtMs()
-    return atMs !== null && atMs < this.#durationMs ? atMs : Infinity
+    const atMs = Math.min(...this.#plans.map(plan => plan.nextAtMs() ?? Infinity))
+    return atMs < this.#durationMs ? atMs : Infinity
   }
 
   /** Evaluates the plans and marks the resulting inputs as due. */
   evaluate(context: PlanContext): void {
-    this.#due.push(...this.plans.evaluate(context))
+    this.#due.push(...this.#plans.flatMap(plan => plan.poll(context)))
   }
 
   /** Returns whether an input is due. */
@@ -53,7 +83,7 @@ export class PlannedInputs {
 
   /** Like `nextAtMs`, but ignores the times at which a plan only checks a condition. */
   nextStepMs(nowMs: SimMs): SimMs | null {
-    return this.#first(nowMs, this.plans.nextStepMs() ?? Infinity)
+    return this.#first(nowMs, Math.min(...this.#plans.map(plan => plan.nextStepMs() ?? Infinity)))
   }
 
   #first(nowMs: SimMs, plansMs: SimMs): SimMs | null {
@@ -77,12 +107,17 @@ export class PlannedInputs {
 
   /** Must be called for every applied input, whether it was planned or came from a user. */
   onApplied(input: Input): void {
-    this.plans.onApplied(input)
+    for (const plan of this.#plans) plan.markApplied(input)
     if (input.kind === 'end') this.#isEndPending = false
     if (input.kind === 'extend') this.#durationMs = Math.max(this.#durationMs, input.toMs)
     const step = stepOf(input)
     if (step !== undefined) this.#due = this.#due.filter(dueInput => stepOf(dueInput) !== step)
     // A halt or a replacing plan also drops the faults that fell due while it was being persisted.
-    else if (input.kind === 'halt' || (input.kind === 'plan' && input.instead === true)) this.#due = []
+    else if (input.kind === 'halt' || (input.kind === 'plan' && input.instead === true)) {
+      this.#due = []
+      this.#plans = []
+      this.#started = []
+    }
+    if (input.kind === 'plan') this.#start({ name: input.id, fromMs: input.atMs, steps: input.steps, seed: input.seed })
   }
 }

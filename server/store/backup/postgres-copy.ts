@@ -32,13 +32,9 @@ export async function inTransaction<T>(
   }
 }
 
-async function hasTable(client: PostgresClient, name: string): Promise<boolean> {
-  return (await client.query('SELECT 1 WHERE to_regclass($1) IS NOT NULL', [name])).rows.length > 0
-}
-
 /** Returns the number of migrations that the database has applied, or 0 if it has no Netsplit tables. */
 export async function readPostgresVersion(client: PostgresClient): Promise<number> {
-  if (!(await hasTable(client, 'netsplit_schema'))) return 0
+  if ((await client.query("SELECT 1 WHERE to_regclass('netsplit_schema') IS NOT NULL")).rows.length === 0) return 0
   return (await client.query<{ version: number }>('SELECT version FROM netsplit_schema')).rows[0]?.version ?? 0
 }
 

@@ -1,14 +1,14 @@
-import type { StoreCall, StoreCallName, ClassRowText, RecordingText, ShareRow, StoredRecordText } from '../calls.ts'
+import type { StoreCall, StoreCallName, ClassRowText, RecordingText, StoredRecordText } from '../calls.ts'
 import { RECORDINGS_PER_DELETE, RECORDS_PER_DELETE, ROW_BYTES } from '../limits.ts'
-import { storeErrors, findDuplicateInput } from '../errors.ts'
-import type { ClassOwner, RawRecord } from '../types.ts'
+import { storeErrors } from '../errors.ts'
+import type { ClassOwner, RawRecord, ShareLink } from '../types.ts'
 import { requireKey, requireOpenClass, requireOwner } from './fence.ts'
 import { lessonCalls } from './lessons.ts'
 import { operatorCalls } from './operator.ts'
 import { resultCalls } from './results.ts'
 import { SELECT_CLASS, retentionCalls } from './retention.ts'
 import { queryAll, executeWrite, queryOne, withStorableText } from './sql-program.ts'
-import type { SqlCallsOf, SqlProgram, SqlValue } from './sql-program.ts'
+import type { SqlCallsOf, SqlProgram } from './sql-program.ts'
 import { storyCalls } from './stories.ts'
 import { ADD_USAGE, usageCalls, withUsageCount } from './usage.ts'
 import { deleteSomeStudentsWork, workCalls } from './work.ts'
@@ -20,6 +20,10 @@ const SELECT_RECORDING =
   'SELECT recording_id AS "recordingId", class_id AS "classId", round, cluster, header, started_at_ms AS "startedAtMs" FROM recordings'
 const SELECT_SHARE =
   'SELECT share_id AS "shareId", recording_id AS "recordingId", names, until_ms AS "untilMs" FROM shares'
+
+/** A share link as a table row. SQLite has no boolean type, so `names` is 0 or 1. */
+type ShareRow = Omit<ShareLink, 'names'> & { readonly names: 0 | 1 }
+const toShare = (row: ShareRow): ShareLink => ({ ...row, names: row.names === 1 })
 
 function* incrementEpoch(classId: string, processId: string | null): SqlProgram<{ ownerEpoch: number }> {
   const row = yield* queryOne<{ ownerEpoch: number }>(
@@ -131,8 +135,6 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
     )
     const nextSeq = (last?.seq ?? 0) + 1
     if (firstSeq !== nextSeq) throw storeErrors.sequenceGap(classId, firstSeq, nextSeq)
-    const repeated = findDuplicateInput(records)
-    if (repeated !== null) throw storeErrors.duplicateInput(classId, repeated.author ?? '', repeated.clientSeq ?? 0)
     const stored = yield {
       text: `INSERT INTO records (class_id, seq, round, cluster, author, client_seq, body, stored_at_ms)
         VALUES (?, ?, ?, ?, ?, ?, ?, now_ms())
@@ -152,26 +154,13 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
       throw storeErrors.duplicateInput(classId, duplicate.author ?? '', duplicate.clientSeq ?? 0)
     return { lastSeq: firstSeq + records.length - 1 }
   },
-  read(classId, { round, cluster, fromSeq = 0, limit = Number.MAX_SAFE_INTEGER }) {
-    const conditions = ['class_id = ?', 'seq >= ?']
-    const values: SqlValue[] = [classId, fromSeq]
-    if (round !== undefined) {
-      conditions.push('round = ?')
-      values.push(round)
-    }
-    if (cluster === null) conditions.push('cluster IS NULL')
-    else if (cluster !== undefined) {
-      conditions.push('cluster = ?')
-      values.push(cluster)
-    }
-    return queryAll<StoredRecordText>(
-      `${SELECT_RECORD} WHERE ${conditions.join(' AND ')} ORDER BY seq LIMIT ?`,
-      ...values,
-      limit,
-    )
+  read(classId, { round, fromSeq = 0, limit = Number.MAX_SAFE_INTEGER }) {
+    const condition = round === undefined ? '' : ' AND round = ?'
+    const sql = `${SELECT_RECORD} WHERE class_id = ? AND seq >= ?${condition} ORDER BY seq LIMIT ?`
+    return queryAll<StoredRecordText>(sql, classId, fromSeq, ...(round === undefined ? [] : [round]), limit)
   },
   *lastSeq(classId, ownerEpoch) {
-    if (ownerEpoch !== null) yield* requireOwner(classId, ownerEpoch)
+    if (ownerEpoch !== undefined) yield* requireOwner(classId, ownerEpoch)
     if ((yield* queryOne('SELECT 1 FROM classes WHERE class_id = ?', classId)) === null)
       throw storeErrors.unknownClass(classId)
     const sql = 'SELECT max(seq) AS seq FROM records WHERE class_id = ?'
@@ -240,7 +229,7 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
   *createShare({ shareId, recordingId, names, untilMs }, limit) {
     if ((yield* queryOne('SELECT 1 FROM recordings WHERE recording_id = ?', recordingId)) === null)
       throw storeErrors.unknownRecording(recordingId)
-    if (limit !== null) {
+    if (limit !== undefined) {
       const active = yield* queryAll(
         'SELECT 1 FROM shares WHERE recording_id = ? AND until_ms > ?',
         recordingId,
@@ -253,15 +242,20 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
       'INSERT INTO shares (share_id, recording_id, names, until_ms) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING RETURNING 1',
       shareId,
       recordingId,
-      names,
+      Number(names),
       untilMs,
     )
     if (!created) throw storeErrors.shareTaken()
     return true
   },
-  readShare: shareId => queryOne<ShareRow>(`${SELECT_SHARE} WHERE share_id = ?`, shareId),
-  listShares: recordingId =>
-    queryAll<ShareRow>(`${SELECT_SHARE} WHERE recording_id = ? ORDER BY until_ms, share_id`, recordingId),
+  *readShare(shareId) {
+    const row = yield* queryOne<ShareRow>(`${SELECT_SHARE} WHERE share_id = ?`, shareId)
+    return row && toShare(row)
+  },
+  *listShares(recordingId) {
+    const sql = `${SELECT_SHARE} WHERE recording_id = ? ORDER BY until_ms, share_id`
+    return (yield* queryAll<ShareRow>(sql, recordingId)).map(toShare)
+  },
   *removeShare(recordingId, shareId) {
     yield* queryAll('DELETE FROM shares WHERE share_id = ? AND recording_id = ?', shareId, recordingId)
   },

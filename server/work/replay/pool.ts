@@ -8,7 +8,7 @@ import { RateLimiterMemory } from 'rate-limiter-flexible'
 import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
-import { tooManyRequestsError, unavailableError } from '../refusal.ts'
+import { tooManyRequestsError, unavailableError } from '../../infra/refusal.ts'
 import { FairQueue } from './fair-queue.ts'
 import type { RawRecording } from './raw-recording.ts'
 import type { ReplayJob, ReplayVerdict } from './worker.ts'
@@ -67,7 +67,7 @@ export class ReplayPool {
 
   /**
    * Verifies a homework code by replaying it. A replay that exceeds its CPU time or memory is refused as `runaway`.
-   * Rejects with `WorkRefused` if the sender has to wait or finds no place, and with the signal's reason if it aborts.
+   * Rejects with `RequestRefused` if the sender has to wait or finds no place, and with the signal's reason if it aborts.
    */
   async verify(
     sender: ReplaySender,
@@ -145,7 +145,7 @@ export class ReplayPool {
     return this.#piscina
   }
 
-  /** Stops the threads. Waiting and running replays reject with `WorkRefused`, after which a page retries. */
+  /** Stops the threads. Waiting and running replays reject with `RequestRefused`, after which a page retries. */
   async close(): Promise<void> {
     this.#closing.abort(unavailableError())
     await this.#piscina?.destroy()

@@ -1,5 +1,6 @@
 import type { Fact } from '../../sim/model/facts.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
+import { getOrInsert, partitionPoint } from '../../util/collections.ts'
 import { VectorClocks } from './vector-clocks.ts'
 
 /**
@@ -27,9 +28,7 @@ export class CausalHistory {
       if (node !== null) this.#factsBySeat[this.#seats.get(node) ?? -1]?.push(n)
       for (const cause of before) {
         if (facts[cause]?.node !== null) continue
-        const successors = this.#successors.get(cause)
-        if (successors === undefined) this.#successors.set(cause, [n])
-        else successors.push(n)
+        getOrInsert(this.#successors, cause, () => []).push(n)
       }
     }
   }
@@ -63,16 +62,4 @@ export class CausalHistory {
       return { node: other, fact, atMs: fact === null ? null : (this.#facts[fact]?.atMs ?? null) }
     })
   }
-}
-
-/** Returns the length of the prefix that satisfies `predicate`, by binary search. No later element may satisfy it. */
-function partitionPoint(list: readonly FactNo[], predicate: (n: FactNo) => boolean): number {
-  let low = 0
-  let high = list.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (predicate(list[middle] as FactNo)) low = middle + 1
-    else high = middle
-  }
-  return low
 }

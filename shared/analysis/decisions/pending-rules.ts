@@ -2,6 +2,7 @@ import type { Rule, Mission } from '../../sim/model/mission.ts'
 import { triggerOf } from '../../sim/model/types.ts'
 import type { Level, NodeEvent, Self, MissionTypes, Trigger } from '../../sim/model/types.ts'
 import { ALWAYS_MIN_RNG } from '../../sim/engine/rng.ts'
+import { getOrInsert } from '../../util/collections.ts'
 
 type RuleEntry = [id: string, rule: Rule<MissionTypes>]
 
@@ -9,12 +10,10 @@ type RuleEntry = [id: string, rule: Rule<MissionTypes>]
 const ruleIndexes = new WeakMap<Mission, Map<Trigger, RuleEntry[]>>()
 
 function rulesOn(mission: Mission, trigger: Trigger): readonly RuleEntry[] {
-  let index = ruleIndexes.get(mission)
-  if (index === undefined) ruleIndexes.set(mission, (index = new Map()))
-  let rules = index.get(trigger)
-  if (rules === undefined)
-    index.set(trigger, (rules = Object.entries(mission.protocol.rules).filter(([, { on }]) => on.includes(trigger))))
-  return rules
+  const index = getOrInsert(ruleIndexes, mission, () => new Map())
+  return getOrInsert(index, trigger, () =>
+    Object.entries(mission.protocol.rules).filter(([, { on }]) => on.includes(trigger)),
+  )
 }
 
 /** Returns the rules that would act on an event but are not automated at this help level, in the mission's order. */

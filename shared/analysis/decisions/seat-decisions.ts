@@ -27,6 +27,7 @@ import type { Situation } from '../../sim/model/view/play.ts'
 import { isCardNote, isWait } from '../../sim/model/wait.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
 import type { Simulation } from '../../sim/simulation.ts'
+import { getOrInsert } from '../../util/collections.ts'
 import { AttendanceTracker } from './attendance.ts'
 import type { NodeDecision } from './decision.ts'
 import { nodeEventOf, stateBefore, stateBeforeStep } from './events.ts'
@@ -164,9 +165,7 @@ export class SeatDecisions {
   }
 
   #stateOf({ key }: Situation): CardState {
-    const card = this.#cards.get(key) ?? { asking: null }
-    this.#cards.set(key, card)
-    return card
+    return getOrInsert(this.#cards, key, () => ({ asking: null }))
   }
 
   readonly #isWaitedOn = ({ key, revision }: Situation): boolean => this.#cards.get(key)?.waitedRevision === revision

@@ -1,5 +1,5 @@
-// Updates to the class record for questions to the class and for the visibility of scores. The sequence of vote,
-// discussion, second vote and answer follows peer instruction (Crouch and Mazur 2001).
+// Updates to the class record for questions to the class. The sequence of vote, discussion, second vote and answer
+// follows peer instruction (Crouch and Mazur 2001).
 
 import { rejectChange, acceptChange } from '../class-record.ts'
 import type { ClassChange, ClassRecord } from '../class-record.ts'
@@ -99,21 +99,4 @@ export function dismissQuestion(record: ClassRecord): ClassChange {
   if (record.question === undefined) return acceptChange(record)
   const { question: _gone, ...rest } = record
   return acceptChange(rest)
-}
-
-/**
- * Sets whether students and the projector view see safety and p99 during a round. This is the instructor's choice
- * because a live score reveals what a node could not know.
- */
-export function setScoresLive(record: ClassRecord, live: boolean): ClassChange {
-  return record.phase === 'closed'
-    ? rejectChange({ code: 'class-ended' })
-    : acceptChange({ ...record, scoresLive: live })
-}
-
-/** Sets whether the projector view leaves out the running faults, which a node could not know either. */
-export function setFaultsHidden(record: ClassRecord, projectorHidesFaults: boolean): ClassChange {
-  return record.phase === 'closed'
-    ? rejectChange({ code: 'class-ended' })
-    : acceptChange({ ...record, projectorHidesFaults })
 }

@@ -1,4 +1,5 @@
 import { finalizeHash, mix } from '../../sim/engine/hash.ts'
+import { getOrInsert } from '../../util/collections.ts'
 import type { Json } from '../../util/json.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
@@ -146,9 +147,7 @@ export function buildProblem(model: Model, operations: readonly Operation[], fro
   const groups = new Map<number, number[]>()
   for (const operation of indeterminateOps) {
     const kindId = kinds.numberOf(operation)
-    const calls = groups.get(kindId)
-    if (calls === undefined) groups.set(kindId, [operation.call])
-    else calls.push(operation.call)
+    getOrInsert(groups, kindId, () => []).push(operation.call)
   }
   const completedOfKind = new Int32Array(kinds.all.length)
   for (const kindId of kind) completedOfKind[kindId] = (completedOfKind[kindId] as number) + 1

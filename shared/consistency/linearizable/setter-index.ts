@@ -1,3 +1,4 @@
+import { partitionPoint } from '../../util/collections.ts'
 import type { Model } from '../model.ts'
 import type { SearchProblem } from './problem.ts'
 import type { StateTable } from './states.ts'
@@ -94,12 +95,5 @@ export class SetterIndex {
 
 /** Returns the first index in `order` whose value in `values` exceeds `bound`. `order` must be sorted by that value. */
 function firstAbove(order: readonly number[], values: Float64Array, bound: number): number {
-  let low = 0
-  let high = order.length
-  while (low < high) {
-    const middle = (low + high) >>> 1
-    if ((values[order[middle] as number] as number) > bound) high = middle
-    else low = middle + 1
-  }
-  return low
+  return partitionPoint(order, index => (values[index] as number) <= bound)
 }

@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../util/collections.ts'
 import type { Json } from '../../util/json.ts'
 import { compareJson, hashOf, jsonKey, formatJson } from '../json.ts'
 import { sameJson } from '../../util/json.ts'
@@ -12,9 +13,7 @@ const keyCache = new WeakMap<readonly Json[], ReadonlySet<string | number>>()
 
 function elementKeys(list: Json | undefined): ReadonlySet<string | number> {
   const elements = elementsOf(list)
-  let cached = keyCache.get(elements)
-  if (cached === undefined) keyCache.set(elements, (cached = new Set(elements.map(jsonKey))))
-  return cached
+  return getOrInsert(keyCache, elements, () => new Set(elements.map(jsonKey)))
 }
 
 /** Returns whether a state or result contains the element. Takes constant time after the first query on that list. */

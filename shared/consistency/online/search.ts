@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../util/collections.ts'
 import type { Json } from '../../util/json.ts'
 import type { Operation } from '../history.ts'
 import { findLinearization } from '../linearizable/search.ts'
@@ -344,10 +345,6 @@ class Search {
   }
 
   private recordDeadEnd(state: Json): void {
-    const key = this.keyOf(state)
-    const failed = { state, done: [...this.done] }
-    const bucket = this.deadEnds.get(key)
-    if (bucket === undefined) this.deadEnds.set(key, [failed])
-    else bucket.push(failed)
+    getOrInsert(this.deadEnds, this.keyOf(state), () => []).push({ state, done: [...this.done] })
   }
 }

@@ -1,6 +1,7 @@
 // In a fork, a bot can take over a seat whose student had already decided on some messages and requests. Those are
 // reserved for the recorded inputs that follow (`NodeWorld.reservedIds`), and the bot's rules treat them as handled.
 
+import { getOrInsert } from '../../util/collections.ts'
 import { inboxMessageId, toGlobalMessageId } from './inbox.ts'
 import type { InboxMessage, NodeEvent, PendingRequest, Self } from '../model/types.ts'
 import type { MessageOrigin, NodeWorld } from '../model/world.ts'
@@ -9,9 +10,7 @@ import type { MessageOrigin, NodeWorld } from '../model/world.ts'
 const setCache = new WeakMap<readonly string[], ReadonlySet<string>>()
 
 function toCachedSet(reservedIds: readonly string[]): ReadonlySet<string> {
-  let set = setCache.get(reservedIds)
-  if (set === undefined) setCache.set(reservedIds, (set = new Set(reservedIds)))
-  return set
+  return getOrInsert(setCache, reservedIds, () => new Set(reservedIds))
 }
 
 const isReservedId = ({ reservedIds }: NodeWorld, id: string | undefined): boolean =>

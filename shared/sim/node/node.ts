@@ -1,6 +1,7 @@
 // The steps of a running node: receiving a message, firing a timer, completing an fsync, and running the rules that
 // these events trigger. Actions of rules and of students both go through `performAction`.
 
+import { getOrInsert } from '../../util/collections.ts'
 import type { FactOf } from '../model/facts.ts'
 import { assert, fail, unreachable } from '../model/assert.ts'
 import { INBOX_MAX } from '../model/limits.ts'
@@ -64,12 +65,9 @@ function buildRuleIndex(run: Run, node: NodeWorld): RuleIndex {
 const ruleIndexCache = new WeakMap<MissionModel, Map<string, RuleIndex>>()
 
 function getRuleIndex(run: Run, node: NodeWorld): RuleIndex {
-  const cached = ruleIndexCache.get(run.mission) ?? new Map<string, RuleIndex>()
-  ruleIndexCache.set(run.mission, cached)
+  const cached = getOrInsert(ruleIndexCache, run.mission, () => new Map())
   const key = `${node.playedBy === 'bot' ? 'bot' : node.level} ${node.misconception ?? ''}`
-  const index = cached.get(key) ?? buildRuleIndex(run, node)
-  cached.set(key, index)
-  return index
+  return getOrInsert(cached, key, () => buildRuleIndex(run, node))
 }
 
 /** Returns a seat's rules by trigger. Cached until the seat's level, misconception or player changes. */

@@ -7,7 +7,6 @@ import { expect, vi } from 'vitest'
 import { createDecisionCardController } from '#client/model/student/card-controller.ts'
 import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
 import type { ClassSession } from '#server/class/class-session.ts'
-import { createDiskLimits } from '#server/class/resources/disk-quota.ts'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
 import { restoreClass } from '#server/ownership/restore.ts'
 import type { Store } from '#server/store/types.ts'
@@ -105,7 +104,7 @@ export async function playMistakenClass(store: Store): Promise<Tally[]> {
   async function restart(): Promise<void> {
     const before = session.scores.mistakeCounts()
     await settle(session.dispose())
-    const resources = { memory: new MemoryBudget(), disk: createDiskLimits() }
+    const resources = { memory: new MemoryBudget() }
     const { ownerEpoch } = await store.claim(session.id, session.ownerEpoch, 'restarted')
     session = (await restoreClass(store, session.id, ownerEpoch, { ...options, ...resources }))!.session
     instructor = await settle(FakePage.instructor(session, 'after'))

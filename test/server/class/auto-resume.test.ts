@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { INTERRUPTION_MS_MAX } from '#server/class/auto-resume.ts'
 import type { ClassSession } from '#server/class/class-session.ts'
-import { createDiskLimits } from '#server/class/resources/disk-quota.ts'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
 import { restoreClass } from '#server/ownership/restore.ts'
 import { StoreError } from '#server/store/types.ts'
@@ -53,7 +52,7 @@ async function startClass() {
       await session.dispose()
       await vi.advanceTimersByTimeAsync(downMs)
       const { ownerEpoch } = await store.claim(session.id, session.ownerEpoch, 'restarted')
-      const options = { ...timing, memory: new MemoryBudget(), disk: createDiskLimits() }
+      const options = { ...timing, memory: new MemoryBudget() }
       session = (await restoreClass(store, session.id, ownerEpoch, options))!.session
       instructor = await FakePage.instructor(session, `epoch-${ownerEpoch}`)
       await pass(0)

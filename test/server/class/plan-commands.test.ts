@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Cluster } from '#server/round/cluster/cluster.ts'
-import type { InitialFaultPlan } from '#server/round/cluster/cluster-plans.ts'
+import type { InitialFaultPlan } from '#server/round/cluster/planned-inputs.ts'
 import { initialPlanOf } from '#server/class/commands/plan-commands.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { RecordingEntry } from '#shared/recording/format.ts'

@@ -25,7 +25,13 @@ async function setUp() {
   return {
     store,
     onLost,
-    records: new RecordStore(store, 'C', 1, createClassRecord(firstMission, ''), onLost, () => 77, reconcile),
+    records: new RecordStore(
+      { store, id: 'C', ownerEpoch: 1 },
+      createClassRecord(firstMission, ''),
+      onLost,
+      () => 77,
+      reconcile,
+    ),
   }
 }
 

@@ -15,9 +15,7 @@ function createRecordStore() {
     written.push((body as ClassRecord).title)
   })
   const records = new RecordStore(
-    { ...memoryStore(), updateBody },
-    'C',
-    1,
+    { store: { ...memoryStore(), updateBody }, id: 'C', ownerEpoch: 1 },
     createClassRecord(firstMission, ''),
     () => {},
   )

@@ -3,7 +3,6 @@ import { expect, vi } from 'vitest'
 import { ClassSession } from '#server/class/class-session.ts'
 import type { ClassSessionOptions } from '#server/class/class-session.ts'
 import { recordOf } from '#server/class/record-store.ts'
-import { createDiskLimits } from '#server/class/resources/disk-quota.ts'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
 import type { Cluster } from '#server/round/cluster/cluster.ts'
 import type { Page } from '#server/round/page.ts'
@@ -42,7 +41,7 @@ export function addFacts({ sim, facts }: Cluster, count: number): void {
     sim.submit({ kind: 'level', atMs: sim.world.nowMs, seat: 2, level: n % 2 === 0 ? 'L0' : 'L1' })
 }
 
-interface Options extends Partial<Pick<ClassSessionOptions, 'memory' | 'disk'>> {
+interface Options extends Partial<Pick<ClassSessionOptions, 'memory' | 'diskBytesMax'>> {
   /** Default: 2, which leaves a bot in the one cluster of three. */
   studentCount?: number
   setup?: Partial<RoundSetup>
@@ -62,7 +61,6 @@ export async function openSmallClass(
     newSeed: () => ++seed,
     gracePeriodMs: 1_000,
     memory: new MemoryBudget(),
-    disk: createDiskLimits(),
     ...limits,
   }
   const session = await createTestSession(options)

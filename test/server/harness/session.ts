@@ -2,7 +2,6 @@ import type { Store } from '#server/store/types.ts'
 import { ClassSession } from '#server/class/class-session.ts'
 import type { ClassSessionOptions } from '#server/class/class-session.ts'
 import type { Identity } from '#server/class/attendance/admission.ts'
-import { createDiskLimits } from '#server/class/resources/disk-quota.ts'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
 import { hashSecret } from '#server/infra/secrets.ts'
 import type { Page } from '#server/round/page.ts'
@@ -38,7 +37,6 @@ export async function createTestSession(
     instructorSecretHash: hashSecret(SECRET),
     record,
     memory: new MemoryBudget(),
-    disk: createDiskLimits(),
     clock: systemClock,
     gracePeriodMs: 10_000,
     newSeed: () => ++seed,

@@ -1,4 +1,5 @@
-import type { Request, Response } from 'express'
+import { Router } from 'express'
+import type { Request, RequestHandler, Response } from 'express'
 import { describe, expect, test, vi } from 'vitest'
 import { identifyRequester, readBearerKeys, readSingleKey } from '#server/http/bearer-keys.ts'
 import { ClassAccess } from '#server/http/class-access.ts'
@@ -6,7 +7,8 @@ import type { AuthenticateOptions } from '#server/http/class-access.ts'
 import { RecordingFinder } from '#server/http/recording-access.ts'
 import type { RouteDependencies } from '#server/http/recording-access.ts'
 import { hasInstructorKey } from '#server/http/server-access.ts'
-import { createRoleGuard } from '#server/http/work/auth.ts'
+import { createWorkRouters } from '#server/http/work/auth.ts'
+import { RequestRefused } from '#server/infra/refusal.ts'
 import { deriveKeys, hashDerivedKeys, hashSecret, newSeatToken } from '#server/infra/secrets.ts'
 import type { Roster, WorkContext } from '#server/work/roster.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
@@ -41,17 +43,10 @@ const headersOf = (keys: readonly string[]) => (keys.length === 0 ? {} : { autho
 const requestWith = (keys: readonly string[], code = CODE) =>
   partial<Request>({ ip: '198.51.100.7', method: 'GET', headers: headersOf(keys), params: { code }, query: {} })
 
-/** Returns a response that only records its status. */
+/** Returns a response that discards what is sent. */
 function createResponse(): Response {
   const chain = () => response
-  const response: Response = partial<Response>({
-    statusCode: 200,
-    setHeader: chain,
-    type: chain,
-    json: chain,
-    once: chain,
-  })
-  response.status = statusCode => Object.assign(response, { statusCode })
+  const response: Response = partial<Response>({ setHeader: chain, json: chain, once: chain })
   return response
 }
 
@@ -129,9 +124,7 @@ describe('a network that has reached the limit on guesses', () => {
     const { access, guess } = await setUp()
     await guess(GUESSES_MAX)
     const results = await Promise.allSettled(
-      [[], ['wrong', ADA.token], ['wrong']].map(keys =>
-        access.authenticateIn(ROW, requestWith(keys), createResponse()),
-      ),
+      [[], ['wrong', ADA.token], ['wrong']].map(keys => access.authenticateIn(ROW, requestWith(keys))),
     )
     expect(results.map(({ status }) => status)).toEqual(['fulfilled', 'fulfilled', 'rejected'])
   })
@@ -161,12 +154,20 @@ test.each([
 describe('a work request', () => {
   async function setUpGuard() {
     const { access } = await setUp()
-    const guard = createRoleGuard(partial<RouteDependencies>({ access }), partial<Roster>({ async recordSignIn() {} }))
+    let route: RequestHandler | undefined
+    const router = Object.assign(Router(), {
+      get: (_path: string, handler: RequestHandler) => (route = handler),
+    })
+    const ports = partial<RouteDependencies>({ access, studentRouter: router })
+    const routers = createWorkRouters(router, ports, partial<Roster>({ async recordSignIn() {} }))
     return async (role: 'student' | 'instructor', key: string) => {
       let context: WorkContext | undefined
-      const response = createResponse()
-      await guard(role, request => (context = request.context))(requestWith([key]), response, () => {})
-      return { status: response.statusCode, context }
+      routers[role].get('/', request => (context = request.context))
+      const status = await Promise.resolve(route!(requestWith([key]), createResponse(), () => {})).then(
+        () => 200,
+        (error: RequestRefused) => error.status,
+      )
+      return { status, context }
     }
   }
 

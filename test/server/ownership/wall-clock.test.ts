@@ -1,6 +1,5 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { createDiskLimits } from '#server/class/resources/disk-quota.ts'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
 import { restoreClass } from '#server/ownership/restore.ts'
 import type { ClockHistory } from '#server/store/types.ts'
@@ -123,7 +122,6 @@ describe("the closing time of a class comes from the server's wall clock", () =>
       clock: { ...systemClock, now: () => 0 },
       gracePeriodMs: 1,
       memory: new MemoryBudget(),
-      disk: createDiskLimits(),
     }
     expect(await restoreClass(store, 'C', 1, options)).toBeNull()
     expect((await store.readClass('C'))?.closedAtMs).toBe(wallMs())

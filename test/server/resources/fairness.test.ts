@@ -1,13 +1,13 @@
 import { PassThrough } from 'node:stream'
 import { once } from 'node:events'
 import { expect, test } from 'vitest'
-import { createDiskLimits, DiskQuota } from '#server/class/resources/disk-quota.ts'
+import { DiskQuota, CLASS_BYTES_MAX } from '#server/class/resources/disk-quota.ts'
 import { RecordingDownloads } from '#server/http/downloads/downloads.ts'
 import { chooseClassToEvict } from '#server/ownership/eviction.ts'
 import { memoryStore } from '../store/memory.ts'
 
 test('gives every class its full allowance of fault plans, and exempts other inputs', () => {
-  const limits = createDiskLimits()
+  const limits = CLASS_BYTES_MAX
   const record = (input: object) => ({
     round: 1,
     cluster: 0,

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { lobbyFields } from '#server/class/lobby.ts'
-import { createDiskLimits, DiskQuota, estimateRecordBytes } from '#server/class/resources/disk-quota.ts'
+import { DiskQuota, estimateRecordBytes } from '#server/class/resources/disk-quota.ts'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
 import type { MemoryTenant } from '#server/class/resources/memory-budget.ts'
 import { FINISHED_ROUND_LINGER_MS, UNLOAD_UNWATCHED_AFTER_MS } from '#server/class/resources/round-loader.ts'
@@ -23,7 +23,7 @@ describe('the disk quota', () => {
   test('warns once at 80%, and reports but allows every write from 100% on', () => {
     const events: string[] = []
     let count = 0
-    const quota = new DiskQuota(createDiskLimits(1_040), {
+    const quota = new DiskQuota(1_040, {
       low: () => events.push(`low ${count}`),
       exceeded: () => events.push(`exceeded ${count}`),
     })
@@ -36,14 +36,14 @@ describe('the disk quota', () => {
     [1_161, false],
   ])('counts the header and ten facts of a finished round as at least %i bytes: %s', (bytes, isFull) => {
     const closed = recordOf({ t: 'closed', facts: 10 })
-    const quota = new DiskQuota(createDiskLimits(estimateRecordBytes(closed) + bytes), { low() {}, exceeded() {} })
+    const quota = new DiskQuota(estimateRecordBytes(closed) + bytes, { low() {}, exceeded() {} })
     quota.count([closed])
     expect(quota.refusal !== null).toBe(isFull)
   })
 
   test('ends the round once, tells everybody, and allows no other, even after a restart', async () => {
     const { instructor, ada, run, command, finish, restart, logged } = await openSmallClass('round', {
-      disk: createDiskLimits(1),
+      diskBytesMax: 1,
     })
     await finish()
     expect([instructor, ada].map(noticesOf)).toEqual([['class-quota-exceeded'], ['class-quota-exceeded']])
@@ -150,7 +150,7 @@ describe('RoundLoader', () => {
 
   test('keeps a finished round until its facts have been sent to the instructor', async () => {
     const { session, isLoadedAfter } = await setUp('debrief')
-    vi.spyOn(session.round!, 'hasUnsentFacts', 'get').mockReturnValue(true)
+    vi.spyOn(session.round!.instructorFeed, 'hasUnsentFacts', 'get').mockReturnValue(true)
     expect(await isLoadedAfter(FINISHED_ROUND_LINGER_MS)).toBe(true)
   })
 

@@ -2,7 +2,6 @@ import { Session } from 'node:inspector/promises'
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, onTestFinished, test, vi } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
-import { createDiskLimits } from '#server/class/resources/disk-quota.ts'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
 import type { MemoryTenant } from '#server/class/resources/memory-budget.ts'
 import { UNLOAD_UNWATCHED_AFTER_MS, FINISHED_ROUND_LINGER_MS } from '#server/class/resources/round-loader.ts'
@@ -19,10 +18,10 @@ import { systemClock } from '#server/infra/clock.ts'
 const BUDGET_BYTES = 10_000_000
 
 /** Creates a class with a running round that already has some facts, on a fake clock. */
-async function startRunningClass(disk = createDiskLimits()) {
+async function startRunningClass(diskBytesMax?: number) {
   let nowMs = 0
   const memory = new MemoryBudget(BUDGET_BYTES)
-  const parts = { memory, disk, clock: { ...systemClock, now: () => nowMs }, gracePeriodMs: 10_000 }
+  const parts = { memory, diskBytesMax, clock: { ...systemClock, now: () => nowMs }, gracePeriodMs: 10_000 }
   const store = memoryStore()
   const session = await createTestSession({ ...parts, store })
   const instructor = await FakePage.instructor(session)
@@ -184,7 +183,7 @@ test('reports a debrief of another version as unreadable', async () => {
 })
 
 test('warns near the disk quota, then ends the round and refuses new ones, even after a restart', async () => {
-  const { session, instructor, ana, restart } = await startRunningClass(createDiskLimits(100_000))
+  const { session, instructor, ana, restart } = await startRunningClass(100_000)
   await instructor.command({ kind: 'pause' })
   for (let n = 0; n < 40; n++) await instructor.command(LONG_PLAN)
   await until('the debrief', () => ana.received.result)

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { Cluster } from '#server/round/cluster/cluster.ts'
-import { NO_FAULT_PLAN } from '#server/round/cluster/cluster-plans.ts'
+import { NO_FAULT_PLAN } from '#server/round/cluster/planned-inputs.ts'
 import { ClassLog } from '#server/round/class-log.ts'
 import type { Page } from '#server/round/page.ts'
 import { Round } from '#server/round/round.ts'

@@ -1,16 +1,14 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { describe, expect, test, vi } from 'vitest'
-import { NO_FAULT_PLAN } from '#server/round/cluster/cluster-plans.ts'
-import type { InitialFaultPlan } from '#server/round/cluster/cluster-plans.ts'
+import { NO_FAULT_PLAN, PlannedInputs } from '#server/round/cluster/planned-inputs.ts'
+import type { InitialFaultPlan } from '#server/round/cluster/planned-inputs.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
-import { LoggedDigests } from '#server/round/cluster/digests.ts'
 import { hasRoomForFacts, hasUsedFactShare } from '#server/round/cluster/fact-budget.ts'
 import { HeapFootprint } from '#server/round/cluster/footprint.ts'
-import { PlannedInputs } from '#server/round/cluster/planned-inputs.ts'
 import { WatermarkWriter } from '#server/round/watermarks.ts'
 import type { Watermark } from '#server/round/watermarks.ts'
 import { missions } from '#shared/missions/index.ts'
-import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
+import { REPLAY_FACTS_MAX, DigestVerifier } from '#shared/recording/format.ts'
 import type { RecordingEntry } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
@@ -155,7 +153,7 @@ describe('a restored cluster', () => {
   })
 
   test('logs no digest a second time', () => {
-    const digests = new LoggedDigests([{ t: 'digest', fact: 1_999, digest: '' }])
+    const digests = new DigestVerifier([{ t: 'digest', fact: 1_999, digest: '' }])
     expect([999, 1_999, 2_999, 3_000].filter(fact => digests.isDue(fact))).toEqual([2_999])
   })
 })
@@ -181,8 +179,8 @@ describe('PlannedInputs', () => {
     expect(planned.durationMs).toBe(900)
   })
 
-  test.each<[string, Input, string[], number | null, Input[]]>([
-    ['a manual halt cancels everything', { kind: 'halt', atMs: 0 }, [], null, []],
+  test.each<[string, Input, string[], number, Input[]]>([
+    ['a manual halt cancels everything', { kind: 'halt', atMs: 0 }, [], Infinity, []],
     ["a plan's halt cancels nothing", { ...STEP, step: 'other' }, [''], 120, [STEP]],
     ['a step that was applied is no longer due', STEP, [''], 120, []],
     ['a new plan runs beside the others', PLAN, ['', 'p1'], 120, [STEP]],
@@ -191,7 +189,7 @@ describe('PlannedInputs', () => {
     const planned = new PlannedInputs(haltingAt(120), 500)
     planned.requeue(STEP)
     planned.onApplied(input)
-    expect([planned.plans.started.map(({ name }) => name), planned.plans.nextAtMs(), planned.take(0)]).toEqual([
+    expect([planned.started.map(({ name }) => name), planned.nextEvaluationMs(), planned.take(0)]).toEqual([
       names,
       nextMs,
       due,
@@ -199,7 +197,7 @@ describe('PlannedInputs', () => {
   })
 
   test('discards a finished plan when another starts', () => {
-    const { plans } = new PlannedInputs(haltingAt(0), 500)
+    const plans = new PlannedInputs(haltingAt(0), 500)
     plans.onApplied({ ...STEP, step: 'plan0' })
     plans.onApplied(PLAN)
     expect(plans.started).toMatchObject([{ name: 'p1' }])

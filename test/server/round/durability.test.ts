@@ -67,7 +67,7 @@ function slowStore(
     ...memoryStore(),
     append: async (_classId, _epoch, firstSeq, records) => {
       if (honesty === 'honest' && firstSeq !== durable.length + 1)
-        throw new StoreError('sequence-gap', 'A record is missing.', durable.length + 1)
+        throw new StoreError('sequence-gap', 'A record is missing.')
       const slow = draw(8) === 0 ? draw(1_500) : draw(60)
       if (honesty === 'says so before it is') {
         // Persist in order, but only after acknowledging.
@@ -377,7 +377,7 @@ describe('durability of a round', () => {
     const started = () => displayed.flatMap(fact => (fact.kind === 'fault-started' ? [[fact.fault, fact.atMs]] : []))
     const chaos = testSteps(missions['election']!, seed, 300_000)
     expect(started()).toEqual(chaos.slice(0, 2).map((item, n) => [`plan${n}`, item.atMs]))
-    requestId.push(round.halt(round.clusters, null))
+    requestId.push(round.submit(round.clusters, atMs => ({ kind: 'halt', atMs }), null))
     await vi.advanceTimersByTimeAsync(40_000)
     await Promise.all(requestId)
     expect(started()).toHaveLength(2)

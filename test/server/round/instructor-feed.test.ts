@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { LoopShare } from '#server/infra/loop-share.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
-import type { InitialFaultPlan } from '#server/round/cluster/cluster-plans.ts'
+import type { InitialFaultPlan } from '#server/round/cluster/planned-inputs.ts'
 import { BACKGROUND_BATCH_MS, InstructorFeed, TICK_INTERVAL_MS } from '#server/round/instructor-feed.ts'
 import type { Page } from '#server/round/page.ts'
 import { missions } from '#shared/missions/index.ts'

@@ -1,5 +1,5 @@
 import { afterEach, expect, test } from 'vitest'
-import type { InitialFaultPlan } from '#server/round/cluster/cluster-plans.ts'
+import type { InitialFaultPlan } from '#server/round/cluster/planned-inputs.ts'
 import { ClassLog } from '#server/round/class-log.ts'
 import { Round } from '#server/round/round.ts'
 import { StoreError } from '#server/store/types.ts'

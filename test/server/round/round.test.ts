@@ -99,8 +99,8 @@ describe('a round', () => {
     await run({ kind: 'pause' })
     const first = round.clusters.slice(0, 1)
     await round.submit(first, atMs => ({ kind: 'end', atMs }), null)
-    await expect(round.halt(first, null)).rejects.toThrow('round-over')
-    await round.halt(round.clusters, null)
+    await expect(round.submit(first, atMs => ({ kind: 'halt', atMs }), null)).rejects.toThrow('round-over')
+    await round.submit(round.clusters, atMs => ({ kind: 'halt', atMs }), null)
     expect([(await logged('halt')).length, round.over, session.record.phase]).toEqual([1, false, 'round'])
   })
 
@@ -235,7 +235,7 @@ describe('an instructor view', () => {
     addFacts(round.clusters[0]!, 601)
     const page = spyPage()
     round.subscribeInstructor(page)
-    await clock.advanceUntil('the history', () => !round.hasUnsentFacts)
+    await clock.advanceUntil('the history', () => !round.instructorFeed.hasUnsentFacts)
     expect(page.sent('instructorView')[0]?.clusters[0]?.facts).toHaveLength(200)
     expect(page.sent('facts').map(update => [update.facts.length, Object.keys(update.badges)])).toEqual([
       [400, []],

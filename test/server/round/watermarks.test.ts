@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { HOLD_WALL_MS_MAX } from '#server/round/cluster/arrival-delay.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
-import { NO_FAULT_PLAN } from '#server/round/cluster/cluster-plans.ts'
+import { NO_FAULT_PLAN } from '#server/round/cluster/planned-inputs.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'

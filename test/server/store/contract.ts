@@ -94,16 +94,16 @@ export function storeContract(name: string, make: () => Promise<Store>, selectio
       expect(await store.lastSeq('C')).toBe(0)
       await expect(store.append('C', 1, 2, [anInput(1)])).rejects.toMatchObject({
         code: 'sequence-gap',
-        expectedSeq: 1,
+        message: expect.stringContaining('is number 1,'),
       })
       expect(await store.append('C', 1, 1, [anInput(1), aWatermark(250)])).toEqual({ lastSeq: 2 })
       await expect(store.append('C', 1, 2, [anInput(2)])).rejects.toMatchObject({
         code: 'sequence-gap',
-        expectedSeq: 3,
+        message: expect.stringContaining('is number 3,'),
       })
       await expect(store.append('C', 1, 4, [anInput(2)])).rejects.toMatchObject({
         code: 'sequence-gap',
-        expectedSeq: 3,
+        message: expect.stringContaining('is number 3,'),
       })
       expect(await store.append('C', 1, 3, [])).toEqual({ lastSeq: 2 })
       expect((await store.read('C')).map(({ seq }) => seq)).toEqual([1, 2])
@@ -138,7 +138,7 @@ export function storeContract(name: string, make: () => Promise<Store>, selectio
       ).toEqual([1, 1, 'duplicate-input', 2, 'stale-owner', 2, 'sequence-gap'])
     })
 
-    contractTest('filters records by round, cluster and number', async () => {
+    contractTest('filters records by round and number', async () => {
       await store.createClass(aClass('C'))
       await store.append('C', 1, 1, [
         aWatermark(1, 1, 0),
@@ -150,9 +150,6 @@ export function storeContract(name: string, make: () => Promise<Store>, selectio
         (await store.read('C', filter)).map(({ seq }) => seq)
       expect(await seqs()).toEqual([1, 2, 3, 4])
       expect(await seqs({ round: 1 })).toEqual([1, 2, 3])
-      expect(await seqs({ cluster: 0 })).toEqual([1, 4])
-      expect(await seqs({ cluster: null })).toEqual([3])
-      expect(await seqs({ round: 1, cluster: 0 })).toEqual([1])
       expect(await seqs({ round: 1, fromSeq: 2 })).toEqual([2, 3])
       expect(await seqs({ fromSeq: 2, limit: 2 })).toEqual([2, 3])
       expect(await store.read('NOBODY')).toEqual([])

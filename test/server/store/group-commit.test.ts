@@ -16,10 +16,10 @@ const OK = { ok: true, value: undefined } as const
 
 /** Returns a committer whose groups stay in flight until the test settles them. */
 function setUp() {
-  const groups: { resolve(outcomes: StoreCallOutcome[]): void; reject(error: Error): void }[] = []
+  const groups: { size: number; resolve(outcomes: StoreCallOutcome[]): void; reject(error: Error): void }[] = []
   const close = vi.fn(async () => {})
   const committer = createGroupCommitter({
-    run: () => new Promise((resolve, reject) => void groups.push({ resolve, reject })),
+    run: calls => new Promise((resolve, reject) => void groups.push({ size: calls.length, resolve, reject })),
     close,
   })
   return { committer, groups, close }
@@ -63,7 +63,7 @@ describe('group commit', () => {
     groups[0]?.reject(new Error('gone'))
     expect(await Promise.all(states)).toEqual(['storage-failed', 'storage-failed'])
     void committer.submit(PING)
-    expect(committer.counts()).toEqual({ groups: 2, calls: 2 })
+    expect(groups.map(({ size }) => size)).toEqual([1, 1])
   })
 
   test('closes the backend only after the queued calls, even if they fail', async () => {

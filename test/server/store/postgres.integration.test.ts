@@ -11,7 +11,7 @@ import { queryAll } from '#server/store/sql/sql-program.ts'
 import { closeLater } from '../../cleanup.ts'
 import { isMissing } from '../../needs.ts'
 import { storeContract } from './contract.ts'
-import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
+import { aClass, anInput, aShare, aWatermark, expectRefusal, countCommits } from './samples.ts'
 import { PASSWORD, startDatabase } from './database.ts'
 import type { DatabaseServer } from './database.ts'
 import { expectMigrated, ROWS, TABLES } from './schema-6.ts'
@@ -42,11 +42,11 @@ describe.skipIf(isMissing('postgres'))('with PostgreSQL', () => {
   test('groups the calls that arrive during a write into one commit', async () => {
     const store = await openPostgresStore({ url })
     await store.createClass(aClass('C'))
-    const before = store.counts()
+    const before = await countCommits()
     await Promise.all(Array.from({ length: 100 }, (_, index) => store.append('C', 1, index + 1, [anInput(index)])))
-    const after = store.counts()
     // The first call forms one group, and the other 99 the second.
-    expect([after.calls - before.calls, after.groups - before.groups]).toEqual([100, 2])
+    expect((await countCommits()) - before).toBe(2)
+    expect(await store.lastSeq('C')).toBe(100)
     await store.close()
   })
 

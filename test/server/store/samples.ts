@@ -1,4 +1,5 @@
 import { expect } from 'vitest'
+import { groupCommitSeconds } from '#server/infra/metrics.ts'
 import type { NewRecord, ShareLink, StoreErrorCode } from '#server/store/types.ts'
 
 /** Sample data and assertions for store tests. */
@@ -37,4 +38,10 @@ export async function expectRefusal(call: Promise<unknown>, code: StoreErrorCode
     code,
     message: expect.stringMatching(/^[A-Z].*\.?$/s),
   })
+}
+
+/** Returns the number of group commits that the stores of this process have completed. */
+export async function countCommits(): Promise<number> {
+  const { values } = await groupCommitSeconds.get()
+  return values.find(({ metricName }) => metricName?.endsWith('_count'))?.value ?? 0
 }

@@ -5,7 +5,7 @@ import type { Worker } from 'node:worker_threads'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { PENDING_CALLS_MAX } from '#server/store/limits.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
-import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
+import { aClass, anInput, aShare, aWatermark, expectRefusal, countCommits } from './samples.ts'
 import { temporaryFolder } from '../../cleanup.ts'
 
 /** The schema of version 1. */
@@ -26,11 +26,11 @@ describe('the SQLite store', () => {
   test('groups the calls that arrive during a write into one commit', async () => {
     const store = await openSqliteStore({ folder })
     await store.createClass(aClass('C'))
-    const before = store.counts()
+    const before = await countCommits()
     await Promise.all(Array.from({ length: 100 }, (_, index) => store.append('C', 1, index + 1, [anInput(index)])))
-    const after = store.counts()
-    expect(after.calls - before.calls).toBe(100)
-    expect(after.groups - before.groups).toBe(2) // the first alone, the other 99 together
+    // The first call forms one group, and the other 99 the second.
+    expect((await countCommits()) - before).toBe(2)
+    expect(await store.lastSeq('C')).toBe(100)
     await store.close()
   })
 

@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
 import { Cluster } from '#server/round/cluster/cluster.ts'
-import { NO_FAULT_PLAN } from '#server/round/cluster/cluster-plans.ts'
+import { NO_FAULT_PLAN } from '#server/round/cluster/planned-inputs.ts'
 import { storeErrors } from '#server/store/errors.ts'
 import type { ReplayPool } from '#server/work/replay/pool.ts'
 import scoreInThisThread from '#server/work/replay/score-worker.ts'

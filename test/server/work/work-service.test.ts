@@ -2,7 +2,7 @@ import { describe, expect, test, vi } from 'vitest'
 import type { ClassRegistry } from '#server/ownership/class-registry.ts'
 import { nextRow } from '#server/work/piece.ts'
 import { GrowthQuota } from '#server/work/quota.ts'
-import { WorkRefused } from '#server/work/refusal.ts'
+import { RequestRefused } from '#server/infra/refusal.ts'
 import type { ReplayPool } from '#server/work/replay/pool.ts'
 import type { WorkContext } from '#server/work/roster.ts'
 import { WorkService } from '#server/work/work-service.ts'
@@ -24,7 +24,7 @@ import { holdNext } from '../store/hold.ts'
 import { aPiece } from '../store/work-contract.ts'
 import { EXERCISE, ITEM } from './work-fixtures.ts'
 
-const REVOKED = new WorkRefused(403, { code: 'not-enrolled' })
+const REVOKED = new RequestRefused(403, { code: 'not-enrolled' })
 
 /** Returns the work service of a class with homework. Its writes are Ada's, unless they name another student. */
 async function setUp(state: 'open' | 'closed' = 'open', quota?: GrowthQuota) {

@@ -2,6 +2,7 @@
 // read or a write, identified by its index in `RegisterHistory.operations`. The clocks have one component per lane. A
 // lane is either the completed accesses of one client in program order, or a single indeterminate (`info`) write.
 
+import { partitionPoint, getOrInsert } from '#shared/util/collections.ts'
 import { INITIAL, UNASSIGNED, isRead } from '../registers.ts'
 import type { RegisterHistory } from '../registers.ts'
 import type { ReadsFrom } from '../reads-from.ts'
@@ -54,14 +55,8 @@ export const clockStepCost = ({ registers: { lanes } }: AccessIndex): number => 
 
 /** Returns the last of the ascending `positions` that is less than `end`, or -1. */
 function lastBefore(positions: readonly number[], end: number): number {
-  let low = 0
-  let high = positions.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (positions[middle]! < end) low = middle + 1
-    else high = middle
-  }
-  return low === 0 ? -1 : positions[low - 1]!
+  const count = partitionPoint(positions, position => position < end)
+  return count === 0 ? -1 : positions[count - 1]!
 }
 
 /**
@@ -150,9 +145,7 @@ export function computeCausalOrder(
   for (const read of accessIndex.reads) {
     const write = readsFrom[read]!
     if (write === INITIAL || write === UNASSIGNED) continue
-    const others = readers.get(write)
-    if (others === undefined) readers.set(write, [read])
-    else others.push(read)
+    getOrInsert(readers, write, () => []).push(read)
   }
   const order: CausalOrder = {
     accessIndex,

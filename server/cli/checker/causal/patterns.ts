@@ -2,6 +2,7 @@ import type { BadPattern, InferredEdge } from './bad-pattern.ts'
 import { INITIAL, UNASSIGNED } from '../registers.ts'
 import type { ReadsFrom } from '../reads-from.ts'
 import type { StepMeter } from '#shared/consistency/verdict.ts'
+import { getOrInsert } from '#shared/util/collections.ts'
 import { computeCausalOrder, comesBefore, forEachSuccessor, clockStepCost, latestPrecedingWrites } from './graph.ts'
 import type { AccessIndex, CausalOrder } from './graph.ts'
 import { checkClientViews, checkSingleView } from './views.ts'
@@ -39,9 +40,7 @@ function findConflictCycle(order: CausalOrder): BadPattern | null {
     for (const from of latestPrecedingWrites(order, reader)) {
       if (from === to || comesBefore(order, from, to)) continue
       inferred.push({ from, to, reader, reason: 'overwritten' })
-      const others = conflictEdges.get(from)
-      if (others === undefined) conflictEdges.set(from, [to])
-      else others.push(to)
+      getOrInsert(conflictEdges, from, () => []).push(to)
     }
   }
   const inDegree = new Int32Array(accessIndex.laneOf.length)

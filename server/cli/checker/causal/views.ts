@@ -1,5 +1,6 @@
 import { INITIAL, UNASSIGNED, isRead } from '../registers.ts'
 import type { StepMeter } from '#shared/consistency/verdict.ts'
+import { getOrInsert } from '#shared/util/collections.ts'
 import { comesBefore, forEachSuccessor, mergeClock, clockStepCost, latestPrecedingWrites } from './graph.ts'
 import type { CausalOrder } from './graph.ts'
 import type { BadPattern, InferredEdge } from './bad-pattern.ts'
@@ -139,9 +140,7 @@ class View implements Pick<CausalOrder, 'accessIndex' | 'clocks' | 'readers'> {
     }
     this.inferred.push(edge)
     if (comesBefore(this, to, from)) return { kind, order: this.order, inferred: this.inferred }
-    const others = this.inferredSuccessors.get(from)
-    if (others === undefined) this.inferredSuccessors.set(from, [to])
-    else others.push(to)
+    getOrInsert(this.inferredSuccessors, from, () => []).push(to)
     mergeClock(this, from, to)
     this.propagate(to)
     return null

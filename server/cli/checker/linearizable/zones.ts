@@ -2,6 +2,7 @@ import type { Json } from '#shared/util/json.ts'
 import type { Operation } from '#shared/consistency/history.ts'
 import { ValueNumbering } from '#shared/consistency/linearizable/numbering.ts'
 import { toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
+import { partitionPoint } from '#shared/util/collections.ts'
 
 /**
  * The result of `decideByZones`. A violation lists at most six operations, in call order, that violate the check on
@@ -111,14 +112,7 @@ class Clusters {
     }
     for (let cluster = 0; cluster < firstEnd.length; cluster++) {
       if (firstEnd[cluster]! <= lastCall[cluster]!) continue
-      let low = 0
-      let high = forward.length
-      while (low < high) {
-        const middle = (low + high) >> 1
-        if (firstEnd[forward[middle]!]! < lastCall[cluster]!) low = middle + 1
-        else high = middle
-      }
-      const enclosing = forward[low - 1]
+      const enclosing = forward[partitionPoint(forward, other => firstEnd[other]! < lastCall[cluster]!) - 1]
       if (enclosing !== undefined && firstEnd[cluster]! < lastCall[enclosing]!) return [enclosing, cluster]
     }
     return null

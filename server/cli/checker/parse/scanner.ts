@@ -1,3 +1,5 @@
+import { partitionPoint } from '#shared/util/collections.ts'
+
 /**
  * A parse error. The message says what was expected and what was found. `offset` is the character offset, or null if
  * the error concerns the whole input.
@@ -112,13 +114,6 @@ export class LineIndex {
   }
   /** Returns the 1-based number of the line that contains the character at `offset`. */
   lineAt(offset: number): number {
-    let low = 0
-    let high = this.starts.length
-    while (high - low > 1) {
-      const middle = (low + high) >>> 1
-      if ((this.starts[middle] as number) <= offset) low = middle
-      else high = middle
-    }
-    return low + 1
+    return partitionPoint(this.starts, start => start <= offset)
   }
 }

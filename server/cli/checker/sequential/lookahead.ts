@@ -7,6 +7,7 @@ import { groupBy } from '#shared/util/group-by.ts'
 import type { Operation } from '#shared/consistency/history.ts'
 import { sameJson } from '#shared/util/json.ts'
 import { ValueNumbering } from '#shared/consistency/linearizable/numbering.ts'
+import { partitionPoint } from '#shared/util/collections.ts'
 import type { SearchPlan } from './plan.ts'
 
 /**
@@ -68,14 +69,7 @@ export function firstAtOrAfter<T>(
   positionOf: (item: T) => number,
   position: number,
 ): T | undefined {
-  let low = 0
-  let high = items.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if (positionOf(items[middle]!) < position) low = middle + 1
-    else high = middle
-  }
-  return items[low]
+  return items[partitionPoint(items, item => positionOf(item) < position)]
 }
 
 /**
