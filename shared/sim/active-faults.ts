@@ -12,7 +12,7 @@ import { FAULTS_MAX } from './model/limits.ts'
 import { buildLinkTable } from './network/links.ts'
 import { releaseHeldMessages } from './network/held-messages.ts'
 import { crashNode, pauseNode, restartNode, resumeNode } from './node/lifecycle.ts'
-import { emit, nodeAt, schedule } from './engine/context.ts'
+import { nodeAt, schedule, emitGlobal } from './engine/context.ts'
 import type { Run } from './model/run.ts'
 import type { FactNo, Json, NodeId, SimMs } from './model/types.ts'
 import { setProcessingTime } from './node/dispatch.ts'
@@ -88,26 +88,13 @@ function checkStartable(
 export function startFault(run: Run, id: string, type: string, params: Json, durationMs: number | null): void {
   const fault = checkStartable(run, id, type, params, durationMs)
   if ('code' in fault) {
-    emit(run, { n: 0, atMs: 0, kind: 'fault-refused', node: null, fault: id, reason: fault, before: [], because: [] })
+    emitGlobal(run, { kind: 'fault-refused', fault: id, reason: fault })
     return
   }
   const startedMs = run.world.nowMs
   const endsAtMs = durationMs === null ? null : startedMs + durationMs
   const { nodes, links } = computeFaultScope(fault, params as FaultParams, run.ids)
-  const fact = emit(run, {
-    n: 0,
-    atMs: 0,
-    kind: 'fault-started',
-    node: null,
-    fault: id,
-    type,
-    params,
-    endsAtMs,
-    nodes,
-    links,
-    before: [],
-    because: [],
-  })
+  const fact = emitGlobal(run, { kind: 'fault-started', fault: id, type, params, endsAtMs, nodes, links })
   const active: ActiveFault = {
     id,
     type,
@@ -188,18 +175,8 @@ function endAndToggle(
 }
 
 function emitFaultEnded(run: Run, fault: ActiveFault, how: 'undone' | 'over' | 'halted'): Change {
-  const fact = emit(run, {
-    n: 0,
-    atMs: 0,
-    kind: 'fault-ended',
-    node: null,
-    fault: fault.id,
-    type: fault.type,
-    healed: how !== 'over',
-    before: [],
-    because: [fault.fact],
-  })
-  return { fault, fact }
+  const { id, type, fact } = fault
+  return { fault, fact: emitGlobal(run, { kind: 'fault-ended', fault: id, type, healed: how !== 'over' }, [fact]) }
 }
 
 /** Moves an intermittent fault to its next phase. */
@@ -207,19 +184,9 @@ function toggleFault(run: Run, active: ActiveFault): Change {
   const fault = run.faults[active.type]
   assert(fault !== undefined, `an active fault has an unknown type: ${active.type}`)
   active.phase++
-  const fact = emit(run, {
-    n: 0,
-    atMs: 0,
-    kind: 'fault-toggled',
-    node: null,
-    fault: active.id,
-    type: active.type,
-    params: active.params,
-    phase: active.phase,
-    ...computeFaultScope(fault, active.params, run.ids, [active.phase]),
-    before: [],
-    because: [active.fact],
-  })
+  const { id, type, params, phase } = active
+  const scope = computeFaultScope(fault, params, run.ids, [phase])
+  const fact = emitGlobal(run, { kind: 'fault-toggled', fault: id, type, params, phase, ...scope }, [active.fact])
   scheduleToggle(run, active)
   return { fault: active, fact }
 }

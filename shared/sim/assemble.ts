@@ -1,4 +1,4 @@
-import { emit, schedule } from './engine/context.ts'
+import { schedule, emitGlobal } from './engine/context.ts'
 import { createRng } from './engine/rng.ts'
 import type { InvariantCheck, InvariantContext } from './model/invariant.ts'
 import type { Fact } from './model/facts.ts'
@@ -79,18 +79,7 @@ function createChecker(run: Run, id: string, invariant: InvariantCheck): Invaria
       const reportedKeys = (world.violations[id] ??= [])
       if (reportedKeys.includes(key)) return
       reportedKeys.push(key)
-      emit(run, {
-        n: 0,
-        atMs: 0,
-        kind: 'violated',
-        node: null,
-        invariant: id,
-        key,
-        severity: invariant.severity,
-        values,
-        before: [],
-        because: witness,
-      })
+      emitGlobal(run, { kind: 'violated', invariant: id, key, severity: invariant.severity, values }, witness)
     },
     checkAt: (atMs, key) => schedule(run, Math.max(atMs, world.nowMs), { kind: 'check', invariant: id, key }),
   }

@@ -25,7 +25,7 @@ import { heapPop } from './engine/event-queue.ts'
 import { dispatchToNode, processNextItem } from './node/dispatch.ts'
 import { drawSecretRoles } from './node/draw-secret-roles.ts'
 import { isPausedOrSlow } from './node/backlog.ts'
-import { emit, emitAtNode, nodeAt, predecessorsOf } from './engine/context.ts'
+import { nodeAt, emitLocal, emitGlobal } from './engine/context.ts'
 import type { Run } from './model/run.ts'
 import { assembleRun, reseed } from './assemble.ts'
 import type { SimulationDeps } from './assemble.ts'
@@ -79,9 +79,7 @@ export interface Simulation {
 
 /** Creates a simulation at time 0. The first facts are emitted by the first `runUntil`. */
 export function startSimulation(deps: SimulationDeps, seed: Seed, settings: Settings): Simulation {
-  const world = createWorld(deps.mission, seed, settings)
-  const sim = resumeSimulation(deps, world)
-  return sim
+  return resumeSimulation(deps, createWorld(deps.mission, seed, settings))
 }
 
 /** Continues from a world, which it mutates. Pass a clone to preserve the original. */
@@ -241,13 +239,7 @@ function dispatch(run: Run, event: ScheduledEvent): void {
 /** Emits a `stored` fact for the disk contents that a node has in a start position. */
 function emitInitialDisk(run: Run, seat: number): void {
   const node = nodeAt(run, seat)
-  const { id, disk } = node.self
-  emitAtNode(
-    run,
-    node,
-    { n: 0, atMs: 0, kind: 'stored', node: id, disk: cloneJson(disk), before: predecessorsOf(node), because: [] },
-    {},
-  )
+  emitLocal(run, node, { kind: 'stored', disk: cloneJson(node.self.disk) })
 }
 
 function submit(run: Run, input: Input): void {
@@ -280,20 +272,12 @@ function submit(run: Run, input: Input): void {
     case 'level': {
       const change = (node: NodeWorld): void => {
         node.level = input.level
-        emitAtNode(run, node, {
-          n: 0,
-          atMs: 0,
-          kind: 'level-changed',
-          node: node.self.id,
-          level: input.level,
-          before: predecessorsOf(node),
-          because: [],
-        })
+        emitLocal(run, node, { kind: 'level-changed', level: input.level })
       }
       return nodeAt(run, input.seat).level === input.level ? undefined : changeActiveRules(run, input.seat, change)
     }
     case 'end':
-      emit(run, { n: 0, atMs: 0, kind: 'ended', node: null, before: [], because: [] })
+      emitGlobal(run, { kind: 'ended' })
       run.world.ended = true
       return
     case 'plan':
@@ -325,16 +309,7 @@ function submitSeat(
     if (misconception !== undefined) node.misconception = misconception
     if (reservedIds === undefined) delete node.reservedIds
     else node.reservedIds = reservedIds
-    emitAtNode(run, node, {
-      n: 0,
-      atMs: 0,
-      kind: 'seat-changed',
-      node: node.self.id,
-      playedBy,
-      ...(reason === undefined ? {} : { reason }),
-      before: predecessorsOf(node),
-      because: [],
-    })
+    emitLocal(run, node, { kind: 'seat-changed', playedBy, ...(reason === undefined ? {} : { reason }) })
   })
 }
 

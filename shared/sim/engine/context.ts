@@ -6,7 +6,7 @@ import type { Fact } from '../model/facts.ts'
 import { fail } from '../model/assert.ts'
 import { FACTS_MAX } from '../model/limits.ts'
 import { heapPush } from './event-queue.ts'
-import type { FactNo, SimMs } from '../model/types.ts'
+import type { FactNo, SimMs, NodeId } from '../model/types.ts'
 import type { NodeWorld, ScheduledEvent } from '../model/world.ts'
 
 /** Most facts have no cause, and a round keeps all its facts in memory, so they share one empty list. */
@@ -36,6 +36,33 @@ export function emitAtNode(run: Run, node: NodeWorld, fact: Fact, previousDisk?:
   const n = emit(run, fact, previousDisk)
   node.lastFact = n
   return n
+}
+
+/** The fields in which the kinds of fact differ. */
+type Details<F = Fact> = F extends Fact ? Omit<F, 'n' | 'atMs' | 'node' | 'before' | 'because'> : never
+
+/**
+ * Completes a fact for `emit`. A spread is slower than a literal, so the facts that most of a round consists of, such
+ * as `sent` and `delivered`, are written out instead.
+ */
+function createFact(node: NodeId | null, { kind, ...fields }: Details, before: FactNo[], because: readonly FactNo[]) {
+  return { n: 0, atMs: 0, kind, node, ...fields, before, because } as Fact
+}
+
+/** Emits a fact that happens at no node. */
+export function emitGlobal(run: Run, details: Details, because: readonly FactNo[] = [], before: FactNo[] = []): FactNo {
+  return emit(run, createFact(null, details, before, because))
+}
+
+/** Emits a node's next fact, which also follows the fact `after` if that is given. */
+export function emitLocal(
+  run: Run,
+  node: NodeWorld,
+  details: Details,
+  because: readonly FactNo[] = [],
+  after?: FactNo,
+) {
+  return emitAtNode(run, node, createFact(node.self.id, details, predecessorsOf(node, after), because))
 }
 
 /** Returns the happened-before predecessors of a node's next fact: its latest fact and, if given, `also`. */

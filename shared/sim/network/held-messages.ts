@@ -6,51 +6,32 @@ import type { AdversaryVerdict } from '../model/adversary.ts'
 import { ADVERSARY_HOLD_MS_MAX, BACKLOG_MAX, REORDER_WAIT_MS_MAX, LINK_BUFFER_MAX } from '../model/limits.ts'
 import { fail } from '../model/assert.ts'
 import { linkAt } from './links.ts'
-import { emit, nodeAt, schedule } from '../engine/context.ts'
+import { nodeAt, schedule, emitGlobal } from '../engine/context.ts'
 import type { Run } from '../model/run.ts'
-import type { Fact } from '../model/facts.ts'
+import type { FactOf } from '../model/facts.ts'
 import type { FactNo, NodeId, Rng } from '../model/types.ts'
 import type { Packet, HeldMessage } from '../model/world.ts'
+
+/** Returns the fields by which a fact identifies a packet. */
+export function packetFields({ ids }: Run, { message, from, to, copy }: Packet) {
+  return { message, from: ids[from] as NodeId, to: ids[to] as NodeId, copy }
+}
 
 /** Emits the fact that a message copy was lost. */
 export function dropPacket(
   run: Run,
   packet: Packet,
-  reason: Extract<Fact, { kind: 'lost' }>['reason'],
+  reason: FactOf<'lost'>['reason'],
   because: readonly FactNo[],
 ): void {
-  emit(run, {
-    n: 0,
-    atMs: 0,
-    kind: 'lost',
-    node: null,
-    message: packet.message,
-    from: run.ids[packet.from] as NodeId,
-    to: run.ids[packet.to] as NodeId,
-    copy: packet.copy,
-    reason,
-    before: [packet.sentFact],
-    because,
-  })
+  emitGlobal(run, { kind: 'lost', ...packetFields(run, packet), reason }, because, [packet.sentFact])
 }
 
 /** Holds a message on its link and emits a `held` fact. */
 export function holdMessage(run: Run, held: HeldMessage, because: FactNo): void {
   const { packet, why } = held
   run.world.heldMessages.push(held)
-  emit(run, {
-    n: 0,
-    atMs: 0,
-    kind: 'held',
-    node: null,
-    message: packet.message,
-    from: run.ids[packet.from] as NodeId,
-    to: run.ids[packet.to] as NodeId,
-    copy: packet.copy,
-    why,
-    before: [packet.sentFact],
-    because: [because],
-  })
+  emitGlobal(run, { kind: 'held', ...packetFields(run, packet), why }, [because], [packet.sentFact])
 }
 
 /** Releases a held message and schedules its arrival in `inMs`. */
@@ -60,19 +41,7 @@ export function releaseMessage(run: Run, held: HeldMessage, inMs: number): void 
 }
 
 function scheduleRelease(run: Run, { packet }: HeldMessage, inMs: number): void {
-  emit(run, {
-    n: 0,
-    atMs: 0,
-    kind: 'released',
-    node: null,
-    message: packet.message,
-    from: run.ids[packet.from] as NodeId,
-    to: run.ids[packet.to] as NodeId,
-    copy: packet.copy,
-    inMs,
-    before: [packet.sentFact],
-    because: [],
-  })
+  emitGlobal(run, { kind: 'released', ...packetFields(run, packet), inMs }, [], [packet.sentFact])
   // Use the event queue even without a delay, so that messages released together arrive in the order of release.
   schedule(run, run.world.nowMs + inMs, { kind: 'deliver', packet })
 }

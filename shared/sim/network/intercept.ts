@@ -1,13 +1,13 @@
 // Manual interception of a single message in flight, which can be dropped, delayed, sped up, duplicated or altered.
 
-import { emit, schedule } from '../engine/context.ts'
+import { schedule, emitGlobal } from '../engine/context.ts'
 import { heapRemove } from '../engine/event-queue.ts'
 import { INTERCEPT_DELAY_MS, COPIES_MAX } from '../model/limits.ts'
 import type { InterceptMode } from '../model/inputs.ts'
 import type { Run } from '../model/run.ts'
-import type { MessageId, NodeId } from '../model/types.ts'
+import type { MessageId } from '../model/types.ts'
 import type { Packet, QueueEntry, World } from '../model/world.ts'
-import { dropPacket } from './held-messages.ts'
+import { dropPacket, packetFields } from './held-messages.ts'
 
 /** The longest remaining latency of a message that was sped up, and the delay of a duplicate after its original. */
 const EXPEDITED_MS = 300
@@ -56,20 +56,7 @@ export function interceptMessage(
     hurry: Math.min(remainingMs, EXPEDITED_MS),
     double: remainingMs + DUPLICATE_DELAY_MS,
   }[how]
-  const because = emit(run, {
-    n: 0,
-    atMs: 0,
-    kind: 'caught',
-    node: null,
-    message,
-    from: run.ids[packet.from] as NodeId,
-    to: run.ids[packet.to] as NodeId,
-    copy,
-    how,
-    inMs,
-    before: [packet.sentFact],
-    because: [],
-  })
+  const because = emitGlobal(run, { kind: 'caught', ...packetFields(run, packet), how, inMs }, [], [packet.sentFact])
   if (how === 'double') {
     packet.isDuplicated = true
     schedule(run, world.nowMs + inMs, { kind: 'deliver', packet: { ...packet, copy: copy + COPIES_MAX } })

@@ -1,12 +1,12 @@
 import { requestIdOf } from '../model/clients.ts'
 import { complainIfHarmed } from './complaints.ts'
 import { CLIENT_HISTORY_MAX, REDIRECTS_MAX } from '../model/limits.ts'
-import { schedule, nodeAt, predecessorsOf, emitAtNode, emit } from '../engine/context.ts'
+import { schedule, nodeAt, predecessorsOf, emitAtNode, emitGlobal } from '../engine/context.ts'
 import { createRng } from '../engine/rng.ts'
 import { assert, fail } from '../model/assert.ts'
 import type { SimulatedClient, OutgoingMessage } from '../model/world.ts'
 import type { Run } from '../model/run.ts'
-import type { MissionTypes, NodeId, RequestId, Rng, SimMs } from '../model/types.ts'
+import type { MissionTypes, NodeId, RequestId, Rng, SimMs, FactNo } from '../model/types.ts'
 import type { RandomClients } from '../model/workload.ts'
 import { clientsOfStage } from '../model/stages.ts'
 import { linkAt } from '../network/links.ts'
@@ -86,6 +86,16 @@ export function finishRequest(run: Run, client: number, reply: MissionTypes['rep
   scheduleNextRequest(run, client)
 }
 
+/** Ends a request that cannot reach the node at `seat`. */
+export function abandonRequest(run: Run, request: RequestId, seat: number, because: readonly FactNo[] = []): void {
+  const client = clientOf(request)
+  const state = run.world.clients[client] as SimulatedClient
+  const before = state.lastFact < 0 ? [] : [state.lastFact]
+  emitGlobal(run, { kind: 'unreachable', request, client, to: run.ids[seat] as NodeId }, because, before)
+  state.preferredSeat = null
+  finishRequest(run, client)
+}
+
 /** Passes a reply or a redirect to the client. Does nothing if the request has timed out. */
 export function sendToClient(run: Run, seat: number, out: Exclude<OutgoingMessage, { kind: 'send' }>): void {
   const pending = findPendingRequest(run, out.request)
@@ -123,19 +133,7 @@ export function sendToClient(run: Run, seat: number, out: Exclude<OutgoingMessag
   pending.hop++
   if (pending.hop > REDIRECTS_MAX) {
     // The client gives up on a redirect loop.
-    emit(run, {
-      n: 0,
-      atMs: 0,
-      kind: 'unreachable',
-      node: null,
-      request: out.request,
-      client,
-      to: run.ids[out.to] as NodeId,
-      before: [state.lastFact],
-      because: [],
-    })
-    state.preferredSeat = null
-    finishRequest(run, client)
+    abandonRequest(run, out.request, out.to)
   } else
     schedule(run, run.world.nowMs + (run.mission.workload.redirectMs ?? DEFAULT_REDIRECT_MS), {
       kind: 'arrive',

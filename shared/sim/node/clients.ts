@@ -5,11 +5,11 @@
 // mission may instead script every request; see `ScriptedClients`.
 
 import { requestIdOf } from '../model/clients.ts'
-import { finishRequest, clientRng, findPendingRequest, sharedClientRng } from './client-replies.ts'
+import { finishRequest, clientRng, findPendingRequest, sharedClientRng, abandonRequest } from './client-replies.ts'
 import { clockAt } from '../engine/clock.ts'
 import { assert } from '../model/assert.ts'
 import { BACKLOG_MAX, PENDING_REQUESTS_MAX } from '../model/limits.ts'
-import { emit, emitAtNode, nodeAt, schedule, predecessorsOf } from '../engine/context.ts'
+import { emitAtNode, nodeAt, schedule, predecessorsOf, emitGlobal, emitLocal } from '../engine/context.ts'
 import { rescheduleTimers } from './timers.ts'
 import type { Run } from '../model/run.ts'
 import { handleEvent } from './node.ts'
@@ -88,40 +88,16 @@ export function deliverRequest(run: Run, client: number, n: number, seat: number
     node.self.requests.length >= PENDING_REQUESTS_MAX ||
     (!fromBacklog && isPausedOrSlow(node) && node.backlog.length >= BACKLOG_MAX)
   ) {
-    const before = state.lastFact < 0 ? [] : [state.lastFact]
-    const because = node.crashedBy === null ? [] : [node.crashedBy]
-    emit(run, {
-      n: 0,
-      atMs: 0,
-      kind: 'unreachable',
-      node: null,
-      request: requestIdOf(client, n),
-      client,
-      to: run.ids[seat] as NodeId,
-      before,
-      because,
-    })
-    state.preferredSeat = null
-    finishRequest(run, client)
+    abandonRequest(run, requestIdOf(client, n), seat, node.crashedBy === null ? [] : [node.crashedBy])
     return
   }
   if (!fromBacklog && isPausedOrSlow(node)) {
     pending.seat = seat
     // A redirected request already has a fact that marks its start.
     if (pending.hop === 0) {
-      pending.queuedFact = emit(run, {
-        n: 0,
-        atMs: 0,
-        kind: 'asked',
-        node: null,
-        request: requestIdOf(client, n),
-        client,
-        to: node.self.id,
-        operation: pending.operation,
-        deadlineAtMs: pending.deadlineMs,
-        before: state.lastFact < 0 ? [] : [state.lastFact],
-        because: [],
-      })
+      const { operation, deadlineMs: deadlineAtMs } = pending
+      const asked = { request: requestIdOf(client, n), client, to: node.self.id, operation, deadlineAtMs }
+      pending.queuedFact = emitGlobal(run, { kind: 'asked', ...asked }, [], state.lastFact < 0 ? [] : [state.lastFact])
       state.lastFact = pending.queuedFact
     }
     addToBacklog(run, seat, node, { kind: 'request', client, n })
@@ -165,32 +141,12 @@ export function expireRequest(run: Run, client: number, n: number): void {
   const nodeObserves = node !== null && node.isUp && node.pausedAtMs === null && pending.localNumber !== null
   if (nodeObserves) {
     removeRequest(run, pending.seat as number, pending.localNumber as number)
-    emitAtNode(run, node, {
-      n: 0,
-      atMs: 0,
-      kind: 'expired',
-      node: node.self.id,
-      request: requestIdOf(client, n),
-      client,
-      local: pending.localNumber,
-      before: predecessorsOf(node),
-      because: [],
-    })
+    emitLocal(run, node, { kind: 'expired', request: requestIdOf(client, n), client, local: pending.localNumber })
     rescheduleTimers(run, pending.seat as number)
   } else {
     const startFact = pending.fact < 0 ? pending.queuedFact : pending.fact
     const before = startFact === null ? [] : [startFact]
-    emit(run, {
-      n: 0,
-      atMs: 0,
-      kind: 'expired',
-      node: null,
-      request: requestIdOf(client, n),
-      client,
-      local: null,
-      before,
-      because: [],
-    })
+    emitGlobal(run, { kind: 'expired', request: requestIdOf(client, n), client, local: null }, [], before)
   }
   state.preferredSeat = null
   finishRequest(run, client)

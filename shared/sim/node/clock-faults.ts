@@ -1,7 +1,7 @@
 import { adjustClock, clockAt, offsetAt } from '../engine/clock.ts'
 import type { ClockEffect } from '../model/fault.ts'
 import { DRIFT_PPM_MAX } from '../model/limits.ts'
-import { emitAtNode, nodeAt, predecessorsOf, updateClockReading } from '../engine/context.ts'
+import { nodeAt, updateClockReading, emitLocal } from '../engine/context.ts'
 import { rescheduleTimers } from './timers.ts'
 import type { Run } from '../model/run.ts'
 import type { FactNo } from '../model/types.ts'
@@ -30,17 +30,7 @@ function adjustNodeClock(run: Run, seat: number, byMs: number, driftPpm: number,
   const offsetMs = offsetAt(node.clock, nowMs)
   if (node.isUp && node.pausedAtMs === null) updateClockReading(run, node)
   if (node.isUp && offsetMs < before) forgetFutureFirings(run, node)
-  emitAtNode(run, node, {
-    n: 0,
-    atMs: 0,
-    kind: 'clock-changed',
-    node: node.self.id,
-    byMs: offsetMs - before,
-    offsetMs,
-    driftPpm,
-    before: predecessorsOf(node),
-    because,
-  })
+  emitLocal(run, node, { kind: 'clock-changed', byMs: offsetMs - before, offsetMs, driftPpm }, because)
   rescheduleTimers(run, seat)
 }
 

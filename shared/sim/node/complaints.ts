@@ -1,7 +1,7 @@
 // A client that finds an anomaly in its own history complains to the nodes that answered the requests involved. A
 // complaint is for the node's player: it changes no state and triggers no rule.
 
-import { emit, emitAtNode, nodeAt, predecessorsOf, schedule } from '../engine/context.ts'
+import { nodeAt, schedule, emitGlobal, emitLocal } from '../engine/context.ts'
 import { assert } from '../model/assert.ts'
 import { requestIdOf } from '../model/clients.ts'
 import type { Run } from '../model/run.ts'
@@ -25,20 +25,8 @@ export function complainIfHarmed(run: Run, client: number, { history, lastFact }
   const complaint = { code, values }
   const nodes = [...new Set(requests.map(({ node }) => node))]
   const wasServed = harmed.reply !== null && (workload.outcome?.(harmed.reply) ?? 'served') === 'served'
-  const fact = emit(run, {
-    n: 0,
-    atMs: 0,
-    kind: 'complained',
-    node: null,
-    request: requestIdOf(client, harmed.n),
-    client,
-    complaint,
-    invariant,
-    nodes,
-    wasServed,
-    before: lastFact < 0 ? [] : [lastFact],
-    because: [],
-  })
+  const details = { request: requestIdOf(client, harmed.n), client, complaint, invariant, nodes, wasServed }
+  const fact = emitGlobal(run, { kind: 'complained', ...details }, [], lastFact < 0 ? [] : [lastFact])
   for (const node of nodes)
     schedule(run, run.world.nowMs + COMPLAINT_MS, {
       kind: 'complain',
@@ -54,14 +42,5 @@ export function deliverComplaint(run: Run, event: Extract<ScheduledEvent, { kind
   const { seat, complaint, wasServedHere, fact } = event
   const node = nodeAt(run, seat)
   if (!node.isUp || node.pausedAtMs !== null) return schedule(run, run.world.nowMs + COMPLAINT_MS, event)
-  emitAtNode(run, node, {
-    n: 0,
-    atMs: 0,
-    kind: 'complaint-received',
-    node: node.self.id,
-    complaint,
-    wasServedHere,
-    before: predecessorsOf(node, fact),
-    because: [],
-  })
+  emitLocal(run, node, { kind: 'complaint-received', complaint, wasServedHere }, [], fact)
 }

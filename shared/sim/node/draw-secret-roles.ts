@@ -1,4 +1,4 @@
-import { emit, schedule } from '../engine/context.ts'
+import { schedule, emitGlobal } from '../engine/context.ts'
 import { createRng } from '../engine/rng.ts'
 import { fail } from '../model/assert.ts'
 import type { Run } from '../model/run.ts'
@@ -39,6 +39,6 @@ export function drawSecretRoles(run: Run, period: number): void {
       node.hadSecretRole = true
     }
   }
-  emit(run, { n: 0, atMs: 0, kind: 'secret-roles', node: null, period, roles, before: [], because: [] })
+  emitGlobal(run, { kind: 'secret-roles', period, roles })
   schedule(run, period * secretRoles.periodMs, { kind: 'secret-roles', period: period + 1 })
 }

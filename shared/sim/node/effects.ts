@@ -1,4 +1,4 @@
-import { emitAtNode, nodeAt, schedule, predecessorsOf } from '../engine/context.ts'
+import { nodeAt, schedule, emitLocal } from '../engine/context.ts'
 import { snapshotDisk } from '../engine/disk.ts'
 import { rescheduleTimers } from './timers.ts'
 import type { Disk } from '../engine/disk.ts'
@@ -29,16 +29,7 @@ function setParameters(run: Run, seat: number, values: { readonly [name: string]
   for (const node of world.nodes) {
     node.self.timings = timings
     if (node.isUp && node.pausedAtMs === null)
-      emitAtNode(run, node, {
-        n: 0,
-        atMs: 0,
-        kind: 'chosen',
-        node: node.self.id,
-        by,
-        values,
-        before: predecessorsOf(node),
-        because: node.self.id === by ? [] : [decision],
-      })
+      emitLocal(run, node, { kind: 'chosen', by, values }, node.self.id === by ? [] : [decision])
   }
   // Timers may depend on the parameters. Those of the acting node are rescheduled after its action.
   for (const other of world.nodes.keys()) if (other !== seat) rescheduleTimers(run, other)

@@ -2,7 +2,7 @@ import { cloneJson } from '../../util/json.ts'
 import { dropExpiredRequests, expireRequest } from './clients.ts'
 import { runRulesOnFiredTimers, runRulesOnPending, emitRefusal } from './node.ts'
 import { dropPacket } from '../network/held-messages.ts'
-import { emitAtNode, nodeAt, predecessorsOf, updateClockReading } from '../engine/context.ts'
+import { nodeAt, updateClockReading, emitLocal } from '../engine/context.ts'
 import { changeState } from '../engine/snapshot.ts'
 import { rescheduleTimers } from './timers.ts'
 import type { Run } from '../model/run.ts'
@@ -43,15 +43,7 @@ export function crashNode(run: Run, seat: number, because: FactNo, lostWrite: bo
     pending.seat = null
     pending.localNumber = null
   }
-  emitAtNode(run, node, {
-    n: 0,
-    atMs: 0,
-    kind: 'crashed',
-    node: node.self.id,
-    lostWrite,
-    before: predecessorsOf(node),
-    because: [because],
-  })
+  emitLocal(run, node, { kind: 'crashed', lostWrite }, [because])
   for (const item of backlog) if (item.kind === 'act') emitRefusal(run, node, item.action as Json, { code: 'crashed' })
   if (run.mission.workload.detectsCrashes)
     for (const { client, pending } of lostRequests) expireRequest(run, client, pending.n)
@@ -70,14 +62,7 @@ export function restartNode(run: Run, seat: number, because: FactNo, paused: boo
   const { id, peers, clockMs, timings } = node.self
   const { memory } = run.mission.protocol.initialState(id, peers, clockMs, timings, true, run.nodeRngs[seat] as Rng)
   changeState(run, seat, () => (node.self.memory = memory))
-  emitAtNode(run, node, {
-    n: 0,
-    atMs: 0,
-    kind: 'restarted',
-    node: id,
-    before: predecessorsOf(node),
-    because: [because],
-  })
+  emitLocal(run, node, { kind: 'restarted' }, [because])
   if (paused) {
     pauseNode(run, seat, because)
     node.backlog.push({ kind: 'start', restarted: true })
@@ -92,14 +77,7 @@ export function pauseNode(run: Run, seat: number, because: FactNo): void {
   updateClockReading(run, node)
   node.processedAtMs = null
   node.pausedAtMs = run.world.nowMs
-  emitAtNode(run, node, {
-    n: 0,
-    atMs: 0,
-    kind: 'paused',
-    node: node.self.id,
-    before: predecessorsOf(node),
-    because: [because],
-  })
+  emitLocal(run, node, { kind: 'paused' }, [because])
   rescheduleTimers(run, seat)
 }
 
@@ -114,16 +92,7 @@ export function resumeNode(run: Run, seat: number, because: FactNo): void {
   node.runningSinceMs = run.world.nowMs
   updateClockReading(run, node)
   dropExpiredRequests(run, seat)
-  emitAtNode(run, node, {
-    n: 0,
-    atMs: 0,
-    kind: 'resumed',
-    node: node.self.id,
-    heldCount: node.backlog.length,
-    pausedMs,
-    before: predecessorsOf(node),
-    because: [because],
-  })
+  emitLocal(run, node, { kind: 'resumed', heldCount: node.backlog.length, pausedMs }, [because])
   const newRules = new Set(node.newlyEnabledRules)
   node.newlyEnabledRules = []
   // Events pending from before the pause come first, then those that arrived during it, then timers.

@@ -10,7 +10,7 @@ import { answersReservedMessage, isReserved, withoutReserved } from '../engine/r
 import { findInboxIndex } from '../engine/inbox.ts'
 import { changeState } from '../engine/snapshot.ts'
 import { sendOutgoing } from './effects.ts'
-import { emitAtNode, nodeAt, predecessorsOf, updateClockReading } from '../engine/context.ts'
+import { emitAtNode, nodeAt, predecessorsOf, updateClockReading, emitLocal } from '../engine/context.ts'
 import type { RuleIndex, Run } from '../model/run.ts'
 import type { ActionModel, MissionModel, RuleModel, Effects } from '../model/mission-model.ts'
 import type { ClockMs, InboxMessage, Json, MissionTypes, NodeEvent, Rng, Self } from '../model/types.ts'
@@ -21,9 +21,7 @@ import { actionSpecOf } from '../model/wait.ts'
 
 /** Returns the ids of the rules that run automatically at this node, given its player, help level and misconception. */
 function activeRuleIds(run: Run, node: NodeWorld): readonly string[] {
-  const {
-    protocol: { rules, levels, misconceptions },
-  } = run.mission
+  const { rules, levels, misconceptions } = run.mission.protocol
   const misconception = node.misconception === null ? null : misconceptions[node.misconception]
   const all = new Set([...Object.keys(rules), ...Object.keys(misconception?.replaces ?? {})])
   const enabled = node.playedBy === 'bot' ? [...all] : levels[node.level]
@@ -36,9 +34,7 @@ interface RuleEntry {
 }
 
 function buildRuleIndex(run: Run, node: NodeWorld): RuleIndex {
-  const {
-    protocol: { rules, misconceptions },
-  } = run.mission
+  const { rules, misconceptions } = run.mission.protocol
   const replaced = node.misconception === null ? {} : (misconceptions[node.misconception]?.replaces ?? {})
   const index = {
     message: new Map<string, RuleEntry[]>(),
@@ -104,7 +100,7 @@ export function checkAction(
   return isPending ? (spec.refusal?.(self, action) ?? null) : { code: 'request-gone' }
 }
 
-/** Performs an action and returns true, or emits `refused` and returns false. `rule` is null for a student's action. */
+/** Performs an action, or emits `refused`. `rule` is null for a student's action. */
 export function performAction(
   run: Run,
   seat: number,
@@ -112,7 +108,7 @@ export function performAction(
   rule: string | null,
   decidedAtMs?: ClockMs,
   isAutomatic?: true,
-): boolean {
+): void {
   const node = nodeAt(run, seat)
   const self = node.self
   const spec = actionSpecOf(run.mission, action.kind)
@@ -120,10 +116,8 @@ export function performAction(
   const inboxIndex = action.message === undefined ? -1 : findInboxIndex(self.inbox, action.message)
   const message = inboxIndex < 0 ? undefined : self.inbox[inboxIndex]
   const refusal = checkAction(self, spec, action, message)
-  if (refusal !== null) {
-    emitRefusal(run, node, action as unknown as Json, refusal)
-    return false
-  }
+  if (refusal !== null) return emitRefusal(run, node, action as unknown as Json, refusal)
+
   if (message !== undefined) message.handled = true
   const fact: FactOf<'acted'> = {
     n: 0,
@@ -141,21 +135,11 @@ export function performAction(
   if (isAutomatic) fact.isAutomatic = true
   emitAtNode(run, node, fact)
   changeState(run, seat, () => spec.perform(self, action, run.effects[seat] as Effects<MissionTypes>, decidedAtMs))
-  return true
 }
 
 /** Emits the fact that an action was refused. */
 export function emitRefusal(run: Run, node: NodeWorld, action: Json, reason: Refusal): void {
-  emitAtNode(run, node, {
-    n: 0,
-    atMs: 0,
-    kind: 'refused',
-    node: node.self.id,
-    action,
-    reason,
-    before: predecessorsOf(node),
-    because: [],
-  })
+  emitLocal(run, node, { kind: 'refused', action, reason })
 }
 
 /** Runs the active rules that an event triggers, in order. If `only` is given, runs just those rules. */
