@@ -87,8 +87,6 @@ export function toFaultInput(
   }
 }
 
-const conditionOf = (step: PlanStep): PlanCondition | null => step.when ?? null
-
 /** Returns whether two steps wait for the same state, however long each needs it to have lasted. */
 const haveSameCondition = (a: PlanStep, b: PlanStep): boolean =>
   isDeepEqual({ ...a.when, forMs: 0 }, { ...b.when, forMs: 0 })
@@ -156,12 +154,12 @@ export class RunningPlan {
 
   /** Returns the time of the next unconditional step, or null if there is none. */
   nextStepMs(): SimMs | null {
-    return this.#pending.find(({ step }) => conditionOf(step) === null)?.dueMs ?? null
+    return this.#pending.find(({ step }) => step.when === undefined)?.dueMs ?? null
   }
 
   /** Returns the time of the next poll, or null if no pending step has a condition. */
   #nextPollMs(): SimMs | null {
-    return this.#pending.some(({ step }) => conditionOf(step) !== null) ? this.#pollAtMs : null
+    return this.#pending.some(({ step }) => step.when !== undefined) ? this.#pollAtMs : null
   }
 
   /** Removes the steps that are due and whose conditions hold, and returns their inputs. */
@@ -172,7 +170,7 @@ export class RunningPlan {
     const inputs: PlanInput[] = []
     for (const pending of this.#pending) {
       const { step, id, dueMs } = pending
-      const when = conditionOf(step)
+      const { when = null } = step
       if (dueMs > nowMs) break
       if (when !== null && (!isPollDue || !this.#holds(when, context) || this.#awaitsTurn(pending, context))) continue
       this.#markStarted(pending, nowMs)

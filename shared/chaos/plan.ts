@@ -1,4 +1,4 @@
-import type { PlanCondition, PlanStep } from '../sim/model/plan.ts'
+import type { PlanStep } from '../sim/model/plan.ts'
 import type { Seed, Json } from '../sim/model/types.ts'
 
 /** Format tag of the fault plan files that instructors save, load and share. `validate-plan.ts` parses them. */
@@ -23,33 +23,16 @@ function toInlineJson(value: Json): string {
     .join(', ')} }`.replace('{  }', '{}')
 }
 
-/** Returns a step with its fields in canonical order. */
-function canonicalStep(step: PlanStep): { [field: string]: Json } {
-  if (step.do === 'halt') return withCondition({ do: step.do, atMs: step.atMs }, step.when)
-  const { id, atMs, type, params, durationMs, when } = step
-  const sorted = Object.fromEntries(Object.entries(params).toSorted(([a], [b]) => (a < b ? -1 : 1)))
-  return withCondition(
-    { do: step.do, ...(id === undefined ? {} : { id }), atMs, type, params: sorted, durationMs },
-    when,
-  )
-}
+const withSortedKeys = (fields: { readonly [name: string]: Json }) =>
+  Object.fromEntries(Object.entries(fields).toSorted(([a], [b]) => (a < b ? -1 : 1)))
 
-/** Appends the condition, with its fields in canonical order, to a step's other fields. */
-function withCondition(fields: { [field: string]: Json }, when: PlanCondition | undefined): { [field: string]: Json } {
-  if (when === undefined) return fields
-  switch (when.kind) {
-    case 'leader':
-    case 'no-leader':
-      return { ...fields, when: { kind: when.kind, forMs: when.forMs } }
-    case 'holder-at-work':
-      return { ...fields, when: { kind: when.kind } }
-    case 'after':
-      return { ...fields, when: { kind: when.kind, fault: when.fault, ms: when.ms } }
-    case 'reached':
-      return { ...fields, when: { kind: when.kind, milestone: when.milestone } }
-    case 'violation':
-      return { ...fields, when: { kind: when.kind, invariant: when.invariant } }
-  }
+/** Returns a step with its fields in canonical order. */
+function canonicalStep(step: PlanStep): Json {
+  const condition = step.when && { when: { kind: step.when.kind, ...withSortedKeys(step.when) } }
+  if (step.do === 'halt') return { do: step.do, atMs: step.atMs, ...condition }
+  const { id, atMs, type, params, durationMs } = step
+  const name = id === undefined ? {} : { id }
+  return { do: step.do, ...name, atMs, type, params: withSortedKeys(params), durationMs, ...condition }
 }
 
 /** Serializes a plan as canonical JSON with one line per step. Equal plans produce the same text. */

@@ -7,6 +7,7 @@ import { validateFaultParams } from '../sim/validate-fault.ts'
 import type { MissionModel, RandomFaultLimits } from '../sim/model/mission-model.ts'
 import type { PlannedFault, PlanStep } from '../sim/model/plan.ts'
 import { faultRegistry } from '../faults/index.ts'
+import { sampleNodes } from './selectors.ts'
 
 /** Minimum and maximum time between the starts of two random faults, in ms. Faults may overlap. */
 const GAP_MS = [1_000, 24_000] as const
@@ -15,8 +16,8 @@ const DEFAULT_DURATION_MS = [2_000, 60_000] as const
 /** Maximum attempts to draw a valid combination of parameters. A few suffice unless the mission's limits are wrong. */
 const ATTEMPTS_MAX = 50
 
-/** Returns an integer from `min` to `max` inclusive, determined by the seed, `purpose` and `n`. */
-type Draw = (purpose: string, n: number, min: number, max: number) => number
+/** Returns an integer from `min` to `max` inclusive, determined by the seed, the step and `purpose`. */
+type Draw = (purpose: string, min: number, max: number) => number
 
 const isWithinLimit = (option: string, limit: readonly unknown[] | undefined): boolean =>
   limit?.includes(option) ?? true
@@ -25,33 +26,28 @@ function sampleField(
   field: FaultField,
   limit: readonly [number, number] | readonly string[] | undefined,
   purpose: string,
-  n: number,
   draw: Draw,
   ids: readonly NodeId[],
 ): Json {
   switch (field.type) {
     case 'nodes': {
       const pool = ids.filter(id => isWithinLimit(id, limit))
-      const count = draw(`${purpose} count`, n, 1, Math.min(pool.length, field.proper ? ids.length - 1 : ids.length))
-      const chosen = Array.from(
-        { length: count },
-        (_, index) => pool.splice(draw(`${purpose} ${index}`, n, 0, pool.length - 1), 1)[0],
-      )
-      return ids.filter(id => chosen.includes(id))
+      const count = draw(`${purpose} count`, 1, Math.min(pool.length, field.proper ? ids.length - 1 : ids.length))
+      return sampleNodes({ ids, pick: draw }, purpose, pool, count)
     }
     case 'node':
-      return ids[draw(purpose, n, 0, ids.length - 1)] ?? ''
+      return ids[draw(purpose, 0, ids.length - 1)] ?? ''
     case 'integer': {
       const [min, max] = limit ?? []
       const range =
         typeof min === 'number' && typeof max === 'number'
           ? ([Math.max(min, field.min), Math.min(max, field.max)] as const)
           : ([field.min, field.max] as const)
-      return draw(purpose, n, range[0], range[1])
+      return draw(purpose, range[0], range[1])
     }
     case 'choice': {
       const options = field.options.filter(option => isWithinLimit(option, limit))
-      return options[draw(purpose, n, 0, options.length - 1)] ?? ''
+      return options[draw(purpose, 0, options.length - 1)] ?? ''
     }
   }
 }
@@ -60,7 +56,6 @@ function sampleParams(
   type: string,
   fault: Fault,
   limits: RandomFaultLimits,
-  n: number,
   draw: Draw,
   ids: readonly NodeId[],
 ): { [name: string]: Json } | null {
@@ -68,7 +63,7 @@ function sampleParams(
     const params = Object.fromEntries(
       Object.entries(fault.fields).map(([name, field]): [string, Json] => [
         name,
-        sampleField(field, limits[type]?.params?.[name], `${type} ${name} ${attempt}`, n, draw, ids),
+        sampleField(field, limits[type]?.params?.[name], `${type} ${name} ${attempt}`, draw, ids),
       ]),
     )
     if (validateFaultParams(fault, params, ids) === null) return params
@@ -89,20 +84,20 @@ export function generateRandomPlan(
   fromMs: SimMs,
   untilMs: SimMs,
 ): PlanStep[] {
-  // The prefix only seeds the draws. Changing it would change every random plan.
-  const draw: Draw = (purpose, n, min, max) => drawBetween(seed, `monkey ${purpose}`, n, 0, min, max)
   const types = Object.keys(limits)
   const plan: PlanStep[] = []
   let atMs = fromMs
   for (let n = 0; types.length > 0; n++) {
-    atMs += draw('gap', n, ...GAP_MS)
-    const type = types[draw('type', n, 0, types.length - 1)] ?? ''
+    // The prefix only seeds the draws. Changing it would change every random plan.
+    const draw: Draw = (purpose, min, max) => drawBetween(seed, `monkey ${purpose}`, n, 0, min, max)
+    atMs += draw('gap', ...GAP_MS)
+    const type = types[draw('type', 0, types.length - 1)] ?? ''
     const fault = faultRegistry[type]
     assert(fault !== undefined, `the limits name an unknown fault ${type}`)
     const [min, max] = limits[type]?.durationMs ?? DEFAULT_DURATION_MS
-    const durationMs = draw('duration', n, Math.min(min, fault.durationMsMax), Math.min(max, fault.durationMsMax))
+    const durationMs = draw('duration', Math.min(min, fault.durationMsMax), Math.min(max, fault.durationMsMax))
     if (atMs + durationMs > untilMs) break
-    const params = sampleParams(type, fault, limits, n, draw, ids)
+    const params = sampleParams(type, fault, limits, draw, ids)
     if (params !== null) plan.push({ do: 'fault', id: `m${n}`, atMs, type, params, durationMs } satisfies PlannedFault)
   }
   return [...plan, { do: 'halt', atMs: untilMs }]

@@ -41,8 +41,8 @@ export function createTargetContext(
 }
 
 /** Draws `count` nodes from `from` without replacement, and returns them in seat order. */
-function sampleNodes(
-  { pick, ids }: SelectorContext,
+export function sampleNodes(
+  { pick, ids }: Pick<SelectorContext, 'pick' | 'ids'>,
   purpose: string,
   from: readonly NodeId[],
   count: number,
@@ -61,6 +61,11 @@ const minoritySize = ({ ids }: SelectorContext): number => Math.max(1, (ids.leng
 function nodesWithRole({ ids, leader, roles = {} }: SelectorContext, role: string): NodeId[] {
   const matching = ids.filter(id => roles[id] === role)
   return matching.length === 0 ? [leader] : matching
+}
+
+function leaderWithPeers(context: SelectorContext, peerCount: number): NodeId[] {
+  const peers = sampleNodes(context, 'with the leader', others(context), peerCount)
+  return context.ids.filter(id => id === context.leader || peers.includes(id))
 }
 
 /** Returns a node that a student plays, or else any node, followed by `peerCount` others. */
@@ -86,23 +91,8 @@ export const NODE_SELECTORS = {
   'half-of-others': context => sampleNodes(context, 'half of others', others(context), (context.ids.length - 1) >> 1),
   minority: context => sampleNodes(context, 'minority', context.ids, minoritySize(context)),
   majority: context => sampleNodes(context, 'majority', context.ids, context.ids.length - minoritySize(context)),
-  'leaders-minority': context =>
-    context.ids.filter(
-      id =>
-        id === context.leader ||
-        sampleNodes(context, 'with the leader', others(context), minoritySize(context) - 1).includes(id),
-    ),
-  'leaders-majority': context =>
-    context.ids.filter(
-      id =>
-        id === context.leader ||
-        sampleNodes(
-          context,
-          'with the leader',
-          others(context),
-          context.ids.length - minoritySize(context) - 1,
-        ).includes(id),
-    ),
+  'leaders-minority': context => leaderWithPeers(context, minoritySize(context) - 1),
+  'leaders-majority': context => leaderWithPeers(context, context.ids.length - minoritySize(context) - 1),
   student: context => studentWithPeers(context, 0),
   'students-peer': context => studentWithPeers(context, 1).slice(1),
   'students-minority': context => studentWithPeers(context, minoritySize(context) - 1),

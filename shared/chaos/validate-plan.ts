@@ -15,7 +15,7 @@ import type { Fault, FaultParams } from '../sim/model/fault.ts'
 import { NODES_MAX } from '../sim/model/limits.ts'
 import { checkFaultAllowed, validateFaultDuration, validateFaultParams } from '../sim/validate-fault.ts'
 import type { Mission } from '../sim/model/mission.ts'
-import type { PlanCondition, PlannedFault, PlanStep } from '../sim/model/plan.ts'
+import type { PlannedFault, PlanStep } from '../sim/model/plan.ts'
 import type { FaultRefusal } from '../sim/model/refusals.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { Json, NodeId } from '../sim/model/types.ts'
@@ -147,18 +147,7 @@ export function validatePlan(missions: MissionsById, plan: FaultPlan, target: Pl
   const mission = target.mission ?? planMission
   const names = steps.map(stepId)
   for (const [stepIndex, step] of steps.entries()) {
-    const conditionError =
-      step.when === undefined
-        ? null
-        : validateCondition(
-            missions,
-            step.when,
-            ['steps', stepIndex, 'when'],
-            steps,
-            stepIndex,
-            mission,
-            target.position,
-          )
+    const conditionError = validateCondition(missions, steps, stepIndex, mission, target.position)
     if (step.do === 'halt') {
       if (conditionError !== null) return conditionError
       continue
@@ -274,14 +263,15 @@ function validateParamsFor(fault: Fault, step: PlannedFault, path: Path, ids: re
 
 function validateCondition(
   missions: MissionsById,
-  when: PlanCondition,
-  path: Path,
   steps: readonly PlanStep[],
   stepIndex: number,
   mission: Mission | undefined,
   position: PlanTarget['position'],
 ): PlanError | null {
-  switch (when.kind) {
+  const when = steps[stepIndex]?.when
+  const path = ['steps', stepIndex, 'when']
+  switch (when?.kind) {
+    case undefined:
     case 'leader':
     case 'no-leader':
       return null
