@@ -1,5 +1,7 @@
 import type { Json } from '../util/json.ts'
+import { sameJson } from '../util/json.ts'
 import type { Operation } from './history.ts'
+import { hashOf } from './json.ts'
 
 /** An interval of positions in a history. An infinite `begin` means that the event never happens. */
 export interface Span {
@@ -73,6 +75,9 @@ export interface Model<S extends Json = Json> {
    */
   spans?(operations: readonly Operation[], from: readonly S[]): readonly (Span | null)[]
 }
+
+/** The members that all built-in models share: states are compared as JSON, and each key is a separate object. */
+export const jsonStatePerKey = { equal: sameJson, hash: hashOf, partition: ({ key }: Operation) => key ?? '' }
 
 /**
  * An entry of the model registry: creates the model, and validates a history file's initial state and operations

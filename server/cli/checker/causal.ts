@@ -5,31 +5,22 @@ import { describeCausalViolation } from './causal/describe.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { programOrder } from '#shared/consistency/linearizable/order.ts'
 import { minimiseRegisterWitness } from './register-witness.ts'
+import type { Violated } from './register-witness.ts'
 import { registerUnsupportedReason } from './registers.ts'
-import type { RegisterHistory } from './registers.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import type { SearchBudget, ConsistencyCheck, Verdict, Witness } from '#shared/consistency/verdict.ts'
 
 function buildWitness(
   history: History,
-  original: { registers: RegisterHistory; violation: CausalViolation },
+  original: Violated<CausalViolation>,
   level: CausalLevel,
   propertyName: string,
   meter: StepMeter,
 ): Witness {
   const { model } = history
   const recheck = (subset: readonly Operation[]) => decideCausal(subset, model.init, level, meter)
-  const suspects = involvedOperations(original.registers, original.violation)
-  const minimal = minimiseRegisterWitness(
-    history,
-    suspects,
-    programOrder,
-    subset => recheck(subset).verdict === 'violated',
-  )
-  const rechecked = recheck(minimal)
-  // If the budget runs out here, fall back to the original violation, which is larger but equally valid.
-  const { operations, registers, violation } =
-    rechecked.verdict === 'violated' ? { ...rechecked, operations: minimal } : { ...original, operations: suspects }
+  const suspects = { ...original, operations: involvedOperations(original.registers, original.violation) }
+  const { operations, registers, violation } = minimiseRegisterWitness(history, suspects, programOrder, recheck)
   return {
     operations,
     partition: null,
@@ -51,14 +42,8 @@ function createCheck(level: CausalLevel, title: string, statement: string, prope
       if (unsupportedReason !== null) return { verdict: 'unknown', why: unsupportedReason }
       const meter = new StepMeter(budget)
       const decision = decideCausal(history.operations, history.model.init, level, meter)
-      switch (decision.verdict) {
-        case 'fine':
-          return decision
-        case 'unknown':
-          return decision
-        case 'violated':
-          return { verdict: 'violated', witness: buildWitness(history, decision, level, propertyName, meter) }
-      }
+      if (decision.verdict !== 'violated') return decision
+      return { verdict: 'violated', witness: buildWitness(history, decision, level, propertyName, meter) }
     },
   }
 }

@@ -13,9 +13,9 @@ import { relaxationRulesFor } from '#shared/consistency/linearizable/relaxation-
 import type { Model } from '#shared/consistency/model.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { registerUnsupportedReason } from './registers.ts'
-import type { RegisterHistory } from './registers.ts'
 import { checkSequentialConsistency } from './sequential/search.ts'
 import { describeByClient } from './describe.ts'
+import type { Violated } from './register-witness.ts'
 import { createSharedBudget } from '#shared/consistency/verdict.ts'
 import type { SearchBudget, ConsistencyCheck, RunMetered, Verdict, Witness } from '#shared/consistency/verdict.ts'
 
@@ -53,13 +53,8 @@ function createViolationTest({
  * cause. If the minimised operations are all in one partition, they are explained as a single-object anomaly.
  */
 function buildWitness(context: CheckContext, operations: readonly Operation[]): Witness {
-  const {
-    history: {
-      model: { type, init },
-    },
-    model,
-    rules,
-  } = context
+  const { history, model, rules } = context
+  const { type, init } = history.model
   const violates = createViolationTest(context)
   let minimal = relax(operations, violates, rules)
   // An operation may become useless only after others are removed, and dropping it can allow further relaxation.
@@ -97,10 +92,7 @@ function buildWitness(context: CheckContext, operations: readonly Operation[]): 
  * nothing, or if this is not a register history. A violation of causal convergence also violates sequential
  * consistency, and is returned instead if it involves fewer operations.
  */
-function findCausalViolation({
-  history,
-  spend: runMetered,
-}: CheckContext): { registers: RegisterHistory; violation: CausalViolation } | null {
+function findCausalViolation({ history, spend: runMetered }: CheckContext): Violated<CausalViolation> | null {
   if (registerUnsupportedReason(history, 'Causality') !== null) return null
   const decideAt = (level: CausalLevel): CausalVerdict =>
     runMetered(CONSTRAINT_STEPS, meter => decideCausal(history.operations, history.model.init, level, meter))

@@ -1,6 +1,7 @@
 import { groupBy } from '#shared/util/group-by.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { minimiseRegisterWitness } from './register-witness.ts'
+import type { Violated } from './register-witness.ts'
 import { INITIAL, keyOf, registerUnsupportedReason } from './registers.ts'
 import type { RegisterHistory } from './registers.ts'
 import { decideSessions } from './sessions/decide.ts'
@@ -55,7 +56,7 @@ function toWitnessEdges({ operations }: RegisterHistory, violation: SessionViola
 function buildWitness(
   history: History,
   key: string,
-  original: { registers: RegisterHistory; violation: SessionViolation },
+  original: Violated<SessionViolation>,
   chosen: ReadonlySet<SessionGuarantee>,
   propertyName: string,
   meter: StepMeter,
@@ -64,17 +65,8 @@ function buildWitness(
   const recheck = (subset: readonly Operation[]) => decideSessions(subset, init, chosen, meter)
   // Assume no order between operations: each guarantee on its own allows some reads of a value that the client writes
   // only later, so no write can be ruled out in advance.
-  const suspects = involvedOperations(original.registers, original.violation)
-  const minimal = minimiseRegisterWitness(
-    history,
-    suspects,
-    () => false,
-    subset => recheck(subset).verdict === 'violated',
-  )
-  const rechecked = recheck(minimal)
-  // If the budget runs out here, fall back to the original violation, which is larger but equally valid.
-  const { operations, registers, violation } =
-    rechecked.verdict === 'violated' ? { ...rechecked, operations: minimal } : { ...original, operations: suspects }
+  const suspects = { ...original, operations: involvedOperations(original.registers, original.violation) }
+  const { operations, registers, violation } = minimiseRegisterWitness(history, suspects, () => false, recheck)
   return {
     operations,
     partition: key,

@@ -1,7 +1,8 @@
 import type { Json } from '../../util/json.ts'
-import { hashOf, formatJson } from '../json.ts'
+import { formatJson } from '../json.ts'
 import { sameJson } from '../../util/json.ts'
 import type { Model, ModelKind } from '../model.ts'
+import { jsonStatePerKey } from '../model.ts'
 import type { Operation } from '../history.ts'
 import { unknownOperationError, validateNoArg } from './validation.ts'
 import { describeAccess } from './register.ts'
@@ -22,6 +23,7 @@ const isReadOnly = ({ f, arg }: Operation): boolean =>
   f === 'read' || (f === 'cas' && sameJson(pairOf(arg)[0], pairOf(arg)[1]))
 
 const create: ModelKind['create'] = (init): Model => ({
+  ...jsonStatePerKey,
   init,
   step(state, { f, arg, result }) {
     if (f === 'write') return result === undefined || sameJson(state, result) ? arg : undefined
@@ -31,10 +33,7 @@ const create: ModelKind['create'] = (init): Model => ({
     if (result !== undefined && result !== matches) return undefined
     return matches ? to : state
   },
-  equal: sameJson,
-  hash: hashOf,
   describe,
-  partition: ({ key }) => key ?? '',
   isReadOnly,
   isReadOnlyGivenResult: operation => isReadOnly(operation) || (operation.f === 'cas' && operation.result === false),
   sets({ f, arg, result }) {

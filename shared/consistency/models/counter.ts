@@ -1,7 +1,7 @@
 import type { Json } from '../../util/json.ts'
 import type { Operation } from '../history.ts'
-import { hashOf } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
+import { jsonStatePerKey } from '../model.ts'
 import { unknownOperationError, validateNoArg } from './validation.ts'
 
 const amountOf = (arg: Json): number => (arg === null ? 1 : Number(arg))
@@ -12,16 +12,14 @@ function describe({ f, arg, result }: Operation): string {
 }
 
 const create: ModelKind['create'] = (init): Model<number> => ({
+  ...jsonStatePerKey,
   init: Number(init),
   step(state, { f, arg, result }) {
     if (f === 'read') return result === undefined || state === result ? state : undefined
     const next = f === 'increment' ? state + amountOf(arg) : state - amountOf(arg)
     return typeof result !== 'number' || result === next ? next : undefined
   },
-  equal: (a, b) => a === b,
-  hash: hashOf,
   describe,
-  partition: ({ key }) => key ?? '',
   isReadOnly: ({ f }) => f === 'read',
   synthesize: (state, { f, result }) => (f === 'read' ? { f: 'increment', arg: Number(result) - state } : null),
 })

@@ -1,6 +1,6 @@
-import { hashOf } from '../json.ts'
 import type { Operation } from '../history.ts'
 import type { Model, ModelKind } from '../model.ts'
+import { jsonStatePerKey } from '../model.ts'
 import { unknownOperationError, validateNoArg } from './validation.ts'
 import { formatPreviousValue } from './previous-value.ts'
 
@@ -16,6 +16,7 @@ function describe(operation: Operation): string {
 
 /** Models a single key, since each key is its own partition. */
 const create: ModelKind['create'] = (init): Model<string> => ({
+  ...jsonStatePerKey,
   init: textOf(init),
   step(state, { f, arg, result }) {
     if (result !== undefined && state !== result) return undefined
@@ -23,10 +24,7 @@ const create: ModelKind['create'] = (init): Model<string> => ({
     if (f === 'append') return state + textOf(arg)
     return state
   },
-  equal: (a, b) => a === b,
-  hash: hashOf,
   describe,
-  partition: ({ key }) => key ?? '',
   isReadOnly: ({ f }) => f === 'get',
   sets: ({ f, arg }) => (f === 'put' ? { state: textOf(arg), always: true } : undefined),
   // Without a put, the string only grows.

@@ -1,15 +1,13 @@
-import { hashOf } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
+import { jsonStatePerKey } from '../model.ts'
 import { unknownOperationError, validateNoResult, validateNoArg } from './validation.ts'
 
 /** The state is true while the lock is held. */
 const create: ModelKind['create'] = (init): Model<boolean> => ({
+  ...jsonStatePerKey,
   init: init === true,
   step: (locked, { f }) => (locked === (f === 'release') ? !locked : undefined),
-  equal: (a, b) => a === b,
-  hash: hashOf,
   describe: ({ f }) => f,
-  partition: ({ key }) => key ?? '',
   isReadOnly: () => false,
   synthesize: locked => ({ f: locked ? 'release' : 'acquire', arg: null }),
 })

@@ -1,21 +1,20 @@
 import type { Json } from '../../util/json.ts'
-import { hashOf, formatJson } from '../json.ts'
+import { formatJson } from '../json.ts'
 import type { Model, ModelKind } from '../model.ts'
+import { jsonStatePerKey } from '../model.ts'
 import { unknownOperationError, validateNoResult } from './validation.ts'
 
 const isOwner = (value: Json): boolean => typeof value === 'number' || typeof value === 'string'
 
 /** The state is the holder, or null while the lock is free. */
 const create: ModelKind['create'] = (init): Model => ({
+  ...jsonStatePerKey,
   init,
   step(holder, { f, arg }) {
     if (f === 'acquire') return holder === null ? arg : undefined
     return holder === arg ? null : undefined
   },
-  equal: (a, b) => a === b,
-  hash: hashOf,
   describe: ({ f, arg, client }) => (arg === client ? f : `${f} for ${formatJson(arg)}`),
-  partition: ({ key }) => key ?? '',
   isReadOnly: () => false,
   synthesize: (holder, { f, arg }) =>
     holder === null ? { f: 'acquire', arg } : f === 'acquire' ? { f: 'release', arg: holder } : null,

@@ -1,8 +1,9 @@
 import type { Json } from '../../util/json.ts'
 import type { Operation } from '../history.ts'
-import { hashOf, jsonKey, formatJson } from '../json.ts'
+import { jsonKey, formatJson } from '../json.ts'
 import { sameJson } from '../../util/json.ts'
 import type { Model, ModelKind, Span } from '../model.ts'
+import { jsonStatePerKey } from '../model.ts'
 import { unknownOperationError, validateNoResult, validateNoArg } from './validation.ts'
 
 /** Returns a label for an enqueue or a dequeue. */
@@ -41,6 +42,7 @@ function spans(operations: readonly Operation[], from: readonly (readonly Json[]
 
 /** The state lists the queued items, head first. */
 const create: ModelKind['create'] = (init): Model<readonly Json[]> => ({
+  ...jsonStatePerKey,
   init: init as readonly Json[],
   step(items, { f, arg, result }) {
     if (f === 'enqueue') return [...items, arg]
@@ -48,10 +50,7 @@ const create: ModelKind['create'] = (init): Model<readonly Json[]> => ({
     if (result !== undefined && !sameJson(next, result)) return undefined
     return items.length === 0 ? items : items.slice(1)
   },
-  equal: sameJson,
-  hash: hashOf,
   describe: describeQueueOperation,
-  partition: ({ key }) => key ?? '',
   isReadOnly: () => false,
   isReadOnlyGivenResult: ({ f, result }) => f === 'dequeue' && result === null,
   // If a dequeue skipped the item at the head of the queue, explain that by an unobserved dequeue of the item.

@@ -1,7 +1,8 @@
 import type { Operation } from '../history.ts'
-import { hashOf, formatJson } from '../json.ts'
+import { formatJson } from '../json.ts'
 import { sameJson } from '../../util/json.ts'
 import type { Model, ModelKind } from '../model.ts'
+import { jsonStatePerKey } from '../model.ts'
 import { unknownOperationError, validateNoArg } from './validation.ts'
 import { formatPreviousValue } from './previous-value.ts'
 
@@ -13,15 +14,13 @@ export function describeAccess(operation: Operation): string {
 }
 
 const create: ModelKind['create'] = (init): Model => ({
+  ...jsonStatePerKey,
   init,
   step(state, { f, arg, result }) {
     if (result !== undefined && !sameJson(state, result)) return undefined
     return f === 'write' ? arg : state
   },
-  equal: sameJson,
-  hash: hashOf,
   describe: describeAccess,
-  partition: ({ key }) => key ?? '',
   isReadOnly: ({ f }) => f === 'read',
   sets: ({ f, arg }) => (f === 'write' ? { state: arg, always: true } : undefined),
   cannotSatisfy: (state, { result }) => !sameJson(state, result),

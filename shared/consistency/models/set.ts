@@ -1,8 +1,9 @@
 import { getOrInsert } from '../../util/collections.ts'
 import type { Json } from '../../util/json.ts'
-import { compareJson, hashOf, jsonKey, formatJson } from '../json.ts'
+import { compareJson, jsonKey, formatJson } from '../json.ts'
 import { sameJson } from '../../util/json.ts'
 import type { Model, ModelKind } from '../model.ts'
+import { jsonStatePerKey } from '../model.ts'
 import { unknownOperationError, validateNoResult, validateNoArg } from './validation.ts'
 
 /** Returns the elements of a state or a result. Null and undefined count as empty. */
@@ -34,6 +35,7 @@ const formatElements = (list: Json | undefined): string =>
 
 /** The state is a sorted list without duplicates. */
 const create: ModelKind['create'] = (init): Model<readonly Json[]> => ({
+  ...jsonStatePerKey,
   init: [...new Map(elementsOf(init).map(item => [jsonKey(item), item])).values()].sort(compareJson),
   step(elements, { f, arg, result }) {
     if (f === 'add') return withElement(elements, arg)
@@ -42,11 +44,8 @@ const create: ModelKind['create'] = (init): Model<readonly Json[]> => ({
       ? elements
       : undefined
   },
-  equal: sameJson,
-  hash: hashOf,
   describe: ({ f, arg, result }) =>
     f === 'add' ? `add ${formatJson(arg)}` : result === undefined ? 'read' : `read ${formatElements(result)}`,
-  partition: ({ key }) => key ?? '',
   isReadOnly: ({ f }) => f === 'read',
   // A set only grows.
   cannotSatisfy: (elements, { result }) => elements.some(item => !hasElement(result, item)),

@@ -1,7 +1,8 @@
 import type { Json } from '../../util/json.ts'
-import { compareJson, hashOf } from '../json.ts'
+import { compareJson } from '../json.ts'
 import { sameJson } from '../../util/json.ts'
 import type { Model, ModelKind } from '../model.ts'
+import { jsonStatePerKey } from '../model.ts'
 import { describeQueueOperation, queue } from './queue.ts'
 
 /**
@@ -28,6 +29,7 @@ function canonicalize(entries: readonly Json[]): readonly Json[] | undefined {
 }
 
 const create: ModelKind['create'] = (init): Model<readonly Json[]> => ({
+  ...jsonStatePerKey,
   init: (init as readonly Json[]).toSorted(compareJson),
   step(entries, { f, arg, result }) {
     if (f === 'enqueue') return canonicalize([...entries, arg])
@@ -37,10 +39,7 @@ const create: ModelKind['create'] = (init): Model<readonly Json[]> => ({
     const index = result === null ? -1 : entries.findLastIndex(entry => sameJson(entry, result))
     return index < 0 ? undefined : canonicalize(entries.toSpliced(index, 1))
   },
-  equal: sameJson,
-  hash: hashOf,
   describe: describeQueueOperation,
-  partition: ({ key }) => key ?? '',
   isReadOnly: () => false,
   isReadOnlyGivenResult: ({ f, result }) => f === 'dequeue' && result === null,
 })

@@ -1,24 +1,23 @@
-import { formatJson, hashOf } from '../json.ts'
+import { formatJson } from '../json.ts'
 import { sameJson } from '../../util/json.ts'
 import type { Model, ModelKind } from '../model.ts'
+import { jsonStatePerKey } from '../model.ts'
 import { describeAccess } from './register.ts'
 import { unknownOperationError, validateNoArg } from './validation.ts'
 
 /** The state is null until a value is set. */
 const create: ModelKind['create'] = (init): Model => ({
+  ...jsonStatePerKey,
   init,
   step(state, { f, arg, result }) {
     const next = f === 'propose' ? (state ?? arg) : state
     return result === undefined || sameJson(next, result) ? next : undefined
   },
-  equal: sameJson,
-  hash: hashOf,
   describe(operation) {
     const { f, arg, result } = operation
     if (f === 'read') return describeAccess(operation)
     return `propose ${formatJson(arg)}${result === undefined ? '' : ` (got ${formatJson(result)})`}`
   },
-  partition: ({ key }) => key ?? '',
   isReadOnly: ({ f }) => f === 'read',
   isReadOnlyGivenResult: ({ f, arg, result }) => f === 'read' || (result !== undefined && !sameJson(arg, result)),
   synthesize: (state, { result = null }) => (state === null && result !== null ? { f: 'propose', arg: result } : null),

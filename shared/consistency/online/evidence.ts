@@ -36,13 +36,9 @@ export function collectEvidence(object: ObjectState, model: Model, response: Ope
   if (object.syntheticCount === 0) return evidence
   const retainedIds = new Set(all.map(({ id }) => id))
   retained.excused = retained.excused.filter(id => retainedIds.has(id))
-  const violatesBy = (end: number): boolean =>
-    checkLinearizability(
-      model,
-      prefixAt(all, end, retained.excused, model),
-      new StepMeter({ steps: SEARCH_STEPS_MAX }),
-      from,
-    ) === 'violated'
+  const violates = (operations: readonly Operation[]): boolean =>
+    checkLinearizability(model, operations, new StepMeter({ steps: SEARCH_STEPS_MAX }), from) === 'violated'
+  const violatesBy = (end: number): boolean => violates(prefixAt(all, end, retained.excused, model))
   const earlier = all
     .filter(({ id, status }) => status === 'ok' && id !== response.id && !retained.excused.includes(id))
     .sort((a, b) => (a.ret as number) - (b.ret as number))
@@ -56,9 +52,7 @@ export function collectEvidence(object: ObjectState, model: Model, response: Ope
     retained.excused.push((earlier[from] as Operation).id)
   }
   const rest = prefixAt(all, Infinity, retained.excused, model)
-  return checkLinearizability(model, rest, new StepMeter({ steps: SEARCH_STEPS_MAX }), from) === 'violated'
-    ? { ...evidence, operations: rest }
-    : evidence
+  return violates(rest) ? { ...evidence, operations: rest } : evidence
 }
 
 /**

@@ -61,13 +61,7 @@ export function recordCall(state: OnlineCheckerState, model: Model, operation: O
   const object = (state.objects[name] ??= createObjectState(partition, model.init, model.hash(model.init)))
   state.pending.push({ id: operation.id, name })
   if (object.stopReason !== null) return { verdict: 'unknown', partition, why: object.stopReason }
-  const pendingOp: Operation = { ...operation, status: 'info', ret: null, result: undefined }
-  object.waiting.push({
-    operation: pendingOp,
-    pending: true,
-    readOnly: model.isReadOnly(pendingOp),
-    overwrites: model.sets?.(pendingOp)?.always === true,
-  })
+  addWaiting(object, model, { ...operation, status: 'info', ret: null, result: undefined }, true)
   if (object.waiting.length <= state.limits.waiting) return FINE
   return giveUp(
     object,
@@ -217,13 +211,13 @@ function addSynthetic(object: ObjectState, model: Model, response: Operation): O
     ret: null,
     result: undefined,
   }
-  object.waiting.push({
-    operation,
-    pending: false,
-    readOnly: model.isReadOnly(operation),
-    overwrites: model.sets?.(operation)?.always === true,
-  })
+  addWaiting(object, model, operation, false)
   return operation
+}
+
+function addWaiting(object: ObjectState, model: Model, operation: Operation, pending: boolean): void {
+  const overwrites = model.sets?.(operation)?.always === true
+  object.waiting.push({ operation, pending, readOnly: model.isReadOnly(operation), overwrites })
 }
 
 /**

@@ -6,7 +6,7 @@ import type { Model } from '../model.ts'
 import { StepMeter } from '../verdict.ts'
 import { retainedHistory, isRetentionExact } from './retention.ts'
 import { stateBefore } from './order.ts'
-import type { Configuration, ObjectState, OrderEntry } from './state.ts'
+import type { Configuration, ObjectState, OrderEntry, WaitingOperation } from './state.ts'
 
 /**
  * The step budget is divided by these: for the local repair of the current order, and for each of the two full
@@ -85,20 +85,13 @@ function repairOrder(object: ObjectState, model: Model, operation: Operation, bu
   const { order } = object
   const from = order.findLastIndex(({ ret }) => ret !== null && ret < operation.call) + 1
   const entries: Entry[] = []
-  for (const { operation: item, pending, readOnly, overwrites } of object.waiting) {
+  for (const waiting of object.waiting) {
+    const { operation: item, pending, readOnly } = waiting
     const position = order.findIndex(({ id }) => id === item.id)
-    if (item.status === 'ok' && (position >= from || item.id === operation.id))
-      entries.push({
-        operation: item,
-        required: true,
-        readOnly,
-        overwrites,
-        deadline: item.ret as number,
-        equivalentIndex: -1,
-      })
+    if (item.status === 'ok' && (position >= from || item.id === operation.id)) entries.push(toEntry(waiting, true))
     // Skip an operation that will never return and is not in the order: it may have been in the trimmed prefix.
     else if (item.status === 'info' && !readOnly && (position >= from || (pending && position < 0)))
-      entries.push({ operation: item, required: false, readOnly, overwrites, deadline: Infinity, equivalentIndex: -1 })
+      entries.push(toEntry(waiting, false))
   }
   const search = new Search(entries, model, budget)
   if (!search.searchFrom(stateBefore(object, from), undefined)) return false
@@ -109,30 +102,17 @@ function repairOrder(object: ObjectState, model: Model, operation: Operation, bu
 /** Returns the operations that may follow a configuration. */
 function entriesFrom(object: ObjectState, { applied, maybeApplied, satisfiedReads, consumed }: Configuration): Entry[] {
   const entries: Entry[] = []
-  for (const { operation, readOnly, overwrites } of object.waiting) {
-    const { id, status, ret } = operation
+  for (const waiting of object.waiting) {
+    const { id, status } = waiting.operation
     if (applied.includes(id) || satisfiedReads.includes(id)) continue
-    if (status === 'ok')
-      entries.push({
-        operation,
-        required: !maybeApplied.includes(id),
-        readOnly,
-        overwrites,
-        deadline: ret as number,
-        equivalentIndex: -1,
-      })
-    else if (!readOnly)
-      entries.push({ operation, required: false, readOnly, overwrites, deadline: Infinity, equivalentIndex: -1 })
+    if (status === 'ok') entries.push(toEntry(waiting, !maybeApplied.includes(id)))
+    else if (!waiting.readOnly) entries.push(toEntry(waiting, false))
   }
   object.classes.forEach(({ members, overwrites }, classIndex) => {
     const first = consumed[classIndex] ?? 0
     for (let index = first; index < members.length; index++)
       entries.push({
-        operation: members[index] as Operation,
-        required: false,
-        readOnly: false,
-        overwrites,
-        deadline: Infinity,
+        ...toEntry({ operation: members[index] as Operation, readOnly: false, overwrites }, false),
         equivalentIndex: index > first ? entries.length - 1 : -1,
       })
   })
@@ -151,6 +131,12 @@ interface Entry {
   overwrites: boolean
   deadline: number
   equivalentIndex: number
+}
+
+/** Creates the entry of an operation. Only a response sets a deadline. */
+function toEntry({ operation, readOnly, overwrites }: Omit<WaitingOperation, 'pending'>, required: boolean): Entry {
+  const deadline = operation.status === 'ok' ? (operation.ret as number) : Infinity
+  return { operation, required, readOnly, overwrites, deadline, equivalentIndex: -1 }
 }
 
 /** A memoised dead end: the state, and a bit set of the entries that were linearized. */

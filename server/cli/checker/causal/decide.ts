@@ -1,6 +1,7 @@
 import type { Json } from '#shared/util/json.ts'
 import type { Operation } from '#shared/consistency/history.ts'
 import { assignReads, certainReadsFrom, likelyReadsFrom } from '../reads-from.ts'
+import type { Violated } from '../register-witness.ts'
 import { buildRegisterHistory } from '../registers.ts'
 import type { RegisterHistory } from '../registers.ts'
 import type { WitnessEdge, StepMeter } from '#shared/consistency/verdict.ts'
@@ -16,10 +17,7 @@ import type { PathEdge } from './path.ts'
  * possible reads-from relation has a bad pattern.
  */
 export type CausalViolation = { kind: 'thin-air-read'; read: number } | BadPattern | { kind: 'no-assignment' }
-export type CausalVerdict =
-  | { verdict: 'fine' }
-  | { verdict: 'unknown'; why: string }
-  | { verdict: 'violated'; registers: RegisterHistory; violation: CausalViolation }
+export type CausalVerdict = { verdict: 'fine' } | { verdict: 'unknown'; why: string } | Violated<CausalViolation>
 
 /** Memory limit for the vector clocks of one order, in 32-bit words (256 MB). Above it the verdict is `unknown`. */
 const CLOCK_INT32S_MAX = 1 << 26

@@ -3,8 +3,8 @@ import { groupBy } from '#shared/util/group-by.ts'
 import type { Operation } from '#shared/consistency/history.ts'
 import { assignReads, certainReadsFrom, likelyReadsFrom } from '../reads-from.ts'
 import type { ReadsFrom } from '../reads-from.ts'
+import type { Violated } from '../register-witness.ts'
 import { isRead, buildRegisterHistory } from '../registers.ts'
-import type { RegisterHistory } from '../registers.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import { allEdges, sparseEdges, hasCycle, shortestCycle, withoutGates } from './edges.ts'
 import type { SessionGuarantee, SessionAccesses, VersionEdge } from './edges.ts'
@@ -21,10 +21,7 @@ export type SessionViolation =
   | { kind: 'circle'; edges: readonly VersionEdge[] }
   | { kind: 'no-assignment' }
 
-export type SessionVerdict =
-  | { verdict: 'fine' }
-  | { verdict: 'unknown' }
-  | { verdict: 'violated'; registers: RegisterHistory; violation: SessionViolation }
+export type SessionVerdict = { verdict: 'fine' } | { verdict: 'unknown' } | Violated<SessionViolation>
 
 /**
  * Checks whether some order of one object's versions, starting with the initial one, satisfies the chosen session
