@@ -2,7 +2,7 @@
 // which may be version 20, so it must not import the server. Every function is synchronous.
 
 import { z } from 'zod'
-import { createMetricFolds, meetsObjective } from '#shared/analysis/mission-metrics.ts'
+import { measureRound } from '#shared/analysis/mission-metrics.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { checks } from './cli/checker/index.ts'
 import { models } from '#shared/consistency/models/index.ts'
@@ -22,7 +22,7 @@ import { findStartPosition, validateStartPosition } from '#shared/sim/model/star
 import { BUILT_IN_PLANS } from './cli/chaos.ts'
 import { BUDGET_MS_MAX, checkFile, DEFAULT_BUDGET_MS } from './cli/commands/check/report.ts'
 import type { HistoryReport } from './cli/commands/check/report.ts'
-import { computeOutcome } from './cli/replay-output.ts'
+import { computeOutcome, metricsById } from './cli/replay-output.ts'
 import type { RoundOutcome } from './cli/replay-output.ts'
 import { MINUTES_MAX } from './cli/sim-request.ts'
 
@@ -70,16 +70,11 @@ function reportOn(recording: Recording, damage: string | null): RoundReport {
   const mission = missionOf(header)
   const replayed = replay(mission, recording, damage)
   const { facts, endMs, digest } = replayed
-  const metrics = createMetricFolds(mission, header).map(({ id, metric, state }) => {
-    for (const fact of facts) metric.fold(state, fact)
-    const value = metric.value(state, endMs)
-    return [id, { value, unit: metric.unit, met: meetsObjective(metric, value) }] as const
-  })
   return {
     mission: mission.id,
     seed: header.seed,
     ...computeOutcome(recording, mission, facts, endMs),
-    metrics: Object.fromEntries(metrics),
+    metrics: metricsById(measureRound(mission, header, facts, endMs)),
     facts,
     digest,
     isVerified: isVerified(replayed),

@@ -1,4 +1,4 @@
-import { closeSync, openSync, readFileSync, statSync, writeSync } from 'node:fs'
+import { closeSync, openSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
@@ -105,16 +105,11 @@ export function writeChunks(file: string, parts: Iterable<string>): void {
   try {
     const fd = openSync(resolveUserPath(file), 'w', 0o600)
     try {
-      for (const part of parts) writeAll(fd, Buffer.from(part))
+      for (const part of parts) writeFileSync(fd, part)
     } finally {
       closeSync(fd)
     }
   } catch (error) {
     throw new UsageError(`Cannot write ${file}: ${describeFileError(error)}.`)
   }
-}
-
-/** Writes all of `bytes`. A single write to a pipe may be partial. */
-function writeAll(fd: number, bytes: Buffer): void {
-  for (let written = 0; written < bytes.length;) written += writeSync(fd, bytes, written)
 }

@@ -1,3 +1,4 @@
+import type { Measurement } from '#shared/analysis/mission-metrics.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import { describeViolation, describeFact } from '#shared/describe/facts.ts'
@@ -102,6 +103,10 @@ export function computeOutcome(
     violations: violations.map(violation => describeReportedViolation(violation, facts, mission)),
   }
 }
+
+/** Returns the metrics as the JSON output has them. */
+export const metricsById = (measurements: readonly Measurement[]) =>
+  Object.fromEntries(measurements.map(({ id, metric, value, met }) => [id, { value, unit: metric.unit, met }]))
 
 /** Formats the stars, the reason for them, availability, safety and, if students made any, their moves. */
 export function formatResult(result: RoundResult): string[] {

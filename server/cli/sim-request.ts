@@ -1,7 +1,6 @@
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
-import { recordHeadlessRound, withStartPosition } from '#shared/recording/play-headless.ts'
+import { withStartPosition } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { encodeRecording } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { COMMAND } from '../infra/invocation.ts'
@@ -56,9 +55,4 @@ export function reproductionCommand(request: SimRequest, seed: number, rules = r
 /** Summarises the options in one line. */
 export function summarizeSimRequest({ mission, plan, rules, minutes, level, seeds, chaos }: SimRequest): string {
   return `${topicHeading(mission.id).name} (${mission.id})${plan.position === undefined ? '' : ` from ${plan.position}`}, ${seeds === 1 ? `seed ${plan.seed}` : `seeds ${plan.seed} to ${plan.seed + seeds - 1}`}, ${plan.nodes} nodes, ${formatCount(minutes, 'minute')}, rules ${rules.length > 1 ? 'all' : plan.rules}, chaos ${chaos}, level ${level}${plan.stage === undefined ? '' : `, stage ${plan.stage}`}`
-}
-
-/** Runs one round and returns its encoded recording. */
-export function runAndEncodeRecording(mission: Mission, plan: HeadlessOptions): string {
-  return encodeRecording(recordHeadlessRound(mission, plan))
 }

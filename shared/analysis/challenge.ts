@@ -5,7 +5,7 @@ import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { ChallengeOutcome } from '../sim/model/results.ts'
 import type { RoundStart, SimMs } from '../sim/model/types.ts'
-import { createMetricFold, meetsObjective } from './mission-metrics.ts'
+import { createMetricFold, foldMissionMetrics, measureFolds } from './mission-metrics.ts'
 import { isUnsafe } from './root-cause.ts'
 
 /** Returns a watcher that takes every fact of a round in order, and gives the outcome if the round were to end now. */
@@ -23,13 +23,14 @@ export function watchChallenge(
     onFact(fact) {
       nowMs = fact.atMs
       if (fact.kind === 'violated' && isUnsafe(fact)) violations++
-      for (const { metric, state } of folds) metric.fold(state, fact)
+      foldMissionMetrics(folds, fact)
     },
     outcome() {
-      const objectives = folds.map(({ id, metric, state }) => {
-        const value = metric.value(state, nowMs)
-        return { metric: id, value, isMet: meetsObjective(metric, value) === true }
-      })
+      const objectives = measureFolds(folds, nowMs).map(({ id, value, met }) => ({
+        metric: id,
+        value,
+        isMet: met === true,
+      }))
       return { objectives, violations, isMet: violations === 0 && objectives.every(({ isMet }) => isMet) }
     },
   }

@@ -10,6 +10,10 @@ import { isServed } from './served.ts'
 
 export const ERROR_CAUSES = ['timeout', 'unreachable', 'refused', 'wrong'] as const
 export type ErrorCause = (typeof ERROR_CAUSES)[number]
+
+/** Returns a table with a value for each cause of errors. */
+export const byErrorCause = <T>(valueOf: (cause: ErrorCause) => T) =>
+  Object.fromEntries(ERROR_CAUSES.map(cause => [cause, valueOf(cause)])) as Record<ErrorCause, T>
 /** The reported latency percentiles. */
 export const PERCENTILES = [50, 95, 99, 99.9] as const
 

@@ -4,7 +4,7 @@
 
 import { recordDuration, createHistogram, percentileMs } from '../sim/model/histogram.ts'
 import type { Histogram } from '../sim/model/histogram.ts'
-import { usesHeartbeats, replicationLag, ERROR_CAUSES, foldLoad, createLoadState } from './load.ts'
+import { usesHeartbeats, replicationLag, foldLoad, createLoadState, byErrorCause } from './load.ts'
 import type { ErrorCause, LoadState, MeasuredMission } from './load.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { NodeId, SimMs } from '../sim/model/types.ts'
@@ -92,9 +92,7 @@ export function metricsOf(state: MetricsState, mission: MeasuredMission): LoadTi
     latencyMs: Object.fromEntries(
       LIVE_PERCENTILES.map(percent => [String(percent), windows.map(steps => percentileMs(steps, percent))]),
     ),
-    errors: Object.fromEntries(
-      ERROR_CAUSES.map(cause => [cause, buckets.map(({ errors }) => errors[cause])]),
-    ) as LoadTimeSeries['errors'],
+    errors: byErrorCause(cause => buckets.map(({ errors }) => errors[cause])),
     queue: Object.fromEntries(nodes.map(id => [id, buckets.map(({ queue }) => queue[id] ?? 0)])),
     queueNow: { ...load.queueDepth },
     missedHeartbeats: usesHeartbeats(mission) ? { ...load.missedHeartbeats } : null,

@@ -37,3 +37,20 @@ export function meetsObjective(metric: Pick<Metric, 'objective'>, value: number 
     (objective.atLeast === undefined || value >= objective.atLeast)
   )
 }
+
+/** A metric's value, and whether it meets the metric's objective (see `meetsObjective`). */
+export type Measurement = Omit<MetricFold, 'state'> & { value: number | null; met: boolean | null }
+
+export function measureFolds(folds: readonly MetricFold[], nowMs: SimMs): Measurement[] {
+  return folds.map(({ id, metric, state }) => {
+    const value = metric.value(state, nowMs)
+    return { id, metric, value, met: meetsObjective(metric, value) }
+  })
+}
+
+/** Measures all metrics of a mission over the facts of a round. */
+export function measureRound(mission: Mission, round: RoundStart, facts: readonly Fact[], endMs: SimMs): Measurement[] {
+  const folds = createMetricFolds(mission, round)
+  for (const fact of facts) foldMissionMetrics(folds, fact)
+  return measureFolds(folds, endMs)
+}

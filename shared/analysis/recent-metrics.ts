@@ -55,9 +55,7 @@ export function watchMetrics(mission: Mission, round: RoundStart): MetricsWatche
   const folds = createMetricFolds(mission, round)
   /** The sums of every metric at each step of the window, oldest first. */
   const checkpoints: (MetricTotals | undefined)[][] = []
-  const {
-    view: { chart },
-  } = mission
+  const { chart } = mission.view
   const chartState = chart?.init() ?? {}
   const challenge = round.settings.stage === 'challenge' ? watchChallenge(mission, round) : null
   let violations = 0

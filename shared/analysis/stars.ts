@@ -16,7 +16,7 @@ import type { Attendance } from './decisions/attendance.ts'
 import type { NodeDecision } from './decisions/decision.ts'
 import { IncidentBuilder } from './incidents/builder.ts'
 import { watchCoverage } from './invariant-coverage.ts'
-import { createMetricFold, meetsObjective } from './mission-metrics.ts'
+import { createMetricFold, foldMissionMetrics, measureFolds } from './mission-metrics.ts'
 import { brokenAssumptionOf } from '../sim/model/results.ts'
 import type { ChallengeOutcome, RoundResult, RootCause, StudentScore } from '../sim/model/results.ts'
 import { isUnsafe, RootCauseFinder } from './root-cause.ts'
@@ -161,7 +161,7 @@ export function watchService(
     onFact(fact) {
       nowMs = fact.atMs
       challenge?.onFact(fact)
-      for (const { metric, state } of objectives) metric.fold(state, fact)
+      foldMissionMetrics(objectives, fact)
       if (fact.kind === 'replied' || fact.kind === 'expired' || fact.kind === 'unreachable') availability.ended++
       if (fact.kind === 'replied' && isServed(mission, fact)) availability.served++
       if (fact.kind === 'complained' && fact.wasServed) availability.served--
@@ -169,9 +169,7 @@ export function watchService(
     result: () => ({
       availability,
       // A metric without a value has not met its objective. Otherwise restarting the measurement would earn the star.
-      isObjectiveMissed: objectives.some(
-        ({ metric, state }) => meetsObjective(metric, metric.value(state, nowMs)) !== true,
-      ),
+      isObjectiveMissed: measureFolds(objectives, nowMs).some(({ met }) => met !== true),
       hasCards: round.settings.level !== 'L3',
       challenge: challenge?.outcome(),
     }),

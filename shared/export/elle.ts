@@ -19,9 +19,7 @@ export const elleFormat: ExportFormat = {
   title: "Jepsen's history in EDN, with a transaction for each operation, for Elle's rw-register",
   supportsKey: false,
   write(round) {
-    const {
-      workload: { history },
-    } = round.mission
+    const { history } = round.mission.workload
     if (history === undefined)
       return {
         ok: false,

@@ -23,9 +23,7 @@ export const jepsenFormat: ExportFormat = {
   title: "Jepsen's history in EDN, for Knossos",
   supportsKey: true,
   write(round, options) {
-    const {
-      workload: { history },
-    } = round.mission
+    const { history } = round.mission.workload
     if (history !== undefined) {
       const keys = keysOf(round, history)
       if (options.key !== null && !keys.includes(options.key))

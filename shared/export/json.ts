@@ -98,9 +98,7 @@ export const jsonFormat: ExportFormat = {
   title: 'client operations for `check` (history/1), or all facts if the mission has no such history',
   supportsKey: false,
   write: (round, options) => {
-    const {
-      workload: { history },
-    } = round.mission
+    const { history } = round.mission.workload
     return history === undefined
       ? factsFormat.write(round, options)
       : { ok: true, chunks: toChunks(historyLines(round, history)) }

@@ -3,7 +3,6 @@ import { ReplaySeeker } from './seek.ts'
 import type { NodeBadge } from '../sim/model/view/screen.ts'
 import type { Self, SimMs } from '../sim/model/types.ts'
 import type { World } from '../sim/model/world.ts'
-import type { Mission } from '../sim/model/mission.ts'
 
 /** The true state of every node at one instant, indexed by seat. */
 interface ClusterState {
@@ -38,7 +37,7 @@ export function createReplayCursor(replayed: ReplayResult): ReplayCursor {
       const sim = seeker.seek(ms)
       const { world } = sim
       if (badgesOfWorld !== world || badgesFacts !== world.factCount) {
-        badges = allBadges(mission, world)
+        badges = world.nodes.map(({ self }) => mission.view.badge(self, self))
         badgesOfWorld = world
         badgesFacts = world.factCount
       }
@@ -71,8 +70,4 @@ function createCacheCursor(replayed: ReplayResult): ReplayCursor {
       return { badges: [], selves: [], students: isStudent, up }
     },
   }
-}
-
-function allBadges(mission: Pick<Mission, 'view'>, world: World): NodeBadge[] {
-  return world.nodes.map(node => mission.view.badge(node.self, node.self))
 }

@@ -149,15 +149,9 @@ export function recordingEndMs(recording: Pick<Recording, 'entries'>): SimMs {
   let end = 0
   for (const entry of recording.entries) {
     if (entry.t === 'input' && entry.input.kind === 'end') return entry.input.atMs
-    const atMs =
-      entry.t === 'input'
-        ? entry.input.atMs
-        : entry.t === 'watermark'
-          ? entry.toMs
-          : entry.t === 'closed'
-            ? entry.atMs
-            : 0
-    if (atMs > end) end = atMs
+    if (entry.t === 'input') end = Math.max(end, entry.input.atMs)
+    if (entry.t === 'watermark') end = Math.max(end, entry.toMs)
+    if (entry.t === 'closed') end = Math.max(end, entry.atMs)
   }
   return end
 }

@@ -73,6 +73,13 @@ export function simVersionMismatch(header: unknown): SimVersions | null {
   return typeof recorded === 'number' && recorded !== SIM_VERSION ? { recorded, current: SIM_VERSION } : null
 }
 
+/** Decodes a recording without validating its entries. Returns null if it is damaged, or if its header is refused. */
+function decodeIntact(text: string, accepts: (header: unknown) => boolean): Recording | null {
+  const validateHeader = (header: unknown): string | null => (accepts(header) ? null : 'refused')
+  const result = decodeRecording(text, validateHeader, () => null)
+  return result.ok && result.damage === null ? result.recording : null
+}
+
 /**
  * Parses a recording that another version of `mission` made, without asking whether this version would allow its
  * settings and inputs. Returns null for any other text. Only the checksums are verified, so it must not be simulated.
@@ -81,12 +88,7 @@ export function parseOutdatedRecording(text: string, mission: MissionModel): Rec
   const isOutdated = (header: unknown): boolean =>
     Reflect.get(Object(header), 'missionId') === mission.id &&
     (Reflect.get(Object(header), 'missionVersion') !== mission.version || simVersionMismatch(header) !== null)
-  const result = decodeRecording(
-    text,
-    header => (isOutdated(header) ? null : 'not outdated'),
-    () => null,
-  )
-  return result.ok && result.damage === null ? result.recording : null
+  return decodeIntact(text, isOutdated)
 }
 
 /**
@@ -105,10 +107,5 @@ export function parseOwnRecording(text: string, mission: MissionModel): Recordin
   }
   const isExpected = (header: unknown): boolean =>
     Object.entries(expected).every(([name, value]) => Reflect.get(Object(header), name) === value)
-  const result = decodeRecording(
-    text,
-    header => (isExpected(header) ? null : 'another mission or version'),
-    () => null,
-  )
-  return result.ok && result.damage === null ? result.recording : null
+  return decodeIntact(text, isExpected)
 }

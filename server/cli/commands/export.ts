@@ -5,8 +5,8 @@ import type { ExportFormatName } from '#shared/export/index.ts'
 import type { ExportFormat } from '#shared/export/format.ts'
 import { SHIVIZ_PARSER } from '#shared/export/shiviz.ts'
 import { replay } from '#shared/recording/replay.ts'
-import { parseAnyRecording } from '../parse-recording.ts'
-import { resolveUserPath, readText, writeChunks } from '../files.ts'
+import { readRecording } from '../parse-recording.ts'
+import { resolveUserPath, writeChunks } from '../files.ts'
 import { replayWarnings } from '../replay-output.ts'
 import { formatCount, indented, formatTable } from '../print.ts'
 import type { CommandDefinition, CommandResult } from '../definition.ts'
@@ -64,12 +64,11 @@ function runExport(file: string, options: OptionsOf<typeof declareExport>): Comm
     throw new UsageError(`--key is for ${names.filter(name => exportFormats[name].supportsKey).join(', ')}.`)
   if (options.out !== undefined && resolveUserPath(options.out) === resolveUserPath(file))
     throw new UsageError('--out names the recording itself, which would be overwritten.')
-  const parsed = parseAnyRecording(readText(file))
-  if (!parsed.ok) throw new UsageError(`${file}: ${parsed.error}`)
-  const replayed = replay(parsed.mission, parsed.recording, parsed.damage)
-  const { header } = parsed.recording
+  const { mission, recording, damage } = readRecording(file)
+  const replayed = replay(mission, recording, damage)
+  const { header } = recording
   const written = format.write(
-    { header, mission: parsed.mission, facts: replayed.facts, endMs: replayed.endMs, damage: replayed.damage },
+    { header, mission, facts: replayed.facts, endMs: replayed.endMs, damage: replayed.damage },
     { key: options.key ?? null },
   )
   if (!written.ok) throw new UsageError(`${file}: ${written.error}`)

@@ -2,19 +2,15 @@ import type { Command } from '@commander-js/extra-typings'
 import { toSingleLine } from '#shared/export/format.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { replay, versionsOf } from '#shared/recording/replay.ts'
-import type { ReplayResult, RecordedAndCurrentVersions } from '#shared/recording/replay.ts'
-import { createMetricFolds, meetsObjective } from '#shared/analysis/mission-metrics.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
-import { readText } from '../files.ts'
+import type { ReplayResult } from '#shared/recording/replay.ts'
+import { measureRound } from '#shared/analysis/mission-metrics.ts'
 import { computeOutcome, formatIncidents, formatObjective, formatResult, versionLines } from '../replay-output.ts'
-import type { RoundOutcome } from '../replay-output.ts'
 import { formatCount, formatMetric, formatInteger } from '../print.ts'
 import type { CommandDefinition, CommandResult } from '../definition.ts'
 import { RECORDING_DESCRIPTION } from '../options.ts'
 import type { OptionsOf } from '../options.ts'
-import { UsageError } from '../usage.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { parseAnyRecording } from '../parse-recording.ts'
+import { readRecording } from '../parse-recording.ts'
 
 const DESCRIPTION = `Runs a recording again, compares its digests on the way, and prints its stars,
 its main incidents with their witnesses, and the metrics that missed
@@ -35,39 +31,16 @@ const declareReplay = (command: Command) =>
 export const defineReplay: CommandDefinition = (command, finish) =>
   declareReplay(command).action((file, options) => finish(runReplay(file, options)))
 
-/** The output of `replay --json`. */
-interface ReplayReport extends RoundOutcome {
-  mission: string
-  cluster: string
-  round: number
-  seed: number
-  nodes: number
-  version: ReplayResult['version']
-  versions: RecordedAndCurrentVersions
-  closed: boolean
-  endMs: number
-  facts: number
-  digest: string
-  digestOk: boolean
-  digestsCompared: number
-  divergedAtFact: number | null
-  damage: string | null
-  /** The values of the metrics that missed their objectives. */
-  missed: { [metric: string]: number }
-}
-
 function runReplay(file: string, options: OptionsOf<typeof declareReplay>): CommandResult {
-  const parsed = parseAnyRecording(readText(file))
-  if (!parsed.ok) throw new UsageError(`${file}: ${parsed.error}`)
-  const replayed = replay(parsed.mission, parsed.recording, parsed.damage)
+  const { mission, recording, damage } = readRecording(file)
+  const replayed = replay(mission, recording, damage)
   const { header } = replayed.recording
-  const { mission } = parsed
   const outcome = computeOutcome(replayed.recording, mission, replayed.facts, replayed.endMs)
   const { result, incidents, violations } = outcome
-  const missed = findMissedObjectives(replayed, mission)
+  const missed = measureRound(mission, header, replayed.facts, replayed.endMs).filter(({ met }) => met === false)
   const status = violations.length > 0 || !replayed.digestOk || replayed.damage !== null ? 1 : 0
   if (options.json === true) {
-    const report: ReplayReport = {
+    const report = {
       mission: mission.id,
       cluster: header.cluster,
       round: header.round,
@@ -84,6 +57,7 @@ function runReplay(file: string, options: OptionsOf<typeof declareReplay>): Comm
       divergedAtFact: replayed.divergedAtFact,
       damage: replayed.damage,
       ...outcome,
+      // The value of each metric that missed its objective.
       missed: Object.fromEntries(missed.map(({ id, value }) => [id, value])),
     }
     return { lines: [JSON.stringify(report)], status }
@@ -115,18 +89,6 @@ function runReplay(file: string, options: OptionsOf<typeof declareReplay>): Comm
       ),
     ],
   }
-}
-
-/** Returns the metrics whose final values miss their objectives. */
-function findMissedObjectives(
-  { facts, endMs, recording: { header } }: ReplayResult,
-  mission: Mission,
-): { id: string; metric: Mission['scoring']['metrics'][string]; value: number }[] {
-  return createMetricFolds(mission, header).flatMap(({ id, metric, state }) => {
-    for (const fact of facts) metric.fold(state, fact)
-    const value = metric.value(state, endMs)
-    return value !== null && meetsObjective(metric, value) === false ? [{ id, metric, value }] : []
-  })
 }
 
 /** Describes whether the replay matches the recorded digests. */

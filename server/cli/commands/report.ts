@@ -9,7 +9,7 @@ import { reportJson } from '#shared/review/report/names.ts'
 import type { MissionMetric, Report } from '#shared/review/report/report.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as t } from '#text/report-metrics'
-import { resolveUserPath, readText, writeChunks } from '../files.ts'
+import { resolveUserPath, writeChunks } from '../files.ts'
 import { formatIncidents, formatObjective, formatResult, replayWarnings } from '../replay-output.ts'
 import { formatCount, formatMetric, indented, formatTable } from '../print.ts'
 import type { CommandDefinition, CommandResult } from '../definition.ts'
@@ -17,7 +17,7 @@ import { RECORDING_DESCRIPTION } from '../options.ts'
 import type { OptionsOf } from '../options.ts'
 import { UsageError } from '../usage.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { parseAnyRecording } from '../parse-recording.ts'
+import { readRecording } from '../parse-recording.ts'
 
 const DESCRIPTION = `Runs a recording again and reports on the round and on each node: stars, the
 main incidents, the students' moves, client results and latency, errors,
@@ -56,10 +56,8 @@ function runReport(file: string, options: OptionsOf<typeof declareReport>): Comm
   const outputFile = options.output ?? options.out
   if (outputFile !== undefined && resolveUserPath(outputFile) === resolveUserPath(file))
     throw new UsageError('--output names the recording itself, which would be overwritten.')
-  const parsed = parseAnyRecording(readText(file))
-  if (!parsed.ok) throw new UsageError(`${file}: ${parsed.error}`)
-  const replayed = replay(parsed.mission, parsed.recording, parsed.damage)
-  const { mission } = parsed
+  const { mission, recording, damage } = readRecording(file)
+  const replayed = replay(mission, recording, damage)
   const report = buildReport(replayed, mission)
   const status = report.isVerified ? 0 : 1
   const notes = replayWarnings(replayed)

@@ -1,4 +1,4 @@
-import { createMetricFolds, foldMissionMetrics, meetsObjective } from '#shared/analysis/mission-metrics.ts'
+import { measureRound } from '#shared/analysis/mission-metrics.ts'
 import { playHeadlessRound, recordInputs, roundStartOf } from '#shared/recording/play-headless.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { watchRequests } from '#shared/review/report/requests.ts'
@@ -12,6 +12,7 @@ import {
   formatResult,
   describeMissedObjective,
   formatObjective,
+  metricsById,
 } from '../replay-output.ts'
 import { formatCount, formatMetric, formatTable } from '../print.ts'
 import { declareSim, toSimRequest } from '../sim-options.ts'
@@ -32,16 +33,14 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
   const { mission, plan, level, json } = request
   const out = request.out === 'nowhere' ? null : request.out.file
   const facts: Fact[] = []
-  const folds = createMetricFolds(mission, roundStartOf(plan))
   const requests = watchRequests(nodeIds(plan.nodes), mission)
   const { sim, settings, inputs } = playHeadlessRound(mission, plan, fact => {
     facts.push(fact)
     requests.onFact(fact)
-    foldMissionMetrics(folds, fact)
   })
   const recording = recordInputs(mission, plan.seed, settings, inputs)
   const { result, incidents, violations } = computeOutcome(recording, mission, facts, plan.durationMs)
-  const metrics = folds.map(({ id, metric, state }) => ({ id, metric, value: metric.value(state, plan.durationMs) }))
+  const metrics = measureRound(mission, roundStartOf(plan), facts, plan.durationMs)
   const p99Ms = requests.result(plan.durationMs).cluster.latencyMs['99']
   if (out !== null) writeText(out, encodeRecording(recording))
   const exposed = findExposingMetric(mission, plan.rules, { seed: plan.seed, settings, inputs }, metrics)
@@ -65,12 +64,7 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
           result,
           incidents,
           violations,
-          metrics: Object.fromEntries(
-            metrics.map(({ id, metric, value }) => [
-              id,
-              { value, unit: metric.unit, met: meetsObjective(metric, value) },
-            ]),
-          ),
+          metrics: metricsById(metrics),
           p99Ms,
           out,
         }),
@@ -92,12 +86,10 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
       ...formatTable(
         [
           ['99th percentile', formatMetric(p99Ms, 'ms'), 'of response time'],
-          ...metrics.map(({ metric, value }) => [
+          ...metrics.map(({ metric, value, met }) => [
             metric.title,
             formatMetric(value, metric.unit),
-            metric.objective === null
-              ? ''
-              : `${formatObjective(metric)}: ${meetsObjective(metric, value) === false ? 'missed' : 'met'}`,
+            metric.objective === null ? '' : `${formatObjective(metric)}: ${met === false ? 'missed' : 'met'}`,
           ]),
         ],
         [1],

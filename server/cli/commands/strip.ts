@@ -1,8 +1,8 @@
 import type { Command } from '@commander-js/extra-typings'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { createAnonymiser } from '#shared/recording/anonymise.ts'
-import { parseAnyRecording } from '../parse-recording.ts'
-import { resolveUserPath, readText, writeText } from '../files.ts'
+import { readRecording } from '../parse-recording.ts'
+import { resolveUserPath, writeText } from '../files.ts'
 import { formatCount } from '../print.ts'
 import type { CommandDefinition, CommandResult } from '../definition.ts'
 import { RECORDING_DESCRIPTION } from '../options.ts'
@@ -37,14 +37,13 @@ function runStrip(file: string, options: OptionsOf<typeof declareStrip>): Comman
     throw new UsageError(
       '--out names the recording itself. Choose another name, and delete the old file once you have checked the new one.',
     )
-  const parsed = parseAnyRecording(readText(file))
-  if (!parsed.ok) throw new UsageError(`${file}: ${parsed.error}`)
-  const { header, entries } = parsed.recording
+  const { recording, damage } = readRecording(file)
+  const { header, entries } = recording
   const strip = createAnonymiser()
   const stripped = entries.map(strip)
   const text = encodeRecording({ header, entries: stripped })
-  const status = parsed.damage === null ? 0 : 1
-  const notes = parsed.damage === null ? [] : [parsed.damage]
+  const status = damage === null ? 0 : 1
+  const notes = damage === null ? [] : [damage]
   if (options.out === undefined) return { parts: [text], notes, status }
   writeText(options.out, text)
   return {

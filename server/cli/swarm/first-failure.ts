@@ -1,5 +1,7 @@
 import type { Piscina } from 'piscina'
 import { describeViolation } from '#shared/describe/facts.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import type { RunSize } from '../shrink/shrink.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { shrinkOnWorker } from './jobs.ts'
@@ -7,7 +9,7 @@ import type { ShrinkLimits } from './worker.ts'
 import { writeText } from '../files.ts'
 import { describeMissedObjective } from '../replay-output.ts'
 import { formatMetric, formatInteger } from '../print.ts'
-import { reproductionCommand, headlessOptionsForRules, runAndEncodeRecording } from '../sim-request.ts'
+import { reproductionCommand, headlessOptionsForRules } from '../sim-request.ts'
 import type { SimRequest } from '../sim-request.ts'
 import type { FirstFailure, SwarmTotals } from './tally.ts'
 import { UsageError } from '../usage.ts'
@@ -50,7 +52,7 @@ export async function shrinkAndSaveFirstFailure(
   if (out !== 'nowhere') {
     const name = out.file ?? `netsplit-${mission.id}-${rules}-${first.failure.id}-${first.seed}.jsonl`
     try {
-      writeText(name, shrunk?.text ?? runAndEncodeRecording(mission, plan))
+      writeText(name, shrunk?.text ?? encodeRecording(recordHeadlessRound(mission, plan)))
       file = name
     } catch (error) {
       // Finding the failure may have taken minutes, so report it even if the file cannot be written.

@@ -7,6 +7,7 @@ import { recordingLine } from '../shell.ts'
 import type { SimRequest } from '../sim-request.ts'
 import type { SwarmTotals } from './tally.ts'
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
+import { nearestRank } from '#shared/review/report/watch.ts'
 
 /** The result of running many seeds with one rule set. */
 export interface SwarmResult {
@@ -18,16 +19,11 @@ export interface SwarmResult {
 /** Maximum number of simulation errors that are listed. All of them are counted. */
 const LISTED_ERRORS_MAX = 5
 
-/** Returns the nearest-rank quantile for `share` (0 to 1), or null if there are no values. */
-function quantile(sorted: readonly number[], share: number): number | null {
-  return sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)] ?? null
-}
-
 interface ShareObjective {
   id: string
-  wanted: number
   atMost: number
-  within: number
+  wantedPercent: number
+  seeds: number
   met: boolean
 }
 
@@ -37,7 +33,7 @@ function evaluateShareObjectives({ mission, metrics, seeds }: SwarmTotals): Shar
     (mission.scoring.metrics[id]?.percentileBounds ?? []).map(({ percent: wanted, atMost }) => {
       // A run without a value, e.g. because no leader was ever elected again, counts as outside every bound.
       const within = values.filter(value => value <= atMost).length
-      return { id, wanted, atMost, within, met: within * 100 >= wanted * seeds }
+      return { id, atMost, wantedPercent: wanted, seeds: within, met: within * 100 >= wanted * seeds }
     }),
   )
 }
@@ -79,20 +75,13 @@ function reportOf(request: SimRequest, { totals, failureReport, elapsedMs }: Swa
           id,
           {
             seeds: values.length,
-            median: quantile(sorted, 0.5),
-            p90: quantile(sorted, 0.9),
-            p99: quantile(sorted, 0.99),
-            max: quantile(sorted, 1),
+            median: nearestRank(sorted, 50),
+            p90: nearestRank(sorted, 90),
+            p99: nearestRank(sorted, 99),
+            max: nearestRank(sorted, 100),
             met,
             evaluated,
-            shares: shares
-              .filter(share => share.id === id)
-              .map(({ wanted, atMost, within, met: reached }) => ({
-                atMost,
-                wantedPercent: wanted,
-                seeds: within,
-                met: reached,
-              })),
+            shares: shares.filter(share => share.id === id).map(({ id: _id, ...share }) => share),
           },
         ]
       }),
@@ -182,13 +171,13 @@ export function formatSwarmReport(request: SimRequest, result: SwarmResult): str
     const metric = mission.scoring.metrics[id]
     if (metric === undefined) return [id]
     const sorted = values.toSorted((a, b) => a - b)
-    const formatQuantile = (share: number): string => formatMetric(quantile(sorted, share), metric.unit)
+    const formatPercentile = (percent: number): string => formatMetric(nearestRank(sorted, percent), metric.unit)
     return [
       metric.title,
-      formatQuantile(0.5),
-      formatQuantile(0.9),
-      formatQuantile(0.99),
-      formatQuantile(1),
+      formatPercentile(50),
+      formatPercentile(90),
+      formatPercentile(99),
+      formatPercentile(100),
       evaluated === 0 ? '-' : formatShareAsPercent(met, evaluated),
       formatObjective(metric),
     ]
@@ -215,13 +204,13 @@ export function formatSwarmReport(request: SimRequest, result: SwarmResult): str
           ...formatTable(
             [
               ['share of seeds', 'within', 'share', 'required', ''],
-              ...shares.map(({ id, wanted, atMost, within, met }) => {
+              ...shares.map(({ id, wantedPercent, atMost, seeds: within, met }) => {
                 const metric = mission.scoring.metrics[id]
                 return [
                   metric?.title ?? id,
                   formatMetric(atMost, metric?.unit ?? 'count'),
                   formatShareAsPercent(within, seeds),
-                  `${wanted}%`,
+                  `${wantedPercent}%`,
                   met ? 'met' : 'missed',
                 ]
               }),

@@ -4,7 +4,7 @@ import { createWorkerPool, playOnWorker } from './jobs.ts'
 import { shrinkAndSaveFirstFailure } from './first-failure.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { SwarmTotals } from './tally.ts'
+import { SwarmTotals, failedRun } from './tally.ts'
 import type { RunSummary } from './tally.ts'
 import { formatCount, formatInteger } from '../print.ts'
 import type { SimRequest } from '../sim-request.ts'
@@ -175,14 +175,7 @@ async function playBatch(
   try {
     return await playOnWorker(pool, { missionId, plan: options, seeds })
   } catch (error) {
-    return Array.from({ length: seeds }, () => ({
-      facts: 0,
-      result: null,
-      violated: [],
-      values: [],
-      exposed: false,
-      error: error instanceof Error ? error.message : String(error),
-    }))
+    return Array.from({ length: seeds }, () => failedRun(error))
   }
 }
 

@@ -1,6 +1,12 @@
 import { findFailure } from '../shrink/failure.ts'
 import type { Failure, RunSpec } from '../shrink/failure.ts'
-import { createMetricFolds, foldMissionMetrics, meetsObjective } from '#shared/analysis/mission-metrics.ts'
+import {
+  createMetricFolds,
+  foldMissionMetrics,
+  meetsObjective,
+  measureFolds,
+} from '#shared/analysis/mission-metrics.ts'
+import type { Measurement } from '#shared/analysis/mission-metrics.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { resultOf, watchService } from '#shared/analysis/stars.ts'
 import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
@@ -33,15 +39,14 @@ export function runAndSummarize(mission: Mission, options: HeadlessOptions): Run
   try {
     return summarizeRun(mission, options)
   } catch (error) {
-    return {
-      facts: 0,
-      result: null,
-      violated: [],
-      values: [],
-      exposed: false,
-      error: error instanceof Error ? error.message : String(error),
-    }
+    return failedRun(error)
   }
+}
+
+/** Returns the summary of a run that threw `error`. */
+export function failedRun(error: unknown): RunSummary {
+  const message = error instanceof Error ? error.message : String(error)
+  return { facts: 0, result: null, violated: [], values: [], exposed: false, error: message }
 }
 
 function summarizeRun(mission: Mission, options: HeadlessOptions): RunSummary {
@@ -58,14 +63,10 @@ function summarizeRun(mission: Mission, options: HeadlessOptions): RunSummary {
     if (known === undefined) violated.push({ first: fact, violations: 1 })
     else known.violations++
   })
-  const values = folds.map(({ metric, state }) => metric.value(state, options.durationMs))
+  const measurements = measureFolds(folds, options.durationMs)
+  const values = measurements.map(({ value }) => value)
   const exposed =
-    findExposingMetric(
-      mission,
-      options.rules,
-      { seed: options.seed, settings, inputs },
-      folds.map(({ id }, index) => ({ id, value: values[index] ?? null })),
-    ) !== null
+    findExposingMetric(mission, options.rules, { seed: options.seed, settings, inputs }, measurements) !== null
   // Only bots play, so the stars need neither moves nor root causes, which would slow down every run.
   const { stars, availability } = resultOf({
     ...service.result(),
@@ -85,17 +86,12 @@ export function findExposingMetric(
   mission: Mission,
   rules: string,
   round: RunSpec,
-  values: readonly { id: string; value: number | null }[],
+  measurements: readonly Measurement[],
 ): Metric | null {
   const { missesObjective } = mission.protocol.misconceptions[rules] ?? {}
-  const metric = missesObjective === undefined ? undefined : mission.scoring.metrics[missesObjective]
-  if (
-    missesObjective === undefined ||
-    metric === undefined ||
-    !values.some(({ id, value }) => id === missesObjective && meetsObjective(metric, value) === false)
-  )
-    return null
-  return findFailure(mission, round, { kind: 'metric', id: missesObjective }) === null ? null : metric
+  const missed = measurements.find(({ id, met }) => id === missesObjective && met === false)
+  if (missed === undefined) return null
+  return findFailure(mission, round, { kind: 'metric', id: missed.id }) === null ? null : missed.metric
 }
 
 /** How often an invariant was violated, and its first violation. */

@@ -1,5 +1,6 @@
 import type { Mission } from '../../sim/model/mission.ts'
-import type { Level, NodeEvent, Self } from '../../sim/model/types.ts'
+import type { Level, Self } from '../../sim/model/types.ts'
+import { eventsAt } from './events.ts'
 import { pendingRules } from './pending-rules.ts'
 
 /** The work that awaits the student at a node. */
@@ -11,24 +12,14 @@ export interface Backlog {
   rule: string | null
 }
 
-/** Returns the timers that are due on the node's own clock, as events. */
-export const dueTimers = (mission: Mission, self: Self): NodeEvent[] =>
-  Object.entries(mission.protocol.timers(self)).flatMap(([name, dueMs]) =>
-    dueMs !== null && dueMs <= self.clockMs ? [{ on: 'timer', name, dueMs }] : [],
-  )
-
 /**
  * Returns a node's backlog. An event counts only if a rule of the `routine` category would act on it, or if ignoring it
  * would be wrong. A student who is right to wait is therefore not reported as idle.
  */
 export function backlogOf(mission: Mission, level: Level, self: Self): Backlog {
   const backlog: Backlog = { messages: 0, requests: 0, rule: null }
-  const events: NodeEvent[] = [
-    ...dueTimers(mission, self),
-    ...self.inbox.flatMap((message): NodeEvent[] => (message.handled ? [] : [{ on: 'message', message: message }])),
-    ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
-  ]
-  for (const event of events) {
+  const unhandled = self.inbox.filter(({ handled }) => !handled)
+  for (const event of eventsAt(mission, self, unhandled)) {
     const match = pendingRules(mission, level, self, event).find(
       ([, rule]) => rule.category === 'routine' || mission.protocol.judge(self, event, 'nothing') !== null,
     )

@@ -2,6 +2,7 @@
 
 import type { Fact } from '../../sim/model/facts.ts'
 import type { MissionModel } from '../../sim/model/mission-model.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 import type { InboxMessage, MissionTypes, NodeEvent, Self } from '../../sim/model/types.ts'
 
 /** Returns the event that a fact presents to its node, or null if the fact needs no response. */
@@ -38,3 +39,16 @@ export function stateBeforeStep(self: Self, fact: Fact): Self {
   if (fact.kind === 'requested') return { ...self, requests: self.requests.filter(({ n }) => n !== fact.local) }
   return fact.kind === 'acted' ? stateBefore(self, fact.action) : self
 }
+
+/** Returns the timers that are due on the node's own clock, as events. */
+export const dueTimers = (mission: Mission, self: Self): NodeEvent[] =>
+  Object.entries(mission.protocol.timers(self)).flatMap(([name, dueMs]) =>
+    dueMs !== null && dueMs <= self.clockMs ? [{ on: 'timer', name, dueMs }] : [],
+  )
+
+/** Lists the events that a node may respond to: its due timers, then `messages`, then its pending requests. */
+export const eventsAt = (mission: Mission, self: Self, messages: readonly InboxMessage[]): NodeEvent[] => [
+  ...dueTimers(mission, self),
+  ...messages.map((message): NodeEvent => ({ on: 'message', message })),
+  ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
+]

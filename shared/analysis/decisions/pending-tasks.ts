@@ -1,8 +1,7 @@
 import { ALWAYS_MIN_RNG } from '../../sim/engine/rng.ts'
-import type { Level, NodeEvent, PendingRequest, Self, MissionTypes } from '../../sim/model/types.ts'
+import type { Level, PendingRequest, Self, MissionTypes } from '../../sim/model/types.ts'
 import type { Mission } from '../../sim/model/mission.ts'
-import { dueTimers } from './backlog.ts'
-import { messageKey } from './events.ts'
+import { messageKey, eventsAt } from './events.ts'
 import { pendingRules } from './pending-rules.ts'
 
 /** Something on a node's screen that awaits the student. */
@@ -32,14 +31,9 @@ const hasManualActionFor = (
  */
 export function pendingTasks(mission: Mission, level: Level, self: Self): PendingTask[] {
   const tasks = new Map<string, PendingTask>()
-  const events = [
-    ...dueTimers(mission, self),
-    ...self.inbox.map((message): NodeEvent => ({ on: 'message', message })),
-    ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
-  ]
   for (const { n } of self.requests.filter(request => hasManualActionFor(mission, level, self, request)))
     tasks.set(`request ${n}`, { key: `request ${n}`, action: null, isMechanical: false })
-  for (const event of events)
+  for (const event of eventsAt(mission, self, self.inbox))
     for (const [, rule] of pendingRules(mission, level, self, event))
       for (const action of rule.act(self, event, ALWAYS_MIN_RNG)) {
         const message = self.inbox.find(({ n }) => n === action.message)

@@ -8,8 +8,7 @@ import { triggerOf } from '../../sim/model/types.ts'
 import type { Level, MissionTypes, NodeEvent, Self } from '../../sim/model/types.ts'
 import type { PartialAction } from '../../sim/model/view/board.ts'
 import type { DecisionOption, Situation } from '../../sim/model/view/play.ts'
-import { dueTimers } from './backlog.ts'
-import { messageKey } from './events.ts'
+import { messageKey, eventsAt } from './events.ts'
 import { pendingRules } from './pending-rules.ts'
 import { SITUATION_HASH_COUNT, WAIT_KIND, WARNED_KIND } from '../../sim/model/wait.ts'
 import { hashOneOffText } from '../../sim/engine/hash.ts'
@@ -49,11 +48,7 @@ export function completeAction({ protocol }: Mission, self: Self, action: Partia
  */
 function openEvents(mission: Mission, self: Self): NodeEvent[] {
   const messages = new Map(self.inbox.map(message => [messageKey(mission, message), message]))
-  return [
-    ...dueTimers(mission, self),
-    ...[...messages.values()].map((message): NodeEvent => ({ on: 'message', message })),
-    ...self.requests.map((request): NodeEvent => ({ on: 'request', request })),
-  ]
+  return eventsAt(mission, self, [...messages.values()])
 }
 
 /** Returns the parts of a routine step's card that depend on its event. */

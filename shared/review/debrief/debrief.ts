@@ -106,16 +106,13 @@ function watchFinalMetrics(
 export function watchRound(mission: Mission, round: RoundStart, node: NodeId, getSim: () => Simulation) {
   const results = watchResult(mission, round, getSim)
   const metrics = watchFinalMetrics(mission, round, node)
-  const illustratedFacts: Fact[] = []
   return {
-    illustratedFacts,
     results,
     metrics,
     getSim,
     onFact(fact: Fact): void {
       results.onFact(fact)
       metrics.onFact(fact)
-      if (mission.play.illustrate !== undefined) illustratedFacts.push(fact)
     },
   }
 }
@@ -166,8 +163,7 @@ export function* openDebriefInSteps(
   const node = header.nodes[seat] ?? fail(`a cluster of ${header.nodes.length} has no seat ${seat}`)
   const endMs = recordingEndMs(recording)
   const bets = watchBets(mission, inputsOf(recording), seat)
-  const { results, metrics, getSim, illustratedFacts } =
-    liveEvaluation ?? (yield* evaluateInSteps(mission, recording, node, bets))
+  const { results, metrics, getSim } = liveEvaluation ?? (yield* evaluateInSteps(mission, recording, node, bets))
   const level = getSim().world.nodes[seat]?.level ?? header.settings.level
   const decisions = results.quality.result().find(quality => quality.seat === seat)?.decisions ?? []
   const { incidents } = results
@@ -193,7 +189,7 @@ export function* openDebriefInSteps(
     bets: bets.result(),
     metrics: metrics.result(endMs),
     finalSelf: getSim().world.nodes[seat]?.isUp === true ? getSim().self(seat) : null,
-    illustratedFacts,
+    illustratedFacts: mission.play.illustrate === undefined ? [] : results.trace.facts,
   }
   function* finish(): Generator<void, Debrief, void> {
     while (!reviews.isDone() && replay.next().done !== true) yield

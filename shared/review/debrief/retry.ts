@@ -1,7 +1,7 @@
 // Prepares a second attempt at one decision. The recorded inputs lead to exactly the same card. From there on the
 // faults are still those of the recording, but bots play the other seats, whose recorded actions no longer fit.
 
-import { completeAction } from '../../analysis/decisions/situations.ts'
+import { judgeAnswer } from '../../analysis/decisions/judge-press.ts'
 import { inputsOf } from '../../recording/format.ts'
 import type { Recording } from '../../recording/format.ts'
 import type { Input } from '../../sim/model/inputs.ts'
@@ -9,7 +9,6 @@ import type { Mission } from '../../sim/model/mission.ts'
 import type { Self, SimMs } from '../../sim/model/types.ts'
 import type { PartialAction } from '../../sim/model/view/board.ts'
 import type { Situation } from '../../sim/model/view/play.ts'
-import { isWait } from '../../sim/model/wait.ts'
 import type { Review } from './reviews.ts'
 
 /** How long the student watches the recorded round before the card. */
@@ -56,8 +55,5 @@ export function createRetryScript(recording: Recording, seat: number, { atMs, de
 }
 
 /** Returns whether an action is a sound answer to the card of a retry. Call it before the action is submitted. */
-export function isRetrySound(mission: Mission, self: Self, { event }: Situation, action: PartialAction): boolean {
-  return (
-    mission.protocol.judge(self, event, isWait(action) ? 'nothing' : completeAction(mission, self, action)) === null
-  )
-}
+export const isRetrySound = (mission: Mission, self: Self, situation: Situation, action: PartialAction): boolean =>
+  judgeAnswer(mission, self, situation, action) === null

@@ -29,15 +29,10 @@ export function groundTruthOf(sim: Simulation): GlobalState {
   }
 }
 
-/** Returns a copy of the state of the links that stays valid when the simulation advances. */
-function snapshotLinks(sim: Simulation): GlobalState['link'] {
-  const { ids } = sim
-  const { link } = groundTruthOf(sim)
-  const links = ids.flatMap(from => ids.map(to => link(from, to)))
-  return (from, to) => links[ids.indexOf(from) * ids.length + ids.indexOf(to)] ?? 'open'
-}
-
 /** Returns a copy of the true state that stays valid when the simulation advances. */
 export function snapshotGroundTruth(sim: Simulation): GlobalState {
-  return { nodes: cloneJson(groundTruthOf(sim).nodes), link: snapshotLinks(sim) }
+  const { ids } = sim
+  const { nodes, link } = groundTruthOf(sim)
+  const links = ids.map(from => ids.map(to => link(from, to)))
+  return { nodes: cloneJson(nodes), link: (from, to) => links[ids.indexOf(from)]?.[ids.indexOf(to)] ?? 'open' }
 }

@@ -1,4 +1,4 @@
-import { ERROR_CAUSES } from '../../analysis/load.ts'
+import { byErrorCause } from '../../analysis/load.ts'
 import type { ClusterMetrics, Report, RequestMetrics, MaxAndMean } from './report.ts'
 import { latenciesOf } from './watch.ts'
 
@@ -25,9 +25,7 @@ export function aggregateMetrics(reports: readonly Report[]): ClusterMetrics {
   const leaderlessMs = sum(withLeaders.map(({ metrics }) => metrics.leaderless?.ms ?? 0))
   return {
     clients: mergeRequestMetrics(nonNull(reports.map(({ metrics }) => metrics.clients))),
-    errors: Object.fromEntries(
-      ERROR_CAUSES.map(cause => [cause, sum(reports.map(({ metrics }) => metrics.errors[cause]))]),
-    ) as ClusterMetrics['errors'],
+    errors: byErrorCause(cause => sum(reports.map(({ metrics }) => metrics.errors[cause]))),
     upShare: mean(({ upShare }) => upShare),
     runningShare: mean(({ runningShare }) => runningShare),
     leaderless:

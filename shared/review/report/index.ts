@@ -1,6 +1,6 @@
 import { displayedRound } from '../../recording/format.ts'
 import { describeViolation } from '../../describe/facts.ts'
-import { createMetricFolds, foldMissionMetrics, meetsObjective } from '../../analysis/mission-metrics.ts'
+import { createMetricFolds, foldMissionMetrics, measureFolds } from '../../analysis/mission-metrics.ts'
 import { summarizeQuality } from '../../analysis/decisions/decision-quality.ts'
 import type { NodeDecision } from '../../analysis/decisions/decision.ts'
 import { versionsOf } from '../../recording/replay.ts'
@@ -83,16 +83,9 @@ export function* buildReportInSteps(
   const uptimeMetrics = uptime.result(endMs)
   const clocks = skew.result(endMs)
   const activity = seats.result(endMs)
-  const missionMetrics = folds.map(({ id, metric, state }): MissionMetric => {
-    const value = metric.value(state, endMs)
-    return {
-      id,
-      title: metric.title,
-      unit: metric.unit,
-      value,
-      objective: metric.objective,
-      met: meetsObjective(metric, value),
-    }
+  const missionMetrics = measureFolds(folds, endMs).map(({ id, metric, value, met }): MissionMetric => {
+    const { title, unit, objective } = metric
+    return { id, title, unit, value, objective, met }
   })
   const leaderlessFold = folds.find(({ id }) => id === mission.faults.leaderTracker?.leaderlessMetric)
   const leaderlessMs = leaderlessFold?.metric.totals?.at(leaderlessFold.state, endMs)['withoutMs'] ?? null

@@ -1,8 +1,8 @@
-import { usesHeartbeats, replicationLag, ERROR_CAUSES, foldLoad, createLoadState } from '../../analysis/load.ts'
-import type { ErrorCause, MeasuredMission } from '../../analysis/load.ts'
-import type { NodeId } from '../../sim/model/types.ts'
-import type { ClusterMetrics, SeatReport } from './report.ts'
-import { TimeWeightedGauge, combineGauges } from './watch.ts'
+import { usesHeartbeats, replicationLag, foldLoad, createLoadState, byErrorCause } from '../../analysis/load.ts'
+import type { MeasuredMission } from '../../analysis/load.ts'
+import type { NodeId, SimMs } from '../../sim/model/types.ts'
+import type { ClusterMetrics, SeatReport, MaxAndMean } from './report.ts'
+import { TimeWeightedGauge } from './watch.ts'
 import type { ReportPartWatcher } from './watch.ts'
 
 interface LoadMetrics {
@@ -16,12 +16,8 @@ interface LoadMetrics {
  */
 export function watchLoad(nodes: readonly NodeId[], mission: MeasuredMission): ReportPartWatcher<LoadMetrics> {
   const load = createLoadState(nodes)
-  const {
-    scoring: { replicationProgress },
-  } = mission
-  const errors: { [C in ErrorCause]: number } = Object.fromEntries(ERROR_CAUSES.map(cause => [cause, 0])) as {
-    [C in ErrorCause]: number
-  }
+  const { replicationProgress } = mission.scoring
+  const errors = byErrorCause(() => 0)
   const hasHeartbeats = usesHeartbeats(mission)
   const trackers = nodes.map(node => ({
     node,
@@ -29,6 +25,12 @@ export function watchLoad(nodes: readonly NodeId[], mission: MeasuredMission): R
     lag: new TimeWeightedGauge(),
     missed: 0,
   }))
+  /** Returns the overall maximum and mean of several gauges. */
+  function combine(name: 'queue' | 'lag', endMs: SimMs): MaxAndMean {
+    const gauges = trackers.map(tracker => tracker[name])
+    const area = gauges.reduce((sum, gauge) => sum + gauge.areaUntil(endMs), 0)
+    return { max: Math.max(...gauges.map(({ max }) => max)), mean: endMs === 0 ? 0 : area / (gauges.length * endMs) }
+  }
   return {
     onFact(fact) {
       const error = foldLoad(load, fact, mission, Infinity)
@@ -43,21 +45,10 @@ export function watchLoad(nodes: readonly NodeId[], mission: MeasuredMission): R
     result: endMs => ({
       cluster: {
         errors,
-        queue: combineGauges(
-          trackers.map(({ queue }) => queue),
-          endMs,
-        ),
+        queue: combine('queue', endMs),
         missedHeartbeats: hasHeartbeats ? Math.max(...trackers.map(({ missed }) => missed)) : null,
         replicationLag:
-          replicationProgress === undefined
-            ? null
-            : {
-                ...combineGauges(
-                  trackers.map(({ lag }) => lag),
-                  endMs,
-                ),
-                unit: replicationProgress.unit,
-              },
+          replicationProgress === undefined ? null : { ...combine('lag', endMs), unit: replicationProgress.unit },
       },
       byNode: Object.fromEntries(
         trackers.map(({ node, queue, lag, missed }) => [

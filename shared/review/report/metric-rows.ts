@@ -5,7 +5,7 @@ import { sumMoves } from '../../analysis/decisions/decision-quality.ts'
 import type { RoundResult } from '../../sim/model/results.ts'
 import type { Severity } from '../../sim/model/facts.ts'
 import { aggregateMetrics } from './class-metrics.ts'
-import type { Report, SeatReport } from './report.ts'
+import type { Report, SeatReport, MaxAndMean } from './report.ts'
 import { formattersFor } from '../../i18n/formatters.ts'
 
 /**
@@ -33,6 +33,23 @@ const MOVE_ROWS = [
   ['lateMoves', 'late'],
 ] as const
 const percentOf = (share: number | null): number | null => (share === null ? null : share * 100)
+
+type RowBuilder<Key> = (key: Key, value: number | null, unit?: MetricRow['unit'], missingReason?: string) => MetricRow
+
+/** Returns a function that builds the rows of one table. A mission's `labels` replace the default `names`. */
+function createRowBuilder<Key extends string>(names: Record<Key, string>, labels: Report['labels']): RowBuilder<Key> {
+  return (key, value, unit = 'count', reason = t.why.noClients) => {
+    const label = labels?.[key] ?? names[key]
+    return { key, label, value, unit, missingReason: value === null ? reason : null }
+  }
+}
+
+function lagRows(metricRow: RowBuilder<'behindMax' | 'behindMean'>, lag: MaxAndMean | null, unit: string | undefined) {
+  return [
+    metricRow('behindMax', lag?.max ?? null, 'count', t.why.notReplicated),
+    metricRow('behindMean', lag?.mean ?? null, 'count', t.why.notReplicated),
+  ].map(row => (unit === undefined ? row : { ...row, label: t.counted({ label: row.label, unit }) }))
+}
 
 /** The results of several clusters, added up. Stars are not, because they are a rank. */
 export type TotalResult = Omit<RoundResult, 'stars' | 'shortfall'>
@@ -65,29 +82,17 @@ export function metricGroups(reports: readonly Report[]): MetricGroup[] {
   const { clients, errors, upShare, runningShare, leaderless, replicationLag, queue, missedHeartbeats, skewMs } =
     aggregateMetrics(reports)
   const total = totalResult(reports)
-  const { lines: names, why } = t
+  const { why } = t
   const labels = reports[0]?.labels
   const noLatencyReason = clients === null ? why.noClients : why.nobodyAnswered
-  const metricRow = (
-    key: keyof typeof t.lines,
-    value: number | null,
-    unit: MetricRow['unit'] = 'count',
-    reason: string = why.noClients,
-  ): MetricRow => ({
-    key,
-    label: labels?.[key] ?? names[key],
-    value,
-    unit,
-    missingReason: value === null ? reason : null,
-  })
+  const metricRow = createRowBuilder(t.lines, labels)
   const group = (key: keyof typeof t.groups, lines: readonly MetricRow[]): MetricGroup => ({
     key,
     title: labels?.[key] ?? t.groups[key],
     lines,
   })
-  const withLagUnit = (item: MetricRow): MetricRow =>
-    replicationLag === null ? item : { ...item, label: t.counted({ label: item.label, unit: replicationLag.unit }) }
   const hasStudents = reports.some(({ seats }) => seats.some(({ playedBy }) => playedBy !== 'bot'))
+  const violations = reports.flatMap(report => report.violations)
   const isOneCluster = reports.length === 1
   return [
     group('result', [
@@ -134,47 +139,24 @@ export function metricGroups(reports: readonly Report[]): MetricGroup[] {
     group('load', [
       metricRow('queueMax', queue.max),
       metricRow('queueMean', queue.mean),
-      withLagUnit(metricRow('behindMax', replicationLag?.max ?? null, 'count', why.notReplicated)),
-      withLagUnit(metricRow('behindMean', replicationLag?.mean ?? null, 'count', why.notReplicated)),
+      ...lagRows(metricRow, replicationLag, replicationLag?.unit),
       metricRow('missedBeats', missedHeartbeats, 'count', why.noHeartbeats),
       metricRow('skew', skewMs, 'ms'),
     ]),
     group(
       'violations',
-      SEVERITIES.map(severity =>
-        metricRow(
-          severity,
-          reports.reduce(
-            (sum, { violations }) => sum + violations.filter(item => item.severity === severity).length,
-            0,
-          ),
-        ),
-      ),
+      SEVERITIES.map(severity => metricRow(severity, violations.filter(item => item.severity === severity).length)),
     ),
   ]
 }
 
 /** Returns the numeric metrics of one seat of `report`. */
 export function seatMetricRows(seat: SeatReport, report: Report): MetricRow[] {
-  const { seats: names, why } = t
+  const { why } = t
   const { labels } = report
   const { quality, replicationLag } = seat
   const hasClients = report.metrics.clients !== null
-  const metricRow = (
-    key: keyof typeof t.seats,
-    value: number | null,
-    unit: MetricRow['unit'] = 'count',
-    reason: string = why.noClients,
-  ): MetricRow => ({
-    key,
-    label: labels?.[key] ?? names[key],
-    value,
-    unit,
-    missingReason: value === null ? reason : null,
-  })
-  const unit = report.metrics.replicationLag?.unit
-  const withLagUnit = (item: MetricRow): MetricRow =>
-    unit === undefined ? item : { ...item, label: t.counted({ label: item.label, unit }) }
+  const metricRow = createRowBuilder(t.seats, labels)
   const noQualityReason = seat.playedBy === 'bot' ? why.noStudents : why.factsOnly
   const ifHasClients = (value: number): number | null => (hasClients ? value : null)
   const noLatencyReason = hasClients ? why.answeredNobody : why.noClients
@@ -198,8 +180,7 @@ export function seatMetricRows(seat: SeatReport, report: Report): MetricRow[] {
     metricRow('running', percentOf(seat.runningShare), 'percent'),
     metricRow('queueMax', seat.queue.max),
     metricRow('queueMean', seat.queue.mean),
-    withLagUnit(metricRow('behindMax', replicationLag?.max ?? null, 'count', why.notReplicated)),
-    withLagUnit(metricRow('behindMean', replicationLag?.mean ?? null, 'count', why.notReplicated)),
+    ...lagRows(metricRow, replicationLag, report.metrics.replicationLag?.unit),
     metricRow('missedBeats', seat.missedHeartbeats, 'count', why.noHeartbeats),
     metricRow('offset', seat.offsetMs, 'ms'),
     metricRow('caused', seat.causedViolations, 'count', why.factsOnly),

@@ -1,4 +1,5 @@
 import type { Recording } from '../../recording/format.ts'
+import { inputsOf } from '../../recording/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import type { SeatReport } from './report.ts'
@@ -34,22 +35,21 @@ export function watchSeats(
   const { nodes, settings } = header
   // A bot's misconception is not in the facts, because only the instructor may know it. It comes from the settings and
   // the inputs.
-  const misconceptions = new Map<number, string | null>(
-    Object.entries(settings.beliefs).map(([seat, belief]) => [Number(seat), belief]),
-  )
-  for (const entry of entries)
-    if (entry.t === 'input' && entry.input.kind === 'seat' && entry.input.belief !== undefined)
-      misconceptions.set(entry.input.seat, entry.input.belief)
+  const seatInputs = inputsOf({ entries }).filter(input => input.kind === 'seat')
+  const misconceptionAt = (seat: number): string | null => {
+    const change = seatInputs.findLast(input => input.seat === seat && input.belief !== undefined)
+    return (change === undefined ? settings.beliefs[seat] : change.belief) ?? null
+  }
   const seats = nodes.map((node, seat) => ({
     node,
-    level: settings.level,
-    decided: 0,
-    byRule: 0,
-    refused: 0,
-    received: 0,
-    handled: 0,
     inbox: new Set<number>(),
     spans: [{ playedBy: settings.playedBy[seat] ?? 'bot', fromMs: 0, toMs: 0 }] as Span[],
+    level: settings.level,
+    misconception: misconceptionAt(seat),
+    manualActions: 0,
+    ruleActions: 0,
+    refused: 0,
+    messages: { received: 0, handled: 0 },
     violations: [] as { fact: FactNo; ownFacts: FactNo[] }[],
   }))
   const byNode = new Map(seats.map(item => [item.node, item]))
@@ -69,17 +69,17 @@ export function watchSeats(
       if (seatState === undefined) return
       switch (fact.kind) {
         case 'acted': {
-          if (fact.rule === null) seatState.decided++
-          else seatState.byRule++
+          if (fact.rule === null) seatState.manualActions++
+          else seatState.ruleActions++
           const { message } = fact.action
-          if (message !== undefined && seatState.inbox.delete(message)) seatState.handled++
+          if (message !== undefined && seatState.inbox.delete(message)) seatState.messages.handled++
           return
         }
         case 'refused':
           seatState.refused++
           return
         case 'delivered':
-          seatState.received++
+          seatState.messages.received++
           seatState.inbox.add(fact.inboxNumber)
           return
         case 'level-changed':
@@ -97,25 +97,13 @@ export function watchSeats(
     },
     result: endMs =>
       Object.fromEntries(
-        seats.map(({ node, spans, level, decided, byRule, refused, received, handled, violations }, seat) => {
+        seats.map(({ node, inbox: _inbox, spans, ...activity }) => {
           const closedSpans = spans.map((span, at) => (at === spans.length - 1 ? { ...span, toMs: endMs } : span))
           const nonEmptySpans = closedSpans.filter(({ fromMs, toMs }) => toMs > fromMs)
           const reportedSpans = nonEmptySpans.length === 0 ? closedSpans.slice(-1) : nonEmptySpans
           const players = new Set(reportedSpans.map(({ playedBy }) => playedBy))
-          return [
-            node,
-            {
-              spans: reportedSpans,
-              playedBy: players.size > 1 ? 'both' : (reportedSpans[0]?.playedBy ?? 'bot'),
-              level,
-              misconception: misconceptions.get(seat) ?? null,
-              manualActions: decided,
-              ruleActions: byRule,
-              refused,
-              messages: { received, handled },
-              violations,
-            } satisfies SeatActivity,
-          ]
+          const playedBy = players.size > 1 ? 'both' : (reportedSpans[0]?.playedBy ?? 'bot')
+          return [node, { spans: reportedSpans, playedBy, ...activity } satisfies SeatActivity]
         }),
       ),
   }

@@ -35,15 +35,6 @@ export class TimeWeightedGauge {
   }
 }
 
-/** Returns the overall maximum and mean of several gauges. */
-export function combineGauges(gauges: readonly TimeWeightedGauge[], endMs: SimMs): MaxAndMean {
-  const area = gauges.reduce((sum, gauge) => sum + gauge.areaUntil(endMs), 0)
-  return {
-    max: Math.max(0, ...gauges.map(({ max }) => max)),
-    mean: endMs === 0 || gauges.length === 0 ? 0 : area / (gauges.length * endMs),
-  }
-}
-
 /** Returns the nearest-rank percentile of sorted values, or null if there are none. */
 export function nearestRank(ascending: readonly number[], percent: number): number | null {
   // Use integer tenths: 99.9% of 1000 is exactly rank 999, which floating point would round up to 1000.

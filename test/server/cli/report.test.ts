@@ -1,10 +1,11 @@
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { runAndEncodeRecording } from '#server/cli/sim-request.ts'
 import { buildReport } from '#shared/review/report/index.ts'
 import type { Report } from '#shared/review/report/report.ts'
 import { missions } from '#shared/missions/index.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { netsplit } from './run.ts'
 import { parseRecording, replay } from '../../recordings.ts'
 import { temporaryFolder } from '../../cleanup.ts'
@@ -15,7 +16,7 @@ let text = ''
 beforeAll(() => {
   folder = temporaryFolder()
   const options = { seed: 7, nodes: 5, durationMs: 300_000, rules: 'eager', chaos: 'default' } as const
-  text = runAndEncodeRecording(withTestPlan(missions['election']!), options)
+  text = encodeRecording(recordHeadlessRound(withTestPlan(missions['election']!), options))
   writeFileSync(join(folder, 'round.jsonl'), text)
 })
 

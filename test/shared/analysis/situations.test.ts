@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { backlogOf, dueTimers } from '#shared/analysis/decisions/backlog.ts'
-import { stateBeforeStep } from '#shared/analysis/decisions/events.ts'
+import { backlogOf } from '#shared/analysis/decisions/backlog.ts'
+import { stateBeforeStep, dueTimers } from '#shared/analysis/decisions/events.ts'
 import { judgeUnprompted, warningFor } from '#shared/analysis/decisions/judge-move.ts'
 import { hasWrongOption, judgeAction } from '#shared/analysis/decisions/judge-press.ts'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'

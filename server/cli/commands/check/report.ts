@@ -108,29 +108,22 @@ export function checkFile(
     notes,
     ms,
   }
-  switch (verdict.verdict) {
-    case 'fine':
-      return { report: { ...common, verdict: 'fine' }, violation: null }
-    case 'unknown':
-      return { report: { ...common, verdict: 'unknown', why: verdict.why }, violation: null }
-    case 'violated': {
-      const witness = withFailedOperations(verdict.witness, history)
-      return {
-        violation: { history, witness },
-        report: {
-          ...common,
-          verdict: 'violated',
-          shape: witness.anomaly,
-          sentence: witness.sentence,
-          key: witness.partition,
-          from: witness.from,
-          witness: operationsOf(witness, history, id => source.lineOf(id)),
-          edges: witness.edges,
-          concept: check.concept,
-          prevention: check.prevention,
-        },
-      }
-    }
+  if (verdict.verdict !== 'violated') return { report: { ...common, ...verdict }, violation: null }
+  const witness = withFailedOperations(verdict.witness, history)
+  return {
+    violation: { history, witness },
+    report: {
+      ...common,
+      verdict: 'violated',
+      shape: witness.anomaly,
+      sentence: witness.sentence,
+      key: witness.partition,
+      from: witness.from,
+      witness: operationsOf(witness, history, id => source.lineOf(id)),
+      edges: witness.edges,
+      concept: check.concept,
+      prevention: check.prevention,
+    },
   }
 }
 
