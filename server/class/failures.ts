@@ -1,5 +1,5 @@
 import { logger } from '#platform'
-import { ignoreNotStored } from '../round/round-log.ts'
+import { ignoreNotStored } from '../round/class-log.ts'
 import type { ClassContext } from './context.ts'
 import type { PauseReason } from '#shared/wire/errors.ts'
 

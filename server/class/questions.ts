@@ -20,7 +20,7 @@ import { applyChange, applyChangeSilently } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 import { NotStoredError } from '../round/class-log.ts'
 import type { Page } from '../round/page.ts'
-import type { IdempotencyKey, ClusterLog } from '../round/round-log.ts'
+import type { IdempotencyKey, ClusterLog } from '../round/class-log.ts'
 
 /** Minimum interval between tally updates to instructors, in wall-clock ms. */
 const TALLY_WALL_MS = 500

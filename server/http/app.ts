@@ -12,7 +12,6 @@ import { networkOf, PUBLIC_LINK_NETWORK } from '../infra/networks.ts'
 import { RateLimiter } from '../infra/rate-limiter.ts'
 import { logger } from '../infra/logger.ts'
 import { healthRoutes } from './health.ts'
-import { closeStalledConnections } from './stalled-responses.ts'
 import type { ProxyTrust } from '../infra/proxies.ts'
 import { requireValid, RequestRefused } from '../infra/refusal.ts'
 import { ClassAccess } from './class-access.ts'
@@ -40,6 +39,8 @@ import { BUILD_HEADER } from '#shared/wire/headers.ts'
 import { computeBuildId, pageRoutes } from './site/pages.ts'
 import { createKeyCheck, hasInstructorKey } from './server-access.ts'
 import { proxyWarnings } from './site/proxy-warnings.ts'
+import type { Socket } from 'node:net'
+import { scaleTimeout } from '../infra/timeouts.ts'
 
 /** Maximum size of a JSON request body. The routes for lessons and for students' work have their own limits. */
 const BODY_BYTES_MAX = 4_096
@@ -70,6 +71,34 @@ export interface AppOptions {
   /** The proxies whose `X-Forwarded-For` header is trusted. Defaults to none. */
   trust?: ProxyTrust
   publicLink?: PublicLink | null
+}
+
+/** Inactivity timeout for a response that the browser does not read, in ms. */
+const STALLED_MS_MAX = scaleTimeout(20_000)
+/**
+ * Maximum number of concurrent requests per connection. Browsers do not pipeline requests, but the next one may arrive
+ * just before the previous response is closed on the server.
+ */
+const CONCURRENT_REQUESTS_MAX = 2
+
+/**
+ * Returns middleware that closes connections that pipeline requests or stop reading, because unread responses occupy
+ * server memory.
+ */
+export function closeStalledConnections(stalledMs = STALLED_MS_MAX): RequestHandler {
+  const activeRequests = new WeakMap<Socket, number>()
+  return (request, response, next) => {
+    const { socket } = request
+    const before = activeRequests.get(socket) ?? 0
+    if (before >= CONCURRENT_REQUESTS_MAX) return void socket.destroy()
+    activeRequests.set(socket, before + 1)
+    response.once('close', () => {
+      activeRequests.set(socket, (activeRequests.get(socket) ?? 1) - 1)
+    })
+    // Other methods may legitimately be slow: deleting a class takes many small steps.
+    if (request.method === 'GET') response.setTimeout(stalledMs)
+    next()
+  }
 }
 
 /**

@@ -1,10 +1,9 @@
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { NotStoredError } from './class-log.ts'
+import { NotStoredError, ignoreNotStored } from './class-log.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { ClusterPump } from './cluster-pump.ts'
-import { ignoreNotStored } from './round-log.ts'
-import type { IdempotencyKey, RoundLog } from './round-log.ts'
+import type { IdempotencyKey, RoundLog } from './class-log.ts'
 
 /** Delay before retrying a planned input (a fault plan step or the end of the round) that could not be persisted. */
 const RETRY_WALL_MS = 250

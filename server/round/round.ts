@@ -4,8 +4,8 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { SentAction } from '#shared/seat/action.ts'
 import { LoopShare } from '../infra/loop-share.ts'
-import { NotStoredError } from './class-log.ts'
-import type { ClassLog } from './class-log.ts'
+import { NotStoredError, ignoreNotStored, RoundLog } from './class-log.ts'
+import type { ClassLog, IdempotencyKey, ClusterLog } from './class-log.ts'
 import { Cluster } from './cluster/cluster.ts'
 import type { ClusterEvents, Replayer } from './cluster/cluster.ts'
 import type { InitialFaultPlan } from './cluster/planned-inputs.ts'
@@ -14,16 +14,13 @@ import { InstructorFeed, TICK_INTERVAL_MS } from './instructor-feed.ts'
 import type { Page } from './page.ts'
 import { RoundInputs } from './round-inputs.ts'
 import type { InputFactory } from './round-inputs.ts'
-import { ignoreNotStored, RoundLog } from './round-log.ts'
-import type { IdempotencyKey, ClusterLog } from './round-log.ts'
 import * as state from './round-state.ts'
 import type { RoundState } from './round-state.ts'
 import { SeatPages } from './seat-pages.ts'
-import { createSchedule, onTick } from './shared-tick.ts'
 import { WatermarkWriter } from './watermarks.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { ServerError, PauseReason } from '#shared/wire/errors.ts'
-import type { Clock } from '../infra/clock.ts'
+import type { Clock, CancelTimer } from '../infra/clock.ts'
 
 /** Interval at which the lobby state is refreshed in full while a round runs, even if nothing reported a change. */
 const LOBBY_REFRESH_INTERVAL_MS = 5_000
@@ -378,5 +375,43 @@ export class Round {
     this.#state = state.markBroken(this.#state)
     this.freeze(null)
     this.#ports.failed(cluster.header.cluster, error)
+  }
+}
+
+// One timer shared by all rounds on this server. Their writes then fall into the same turn of the event loop and share
+// a group commit. With a timer per round, fifty rounds would cause about two hundred commits a second.
+
+const TICK_WALL_MS = 100
+const ticks = new Map<Clock, { listeners: Set<() => void>; cancel: CancelTimer }>()
+
+/** Calls `listener` about every 100 ms. Returns a function that unsubscribes it. */
+export function onTick(clock: Clock, listener: () => void): () => void {
+  const tick = ticks.get(clock) ?? {
+    listeners: new Set<() => void>(),
+    cancel: clock.every(TICK_WALL_MS, (): void => {
+      for (const callback of [...tick.listeners]) callback()
+    }),
+  }
+  ticks.set(clock, tick)
+  tick.listeners.add(listener)
+  return () => {
+    if (!tick.listeners.delete(listener) || tick.listeners.size > 0) return
+    tick.cancel()
+    ticks.delete(clock)
+  }
+}
+
+/**
+ * Returns a function that says whether periodic work is due at a wall time in ms: at the first call, and then once per
+ * interval. The intervals count from that first call. If they counted from the last run, every stall of the server
+ * would move more rounds' work into the same tick, where it would stay.
+ */
+export function createSchedule(intervalMs: number): (wallMs: number) => boolean {
+  let dueMs: number | null = null
+  return wallMs => {
+    dueMs ??= wallMs
+    if (wallMs < dueMs) return false
+    dueMs += intervalMs * (1 + Math.floor((wallMs - dueMs) / intervalMs))
+    return true
   }
 }

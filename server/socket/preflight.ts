@@ -11,7 +11,7 @@ import {
   PROBE_REQUEST_BYTES,
 } from '#shared/wire/preflight.ts'
 import { networkOf } from '../infra/networks.ts'
-import { TokenBucket } from '../infra/token-bucket.ts'
+import { TokenBucket } from '../infra/rate-limiter.ts'
 import { requesterAddress } from '../infra/proxies.ts'
 import type { ProxyTrust } from '../infra/proxies.ts'
 import { getMessageBytes, Protocol } from '@colyseus/core'

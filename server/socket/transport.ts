@@ -6,14 +6,18 @@ import type { WebSocket } from 'ws'
 import { LESSON_MESSAGE_BYTES_MAX, MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
 import { CheckedSocket } from './checked-socket.ts'
 import { findReservation } from '../ownership/reservations.ts'
-import { recordDisconnect } from './disconnect-log.ts'
-import type { DisconnectReason } from './disconnect-log.ts'
 import { networkOf } from '../infra/networks.ts'
-import { TokenBucket } from '../infra/token-bucket.ts'
-import { connectionsGauge } from '../infra/metrics.ts'
+import { TokenBucket, RateLimiter } from '../infra/rate-limiter.ts'
+import { connectionsGauge, disconnectsCounter } from '../infra/metrics.ts'
 import { requesterAddress } from '../infra/proxies.ts'
 import type { ProxyTrust } from '../infra/proxies.ts'
 import { scaleTimeout } from '../infra/timeouts.ts'
+import { PREFLIGHT_PATH, PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
+import { PreflightConnections } from './preflight.ts'
+import { refuseUpgrade } from '../http/errors.ts'
+import { isSameOrigin } from '../http/site/same-origin.ts'
+import { logger } from '../infra/logger.ts'
+import type { LogFields } from '../infra/logger.ts'
 
 /** Interval between heartbeat pings on each connection. */
 const PING_MS = scaleTimeout(3_000)
@@ -39,6 +43,28 @@ const SOCKET_OPTIONS = {
   closeTimeout: CLOSE_MS,
   // Each connection handles one message per turn of the event loop, so a burst from one browser does not block others.
   allowSynchronousEvents: false,
+}
+
+/** The reasons for which the server closes a connection. Each key is a metric label, and its value is the log text. */
+const REASONS = {
+  'ping-timeout': 'it did not answer pings',
+  'heartbeat-flood': 'it sent too many pings or unsolicited pongs',
+  malformed: 'it sent a malformed message',
+  flood: 'it sent too many messages',
+  'slow-consumer': 'its send buffer is full',
+  'join-timeout': 'it did not acknowledge the join',
+} as const
+export type DisconnectReason = keyof typeof REASONS
+
+/** Limits the logging of these disconnects, so that an attacker cannot fill the disk with log lines. */
+const logLimiter = new RateLimiter({ points: 20, windowS: 100 })
+
+/** Counts a connection that the server closed, and logs it subject to the rate limit. */
+export function recordDisconnect(reason: DisconnectReason, fields: LogFields = {}): void {
+  disconnectsCounter.inc({ reason })
+  void logLimiter.consume('log').then(isAllowed => {
+    if (isAllowed) logger.info(fields, `Closed a connection: ${REASONS[reason]}.`)
+  })
 }
 
 /**
@@ -110,4 +136,35 @@ export class ClassTransport extends WebSocketTransport {
       clearTimeout(timer)
     })
   }
+}
+
+// Filters WebSocket upgrades. Any that the browser code would not request is rejected before a library can parse it,
+// log it or allocate state for it.
+
+/** The URL that the Colyseus SDK requests: `/<process>/<class code>?sessionId=...`. */
+const ROOM_PATH = /^\/[\w-]{1,30}\/([2-9A-Z]{6})\?(?=(?:.*&)?sessionId=[\w-]{9,30}(?:&|$))[\w=&.%-]{1,300}$/
+
+/**
+ * Wraps the server's current upgrade listeners. They receive only upgrades to a class that come from this site's pages
+ * or from programs other than browsers. Preflight connections are handled here. Returns a function that terminates
+ * them.
+ */
+export function guardUpgrades(http: Server, trust: ProxyTrust): () => void {
+  const listeners = http.listeners('upgrade')
+  const preflight = new PreflightConnections(trust)
+  http.removeAllListeners('upgrade')
+  http.on('upgrade', (request, socket, head) => {
+    const code = ROOM_PATH.exec(request.url ?? '')?.[1]
+    const refusal =
+      request.url !== PREFLIGHT_PATH && code === undefined
+        ? '404 Not Found'
+        : !isSameOrigin(request.headers)
+          ? '403 Forbidden'
+          : null
+    if (refusal !== null) return refuseUpgrade(socket, refusal)
+    if (request.url === PREFLIGHT_PATH || code === PREFLIGHT_RESERVATION.roomId)
+      return preflight.handleUpgrade(request, socket, head)
+    for (const listener of listeners) listener.call(http, request, socket, head)
+  })
+  return () => preflight.terminateAll()
 }

@@ -1,8 +1,9 @@
 import type { StoreCall, ClassRowText, PassThroughName, RecordingText, RecordText, StoredRecordText } from './calls.ts'
-import { withFailureLog } from './failure-log.ts'
 import type { GroupCommitter } from './group-commit.ts'
 import { sqlCalls } from './sql/all-calls.ts'
 import type { ClassRow, JsonValue, NewRecord, NewRecording, Store, StoredRecord } from './types.ts'
+import { logger } from '../infra/logger.ts'
+import { StoreError } from './types.ts'
 
 const parse = (text: string): JsonValue => JSON.parse(text) as JsonValue
 const toRecord = (record: StoredRecordText): StoredRecord => ({ ...record, body: parse(record.body) })
@@ -45,6 +46,47 @@ function passThrough(groups: GroupCommitter): Pick<Store, PassThroughName> {
     async (...args: unknown[]) => groups.submit({ name, args } as StoreCall),
   ])
   return Object.fromEntries(methods) as Pick<Store, PassThroughName>
+}
+
+/** Minimum time between two log lines about the same failure. */
+const REPEAT_INTERVAL_MS = 10_000
+
+/**
+ * Wraps a committer so that every failure of the storage is logged, whatever its caller does with it. Expected outcomes
+ * such as 'stale-owner' are not failures. A line names the call, but never its arguments, which hold personal data.
+ */
+function withFailureLog(groups: GroupCommitter): GroupCommitter {
+  // The messages of failures contain no values, so there are only a few different ones.
+  const recent = new Map<string, { readonly loggedAtMs: number; repeats: number }>()
+
+  function log(callName: string, error: StoreError): void {
+    // An outage fails every kind of call for one reason, whereas a refusal is specific to its call.
+    const key = error.isRefusal ? `${callName} ${error.message}` : error.message
+    const last = recent.get(key)
+    if (last !== undefined && performance.now() - last.loggedAtMs < REPEAT_INTERVAL_MS) {
+      last.repeats++
+      return
+    }
+    recent.set(key, { loggedAtMs: performance.now(), repeats: 0 })
+    const repeats =
+      last === undefined || last.repeats === 0 ? '' : ` ${last.repeats} more failed since the last report.`
+    logger.error({ err: error.message }, `The store call ${callName} failed.${repeats}`)
+  }
+
+  return {
+    ...groups,
+    submit(call, bytes) {
+      const result = groups.submit(call, bytes)
+      result.catch((error: unknown) => {
+        if (
+          error instanceof StoreError &&
+          (error.isTransient || error.isRefusal || ['in-use', 'storage-limit'].includes(error.code))
+        )
+          log(call.name, error)
+      })
+      return result
+    },
+  }
 }
 
 /**

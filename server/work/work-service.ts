@@ -52,7 +52,6 @@ import {
   withSubmission,
 } from './piece.ts'
 import type { Piece } from './piece.ts'
-import { GrowthQuota } from './quota.ts'
 import {
   notInClassError,
   tooManyRequestsError,
@@ -63,6 +62,7 @@ import {
 import type { ReplayPool } from './replay/pool.ts'
 import type { WorkContext } from './roster.ts'
 import { applyMerge, findStudentByName, Roster } from './roster.ts'
+import { RateLimiterMemory } from 'rate-limiter-flexible'
 
 /**
  * Returns whether a worksheet's occasion (the round or homework exercise that it was filled in for) exists in the
@@ -378,5 +378,50 @@ export class WorkService {
     if (item.kind === 'round') return checkHomeworkRound(context, item, content, this.#replays)
     checkSheet(context.record, item, content)
     return null
+  }
+}
+
+// Limits how fast students' work can fill the disk. Each class has an hourly allowance that no other class can use.
+// Growth beyond it is charged to the writer's network, which bounds a sender who invents many names. The limit on one
+// student's total is checked by the store, in the transaction that writes.
+//
+// Both allowances exist twice, so that typed names cannot use up those of instructors and listed students.
+
+const HOUR_S = 3_600
+/** Net growth per hour, in bytes. Forty worksheets take 0.2 MB. */
+const GROWTH_MAX = { classBytes: 3_000_000, networkBytes: 100_000_000 }
+
+export class GrowthQuota {
+  readonly #classes: RateLimiterMemory
+  readonly #networks: RateLimiterMemory
+
+  constructor({ classBytes, networkBytes } = GROWTH_MAX) {
+    this.#classes = new RateLimiterMemory({ points: classBytes, duration: HOUR_S })
+    this.#networks = new RateLimiterMemory({ points: networkBytes, duration: HOUR_S })
+  }
+
+  /**
+   * Counts `addedBytes`, which is negative if the work shrinks, and runs `write`. The count is undone if the write
+   * fails. Throws `RequestRefused` if the growth fits in neither allowance.
+   */
+  async charge(
+    sender: { code: string; network: string; isVerified: boolean },
+    addedBytes: number,
+    write: () => Promise<void>,
+  ): Promise<void> {
+    const classKey = `${sender.code} ${sender.isVerified}`
+    const networkKey = `${sender.network} ${sender.isVerified}`
+    const { consumedPoints: classBytes } = await this.#classes.penalty(classKey, addedBytes)
+    const excessOf = (bytes: number): number => Math.max(0, bytes - this.#classes.points)
+    const excessBytes = excessOf(classBytes) - excessOf(classBytes - addedBytes)
+    const { consumedPoints: networkBytes } = await this.#networks.penalty(networkKey, excessBytes)
+    try {
+      if (excessBytes > 0 && networkBytes > this.#networks.points)
+        throw new RequestRefused(JOIN_ERROR_CODES.full, { code: 'network-quota-exceeded' })
+      await write()
+    } catch (error) {
+      await Promise.all([this.#classes.reward(classKey, addedBytes), this.#networks.reward(networkKey, excessBytes)])
+      throw error
+    }
   }
 }

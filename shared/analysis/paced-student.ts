@@ -8,7 +8,7 @@ import { triggerOf } from '../sim/model/types.ts'
 import type { Level, MissionTypes, NodeEvent, Rng, Self, SimMs } from '../sim/model/types.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { messageKey, nodeEventOf } from './decisions/events.ts'
-import { pendingRules } from './decisions/pending-rules.ts'
+import { pendingRules } from './decisions/pending-tasks.ts'
 
 type Action = MissionTypes['action']
 

@@ -3,7 +3,6 @@
 
 import { groupBy } from '../util/group-by.ts'
 import type { SeatedCluster } from './class-record.ts'
-import { CLUSTER_NAMES } from './cluster-names.ts'
 import { CLUSTERS_MAX } from './limits.ts'
 
 /** Table numbers by student id. */
@@ -66,6 +65,21 @@ export function formClusters(
     for (const { members } of drafts) if (members.length === count) members.push(...remaining.splice(0, 1))
   return drafts.map(seatMembers)
 }
+
+/** The names of `CLUSTERS_MAX` clusters, in order of assignment. Screens have room for nine letters. */
+export const CLUSTER_NAMES: readonly string[] = `
+  Heron Plover Curlew Dunlin Avocet Bittern Godwit Sandpiper Redshank Turnstone
+  Lapwing Egret Falcon Kestrel Magpie Osprey Puffin Quail Robin Wren
+  Albatross Bunting Condor Dove Eagle Finch Gannet Hawk Jay Kiwi
+  Lark Mallard Nightjar Oriole Pelican Raven Sparrow Toucan Vireo Warbler
+  Auk Blackbird Canary Dipper Emu Flamingo Goose Hoopoe Jackdaw Kite
+  Linnet Macaw Nuthatch Owl Penguin Quetzal Rook Stork Tern Wagtail
+  Bluebird Crane Eider Fulmar Grebe Harrier Jacana Kea Lyrebird Merlin
+  Ostrich Parrot Rhea Swan Teal Waxwing Buzzard Cormorant Firecrest Gull
+  Hornbill Kittiwake Lorikeet Moorhen Petrel Razorbill Starling Tanager Whimbrel Cardinal
+  Goldcrest Grouse Myna Pheasant Pipit Siskin Skua Spoonbill Swift Weaver`
+  .trim()
+  .split(/\s+/)
 
 /** Adds empty clusters with unused names until there are `count`. */
 function padClusters(drafts: readonly Draft[], count: number, size: number): Draft[] {

@@ -5,10 +5,9 @@
 
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { InvocationFact, PendingCalls } from '../invariants/replication/calls.ts'
-import { callEventOf } from './calls.ts'
+import { callEventOf } from './history.ts'
 import { toEdn, ednFields, ednMap, ednKeyword } from './edn.ts'
-import { faultEventOf } from './fault-events.ts'
-import { NS_PER_MS } from './format.ts'
+import { faultEventOf, NS_PER_MS } from './format.ts'
 import type { RoundToExport } from './format.ts'
 
 /** The `:f` and `:value` of a Jepsen operation, as EDN text. */

@@ -1,5 +1,5 @@
 import type { RecordingHeader } from '../recording/format.ts'
-import type { Fact } from '../sim/model/facts.ts'
+import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { SimMs } from '../sim/model/types.ts'
 
@@ -83,4 +83,19 @@ export function terminalSafeJson(value: unknown): string {
 /** Replaces control characters and line breaks with spaces, for line-oriented formats. */
 export function toSingleLine(text: string): string {
   return text.replace(/[\p{Cc}\u2028\u2029]+/gu, ' ')
+}
+
+/** The start or end of a fault, named as Jepsen's nemesis would: `start-partition`, `stop-partition`. */
+interface FaultEvent {
+  f: string
+  fact: FactOf<'fault-started' | 'fault-ended'>
+}
+
+/**
+ * Returns the event for the start or end of a fault, or null for other facts. The phases of an intermittent fault are
+ * not events: the fault counts as active until it ends.
+ */
+export function faultEventOf(fact: Fact): FaultEvent | null {
+  if (fact.kind === 'fault-started') return { f: `start-${fact.type}`, fact }
+  return fact.kind === 'fault-ended' ? { f: `stop-${fact.type}`, fact } : null
 }

@@ -1,10 +1,35 @@
 import type { History, Operation } from '../consistency/history.ts'
-import { completionOf } from '../invariants/replication/calls.ts'
-import type { PendingCalls } from '../invariants/replication/calls.ts'
+import { completionOf, trackCall } from '../invariants/replication/calls.ts'
+import type { PendingCalls, InvocationFact, CallEvent } from '../invariants/replication/calls.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { MissionTypes, RequestId } from '../sim/model/types.ts'
 import type { HistorySpec } from '../sim/model/workload.ts'
-import { callEventOf } from './calls.ts'
+
+/**
+ * Returns the start or end of a client operation that `fact` represents, or null. Also updates `open`, the operations
+ * that have started but not yet ended.
+ */
+export function callEventOf(open: PendingCalls, fact: Fact): CallEvent | null {
+  switch (fact.kind) {
+    case 'asked':
+    case 'requested':
+    case 'replied':
+    case 'expired':
+    case 'unreachable':
+      return trackCall(open, fact)
+    default:
+      return null
+  }
+}
+
+/** Yields the fact that began each client operation, in order. */
+export function* invocationsIn(facts: Iterable<Fact>): Generator<InvocationFact, void, void> {
+  const open: PendingCalls = {}
+  for (const fact of facts) {
+    const event = callEventOf(open, fact)
+    if (event?.kind === 'called') yield event.invocation
+  }
+}
 
 /**
  * Builds the history of client operations from a round's facts, in linear time. `call` and `ret` are the fact numbers

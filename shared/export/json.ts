@@ -1,8 +1,7 @@
 import type { Operation } from '../consistency/history.ts'
 import { HISTORY_FORMAT } from '../consistency/history.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import { faultEventOf } from './fault-events.ts'
-import { arrayLines, NS_PER_MS, toChunks, terminalSafeJson } from './format.ts'
+import { faultEventOf, arrayLines, NS_PER_MS, toChunks, terminalSafeJson } from './format.ts'
 import type { ExportFormat, RoundToExport } from './format.ts'
 import { historyOf } from './history.ts'
 

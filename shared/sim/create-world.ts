@@ -1,5 +1,5 @@
 import { assert } from './model/assert.ts'
-import { createAttemptCounters } from './network/send-attempts.ts'
+import { createAttemptCounters } from './network/send.ts'
 import { clockAt, createClock } from './engine/clock.ts'
 import { drawBetween } from './engine/random.ts'
 import { createRng } from './engine/rng.ts'

@@ -19,12 +19,12 @@ import type { NodeBadge } from '../sim/model/view/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Disclosure, CorrectAnswer, VotedStory } from '../classroom/questions/question.ts'
 import type { QuestionView } from './question.ts'
-import type { ActiveSlide } from '../classroom/session/slides.ts'
-import type { PuzzleCommand, SessionCommand, SessionUpdate } from './session/messages.ts'
+import type { ActiveSlide, Slide } from '../classroom/session/slides.ts'
 import type { Rejection } from './rejection.ts'
 import type { ServerError, ServerReason } from './errors.ts'
 import type { SimVersions } from '../recording/format.ts'
 import type { MetricsUpdate } from '../analysis/recent-metrics.ts'
+import type { CueOrigins, CuePosition, RunningSession, SessionPlan } from '../classroom/session/plan.ts'
 
 /**
  * What to do if a typed name is that of an absent student. `ask` refuses, so that the page can ask whether the user is
@@ -432,3 +432,38 @@ export const JOIN_ERROR_CODES = {
   /** The server's storage is unavailable. Retry. */
   unavailable: 503,
 } as const
+
+/** Instructor commands that control the session plan and the slides. */
+export type SessionCommand =
+  /**
+   * Shows a slide in the projector view and on student pages, between rounds. Null returns to the usual screen for the
+   * class's phase.
+   */
+  | { kind: 'show'; slide: Slide | null }
+  /** Blanks or restores the projector view. */
+  | { kind: 'blank'; on: boolean }
+  /**
+   * Starts a session plan at its first cue (a slide, round or other item of a step) and starts its clock. Null ends the
+   * session, and closes the public link unless a round goes on or the instructor only chooses another (`isChange`).
+   */
+  | { kind: 'session'; plan: SessionPlan | null; isChange?: true | undefined }
+  /** Replaces the plan of the running session, which keeps its position, its clock and its played rounds. */
+  | { kind: 'session-edit'; plan: SessionPlan; origins: CueOrigins }
+  /** Moves to a cue and performs it, between rounds. */
+  | ({ kind: 'session-go' } & CuePosition)
+  /** Briefs the session's latest round again, between rounds. */
+  | { kind: 'session-repeat' }
+  /** Shortens a step as its plan specifies for a session that is running late, or undoes that. */
+  | { kind: 'session-shorten'; step: number; on: boolean }
+
+type PuzzleCommand =
+  /** Shows a winning attack on the current puzzle. */
+  | { kind: 'show-attack' }
+  /** Opens the vote on that attack's rematch. */
+  | { kind: 'predict-attack' }
+
+/** The session state for instructors. `nowMs` is the server's clock, on which session and slide times are based. */
+export interface SessionUpdate {
+  running: RunningSession | null
+  nowMs: number
+}

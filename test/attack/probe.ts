@@ -1,4 +1,4 @@
-import { TokenBucket } from '#server/infra/token-bucket.ts'
+import { TokenBucket } from '#server/infra/rate-limiter.ts'
 import { startThreadCpuTimer } from '#server/infra/thread-cpu.ts'
 
 /** Preloaded into the server with `node --import`. Reports resource usage on request, and exits with its parent. */

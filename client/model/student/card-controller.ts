@@ -3,9 +3,8 @@
 // the old card. Everything here uses only what the node knows. Times are in ms on the page's clock, unless they are the
 // node's `ClockMs`.
 
-import { warningFor } from '#shared/analysis/decisions/judge-move.ts'
+import { warningFor, judgeAnswer } from '#shared/analysis/decisions/judge-move.ts'
 import { signal } from '@preact/signals'
-import { judgeAnswer } from '#shared/analysis/decisions/judge-press.ts'
 import {
   actionsOf,
   answersTo,

@@ -1,5 +1,5 @@
-import { backlogOf } from '#shared/analysis/decisions/backlog.ts'
-import type { Backlog } from '#shared/analysis/decisions/backlog.ts'
+import { backlogOf } from '#shared/analysis/decisions/pending-tasks.ts'
+import type { Backlog } from '#shared/analysis/decisions/pending-tasks.ts'
 import { awaitedMilestone } from '#shared/chaos/awaited-milestone.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'

@@ -1,5 +1,4 @@
-import { RateLimiter } from '../../infra/rate-limiter.ts'
-import { TokenBucket } from '../../infra/token-bucket.ts'
+import { RateLimiter, TokenBucket } from '../../infra/rate-limiter.ts'
 import type { Identity } from './admission.ts'
 
 type Rate = readonly [burst: number, perSecond: number]

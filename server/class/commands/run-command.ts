@@ -13,7 +13,7 @@ import {
 import { renameStudent } from '#shared/classroom/students.ts'
 import type { ClassChange, ClassRecord, CommandOrigin, RoundRecord } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
-import type { InstructorCommand } from '#shared/wire/messages.ts'
+import type { InstructorCommand, SessionCommand } from '#shared/wire/messages.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { OwnedClass } from '../../round/recordings.ts'
 import type { DiskQuota } from '../resources/disk-quota.ts'
@@ -36,7 +36,6 @@ import {
   showSlide,
 } from '#shared/lesson/sessions/transitions.ts'
 import type { SessionContext } from '#shared/lesson/sessions/transitions.ts'
-import type { SessionCommand } from '#shared/wire/session/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { ClassContext } from '../context.ts'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'

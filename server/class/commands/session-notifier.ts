@@ -1,5 +1,5 @@
 import type { RunningSession } from '#shared/classroom/session/plan.ts'
-import type { SessionUpdate } from '#shared/wire/session/messages.ts'
+import type { SessionUpdate } from '#shared/wire/messages.ts'
 import type { Page } from '../../round/page.ts'
 import type { ClassContext } from '../context.ts'
 

@@ -5,18 +5,22 @@ import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { encodePlan, PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import type { PlanStep } from '#shared/sim/model/plan.ts'
-import { describeCondition, describeStep } from '../describe-plan.ts'
-import { formatFaultCatalogue } from '../fault-catalogue.ts'
+import type { PlanStep, PlanCondition } from '#shared/sim/model/plan.ts'
 import { readPlanFile } from '../chaos.ts'
-import { formatCount, formatTable } from '../print.ts'
+import { formatCount, formatTable, indented } from '../print.ts'
 import { minutesOption, missionOption, nodesOption } from '../sim-options.ts'
 import type { CommandDefinition, CommandResult } from '../definition.ts'
 import { integerOption } from '../options.ts'
 import type { OptionsOf } from '../options.ts'
 import { UsageError, parseInteger } from '../usage.ts'
-import { formatClock, formatSeconds } from '#shared/i18n/format.ts'
+import { formatClock, formatSeconds, capitalize } from '#shared/i18n/format.ts'
 import { missions, missionOf } from '#shared/missions/index.ts'
+import { faultTitle, labelledFaults, describeFault } from '#shared/describe/faults.ts'
+import { faultRegistry } from '#shared/faults/index.ts'
+import type { Json } from '#shared/sim/model/types.ts'
+import type { Fault, FaultField } from '#shared/sim/model/fault.ts'
+import { texts } from '#text/instructor-view'
+import { isNodeSelector } from '#shared/chaos/selectors.ts'
 
 const DESCRIPTION = `Validates a fault plan and prints it as a timeline. With --random, generates a
 plan that you can edit and share: \`sim --chaos FILE\` plays it, and the
@@ -50,6 +54,66 @@ export const definePlan: CommandDefinition = (command, finish) =>
     const given = Object.keys(options).filter(name => command.getOptionValueSource(name) === 'cli')
     finish(runPlan(file, options, given))
   })
+
+/** Describes the values that a fault parameter accepts. */
+function describeField(field: FaultField): string {
+  switch (field.type) {
+    case 'nodes':
+      return `a list of nodes or selectors${field.proper ? ', not all of the nodes' : ''}`
+    case 'node':
+      return 'a node or a selector'
+    case 'integer':
+      return (
+        `a whole number from ${field.min} to ${field.max} ${field.unit}`.trimEnd() + `; default ${field.defaultValue}`
+      )
+    case 'choice':
+      return `one of ${field.options.join(', ')}`
+  }
+}
+
+function exampleValueOf(name: string, field: FaultField): Json {
+  switch (field.type) {
+    case 'nodes':
+      return name === 'to' ? ['B'] : ['A']
+    case 'node':
+      return 'C'
+    case 'integer':
+      return field.defaultValue
+    case 'choice':
+      return field.options[0] ?? ''
+  }
+}
+
+/** Describes a fault with its default parameters. */
+function exampleOf(type: string, { fields }: Fault): string {
+  const params = Object.fromEntries(Object.entries(fields).map(([name, field]) => [name, exampleValueOf(name, field)]))
+  return describeStep({ do: 'fault', atMs: 0, type, params, durationMs: null })
+}
+
+/** Returns the output of `plan --faults`: every fault type with its effect, parameters and limits. */
+export function formatFaultCatalogue(): string[] {
+  const entries = Object.entries(faultRegistry).flatMap(([type, fault]) => [
+    '',
+    `${type}: ${faultTitle(type)}. ${exampleOf(type, fault)}`,
+    ...indented(
+      formatTable([
+        ...Object.entries(fault.fields).map(([name, field]) => {
+          const label = labelledFaults[type]?.fields[name]?.label
+          return [name, label === undefined ? describeField(field) : `${label}: ${describeField(field)}`]
+        }),
+        [
+          'durationMs',
+          `at most ${formatSeconds(fault.durationMsMax)} s${fault.canLastUntilHealed ? ', or null: until healed' : ''}`,
+        ],
+      ]),
+    ),
+  ])
+  return [
+    'A step of a plan names its fault in type, has these parameters in params, and lasts durationMs. Nodes are named A, B, C and so on, or by selectors:',
+    ...indented(formatTable(Object.entries(texts.targets))),
+    ...entries,
+  ]
+}
 
 /** Runs `plan`. `given` names the options that the user typed, as opposed to defaults. */
 function runPlan(file: string | undefined, options: OptionsOf<typeof declarePlan>, given: string[]): CommandResult {
@@ -108,3 +172,41 @@ function formatTimeline({ title, missionId, seed, steps }: FaultPlan): string[] 
 
 const formatStepDuration = (step: PlanStep): string =>
   step.do === 'halt' ? '-' : step.durationMs === null ? 'until healed' : `${formatSeconds(step.durationMs)} s`
+
+// Describes a fault plan before it runs, when targets such as the leader or a random node are not yet resolved.
+
+const labelSelectors = (value: Json): Json =>
+  Array.isArray(value)
+    ? (value as readonly Json[]).map(labelSelectors)
+    : isNodeSelector(value)
+      ? texts.targets[value]
+      : value
+
+/** Describes a step, using the sentence that its fault type defines. */
+function describeStep(step: PlanStep): string {
+  if (step.do === 'halt') return 'All faults end.'
+  const params = Object.entries(step.params).map(([name, value]) => [name, labelSelectors(value)] as const)
+  return capitalize(describeFault(step.type, Object.fromEntries(params)))
+}
+
+/** Describes the condition that a step waits for, e.g. `when somebody has led for 10 s`. */
+export function describeCondition(when: PlanCondition): string {
+  switch (when.kind) {
+    case 'leader':
+      return when.forMs === 0
+        ? 'when there is a leader'
+        : `when there has been a leader for ${formatSeconds(when.forMs)} s`
+    case 'no-leader':
+      return when.forMs === 0
+        ? 'when there is no leader'
+        : `when there has been no leader for ${formatSeconds(when.forMs)} s`
+    case 'holder-at-work':
+      return 'when the lock holder is working'
+    case 'after':
+      return when.ms === 0 ? `when ${when.fault} is over` : `${formatSeconds(when.ms)} s after the end of ${when.fault}`
+    case 'reached':
+      return `when ${when.milestone} is reached`
+    case 'violation':
+      return when.invariant === null ? 'when an invariant is violated' : `when ${when.invariant} is violated`
+  }
+}

@@ -1,19 +1,21 @@
 // Decides which class has the public link. The class's record says so too, which lets the link survive a crash, and
 // lets the end of a lesson close it.
 
-import { EventEmitter } from 'node:events'
+import { EventEmitter, once } from 'node:events'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { PUBLIC_LINK_HOURS } from '#shared/wire/public-link.ts'
-import type { OpenLink, PublicLinkStatus } from '#shared/wire/public-link.ts'
+import type { OpenLink, PublicLinkStatus, LinkFailure } from '#shared/wire/public-link.ts'
 import { recordOf } from '../../class/record-store.ts'
 import { logger } from '../../infra/logger.ts'
 import { hashSecret, matchesHash, newSecret } from '../../infra/secrets.ts'
 import { SerialQueue } from '../../infra/serial-queue.ts'
 import type { ClassRegistry } from '../../ownership/class-registry.ts'
 import type { Store } from '../../store/types.ts'
-import { checkPublicLink } from './check.ts'
+import { WebSocket } from 'ws'
+import { BUILD_HEADER } from '#shared/wire/headers.ts'
+import { PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
 
 /** How often an open link looks whether its class still has it. */
 const EXPIRY_INTERVAL_MS = 1_000
@@ -192,5 +194,66 @@ export class PublicLink extends EventEmitter<{ close: [] }> {
     const result = await this.#classes.find(code)?.recordStore.change(record => acceptChange(update(record)))
     if (result === undefined) return refusal ?? { code: 'class-ended' }
     return result.ok ? null : result.reason
+  }
+}
+
+// Tests the public link from the outside, as a student's browser would use it: first a page, then a WebSocket.
+
+/** Time limit for each of the two steps. */
+const STEP_TIMEOUT_MS = 10_000
+/** The start page is far shorter. Whatever else answers at the address may send without end. */
+const PAGE_BYTES_MAX = 256 * 1024
+
+/**
+ * Requests the start page and a WebSocket at `url`. `listenerId` is the text by which the pages of this server's public
+ * listener can be recognised. Resolves to the step that failed, or to null. Never rejects.
+ */
+export async function checkPublicLink(url: URL, listenerId: string): Promise<LinkFailure | null> {
+  return (await checkPage(url, listenerId).catch(classifyNetworkError)) ?? checkWebSocket(url)
+}
+
+async function checkPage(url: URL, listenerId: string): Promise<LinkFailure | null> {
+  const { status, headers, body } = await fetch(url, {
+    redirect: 'manual',
+    signal: AbortSignal.timeout(STEP_TIMEOUT_MS),
+  })
+  let page = ''
+  for await (const text of body?.pipeThrough(new TextDecoderStream()) ?? []) {
+    page += text
+    if (page.length > PAGE_BYTES_MAX) break
+  }
+  if (status === 200 && page.includes(listenerId)) return null
+  if (page.includes('"code":"unknown-host"')) return { code: 'rewritten-host' }
+  return headers.has(BUILD_HEADER) && status !== 308 ? { code: 'wrong-port' } : { code: 'page', status }
+}
+
+/** Node reports the cause of a failed `fetch` with the codes of `getaddrinfo`, OpenSSL or the socket. */
+function classifyNetworkError(error: unknown): LinkFailure {
+  const cause = error instanceof Error ? error.cause : undefined
+  const code = cause instanceof Error && 'code' in cause ? String(cause.code) : ''
+  if (/^(?:ENOTFOUND|EAI_)/.test(code)) return { code: 'dns' }
+  return { code: /CERT|SSL|TLS|SIGNATURE/.test(code) ? 'certificate' : 'connection' }
+}
+
+/** Joins the room that `/preflight` imitates. Like a real join, it fails if the tunnel drops the query. */
+async function checkWebSocket({ origin }: URL): Promise<LinkFailure | null> {
+  const { processId, roomId, sessionId } = PREFLIGHT_RESERVATION
+  const socket = new WebSocket(`${origin}/${processId}/${roomId}?sessionId=${sessionId}`, {
+    origin,
+    maxPayload: PAGE_BYTES_MAX,
+  })
+  // Terminating a socket that is still connecting raises an error.
+  socket.on('error', () => {})
+  try {
+    const signal = AbortSignal.timeout(STEP_TIMEOUT_MS)
+    await once(socket, 'message', { signal })
+    // The room answers the acknowledgement, which shows that messages pass in both directions.
+    socket.send(new Uint8Array(1))
+    await once(socket, 'message', { signal })
+    return null
+  } catch {
+    return { code: 'websocket' }
+  } finally {
+    socket.terminate()
   }
 }

@@ -1,17 +1,94 @@
 import type { StoreCall, StoreCallName, ClassRowText, RecordingText, StoredRecordText } from '../calls.ts'
 import { RECORDINGS_PER_DELETE, RECORDS_PER_DELETE, ROW_BYTES } from '../limits.ts'
 import { storeErrors } from '../errors.ts'
-import type { ClassOwner, RawRecord, ShareLink } from '../types.ts'
+import type { ClassOwner, RawRecord, ShareLink, LessonStore, ResultRow, ResultStore, StoryStore } from '../types.ts'
 import { requireKey, requireOpenClass, requireOwner } from './fence.ts'
-import { lessonCalls } from './lessons.ts'
 import { operatorCalls } from './operator.ts'
-import { resultCalls } from './results.ts'
 import { SELECT_CLASS, retentionCalls } from './retention.ts'
 import { queryAll, executeWrite, queryOne, withStorableText } from './sql-program.ts'
 import type { SqlCallsOf, SqlProgram } from './sql-program.ts'
-import { storyCalls } from './stories.ts'
 import { ADD_USAGE, usageCalls, withUsageCount } from './usage.ts'
 import { deleteSomeStudentsWork, workCalls } from './work.ts'
+
+/** The store calls for the stories of finished rounds. */
+const storyCalls: SqlCallsOf<keyof StoryStore> = {
+  *saveStories({ classId, round }, batch, body) {
+    if ((yield* queryOne('SELECT 1 FROM classes WHERE class_id = ?', classId)) === null)
+      throw storeErrors.unknownClass(classId)
+    const sql = 'INSERT INTO stories (class_id, round, batch, body) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING'
+    yield* queryAll(sql, classId, round, batch, body)
+    return (yield* storyCalls.readStories({ classId, round }, batch)) ?? body
+  },
+  *readStories({ classId, round }, batch) {
+    const sql = 'SELECT body FROM stories WHERE class_id = ? AND round = ? AND batch = ?'
+    return (yield* queryOne<{ body: string }>(sql, classId, round, batch))?.body ?? null
+  },
+}
+
+/** The store calls for the results of finished rounds. */
+const resultCalls: SqlCallsOf<keyof ResultStore> = {
+  *saveResult({ recordingId, body }, isScored) {
+    if ((yield* queryOne('SELECT 1 FROM recordings WHERE recording_id = ?', recordingId)) === null)
+      throw storeErrors.unknownRecording(recordingId)
+    yield* queryAll(
+      `INSERT INTO results (recording_id, is_scored, body) VALUES (?, ?, ?)
+      ON CONFLICT (recording_id) DO UPDATE SET is_scored = excluded.is_scored, body = excluded.body
+      WHERE results.is_scored < excluded.is_scored`,
+      recordingId,
+      Number(isScored),
+      body,
+    )
+  },
+  replaceUnscoredResult: ({ recordingId, body }) =>
+    executeWrite(
+      'UPDATE results SET is_scored = 1, body = ? WHERE recording_id = ? AND is_scored = 0 RETURNING 1',
+      body,
+      recordingId,
+    ),
+  listResults: classId =>
+    queryAll<ResultRow>(
+      `SELECT recording_id AS "recordingId", body FROM results JOIN recordings USING (recording_id)
+      WHERE class_id = ? ORDER BY round, cluster`,
+      classId,
+    ),
+  *listClassesLackingResults() {
+    const rows = yield* queryAll<{ classId: string }>(
+      `SELECT DISTINCT class_id AS "classId" FROM recordings
+      WHERE NOT EXISTS (SELECT 1 FROM results WHERE results.recording_id = recordings.recording_id) ORDER BY class_id`,
+    )
+    return rows.map(({ classId }) => classId)
+  },
+}
+
+/** The store calls for the lessons that instructors save. */
+const lessonCalls: SqlCallsOf<keyof LessonStore> = {
+  *saveLesson(classId, { title, body }, countMax) {
+    const sql = `SELECT 1 FROM classes WHERE class_id = ? AND binned_at_ms IS NULL AND body <> 'null'`
+    if ((yield* queryOne(sql, classId)) === null) throw storeErrors.unknownClass(classId)
+    const others = yield* queryAll<{ ordinal: number }>(
+      'SELECT ordinal FROM lessons WHERE class_id = ? AND title <> ? ORDER BY ordinal DESC',
+      classId,
+      title,
+    )
+    if (others.length >= countMax) return false
+    yield* queryAll(
+      `INSERT INTO lessons (class_id, title, ordinal, body) VALUES (?, ?, ?, ?)
+      ON CONFLICT (class_id, title) DO UPDATE SET ordinal = excluded.ordinal, body = excluded.body`,
+      classId,
+      title,
+      (others[0]?.ordinal ?? 0) + 1,
+      body,
+    )
+    return true
+  },
+  *listLessons(classId) {
+    const sql = 'SELECT body FROM lessons WHERE class_id = ? ORDER BY ordinal DESC'
+    return (yield* queryAll<{ body: string }>(sql, classId)).map(({ body }) => body)
+  },
+  *removeLesson(classId, title) {
+    yield* queryAll('DELETE FROM lessons WHERE class_id = ? AND title = ?', classId, title)
+  },
+}
 
 const SELECT_OWNER =
   'SELECT class_id AS "classId", owner_epoch AS "ownerEpoch", server_id AS "processId" FROM classes WHERE closed_at_ms IS NULL'

@@ -4,8 +4,7 @@ import type { Mission } from '../../sim/model/mission.ts'
 import type { Level, Self } from '../../sim/model/types.ts'
 import type { PartialAction } from '../../sim/model/view/board.ts'
 import type { Situation } from '../../sim/model/view/play.ts'
-import { pendingActions } from './pending-rules.ts'
-import { pendingTasks } from './pending-tasks.ts'
+import { pendingActions, pendingTasks } from './pending-tasks.ts'
 import { actionsOf, agreesWith, completeAction, isSameMove, waitActionFor } from './situations.ts'
 
 /**

@@ -7,8 +7,7 @@ import type { Mistake } from '../../sim/model/mistake.ts'
 import type { Json, Level, Self } from '../../sim/model/types.ts'
 import type { PartialAction } from '../../sim/model/view/board.ts'
 import type { Situation } from '../../sim/model/view/play.ts'
-import { judgeUnprompted } from './judge-move.ts'
-import { judgeAnswer } from './judge-press.ts'
+import { judgeUnprompted, judgeAnswer } from './judge-move.ts'
 import { answersTo, completeAction } from './situations.ts'
 
 /** Returns values that a student could enter in a field instead of `value`. */

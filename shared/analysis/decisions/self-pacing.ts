@@ -6,7 +6,7 @@
 // clock. Replaying the inputs therefore restores it after a reload.
 
 import { correctAnswerTo } from './correct-answer.ts'
-import { judgeAnswer, labelOf } from './judge-press.ts'
+import { judgeAnswer, labelOf } from './judge-move.ts'
 import { agreesWith, answersTo, chooseCard, situationsOf } from './situations.ts'
 import { parseAction } from '../../seat/action.ts'
 import { fail } from '../../sim/model/assert.ts'

@@ -9,7 +9,7 @@ import type { Level, MissionTypes, NodeEvent, Self } from '../../sim/model/types
 import type { PartialAction } from '../../sim/model/view/board.ts'
 import type { DecisionOption, Situation } from '../../sim/model/view/play.ts'
 import { messageKey, eventsAt } from './events.ts'
-import { pendingRules } from './pending-rules.ts'
+import { pendingRules } from './pending-tasks.ts'
 import { SITUATION_HASH_COUNT, WAIT_KIND, WARNED_KIND } from '../../sim/model/wait.ts'
 import { hashOneOffText } from '../../sim/engine/hash.ts'
 

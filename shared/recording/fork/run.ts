@@ -7,7 +7,7 @@
 import { faults } from '../../faults/index.ts'
 import type { RecordingHeader, Recording } from '../format.ts'
 import { createWorld } from '../../sim/create-world.ts'
-import type { SimMs } from '../../sim/model/types.ts'
+import type { SimMs, NodeId } from '../../sim/model/types.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Input } from '../../sim/model/inputs.ts'
 import type { MissionModel } from '../../sim/model/mission-model.ts'
@@ -15,8 +15,25 @@ import { cloneJson } from '../../util/json.ts'
 import { resumeSimulation } from '../../sim/simulation.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import type { World } from '../../sim/model/world.ts'
-import type { ForkChange, ForkPlan, InputIndex } from './change.ts'
-import { DivergenceDetector } from './divergence.ts'
+
+/** A 0-based index into the inputs of a recording. */
+type InputIndex = number
+
+/** One difference between a fork and the original run. */
+export type ForkChange =
+  /** Removes the fault that this input started. If the fault is already active, it ends at the fork time. */
+  | { kind: 'drop-fault'; input: InputIndex }
+  /** From the fork time on, a bot plays the seat by the correct rules. */
+  | { kind: 'correct'; seat: number }
+
+/**
+ * The time of a fork (a "what if" re-run of a recorded round) and its changes. Recorded inputs before `atMs` are kept
+ * as they are; the later ones are submitted again where they still apply.
+ */
+export interface ForkPlan {
+  atMs: SimMs
+  changes: readonly ForkChange[]
+}
 
 /** The original run from which a fork is made. */
 export interface ForkOrigin {
@@ -55,6 +72,41 @@ function worldAt({ mission, header }: ForkOrigin, history: readonly Input[], atM
   for (const input of history) sim.submit(input)
   sim.runUntil(Math.max(atMs, sim.world.nowMs))
   return sim.world
+}
+
+/**
+ * Detects when a node's history in a fork diverges from the original. After that, the recording no longer shows what
+ * its student would have done.
+ */
+export class DivergenceDetector {
+  readonly #original: readonly Fact[]
+  #index = 0
+  #diverged = false
+
+  /** `facts` is the original history. Only the facts of `node` from fact number `from` on are compared. */
+  constructor(facts: readonly Fact[], node: NodeId, from: number) {
+    this.#original = facts.filter(fact => fact.node === node && fact.n >= from)
+  }
+
+  /** Compares the node's next fact in the fork with the original. */
+  observe(fact: Fact): void {
+    const expected = this.#original[this.#index++]
+    if (!this.#diverged && (expected === undefined || factComparisonKey(expected) !== factComparisonKey(fact)))
+      this.#diverged = true
+  }
+
+  /** Returns whether the node has diverged: a fact differed from the original, or an expected fact is overdue. */
+  hasDiverged(nowMs: SimMs): boolean {
+    const expected = this.#original[this.#index]
+    if (!this.#diverged && expected !== undefined && expected.atMs < nowMs) this.#diverged = true
+    return this.#diverged
+  }
+}
+
+/** Serializes a fact for comparison, without the fact numbers, which depend on events at other nodes. */
+export function factComparisonKey(fact: Fact): string {
+  const { n: _n, before: _before, because: _because, ...rest } = fact
+  return JSON.stringify(rest)
 }
 
 class ForkRun {

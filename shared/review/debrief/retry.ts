@@ -1,7 +1,7 @@
 // Prepares a second attempt at one decision. The recorded inputs lead to exactly the same card. From there on the
 // faults are still those of the recording, but bots play the other seats, whose recorded actions no longer fit.
 
-import { judgeAnswer } from '../../analysis/decisions/judge-press.ts'
+import { judgeAnswer } from '../../analysis/decisions/judge-move.ts'
 import { inputsOf } from '../../recording/format.ts'
 import type { Recording } from '../../recording/format.ts'
 import type { Input } from '../../sim/model/inputs.ts'

@@ -3,7 +3,7 @@
 
 import { stateBefore } from '../../analysis/decisions/events.ts'
 import type { NodeDecision } from '../../analysis/decisions/decision.ts'
-import { judgeAction } from '../../analysis/decisions/judge-press.ts'
+import { judgeAction } from '../../analysis/decisions/judge-move.ts'
 import { situationsOf } from '../../analysis/decisions/situations.ts'
 import { incidentIdOf } from '../../analysis/incidents/builder.ts'
 import { subjectOf } from '../../analysis/incidents/involvement.ts'

@@ -1,5 +1,4 @@
 import { assert } from '../model/assert.ts'
-import { countAttempt } from './send-attempts.ts'
 import type { MessageIdPrefix, MessageIdPrefixCache, Run } from '../model/run.ts'
 import { hashOneOffText, hashParts, hashText, mix } from '../engine/hash.ts'
 import type { MessageModel } from '../model/mission-model.ts'
@@ -9,7 +8,8 @@ import type { CopyOutcome } from './links.ts'
 import { sendRateLimited } from './rate-limit.ts'
 import { dropPacket } from './held-messages.ts'
 import { emitAtNode, nodeAt, predecessorsOf, schedule } from '../engine/context.ts'
-import type { NodeWorld, Packet } from '../model/world.ts'
+import type { NodeWorld, Packet, AttemptCounters } from '../model/world.ts'
+import { ATTEMPT_COUNTERS_MAX } from '../model/limits.ts'
 
 /** Returns the cached id prefix for messages of this kind from seat `from` to seat `to`. */
 export function getIdPrefix(
@@ -52,6 +52,33 @@ interface SendContext {
   target: NodeId
   message: string
   body: MissionTypes['message']
+}
+
+const BUCKETS = 64
+const BUCKET_LENGTH_MAX = (2 * ATTEMPT_COUNTERS_MAX) / BUCKETS
+
+export function createAttemptCounters(): AttemptCounters {
+  const attempts: AttemptCounters = []
+  for (let bucket = 0; bucket < BUCKETS; bucket++) attempts.push([])
+  return attempts
+}
+
+/**
+ * Counts one more attempt to send the message with this 32-bit `hash`, and returns the new count. A full bucket evicts
+ * its older half.
+ */
+export function countAttempt(attempts: AttemptCounters, hash: number): number {
+  const bucket = attempts[hash & (BUCKETS - 1)] as number[]
+  // Search backwards, because a retransmission usually repeats a recent message.
+  for (let index = bucket.length - 2; index >= 0; index -= 2) {
+    if (bucket[index] !== hash) continue
+    const count = (bucket[index + 1] as number) + 1
+    bucket[index + 1] = count
+    return count
+  }
+  if (bucket.length >= BUCKET_LENGTH_MAX) bucket.splice(0, BUCKET_LENGTH_MAX >> 1)
+  bucket.push(hash, 1)
+  return 1
 }
 
 /** Sends a message: assigns its id, applies the link's faults, and schedules the delivery of each copy. */

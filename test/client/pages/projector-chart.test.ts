@@ -9,7 +9,7 @@ import {
 import type { ChartLayout } from '#client/pages/projector/chart-layout.ts'
 import { NAMED_CLUSTERS_MAX } from '#client/pages/projector/layout.ts'
 import { CLUSTERS_MAX } from '#shared/classroom/limits.ts'
-import { CLUSTER_NAMES } from '#shared/classroom/cluster-names.ts'
+import { CLUSTER_NAMES } from '#shared/classroom/form-clusters.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { sampleSize, seedsUpTo } from '../../sample-sizes.ts'

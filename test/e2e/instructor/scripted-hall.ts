@@ -1,7 +1,7 @@
 // Walks the projector view through the screens of a class of any size. Its results are drawn at random, not played.
 
 import type { Page } from 'playwright-core'
-import { CLUSTER_NAMES } from '#shared/classroom/cluster-names.ts'
+import { CLUSTER_NAMES } from '#shared/classroom/form-clusters.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import { exampleParamsOf } from '../../shared/faults/examples.ts'
 import { missions } from '#shared/missions/index.ts'

@@ -1,7 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { Identity } from '#server/class/attendance/admission.ts'
 import { Connections } from '#server/class/attendance/connections.ts'
-import { checkPermission } from '#server/class/attendance/permissions.ts'
+import { checkPermission } from '#server/class/attendance/admission.ts'
 import { UserRateLimits } from '#server/class/attendance/user-rate-limits.ts'
 import { replyWith } from '#server/class/reply.ts'
 import { NotStoredError } from '#server/round/class-log.ts'

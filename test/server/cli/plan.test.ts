@@ -7,7 +7,7 @@ import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { faultTitle } from '#shared/describe/faults.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { netsplit, runCliProcess } from './run.ts'
-import { formatFaultCatalogue } from '#server/cli/fault-catalogue.ts'
+import { formatFaultCatalogue } from '#server/cli/commands/plan.ts'
 import { missions } from '#shared/missions/index.ts'
 import { temporaryFolder } from '../../cleanup.ts'
 

@@ -2,7 +2,7 @@
 // and the instructor's faults overlap each other and the planned ones. It plays any mission on real connections, and
 // only while the test advances its clock.
 
-import { TokenBucket } from '#server/infra/token-bucket.ts'
+import { TokenBucket } from '#server/infra/rate-limiter.ts'
 import { ALL_LINKS } from '#shared/faults/common.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'

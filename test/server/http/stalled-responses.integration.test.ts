@@ -5,7 +5,7 @@ import { connect } from 'node:net'
 import type { AddressInfo, Socket } from 'node:net'
 import express from 'express'
 import { afterEach, beforeEach, expect, test } from 'vitest'
-import { closeStalledConnections } from '#server/http/stalled-responses.ts'
+import { closeStalledConnections } from '#server/http/app.ts'
 
 /** More than the socket buffers at both ends can hold. */
 const LONG_BYTES = 32 * 2 ** 20

@@ -1,7 +1,7 @@
 import { EventEmitter } from 'node:events'
 import type { Request, Response } from 'express'
 import { describe, expect, test, vi } from 'vitest'
-import { closeStalledConnections } from '#server/http/stalled-responses.ts'
+import { closeStalledConnections } from '#server/http/app.ts'
 import { partial } from '../../partial.ts'
 
 function openConnection() {

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto'
 import { describe, expect, test } from 'vitest'
-import { isGeneratedKey } from '#server/infra/generated-key.ts'
+import { isGeneratedKey } from '#server/http/server-access.ts'
 
 describe('isGeneratedKey', () => {
   test.for([

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import { expect, test } from 'vitest'
 import { DiskQuota, CLASS_BYTES_MAX } from '#server/class/resources/disk-quota.ts'
 import { RecordingDownloads } from '#server/http/downloads/downloads.ts'
-import { chooseClassToEvict } from '#server/ownership/eviction.ts'
+import { chooseClassToEvict } from '#server/ownership/class-registry.ts'
 import { memoryStore } from '../store/memory.ts'
 
 test('gives every class its full allowance of fault plans, and exempts other inputs', () => {

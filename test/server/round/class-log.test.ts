@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { ClassLog } from '#server/round/class-log.ts'
+import { ClassLog, ignoreNotStored, RoundLog } from '#server/round/class-log.ts'
 import type { LogEvents, NotStoredError } from '#server/round/class-log.ts'
-import { ignoreNotStored, RoundLog } from '#server/round/round-log.ts'
 import { storeErrors } from '#server/store/errors.ts'
 import { holdNext } from '../store/hold.ts'
 import { memoryStore } from '../store/memory.ts'

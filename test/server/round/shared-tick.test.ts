@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createSchedule } from '#server/round/shared-tick.ts'
+import { createSchedule } from '#server/round/round.ts'
 
 describe('createSchedule', () => {
   test('keeps rounds in their own ticks after a stall that made all of them due at once', () => {

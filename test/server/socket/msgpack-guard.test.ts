@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { Packr, unpack } from 'msgpackr'
 import { describe, expect, test } from 'vitest'
-import { classifyMsgpack } from '#server/socket/msgpack-guard.ts'
+import { classifyMsgpack } from '#server/socket/checked-socket.ts'
 import { propertyRuns } from '../../sample-sizes.ts'
 
 /** Encodes messages as the Colyseus SDK does. */

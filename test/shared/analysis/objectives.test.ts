@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { watchChallenge } from '#shared/analysis/challenge.ts'
+import { watchChallenge, meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { isListed, watchCoverage } from '#shared/analysis/invariant-coverage.ts'
-import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { hasLiveMetrics, watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { isServed } from '#shared/analysis/served.ts'
 import { scoredMetricsOf, watchService } from '#shared/analysis/stars.ts'

@@ -1,9 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { backlogOf } from '#shared/analysis/decisions/backlog.ts'
+import { backlogOf, pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 import { stateBeforeStep, dueTimers } from '#shared/analysis/decisions/events.ts'
-import { judgeUnprompted, warningFor } from '#shared/analysis/decisions/judge-move.ts'
-import { hasWrongOption, judgeAction } from '#shared/analysis/decisions/judge-press.ts'
-import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
+import { judgeUnprompted, warningFor, hasWrongOption, judgeAction } from '#shared/analysis/decisions/judge-move.ts'
 import { possibleMistakesOnCard } from '#shared/analysis/decisions/possible-mistakes.ts'
 import {
   actionsOf,

@@ -1,6 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
-import { CLUSTER_NAMES } from '#shared/classroom/cluster-names.ts'
+import { CLUSTER_NAMES } from '#shared/classroom/form-clusters.ts'
 import { cleanName, NAME_LENGTH_MAX, suggestName } from '#shared/classroom/names.ts'
 import { inLanguage } from '../../in-language.ts'
 import { propertyRuns } from '../../sample-sizes.ts'

@@ -1,6 +1,6 @@
 // Measures how a mission's stages play, with scripted students on the real cards.
 
-import { watchChallenge } from '#shared/analysis/challenge.ts'
+import { watchChallenge } from '#shared/analysis/mission-metrics.ts'
 import { actionsOf } from '#shared/analysis/decisions/situations.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'

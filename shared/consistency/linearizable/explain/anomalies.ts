@@ -16,8 +16,10 @@ import {
   lostItem,
   outOfOrder,
   createExcessDetector,
+  lockNoLongerHeld,
+  lockNotHeld,
+  lockStillHeld,
 } from './mutex-counter-queue.ts'
-import { lockNoLongerHeld, lockNotHeld, lockStillHeld } from './owned-mutex.ts'
 import {
   valueReappeared,
   casRejected,
@@ -28,6 +30,7 @@ import {
   rejectedThenObserved,
   staleRead,
   thinAirRead,
+  twoValues,
 } from './register.ts'
 import {
   addsSeenOutOfOrder,
@@ -47,7 +50,6 @@ import {
   textsDisagree,
   skipIfAppends,
 } from './text.ts'
-import { twoValues } from './write-once.ts'
 import { describeOperation, formatReturnTime, defaultNaming, formatValue } from './format.ts'
 import type { ClientNaming } from './format.ts'
 

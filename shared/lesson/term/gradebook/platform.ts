@@ -11,7 +11,7 @@ export interface GradeColumn {
   possible: number
 }
 
-/** A learning platform. Each has its own file and is registered in `roster.ts`. */
+/** A learning platform. Each is registered in `roster.ts`. */
 export interface LearningPlatform {
   /**
    * Returns the columns that are copied into the import file, in order, or null if the headings are not from this
@@ -22,4 +22,65 @@ export interface LearningPlatform {
   isPerson?(headings: readonly string[], row: readonly string[]): boolean
   /** Returns the rows of the import file. `headings` belongs to the identity columns. */
   rows(headings: readonly string[], columns: readonly GradeColumn[], people: readonly GradedPerson[]): CsvCell[][]
+}
+
+/**
+ * Canvas's gradebook CSV, as its importer reads it (`lib/gradebook_importer.rb` of instructure/canvas-lms): the
+ * export's columns from `Student` to `Section` in their order, a row `Points Possible`, and an empty cell for no grade.
+ * A heading that no assignment has becomes a new one.
+ */
+export const canvas: LearningPlatform = {
+  identityColumns(headings) {
+    const hasSplitName = headings[0] === 'LastName' && headings[1] === 'FirstName'
+    const hasName = hasSplitName || headings[0]?.includes('Student') === true
+    const section = headings.indexOf('Section')
+    if (!hasName || section < 0 || headings[hasSplitName ? 2 : 1] !== 'ID') return null
+    return Array.from({ length: section + 1 }, (_, index) => index)
+  },
+  // The rows with points possible and the posting policy have no id.
+  isPerson: (headings, row) => (row[headings.indexOf('ID')] ?? '') !== '',
+  rows: (headings, columns, people) => [
+    [...headings, ...columns.map(({ title }) => title)],
+    [
+      ...headings.map((_, index) => (index === 0 ? 'Points Possible' : null)),
+      ...columns.map(({ possible }) => possible),
+    ],
+    ...people.map(({ identity, points }) => [...identity, ...points]),
+  ],
+}
+
+/** Moodle's marker for "no grade". In a new grade item, an empty cell would be read as a value. */
+const NO_GRADE = { verbatim: '-' }
+
+/**
+ * Moodle's CSV grade import (docs.moodle.org/311/en/Grade_import, `grade/import/csv/classes/load_data.php`): one row of
+ * headings, which the instructor maps by hand, and users identified by e-mail address, ID number or username. Any
+ * other list of people is exported the same way.
+ */
+export const moodle: LearningPlatform = {
+  identityColumns: (_, chosen) => chosen,
+  rows: (headings, columns, people) => [
+    [...headings, ...columns.map(({ title }) => title)],
+    ...people.map(({ identity, points }) => [...identity, ...points.map(value => value ?? NO_GRADE)]),
+  ],
+}
+
+const END_OF_LINE_HEADING = 'End-of-Line Indicator'
+
+/**
+ * D2L Brightspace's grade import (community.d2l.com/brightspace/kb/articles/3538-importing-grades): `OrgDefinedId` or
+ * `Username` and no name, a column `ITEM Points Grade` for each item, and `#` at the end of each row. The `#` before
+ * an exported id goes back with it.
+ */
+export const brightspace: LearningPlatform = {
+  identityColumns(headings) {
+    const id = headings.findIndex(heading => /^Org ?Defined ?Id$/i.test(heading))
+    const username = headings.findIndex(heading => /^Username$/i.test(heading))
+    const isExport = id >= 0 || (username >= 0 && headings.includes(END_OF_LINE_HEADING))
+    return isExport ? [id, username].filter(index => index >= 0) : null
+  },
+  rows: (headings, columns, people) => [
+    [...headings, ...columns.map(({ title }) => `${title} Points Grade`), END_OF_LINE_HEADING],
+    ...people.map(({ identity, points }) => [...identity, ...points, '#']),
+  ],
 }

@@ -7,9 +7,14 @@ import { missions } from '#shared/missions/index.ts'
 import { validateSettings } from '#shared/sim/create-world.ts'
 import { DURATION_MS_MIN } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { shrink, SHRINK_RUNS_MAX, validateReproduction } from '#server/cli/shrink/shrink.ts'
+import {
+  shrink,
+  SHRINK_RUNS_MAX,
+  validateReproduction,
+  shorterVariants,
+  faultComplexity,
+} from '#server/cli/shrink/shrink.ts'
 import type { ShrinkResult } from '#server/cli/shrink/shrink.ts'
-import { shorterVariants, faultComplexity } from '#server/cli/shrink/simpler-faults.ts'
 import { playFuzzed } from '../../../shared/sim/fuzz.ts'
 import { failuresOf, firstFailing, randomFaultRun, shrinkErrors } from './failing-runs.ts'
 import { sampleCases, sampleSize, seedsUpTo } from '../../../sample-sizes.ts'

@@ -6,7 +6,7 @@ import type { FaultField } from '#shared/sim/model/fault.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { validateFaultParams } from '#shared/sim/validate-fault.ts'
 import type { Json } from '#shared/sim/model/types.ts'
-import { simplerVariants, faultComplexity } from '#server/cli/shrink/simpler-faults.ts'
+import { simplerVariants, faultComplexity } from '#server/cli/shrink/shrink.ts'
 import { propertyRuns } from '../../../sample-sizes.ts'
 
 type FaultInput = Extract<Input, { kind: 'fault' }>

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import type { SessionFaults } from '#shared/classroom/session/plan.ts'
 import { firstLesson } from '#shared/lesson/sessions/presets.ts'
-import { faultPlanFor } from '#shared/lesson/sessions/round-faults.ts'
+import { faultPlanFor } from '#shared/lesson/sessions/transitions.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { sampleSize } from '../../../sample-sizes.ts'

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs'
 import { globSync } from 'tinyglobby'
 import { expect, test } from 'vitest'
-import { pendingActions } from '#shared/analysis/decisions/pending-rules.ts'
+import { pendingActions } from '#shared/analysis/decisions/pending-tasks.ts'
 import { waitActionFor } from '#shared/analysis/decisions/situations.ts'
 import type { ResultWatcher } from '#shared/analysis/stars.ts'
 import { countMistakes } from '#shared/lesson/mistakes/kinds.ts'

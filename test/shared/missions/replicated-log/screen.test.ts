@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { backlogOf } from '#shared/analysis/decisions/backlog.ts'
+import { backlogOf } from '#shared/analysis/decisions/pending-tasks.ts'
 import { warningFor } from '#shared/analysis/decisions/judge-move.ts'
 import { actionsOf, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import type { Action } from '#shared/missions/replicated-log/state.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { DivergenceDetector } from '#shared/recording/fork/divergence.ts'
+import { DivergenceDetector } from '#shared/recording/fork/run.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 
 const timer = (n: number, atMs: number, name = 'heartbeat'): Fact => ({

@@ -1,4 +1,4 @@
-import type { ForkChange } from '#shared/recording/fork/change.ts'
+import type { ForkChange } from '#shared/recording/fork/run.ts'
 import { runForkIncrementally } from '#shared/recording/fork/run.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
-import type { ForkChange } from '#shared/recording/fork/change.ts'
+import type { ForkChange } from '#shared/recording/fork/run.ts'
 import { faults } from '#shared/faults/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { missions } from '#shared/missions/index.ts'

@@ -1,12 +1,17 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { highestAckedByMajority } from '#shared/missions/kit/raft.ts'
-import { countAttempt, createAttemptCounters } from '#shared/sim/network/send-attempts.ts'
+import {
+  countAttempt,
+  createAttemptCounters,
+  attemptKey,
+  buildMessageId,
+  getIdPrefix,
+} from '#shared/sim/network/send.ts'
 import { createRng } from '#shared/sim/engine/rng.ts'
 import { mixAction, mixMessage, mixValue } from '#shared/sim/engine/digest.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { finalizeHash, hashOneOffText, hashParts, hashText, mix } from '#shared/sim/engine/hash.ts'
-import { attemptKey, buildMessageId, getIdPrefix } from '#shared/sim/network/send.ts'
 import type { MessageIdPrefixCache } from '#shared/sim/model/run.ts'
 import { findInboxIndex } from '#shared/sim/engine/inbox.ts'
 import { ATTEMPT_COUNTERS_MAX, TIMER_HISTORY_MAX } from '#shared/sim/model/limits.ts'
