@@ -133,9 +133,10 @@ const detectorsFor = (type: string): { readonly [name: string]: AnomalyDetector 
 /** Returns the explanation of the named anomaly, or null if the subhistory does not show it. */
 export function findAnomaly(anomaly: string, type: string, history: Subhistory): AnomalyExplanation | null {
   const detectors = detectorsFor(type)
-  return Object.hasOwn(detectors, anomaly)
-    ? firstNonNull(splitByKey(history), part => detectors[anomaly]!.find(part))
-    : null
+  if (!Object.hasOwn(detectors, anomaly)) return null
+  const found = firstNonNull(splitByKey(history), part => detectors[anomaly]!.find(part))
+  if (found === null || found.startsWithValue) return found
+  return { ...found, sentence: naming => capitalize(found.sentence(naming)) }
 }
 
 /**

@@ -14,6 +14,8 @@ export interface Subhistory {
 /** The explanation of an anomaly. `mentioned` lists the operations that the sentence mentions. */
 export interface AnomalyExplanation {
   mentioned: readonly Operation[]
+  /** Keeps `findAnomaly` from capitalising the sentence, which would change the value. */
+  startsWithValue?: true
   sentence(naming: ClientNaming): string
 }
 

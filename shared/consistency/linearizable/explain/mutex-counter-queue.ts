@@ -1,6 +1,6 @@
 // Anomalies of mutexes, counters and queues.
 
-import { formatList, capitalize } from '../../../i18n/format.ts'
+import { formatList } from '../../../i18n/format.ts'
 import type { Json } from '../../../util/json.ts'
 import { groupBy } from '../../../util/group-by.ts'
 import type { Operation } from '../../history.ts'
@@ -37,11 +37,9 @@ function createDoubleDetector(f: 'acquire' | 'release', verb: string, oppositeVe
             : {
                 mentioned: [op, other],
                 sentence: naming =>
-                  capitalize(
-                    history.before(op, other)
-                      ? `${describeOperation(op, naming)}${formatReturnTime(op)}, and after that ${naming.client(other.client)} ${verb} it${formatReturnTime(other)} ${op.client === other.client ? 'again' : 'too'}, but nobody can have ${oppositeVerb} it in between.`
-                      : `${formatClients([op, other], naming)} ${op.client === other.client ? 'twice' : 'both'} ${verb} ${formatLock(op)}, but nobody can have ${oppositeVerb} it in between.`,
-                  ),
+                  history.before(op, other)
+                    ? `${describeOperation(op, naming)}${formatReturnTime(op)}, and after that ${naming.client(other.client)} ${verb} it${formatReturnTime(other)} ${op.client === other.client ? 'again' : 'too'}, but nobody can have ${oppositeVerb} it in between.`
+                    : `${formatClients([op, other], naming)} ${op.client === other.client ? 'twice' : 'both'} ${verb} ${formatLock(op)}, but nobody can have ${oppositeVerb} it in between.`,
               }
         }),
       )
@@ -68,9 +66,7 @@ export const lockStateFromStart: AnomalyDetector = {
       return {
         mentioned: [op],
         sentence: naming =>
-          capitalize(
-            `${describeOperation(op, naming)}${formatReturnTime(op)}, but it was ${locked ? 'locked' : 'free'} at the start and nobody had ${locked ? 'released' : 'acquired'} it yet.`,
-          ),
+          `${describeOperation(op, naming)}${formatReturnTime(op)}, but it was ${locked ? 'locked' : 'free'} at the start and nobody had ${locked ? 'released' : 'acquired'} it yet.`,
       }
     })
   },
@@ -125,13 +121,11 @@ export const createExcessDetector = (...operationNames: readonly ('acquire' | 'r
       return {
         mentioned: [...excess, ...opposites],
         sentence: naming =>
-          capitalize(
-            `${formatLock(excess[0]!)} was ${fromStart ? `${f === 'acquire' ? 'locked' : 'free'} at the start and ` : ''}${f}d ${formatTimes(excess.length)}, by ${formatClients(excess, naming)}, but ${
-              opposites.length === 0
-                ? `nobody can have ${other} it`
-                : `can have been ${other} only ${formatTimes(opposites.length)}`
-            } ${fromStart ? 'by then' : 'in between'}.`,
-          ),
+          `${formatLock(excess[0]!)} was ${fromStart ? `${f === 'acquire' ? 'locked' : 'free'} at the start and ` : ''}${f}d ${formatTimes(excess.length)}, by ${formatClients(excess, naming)}, but ${
+            opposites.length === 0
+              ? `nobody can have ${other} it`
+              : `can have been ${other} only ${formatTimes(opposites.length)}`
+          } ${fromStart ? 'by then' : 'in between'}.`,
       }
     })
   },
@@ -149,9 +143,7 @@ export const countTooLow: AnomalyDetector = {
         : {
             mentioned: [read],
             sentence: naming =>
-              capitalize(
-                `${describeOperation(read, naming)}${formatCallTime(read)}, but given the operations completed by then, the value was at least ${min}.`,
-              ),
+              `${describeOperation(read, naming)}${formatCallTime(read)}, but given the operations completed by then, the value was at least ${min}.`,
           }
     })
   },
@@ -166,9 +158,7 @@ export const countTooHigh: AnomalyDetector = {
         : {
             mentioned: [read],
             sentence: naming =>
-              capitalize(
-                `${describeOperation(read, naming)}${formatCallTime(read)}, but given the operations begun by then, the value was at most ${max}.`,
-              ),
+              `${describeOperation(read, naming)}${formatCallTime(read)}, but given the operations begun by then, the value was at most ${max}.`,
           }
     })
   },
@@ -193,9 +183,7 @@ export const countJump: AnomalyDetector = {
           : {
               mentioned: [earlier, later],
               sentence: naming =>
-                capitalize(
-                  `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(later, naming)}${formatCallTime(later)}, but given the operations in between, the value was ${count < min ? `at least ${min}` : `at most ${max}`}.`,
-                ),
+                `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(later, naming)}${formatCallTime(later)}, but given the operations in between, the value was ${count < min ? `at least ${min}` : `at most ${max}`}.`,
             }
       }),
     )
@@ -268,9 +256,7 @@ export const itemFromThinAir: AnomalyDetector = {
         : {
             mentioned: [op],
             sentence: naming =>
-              capitalize(
-                `${describeOperation(op, naming)}${formatCallTime(op)}, but nobody had enqueued ${formatValue(value)}.`,
-              ),
+              `${describeOperation(op, naming)}${formatCallTime(op)}, but nobody had enqueued ${formatValue(value)}.`,
           }
     })
   },
@@ -287,9 +273,7 @@ export const itemBeforeEnqueue: AnomalyDetector = {
         : {
             mentioned: [op, first],
             sentence: naming =>
-              capitalize(
-                `${describeOperation(op, naming)}${formatReturnTime(op)} before anybody began to enqueue it: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
-              ),
+              `${describeOperation(op, naming)}${formatReturnTime(op)} before anybody began to enqueue it: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
           }
     })
   },
@@ -306,6 +290,7 @@ export const doubleDequeue: AnomalyDetector = {
         ? null
         : {
             mentioned: [...dequeuesOfValue, ...enqueues(history, value)],
+            startsWithValue: true,
             sentence: naming =>
               `${formatValue(value)} was dequeued ${formatTimes(dequeuesOfValue.length)}, by ${formatClients(dequeuesOfValue, naming)}, but was in the queue only ${formatTimes(enqueueCount)} by then.`,
           }
@@ -331,9 +316,7 @@ export const outOfOrder: AnomalyDetector = {
       return {
         mentioned: [...surplus.remaining, ...surplus.removers, dequeue],
         sentence: naming =>
-          capitalize(
-            `${describeOperation(dequeue, naming)}${formatCallTime(dequeue)}, but ${describeEnqueues(surplus, naming)} over before anybody began to enqueue ${formatValue(value)}, and ${describeRemovals(surplus, formatValue(surplus.remaining[0]!.arg))}.`,
-          ),
+          `${describeOperation(dequeue, naming)}${formatCallTime(dequeue)}, but ${describeEnqueues(surplus, naming)} over before anybody began to enqueue ${formatValue(value)}, and ${describeRemovals(surplus, formatValue(surplus.remaining[0]!.arg))}.`,
       }
     })
   },
@@ -354,9 +337,7 @@ export const lostItem: AnomalyDetector = {
         return {
           mentioned: [...surplus.remaining, ...surplus.removers, empty],
           sentence: naming =>
-            capitalize(
-              `${describeOperation(empty, naming)}${formatCallTime(empty)}, but ${describeEnqueues(surplus, naming)} over by then${surplus.remaining.length === 1 ? formatReturnTime(surplus.remaining[0]!) : ''}, and ${describeRemovals(surplus, 'it')}.`,
-            ),
+            `${describeOperation(empty, naming)}${formatCallTime(empty)}, but ${describeEnqueues(surplus, naming)} over by then${surplus.remaining.length === 1 ? formatReturnTime(surplus.remaining[0]!) : ''}, and ${describeRemovals(surplus, 'it')}.`,
         }
       },
     )
@@ -394,9 +375,7 @@ function createUnreversedDetector(
             : {
                 mentioned: [first, last],
                 sentence: naming =>
-                  capitalize(
-                    `${describeOperation(first, naming)}${formatReturnTime(first)}, and after that ${describeOperation(last, naming)}${formatReturnTime(last)}, but ${ownerName(first, naming)} ${ending}.`,
-                  ),
+                  `${describeOperation(first, naming)}${formatReturnTime(first)}, and after that ${describeOperation(last, naming)}${formatReturnTime(last)}, but ${ownerName(first, naming)} ${ending}.`,
               },
         ),
       )
@@ -426,9 +405,7 @@ export const lockNotHeld: AnomalyDetector = {
         : {
             mentioned: [release],
             sentence: naming =>
-              capitalize(
-                `${describeOperation(release, naming)}${formatReturnTime(release)}, but ${ownerName(release, naming)} did not hold it.`,
-              ),
+              `${describeOperation(release, naming)}${formatReturnTime(release)}, but ${ownerName(release, naming)} did not hold it.`,
           },
     ),
 }

@@ -1,7 +1,6 @@
 // Anomalies of a register with read, write and compare-and-set. An operation *observes* a value if its result proves
 // that the register held that value. A *writer* of a value is any operation that may have left it in the register.
 
-import { capitalize } from '../../../i18n/format.ts'
 import type { Json } from '../../../util/json.ts'
 import type { Operation } from '../../history.ts'
 import { sameJson } from '../../../util/json.ts'
@@ -102,9 +101,7 @@ export const thinAirRead: AnomalyDetector = {
         : {
             mentioned: [op],
             sentence: naming =>
-              capitalize(
-                `${describeOperation(op, naming)}${formatCallTime(op)}, but nobody had written ${formatValue(value)}.`,
-              ),
+              `${describeOperation(op, naming)}${formatCallTime(op)}, but nobody had written ${formatValue(value)}.`,
           },
     )
   },
@@ -120,9 +117,7 @@ export const readBeforeWrite: AnomalyDetector = {
       return {
         mentioned: [op, first],
         sentence: naming =>
-          capitalize(
-            `${describeOperation(op, naming)}${formatReturnTime(op)} before anybody began to write ${formatValue(value)}: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
-          ),
+          `${describeOperation(op, naming)}${formatReturnTime(op)} before anybody began to write ${formatValue(value)}: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
       }
     })
   },
@@ -159,13 +154,11 @@ export const staleRead: AnomalyDetector = {
         return {
           mentioned: older === null ? [newer, op] : [older, newer, op],
           sentence: naming =>
-            capitalize(
-              `${describeOperation(op, naming)}${formatCallTime(op)}, but ${describeAsNoun(newer, naming)} had completed by then${formatReturnTime(newer)}, and ${
-                older === null
-                  ? `nobody can have written ${formatValue(value)} after it`
-                  : `${formatValue(value)} had last been written before it, by ${naming.client(older.client)}`
-              }.`,
-            ),
+            `${describeOperation(op, naming)}${formatCallTime(op)}, but ${describeAsNoun(newer, naming)} had completed by then${formatReturnTime(newer)}, and ${
+              older === null
+                ? `nobody can have written ${formatValue(value)} after it`
+                : `${formatValue(value)} had last been written before it, by ${naming.client(older.client)}`
+            }.`,
         }
       }),
     )
@@ -202,9 +195,7 @@ export const newOldInversion: AnomalyDetector = {
             op,
           ],
           sentence: naming =>
-            capitalize(
-              `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(op, naming)}${formatCallTime(op)}, but ${ending(naming)}.`,
-            ),
+            `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(op, naming)}${formatCallTime(op)}, but ${ending(naming)}.`,
         }
       }),
     )
@@ -236,9 +227,7 @@ export const readsDisagree: AnomalyDetector = {
         return {
           mentioned: [op, other],
           sentence: naming =>
-            capitalize(
-              `${describeOperation(op, naming)}${formatCallTime(op)} and ${describeOperation(other, naming)}${formatCallTime(other)}, but no write can have changed the value between the two.`,
-            ),
+            `${describeOperation(op, naming)}${formatCallTime(op)} and ${describeOperation(other, naming)}${formatCallTime(other)}, but no write can have changed the value between the two.`,
         }
       }),
     )
@@ -270,9 +259,7 @@ export const rejectedThenObserved: AnomalyDetector = {
           : {
               mentioned: [rejected, op],
               sentence: naming =>
-                capitalize(
-                  `${describeOperation(rejected, naming)}${formatReturnTime(rejected)}, so it did not hold ${formatValue(value)}; and after that ${describeOperation(op, naming)}${formatCallTime(op)}, but nobody can have written ${formatValue(value)} in between.`,
-                ),
+                `${describeOperation(rejected, naming)}${formatReturnTime(rejected)}, so it did not hold ${formatValue(value)}; and after that ${describeOperation(op, naming)}${formatCallTime(op)}, but nobody can have written ${formatValue(value)} in between.`,
             }
       }),
     )
@@ -349,13 +336,11 @@ export const valueReappeared: AnomalyDetector = {
         : {
             mentioned: [...chain, ...candidates],
             sentence: naming =>
-              capitalize(
-                `${chain.map(op => describeOperation(op, naming)).join(', then ')}${formatCallTime(last)}, but ${
-                  candidates.length === 0
-                    ? `nobody can have written ${formatValue(value)} in that time`
-                    : `${formatValue(value)} can have been written only ${formatTimes(candidates.length)} ${includesEarlierWrites ? 'by then' : 'in that time'}`
-                }.`,
-              ),
+              `${chain.map(op => describeOperation(op, naming)).join(', then ')}${formatCallTime(last)}, but ${
+                candidates.length === 0
+                  ? `nobody can have written ${formatValue(value)} in that time`
+                  : `${formatValue(value)} can have been written only ${formatTimes(candidates.length)} ${includesEarlierWrites ? 'by then' : 'in that time'}`
+              }.`,
           }
     })
   },
@@ -405,9 +390,7 @@ export const casRejected: AnomalyDetector = {
           return {
             mentioned: [rejected],
             sentence: naming =>
-              capitalize(
-                `${describeOperation(rejected, naming)}${formatCallTime(rejected)}${ending(`${formatValue(value)}, the initial value,`)}.`,
-              ),
+              `${describeOperation(rejected, naming)}${formatCallTime(rejected)}${ending(`${formatValue(value)}, the initial value,`)}.`,
           }
         }
         return firstNonNull(completedOperations(history), evidence => {
@@ -424,9 +407,7 @@ export const casRejected: AnomalyDetector = {
           return {
             mentioned: [evidence, rejected],
             sentence: naming =>
-              capitalize(
-                `${describeOperation(evidence, naming)}${formatReturnTime(evidence)}, and after that ${describeOperation(rejected, naming)}${formatCallTime(rejected)}${ending(formatValue(value))}: nobody can have changed it in between.`,
-              ),
+              `${describeOperation(evidence, naming)}${formatReturnTime(evidence)}, and after that ${describeOperation(rejected, naming)}${formatCallTime(rejected)}${ending(formatValue(value))}: nobody can have changed it in between.`,
           }
         })
       },
@@ -444,7 +425,7 @@ export const twoValues: AnomalyDetector = {
       mentioned: [first, second],
       sentence(naming) {
         const [a, b] = [first, second].map(op => `${describeOperation(op, naming)}${formatReturnTime(op)}`)
-        return capitalize(`${a}, but ${b}. The value can be set only once.`)
+        return `${a}, but ${b}. The value can be set only once.`
       },
     }
   },

@@ -1,6 +1,5 @@
 // Anomalies of a grow-only set. A result can have thousands of elements, so explanations name only the relevant ones.
 
-import { capitalize } from '../../../i18n/format.ts'
 import type { Json } from '../../../util/json.ts'
 import { groupBy } from '../../../util/group-by.ts'
 import type { Operation } from '../../history.ts'
@@ -62,7 +61,7 @@ export const elementFromThinAir: AnomalyDetector = {
           : {
               mentioned: [read],
               sentence: naming =>
-                capitalize(`${describeRead(read, naming, element)}, but nobody had added ${formatValue(element)}.`),
+                `${describeRead(read, naming, element)}, but nobody had added ${formatValue(element)}.`,
             },
     ),
 }
@@ -75,9 +74,7 @@ export const elementBeforeAdd: AnomalyDetector = {
       return {
         mentioned: [read, first],
         sentence: naming =>
-          capitalize(
-            `${describeRead(read, naming, element)} before anybody began to add it: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
-          ),
+          `${describeRead(read, naming, element)} before anybody began to add it: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
       }
     }),
 }
@@ -90,9 +87,7 @@ export const lostElement: AnomalyDetector = {
       return {
         mentioned: [add, read],
         sentence: naming =>
-          capitalize(
-            `${describeRead(read, naming, add.arg)}, but ${describeAsNoun(add, naming)} had completed by then${formatReturnTime(add)}.`,
-          ),
+          `${describeRead(read, naming, add.arg)}, but ${describeAsNoun(add, naming)} had completed by then${formatReturnTime(add)}.`,
       }
     }),
 }
@@ -106,7 +101,7 @@ export const lostInitialElement: AnomalyDetector = {
       if (lost === undefined) return null
       return {
         mentioned: [read],
-        sentence: naming => capitalize(`${describeRead(read, naming, lost)}, which was in it at the start.`),
+        sentence: naming => `${describeRead(read, naming, lost)}, which was in it at the start.`,
       }
     }),
 }
@@ -121,9 +116,7 @@ export const setShrank: AnomalyDetector = {
         return {
           mentioned: [earlier, later],
           sentence: naming =>
-            capitalize(
-              `${describeRead(earlier, naming, gone)}, and after that ${describeRead(later, naming, gone)}, but the set only grows.`,
-            ),
+            `${describeRead(earlier, naming, gone)}, and after that ${describeRead(later, naming, gone)}, but the set only grows.`,
         }
       }),
     )
@@ -142,9 +135,7 @@ export const setsDisagree: AnomalyDetector = {
         return {
           mentioned: [op, other],
           sentence: naming =>
-            capitalize(
-              `${describeRead(op, naming, onlyInFirst, onlyInSecond)}, and ${describeRead(other, naming, onlyInSecond, onlyInFirst)}, but the set only grows.`,
-            ),
+            `${describeRead(op, naming, onlyInFirst, onlyInSecond)}, and ${describeRead(other, naming, onlyInSecond, onlyInFirst)}, but the set only grows.`,
         }
       }),
     )
@@ -162,9 +153,7 @@ export const addsSeenOutOfOrder: AnomalyDetector = {
         return {
           mentioned: [earlier, read],
           sentence: naming =>
-            capitalize(
-              `${describeRead(read, naming, element, earlier.arg)}, but ${describeAsNoun(earlier, naming)} had completed${formatReturnTime(earlier)} before anybody began to add ${formatValue(element)}.`,
-            ),
+            `${describeRead(read, naming, element, earlier.arg)}, but ${describeAsNoun(earlier, naming)} had completed${formatReturnTime(earlier)} before anybody began to add ${formatValue(element)}.`,
         }
       }
     }),

@@ -1,7 +1,6 @@
 // Anomalies of string values with put, append and get. Between two puts a string only grows, and a put that is not a
 // prefix of a result cannot be the last put before it. An update that returns the previous value also counts as a get.
 
-import { capitalize } from '../../../i18n/format.ts'
 import type { Operation } from '../../history.ts'
 import { completedOperations, firstNonNull } from './detector.ts'
 import type { Subhistory, AnomalyDetector } from './detector.ts'
@@ -36,9 +35,7 @@ export const textFromThinAir: AnomalyDetector = {
         : {
             mentioned: [get],
             sentence: naming =>
-              capitalize(
-                `${describeOperation(get, naming)}${formatCallTime(get)}, but the puts and appends up to then cannot produce that text.`,
-              ),
+              `${describeOperation(get, naming)}${formatCallTime(get)}, but the puts and appends up to then cannot produce that text.`,
           },
     )
   },
@@ -68,9 +65,7 @@ export const textBeforeWrite: AnomalyDetector = {
         : {
             mentioned: [get, needed],
             sentence: naming =>
-              capitalize(
-                `${describeOperation(get, naming)}${formatReturnTime(get)} before ${naming.client(needed.client)} began to ${describeRequest(needed)}${formatCallTime(needed)}, without which there is no such text.`,
-              ),
+              `${describeOperation(get, naming)}${formatReturnTime(get)} before ${naming.client(needed.client)} began to ${describeRequest(needed)}${formatCallTime(needed)}, without which there is no such text.`,
           }
     })
   },
@@ -90,9 +85,7 @@ export const lostAppend: AnomalyDetector = {
         return {
           mentioned: [append, get],
           sentence: naming =>
-            capitalize(
-              `${describeAsNoun(append, naming)} had completed${formatReturnTime(append)} before ${naming.client(get.client)} asked for the text${formatCallTime(get)}, but the answer ${formatValue(text)} lacks it, and no put in between explains that.`,
-            ),
+            `${describeAsNoun(append, naming)} had completed${formatReturnTime(append)} before ${naming.client(get.client)} asked for the text${formatCallTime(get)}, but the answer ${formatValue(text)} lacks it, and no put in between explains that.`,
         }
       }),
     )
@@ -114,9 +107,7 @@ export const textShrank: AnomalyDetector = {
         return {
           mentioned: [earlier, later],
           sentence: naming =>
-            capitalize(
-              `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(later, naming)}${formatCallTime(later)}, which does not begin with the earlier text, and no put in between explains that.`,
-            ),
+            `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(later, naming)}${formatCallTime(later)}, which does not begin with the earlier text, and no put in between explains that.`,
         }
       }),
     )
@@ -135,9 +126,7 @@ export const conflictingAppendOrders: AnomalyDetector = {
           : {
               mentioned: [op, other],
               sentence: naming =>
-                capitalize(
-                  `${describeOperation(op, naming)}${formatCallTime(op)} and ${describeOperation(other, naming)}${formatCallTime(other)}: neither is a prefix of the other, and no put in between explains that.`,
-                ),
+                `${describeOperation(op, naming)}${formatCallTime(op)} and ${describeOperation(other, naming)}${formatCallTime(other)}: neither is a prefix of the other, and no put in between explains that.`,
             }
       }),
     )
@@ -160,9 +149,7 @@ export const textsDisagree: AnomalyDetector = {
         return {
           mentioned: [shorter, longer],
           sentence: naming =>
-            capitalize(
-              `${describeOperation(shorter, naming)}${formatCallTime(shorter)} and ${describeOperation(longer, naming)}${formatCallTime(longer)}, which extends it, but nobody can have appended the rest in between, and no put in between explains it.`,
-            ),
+            `${describeOperation(shorter, naming)}${formatCallTime(shorter)} and ${describeOperation(longer, naming)}${formatCallTime(longer)}, which extends it, but nobody can have appended the rest in between, and no put in between explains it.`,
         }
       }),
     )
