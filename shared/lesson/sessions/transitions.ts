@@ -96,7 +96,7 @@ export function blankProjector({ isProjectorBlank: _before, ...record }: ClassRe
 export function beginSession(record: ClassRecord, plan: SessionPlan | null, context: SessionContext): ClassChange {
   const { missions, nowMs } = context
   if (plan === null) return acceptChange(endLesson(missions, record))
-  const error = findUnknownIdInPlan(plan) === null ? validateRounds(missions, record, plan) : UNKNOWN_ID
+  const error = validateSessionPlan(missions, record, plan)
   if (error !== null) return rejectChange(error)
   const firstRound = cuePositionsOf(plan).find(at => {
     const cue = roundCueAt(plan, at)
@@ -147,7 +147,7 @@ export function editSession(
 ): ClassChange {
   const before = record.session
   if (before === undefined) return rejectChange(NO_SESSION)
-  const error = findUnknownIdInPlan(plan) === null ? validateRounds(context.missions, record, plan) : UNKNOWN_ID
+  const error = validateSessionPlan(context.missions, record, plan)
   if (error !== null) return rejectChange(error)
   const oldPositions = cuePositionsOf(before.plan)
   const byOrigin = new Map(cuePositionsOf(plan).map((position, index) => [origins[index], position]))
@@ -233,14 +233,12 @@ function instructorsParameters(
 }
 
 /**
- * Returns why a round of the plan cannot be played, or null, so that the error appears before the lesson and not during
- * it.
+ * Returns why the plan or one of its rounds cannot be played, or null, so that the error appears before the lesson and
+ * not during it.
  */
-function validateRounds(
-  missions: MissionsById,
-  record: ClassRecord,
-  { mission, steps }: SessionPlan,
-): ServerError | null {
+function validateSessionPlan(missions: MissionsById, record: ClassRecord, plan: SessionPlan): ServerError | null {
+  if (findUnknownIdInPlan(plan) !== null) return UNKNOWN_ID
+  const { mission, steps } = plan
   if (lacksMission(mission.missionId)) return record.phase === 'round' ? ROUND_IN_PROGRESS : null
   const rounds = steps.flatMap(({ cues }) => cues.filter(cue => cue.kind === 'round'))
   for (const cue of [{ kind: 'round', minutes: 1 } as const, ...rounds]) {
