@@ -1,4 +1,4 @@
-// Lists and changes the classes in a store. A server may be running: see `server/ownership/outside-changes.ts`.
+// Lists and changes the classes in a store. A server may be running: see `server/ownership/store-watch.ts`.
 
 import { createInterface } from 'node:readline/promises'
 import { setTimeout as sleep } from 'node:timers/promises'
