@@ -74,7 +74,7 @@ export interface ShareLink {
 }
 
 /** The limit on the share links of a recording: at most `activeMax` that have not expired at `nowMs`. */
-export interface ShareLimit {
+interface ShareLimit {
   /** The class of the recording. */
   readonly classId: string
   readonly activeMax: number

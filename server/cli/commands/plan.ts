@@ -190,7 +190,7 @@ function describeStep(step: PlanStep): string {
 }
 
 /** Describes the condition that a step waits for, e.g. `when somebody has led for 10 s`. */
-export function describeCondition(when: PlanCondition): string {
+function describeCondition(when: PlanCondition): string {
   switch (when.kind) {
     case 'leader':
       return when.forMs === 0

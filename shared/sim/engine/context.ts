@@ -16,7 +16,7 @@ const NO_CAUSES: readonly FactNo[] = []
  * Assigns a fact its number and time, then passes it to the digest, the sink and the invariants. Returns the number.
  * For a `stored` fact, `previousDisk` is the disk in the node's previous `stored` fact.
  */
-export function emit(run: Run, fact: Fact, previousDisk?: Disk): FactNo {
+function emit(run: Run, fact: Fact, previousDisk?: Disk): FactNo {
   const world = run.world
   if (world.factCount >= FACTS_MAX) fail(`a round has at most ${FACTS_MAX} facts`)
   const n = world.factCount++

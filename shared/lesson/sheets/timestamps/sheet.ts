@@ -102,7 +102,7 @@ function qualityOf(history: RequestHistory, own: NodeId): number {
  * null if there are none. The diagram omits the rest of the round, so a pair must be concurrent in it exactly if it is
  * concurrent among all facts, including acknowledgements and clients.
  */
-export function selectFourRequests({ facts, node, header }: StudentRound): Prefill | null {
+function selectFourRequests({ facts, node, header }: StudentRound): Prefill | null {
   const operations = collectOperations(facts)
   const knowledge = new CausalHistory(facts, header.nodes)
   const candidates = PURCHASE_ORDERS.flatMap(order => {
