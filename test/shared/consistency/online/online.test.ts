@@ -37,8 +37,8 @@ describe('the comparison detects mutations of the online checker', { tags: 'slow
     [
       'an indeterminate operation must take effect',
       'search.ts',
-      'entries.push({ operation, required: false, readOnly, overwrites, deadline: Infinity, equivalentIndex: -1 })',
-      'entries.push({ operation, required: !pending, readOnly, overwrites, deadline: ret ?? 1e9, equivalentIndex: -1 })',
+      'if (!waiting.readOnly) entries.push(toEntry(waiting, false))',
+      'if (!waiting.readOnly) entries.push({ ...toEntry(waiting, !waiting.pending), deadline: waiting.operation.ret ?? 1e9 })',
       'mutex',
     ],
     [
@@ -78,12 +78,6 @@ describe('the comparison detects mutations of the online checker', { tags: 'slow
     ],
   ])('%s', async (_what, file, from, to, type) => {
     const changes = [{ file: `online/${file}`, from, to }]
-    if (to.includes('!pending'))
-      changes.push({
-        file: 'online/search.ts',
-        from: 'for (const { operation, readOnly, overwrites } of object.waiting) {',
-        to: 'for (const { operation, readOnly, overwrites, pending } of object.waiting) {',
-      })
     await withMutations<typeof online, void>('online/index.ts', changes, mutant => {
       // Retain almost nothing, so that the offline search cannot mask a bug in the online one.
       expect(
