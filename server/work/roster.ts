@@ -62,8 +62,8 @@ export interface WorkContext extends ReplaySender {
   readonly open: boolean
   readonly record: ClassRecord
   /**
-   * Throws `RequestRefused` unless the request's key still proves the same identity in this state of the class. A key may
-   * be replaced while a request waits, so every write calls this on the state that it changes.
+   * Throws `RequestRefused` unless the request's key still proves the same identity in this state of the class. A key
+   * may be replaced while a request waits, so every write calls this on the state that it changes.
    */
   requireAuthorized(state: ClassState): void
 }

@@ -67,7 +67,8 @@ export class ReplayPool {
 
   /**
    * Verifies a homework code by replaying it. A replay that exceeds its CPU time or memory is refused as `runaway`.
-   * Rejects with `RequestRefused` if the sender has to wait or finds no place, and with the signal's reason if it aborts.
+   * Rejects with `RequestRefused` if the sender has to wait or finds no place, and with the signal's reason if it
+   * aborts.
    */
   async verify(
     sender: ReplaySender,
