@@ -12,8 +12,8 @@ import { networkOf, PUBLIC_LINK_NETWORK } from '../infra/networks.ts'
 import { RateLimiter } from '../infra/rate-limiter.ts'
 import { logger } from '../infra/logger.ts'
 import { healthRoutes } from './health.ts'
-import { closeStalledConnections } from './stalled-responses.ts'
 import type { ProxyTrust } from '../infra/proxies.ts'
+import { requireValid, RequestRefused } from '../infra/refusal.ts'
 import { ClassAccess } from './class-access.ts'
 import { TooManyGuesses } from './guess-limit.ts'
 import { joinRoutes } from './join-routes.ts'
@@ -39,6 +39,8 @@ import { BUILD_HEADER } from '#shared/wire/headers.ts'
 import { computeBuildId, pageRoutes } from './site/pages.ts'
 import { createKeyCheck, hasInstructorKey } from './server-access.ts'
 import { proxyWarnings } from './site/proxy-warnings.ts'
+import type { Socket } from 'node:net'
+import { scaleTimeout } from '../infra/timeouts.ts'
 
 /** Maximum size of a JSON request body. The routes for lessons and for students' work have their own limits. */
 const BODY_BYTES_MAX = 4_096
@@ -69,6 +71,34 @@ export interface AppOptions {
   /** The proxies whose `X-Forwarded-For` header is trusted. Defaults to none. */
   trust?: ProxyTrust
   publicLink?: PublicLink | null
+}
+
+/** Inactivity timeout for a response that the browser does not read, in ms. */
+const STALLED_MS_MAX = scaleTimeout(20_000)
+/**
+ * Maximum number of concurrent requests per connection. Browsers do not pipeline requests, but the next one may arrive
+ * just before the previous response is closed on the server.
+ */
+const CONCURRENT_REQUESTS_MAX = 2
+
+/**
+ * Returns middleware that closes connections that pipeline requests or stop reading, because unread responses occupy
+ * server memory.
+ */
+export function closeStalledConnections(stalledMs = STALLED_MS_MAX): RequestHandler {
+  const activeRequests = new WeakMap<Socket, number>()
+  return (request, response, next) => {
+    const { socket } = request
+    const before = activeRequests.get(socket) ?? 0
+    if (before >= CONCURRENT_REQUESTS_MAX) return void socket.destroy()
+    activeRequests.set(socket, before + 1)
+    response.once('close', () => {
+      activeRequests.set(socket, (activeRequests.get(socket) ?? 1) - 1)
+    })
+    // Other methods may legitimately be slow: deleting a class takes many small steps.
+    if (request.method === 'GET') response.setTimeout(stalledMs)
+    next()
+  }
 }
 
 /**
@@ -130,16 +160,15 @@ export function createApps(settings: AppOptions): { app: Express; publicApp: Exp
   router.post('/api/classes', json, async (request, response) => {
     const network = networkOf(request.ip)
     if (request.is('application/json') === false) return sendError(response, 415, { code: 'json-required' })
-    const parsed = parseCreateClass(request.body)
-    if (!parsed.ok) return sendError(response, 400, parsed.reason)
+    const { title, realNames, key } = requireValid(parseCreateClass(request.body))
     if (checkOpenClassKey !== null) {
-      if (parsed.value.key === '') return sendError(response, 401, { code: 'open-class-key-required' })
-      const outcome = await checkOpenClassKey(request, parsed.value.key)
+      if (key === '') return sendError(response, 401, { code: 'open-class-key-required' })
+      const outcome = await checkOpenClassKey(request, key)
       if (outcome === 'throttled') throw new TooManyGuesses()
       if (outcome === 'wrong') return sendError(response, 401, { code: 'wrong-open-class-key' })
     }
     if (!(await classCreations.consume(network))) return sendError(response, 429, { code: 'too-many-classes' })
-    const result = await classes.open(parsed.value.title, network, parsed.value.realNames)
+    const result = await classes.open(title, network, realNames)
     if (!result.ok) {
       await classCreations.refund(network)
       return sendError(response, result.status, result.reason)
@@ -177,9 +206,8 @@ export function createApps(settings: AppOptions): { app: Express; publicApp: Exp
 function handleErrors(basePath = ''): ErrorRequestHandler {
   return (error: unknown, request, response, next) => {
     if (response.headersSent) return next(error)
+    if (error instanceof RequestRefused) return sendError(response, error.status, error.reason)
     if (error instanceof ClassElsewhere) return redirectToServer(request, response, basePath, error.publicAddress)
-    if (error instanceof TooManyGuesses)
-      return sendError(response, JOIN_ERROR_CODES.tooMany, { code: 'too-many-attempts' })
     if (error instanceof StoreError && error.code === 'stale-key')
       return sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'wrong-instructor-key' })
     if (error instanceof StoreError && error.isRefusal)
@@ -188,15 +216,8 @@ function handleErrors(basePath = ''): ErrorRequestHandler {
       return sendError(response, JOIN_ERROR_CODES.storageRefused, { code: 'storage-limit-reached' })
     const status = statusOf(error)
     if (status >= 500 && !(error instanceof StoreError)) logger.error({ err: error }, 'A request failed.')
-    sendError(
-      response,
-      status,
-      status === 413
-        ? { code: 'request-too-large' }
-        : status < 500
-          ? { code: 'unreadable-request' }
-          : { code: 'unavailable' },
-    )
+    const code = status === 413 ? 'request-too-large' : status < 500 ? 'unreadable-request' : 'unavailable'
+    sendError(response, status, { code })
   }
 }
 

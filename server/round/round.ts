@@ -4,26 +4,23 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { SentAction } from '#shared/seat/action.ts'
 import { LoopShare } from '../infra/loop-share.ts'
-import { NotStoredError } from './class-log.ts'
-import type { ClassLog } from './class-log.ts'
+import { NotStoredError, ignoreNotStored, RoundLog } from './class-log.ts'
+import type { ClassLog, IdempotencyKey, ClusterLog } from './class-log.ts'
 import { Cluster } from './cluster/cluster.ts'
 import type { ClusterEvents, Replayer } from './cluster/cluster.ts'
-import type { InitialFaultPlan } from './cluster/cluster-plans.ts'
+import type { InitialFaultPlan } from './cluster/planned-inputs.ts'
 import { ClusterPump } from './cluster-pump.ts'
 import { InstructorFeed, TICK_INTERVAL_MS } from './instructor-feed.ts'
 import type { Page } from './page.ts'
 import { RoundInputs } from './round-inputs.ts'
 import type { InputFactory } from './round-inputs.ts'
-import { ignoreNotStored, RoundLog } from './round-log.ts'
-import type { IdempotencyKey, ClusterLog } from './round-log.ts'
 import * as state from './round-state.ts'
 import type { RoundState } from './round-state.ts'
 import { SeatPages } from './seat-pages.ts'
-import { createSchedule, onTick } from './shared-tick.ts'
 import { WatermarkWriter } from './watermarks.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { ServerError, PauseReason } from '#shared/wire/errors.ts'
-import type { Clock } from '../infra/clock.ts'
+import type { Clock, CancelTimer } from '../infra/clock.ts'
 
 /** Interval at which the lobby state is refreshed in full while a round runs, even if nothing reported a change. */
 const LOBBY_REFRESH_INTERVAL_MS = 5_000
@@ -62,7 +59,7 @@ export class Round {
   readonly share: LoopShare
   readonly #ports: RoundDependencies
   readonly #log: RoundLog
-  readonly #instructorFeed: InstructorFeed
+  readonly instructorFeed: InstructorFeed
   readonly #pump: ClusterPump
   readonly #inputs: RoundInputs
   readonly #watermarks: WatermarkWriter
@@ -95,12 +92,12 @@ export class Round {
     this.seatPages = new SeatPages((cluster, seat) => ports.pageAt(cluster, seat))
     this.#speed = speed
     this.share = new LoopShare(() => ports.clock.now(), 'background')
-    this.#instructorFeed = new InstructorFeed(this.share, ports.clock, { round, mission, level: settings.level })
+    this.instructorFeed = new InstructorFeed(this.share, ports.clock, { round, mission, level: settings.level })
     this.#pump = new ClusterPump(this.seatPages, ports.clock, {
       mayAdvance: () => this.#state.is === 'running' || this.#state.is === 'still',
       advanced: cluster => {
         this.#notifySeatChange()
-        this.#instructorFeed.scheduleUpdate(cluster)
+        this.instructorFeed.scheduleUpdate(cluster)
       },
       ended: cluster => this.#close(cluster),
       failed: (cluster, error) => this.#fail(cluster, error),
@@ -131,7 +128,7 @@ export class Round {
       let replay: Iterable<void> = []
       const cluster = new Cluster(index, header, entries, this.#speed, plan, events, steps => (replay = steps))
       this.#clusters.push(cluster)
-      this.#instructorFeed.add(cluster)
+      this.instructorFeed.add(cluster)
       this.seatPages.open(cluster)
       yield* replay
       if (!entries.some(entry => entry.t === 'closed')) continue
@@ -176,22 +173,8 @@ export class Round {
 
   // Instructor view.
 
-  /** Whether an instructor view has yet to be sent some facts. */
-  get hasUnsentFacts(): boolean {
-    return this.#instructorFeed.hasUnsentFacts
-  }
-
   subscribeInstructor(page: Page): void {
-    this.#instructorFeed.sendSnapshot(page, this.#ports.clock.now())
-  }
-
-  /** Notes which cluster an instructor's page shows on its stage. */
-  watch(page: Page, cluster: number): void {
-    this.#instructorFeed.watch(page, cluster)
-  }
-
-  unsubscribeInstructor(page: Page): void {
-    this.#instructorFeed.unsubscribe(page)
+    this.instructorFeed.sendSnapshot(page, this.#ports.clock.now())
   }
 
   // Inputs.
@@ -233,10 +216,6 @@ export class Round {
       )
       this.#ports.playerChanged(cluster, seat, playedBy)
     }
-  }
-
-  async halt(clusters: readonly Cluster[], requestId: IdempotencyKey): Promise<void> {
-    await this.submit(clusters, atMs => ({ kind: 'halt', atMs }), requestId)
   }
 
   /** Ends the round now. `RoundDependencies.over` is called afterwards. */
@@ -313,7 +292,7 @@ export class Round {
       cluster.pace.set(Math.max(toMs, cluster.nowMs), this.#ports.clock.now())
       this.#pump.stepTo(cluster, toMs)
     }
-    this.#instructorFeed.tick(this.#ports.clock.now())
+    this.instructorFeed.tick(this.#ports.clock.now())
     this.#ports.changed()
   }
 
@@ -322,7 +301,7 @@ export class Round {
     this.#state = { is: 'disposed' }
     for (const cluster of this.clusters) cluster.pause(this.#ports.clock.now())
     this.#pump.dispose()
-    this.#instructorFeed.dispose()
+    this.instructorFeed.dispose()
     this.#stopTicks?.()
     this.#stopTicks = null
   }
@@ -344,7 +323,7 @@ export class Round {
     if (!this.running) {
       this.#stopTicks?.()
       this.#stopTicks = null
-      this.#instructorFeed.tick(this.#ports.clock.now())
+      this.instructorFeed.tick(this.#ports.clock.now())
       return
     }
     this.#watermarks.writeAhead(this.#ports.clock.now())
@@ -358,7 +337,7 @@ export class Round {
     const updateViews = (): void => {
       if (!this.running) return
       const wallMs = this.#ports.clock.now()
-      this.#instructorFeed.tick(wallMs, this.#pump.isOverloaded)
+      this.instructorFeed.tick(wallMs, this.#pump.isOverloaded)
       if (isLobbyDue(wallMs)) this.#ports.changed()
       else this.#ports.timeAdvanced()
     }
@@ -396,5 +375,43 @@ export class Round {
     this.#state = state.markBroken(this.#state)
     this.freeze(null)
     this.#ports.failed(cluster.header.cluster, error)
+  }
+}
+
+// One timer shared by all rounds on this server. Their writes then fall into the same turn of the event loop and share
+// a group commit. With a timer per round, fifty rounds would cause about two hundred commits a second.
+
+const TICK_WALL_MS = 100
+const ticks = new Map<Clock, { listeners: Set<() => void>; cancel: CancelTimer }>()
+
+/** Calls `listener` about every 100 ms. Returns a function that unsubscribes it. */
+export function onTick(clock: Clock, listener: () => void): () => void {
+  const tick = ticks.get(clock) ?? {
+    listeners: new Set<() => void>(),
+    cancel: clock.every(TICK_WALL_MS, (): void => {
+      for (const callback of [...tick.listeners]) callback()
+    }),
+  }
+  ticks.set(clock, tick)
+  tick.listeners.add(listener)
+  return () => {
+    if (!tick.listeners.delete(listener) || tick.listeners.size > 0) return
+    tick.cancel()
+    ticks.delete(clock)
+  }
+}
+
+/**
+ * Returns a function that says whether periodic work is due at a wall time in ms: at the first call, and then once per
+ * interval. The intervals count from that first call. If they counted from the last run, every stall of the server
+ * would move more rounds' work into the same tick, where it would stay.
+ */
+export function createSchedule(intervalMs: number): (wallMs: number) => boolean {
+  let dueMs: number | null = null
+  return wallMs => {
+    dueMs ??= wallMs
+    if (wallMs < dueMs) return false
+    dueMs += intervalMs * (1 + Math.floor((wallMs - dueMs) / intervalMs))
+    return true
   }
 }

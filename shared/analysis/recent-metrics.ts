@@ -2,8 +2,7 @@ import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { MetricTotals } from '../sim/model/metric.ts'
 import type { Json, RoundStart, SimMs } from '../sim/model/types.ts'
-import { createMetricFolds, metricValues, foldMissionMetrics } from './mission-metrics.ts'
-import { watchChallenge } from './challenge.ts'
+import { createMetricFolds, metricValues, foldMissionMetrics, watchChallenge } from './mission-metrics.ts'
 import { isUnsafe } from './root-cause.ts'
 import type { ChallengeOutcome } from '../sim/model/results.ts'
 
@@ -55,9 +54,7 @@ export function watchMetrics(mission: Mission, round: RoundStart): MetricsWatche
   const folds = createMetricFolds(mission, round)
   /** The sums of every metric at each step of the window, oldest first. */
   const checkpoints: (MetricTotals | undefined)[][] = []
-  const {
-    view: { chart },
-  } = mission
+  const { chart } = mission.view
   const chartState = chart?.init() ?? {}
   const challenge = round.settings.stage === 'challenge' ? watchChallenge(mission, round) : null
   let violations = 0

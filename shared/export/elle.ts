@@ -2,7 +2,7 @@ import { texts } from '#text/export-errors'
 import { sameJson } from '../util/json.ts'
 import type { Json, MissionTypes } from '../sim/model/types.ts'
 import type { HistorySpec } from '../sim/model/workload.ts'
-import { invocationsIn } from './calls.ts'
+import { invocationsIn } from './history.ts'
 import { toEdn } from './edn.ts'
 import { ednLines } from './edn-history.ts'
 import type { EdnCompletion, EdnCall, JepsenMapping } from './edn-history.ts'
@@ -19,9 +19,7 @@ export const elleFormat: ExportFormat = {
   title: "Jepsen's history in EDN, with a transaction for each operation, for Elle's rw-register",
   supportsKey: false,
   write(round) {
-    const {
-      workload: { history },
-    } = round.mission
+    const { history } = round.mission.workload
     if (history === undefined)
       return {
         ok: false,

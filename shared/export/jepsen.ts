@@ -3,7 +3,7 @@ import { sameJson } from '../util/json.ts'
 import { models } from '../consistency/models/index.ts'
 import type { Json, MissionTypes } from '../sim/model/types.ts'
 import type { HistorySpec, Workload } from '../sim/model/workload.ts'
-import { invocationsIn } from './calls.ts'
+import { invocationsIn } from './history.ts'
 import { toEdn, ednFields, ednKeyword } from './edn.ts'
 import { ednLines } from './edn-history.ts'
 import type { EdnCompletion, EdnCall, JepsenMapping } from './edn-history.ts'
@@ -23,9 +23,7 @@ export const jepsenFormat: ExportFormat = {
   title: "Jepsen's history in EDN, for Knossos",
   supportsKey: true,
   write(round, options) {
-    const {
-      workload: { history },
-    } = round.mission
+    const { history } = round.mission.workload
     if (history !== undefined) {
       const keys = keysOf(round, history)
       if (options.key !== null && !keys.includes(options.key))

@@ -1,8 +1,7 @@
 import type { Operation } from '../consistency/history.ts'
 import { HISTORY_FORMAT } from '../consistency/history.ts'
 import type { Fact } from '../sim/model/facts.ts'
-import { faultEventOf } from './fault-events.ts'
-import { arrayLines, NS_PER_MS, toChunks, terminalSafeJson } from './format.ts'
+import { faultEventOf, arrayLines, NS_PER_MS, toChunks, terminalSafeJson } from './format.ts'
 import type { ExportFormat, RoundToExport } from './format.ts'
 import { historyOf } from './history.ts'
 
@@ -98,9 +97,7 @@ export const jsonFormat: ExportFormat = {
   title: 'client operations for `check` (history/1), or all facts if the mission has no such history',
   supportsKey: false,
   write: (round, options) => {
-    const {
-      workload: { history },
-    } = round.mission
+    const { history } = round.mission.workload
     return history === undefined
       ? factsFormat.write(round, options)
       : { ok: true, chunks: toChunks(historyLines(round, history)) }

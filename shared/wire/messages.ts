@@ -3,7 +3,7 @@
 // from 1 for the lifetime of its token. The reply (`ack` or `nack`) echoes that number, and resending a request is
 // safe.
 
-import type { AdmissionPolicy } from '../classroom/class-record.ts'
+import type { AdmissionPolicy, RoundSetup } from '../classroom/class-record.ts'
 import type { RoundResult } from '../sim/model/results.ts'
 import type { Highlight } from '../sim/model/incident.ts'
 import type { ClusterResult, RoundResults } from '../classroom/stored-results.ts'
@@ -19,12 +19,12 @@ import type { NodeBadge } from '../sim/model/view/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Disclosure, CorrectAnswer, VotedStory } from '../classroom/questions/question.ts'
 import type { QuestionView } from './question.ts'
-import type { ActiveSlide } from '../classroom/session/slides.ts'
-import type { PuzzleCommand, SessionCommand, SessionUpdate } from './session/messages.ts'
+import type { ActiveSlide, Slide } from '../classroom/session/slides.ts'
 import type { Rejection } from './rejection.ts'
 import type { ServerError, ServerReason } from './errors.ts'
 import type { SimVersions } from '../recording/format.ts'
 import type { MetricsUpdate } from '../analysis/recent-metrics.ts'
+import type { CueOrigins, CuePosition, RunningSession, SessionPlan } from '../classroom/session/plan.ts'
 
 /**
  * What to do if a typed name is that of an absent student. `ask` refuses, so that the page can ask whether the user is
@@ -42,17 +42,17 @@ export type JoinOptions =
   | {
       role: 'student'
       name: string
-      token?: string
-      pageLoadId?: string
-      isReconnect?: true
-      existingToken?: string
-      namesake?: NamesakeChoice
+      token?: string | undefined
+      pageLoadId?: string | undefined
+      isReconnect?: true | undefined
+      existingToken?: string | undefined
+      namesake?: NamesakeChoice | undefined
     }
   /**
    * `secret` is the instructor's or the co-instructor's key. `device` identifies one of their pages, so that several
    * can be connected at once. A page without `device` replaces the previous page without one.
    */
-  | { role: 'instructor'; secret: string; device?: string }
+  | { role: 'instructor'; secret: string; device?: string | undefined }
 
 export interface MessagesToServer {
   /**
@@ -85,20 +85,11 @@ export interface MessagesToServer {
 }
 
 export type InstructorCommand =
-  /** Configures the next round. `minutes` is its wall-clock length and defaults to five. */
-  | {
-      kind: 'set-up'
-      missionId: string
-      /** A challenge overrides the level, the length, the parameters and the start position. */
-      stage?: Stage | undefined
-      level: Level
-      clusterSize: number
-      minutes?: number | undefined
-      /** Cluster-wide parameters. Omitted ones have their defaults. */
-      chosen?: { readonly [name: string]: number } | undefined
-      /** A start position, which must allow `clusterSize` nodes. Defaults to the mission's initial state. */
-      position?: string | undefined
-    }
+  /**
+   * Configures the next round. `minutes` is its wall-clock length and defaults to five.
+   * A challenge overrides the level, the length, the parameters and the start position.
+   */
+  | ({ kind: 'set-up' } & RoundSetup)
   /** Moves from the lobby or debrief to the briefing. Students keep their seats. */
   | { kind: 'brief' }
   /** Sets the fault plan for the following rounds, between rounds. Null restores the mission's own plans. */
@@ -441,3 +432,38 @@ export const JOIN_ERROR_CODES = {
   /** The server's storage is unavailable. Retry. */
   unavailable: 503,
 } as const
+
+/** Instructor commands that control the session plan and the slides. */
+export type SessionCommand =
+  /**
+   * Shows a slide in the projector view and on student pages, between rounds. Null returns to the usual screen for the
+   * class's phase.
+   */
+  | { kind: 'show'; slide: Slide | null }
+  /** Blanks or restores the projector view. */
+  | { kind: 'blank'; on: boolean }
+  /**
+   * Starts a session plan at its first cue (a slide, round or other item of a step) and starts its clock. Null ends the
+   * session, and closes the public link unless a round goes on or the instructor only chooses another (`isChange`).
+   */
+  | { kind: 'session'; plan: SessionPlan | null; isChange?: true | undefined }
+  /** Replaces the plan of the running session, which keeps its position, its clock and its played rounds. */
+  | { kind: 'session-edit'; plan: SessionPlan; origins: CueOrigins }
+  /** Moves to a cue and performs it, between rounds. */
+  | ({ kind: 'session-go' } & CuePosition)
+  /** Briefs the session's latest round again, between rounds. */
+  | { kind: 'session-repeat' }
+  /** Shortens a step as its plan specifies for a session that is running late, or undoes that. */
+  | { kind: 'session-shorten'; step: number; on: boolean }
+
+type PuzzleCommand =
+  /** Shows a winning attack on the current puzzle. */
+  | { kind: 'show-attack' }
+  /** Opens the vote on that attack's rematch. */
+  | { kind: 'predict-attack' }
+
+/** The session state for instructors. `nowMs` is the server's clock, on which session and slide times are based. */
+export interface SessionUpdate {
+  running: RunningSession | null
+  nowMs: number
+}

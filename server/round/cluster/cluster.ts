@@ -9,9 +9,9 @@ import { watchResult } from '#shared/analysis/stars.ts'
 import type { ResultWatcher } from '#shared/analysis/stars.ts'
 import { roundMetricsOf } from '#shared/analysis/stored-metrics.ts'
 import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
-import { inputsOf, plannedDurationMs } from '#shared/recording/format.ts'
+import { inputsOf, plannedDurationMs, DigestVerifier } from '#shared/recording/format.ts'
 import type { RecordingEntry, RecordingHeader } from '#shared/recording/format.ts'
-import { assert } from '#shared/sim/model/assert.ts'
+import { assert, fail } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { GRACE_MS } from '#shared/sim/model/limits.ts'
@@ -20,15 +20,14 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
-import type { InitialFaultPlan } from './cluster-plans.ts'
-import { LoggedDigests } from './digests.ts'
-import { HeapFootprint } from './footprint.ts'
+import type { InitialFaultPlan } from './planned-inputs.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { PlannedInputs } from './planned-inputs.ts'
 import { hasUsedFactShare } from './fact-budget.ts'
 import { ArrivalDelays } from './arrival-delay.ts'
 import { SimClock } from '#shared/classroom/sim-clock.ts'
 import { jitterSteps } from '#shared/chaos/mission-plan.ts'
+import type { Disk } from '#shared/sim/engine/disk.ts'
 
 /**
  * How far ahead of the current time an input is timestamped. It is about one disk write, so that the write does not
@@ -64,6 +63,34 @@ export interface ClusterEvents {
    * timestamp unchanged.
    */
   due(input: Input): void
+}
+
+/**
+ * Heap size of a fact and the state derived from it. Measured in V8: 300 to 320 bytes with seven bots at help level L3.
+ * Tracing root causes adds a reference and a vector clock, about 50 bytes.
+ */
+const FACT_BYTES = 400
+const POINTER_BYTES = 8
+
+/**
+ * Estimates the heap that a cluster's facts use. It counts instead of measuring, because the heap size includes garbage
+ * and cannot be attributed to clusters.
+ */
+export class HeapFootprint {
+  bytes = 0
+  /** The latest disk state of each node. */
+  readonly #disks = new Map<string, Disk>()
+
+  take(fact: Fact): void {
+    this.bytes += FACT_BYTES
+    if (fact.kind !== 'stored') return
+    const disk = fact.disk as Disk
+    const before = this.#disks.get(fact.node)
+    // A changed array is a shallow copy. For a growing log, these copies soon dominate the memory use.
+    for (const [part, value] of Object.entries(disk))
+      if (Array.isArray(value) && value !== before?.[part]) this.bytes += value.length * POINTER_BYTES
+    this.#disks.set(fact.node, disk)
+  }
 }
 
 /**
@@ -108,7 +135,7 @@ export class Cluster {
   readonly #delays = new ArrivalDelays()
   /** The messages sent since the last call of `markDisplayed`. */
   #undisplayedSends: Sent[] = []
-  readonly #digests: LoggedDigests
+  readonly #digests: DigestVerifier
   #events: ClusterEvents
 
   /**
@@ -136,7 +163,7 @@ export class Cluster {
       { ...plan, steps: jitterSteps(plan.steps, header.seed) },
       header.settings.durationMs,
     )
-    this.#digests = new LoggedDigests(entries)
+    this.#digests = new DigestVerifier(entries)
     this.#leaders = watchLeaders(mission)
     this.results = watchResult(mission, header, () => this.sim)
     this.facts = this.results.trace.facts
@@ -201,7 +228,7 @@ export class Cluster {
   }
   /** The fault plans that have not been cancelled. The array is replaced on each change. */
   get plans(): readonly ActivePlan[] {
-    return this.#planned.plans.started
+    return this.#planned.started
   }
 
   /** What decides how a new fault would affect the cluster. */
@@ -253,6 +280,8 @@ export class Cluster {
     this.results.onFact(fact)
     if (fact.kind === 'sent' && fact.arrivals.length > 0) this.#undisplayedSends.push(fact)
     this.#digests.check(fact.n, () => this.sim.digest())
+    if (this.#digests.divergedAt !== null)
+      fail(`fact ${fact.n} or one before it is not what the log says: this program computes another history`)
     if (this.#digests.isDue(fact.n)) this.#events.entry({ t: 'digest', fact: fact.n, digest: this.sim.digest() })
     this.#events.fact(fact, this)
   }

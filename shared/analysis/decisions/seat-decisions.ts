@@ -27,13 +27,13 @@ import type { Situation } from '../../sim/model/view/play.ts'
 import { isCardNote, isWait } from '../../sim/model/wait.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
 import type { Simulation } from '../../sim/simulation.ts'
+import { getOrInsert } from '../../util/collections.ts'
 import { AttendanceTracker } from './attendance.ts'
 import type { NodeDecision } from './decision.ts'
 import { nodeEventOf, stateBefore, stateBeforeStep } from './events.ts'
-import { hasWrongOption, judgeAction, judgeAnswer, labelOf } from './judge-press.ts'
-import type { Verdict } from './judge-press.ts'
-import { pendingActions, pendingRules } from './pending-rules.ts'
-import { pendingTasks } from './pending-tasks.ts'
+import { hasWrongOption, judgeAction, judgeAnswer, labelOf } from './judge-move.ts'
+import type { Verdict } from './judge-move.ts'
+import { pendingActions, pendingRules, pendingTasks } from './pending-tasks.ts'
 import { possibleMistakesInSetting, possibleMistakesOnCard } from './possible-mistakes.ts'
 import { Provocation } from './provocation.ts'
 import { RecentStates } from './recent-states.ts'
@@ -164,9 +164,7 @@ export class SeatDecisions {
   }
 
   #stateOf({ key }: Situation): CardState {
-    const card = this.#cards.get(key) ?? { asking: null }
-    this.#cards.set(key, card)
-    return card
+    return getOrInsert(this.#cards, key, () => ({ asking: null }))
   }
 
   readonly #isWaitedOn = ({ key, revision }: Situation): boolean => this.#cards.get(key)?.waitedRevision === revision

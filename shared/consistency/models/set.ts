@@ -1,7 +1,9 @@
+import { getOrInsert } from '../../util/collections.ts'
 import type { Json } from '../../util/json.ts'
-import { compareJson, hashOf, jsonKey, formatJson } from '../json.ts'
+import { compareJson, jsonKey, formatJson } from '../json.ts'
 import { sameJson } from '../../util/json.ts'
 import type { Model, ModelKind } from '../model.ts'
+import { jsonStatePerKey } from '../model.ts'
 import { unknownOperationError, validateNoResult, validateNoArg } from './validation.ts'
 
 /** Returns the elements of a state or a result. Null and undefined count as empty. */
@@ -12,9 +14,7 @@ const keyCache = new WeakMap<readonly Json[], ReadonlySet<string | number>>()
 
 function elementKeys(list: Json | undefined): ReadonlySet<string | number> {
   const elements = elementsOf(list)
-  let cached = keyCache.get(elements)
-  if (cached === undefined) keyCache.set(elements, (cached = new Set(elements.map(jsonKey))))
-  return cached
+  return getOrInsert(keyCache, elements, () => new Set(elements.map(jsonKey)))
 }
 
 /** Returns whether a state or result contains the element. Takes constant time after the first query on that list. */
@@ -35,6 +35,7 @@ const formatElements = (list: Json | undefined): string =>
 
 /** The state is a sorted list without duplicates. */
 const create: ModelKind['create'] = (init): Model<readonly Json[]> => ({
+  ...jsonStatePerKey,
   init: [...new Map(elementsOf(init).map(item => [jsonKey(item), item])).values()].sort(compareJson),
   step(elements, { f, arg, result }) {
     if (f === 'add') return withElement(elements, arg)
@@ -43,11 +44,8 @@ const create: ModelKind['create'] = (init): Model<readonly Json[]> => ({
       ? elements
       : undefined
   },
-  equal: sameJson,
-  hash: hashOf,
   describe: ({ f, arg, result }) =>
     f === 'add' ? `add ${formatJson(arg)}` : result === undefined ? 'read' : `read ${formatElements(result)}`,
-  partition: ({ key }) => key ?? '',
   isReadOnly: ({ f }) => f === 'read',
   // A set only grows.
   cannotSatisfy: (elements, { result }) => elements.some(item => !hasElement(result, item)),

@@ -1,8 +1,8 @@
 import { describe, expect, test, vi } from 'vitest'
 import { wasRunning } from '#server/class/auto-resume.ts'
 import { lobbyFields } from '#server/class/lobby.ts'
-import type { ClusterLog } from '#server/round/round-log.ts'
-import { onTick } from '#server/round/shared-tick.ts'
+import type { ClusterLog } from '#server/round/class-log.ts'
+import { onTick } from '#server/round/round.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { partial } from '../../partial.ts'
@@ -99,8 +99,8 @@ describe('a round', () => {
     await run({ kind: 'pause' })
     const first = round.clusters.slice(0, 1)
     await round.submit(first, atMs => ({ kind: 'end', atMs }), null)
-    await expect(round.halt(first, null)).rejects.toThrow('round-over')
-    await round.halt(round.clusters, null)
+    await expect(round.submit(first, atMs => ({ kind: 'halt', atMs }), null)).rejects.toThrow('round-over')
+    await round.submit(round.clusters, atMs => ({ kind: 'halt', atMs }), null)
     expect([(await logged('halt')).length, round.over, session.record.phase]).toEqual([1, false, 'round'])
   })
 
@@ -235,7 +235,7 @@ describe('an instructor view', () => {
     addFacts(round.clusters[0]!, 601)
     const page = spyPage()
     round.subscribeInstructor(page)
-    await clock.advanceUntil('the history', () => !round.hasUnsentFacts)
+    await clock.advanceUntil('the history', () => !round.instructorFeed.hasUnsentFacts)
     expect(page.sent('instructorView')[0]?.clusters[0]?.facts).toHaveLength(200)
     expect(page.sent('facts').map(update => [update.facts.length, Object.keys(update.badges)])).toEqual([
       [400, []],

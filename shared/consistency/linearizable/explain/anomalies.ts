@@ -16,8 +16,10 @@ import {
   lostItem,
   outOfOrder,
   createExcessDetector,
+  lockNoLongerHeld,
+  lockNotHeld,
+  lockStillHeld,
 } from './mutex-counter-queue.ts'
-import { lockNoLongerHeld, lockNotHeld, lockStillHeld } from './owned-mutex.ts'
 import {
   valueReappeared,
   casRejected,
@@ -28,6 +30,7 @@ import {
   rejectedThenObserved,
   staleRead,
   thinAirRead,
+  twoValues,
 } from './register.ts'
 import {
   addsSeenOutOfOrder,
@@ -47,7 +50,6 @@ import {
   textsDisagree,
   skipIfAppends,
 } from './text.ts'
-import { twoValues } from './write-once.ts'
 import { describeOperation, formatReturnTime, defaultNaming, formatValue } from './format.ts'
 import type { ClientNaming } from './format.ts'
 
@@ -131,9 +133,10 @@ const detectorsFor = (type: string): { readonly [name: string]: AnomalyDetector 
 /** Returns the explanation of the named anomaly, or null if the subhistory does not show it. */
 export function findAnomaly(anomaly: string, type: string, history: Subhistory): AnomalyExplanation | null {
   const detectors = detectorsFor(type)
-  return Object.hasOwn(detectors, anomaly)
-    ? firstNonNull(splitByKey(history), part => detectors[anomaly]!.find(part))
-    : null
+  if (!Object.hasOwn(detectors, anomaly)) return null
+  const found = firstNonNull(splitByKey(history), part => detectors[anomaly]!.find(part))
+  if (found === null || found.startsWithValue) return found
+  return { ...found, sentence: naming => capitalize(found.sentence(naming)) }
 }
 
 /**
