@@ -161,7 +161,6 @@ const reorderingCoverage = (deliveries: Extractor<DeliveryEvent>): InvariantCove
  */
 export const causalDelivery = (deliveries: Extractor<DeliveryEvent>): InvariantCheck<State> => ({
   severity: 'severe',
-  concept: 'causal order',
   init: newState,
   folds: createFactHandlers(deliveries),
   coverage: reorderingCoverage(deliveries),

@@ -54,7 +54,6 @@ function checkEdge(first: EventRecord, second: EventRecord, checker: InvariantCo
  */
 export const clockCondition = (events: Extractor<LamportEvent>): InvariantCheck<State> => ({
   severity: 'severe',
-  concept: 'logical clocks',
   init: () => ({ latest: {}, named: {} }),
   folds: createEventHandlers(events, (state, { name, node, after, clock }, fact, checker) => {
     const record: EventRecord = { name, node, clock, fact: fact.n, atMs: fact.atMs }

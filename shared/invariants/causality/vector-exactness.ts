@@ -66,7 +66,6 @@ const formatVector = (vector: readonly number[]): string => `[${vector.join(', '
  */
 export const vectorExactness = (events: Extractor<VectorEvent>): InvariantCheck<State> => ({
   severity: 'severe',
-  concept: 'vector clocks',
   init: () => ({ logs: {}, named: {} }),
   folds: createEventHandlers(events, (state, { name, node, after, vector }, fact, checker, cluster) => {
     const nodeIndex = cluster.nodes.indexOf(node)

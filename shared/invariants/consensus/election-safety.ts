@@ -16,7 +16,6 @@ interface State {
  */
 export const electionSafety = (leads: Extractor<LeaderEvent>, votes: Extractor<VoteCast>): InvariantCheck<State> => ({
   severity: 'severe',
-  concept: 'leader election',
   init: () => ({ leaders: {} }),
   folds: createEventHandlers(leads, (state, { node, term }, fact, checker) => {
     const first = (state.leaders[term] ??= { node, fact: fact.n })

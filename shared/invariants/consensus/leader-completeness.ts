@@ -109,7 +109,6 @@ export const leaderCompleteness = (
   commits: Extractor<CommitEvent>,
 ): InvariantCheck<State> => ({
   severity: 'severe',
-  concept: 'replicated log',
   init: () => ({ disks: createDiskLogs(), leading: {}, leaders: [], commits: [] }),
   folds: combineFactHandlers(
     createEventHandlers<State, DiskLog>(disks, (state, disk, fact) => recordDisk(state.disks, disk, fact.n)),

@@ -27,7 +27,6 @@ interface State {
  */
 export const logMatching = (disks: Extractor<DiskLog>): InvariantCheck<State> => ({
   severity: 'severe',
-  concept: 'replicated log',
   init: () => ({ lastWriteNumbers: {}, entries: {} }),
   folds: createEventHandlers<State, DiskLog>(disks, (state, { node, entries }, fact, checker) => {
     const seen = state.lastWriteNumbers[node] ?? 0

@@ -62,7 +62,6 @@ function checkMajority(
  */
 export const noLostCommit = (disks: Extractor<DiskLog>, commits: Extractor<CommitEvent>): InvariantCheck<State> => ({
   severity: 'severe',
-  concept: 'commit',
   init: () => ({ disks: createDiskLogs(), commits: {}, highest: null }),
   folds: combineFactHandlers(
     createEventHandlers<State, DiskLog>(disks, (state, disk, fact, checker, cluster) => {

@@ -55,7 +55,6 @@ export const oneVote = (
   requests: Extractor<VoteRequestDelivered>,
 ): InvariantCheck<State> => ({
   severity: 'severe',
-  concept: 'quorum',
   init: () => ({ votesCast: {} }),
   folds: createEventHandlers(votes, (state, { node, term, to }, fact, checker) => {
     const first = ((state.votesCast[node] ??= {})[term] ??= { to, fact: fact.n })

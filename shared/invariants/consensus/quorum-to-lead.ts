@@ -23,7 +23,6 @@ export const quorumToLead = (
   votes: Extractor<VoteCast>,
 ): InvariantCheck<State> => ({
   severity: 'severe',
-  concept: 'quorum',
   init: () => ({ votes: {}, led: {} }),
   folds: combineFactHandlers(
     createEventHandlers<State, VoteDelivered>(deliveredVotes, (state, { node, term, from }, fact) => {

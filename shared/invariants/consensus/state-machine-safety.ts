@@ -28,7 +28,6 @@ const foldApplied = <T>(
  */
 export const stateMachineSafety = (applies: ApplyExtractor): InvariantCheck<State> => ({
   severity: 'severe',
-  concept: 'replicated state machine',
   init: () => ({ first: {} }),
   folds: foldApplied<State>(applies, (state, { node, index, command }, fact, checker) => {
     const first = (state.first[index] ??= { command, node, fact: fact.n })

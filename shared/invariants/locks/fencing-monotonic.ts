@@ -30,7 +30,6 @@ interface State {
  */
 export const fencingMonotonic = (writes: Extractor<FencedWrite>): InvariantCheck<State> => ({
   severity: 'severe',
-  concept: 'fencing token',
   init: () => ({ highest: {} }),
   folds: createEventHandlers(writes, (state, { store, token, accepted }, fact, checker) => {
     const highest = getEntry(state.highest, store)

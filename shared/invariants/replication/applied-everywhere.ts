@@ -127,7 +127,6 @@ const updateCoverage = (updates: Extractor<DeliveryEvent>, withinMs: number): In
  */
 export const appliedEverywhere = (updates: Extractor<DeliveryEvent>, withinMs: number): InvariantCheck<State> => ({
   severity: 'liveness',
-  concept: 'convergence',
   init: newState,
   folds: createFactHandlers(updates, withinMs),
   coverage: updateCoverage(updates, withinMs),

@@ -87,7 +87,6 @@ function shortJson(state: Json): string | null {
  */
 export const strongConvergence = (replicas: Extractor<ReplicaSnapshot>): InvariantCheck<State> => ({
   severity: 'severe',
-  concept: 'convergence',
   init: () => ({ firstBySet: {} }),
   folds: createEventHandlers(replicas, (state, { node, updates, state: replicaState }, fact, checker) => {
     const digest = digestOf(replicaState)

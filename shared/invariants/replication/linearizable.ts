@@ -110,7 +110,6 @@ export function linearizable<S extends MissionTypes>(
 
   return {
     severity: 'severe',
-    concept: 'consistency',
     init: () => ({ online: createOnlineChecker(limits), pending: {} }),
     folds: {
       asked: onCallFact,

@@ -61,7 +61,6 @@ const guarantee =
   ({ first, then }: GuaranteeSpec) =>
   (steps: Extractor<SessionStep>): InvariantCheck<State> => ({
     severity: 'severe',
-    concept: 'session guarantees',
     init: () => ({ newest: {}, recent: [] }),
     folds: createEventHandlers(steps, (state, { session, key, kind, version }, fact, checker) => {
       const sessionKey = JSON.stringify([session, key])

@@ -96,7 +96,6 @@ const coverage = exercisedByEach<NodeId>({ replied: ({ node }) => node })
 /** IC1: all loyal lieutenants obey the same order. */
 const agreement = defineInvariant<State, ByzantineFactTypes>({
   severity: 'severe',
-  concept: 'consensus',
   init: () => ({ battle: null }),
   folds: {
     ...battleFolds,
@@ -116,7 +115,6 @@ const agreement = defineInvariant<State, ByzantineFactTypes>({
 /** IC2: if the commander is loyal, every loyal lieutenant obeys its order. The commander's own army must as well. */
 const validity = defineInvariant<State, ByzantineFactTypes>({
   severity: 'severe',
-  concept: 'consensus',
   init: () => ({ battle: null }),
   folds: {
     ...battleFolds,
@@ -135,7 +133,6 @@ const validity = defineInvariant<State, ByzantineFactTypes>({
 /** Every loyal general that is running decides before the battle ends. */
 const termination = defineInvariant<State, ByzantineFactTypes>({
   severity: 'liveness',
-  concept: 'consensus',
   init: () => ({ battle: null }),
   folds: {
     ...battleFolds,

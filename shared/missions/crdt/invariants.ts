@@ -32,7 +32,6 @@ export const findSurvivingAdd = ({ seen, observedByRemoves }: ItemState): Tag | 
  */
 const addWins = defineInvariant<object, CrdtTypes>({
   severity: 'severe',
-  concept: 'merge',
   init: () => ({}),
   folds: {
     replied(_state, { reply, node, n }, checker) {
@@ -51,7 +50,6 @@ const addWins = defineInvariant<object, CrdtTypes>({
 /** A client does not find an item missing merely because its own latest add has not reached the replica. */
 const readYourWrites = defineInvariant<{ [client: string]: OwnAdd & { origin: NodeId; fact: FactNo } }, CrdtTypes>({
   severity: 'severe',
-  concept: 'session guarantees',
   init: () => ({}),
   folds: {
     replied(latest, { reply, client, node, n }, checker) {
@@ -72,7 +70,6 @@ const haveSameUpdates = (a: ItemState, b: ItemState): boolean =>
 /** Replicas that have received the same updates hold the same tags: strong convergence (Shapiro et al., 2011). */
 const convergence = defineInvariant<{ [node: NodeId]: { disk: Disk; fact: FactNo } }, CrdtTypes>({
   severity: 'minor',
-  concept: 'convergence',
   init: () => ({}),
   folds: {
     stored(replicas, { disk, node, n }, checker, { nodes }) {
@@ -104,7 +101,6 @@ const convergence = defineInvariant<{ [node: NodeId]: { disk: Disk; fact: FactNo
 const oneBooking = defineInvariant<{ sales: { tag: Tag; fact: FactNo }[] }, CrdtTypes>({
   position: 'last-seat',
   severity: 'severe',
-  concept: 'consistency',
   init: () => ({ sales: [] }),
   folds: {
     replied({ sales }, { reply, node, n }, checker) {

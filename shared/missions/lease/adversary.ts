@@ -99,13 +99,13 @@ function findProbe({ client, cluster, history, previous, level }: Context) {
   // At L0 a query would wait among the worker's increments.
   if (client !== 0 || level === 'L0') return null
   const lock = observeNode(cluster, lockServiceId(roles))
-  const { token, preempted } = (lock.isUp ? lock.self.memory.recentGrants.at(-1) : undefined) ?? {}
+  const { token, preempted } = (lock.isUp ? lock.self.memory.lastGrant : undefined) ?? {}
   if (!preempted) return null
   const toldAt = history.findLast(
     ({ node, reply }) => node === lock.self.id && reply?.kind === 'holder' && reply.token === token,
   )
   if ((toldAt ?? previous) !== previous) return null
-  return { node: toldAt === undefined ? lock.self.id : preempted.node, operation: { kind: 'get-holder' } } as const
+  return { node: toldAt === undefined ? lock.self.id : preempted, operation: { kind: 'get-holder' } } as const
 }
 
 /** How long a student who waits for the lock goes without a read, if the cache is stale and if it is not. */

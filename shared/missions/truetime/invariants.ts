@@ -78,7 +78,6 @@ const highestBefore = (sightings: readonly Sighting[], { atMs, tookMs }: ReplyFa
 /** Whatever starts after a write was acknowledged gets a higher timestamp (Spanner, section 4.1.2; Gifford, 1981). */
 const externalConsistency = defineInvariant<{ acknowledged: Sighting[]; badClocks: BadClocks }, TrueTimeTypes>({
   severity: 'severe',
-  concept: 'external consistency',
   init: () => ({ acknowledged: [], badClocks: {} }),
   folds: {
     'clock-changed': (state, fact, _checker, cluster) => recordBadClock(state, fact, cluster),
@@ -106,7 +105,6 @@ const externalConsistency = defineInvariant<{ acknowledged: Sighting[]; badClock
 /** No read of the current value returns an older version than one that was acknowledged or returned before it began. */
 const noStaleRead = defineInvariant<{ seen: { [key: Key]: Sighting[] }; badClocks: BadClocks }, TrueTimeTypes>({
   severity: 'severe',
-  concept: 'stale read',
   init: () => ({ seen: {}, badClocks: {} }),
   folds: {
     'clock-changed': (state, fact, _checker, cluster) => recordBadClock(state, fact, cluster),
@@ -155,7 +153,6 @@ const HISTORY_MAX = 32
  */
 const snapshotRead = defineInvariant<{ [key: Key]: KeyHistory }, TrueTimeTypes>({
   severity: 'severe',
-  concept: 'snapshot read',
   init: () => ({}),
   folds: {
     replied(histories, { reply, n }, checker) {

@@ -28,7 +28,6 @@ function checkDecision(
  */
 export const atomicity = defineInvariant<AtomicityState, CommitTypes>({
   severity: 'severe',
-  concept: 'two-phase-commit',
   init: () => ({ decisions: {}, logLengths: {} }),
   folds: {
     stored(state, { n, node, disk: { log } }, checker) {

@@ -10,9 +10,8 @@ import { cloneJson } from '../../util/json.ts'
 export function groundTruthOf(sim: Simulation): GlobalState {
   const { world, ids } = sim
   return {
-    nodes: world.nodes.map(({ isUp, pausedAtMs, syncedDisk }, seat) => ({
+    nodes: world.nodes.map(({ isUp, pausedAtMs }, seat) => ({
       self: sim.self(seat),
-      syncedDisk,
       state: !isUp ? 'crashed' : pausedAtMs === null ? 'ok' : 'paused',
     })),
     link(from, to) {

@@ -74,8 +74,6 @@ export interface InvariantCheck<T = unknown, S extends MissionTypes = MissionTyp
   severity: Severity
   /** The only start position in which it can be violated. Other rounds do not list it. Default: any round. */
   position?: string
-  /** The lesson concept that the invariant illustrates. */
-  concept: string
   /** Returns the initial state. May schedule a check through `checker`. */
   init(cluster: ClusterInfo<S>, checker: InvariantContext): T
   folds: FactHandlers<T, S>

@@ -52,7 +52,7 @@ export interface Effects<S extends MissionTypes> {
 
 /** One kind of action: its parameters and its effect. */
 export interface ActionModel<S extends MissionTypes, A extends S['action']> {
-  /** The only role that has this action. Default: all roles. */
+  /** The only role that gets this action's sliders. Default: all roles. The engine does not filter by it. */
   role?: string
   fields: Fields
   /**

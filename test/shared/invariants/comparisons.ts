@@ -2,7 +2,6 @@ import {
   causalDelivery,
   clockCondition,
   fencingMonotonic,
-  oneHolder,
   strongConvergence,
   vectorExactness,
   writesApart,
@@ -21,7 +20,6 @@ import {
   violatesClockCondition,
   diverged,
   hasInterleavedWrites,
-  hasTwoHolders,
   violatesVectorOrder,
   acceptsStaleToken,
 } from './oracles.ts'
@@ -151,24 +149,6 @@ function generateClockEvents<E>(
 }
 
 export const comparisons: readonly Comparison[] = [
-  compare({
-    id: 'one-holder',
-    create: oneHolder,
-    isViolated: hasTwoHolders,
-    mutations: [event => (event.change === 'left' ? null : event)],
-    events: rng =>
-      generateEvents(rng, 8, (_at, atMs) => {
-        const lock = pick(rng, ['l', 'm'])
-        const holder = pick(rng, ['x', 'y', 'z'])
-        return {
-          node: 'A',
-          event:
-            rng(0, 1) === 0
-              ? { change: 'left', lock, holder }
-              : { change: 'taken', lock, holder, untilMs: rng(0, 2) === 0 ? null : atMs + 1_000 * rng(1, 3) },
-        }
-      }),
-  }),
   compare({
     id: 'writes-apart',
     create: writesApart,

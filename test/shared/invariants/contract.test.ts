@@ -114,7 +114,6 @@ const noDuplicateNotes = (
   witness = (first: number, second: number): number[] => [first, second],
 ): InvariantCheck<Notes> => ({
   severity: 'minor',
-  concept: 'notes',
   init: () => ({ first: {} }),
   folds: {
     acted(state, fact, checker) {

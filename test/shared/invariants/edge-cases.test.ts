@@ -4,7 +4,6 @@ import {
   causalDelivery,
   clockCondition,
   fencingMonotonic,
-  oneHolder,
   strongConvergence,
   vectorExactness,
   writesApart,
@@ -14,7 +13,7 @@ import type { DeliveryEvent } from '#shared/invariants/causality/causal-delivery
 import type { LamportEvent } from '#shared/invariants/causality/clock-condition.ts'
 import type { ReplicaSnapshot } from '#shared/invariants/replication/convergence.ts'
 import type { FencedWrite } from '#shared/invariants/locks/fencing-monotonic.ts'
-import type { LockEvent, AppliedWrite } from '#shared/invariants/locks/mutual-exclusion.ts'
+import type { AppliedWrite } from '#shared/invariants/locks/mutual-exclusion.ts'
 import type { VectorEvent } from '#shared/invariants/causality/vector-exactness.ts'
 import type { InvariantCheck } from '#shared/sim/model/invariant.ts'
 import { mixValue } from '#shared/sim/engine/digest.ts'
@@ -49,46 +48,6 @@ function reportedValues<E>(
   expect(contractErrors(id, check, run)).toEqual([])
   return run.facts.flatMap(fact => (fact.kind === 'violated' ? [fact.values] : []))
 }
-
-describe('one-holder', () => {
-  const invariant = { id: 'one-holder', check: oneHolder(syntheticExtractor<LockEvent>()) }
-  const taken = (holder: string, untilMs: SimMs | null, lock = 'l'): LockEvent => ({
-    change: 'taken',
-    lock,
-    holder,
-    untilMs,
-  })
-  test('allows a lease to end in the millisecond in which the next begins, but no later', () => {
-    expect(reportedValues(invariant, [taken('x', 2_000), taken('y', 9_000)])).toEqual([])
-    expect(reportedValues(invariant, [taken('x', 2_001), taken('y', 9_000)])).toEqual([
-      { lock: 'l', first: 'x', firstMs: 1_000, untilMs: 2_001, second: 'y', secondMs: 2_000 },
-    ])
-  })
-  test('reports each pair of holders, uses the latest renewal, and ignores a release by a non-holder', () => {
-    expect(
-      reportedValues(invariant, [
-        taken('x', 2_500),
-        taken('x', null),
-        { change: 'left', lock: 'l', holder: 'y' },
-        taken('y', null),
-        taken('z', null),
-      ]),
-    ).toEqual([
-      { lock: 'l', first: 'x', firstMs: 2_000, untilMs: null, second: 'y', secondMs: 4_000 },
-      { lock: 'l', first: 'x', firstMs: 2_000, untilMs: null, second: 'z', secondMs: 5_000 },
-      { lock: 'l', first: 'y', firstMs: 4_000, untilMs: null, second: 'z', secondMs: 5_000 },
-    ])
-    expect(reportedValues(invariant, [taken('x', null), taken('x', 2_500), taken('y', null)])).toEqual([])
-  })
-  test('treats locks independently, whatever their names', () =>
-    expect(
-      reportedValues(invariant, [
-        taken('x', null),
-        taken('y', null, 'constructor'),
-        { change: 'left', lock: 'toString', holder: 'x' },
-      ]),
-    ).toEqual([]))
-})
 
 describe('writes-apart', () => {
   const invariant = { id: 'writes-apart', check: writesApart(syntheticExtractor<AppliedWrite>()) }
@@ -479,10 +438,6 @@ describe.each(['constructor', '__proto__'])('treats %s as an ordinary name', nam
     expect(baseline).toBeGreaterThan(0)
     expect(reportedValues(invariant, eventsOf(name), { timesMs: [0, 0, 0, 0] })).toHaveLength(baseline)
   }
-  test('a lock', () =>
-    expectSameCount({ id: 'one-holder', check: oneHolder(syntheticExtractor<LockEvent>()) }, lock =>
-      ['A', 'B'].map(holder => ({ change: 'taken', lock, holder, untilMs: null })),
-    ))
   test('a resource', () =>
     expectSameCount({ id: 'writes-apart', check: writesApart(syntheticExtractor<AppliedWrite>()) }, resource =>
       [1, 2, 1].map(grant => ({ resource, holder: `h${grant}`, grant })),

@@ -22,7 +22,6 @@ export const TEXT_SOURCES: { readonly [id: string]: readonly [mission: string, i
   'monotonic-writes': ['quorum-store', 'monotonic-writes'],
   'read-your-writes': ['quorum-store', 'read-your-writes'],
   'writes-follow-reads': ['quorum-store', 'writes-follow-reads'],
-  'one-holder': null,
   'quorum-before-ack': null,
 }
 

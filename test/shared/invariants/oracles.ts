@@ -2,7 +2,7 @@ import type { DeliveryEvent } from '#shared/invariants/causality/causal-delivery
 import type { LamportEvent } from '#shared/invariants/causality/clock-condition.ts'
 import type { ReplicaSnapshot } from '#shared/invariants/replication/convergence.ts'
 import type { FencedWrite } from '#shared/invariants/locks/fencing-monotonic.ts'
-import type { LockEvent, AppliedWrite } from '#shared/invariants/locks/mutual-exclusion.ts'
+import type { AppliedWrite } from '#shared/invariants/locks/mutual-exclusion.ts'
 import type { VectorEvent } from '#shared/invariants/causality/vector-exactness.ts'
 import { sameJson } from '#shared/util/json.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
@@ -13,28 +13,6 @@ import type { SimMs } from '#shared/sim/model/types.ts'
  */
 
 type Timed<E> = readonly { atMs: SimMs; event: E }[]
-
-/**
- * Returns whether a lock was acquired while another holder's latest acquisition had neither expired nor been released.
- */
-export function hasTwoHolders(events: Timed<LockEvent>): boolean {
-  return events.some(
-    ({ atMs, event: second }, index) =>
-      second.change === 'taken' &&
-      events.slice(0, index).some(({ event: first }, from) => {
-        if (
-          first.change !== 'taken' ||
-          first.lock !== second.lock ||
-          first.holder === second.holder ||
-          (first.untilMs !== null && first.untilMs <= atMs)
-        )
-          return false
-        return events
-          .slice(from + 1, index)
-          .every(({ event }) => event.lock !== first.lock || event.holder !== first.holder)
-      }),
-  )
-}
 
 /** Returns whether a write under one grant lies between two writes to the same resource under another. */
 export function hasInterleavedWrites(events: Timed<AppliedWrite>): boolean {

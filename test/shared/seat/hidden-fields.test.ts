@@ -17,8 +17,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 const SECRET_NAMES: { readonly [mission: string]: readonly string[] } = {
   crdt: ['observedByRemoves'],
   'exactly-once': ['purchase'],
-  lease: ['lateWrite'],
-  paxos: ['prematureReply', 'claim'],
+  paxos: ['claim'],
 }
 const STATE_INTERVAL_MS = 17_000
 

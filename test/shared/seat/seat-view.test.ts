@@ -114,11 +114,7 @@ for (const [id, mission] of Object.entries(missions)) {
   })
 }
 
-test.each([
-  ['exactly-once', 'purchase', 'amount'],
-  ['lease', 'lateWrite', 'token'],
-  ['paxos', 'prematureReply', 'ballot'],
-])('%s: no frame holds the field %s', (id, hidden, visible) => {
+test.each([['exactly-once', 'purchase', 'amount']])('%s: no frame holds the field %s', (id, hidden, visible) => {
   const mission = missions[id]!
   const { settings } = playFuzzed(mission, 1, {
     nodes: 5,

@@ -219,11 +219,11 @@ function captionMarks(self: Self, frame: PictureContext, options: BankOptions, t
   const { isCompact, fontPxMin } = frame.size
   const [charge] = self.memory.queue
   // While a charge awaits a decision, the response to an earlier one would seem to be about it.
-  const response = readyCharge(self) === undefined ? self.memory.recentResponses.at(-1) : undefined
+  const response = readyCharge(self) === undefined ? self.memory.lastResponse : null
   const note = options.note ?? (response && t.board.responses[response.outcome](response))
   const title = tag(t.board.ledger, strong(titlePx))
   const marks = [mark('ledger title', [ledger.left + (isCompact ? 62 : 100), ledger.titleY], title)]
-  if (note !== undefined) {
+  if (note !== null) {
     const font = options.fault === undefined ? { sizePx: fontPxMin } : strong(fontPxMin, 'fault')
     const at: Point = isCompact ? [256, ledger.titleY] : [ledger.left + ledger.width - 220, ledger.titleY]
     marks.push(mark('note', at, tag(note, font)))
@@ -305,6 +305,6 @@ export function drawOutcome(
   if (action.kind === 'book') disk.ledger.push(...memory.queue.slice(0, 1))
   if (action.kind === 'book' || action.kind === 'ack-duplicate') memory.queue.shift()
   if (action.kind === 'set-queue-capacity') disk.queueCapacity = action.queueCapacity
-  memory.recentResponses = []
+  memory.lastResponse = null
   return drawQueueAndLedger(after, frame, options, t)
 }

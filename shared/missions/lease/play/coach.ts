@@ -44,10 +44,8 @@ const holdLease = (token: number): Step => ({
     memory.lastSentAtMs = clockMs
     memory.lease = {
       token,
-      start: 'acquire-sent',
       expiresAtMs: clockMs + LEASE_MS - 2_000,
       durationMs: LEASE_MS,
-      receivedAtMs: clockMs,
       cachedCount: null,
       batch: null,
     }

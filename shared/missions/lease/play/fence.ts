@@ -27,7 +27,7 @@ import { cross, file, pill } from './icons.ts'
 type BoardText = PlayText['board']
 
 /** `isAccepted` is null while the access awaits a decision. */
-type Column = Omit<AccessRecord, 'isAccepted' | 'countBefore'> & { isAccepted: boolean | null; access?: FileAccess }
+type Column = Omit<AccessRecord, 'isAccepted'> & { isAccepted: boolean | null; access?: FileAccess }
 
 export interface FencePicture {
   ownId: NodeId

@@ -80,8 +80,6 @@ export interface Lesson<Timings = never> {
 export interface GlobalNodeState<S extends MissionTypes = MissionTypes> {
   self: Self<S>
   state: 'ok' | 'crashed' | 'paused'
-  /** What would survive a power failure, which excludes unsynced writes. Default: `self.disk`. */
-  syncedDisk?: S['disk']
 }
 
 /** The global view of a cluster at one instant. Hidden from students until the round is over. */

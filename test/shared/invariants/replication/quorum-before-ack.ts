@@ -40,7 +40,6 @@ export const quorumBeforeAck = <E extends PersistedEntry>(
   replies: Extractor<ReplyEvent>,
 ): InvariantCheck<State> => ({
   severity: 'minor',
-  concept: 'quorum',
   init: () => ({ lastWriteNumbers: {}, stored: {} }),
   folds: combineFactHandlers(
     createEventHandlers<State, DiskContents<E>>(disks, (state, { node, entries }, fact) => {

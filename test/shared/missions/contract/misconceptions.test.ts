@@ -61,7 +61,6 @@ test('the invariant harness throws if a witness alone does not reproduce the vio
     name: 'One crash per node',
     statement: 'No node crashes twice.',
     severity: 'minor',
-    concept: 'crashes',
     prevention: 'Do not.',
     init: () => ({ crashCount: 0 }),
     folds: {

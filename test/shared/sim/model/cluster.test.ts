@@ -24,7 +24,6 @@ describe('a cluster', () => {
       name: '',
       statement: '',
       severity: 'minor',
-      concept: '',
       prevention: '',
       sentence: () => '',
       init: (cluster: ClusterInfo) => {
