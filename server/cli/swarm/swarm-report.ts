@@ -34,7 +34,8 @@ interface ShareObjective {
 /** Evaluates the objectives of the form "at most X in at least P percent of the seeds". */
 function evaluateShareObjectives({ mission, metrics, seeds }: SwarmTotals): ShareObjective[] {
   return [...metrics].flatMap(([id, { values }]) =>
-    (mission.scoring.metrics[id]?.percentileBounds ?? []).map(({ percent: wanted, atMost }) => {
+    Object.entries(mission.scoring.metrics[id]?.percentileBounds ?? {}).map(([key, atMost]) => {
+      const wanted = Number(key)
       // A run without a value, e.g. because no leader was ever elected again, counts as outside every bound.
       const within = values.filter(value => value <= atMost).length
       return { id, wanted, atMost, within, met: within * 100 >= wanted * seeds }

@@ -1,5 +1,5 @@
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
-import { countMetric, defineMetric, medianLatency, metricMembersFromTotals, recoveryTime } from '../kit/checks.ts'
+import { countMetric, defineMetric, medianLatency, recoveryTime, sumMetric } from '../kit/checks.ts'
 import { tagName } from './or-set.ts'
 import { itemsOf, stateOf } from './state.ts'
 import type { CrdtTypes, Disk } from './state.ts'
@@ -23,7 +23,7 @@ const divergedAt = ({ contents, divergedMs, countedToMs }: DivergenceState, nowM
   divergedMs + (new Set(Object.values(contents)).size > 1 ? nowMs - countedToMs : 0)
 
 /** The time during which some two replicas held different tags. It is the price of never waiting for a peer. */
-const divergence = defineMetric<DivergenceState, CrdtTypes>({
+const divergence = sumMetric<DivergenceState, CrdtTypes>({
   unit: 'ms',
   init: ({ nodes }) => ({ contents: Object.fromEntries(nodes.map(id => [id, null])), divergedMs: 0, countedToMs: 0 }),
   fold(state, fact) {
@@ -32,11 +32,7 @@ const divergence = defineMetric<DivergenceState, CrdtTypes>({
     state.countedToMs = fact.atMs
     state.contents[fact.node] = contentOf(fact.disk)
   },
-  ...metricMembersFromTotals(
-    (state: DivergenceState, nowMs) => ({ divergedMs: divergedAt(state, nowMs) }),
-    ({ divergedMs }) => divergedMs,
-  ),
-  objective: null,
+  sum: divergedAt,
 })
 
 /** The largest share of the replicas that hold the same tags. A replica that has never changed counts as different. */
@@ -51,7 +47,6 @@ const agreement = defineMetric<Pick<DivergenceState, 'contents'>, CrdtTypes>({
     const counts = all.flatMap(content => (content === null ? [] : all.filter(other => other === content).length))
     return counts.length === 0 ? null : Math.floor((100 * Math.max(...counts)) / all.length)
   },
-  objective: null,
 })
 
 const messages = countMetric(fact => fact.kind === 'sent')
@@ -60,12 +55,6 @@ export const metrics = {
   'read-time': medianLatency('value', READ_OBJECTIVE_MS),
   divergence,
   messages,
-  recovery: recoveryTime<CrdtTypes>(
-    () => true,
-    [
-      { percent: 90, atMost: 15_000 },
-      { percent: 100, atMost: 45_000 },
-    ],
-  ),
+  recovery: recoveryTime({ 90: 15_000, 100: 45_000 }),
   agreement,
 }

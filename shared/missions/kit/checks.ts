@@ -29,18 +29,23 @@ export const registerCall = (
 /** A metric without its title. */
 export type MetricDefinition = Omit<Metric, 'title'>
 
+/** What every metric declares. Without an `objective`, it is only shown. */
+type MetricFold<T, S extends MissionTypes> = Pick<Metric, 'unit' | 'percentileBounds'> & {
+  objective?: Metric['objective']
+  init(cluster: ClusterInfo<S>): T
+  fold(state: T, fact: Fact<S>): void
+}
+
 /**
  * Declares a metric. `T` is the type of its state, and `S` holds the types of the mission whose facts it reads.
  * `Metric` documents the members.
  */
 export const defineMetric = <T extends object, S extends MissionTypes = MissionTypes>(
-  metric: Pick<Metric, 'unit' | 'objective' | 'percentileBounds'> & {
-    init(cluster: ClusterInfo<S>): T
-    fold(state: T, fact: Fact<S>): void
+  metric: MetricFold<T, S> & {
     value(state: T, nowMs: SimMs): number | null
     totals?: { at(state: T, nowMs: SimMs): MetricTotals; value(increase: MetricTotals): number | null }
   },
-): MetricDefinition => metric
+): MetricDefinition => ({ objective: null, ...metric })
 
 /** Returns `value` and `totals` for a metric that depends only on running totals, and so works for any time window. */
 export function metricMembersFromTotals<T, Totals extends MetricTotals>(
@@ -50,19 +55,56 @@ export function metricMembersFromTotals<T, Totals extends MetricTotals>(
   return { totals: { at, value }, value: (state: T, nowMs: SimMs) => value(at(state, nowMs)) }
 }
 
+/** Declares a metric whose value is one running total. */
+export function sumMetric<T extends object, S extends MissionTypes>(
+  definition: MetricFold<T, S> & { sum: (state: T, nowMs: SimMs) => number },
+): MetricDefinition {
+  const { sum, ...metric } = definition
+  const totalsAt = (state: T, nowMs: SimMs) => ({ sum: sum(state, nowMs) })
+  return defineMetric<T, S>({ ...metric, ...metricMembersFromTotals(totalsAt, totals => totals.sum) })
+}
+
+export type Fraction = { numerator: number; denominator: number }
+
+/** Returns a whole percentage, whole milliseconds, or a count with one decimal. Null if the denominator is 0. */
+function roundFraction({ numerator, denominator }: Fraction, unit: Metric['unit']): number | null {
+  if (denominator === 0) return null
+  if (unit === 'count') return Math.round((10 * numerator) / denominator) / 10
+  return Math.round(((unit === 'percent' ? 100 : 1) * numerator) / denominator)
+}
+
+/** Declares a metric that divides one running total by another, such as a share or a mean. */
+export const ratioMetric = <T extends object, S extends MissionTypes>({
+  fraction,
+  ...metric
+}: MetricFold<T, S> & { fraction: (state: T, nowMs: SimMs) => Fraction }): MetricDefinition =>
+  defineMetric<T, S>({ ...metric, ...metricMembersFromTotals(fraction, totals => roundFraction(totals, metric.unit)) })
+
 /** Returns a metric for the number of facts that match. It has no objective. */
 export const countMetric = <S extends MissionTypes>(matches: (fact: Fact<S>) => boolean): MetricDefinition =>
-  defineMetric<{ count: number }, S>({
+  sumMetric<{ count: number }, S>({
     unit: 'count',
     init: () => ({ count: 0 }),
     fold(state, fact) {
       if (matches(fact)) state.count++
     },
-    ...metricMembersFromTotals(
-      ({ count }: { count: number }) => ({ count }),
-      ({ count }) => count,
-    ),
-    objective: null,
+    sum: ({ count }) => count,
+  })
+
+/** Returns a metric for the number of facts that match `count`, divided by the number that match `per`. */
+export const countRatio = <S extends MissionTypes>({
+  count,
+  per,
+  ...metric
+}: Pick<MetricFold<Fraction, S>, 'unit' | 'objective'> & Record<'count' | 'per', (fact: Fact<S>) => boolean>) =>
+  ratioMetric<Fraction, S>({
+    ...metric,
+    init: () => ({ numerator: 0, denominator: 0 }),
+    fold(state, fact) {
+      if (count(fact)) state.numerator++
+      if (per(fact)) state.denominator++
+    },
+    fraction: state => ({ ...state }),
   })
 
 type ServiceCounts = { served: number; ended: number }
@@ -81,55 +123,70 @@ export const servedShare = <S extends MissionTypes>(isServed: (reply: S['reply']
       (counts: ServiceCounts) => ({ ...counts }),
       ({ served, ended }) => (ended === 0 ? null : Math.max(0, Math.floor((100 * served) / ended))),
     ),
-    objective: null,
   })
 
-/** Returns a metric for the median latency of the requests that got a reply of the given kind. */
-export const medianLatency = (replyKind: string, objectiveMs: number): MetricDefinition =>
+/** Returns a metric for a percentile of latencies. `latencyMsOf` returns null for a fact that does not count. */
+export const latencyPercentile = (percent: number, objectiveMs: number, latencyMsOf: (fact: Fact) => number | null) =>
   defineMetric<Histogram>({
     unit: 'ms',
     init: createHistogram,
     fold(histogram, fact) {
-      if (fact.kind === 'replied' && fact.reply.kind === replyKind) recordDuration(histogram, fact.tookMs)
+      const latencyMs = latencyMsOf(fact)
+      if (latencyMs !== null) recordDuration(histogram, latencyMs)
     },
     ...metricMembersFromTotals(
       ({ count, buckets }: Histogram) => ({ ...buckets, count }),
-      ({ count, ...buckets }) => percentileMs({ count, buckets }, 50),
+      ({ count, ...buckets }) => percentileMs({ count, buckets }, percent),
     ),
     objective: { atMost: objectiveMs },
   })
 
-interface RecoveryState {
+/** Returns a metric for the median latency of the requests that got a reply of the given kind. */
+export const medianLatency = (replyKind: string, objectiveMs: number): MetricDefinition =>
+  latencyPercentile(50, objectiveMs, fact =>
+    fact.kind === 'replied' && fact.reply.kind === replyKind ? fact.tookMs : null,
+  )
+
+export interface RecoveryState {
   activeFaults: string[]
   /** When the last fault ended, or null while one is active. */
   healedAtMs: SimMs | null
-  servedAtMs: SimMs | null
+  recoveredAtMs: SimMs | null
 }
 
-/** A cluster that has served nobody since the last heal has no recovery time until this long has passed. */
+/** A cluster that has not recovered since the last heal has no recovery time until this long has passed. */
 const UNRECOVERED_AFTER_MS = 120_000
+
+/** Records the start or the end of a fault, after which the cluster must recover anew. Ignores other facts. */
+export function trackFaults(state: RecoveryState, fact: Fact): void {
+  if (fact.kind !== 'fault-started' && fact.kind !== 'fault-ended') return
+  const others = state.activeFaults.filter(fault => fault !== fact.fault)
+  state.activeFaults = fact.kind === 'fault-started' ? [...others, fact.fault] : others
+  state.healedAtMs = state.activeFaults.length === 0 ? fact.atMs : null
+  state.recoveredAtMs = null
+}
+
+/** Returns the time from the last heal to the recovery. Null during a fault. */
+export function recoveryMs({ healedAtMs, recoveredAtMs }: RecoveryState, nowMs: SimMs): number | null {
+  if (healedAtMs === null) return null
+  if (recoveredAtMs !== null) return recoveredAtMs - healedAtMs
+  return nowMs - healedAtMs > UNRECOVERED_AFTER_MS ? nowMs - healedAtMs : null
+}
 
 /** Returns a metric for the time from the last heal to the next served request. It has no value during a fault. */
 export const recoveryTime = <S extends MissionTypes>(
-  isServed: (reply: S['reply']) => boolean,
   percentileBounds: NonNullable<Metric['percentileBounds']>,
+  isServed: (reply: S['reply']) => boolean = () => true,
 ): MetricDefinition =>
   defineMetric<RecoveryState, S>({
     unit: 'ms',
-    init: () => ({ activeFaults: [], healedAtMs: 0, servedAtMs: null }),
+    init: () => ({ activeFaults: [], healedAtMs: 0, recoveredAtMs: null }),
     fold(state, fact) {
-      if (fact.kind === 'replied' && state.healedAtMs !== null && isServed(fact.reply)) state.servedAtMs ??= fact.atMs
-      if (fact.kind !== 'fault-started' && fact.kind !== 'fault-ended') return
-      const others = state.activeFaults.filter(fault => fault !== fact.fault)
-      state.activeFaults = fact.kind === 'fault-started' ? [...others, fact.fault] : others
-      state.healedAtMs = state.activeFaults.length === 0 ? fact.atMs : null
-      state.servedAtMs = null
+      if (fact.kind === 'replied' && state.healedAtMs !== null && isServed(fact.reply))
+        state.recoveredAtMs ??= fact.atMs
+      trackFaults(state, fact)
     },
-    value({ healedAtMs, servedAtMs }, nowMs) {
-      if (healedAtMs === null) return null
-      if (servedAtMs !== null) return servedAtMs - healedAtMs
-      return nowMs - healedAtMs > UNRECOVERED_AFTER_MS ? nowMs - healedAtMs : null
-    },
+    value: recoveryMs,
     objective: { atMost: 60_000 },
     percentileBounds,
   })
@@ -146,8 +203,8 @@ interface WaitingState extends RecoveryState {
  * few clients and long think times. With `dropOnCrash`, a request also stops counting when its node crashes.
  */
 export function whileRequestsPending(recovery: MetricDefinition, { dropOnCrash = false } = {}): MetricDefinition {
-  const waitedAt = ({ pending, waitedMs, countedToMs, servedAtMs }: WaitingState, nowMs: SimMs): number =>
-    waitedMs + (pending.length > 0 && servedAtMs === null ? nowMs - countedToMs : 0)
+  const waitedAt = ({ pending, waitedMs, countedToMs, recoveredAtMs }: WaitingState, nowMs: SimMs): number =>
+    waitedMs + (pending.length > 0 && recoveredAtMs === null ? nowMs - countedToMs : 0)
   return {
     ...recovery,
     init: cluster => ({ ...recovery.init(cluster), pending: [], waitedMs: 0, countedToMs: 0 }),

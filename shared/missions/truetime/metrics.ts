@@ -21,7 +21,6 @@ const polls = defineMetric<PollCounts, TrueTimeTypes>({
     (counts: PollCounts) => Object.fromEntries(counts.writers.map(node => [node, counts.polls[node] ?? 0])),
     byNode => Math.max(0, ...Object.values(byNode)),
   ),
-  objective: null,
 })
 
 const LATENCY_OBJECTIVE_MS = 25_000
@@ -30,11 +29,5 @@ export const metrics = {
   'write-time': medianLatency('committed', LATENCY_OBJECTIVE_MS),
   'read-time': medianLatency('value', LATENCY_OBJECTIVE_MS),
   polls,
-  recovery: recoveryTime<TrueTimeTypes>(
-    () => true,
-    [
-      { percent: 90, atMost: 30_000 },
-      { percent: 100, atMost: 60_000 },
-    ],
-  ),
+  recovery: recoveryTime({ 90: 30_000, 100: 60_000 }),
 }

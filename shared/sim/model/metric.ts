@@ -19,6 +19,6 @@ export interface Metric {
    */
   totals?: { at(state: object, nowMs: number): MetricTotals; value(increase: MetricTotals): number | null }
   objective: { atMost?: number; atLeast?: number } | null
-  /** Percentile bounds for correct bots: the value is at most `atMost` in at least `percent` percent of runs. */
-  percentileBounds?: readonly { percent: number; atMost: number }[]
+  /** Percentile bounds for correct bots. `{ 90: 500 }` means that the value is at most 500 in at least 90% of runs. */
+  percentileBounds?: { readonly [percent: number]: number }
 }

@@ -52,8 +52,9 @@ export function expectSafeAndLive(
       )
     for (const [name, samples] of values) samples.push({ seed, value: metrics[name] ?? Infinity })
   }
-  for (const [name, { title, percentileBounds = [] }] of boundedMetrics) {
-    for (const { percent, atMost } of percentileBounds) {
+  for (const [name, { title, percentileBounds = {} }] of boundedMetrics) {
+    for (const [key, atMost] of Object.entries(percentileBounds)) {
+      const percent = Number(key)
       const samples = values.get(name) ?? []
       const exceeding = samples.filter(({ value }) => value > atMost)
       const allowed = Math.floor((samples.length * (100 - percent)) / 100)

@@ -12,7 +12,7 @@ for (const { mission, plan, reason } of pinnedRounds) {
     ).toEqual([])
     for (const [id, { percentileBounds }] of metricsWithBounds(missionOf(mission))) {
       expect(metrics[id] ?? Infinity, `${id}: ${reproCommand(mission, plan)}`).toBeLessThanOrEqual(
-        percentileBounds?.find(({ percent }) => percent === 100)?.atMost ?? Infinity,
+        percentileBounds?.[100] ?? Infinity,
       )
     }
   })

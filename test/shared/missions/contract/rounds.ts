@@ -75,7 +75,9 @@ export interface RoundOutcome extends RunFacts {
 
 /** Returns the mission's metrics that declare percentile bounds. */
 export function metricsWithBounds(mission: Mission): [id: string, Metric][] {
-  return Object.entries(mission.scoring.metrics).filter(([, metric]) => (metric.percentileBounds ?? []).length > 0)
+  return Object.entries(mission.scoring.metrics).filter(
+    ([, metric]) => Object.keys(metric.percentileBounds ?? {}).length > 0,
+  )
 }
 
 /**
