@@ -14,8 +14,8 @@
 // Logs are never truncated, so decisions need no acknowledgement.
 
 import type { ModelDefinition } from '../kit/define-model.ts'
-import { ruleBuilder, ruleVariant } from '../kit/protocol.ts'
-import type { ActionDefinitions, RuleDefinition } from '../kit/protocol.ts'
+import { ruleBuilder, withoutPersisting } from '../kit/protocol.ts'
+import type { ActionDefinitions } from '../kit/protocol.ts'
 import { balanceOf, findInDoubt, findPoll, statusOf } from './state.ts'
 import type { CommitTypes, Decision, Part, Self } from './state.ts'
 
@@ -168,22 +168,16 @@ const flaw = (replaces: Protocol['misconceptions'][string]['replaces']) =>
 
 const abortAlone = ({ transaction }: Part): Action => decide(transaction, 'abort')
 
-const withoutSync = <E>(original: RuleDefinition<CommitTypes, E>) =>
-  ruleVariant(original, {
-    act: (self, event, rng) =>
-      original.act(self, event, rng).map(action => ('durable' in action ? { ...action, durable: false } : action)),
-  })
-
 const misconceptions = {
   'timeout-aborts': flaw({ 'decision-timeout': whenInDoubt('timer decision', abortAlone) }),
   // Recovery rolls back a prepared transaction like any other that has not committed.
   'restart-aborts': flaw({ 'roll-back': whenInDoubt('start', abortAlone) }),
   'silence-means-yes': flaw({ 'vote-timeout': onVoteTimeout('commit') }),
-  'unsynced-vote': flaw({ vote: withoutSync(rules.vote) }),
+  'unsynced-vote': flaw({ vote: withoutPersisting(rules.vote) }),
   'unsynced-decision': flaw({
-    commit: withoutSync(rules.commit),
-    abort: withoutSync(rules.abort),
-    'vote-timeout': withoutSync(rules['vote-timeout']),
+    commit: withoutPersisting(rules.commit),
+    abort: withoutPersisting(rules.abort),
+    'vote-timeout': withoutPersisting(rules['vote-timeout']),
   }),
 }
 
