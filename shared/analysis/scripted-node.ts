@@ -46,7 +46,14 @@ export function createScriptedNode(mission: Mission, role?: string): ScriptedNod
   const { nodes, timings, roles } =
     clusters.find(cluster => cluster.roles?.['A'] === role) ?? fail(`${mission.id} has no role ${role}`)
   const peers = nodes.slice(1)
-  const state = mission.protocol.initialState('A', peers, START_MS, timings, false, ALWAYS_MIN_RNG)
+  const state = mission.protocol.initialState({
+    id: 'A',
+    peers,
+    clockMs: START_MS,
+    timings,
+    restarted: false,
+    rng: ALWAYS_MIN_RNG,
+  })
   const self: Self = { id: 'A', peers, clockMs: START_MS, ...state, inbox: [], requests: [], timings }
   if (roles !== undefined && role !== undefined) Object.assign(self, { role, roles })
   createRunner(mission, self, []).handle({ on: 'start', restarted: false })

@@ -58,9 +58,9 @@ function deriveModel(puzzle: Puzzle, base: MissionModel, flaw: MisconceptionMode
         protocol.onDelivery(self, from, message)
         puzzle.setup.onDelivery?.(self, from, message)
       },
-      initialState(id, peers, clockMs, nodeTimings, restarted, rng) {
-        const state = protocol.initialState(id, peers, clockMs, nodeTimings, restarted, rng)
-        prepareNode?.({ ...state, id, peers: [...peers], clockMs, timings: nodeTimings }, restarted)
+      initialState(node) {
+        const state = protocol.initialState(node)
+        prepareNode?.({ ...node, ...state }, node.restarted)
         return state
       },
     },

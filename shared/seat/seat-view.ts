@@ -173,7 +173,7 @@ export class SeatView {
     const self = { ...sim.snapshot(this.#seat) }
     if (!isUp) {
       // Use a constant generator, so that the page does not learn the draws that the restarted node will make.
-      const fresh = mission.protocol.initialState(self.id, self.peers, self.clockMs, self.timings, true, ALWAYS_MIN_RNG)
+      const fresh = mission.protocol.initialState({ ...self, restarted: true, rng: ALWAYS_MIN_RNG })
       self.memory = cloneJson(fresh.memory)
     } else if (pausedAtMs === null) self.clockMs = sim.self(this.#seat).clockMs
     return withoutHiddenFields(self, mission.protocol.hiddenFields)

@@ -151,7 +151,7 @@ export function createWorld(mission: MissionModel, seed: Seed, settings: Setting
     const peers = ids.filter(other => other !== id)
     const clockMs = clockAt(clock, 0)
     const rng = createRng(seed, id)
-    const initial = mission.protocol.initialState(id, peers, clockMs, timings, false, rng)
+    const initial = mission.protocol.initialState({ id, peers, clockMs, timings, restarted: false, rng })
     if (settings.stage !== undefined)
       mission.stages?.[settings.stage].prepareNode?.(
         { ...initial, id, peers, clockMs, timings, inbox: [], requests: [] },

@@ -1,7 +1,8 @@
 // The types of the replicated shopping list, and a node's initial state.
 
+import type { NodeStart } from '../../sim/model/mission-model.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
-import type { ClockMs, Level, NodeId, PendingRequest, Rng, Self as NodeSelf } from '../../sim/model/types.ts'
+import type { ClockMs, Level, NodeId, PendingRequest, Self as NodeSelf } from '../../sim/model/types.ts'
 import type { LastHeard } from '../kit/view.ts'
 import type { Difference, ItemState, Tag, Verdict } from './or-set.ts'
 
@@ -145,23 +146,20 @@ export function initialDisk(nodes: readonly NodeId[]): Disk {
 }
 
 /** Returns a node's initial state. The nodes gossip at different times, and begin with different items. */
-export const initialState = (
-  id: NodeId,
-  peers: readonly NodeId[],
-  clockMs: ClockMs,
-  { gossipIntervalMs }: CrdtTypes['timings'],
-  _restarted: boolean,
-  rng: Rng,
-): { disk: Disk; memory: Memory } => ({
-  disk: initialDisk([id, ...peers].toSorted()),
-  memory: {
-    queue: [],
-    verdicts: [],
-    stepAtMs: clockMs - 1,
-    gossipAtMs: clockMs + rng.between('first gossip', id, 1_000, gossipIntervalMs),
-    gossipCount: NODE_IDS.indexOf(id),
-    lastHeard: {},
-    startedAtMs: clockMs,
-    changes: {},
-  },
-})
+export function initialState(start: NodeStart<CrdtTypes>): { disk: Disk; memory: Memory } {
+  const { id, peers, clockMs, rng } = start
+  const { gossipIntervalMs } = start.timings
+  return {
+    disk: initialDisk([id, ...peers].toSorted()),
+    memory: {
+      queue: [],
+      verdicts: [],
+      stepAtMs: clockMs - 1,
+      gossipAtMs: clockMs + rng.between('first gossip', id, 1_000, gossipIntervalMs),
+      gossipCount: NODE_IDS.indexOf(id),
+      lastHeard: {},
+      startedAtMs: clockMs,
+      changes: {},
+    },
+  }
+}

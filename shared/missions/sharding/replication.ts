@@ -213,8 +213,8 @@ export function withReplication(sharding: Mission<ShardingTypes>): Mission {
     ...base,
     protocol: {
       ...base.protocol,
-      initialState(...args) {
-        const { disk, memory } = base.protocol.initialState(...args)
+      initialState(node) {
+        const { disk, memory } = base.protocol.initialState(node)
         return { disk: { ...disk, followers: {}, replicas: {} }, memory }
       },
       messages: {

@@ -1,7 +1,8 @@
 // The types of the protocol, the layout of the cluster, and a node's initial state.
 
+import type { NodeStart } from '../../sim/model/mission-model.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
-import type { ClockMs, Level, NodeId, PendingRequest, Rng, Self as NodeSelf } from '../../sim/model/types.ts'
+import type { ClockMs, Level, NodeId, PendingRequest, Self as NodeSelf } from '../../sim/model/types.ts'
 import type { MessageRef } from '../kit/protocol.ts'
 import { INITIAL_UNCERTAINTY_MS, initialBounds } from './clock.ts'
 import type { Bounds, Interval, Timestamp } from './clock.ts'
@@ -171,14 +172,8 @@ export const INITIAL_VERSIONS = [
   { value: 26, timestamp: 88 },
 ] as const satisfies Version[]
 
-export function initialState(
-  id: NodeId,
-  peers: readonly NodeId[],
-  clockMs: ClockMs,
-  _timings: unknown,
-  restarted: boolean,
-  rng: Rng,
-): { disk: Disk; memory: Memory } {
+export function initialState(start: NodeStart<TrueTimeTypes>): { disk: Disk; memory: Memory } {
+  const { id, peers, clockMs, restarted, rng } = start
   const isOwner = !isMaster({ id, peers })
   const firstPollAtMs = restarted ? clockMs : clockMs + rng.between('first poll', '', 2_000, 12_000)
   return {

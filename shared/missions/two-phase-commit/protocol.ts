@@ -184,7 +184,7 @@ const misconceptions = {
 const subject = ({ transaction }: CommitTypes['message']): string => transaction
 
 export const protocol: Protocol = {
-  initialState: (_id, _peers, clockMs) => ({ disk: { log: [] }, memory: { polls: [], waitingSinceMs: clockMs } }),
+  initialState: ({ clockMs }) => ({ disk: { log: [] }, memory: { polls: [], waitingSinceMs: clockMs } }),
   immutableLists: ['log'],
   messages: {
     prepare: { family: 'ask', subject },

@@ -120,17 +120,16 @@ export interface MessageModel<M> {
   ignoresDuplicates?: true
 }
 
+/** What a node knows when it starts. */
+export interface NodeStart<S extends MissionTypes> extends Pick<Self<S>, 'id' | 'peers' | 'clockMs' | 'timings'> {
+  restarted: boolean
+  rng: Rng
+}
+
 /** The algorithm that the nodes run. */
 export interface ProtocolModel<S extends MissionTypes = MissionTypes> {
   /** Returns a node's initial state. After a crash (`restarted`), only `memory` is used: the node keeps its disk. */
-  initialState(
-    id: NodeId,
-    peers: readonly NodeId[],
-    clockMs: ClockMs,
-    timings: TimingsOf<S>,
-    restarted: boolean,
-    rng: Rng,
-  ): { disk: S['disk']; memory: S['memory'] }
+  initialState(node: NodeStart<S>): { disk: S['disk']; memory: S['memory'] }
   /**
    * The keys of `disk` that hold lists of immutable entries, such as a log. Snapshots share those entries, so a write
    * need not copy them.

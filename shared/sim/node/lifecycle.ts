@@ -68,7 +68,14 @@ export function restartNode(run: Run, seat: number, because: FactNo, paused: boo
   node.firedTimers = {}
   updateClockReading(run, node)
   const { id, peers, clockMs, timings } = node.self
-  const { memory } = run.mission.protocol.initialState(id, peers, clockMs, timings, true, run.nodeRngs[seat] as Rng)
+  const { memory } = run.mission.protocol.initialState({
+    id,
+    peers,
+    clockMs,
+    timings,
+    restarted: true,
+    rng: run.nodeRngs[seat] as Rng,
+  })
   changeState(run, seat, () => (node.self.memory = memory))
   emitAtNode(run, node, {
     n: 0,

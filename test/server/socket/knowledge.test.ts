@@ -44,8 +44,9 @@ function withMarkers(mission: Mission): Mission {
     protocol: {
       ...mission.protocol,
       actions: actions as Mission['protocol']['actions'],
-      initialState: (id, ...rest) => {
-        const { disk, memory } = mission.protocol.initialState(id, ...rest)
+      initialState: node => {
+        const { id } = node
+        const { disk, memory } = mission.protocol.initialState(node)
         return { disk: { ...disk, word: `zq-disk-${id}.` }, memory: { ...memory, word: `zq-memory-${id}.` } }
       },
     },

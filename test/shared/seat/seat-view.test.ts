@@ -236,7 +236,7 @@ describe('the page of node A', () => {
   })
 
   test('does not learn the random draws that its crashed node will make on restarting', () => {
-    const initialState: Mission['protocol']['initialState'] = (_id, _peers, _clockMs, _timings, _restarted, rng) => ({
+    const initialState: Mission['protocol']['initialState'] = ({ rng }) => ({
       disk: {},
       memory: { timeoutMs: rng.between('timeout', '', 1_000, 900_000) },
     })

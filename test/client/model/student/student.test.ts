@@ -14,14 +14,14 @@ import { partial } from '../../../partial.ts'
 
 const rng = { between: (_purpose: string, _key: string, min: number) => min }
 function self(clockMs: number): Self {
-  const { disk, memory } = election.protocol.initialState(
-    'A',
-    ['B', 'C'],
-    10_000,
-    election.setup.timings('L2'),
-    false,
+  const { disk, memory } = election.protocol.initialState({
+    id: 'A',
+    peers: ['B', 'C'],
+    clockMs: 10_000,
+    timings: election.setup.timings('L2'),
+    restarted: false,
     rng,
-  )
+  })
   return {
     id: 'A',
     peers: ['B', 'C'],

@@ -19,7 +19,14 @@ export interface TestNode {
 export function createNode(id: NodeId, parameters: Settings['chosen'] = {}): TestNode {
   const peers = ['A', 'B', 'C'].filter(other => other !== id)
   const timings = { ...cap.setup.timings('L2'), ...initialTimings(cap, 'L2', 3, parameters) }
-  const state = cap.protocol.initialState(id, peers, 0, timings, false, { between: () => 0 })
+  const state = cap.protocol.initialState({
+    id,
+    peers,
+    clockMs: 0,
+    timings,
+    restarted: false,
+    rng: { between: () => 0 },
+  })
   const self: Self = { id, peers, clockMs: 0, inbox: [], requests: [], timings, ...state }
   const sent: TestNode['sent'] = []
   const replies: Reply[] = []

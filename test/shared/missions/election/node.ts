@@ -13,7 +13,14 @@ export function nodeA(
 ): Self {
   const peers = nodeIds(nodes).filter(id => id !== 'A')
   const timings = election.setup.timings('L2')
-  const { disk, memory } = election.protocol.initialState('A', peers, 10_000, timings, false, ALWAYS_MIN_RNG)
+  const { disk, memory } = election.protocol.initialState({
+    id: 'A',
+    peers,
+    clockMs: 10_000,
+    timings,
+    restarted: false,
+    rng: ALWAYS_MIN_RNG,
+  })
   return {
     id: 'A',
     peers,

@@ -92,14 +92,14 @@ describe('rules', () => {
       ['L2', 8_000],
     ] as const)
       expect(
-        logicalClocks.protocol.initialState(
-          'A',
-          ['B', 'C'],
-          0,
-          logicalClocks.setup.timings(level),
-          false,
-          ALWAYS_MIN_RNG,
-        ).disk,
+        logicalClocks.protocol.initialState({
+          id: 'A',
+          peers: ['B', 'C'],
+          clockMs: 0,
+          timings: logicalClocks.setup.timings(level),
+          restarted: false,
+          rng: ALWAYS_MIN_RNG,
+        }).disk,
       ).toMatchObject({
         retransmitIntervalMs,
       })

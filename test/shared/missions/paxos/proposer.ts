@@ -10,7 +10,7 @@ export function proposer() {
   const peers = ['A', 'B', 'D', 'E']
   const timings = paxos.setup.timings('L2')
   const self: Self = {
-    ...paxos.protocol.initialState('C', peers, 0, timings, false, ALWAYS_MIN_RNG),
+    ...paxos.protocol.initialState({ id: 'C', peers, clockMs: 0, timings, restarted: false, rng: ALWAYS_MIN_RNG }),
     id: 'C',
     peers,
     clockMs: 0,

@@ -46,7 +46,14 @@ export function createNode(terms: readonly number[], term = terms.at(-1) ?? 0, n
     timings,
     inbox: [],
     requests: [],
-    memory: replicatedLog.protocol.initialState(id, peers, 0, timings, false, ALWAYS_MIN_RNG).memory,
+    memory: replicatedLog.protocol.initialState({
+      id,
+      peers,
+      clockMs: 0,
+      timings,
+      restarted: false,
+      rng: ALWAYS_MIN_RNG,
+    }).memory,
     disk: { term, votedFor: null, log: logOf(terms), writeCount: terms.length },
   }
   const sent: [to: string, message: Message][] = []

@@ -6,7 +6,14 @@ import type { Action, Self } from '#shared/missions/sharding/state.ts'
 /** Returns a node with requests queued for `keys`. A owns shard 0, B 1 to 5, C 6 and 7, and silent D the rest. */
 function node(id: string, keys: string[] = []): Self {
   const peers = [...'ABCDE'].filter(peer => peer !== id)
-  const { disk, memory } = initialState(id, peers, 0, timings('L2'))
+  const { disk, memory } = initialState({
+    id,
+    peers,
+    clockMs: 0,
+    timings: timings('L2'),
+    restarted: false,
+    rng: { between: () => 0 },
+  })
   memory.lastHeard = { A: 0, B: 0, C: 0, E: 0 }
   memory.overloadedAtMs = keys.length >= disk.overloadThreshold ? 0 : null
   const requests = keys.map((key, n) => ({
