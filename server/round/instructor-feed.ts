@@ -306,5 +306,5 @@ export class InstructorFeed {
 function badgeOf(cluster: Cluster, seat: number): NodeBadge {
   const node = cluster.sim.world.nodes[seat]
   if (node === undefined) throw new RangeError(`cluster ${cluster.index} has no seat ${seat}`)
-  return cluster.mission.view.badge(node.self, node.self)
+  return cluster.mission.view.badge(node.self)
 }

@@ -74,5 +74,5 @@ function createCacheCursor(replayed: ReplayResult): ReplayCursor {
 }
 
 function allBadges(mission: Pick<Mission, 'view'>, world: World): NodeBadge[] {
-  return world.nodes.map(node => mission.view.badge(node.self, node.self))
+  return world.nodes.map(node => mission.view.badge(node.self))
 }

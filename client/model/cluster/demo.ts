@@ -43,7 +43,7 @@ export function createDemoPlayer(mission: Mission, plan?: FaultPlan): (elapsedMs
       pendingInputs.shift()
     }
     sim.runUntil(nowMs)
-    const badges = sim.world.nodes.map(({ self }) => mission.view.badge(self, self))
+    const badges = sim.world.nodes.map(({ self }) => mission.view.badge(self))
     return observer.sceneAt(nowMs, badges, { students: () => false })
   }
 }

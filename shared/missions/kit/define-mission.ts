@@ -90,10 +90,12 @@ export type ProtocolDefinition<S extends MissionTypes, M extends Mistake = Mista
   }
 
 /** A mission's views, with typed facts. */
-export interface ViewDefinition<S extends MissionTypes> extends Omit<
+export interface ViewDefinition<S extends MissionTypes> extends Pick<
   MissionView<S>,
-  'describeFact' | 'describeMistake' | 'describeComplaint' | 'describeHarm' | 'symptoms' | 'describeBadge'
+  'chart' | 'describeMessage' | 'describeReply' | 'describeOperation' | 'badge' | 'badgeOfSubject'
 > {
+  /** Default: `describeOperation`. */
+  describeRequest?: MissionView<S>['describeRequest']
   /** The text of each invariant, by id. Pass the catalogue's entries, unless a sentence needs computed arguments. */
   invariants: ById<InvariantEntry>
   describeFact(fact: Fact<S>, violation?: FactOf<'violated'>): string | null
@@ -136,6 +138,7 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
     catalogues: { [`missions/${parts.id}`]: text, 'missions/kit': kit },
     lesson: completeLesson(text.lesson, lesson),
     view: {
+      describeRequest: (_self, { operation }) => view.describeOperation(operation),
       ...view,
       describeMistake,
       describeComplaint: ({ code, values }) => toFormatter(textOf(text.complaints, code))(values),

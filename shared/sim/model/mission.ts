@@ -217,7 +217,8 @@ export interface MissionView<S extends MissionTypes = MissionTypes> {
    * what went wrong, and names no node.
    */
   symptoms: { readonly [code: string]: string }
-  badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): NodeBadge
+  /** Summarises a node's true state. While the node is crashed, `self.memory` is an empty object. */
+  badge(self: Self<S>): NodeBadge
   /**
    * If a badge shows one of several subjects, returns the fields that make it show the subject of an incident. `disk`
    * is empty before the node's first write.

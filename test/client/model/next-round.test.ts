@@ -39,7 +39,7 @@ function messagesOf(round: number, missionId: string) {
     clockOffsetsMs: [],
     nowMs: 0,
     facts: [],
-    badges: sim.ids.map((_, seat) => mission.view.badge(sim.self(seat), sim.self(seat))),
+    badges: sim.ids.map((_, seat) => mission.view.badge(sim.self(seat))),
     plans: [],
     result: INITIAL_RESULT,
     incidents: [],

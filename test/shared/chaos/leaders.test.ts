@@ -47,8 +47,8 @@ const withBadges = (override: (badge: NodeBadge) => Partial<NodeBadge>): Mission
   ...english,
   view: {
     ...english.view,
-    badge(state, self) {
-      const badge = english.view.badge(state, self)
+    badge(self) {
+      const badge = english.view.badge(self)
       return { ...badge, ...override(badge) }
     },
   },

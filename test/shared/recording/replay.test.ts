@@ -172,7 +172,7 @@ describe('the cursor', () => {
       sim.runUntil(Math.max(atMs, sim.world.nowMs))
       const { selves, badges } = cursor.at(atMs)
       expect(selves).toEqual(sim.world.nodes.map((_, seat) => sim.self(seat)))
-      expect(badges).toEqual(sim.world.nodes.map(node => election.view.badge(node.self, node.self)))
+      expect(badges).toEqual(sim.world.nodes.map(node => election.view.badge(node.self)))
     }
   })
 

@@ -6,8 +6,8 @@ import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import { nodeAtSeat } from '../../kit/debrief.ts'
-import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind, describeTimer } from '../../kit/view.ts'
+import type { ViewDefinition } from '../../kit/define-mission.ts'
+import { describeFactByKind, describeTimer, withArguments } from '../../kit/view.ts'
 import { isCommander, movesOf } from '../state.ts'
 import type { ByzantineFactTypes, ByzantineTypes, Self } from '../state.ts'
 
@@ -43,24 +43,17 @@ function describeFact(fact: Fact<ByzantineFactTypes>, t: FactsText): string | nu
 }
 
 /** Gives the sentence of a violation the number of its traitors. */
-const withTraitorCount = <Values>(
-  t: Omit<InvariantEntry, 'sentence'> & { sentence(values: Values): string },
-): InvariantEntry => ({
-  ...t,
-  sentence: (values: Values & { traitors: NodeId[] }) =>
-    t.sentence({ ...values, traitorCount: values.traitors.length }),
-})
+const countTraitors = ({ traitors }: { traitors: NodeId[] }) => ({ traitorCount: traitors.length })
 
 export const createView = (t: ByzantineText): ViewDefinition<ByzantineTypes> => ({
   describeMessage: (_self, { from, body }) => t.view.message({ ...body, from }),
-  describeRequest: (_self, { operation }) => t.view.request(operation),
   describeReply: ({ order }) => t.view.orders[order ?? 'none'],
   describeOperation: t.view.request,
   describeFact: (fact: Fact<ByzantineFactTypes>) => describeFact(fact, t.facts),
-  badge: ({ disk }, self) => badge({ ...self, disk }),
+  badge,
   invariants: {
     ...t.invariants,
-    agreement: withTraitorCount(t.invariants.agreement),
-    validity: withTraitorCount(t.invariants.validity),
+    agreement: withArguments(t.invariants.agreement, countTraitors),
+    validity: withArguments(t.invariants.validity, countTraitors),
   },
 })

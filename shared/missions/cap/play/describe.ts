@@ -4,16 +4,15 @@ import type { BadgesText, CapText, FactsText, InvariantsText } from '#text/missi
 import { formatByKind, messageOrOther } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
-import type { NodeId } from '../../../sim/model/types.ts'
 import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind } from '../../kit/view.ts'
+import { describeFactByKind, withArguments } from '../../kit/view.ts'
 import { containsOrphan, CONVERGE_WITHIN_MS, POST_WITHIN_MS } from '../invariants.ts'
 import { ledgerOf, localShare, shareOf } from '../state.ts'
 import type { CapTypes, Self } from '../state.ts'
 
-function badge({ disk }: Pick<Self, 'disk'>, { id }: Self): NodeBadge<Coded<BadgesText>> {
-  const share = localShare({ id, disk })
+function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+  const share = localShare(self)
   return { fill: 'empty', isLeader: false, label: String(share), summary: { code: 'share', share } }
 }
 
@@ -31,13 +30,10 @@ function describeFact(fact: Fact<CapTypes>, t: FactsText): string | null {
 }
 
 /** A violation lists every balance that the account had during the read. There is at least one. */
-const freshnessText = (t: InvariantsText['fresh-or-marked']): InvariantEntry => ({
-  ...t,
-  sentence(values: { node: NodeId; atMs: number; amount: number; balances: number[] }) {
-    const balances = values.balances.map(String).reduce((earlier, later) => t.sequence({ earlier, later }))
-    return t.sentence({ ...values, balances })
-  },
-})
+const freshnessText = (t: InvariantsText['fresh-or-marked']): InvariantEntry =>
+  withArguments(t, ({ balances }: { balances: number[] }) => ({
+    balances: balances.map(String).reduce((earlier, later) => t.sequence({ earlier, later })),
+  }))
 
 interface LivenessText<Values> extends Pick<InvariantEntry, 'name' | 'prevention'> {
   statement(values: { withinMs: number }): string
@@ -53,7 +49,6 @@ const livenessText = <Values>(t: LivenessText<Values>, withinMs: number): Invari
 
 export const createView = ({ view: t, facts, invariants }: CapText): ViewDefinition<CapTypes> => ({
   describeMessage: (_self, { from, body }) => formatByKind(t.message, { ...body, peer: from }),
-  describeRequest: (_self, { operation }) => formatByKind(t.operation, operation),
   describeReply: reply => (containsOrphan(reply) ? t.replyWithOrphan : formatByKind(t.reply, reply)),
   describeOperation: operation => formatByKind(t.operation, operation),
   describeFact: fact => describeFact(fact, facts),

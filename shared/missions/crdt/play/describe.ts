@@ -5,8 +5,8 @@ import { formatText } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { NodeBadge } from '../../../sim/model/view/screen.ts'
-import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind } from '../../kit/view.ts'
+import type { ViewDefinition } from '../../kit/define-mission.ts'
+import { describeFactByKind, withArguments } from '../../kit/view.ts'
 import { tagName } from '../or-set.ts'
 import type { Tag } from '../or-set.ts'
 import { itemsOf, stateOf } from '../state.ts'
@@ -76,27 +76,23 @@ function describeReply(reply: Reply, { view: { reply: t }, play }: CrdtText): st
   }
 }
 
-/** Returns the text of an invariant whose violations name an item. */
-const withItemNames = <Values>(
-  entry: Omit<InvariantEntry, 'sentence'> & { sentence(values: Values): string },
-  { items }: PlayText,
-): InvariantEntry => ({
-  ...entry,
-  sentence: (values: Values & { item: Item }) => entry.sentence({ ...values, ...items[values.item] }),
-})
+/** Returns the arguments for a violation that names an item. */
+const itemNames =
+  ({ items }: PlayText) =>
+  ({ item }: { item: Item }) =>
+    items[item]
 
 export const createView = (t: CrdtText): ViewDefinition<CrdtTypes> => ({
   describeMessage: (_self, { from, body }) =>
     t.view.message({ from, ...holdingOf(body.item, body.state.tags, t.play) }),
-  describeRequest: (_self, { operation }) => describeOperation(operation, t),
   describeReply: reply => describeReply(reply, t),
   describeOperation: operation => describeOperation(operation, t),
   describeFact: (fact, violation) => describeFact(fact, violation, t),
   badge,
   invariants: {
     ...t.invariants,
-    'add-wins': withItemNames(t.invariants['add-wins'], t.play),
-    'read-your-writes': withItemNames(t.invariants['read-your-writes'], t.play),
-    convergence: withItemNames(t.invariants.convergence, t.play),
+    'add-wins': withArguments(t.invariants['add-wins'], itemNames(t.play)),
+    'read-your-writes': withArguments(t.invariants['read-your-writes'], itemNames(t.play)),
+    convergence: withArguments(t.invariants.convergence, itemNames(t.play)),
   },
 })

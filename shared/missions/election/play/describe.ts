@@ -26,10 +26,9 @@ function describeMessage({ from, body }: InboxMessage<Message>, t: ViewText): st
 }
 
 /** Summarises a node's true state for the instructor view. A crashed node's memory is empty. */
-function badge(
-  { disk: { term, votedFor }, memory }: { disk: Self['disk']; memory: Partial<Self['memory']> },
-  self: Self,
-): NodeBadge<Coded<BadgesText>> {
+function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+  const { term, votedFor } = self.disk
+  const memory: Partial<Self['memory']> = self.memory
   const { role = 'follower' } = memory
   const following: Coded<BadgesText> = votedFor === null ? { code: 'follower' } : { code: 'voted', node: votedFor }
   return {
@@ -52,7 +51,6 @@ export const createView = (
   kit: KitText,
 ): ViewDefinition<ElectionTypes> => ({
   describeMessage: (_self, message) => describeMessage(message, t),
-  describeRequest: (_self, { operation }) => t.request(operation),
   describeReply: t.served,
   describeOperation: t.request,
   describeFact: fact => describeFact(fact, facts),

@@ -1,13 +1,13 @@
 // Puts a node's badge, its messages and the facts into words.
 
-import type { BadgesText, ExactlyOnceText, FactsText, InvariantsText, ViewText } from '#text/missions/exactly-once'
+import type { BadgesText, ExactlyOnceText, FactsText, ViewText } from '#text/missions/exactly-once'
 import { messageOrOther } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import type { NodeBadge } from '../../../sim/model/view/screen.ts'
-import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind } from '../../kit/view.ts'
+import type { ViewDefinition } from '../../kit/define-mission.ts'
+import { describeFactByKind, withArguments } from '../../kit/view.ts'
 import { confirmedKeys, isBank, pendingPayments, purchaseId } from '../protocol.ts'
 import { ITEM_PRICES } from '../state.ts'
 import type { ExactlyOnceTypes, Message, Operation, Self } from '../state.ts'
@@ -34,7 +34,8 @@ function describeMessage(self: Self, message: InboxMessage<Message>, t: ViewText
 }
 
 /** Summarises a node for the instructor view. `memory` is empty while the node is crashed. */
-function badge(memory: Partial<ExactlyOnceTypes['memory']>, self: Self): NodeBadge<Coded<BadgesText>> {
+function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+  const memory: Partial<Self['memory']> = self.memory
   if (!isBank(self)) return { fill: 'empty', isLeader: false, label: '', summary: { code: 'till' } }
   const queueLength = memory.queue?.length ?? 0
   return { fill: 'full', isLeader: false, label: String(queueLength), summary: { code: 'bank', queueLength } }
@@ -65,11 +66,7 @@ function describeEvidence(
 const describeFact = (fact: Fact<ExactlyOnceTypes>, t: FactsText): string | null =>
   fact.kind === 'timer' ? messageOrOther(t.timerFired, fact.name)(fact) : describeFactByKind(t, fact)
 
-const lostPaymentText = (t: InvariantsText['no-lost-payment']): InvariantEntry => ({
-  ...t,
-  sentence: (values: { purchase: string; till: NodeId; atMs: number; atFault: NodeId }) =>
-    t.sentence({ ...values, isBankAtFault: values.atFault !== values.till }),
-})
+const blameArguments = ({ till, atFault }: { till: NodeId; atFault: NodeId }) => ({ isBankAtFault: atFault !== till })
 
 export function createView({
   view: t,
@@ -85,7 +82,7 @@ export function createView({
     describeReply: reply => t.replies[reply.kind]({ purchase: purchaseId(reply) }),
     describeOperation: operation => `${command(operation)} (${purchaseId(operation)})`,
     describeFact: (fact, violation) => describeEvidence(fact, violation, evidence) ?? describeFact(fact, facts),
-    badge: ({ memory }, self) => badge(memory, self),
-    invariants: { ...invariants, 'no-lost-payment': lostPaymentText(invariants['no-lost-payment']) },
+    badge,
+    invariants: { ...invariants, 'no-lost-payment': withArguments(invariants['no-lost-payment'], blameArguments) },
   }
 }

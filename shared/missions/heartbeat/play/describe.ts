@@ -26,7 +26,7 @@ function describeFact(fact: Fact<HeartbeatTypes>, t: FactsText): string | null {
 }
 
 /** Lists the node's suspects for the instructor view. `memory` is empty while the node is crashed. */
-function badge(memory: Partial<HeartbeatTypes['memory']>): NodeBadge<Coded<BadgesText>> {
+function badge({ memory }: { memory: Partial<Self['memory']> }): NodeBadge<Coded<BadgesText>> {
   const suspected = Object.entries(memory.peers ?? {}).flatMap(([peer, { belief }]) =>
     belief === 'suspected' ? [peer] : [],
   )
@@ -40,10 +40,9 @@ function badge(memory: Partial<HeartbeatTypes['memory']>): NodeBadge<Coded<Badge
 
 export const createView = ({ view: t, facts, invariants }: HeartbeatText): ViewDefinition<HeartbeatTypes> => ({
   describeMessage: (self, message) => describeMessage(self, message, t),
-  describeRequest: (_self, request) => t.job(request.operation),
   describeReply: t.jobDone,
   describeOperation: t.job,
   describeFact: fact => describeFact(fact, facts),
-  badge: ({ memory }) => badge(memory),
+  badge,
   invariants,
 })

@@ -48,7 +48,8 @@ const describeReply = (reply: Reply, { view, play }: LatencyBudgetText): string 
     : view.reply.partial({ page: reply.page, missing: reply.missing.map(part => play.board.parts[part]) })
 
 /** Summarises a node for the instructor view. `memory` is empty while the node is crashed. */
-function badge(memory: Partial<LatencyBudgetTypes['memory']>, self: Self): NodeBadge<Coded<BadgesText>> {
+function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+  const memory: Partial<Self['memory']> = self.memory
   const length = memory.queue?.length ?? 0
   return {
     fill: queueFill(length, queueLimit(self)),
@@ -103,10 +104,9 @@ const createChart = (t: ChartText): Chart<LatencyTracker, LatencySummary> => ({
 export const createView = (t: LatencyBudgetText): ViewDefinition<LatencyBudgetTypes> => ({
   chart: createChart(t.chart),
   describeMessage: (_self, { from, body }) => t.view.message[body.kind]({ ...messageArguments(body, t), peer: from }),
-  describeRequest: (_self, { operation }) => t.view.command(operation),
   describeReply: reply => describeReply(reply, t),
   describeOperation: t.view.command,
   describeFact: (fact: Fact<LatencyBudgetFactTypes>) => describeFact(fact, t),
-  badge: ({ memory }, self) => badge(memory, self),
+  badge,
   invariants: t.invariants,
 })

@@ -17,13 +17,12 @@ function describeFact(fact: Fact<LeaseTypes>, t: FactsText): string | null {
 
 export const createView = ({ view: t, facts, invariants }: LeaseText): ViewDefinition<LeaseTypes> => ({
   describeMessage: (_self, { from, body }) => formatByKind(t.message, { ...body, from }),
-  describeRequest: (_self, { operation }) => t.operations[operation.kind],
   describeReply: reply => formatByKind(t.replies, reply),
   describeOperation: ({ kind }) => t.operations[kind],
   describeFact: fact => describeFact(fact, facts),
   invariants,
-  badge({ disk, memory }, self): NodeBadge<Coded<BadgesText>> {
-    const role = parseRole(self.role)
+  badge({ disk, memory, role: name }): NodeBadge<Coded<BadgesText>> {
+    const role = parseRole(name)
     // The memory of a crashed node is empty, so `lease` may be undefined.
     const token = { worker: memory.lease?.token, lock: disk.grant?.token, file: disk.fence }[role] ?? 0
     return {

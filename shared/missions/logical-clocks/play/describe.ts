@@ -7,8 +7,8 @@ import type { Fact } from '../../../sim/model/facts.ts'
 import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { NodeBadge } from '../../../sim/model/view/screen.ts'
-import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind } from '../../kit/view.ts'
+import type { ViewDefinition } from '../../kit/define-mission.ts'
+import { describeFactByKind, withArguments } from '../../kit/view.ts'
 import { pairToCompare } from '../protocol.ts'
 import { lamportClock } from '../state.ts'
 import type { Entry, LogicalClocksTypes, Message, Operation, Reply, Self } from '../state.ts'
@@ -63,7 +63,7 @@ function describeFact(fact: Fact<LogicalClocksTypes>, t: LogicalClocksText): str
   )
 }
 
-function badge({ timestamp, log }: Self['disk']): NodeBadge<Coded<BadgesText>> {
+function badge({ disk: { timestamp, log } }: Self): NodeBadge<Coded<BadgesText>> {
   const clock = lamportClock(timestamp)
   return {
     fill: 'empty',
@@ -79,18 +79,10 @@ function describeEvent(name: string, node: NodeId, t: EventsText): string {
   return appliedAt === undefined ? t.creation({ node, id }) : t.application({ node, id })
 }
 
-/** Returns the text of an invariant whose violations name two events. */
-const withEvents = <Values>(
-  entry: Omit<InvariantEntry, 'sentence'> & { sentence(values: Values): string },
-  t: EventsText,
-): InvariantEntry => ({
-  ...entry,
-  sentence: (values: Values & { first: string; firstNode: NodeId; second: string; secondNode: NodeId }) =>
-    entry.sentence({
-      ...values,
-      first: describeEvent(values.first, values.firstNode, t),
-      second: describeEvent(values.second, values.secondNode, t),
-    }),
+/** Returns the arguments for a violation that names two events. */
+const eventNames = (t: EventsText) => (values: Record<'first' | 'firstNode' | 'second' | 'secondNode', string>) => ({
+  first: describeEvent(values.first, values.firstNode, t),
+  second: describeEvent(values.second, values.secondNode, t),
 })
 
 export const createView = (t: LogicalClocksText): ViewDefinition<LogicalClocksTypes> => ({
@@ -101,10 +93,10 @@ export const createView = (t: LogicalClocksText): ViewDefinition<LogicalClocksTy
   describeOperation: operation =>
     operation.kind === 'place' ? describeCommand(operation, t.view) : t.view[operation.kind],
   describeFact: fact => describeFact(fact, t),
-  badge: ({ disk }) => badge(disk),
+  badge,
   invariants: {
     ...t.invariants,
-    'clock-condition': withEvents(t.invariants['clock-condition'], t.events),
-    'vector-exactness': withEvents(t.invariants['vector-exactness'], t.events),
+    'clock-condition': withArguments(t.invariants['clock-condition'], eventNames(t.events)),
+    'vector-exactness': withArguments(t.invariants['vector-exactness'], eventNames(t.events)),
   },
 })

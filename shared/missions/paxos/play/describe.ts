@@ -8,9 +8,9 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { majority } from '../../kit/protocol.ts'
-import { describeFactByKind } from '../../kit/view.ts'
+import { describeFactByKind, withArguments } from '../../kit/view.ts'
 import { acceptorState, ballotOf, knownChosen } from '../protocol.ts'
-import type { AcceptorState, Action, Disk, Gate, Message, PaxosTypes, Self } from '../state.ts'
+import type { AcceptorState, Action, Gate, Message, PaxosTypes, Self } from '../state.ts'
 
 const summaryOf = ({ flight, promisedBallot, accepted }: AcceptorState): Coded<BadgesText> =>
   accepted === null ? { code: 'promised', flight, ballot: promisedBallot } : { code: 'accepted', flight, ...accepted }
@@ -22,7 +22,8 @@ const badgeOfFlight = (state: AcceptorState | undefined): NodeBadge<Coded<Badges
   summary: state === undefined ? { code: 'noPromise' } : summaryOf(state),
 })
 
-function badge({ acceptorStates }: Disk, self: Self): NodeBadge<Coded<BadgesText>> {
+function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+  const { acceptorStates } = self.disk
   // The memory of a crashed node is an empty object.
   const hasMemory = 'instances' in self.memory
   return {
@@ -67,10 +68,11 @@ function describeFact(fact: Fact<PaxosTypes>, violation: FactOf<'violated'> | un
 }
 
 /** The values of a violation: the arguments of its `Sentence`, with gates where that takes their names. */
-type Reported<Sentence extends (values: never) => string, Gates = { value: Gate }> = Parameters<Sentence>[0] & Gates
+type Reported<Sentence extends (values: never) => string, Gates> = Parameters<Sentence>[0] & Gates
 
 function invariantText({ invariants, play: { gates } }: PaxosText): ViewDefinition<PaxosTypes>['invariants'] {
   const { agreement, validity, 'chosen-before-said': chosenBeforeReply, 'adopt-highest': adoptHighest } = invariants
+  const nameGate = ({ value }: { value: Gate }) => ({ value: gates[value] })
   type TwoGates<Between> = { between: Between; firstValue: Gate; secondValue: Gate }
   type Disagreement =
     | Reported<typeof agreement.twoReplies, TwoGates<'replies'>>
@@ -84,25 +86,12 @@ function invariantText({ invariants, play: { gates } }: PaxosText): ViewDefiniti
         return named.between === 'replies' ? agreement.twoReplies(named) : agreement.twoMajorities(named)
       },
     },
-    'chosen-before-said': {
-      ...chosenBeforeReply,
-      sentence: (values: Reported<typeof chosenBeforeReply.sentence>) =>
-        chosenBeforeReply.sentence({ ...values, value: gates[values.value] }),
-    },
-    'adopt-highest': {
-      ...adoptHighest,
-      sentence: (values: Reported<typeof adoptHighest.sentence, { value: Gate; reportedValue: Gate | null }>) =>
-        adoptHighest.sentence({
-          ...values,
-          value: gates[values.value],
-          reportedValue: values.reportedValue && gates[values.reportedValue],
-        }),
-    },
-    validity: {
-      ...validity,
-      sentence: (values: Reported<typeof validity.sentence>) =>
-        validity.sentence({ ...values, value: gates[values.value] }),
-    },
+    'chosen-before-said': withArguments(chosenBeforeReply, nameGate),
+    'adopt-highest': withArguments(adoptHighest, (values: { value: Gate; reportedValue: Gate | null }) => ({
+      ...nameGate(values),
+      reportedValue: values.reportedValue && gates[values.reportedValue],
+    })),
+    validity: withArguments(validity, nameGate),
   }
 }
 
@@ -114,7 +103,7 @@ export const createView = (t: PaxosText): ViewDefinition<PaxosTypes> => ({
   describeOperation: ({ flight, requestedValue }) =>
     t.view.operation({ flight, requested: t.play.gates[requestedValue] }),
   describeFact: (fact, violation) => describeFact(fact, violation, t),
-  badge: ({ disk }, self) => badge(disk, self),
+  badge,
   badgeOfSubject: ({ acceptorStates }, subject) =>
     badgeOfFlight(acceptorStates?.find(({ flight }) => flight === Number(subject))),
   invariants: invariantText(t),

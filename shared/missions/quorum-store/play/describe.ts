@@ -26,10 +26,8 @@ function badgeOfSubject({ registers }: Partial<Self['disk']>, key: string): { su
 }
 
 /** Shows the node's version of the key that clients use most, so that a class can compare the replicas. */
-function badge(
-  { disk, memory }: { disk: Self['disk']; memory: Partial<Self['memory']> },
-  self: Self,
-): NodeBadge<Coded<BadgesText>> {
+function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+  const memory: Partial<Self['memory']> = self.memory
   // A crashed node's memory is an empty object.
   const count = Object.keys(memory.coordinations ?? {}).length === 0 ? 0 : activeRequests(self).length
   const [key] = keysInEpoch(currentEpoch(self.timings))
@@ -38,7 +36,7 @@ function badge(
     fill: count === 0 ? 'empty' : 'third',
     isLeader: false,
     label: count === 0 ? '' : String(count),
-    ...badgeOfSubject(disk, key),
+    ...badgeOfSubject(self.disk, key),
     quorumSize: Math.max(readQuorum, writeQuorum),
   }
 }
@@ -96,7 +94,6 @@ const sessionText = (t: InvariantsText['monotonic-reads'] | InvariantsText['mono
 
 export const createView = (t: QuorumStoreText, kit: KitText): ViewDefinition<QuorumStoreTypes> => ({
   describeMessage: (_self, { from, body }) => formatByKind(t.view.message, { ...argumentsOf(body), peer: from }),
-  describeRequest: (_self, { operation }) => formatByKind(t.view.command, operation),
   describeReply: reply => formatByKind(t.view.reply, reply),
   describeOperation: operation => formatByKind(t.view.command, operation),
   describeFact: (fact, violation) => describeFact(fact, violation, t),

@@ -11,12 +11,11 @@ import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
 import { majority } from '../../kit/protocol.ts'
 import { ROLE_FILL } from '../../kit/raft.ts'
-import { describeFactByKind, describeTimer } from '../../kit/view.ts'
+import { describeFactByKind, describeTimer, withArguments } from '../../kit/view.ts'
 import { entryIdAt, lastEntryId, termAt } from '../log.ts'
 import type {
   ActionInFact,
   Command,
-  Disk,
   Memory,
   Message,
   ReplicatedLogFactTypes,
@@ -64,7 +63,9 @@ function describeMessage({ from, body }: InboxMessage<Message>, t: ViewText): st
 }
 
 /** Summarises a node for the instructor view. The memory of a crashed node is empty. */
-function badge({ disk, memory }: { disk: Disk; memory: Partial<Memory> }, self: Self): NodeBadge<Coded<BadgesText>> {
+function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+  const { disk } = self
+  const memory: Partial<Memory> = self.memory
   const { role = 'follower', commitIndex = 0 } = memory
   const omitted = Math.max(0, disk.log.length - BADGE_ENTRIES_MAX)
   return {
@@ -155,17 +156,13 @@ function invariantText({ invariants: t, view }: ReplicatedLogText, kit: KitText)
           ? t['log-matching'].sentence({ ...values, ...quoteBoth(values) })
           : t['log-matching'].differentPredecessors({ ...values, isSameNode: values.first === values.second }),
     },
-    'state-machine-safety': {
-      ...t['state-machine-safety'],
-      sentence: (values: Disagreement) => t['state-machine-safety'].sentence({ ...values, ...quoteBoth(values) }),
-    },
+    'state-machine-safety': withArguments(t['state-machine-safety'], quoteBoth),
     linearizable: linearizabilityText(kit, t.linearizable),
   }
 }
 
 export const createView = (t: ReplicatedLogText, kit: KitText): ViewDefinition<ReplicatedLogTypes> => ({
   describeMessage: (_self, message) => describeMessage(message, t.view),
-  describeRequest: (_self, { operation }) => formatByKind(t.view.command, operation),
   describeReply: reply => describeReply(reply, t.view),
   describeOperation: operation => formatByKind(t.view.command, operation),
   describeFact: (fact: Fact<ReplicatedLogFactTypes>, violation) => describeFact(fact, violation, t),

@@ -5,11 +5,10 @@ import type { BadgesText, ShardingText } from '#text/missions/sharding'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { NodeId } from '../../../sim/model/types.ts'
 import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
-import { describeFactByKind, describeTimer } from '../../kit/view.ts'
+import { describeFactByKind, describeTimer, withArguments } from '../../kit/view.ts'
 import { LOST_SHARD_GRACE_MS, violatedShardId } from '../invariants.ts'
 import { storesShard } from '../protocol.ts'
 import { heldShard } from '../state.ts'
@@ -64,7 +63,6 @@ const badge = ({ disk }: { disk: Disk }): NodeBadge<Coded<BadgesText>> => ({
 
 export const createView = (t: ShardingText, kit: KitText): ViewDefinition<ShardingTypes> => ({
   describeMessage: (_self, { from, body }) => formatByKind(t.view.message, { ...argumentsOf(body), peer: from }),
-  describeRequest: (_self, { operation }) => formatByKind(t.view.operation, operation),
   describeReply: reply => formatByKind(t.view.reply, reply),
   describeOperation: operation => formatByKind(t.view.operation, operation),
   describeFact: (fact: Fact<ShardingFactTypes>, violation?: FactOf<'violated'>) =>
@@ -73,10 +71,6 @@ export const createView = (t: ShardingText, kit: KitText): ViewDefinition<Shardi
   invariants: {
     ...t.invariants,
     linearizable: linearizabilityText(kit, t.invariants.linearizable),
-    'no-lost-range': {
-      ...t.invariants['no-lost-range'],
-      sentence: (violation: { shardId: ShardId; node: NodeId }) =>
-        t.invariants['no-lost-range'].sentence({ ...violation, lostShardGraceMs: LOST_SHARD_GRACE_MS }),
-    },
+    'no-lost-range': withArguments(t.invariants['no-lost-range'], () => ({ lostShardGraceMs: LOST_SHARD_GRACE_MS })),
   },
 })

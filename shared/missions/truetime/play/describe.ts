@@ -1,12 +1,12 @@
 // Puts a node's badge, its messages, the facts and the violations into words, for the instructor and the replay.
 
-import type { BadgesText, FactsText, InvariantsText, TruetimeText } from '#text/missions/truetime'
+import type { BadgesText, FactsText, TruetimeText } from '#text/missions/truetime'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeBadge } from '../../../sim/model/view/screen.ts'
-import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind, describeTimer } from '../../kit/view.ts'
+import type { ViewDefinition } from '../../kit/define-mission.ts'
+import { describeFactByKind, describeTimer, withArguments } from '../../kit/view.ts'
 import { uncertaintyOf } from '../clock.ts'
 import { intervalNow, uncommittedWrites } from '../queries.ts'
 import { isMaster } from '../state.ts'
@@ -19,7 +19,8 @@ function argumentsOf(message: Message) {
 }
 
 /** Shows the node's uncertainty, so that a class can watch it grow. */
-function badge({ memory }: { memory: Partial<Self['memory']> }, self: Self): NodeBadge<Coded<BadgesText>> {
+function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+  const memory: Partial<Self['memory']> = self.memory
   if (isMaster(self)) return { fill: 'full', isLeader: false, label: '', summary: { code: 'master' } }
   // A crashed node's memory is an empty object.
   const interval = memory.bounds === undefined ? null : intervalNow(self)
@@ -36,31 +37,21 @@ function describeFact(fact: Fact<TrueTimeFactTypes>, t: FactsText): string | nul
   return describeTimer(t.timerFired, fact)
 }
 
-/** Returns the text of an invariant about real-time order. Its violations have `badClock` only if there was one. */
-const realTimeText = <Values extends object>(
-  entry: Omit<InvariantEntry, 'sentence'> & { sentence(values: Values): string },
-): InvariantEntry => ({
-  ...entry,
-  sentence: (values: Values) => entry.sentence({ ...values, hasBadClock: 'badClock' in values }),
-})
+/** A violation of real-time order has `badClock` only if there was one. */
+const clockArguments = (values: object) => ({ hasBadClock: 'badClock' in values })
 
-const snapshotText = (entry: InvariantsText['snapshot-read']): InvariantEntry => ({
-  ...entry,
-  sentence: (values: Parameters<typeof entry.sentence>[0]) =>
-    entry.sentence({ ...values, isTooNew: values.value === values.other }),
-})
+const snapshotArguments = ({ value, other }: { value: number; other: number }) => ({ isTooNew: value === other })
 
 export const createView = (t: TruetimeText): ViewDefinition<TrueTimeTypes> => ({
   describeMessage: (_self, { from, body }) => formatByKind(t.view.message, { ...argumentsOf(body), peer: from }),
-  describeRequest: (_self, { operation }) => formatByKind(t.view.operation, operation),
   // A read's own timestamp replaces that of its version.
   describeReply: reply => formatByKind(t.view.reply, { ...reply.version, ...reply }),
   describeOperation: operation => formatByKind(t.view.operation, operation),
   describeFact: (fact: Fact<TrueTimeFactTypes>) => describeFact(fact, t.facts),
   badge,
   invariants: {
-    'external-consistency': realTimeText(t.invariants['external-consistency']),
-    'no-stale-read': realTimeText(t.invariants['no-stale-read']),
-    'snapshot-read': snapshotText(t.invariants['snapshot-read']),
+    'external-consistency': withArguments(t.invariants['external-consistency'], clockArguments),
+    'no-stale-read': withArguments(t.invariants['no-stale-read'], clockArguments),
+    'snapshot-read': withArguments(t.invariants['snapshot-read'], snapshotArguments),
   },
 })

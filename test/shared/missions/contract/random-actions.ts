@@ -53,7 +53,7 @@ export function fuzzLegalActions(mission: Mission, firstSeed: Seed, lastSeed: Se
             if (self === null || !isUp) throw new Error(`${fact.node} acted and is not there`)
             for (const message of self.inbox) mission.view.describeMessage(self, message)
             for (const request of self.requests) mission.view.describeRequest(self, request)
-            mission.view.badge(self, self)
+            mission.view.badge(self)
           }
         },
       )
