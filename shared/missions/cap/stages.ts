@@ -3,7 +3,7 @@
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { requestOnCard } from '../kit/play.ts'
-import { adversaryAround, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryAround, cued, cuedPartition, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients, shoppingClients } from './adversary.ts'
 import { heardAndSilentShares } from './protocol.ts'
 import type { CapTypes } from './state.ts'
@@ -13,12 +13,12 @@ export const stages: StagesDefinition<CapTypes> = {
     clients,
     plans: [
       adversaryAround(
-        cued(partitionBetween(12_000, 55_000, 'students-minority'), { start: 'partition', end: 'healed' }),
+        cuedPartition(12_000, 55_000, 'students-minority'),
         cued(partitionBetween(145_000, 185_000, 'student'), { start: 'isolated' }),
         cued(partitionBetween(230_000, 270_000, 'half'), { start: 'halves' }),
       ),
       adversaryAround(
-        cued(partitionBetween(30_000, 75_000, 'students-majority'), { start: 'partition', end: 'healed' }),
+        cuedPartition(30_000, 75_000, 'students-majority'),
         cued(partitionBetween(145_000, 185_000, 'students-peer'), { start: 'isolated' }),
         cued(partitionBetween(230_000, 270_000, 'half'), { start: 'halves' }),
       ),
@@ -33,14 +33,12 @@ export const stages: StagesDefinition<CapTypes> = {
         cued(partitionBetween(210_000, 260_000, 'half'), { start: 'halves' }),
       ),
       [
-        ...adversaryAround(
-          cued(partitionBetween(100_000, 170_000, 'students-minority'), { start: 'partition', end: 'healed' }),
-        ),
+        ...adversaryAround(cuedPartition(100_000, 170_000, 'students-minority')),
         cued(faultBetween(35_000, 60_000, 'crash', { nodes: ['students-peer'] }), { start: 'crash' }),
       ],
       adversaryAround(
-        cued(partitionBetween(0, 60_000, 'students-majority'), { start: 'partition', end: 'healed' }),
-        cued(partitionBetween(135_000, 185_000, 'students-minority'), { start: 'partition', end: 'healed' }),
+        cuedPartition(0, 60_000, 'students-majority'),
+        cuedPartition(135_000, 185_000, 'students-minority'),
       ),
     ],
   },

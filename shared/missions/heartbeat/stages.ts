@@ -5,7 +5,7 @@ import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import type { NodeId, Rng, Stage } from '../../sim/model/types.ts'
-import { adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryBetween, cued, cuedPartition, faultBetween } from '../kit/stages.ts'
 import { busyClients as clients, hasLongStalls, usualStallMs } from './adversary.ts'
 import { overdueAfterMs, peerState } from './protocol.ts'
 import type { HeartbeatTypes, Self } from './state.ts'
@@ -58,9 +58,6 @@ const openOnSilence =
       state.gapsMs = Array.from({ length: PAST_HEARTBEATS - 1 }, () => heartbeatIntervalMs)
     }
   }
-
-const cuedPartition = (fromMs: number, toMs: number, side: string): MissionStep =>
-  cued(partitionBetween(fromMs, toMs, side), { start: 'partition', end: 'healed' })
 
 /** The adversary rests during a partition, and until the first heartbeats have crossed the healed links. */
 const aroundPartition = (fromMs: number, toMs: number, side: string): MissionStep[] => [

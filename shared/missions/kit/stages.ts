@@ -8,13 +8,13 @@ import type { MissionStep, PlannedFault, StepCues } from '../../sim/model/plan.t
 import type { MissionTypes, NodeId, Self, SimMs } from '../../sim/model/types.ts'
 import type { ScriptContext } from '../../sim/model/workload.ts'
 
-/** Returns a plan step for a fault that lasts from `fromMs` to `toMs`. */
+/** Returns a plan step for a fault that lasts from `fromMs` to `toMs` or, if that is null, until it is healed. */
 export const faultBetween = (
   fromMs: SimMs,
-  toMs: SimMs,
+  toMs: SimMs | null,
   type: string,
   params: PlannedFault['params'],
-): PlannedFault => ({ do: 'fault', atMs: fromMs, type, params, durationMs: toMs - fromMs })
+): PlannedFault => ({ do: 'fault', atMs: fromMs, type, params, durationMs: toMs === null ? null : toMs - fromMs })
 
 /** Returns the step with the instructor's cues for the start and the end of its fault. */
 export const cued = <Step extends MissionStep>(step: Step, cues: StepCues): Step => ({ ...step, cues })
@@ -23,9 +23,13 @@ export const cued = <Step extends MissionStep>(step: Step, cues: StepCues): Step
 export const adversaryBetween = (fromMs: SimMs, toMs: SimMs): MissionStep =>
   faultBetween(fromMs, toMs, 'adversary', { from: ['all'], to: ['all'] })
 
-/** Returns a plan step that partitions `side`, a node selector, from the other nodes. */
-export const partitionBetween = (fromMs: SimMs, toMs: SimMs, side: string): PlannedFault =>
-  faultBetween(fromMs, toMs, 'partition', { side: [side] })
+/** Returns a plan step that partitions the nodes that the selectors in `side` name from the other nodes. */
+export const partitionBetween = (fromMs: SimMs, toMs: SimMs | null, ...side: string[]): PlannedFault =>
+  faultBetween(fromMs, toMs, 'partition', { side })
+
+/** Returns a partition with the cues `partition` and `healed`. */
+export const cuedPartition = (fromMs: SimMs, toMs: SimMs, side: string): PlannedFault =>
+  cued(partitionBetween(fromMs, toMs, side), { start: 'partition', end: 'healed' })
 
 /** Returns a plan of faults that follow one another, in which the adversary has the rest of the lap. */
 export function adversaryAround(...faults: readonly PlannedFault[]): MissionStep[] {

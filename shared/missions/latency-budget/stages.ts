@@ -13,21 +13,9 @@ import type { LatencyBudgetTypes } from './state.ts'
  * objective in nearly every round, in a cluster of any size.
  */
 const faultPlan: readonly MissionStep[] = [
+  { ...faultBetween(10_000, 60_000, 'slow-node', { nodes: ['any'], workMs: 500 }), jitterMs: 8_000 },
   {
-    do: 'fault',
-    atMs: 10_000,
-    jitterMs: 8_000,
-    type: 'slow-node',
-    params: { nodes: ['any'], workMs: 500 },
-    durationMs: 50_000,
-  },
-  {
-    do: 'fault',
-    atMs: 100_000,
-    jitterMs: 10_000,
-    cues: { start: 'lateMessages' },
-    type: 'latency',
-    params: {
+    ...faultBetween(100_000, 160_000, 'latency', {
       from: ['all'],
       to: ['all'],
       extraMs: 25_000,
@@ -35,17 +23,14 @@ const faultPlan: readonly MissionStep[] = [
       share: 2,
       shape: 'uniform',
       correlation: 0,
-    },
-    durationMs: 60_000,
+    }),
+    jitterMs: 10_000,
+    cues: { start: 'lateMessages' },
   },
   {
-    do: 'fault',
-    atMs: 200_000,
+    ...faultBetween(200_000, 260_000, 'loss', { from: ['all'], to: ['all'], share: 2 }),
     jitterMs: 10_000,
     cues: { start: 'loss', end: 'policies' },
-    type: 'loss',
-    params: { from: ['all'], to: ['all'], share: 2 },
-    durationMs: 60_000,
   },
 ]
 

@@ -3,7 +3,7 @@
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryBetween, cued, cuedPartition, faultBetween } from '../kit/stages.ts'
 import { probingClients as clients, steadyClient } from './adversary.ts'
 import type { LogicalClocksTypes } from './state.ts'
 
@@ -12,7 +12,7 @@ const CALM_MS = 5_000
 
 const aroundPartition = (fromMs: number, toMs: number, side: string): MissionStep[] => [
   adversaryBetween(0, fromMs - CALM_MS),
-  cued(partitionBetween(fromMs, toMs, side), { start: 'partition', end: 'healed' }),
+  cuedPartition(fromMs, toMs, side),
   adversaryBetween(toMs + CALM_MS, LAP_MS),
 ]
 

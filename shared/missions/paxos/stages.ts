@@ -2,32 +2,29 @@
 
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { adversaryAround, adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryAround, adversaryBetween, cued, cuedPartition, faultBetween } from '../kit/stages.ts'
 import { probingClients as clients, steadyClients } from './adversary.ts'
 import type { PaxosTypes } from './state.ts'
 
 const powerFailsAt = (atMs: number, nodes: string) =>
   cued(faultBetween(atMs, atMs + 4_000, 'power-cut', { nodes: [nodes] }), { end: 'powerFailure' })
 
-const partition = (fromMs: number, toMs: number, side: string) =>
-  cued(partitionBetween(fromMs, toMs, side), { start: 'partition', end: 'healed' })
-
 export const stages: StagesDefinition<PaxosTypes> = {
   guided: {
     clients,
     plans: [
-      [...adversaryAround(partition(110_000, 135_000, 'students-majority')), powerFailsAt(175_000, 'half')],
-      [...adversaryAround(partition(110_000, 125_000, 'students-minority')), powerFailsAt(175_000, 'student')],
+      [...adversaryAround(cuedPartition(110_000, 135_000, 'students-majority')), powerFailsAt(175_000, 'half')],
+      [...adversaryAround(cuedPartition(110_000, 125_000, 'students-minority')), powerFailsAt(175_000, 'student')],
     ],
   },
   unguided: {
     clients,
     seat: 2,
     plans: [
-      [...adversaryAround(partition(135_000, 150_000, 'students-minority')), powerFailsAt(70_000, 'student')],
-      [...adversaryAround(partition(60_000, 85_000, 'students-majority')), powerFailsAt(130_000, 'all')],
+      [...adversaryAround(cuedPartition(135_000, 150_000, 'students-minority')), powerFailsAt(70_000, 'student')],
+      [...adversaryAround(cuedPartition(60_000, 85_000, 'students-majority')), powerFailsAt(130_000, 'all')],
       [
-        ...adversaryAround(partition(75_000, 90_000, 'student')),
+        ...adversaryAround(cuedPartition(75_000, 90_000, 'student')),
         faultBetween(120_000, 150_000, 'crash', { nodes: ['students-peer'] }),
       ],
     ],

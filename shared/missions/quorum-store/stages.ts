@@ -3,7 +3,7 @@
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryBetween, cued, cuedPartition, faultBetween } from '../kit/stages.ts'
 import { writers, writersAndWatcher } from './adversary.ts'
 import { replicaCount } from './protocol.ts'
 import type { QuorumStoreTypes } from './state.ts'
@@ -11,7 +11,7 @@ import type { QuorumStoreTypes } from './state.ts'
 /** The adversary stops just after the partition begins. What it has held would otherwise reach both sides. */
 const withPartition = (fromMs: number, toMs: number, side: string): MissionStep[] => [
   adversaryBetween(0, fromMs + 1_000),
-  cued(partitionBetween(fromMs, toMs, side), { start: 'partition', end: 'healed' }),
+  cuedPartition(fromMs, toMs, side),
   adversaryBetween(toMs, LAP_MS),
 ]
 

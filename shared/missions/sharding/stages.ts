@@ -1,7 +1,7 @@
 // The stages of `sharding`. A lone student begins as B, which has the most shards, and then as C, which receives some.
 
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { adversaryAround, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
+import { adversaryAround, cued, cuedPartition, faultBetween } from '../kit/stages.ts'
 import { probingClients as clients, rushingClients } from './adversary.ts'
 import type { ShardingTypes } from './state.ts'
 
@@ -9,28 +9,25 @@ const peerCrashesAt = (atMs: number) =>
   cued(faultBetween(atMs, atMs + 30_000, 'crash', { nodes: ['students-peer'] }), { start: 'crash' })
 const lossAt = (atMs: number) => faultBetween(atMs, atMs + 30_000, 'loss', { from: ['all'], to: ['all'], share: 20 })
 
-const partition = (fromMs: number, toMs: number, side: string) =>
-  cued(partitionBetween(fromMs, toMs, side), { start: 'partition', end: 'healed' })
-
 export const stages: StagesDefinition<ShardingTypes> = {
   guided: {
     clients,
     seat: 1,
     plans: [
-      [...adversaryAround(partition(200_000, 225_000, 'students-minority')), peerCrashesAt(140_000)],
-      [...adversaryAround(partition(90_000, 105_000, 'students-majority')), peerCrashesAt(140_000)],
+      [...adversaryAround(cuedPartition(200_000, 225_000, 'students-minority')), peerCrashesAt(140_000)],
+      [...adversaryAround(cuedPartition(90_000, 105_000, 'students-majority')), peerCrashesAt(140_000)],
     ],
   },
   unguided: {
     clients,
     seat: 2,
     plans: [
-      [...adversaryAround(partition(120_000, 150_000, 'student')), cued(lossAt(60_000), { start: 'loss' })],
+      [...adversaryAround(cuedPartition(120_000, 150_000, 'student')), cued(lossAt(60_000), { start: 'loss' })],
       [
-        ...adversaryAround(partition(120_000, 150_000, 'students-majority')),
+        ...adversaryAround(cuedPartition(120_000, 150_000, 'students-majority')),
         cued(faultBetween(22_000, 27_000, 'power-cut', { nodes: ['student'] }), { end: 'restarted' }),
       ],
-      [...adversaryAround(partition(120_000, 150_000, 'students-minority')), peerCrashesAt(70_000)],
+      [...adversaryAround(cuedPartition(120_000, 150_000, 'students-minority')), peerCrashesAt(70_000)],
     ],
   },
   // A small crowd leaves three clients queued, and a rush six. Only a limit in between tells them apart.

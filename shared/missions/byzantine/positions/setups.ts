@@ -2,29 +2,24 @@
 
 import type { PlanStep } from '../../../sim/model/plan.ts'
 import type { SecretRoleDraw } from '../../../sim/model/secret-roles.ts'
+import type { PositionModel } from '../../../sim/model/start-position.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { PositionModel } from '../../../sim/model/start-position.ts'
+import { faultBetween } from '../../kit/stages.ts'
 import type { ByzantineTypes, Variant } from '../state.ts'
 
 const SLOW_LINK = { from: 'C', to: 'A' }
 
 /** The delay makes every message on the link miss its deadline. Most still arrive within their battle. */
-const slowLinkFault: PlanStep = {
-  do: 'fault',
-  atMs: 0,
-  type: 'latency',
-  params: {
-    from: [SLOW_LINK.from],
-    to: [SLOW_LINK.to],
-    extraMs: 25_000,
-    spreadMs: 0,
-    share: 100,
-    shape: 'constant',
-    correlation: 0,
-  },
-  durationMs: null,
-}
+const slowLinkFault: PlanStep = faultBetween(0, null, 'latency', {
+  from: [SLOW_LINK.from],
+  to: [SLOW_LINK.to],
+  extraMs: 25_000,
+  spreadMs: 0,
+  share: 100,
+  shape: 'constant',
+  correlation: 0,
+})
 
 const setupOf = (
   variant: Variant,

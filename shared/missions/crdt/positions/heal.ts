@@ -2,9 +2,10 @@
 // seen that add. A and B also removed the bread, which the other side still has, and both sides added eggs. So the
 // merge meets a concurrent add and remove, a plain remove, and two concurrent adds.
 
+import type { PositionModel } from '../../../sim/model/start-position.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { PositionModel } from '../../../sim/model/start-position.ts'
+import { cued, partitionBetween } from '../../kit/stages.ts'
 import { add, nextTag, remove } from '../or-set.ts'
 import { initialDisk, stateOf } from '../state.ts'
 import type { CrdtTypes, Disk, Item } from '../state.ts'
@@ -51,14 +52,5 @@ export const heal: PositionModel<CrdtTypes> = {
       lastHeard: Object.fromEntries(neighboursOf(id).map(peer => [peer, clockMs])),
     },
   }),
-  faultPlan: [
-    {
-      do: 'fault',
-      atMs: 0,
-      type: 'partition',
-      params: { side: SMALL_SIDE },
-      durationMs: HEAL_AT_MS,
-      cues: { end: 'healed' },
-    },
-  ],
+  faultPlan: [cued(partitionBetween(0, HEAL_AT_MS, ...SMALL_SIDE), { end: 'healed' })],
 }

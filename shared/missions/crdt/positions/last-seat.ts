@@ -2,6 +2,7 @@
 // has none. During a partition both sides sell it. The replicas then converge, on two bookings.
 
 import type { PositionModel } from '../../../sim/model/start-position.ts'
+import { cued, partitionBetween } from '../../kit/stages.ts'
 import { NEVER_ADDED } from '../state.ts'
 import type { CrdtTypes } from '../state.ts'
 import { SMALL_SIDE } from '../workload.ts'
@@ -13,14 +14,5 @@ export const lastSeat: PositionModel<CrdtTypes> = {
   minutes: 2,
   seats: ['A', 'C', 'B', 'D', 'E'],
   initialState: (_id, { memory }) => ({ disk: { items: { booking: NEVER_ADDED } }, memory }),
-  faultPlan: [
-    {
-      do: 'fault',
-      atMs: 0,
-      type: 'partition',
-      params: { side: SMALL_SIDE },
-      durationMs: SEAT_HEAL_AT_MS,
-      cues: { end: 'healed' },
-    },
-  ],
+  faultPlan: [cued(partitionBetween(0, SEAT_HEAL_AT_MS, ...SMALL_SIDE), { end: 'healed' })],
 }

@@ -5,9 +5,10 @@
 // from a majority.
 
 import type { MissionStep } from '../../../sim/model/plan.ts'
+import { faultBetween } from '../../kit/stages.ts'
 import { acceptorState } from '../protocol.ts'
 import type { Disk } from '../state.ts'
-import { START_POSITION_FLIGHT } from './script.ts'
+import { requestGate, START_POSITION_FLIGHT } from './script.ts'
 import type { AcceptorStates, PositionScript } from './script.ts'
 
 const NORTH = { promisedBallot: 14, accepted: { ballot: 14, value: 'north' } } as const
@@ -24,33 +25,20 @@ const SCRIPT_END_MS = 75_000
 /** D backs off until its client has timed out, because a new ballot would replace the promise under test. */
 const D_BACKOFF_MS = 60_000
 
-const blockLinks = (from: string[], to: string[]): MissionStep => ({
-  do: 'fault',
-  atMs: 0,
-  type: 'one-way',
-  params: { from, to },
-  durationMs: SCRIPT_END_MS,
-})
+const blockLinks = (from: string[], to: string[]): MissionStep =>
+  faultBetween(0, SCRIPT_END_MS, 'one-way', { from, to })
 
 const faultPlan: readonly MissionStep[] = [
   blockLinks(['B', 'E'], ['C', 'D']),
   blockLinks(['C', 'D'], ['B', 'E']),
   {
-    do: 'fault',
-    atMs: 0,
+    ...faultBetween(0, SCRIPT_END_MS, 'hold', { from: ['D'], to: ['A'] }),
     when: { kind: 'reached', milestone: 'a-has-promised' },
-    type: 'hold',
-    params: { from: ['D'], to: ['A'] },
-    durationMs: SCRIPT_END_MS,
   },
   {
-    do: 'fault',
+    ...faultBetween(0, 7_000, 'crash', { nodes: ['A'] }),
     id: 'a-crashes',
-    atMs: 0,
     when: { kind: 'reached', milestone: 'e-has-proposed' },
-    type: 'crash',
-    params: { nodes: ['A'] },
-    durationMs: 7_000,
     cues: { end: 'restarted' },
   },
   // Ends all faults, which restarts A and releases D's Accept.
@@ -66,26 +54,10 @@ export const lateMessage: PositionScript = {
   seats: ['A'],
   initialState: (id, { disk, memory }) => ({ disk: id === 'D' ? { ...disk, backoffMs: D_BACKOFF_MS } : disk, memory }),
   firstRequests: [
-    {
-      atMs: 1_000,
-      node: 'D',
-      operation: { kind: 'assign-gate', flight: START_POSITION_FLIGHT, requestedValue: 'north' },
-    },
-    {
-      atMs: 10_000,
-      node: 'E',
-      operation: { kind: 'assign-gate', flight: START_POSITION_FLIGHT, requestedValue: 'west' },
-    },
-    {
-      atMs: SCRIPT_END_MS,
-      node: 'A',
-      operation: { kind: 'assign-gate', flight: START_POSITION_FLIGHT, requestedValue: 'south' },
-    },
-    {
-      atMs: SCRIPT_END_MS + 15_000,
-      node: 'B',
-      operation: { kind: 'assign-gate', flight: START_POSITION_FLIGHT, requestedValue: 'north' },
-    },
+    requestGate(1_000, 'D', 'north'),
+    requestGate(10_000, 'E', 'west'),
+    requestGate(SCRIPT_END_MS, 'A', 'south'),
+    requestGate(SCRIPT_END_MS + 15_000, 'B', 'north'),
   ],
   faultPlan,
   milestones: {

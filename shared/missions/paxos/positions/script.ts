@@ -1,8 +1,9 @@
 // What the start positions (scripted initial states) of Paxos share: each is about one flight and one decision of A.
 
-import type { NodeId } from '../../../sim/model/types.ts'
 import type { PositionModel } from '../../../sim/model/start-position.ts'
-import type { AcceptorState, Message, PaxosTypes } from '../state.ts'
+import type { NodeId, SimMs } from '../../../sim/model/types.ts'
+import type { ScriptedRequest } from '../../../sim/model/workload.ts'
+import type { AcceptorState, Gate, Message, PaxosTypes } from '../state.ts'
 
 export const START_POSITION_FLIGHT = 1
 
@@ -17,3 +18,10 @@ export interface PositionScript extends PositionModel<PaxosTypes> {
     isDecision(this: void, message: Message): boolean
   }
 }
+
+/** Returns a client's request for the gate of that flight. */
+export const requestGate = (atMs: SimMs, node: NodeId, requestedValue: Gate): ScriptedRequest<PaxosTypes> => ({
+  atMs,
+  node,
+  operation: { kind: 'assign-gate', flight: START_POSITION_FLIGHT, requestedValue },
+})

@@ -3,7 +3,8 @@
 // B got promises for ballot 12 from A, B and C, and E got promises for 15 from C, D and E. West is chosen, but no node
 // knows it. A can reach only B and C: two promises report south, the highest reports west, and A's client wants north.
 
-import { START_POSITION_FLIGHT } from './script.ts'
+import { cued, partitionBetween } from '../../kit/stages.ts'
+import { requestGate, START_POSITION_FLIGHT } from './script.ts'
 import type { AcceptorStates, PositionScript } from './script.ts'
 
 const SOUTH = { promisedBallot: 12, accepted: { ballot: 12, value: 'south' } } as const
@@ -24,26 +25,9 @@ export const twoGates: PositionScript = {
     }
   },
   firstRequests: [
-    {
-      atMs: 2_000,
-      node: 'A',
-      operation: { kind: 'assign-gate', flight: START_POSITION_FLIGHT, requestedValue: 'north' },
-    },
-    ...['D', 'B', 'E'].map((node, index) => ({
-      atMs: PARTITION_MS + 12_000 * (index + 1),
-      node,
-      operation: { kind: 'assign-gate', flight: START_POSITION_FLIGHT, requestedValue: 'south' } as const,
-    })),
+    requestGate(2_000, 'A', 'north'),
+    ...['D', 'B', 'E'].map((node, index) => requestGate(PARTITION_MS + 12_000 * (index + 1), node, 'south')),
   ],
-  faultPlan: [
-    {
-      do: 'fault',
-      atMs: 0,
-      type: 'partition',
-      params: { side: ['D', 'E'] },
-      durationMs: PARTITION_MS,
-      cues: { end: 'healed' },
-    },
-  ],
+  faultPlan: [cued(partitionBetween(0, PARTITION_MS, 'D', 'E'), { end: 'healed' })],
   closing: { acceptors: ACCEPTORS, isDecision: ({ kind }) => kind === 'accept' },
 }

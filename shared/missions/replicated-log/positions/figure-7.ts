@@ -2,8 +2,9 @@
 // the logs (a) to (f). In the paper, A is already the leader of term 8; here that election has not started yet.
 
 import type { Fact } from '../../../sim/model/facts.ts'
-import type { NodeId } from '../../../sim/model/types.ts'
 import type { PositionModel } from '../../../sim/model/start-position.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import { faultBetween } from '../../kit/stages.ts'
 import { lastEntryId } from '../log.ts'
 import type { ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
 import { createDisk, LogTracker, withJitter } from './logs.ts'
@@ -72,11 +73,7 @@ export const figure7: PositionModel<ReplicatedLogTypes> = {
   // Once the logs are repaired, a second election shows that other nodes can now win.
   faultPlan: [
     {
-      do: 'fault',
-      atMs: 90_000,
-      type: 'crash',
-      params: { nodes: ['leader'] },
-      durationMs: 20_000,
+      ...faultBetween(90_000, 110_000, 'crash', { nodes: ['leader'] }),
       cues: { start: 'leaderCrashed' },
       when: { kind: 'reached', milestone: 'logs-repaired' },
     },

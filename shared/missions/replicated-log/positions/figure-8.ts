@@ -8,8 +8,9 @@
 
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { MissionStep } from '../../../sim/model/plan.ts'
-import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import type { PositionModel } from '../../../sim/model/start-position.ts'
+import type { NodeId, SimMs } from '../../../sim/model/types.ts'
+import { faultBetween, partitionBetween } from '../../kit/stages.ts'
 import { lastEntryId } from '../log.ts'
 import type { Disk, EntryId, ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
 import { createDisk, LogTracker, withJitter } from './logs.ts'
@@ -30,23 +31,11 @@ const E_TIMEOUT_MS = 30_000
  * long the students take.
  */
 const faultPlanD: readonly MissionStep[] = [
-  { do: 'fault', id: 'a-is-gone', atMs: 0, type: 'partition', params: { side: ['A'] }, durationMs: null },
+  { ...partitionBetween(0, null, 'A'), id: 'a-is-gone' },
+  { ...partitionBetween(0, SHORT_PARTITION_MS, 'E'), id: 'e-is-away', cues: { end: 'returned' } },
   {
-    do: 'fault',
-    id: 'e-is-away',
-    atMs: 0,
-    type: 'partition',
-    params: { side: ['E'] },
-    durationMs: SHORT_PARTITION_MS,
-    cues: { end: 'returned' },
-  },
-  {
-    do: 'fault',
+    ...faultBetween(0, null, 'one-way', { from: ['B', 'C', 'D'], to: ['B', 'C', 'D'] }),
     id: 'only-e',
-    atMs: 0,
-    type: 'one-way',
-    params: { from: ['B', 'C', 'D'], to: ['B', 'C', 'D'] },
-    durationMs: null,
     cues: { end: 'healed' },
   },
   // The network heals once A can no longer be re-elected and restore its entry.
@@ -55,24 +44,8 @@ const faultPlanD: readonly MissionStep[] = [
 
 /** The faults for Figure 8 (e). A returns first. E returns only once a majority has entry 3, and so cannot win. */
 const faultPlanE: readonly MissionStep[] = [
-  {
-    do: 'fault',
-    id: 'a-is-away',
-    atMs: 0,
-    type: 'partition',
-    params: { side: ['A'] },
-    durationMs: SHORT_PARTITION_MS,
-    cues: { end: 'returned' },
-  },
-  {
-    do: 'fault',
-    id: 'e-is-gone',
-    atMs: 0,
-    type: 'partition',
-    params: { side: ['E'] },
-    durationMs: null,
-    cues: { end: 'healed' },
-  },
+  { ...partitionBetween(0, SHORT_PARTITION_MS, 'A'), id: 'a-is-away', cues: { end: 'returned' } },
+  { ...partitionBetween(0, null, 'E'), id: 'e-is-gone', cues: { end: 'healed' } },
   { do: 'halt', atMs: 5 * SHORT_PARTITION_MS, when: { kind: 'reached', milestone: 'current-term-on-majority' } },
 ]
 
