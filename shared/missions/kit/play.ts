@@ -16,6 +16,10 @@ export const actionOption = <const Choice extends { kind: string }>(label: strin
 /** Returns the option of a card with which the student decides to wait. */
 export const waitOption = (label: string) => ({ id: 'wait', label, choice: 'wait' }) as const
 
+/** Returns an `actionOption` for an action that takes only a request. */
+export const requestOption = <Kind extends string>(label: string, kind: Kind, { n }: PendingRequest) =>
+  actionOption(label, { kind, request: n })
+
 /** Returns the event and the times of a card about a request. It is due when the client would give up. */
 export const aboutRequest = <Request extends PendingRequest>(request: Request) =>
   ({ event: { on: 'request', request }, sinceMs: request.atMs, deadlineMs: request.deadlineAtMs }) as const

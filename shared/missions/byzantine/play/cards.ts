@@ -5,7 +5,7 @@ import type { ButtonsText, PlayText } from '#text/missions/byzantine'
 import { formatText } from '../../../i18n/message.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
-import { aboutRequest, waitOption } from '../../kit/play.ts'
+import { aboutRequest, actionOption, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import { draftOf, nextSuggestionOf, silentPlanOf } from '../lies.ts'
 import {
@@ -83,8 +83,8 @@ const betrayCard = (self: Self, t: Text): Card => ({
   subject: t.youAreTraitor,
   rule: hasTooFewGenerals(self) ? t.betrayThreeRule : t.betrayRule,
   options: [
-    { id: 'betray', label: t.sendThese, choice: { kind: 'betray', plan: draftOf(self) } },
-    { id: 'draft', label: t.tryAnother, choice: { kind: 'draft', plan: nextSuggestionOf(self) } },
+    actionOption(t.sendThese, { kind: 'betray', plan: draftOf(self) }),
+    actionOption(t.tryAnother, { kind: 'draft', plan: nextSuggestionOf(self) }),
     { id: 'silence', label: t.sendNothing, choice: { kind: 'betray', plan: silentPlanOf(self) } },
   ],
 })

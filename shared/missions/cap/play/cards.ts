@@ -2,8 +2,8 @@
 
 import type { CapText, PlayText } from '#text/missions/cap'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { requestOnCard, waitOption } from '../../kit/play.ts'
+import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
+import { aboutMessage, aboutRequest, actionOption, requestOnCard, requestOption, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   balanceToReport,
@@ -26,12 +26,6 @@ import type { CapTypes, Operation, Request, Self } from '../state.ts'
 
 type Card = Pick<Situation<CapTypes>, 'revision' | 'facts' | 'subject' | 'rule' | 'options'>
 type CardText = PlayText['cards']
-
-const option = (kind: RequestStep, { n }: Request, label: string): DecisionOption<CapTypes> => ({
-  id: kind,
-  label,
-  choice: { kind, request: n },
-})
 
 /** Returns the id of an option whose label can change. The page ignores a press just after an id has changed. */
 export const optionId = (kind: RequestStep, detail: NodeId | number): string => `${kind} ${detail}`
@@ -67,13 +61,13 @@ function withdrawalCard(self: Self, request: Request, amount: number, t: CardTex
     subject: t.subject.withdrawal({ client: request.n, amount }),
     rule: t.withdrawalRule,
     options: [
-      option('pay', request, t.pay({ amount })),
+      requestOption(t.pay({ amount }), 'pay', request),
       {
         id: optionId('borrow', lender),
         label: isAnotherLender ? t.borrowMore({ peer: lender }) : t.borrow({ peer: lender }),
         choice: { kind: 'borrow', request: request.n, lender },
       },
-      option('refuse', request, t.refuse),
+      requestOption(t.refuse, 'refuse', request),
       waitOption(t.wait),
     ],
   }
@@ -95,11 +89,14 @@ function balanceCard(self: Self, request: Request, price: number | undefined, t:
     rule: markingAdvantage(self.timings) >= 0 ? t.balanceRule : t.balanceRuleWithRefusal,
     options: [
       {
-        ...option('reply-consistent', request, t.confirmed({ amount: balance })),
+        ...requestOption(t.confirmed({ amount: balance }), 'reply-consistent', request),
         id: optionId('reply-consistent', balance),
       },
-      { ...option('reply-marked', request, t.marked({ amount: balance })), id: optionId('reply-marked', balance) },
-      option('refuse', request, t.refuse),
+      {
+        ...requestOption(t.marked({ amount: balance }), 'reply-marked', request),
+        id: optionId('reply-marked', balance),
+      },
+      requestOption(t.refuse, 'refuse', request),
       waitOption(t.wait),
     ],
   }
@@ -110,7 +107,7 @@ const readCard = (request: Request, t: CardText): Card => ({
   facts: t.read,
   subject: t.read,
   rule: t.readRule,
-  options: [option('show-all', request, t.showReply), option('hold-back', request, t.holdReply)],
+  options: [requestOption(t.showReply, 'show-all', request), requestOption(t.holdReply, 'hold-back', request)],
 })
 
 /** Returns null while the next step for the request is routine. */
@@ -134,27 +131,24 @@ const requestSituations = (self: Self, t: CardText): Situation<CapTypes>[] =>
   self.requests.flatMap(request => {
     const card = cardFor(self, request, t)
     if (card === null) return []
-    const { n, atMs, deadlineAtMs } = request
-    return { key: `request ${n}`, event: { on: 'request', request }, sinceMs: atMs, deadlineMs: deadlineAtMs, ...card }
+    return { key: `request ${request.n}`, ...aboutRequest(request), ...card }
   })
 
 /** From help level L2 on, a node handles loan requests as they arrive, so this list is empty. */
 const loanSituations = (self: Self, t: CardText): Situation<CapTypes>[] =>
   self.inbox.flatMap(message => {
-    const { n, from, body, atMs, handled } = message
+    const { n, from, body, handled } = message
     if (handled || body.kind !== 'request-loan') return []
     return {
       key: `loan ${n}`,
       revision: '',
-      event: { on: 'message', message },
-      sinceMs: atMs,
-      deadlineMs: null,
+      ...aboutMessage(message),
       facts: t.loan({ peer: from, asked: body.amount, spare: loanAmount(self, { ...message, body }) }),
       subject: t.subject.loan({ peer: from, asked: body.amount }),
       rule: t.loanRule,
       options: [
-        { id: 'lend-without-debit', label: t.lendAndKeep, choice: { kind: 'lend-without-debit', message: n } },
-        { id: 'lend', label: t.lendAndSubtract, choice: { kind: 'lend', message: n } },
+        actionOption(t.lendAndKeep, { kind: 'lend-without-debit', message: n }),
+        actionOption(t.lendAndSubtract, { kind: 'lend', message: n }),
       ],
     }
   })

@@ -2,13 +2,13 @@
 // The buttons of all actions follow them.
 
 import type { ButtonsText, PlayText } from '#text/missions/crdt'
-import type { DecisionOption, Situation } from '../../../sim/model/view/play.ts'
-import { aboutRequest, waitOption } from '../../kit/play.ts'
+import type { Situation } from '../../../sim/model/view/play.ts'
+import { aboutRequest, requestOption, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import { tagName } from '../or-set.ts'
 import { canMerge, isReadable, openQuestion, questionKey } from '../protocol.ts'
 import { gossipIntervalOf, stateOf } from '../state.ts'
-import type { Action, CrdtTypes, Operation, Request, Self } from '../state.ts'
+import type { CrdtTypes, Operation, Request, Self } from '../state.ts'
 
 function mergeCards(self: Self, { cards: t, items }: PlayText): Situation<CrdtTypes>[] {
   const question = openQuestion(self)
@@ -47,22 +47,17 @@ function mergeCards(self: Self, { cards: t, items }: PlayText): Situation<CrdtTy
 
 function requestCards(self: Self, request: Request, { cards: t, items }: PlayText): Situation<CrdtTypes>[] {
   const { n, operation } = request
-  const option = (kind: Action['kind'], label: string): DecisionOption<CrdtTypes> => ({
-    id: kind,
-    label,
-    choice: { kind, request: n },
-  })
   const common = {
     key: `request ${n}`,
     revision: String(isReadable(self, request)),
     ...aboutRequest(request),
   } as const
   if (operation.kind === 'book') {
-    const options = [option('sell', t.sell), option('refuse-sale', t.refuseSale)]
+    const options = [requestOption(t.sell, 'sell', request), requestOption(t.refuseSale, 'refuse-sale', request)]
     return [{ ...common, facts: t.booking, subject: t.booking, rule: t.bookingRule, options }]
   }
   if (operation.kind !== 'read-own') return []
-  const options = [option('answer', t.answer), waitOption(t.wait)]
+  const options = [requestOption(t.answer, 'answer', request), waitOption(t.wait)]
   const { item, tag } = operation
   const facts = t.reading({ ...items[item], tag: tagName(tag), isListed: stateOf(self.disk, item).tags.length > 0 })
   const subject = t.subject.reading({ ...items[item], tag: tagName(tag) })

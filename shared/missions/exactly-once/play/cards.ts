@@ -5,6 +5,7 @@ import type { ExactlyOnceText, PlayText } from '#text/missions/exactly-once'
 import type { InboxMessage, PendingRequest } from '../../../sim/model/types.ts'
 import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { aboutMessage, aboutRequest, actionOption, requestOnCard, waitOption } from '../../kit/play.ts'
+import { slider } from '../../kit/view.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   awaitsAdmission,
@@ -198,10 +199,5 @@ export const createButtons = (t: ExactlyOnceText['buttons']): ActionButtons<Exac
   },
   'ack-duplicate': { label: t.ackDuplicate, isOffered: hasReadyCharge },
   // Shown only as a slider at help level L3. At lower levels the student decides which charges to accept.
-  'set-queue-capacity': {
-    label: t.queueCapacity,
-    fields: { queueCapacity: { label: t.queueCapacity } },
-    currentValues: ({ disk: { queueCapacity } }) => ({ queueCapacity }),
-    isNeverOffered: true,
-  },
+  'set-queue-capacity': slider('queueCapacity', t.queueCapacity, ({ disk }) => disk.queueCapacity),
 })

@@ -2,8 +2,9 @@
 // queued nor rejected.
 
 import type { ButtonsText, PlayText } from '#text/missions/latency-budget'
-import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { aboutRequest, requestOnCard, waitOption } from '../../kit/play.ts'
+import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
+import { aboutMessage, aboutRequest, actionOption, requestOnCard, requestOption, waitOption } from '../../kit/play.ts'
+import { slider } from '../../kit/view.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   BUSY_USEFUL_WITHIN_MS,
@@ -20,7 +21,7 @@ import {
   shouldDegrade,
 } from '../protocol.ts'
 import { LATENCY_BUDGET_MS, PAGE_PARTS, fanOutOf, missingParts } from '../state.ts'
-import type { Action, LatencyBudgetTypes, PageRequest, Self } from '../state.ts'
+import type { LatencyBudgetTypes, PageRequest, Self } from '../state.ts'
 import { floorToSecond } from './trace.ts'
 
 type Card = Situation<LatencyBudgetTypes>
@@ -40,11 +41,6 @@ function needsDecision(self: Self, request: PageRequest): boolean {
 
 function pageCard(self: Self, request: PageRequest, t: CardText): Card {
   const { page, hedgeDelayMs, giveUpDelayMs } = request.operation
-  const option = (kind: Action['kind'], label: string): DecisionOption<LatencyBudgetTypes> => ({
-    id: kind,
-    label,
-    choice: { kind, request: request.n },
-  })
   const common = {
     key: `request ${request.n}`,
     subject: t.pageSubject({ page }),
@@ -56,7 +52,7 @@ function pageCard(self: Self, request: PageRequest, t: CardText): Card {
       revision: 'new',
       facts: t.newPage({ page }),
       rule: t.fanOutRule,
-      options: [option('fan-out-to-both', t.askBoth), option('fan-out', t.askOne)],
+      options: [requestOption(t.askBoth, 'fan-out-to-both', request), requestOption(t.askOne, 'fan-out', request)],
     }
   const missing = missingParts(self, request)
   return {
@@ -71,9 +67,9 @@ function pageCard(self: Self, request: PageRequest, t: CardText): Card {
     }),
     rule: t.pageRule({ hedgeDelayMs, giveUpDelayMs }),
     options: [
-      option('hedge', t.hedge),
-      option('reply-complete', t.replyComplete),
-      option('reply-partial', t.replyPartial),
+      requestOption(t.hedge, 'hedge', request),
+      requestOption(t.replyComplete, 'reply-complete', request),
+      requestOption(t.replyPartial, 'reply-partial', request),
       waitOption(t.wait),
     ],
   }
@@ -86,14 +82,13 @@ const getCards = (self: Self, t: CardText): Card[] =>
       key: `message ${message.n}`,
       revision: String(isQueueFull(self)),
       subject: t.getSubject({ node: message.from }),
-      event: { on: 'message', message },
-      sinceMs: message.atMs,
+      ...aboutMessage(message),
       deadlineMs: message.atMs + BUSY_USEFUL_WITHIN_MS,
       facts: t.incomingGet({ node: message.from, count: self.memory.queue.length }),
       rule: t.queueRule({ limit: queueLimit(self) }),
       options: [
-        { id: 'enqueue', label: t.enqueue, choice: { kind: 'enqueue', message: message.n } },
-        { id: 'shed-load', label: t.shedLoad, choice: { kind: 'shed-load', message: message.n } },
+        actionOption(t.enqueue, { kind: 'enqueue', message: message.n }),
+        actionOption(t.shedLoad, { kind: 'shed-load', message: message.n }),
       ],
     }))
 
@@ -142,25 +137,12 @@ export const createButtons = (t: ButtonsText): ActionButtons<LatencyBudgetTypes>
     isOffered: isHeadReady,
   },
   // Students take the remaining actions only through the sliders at help level L3.
-  'set-hedge-delay': {
-    label: t.hedgeDelay,
-    fields: { hedgeDelayMs: { label: t.hedgeDelay } },
-    tradeoff: t.hedgeDelayTradeoff,
-    currentValues: self => ({ hedgeDelayMs: self.timings.hedgeDelayMs }),
-    isNeverOffered: true,
-  },
-  'set-give-up-delay': {
-    label: t.giveUpDelay,
-    fields: { giveUpDelayMs: { label: t.giveUpDelay } },
-    tradeoff: t.giveUpDelayTradeoff,
-    currentValues: self => ({ giveUpDelayMs: self.timings.giveUpDelayMs }),
-    isNeverOffered: true,
-  },
-  'set-queue-limit': {
-    label: t.queueLimit,
-    fields: { queueLimit: { label: t.queueLimit } },
-    tradeoff: t.queueLimitTradeoff,
-    currentValues: self => ({ queueLimit: queueLimit(self) }),
-    isNeverOffered: true,
-  },
+  'set-hedge-delay': slider('hedgeDelayMs', t.hedgeDelay, self => self.timings.hedgeDelayMs, t.hedgeDelayTradeoff),
+  'set-give-up-delay': slider(
+    'giveUpDelayMs',
+    t.giveUpDelay,
+    self => self.timings.giveUpDelayMs,
+    t.giveUpDelayTradeoff,
+  ),
+  'set-queue-limit': slider('queueLimit', t.queueLimit, self => queueLimit(self), t.queueLimitTradeoff),
 })

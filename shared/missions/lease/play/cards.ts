@@ -5,8 +5,9 @@ import type { LeaseText, PlayText } from '#text/missions/lease'
 import type { ClockMs } from '../../../sim/model/types.ts'
 import type { PartialAction } from '../../../sim/model/view/board.ts'
 import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { aboutMessage, actionOption, waitOption } from '../../kit/play.ts'
+import { aboutMessage, aboutRequest, actionOption, waitOption } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
+import { slider } from '../../kit/view.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   activeWaiters,
@@ -158,8 +159,7 @@ function cardsWithLease(self: Self, { token, batch, expiresAtMs }: HeldLease, t:
 
 const readCard = (self: Self, request: Request, t: CardText): Card => ({
   key: `request ${request.n}`,
-  event: { on: 'request', request },
-  sinceMs: request.atMs,
+  ...aboutRequest(request),
   deadlineMs: null,
   revision: String(isCacheValid(self)),
   ...withSubject(t.clientReads({ count: self.memory.lastSeenCount })),
@@ -272,6 +272,12 @@ export function describeIdle(self: Self, t: PlayText['idle']): IdleStatus {
 
 const batchCount = ({ memory }: Self): number | null => memory.lease?.batch?.count ?? null
 
+/** Returns a button that is offered while its message needs handling and satisfies a condition. */
+const messageButton = <M extends ReceivedMessage>(label: string, applies: (self: Self, message: M) => boolean) => ({
+  label,
+  isOffered: (self: Self, message: M) => needsHandling(self, message) && applies(self, message),
+})
+
 export const createButtons = (t: LeaseText['buttons']): ActionButtons<LeaseTypes> => ({
   'answer-query': { label: t.answerQuery, isOffered: isQuery },
   'answer-from-cache': {
@@ -305,62 +311,26 @@ export const createButtons = (t: LeaseText['buttons']): ActionButtons<LeaseTypes
     label: t.retry,
     isOffered: canRetry,
   },
-  'set-margin': {
-    label: t.margin,
-    fields: { marginMs: { label: t.margin } },
-    currentValues: ({ disk }) => ({ marginMs: disk.marginMs }),
-    tradeoff: t.marginTradeoff,
-    isNeverOffered: true,
-  },
+  'set-margin': slider('marginMs', t.margin, ({ disk }) => disk.marginMs, t.marginTradeoff),
   'accept-grant': {
     label: t.take,
     fields: { start: { label: t.take } },
     isOffered: (self, message) => needsHandling(self, message) && isWantedGrant(self, message),
   },
-  'decline-grant': {
-    label: t.decline,
-    isOffered: (self, message) => needsHandling(self, message) && isUnwantedGrant(self, message),
-  },
-  'record-read': {
-    label: t.noteCount,
-    isOffered: (self, message) => needsHandling(self, message) && isAwaitedReadReply(self, message),
-  },
-  reply: {
-    label: t.reply,
-    isOffered: (self, message) => needsHandling(self, message) && isAwaitedWriteAck(self, message),
-  },
-  'abandon-lease': {
-    label: t.giveUp,
-    isOffered: (self, message) => needsHandling(self, message) && isForHeldLease(self, message),
-  },
+  'decline-grant': messageButton(t.decline, isUnwantedGrant),
+  'record-read': messageButton(t.noteCount, isAwaitedReadReply),
+  reply: messageButton(t.reply, isAwaitedWriteAck),
+  'abandon-lease': messageButton<ReceivedMessage<'stale-token'>>(t.giveUp, isForHeldLease),
 
-  grant: {
-    label: t.grant,
-    isOffered: (self, message) => needsHandling(self, message) && isNewAcquire(self, message),
-  },
-  enqueue: {
-    label: t.enqueue,
-    isOffered: (self, message) => needsHandling(self, message) && isNewAcquire(self, message),
-  },
+  grant: messageButton(t.grant, isNewAcquire),
+  enqueue: messageButton(t.enqueue, isNewAcquire),
   'grant-next': {
     label: self => t.grantTo({ node: activeWaiters(self)[0]?.node ?? '' }),
     isOffered: hasWaiters,
   },
-  'resend-grant': {
-    label: t.resend,
-    isOffered: (self, message) => needsHandling(self, message) && isGrantedAcquire(self, message),
-  },
-  'free-lock': {
-    label: t.acceptRelease,
-    isOffered: (self, message) => needsHandling(self, message) && releasesLatestGrant(self, message),
-  },
-  'set-lease': {
-    label: t.leaseDuration,
-    fields: { leaseMs: { label: t.leaseDuration } },
-    currentValues: ({ disk }) => ({ leaseMs: disk.leaseMs }),
-    tradeoff: t.leaseTradeoff,
-    isNeverOffered: true,
-  },
+  'resend-grant': messageButton(t.resend, isGrantedAcquire),
+  'free-lock': messageButton(t.acceptRelease, releasesLatestGrant),
+  'set-lease': slider('leaseMs', t.leaseDuration, ({ disk }) => disk.leaseMs, t.leaseTradeoff),
 
   'serve-read': {
     label: t.serveRead,
@@ -374,15 +344,11 @@ export const createButtons = (t: LeaseText['buttons']): ActionButtons<LeaseTypes
     label: t.reject,
     isOffered: needsDecision,
   },
-  'resend-reply': {
-    label: t.resend,
-    isOffered: (self, message) => needsHandling(self, message) && isDuplicateAccess(self, message),
-  },
-  'set-fence-tolerance': {
-    label: t.fenceTolerance,
-    fields: { fenceTolerance: { label: t.fenceTolerance } },
-    currentValues: ({ disk }) => ({ fenceTolerance: disk.fenceTolerance }),
-    tradeoff: t.fenceToleranceTradeoff,
-    isNeverOffered: true,
-  },
+  'resend-reply': messageButton(t.resend, isDuplicateAccess),
+  'set-fence-tolerance': slider(
+    'fenceTolerance',
+    t.fenceTolerance,
+    ({ disk }) => disk.fenceTolerance,
+    t.fenceToleranceTradeoff,
+  ),
 })

@@ -4,7 +4,7 @@
 import type { ButtonsText, PlayText } from '#text/missions/paxos'
 import type { InboxMessage } from '../../../sim/model/types.ts'
 import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { requestOnCard, waitOption } from '../../kit/play.ts'
+import { aboutMessage, aboutRequest, actionOption, requestOnCard, waitOption } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -32,7 +32,7 @@ export const backoffSecondsLeft = ({ clockMs }: Self, { retryAtMs }: BallotAttem
 
 function acceptorCard(self: Self, { n, from }: InboxMessage<Message>, request: ProposerRequest, t: CardText): Card {
   const { promisedBallot } = acceptorState(self.disk, request.flight)
-  const reject = { id: 'reject', label: t.reject, choice: { kind: 'reject', message: n } } as const
+  const reject = actionOption(t.reject, { kind: 'reject', message: n })
   const revision = String(promisedBallot)
   const about = (subject: string) => ({
     revision,
@@ -43,18 +43,12 @@ function acceptorCard(self: Self, { n, from }: InboxMessage<Message>, request: P
     ? {
         ...about(t.prepareArrived({ from, ballot: request.ballot })),
         rule: t.promiseRule,
-        options: [
-          { id: 'promise', label: t.promise({ ballot: request.ballot }), choice: { kind: 'promise', message: n } },
-          reject,
-        ],
+        options: [actionOption(t.promise({ ballot: request.ballot }), { kind: 'promise', message: n }), reject],
       }
     : {
         ...about(t.acceptArrived({ from, value: t.gates[request.value], ballot: request.ballot })),
         rule: t.acceptRule,
-        options: [
-          { id: 'accept', label: t.accept({ value: t.gates[request.value] }), choice: { kind: 'accept', message: n } },
-          reject,
-        ],
+        options: [actionOption(t.accept({ value: t.gates[request.value] }), { kind: 'accept', message: n }), reject],
       }
 }
 
@@ -78,10 +72,7 @@ const replyCard = (self: Self, { n }: ClientRequest, value: Gate, facts: string,
   facts,
   subject: t.replySubject,
   rule: t.replyRule({ majority: majority(self) }),
-  options: [
-    { id: 'reply', label: t.reply({ value: t.gates[value] }), choice: { kind: 'reply', request: n } } as const,
-    waitOption(t.wait),
-  ],
+  options: [actionOption(t.reply({ value: t.gates[value] }), { kind: 'reply', request: n }), waitOption(t.wait)],
 })
 
 function retryCard(self: Self, { operation }: ClientRequest, attempt: BallotAttempt, t: CardText): Card {
@@ -97,7 +88,7 @@ function retryCard(self: Self, { operation }: ClientRequest, attempt: BallotAtte
     subject: cause,
     rule: t.retryRule,
     options: [
-      { id: 'retry', label: t.retry({ ballot: nextBallot(self, operation.flight) }), choice: { kind: 'retry' } },
+      actionOption(t.retry({ ballot: nextBallot(self, operation.flight) }), { kind: 'retry' }),
       waitOption(t.wait),
     ],
   }
@@ -149,19 +140,16 @@ export function listSituations(self: Self, { cards, gates }: PlayText): Situatio
     }),
   )
   const asAcceptor = [...latestMessages].flatMap(([key, message]): Situation<PaxosTypes>[] => {
-    const { body, handled, atMs } = message
+    const { body, handled } = message
     if (handled || !isProposerRequest(body)) return []
     const card = aboutFlight(body.flight, acceptorCard(self, message, body, t), t)
-    return [{ key, event: { on: 'message', message }, sinceMs: atMs, deadlineMs: null, ...card }]
+    return [{ key, ...aboutMessage(message), ...card }]
   })
   const asProposer = self.requests.flatMap((request): Situation<PaxosTypes>[] => {
     const decision = proposerCard(self, request, t)
     if (decision === null) return []
     const card = aboutFlight(request.operation.flight, decision, t)
-    const { n, atMs, deadlineAtMs } = request
-    return [
-      { key: `request ${n}`, event: { on: 'request', request }, sinceMs: atMs, deadlineMs: deadlineAtMs, ...card },
-    ]
+    return [{ key: `request ${request.n}`, ...aboutRequest(request), ...card }]
   })
   return [...asAcceptor, ...asProposer]
 }

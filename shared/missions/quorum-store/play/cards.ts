@@ -2,8 +2,8 @@
 // label the routine steps and the sliders.
 
 import type { ButtonsText, PlayText } from '#text/missions/quorum-store'
-import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { aboutRequest, waitOption } from '../../kit/play.ts'
+import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
+import { aboutRequest, requestOption, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   activeRequests,
@@ -17,7 +17,7 @@ import {
   upToDateCount,
 } from '../protocol.ts'
 import { quorumSizes } from '../state.ts'
-import type { Action, ActiveRequest, Coordination, Operation, QuorumStoreTypes, Request, Self } from '../state.ts'
+import type { ActiveRequest, Coordination, Operation, QuorumStoreTypes, Request, Self } from '../state.ts'
 import { requestInFocus } from './board.ts'
 
 type Card = Required<Pick<Situation<QuorumStoreTypes>, 'facts' | 'subject' | 'rule' | 'options'>>
@@ -25,12 +25,7 @@ type Card = Required<Pick<Situation<QuorumStoreTypes>, 'facts' | 'subject' | 'ru
 function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayText): Card {
   const { operation } = request
   const { key, readQuorum, writeQuorum } = operation
-  const option = (kind: Action['kind'], label: string): DecisionOption<QuorumStoreTypes> => ({
-    id: kind,
-    label,
-    choice: { kind, request: request.n },
-  })
-  const lastOptions = [option('reply-fail', t.fail), waitOption(t.wait)]
+  const lastOptions = [requestOption(t.fail, 'reply-fail', request), waitOption(t.wait)]
   const { value } = resultOf(coordination)
   if (coordination.phase === 'store')
     return {
@@ -38,7 +33,9 @@ function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayTex
       subject: t.subject[operation.kind === 'read' ? 'writingBack' : 'storing']({ key, value }),
       rule: t.replyRule({ writeQuorum }),
       options: [
-        operation.kind === 'read' ? option('reply-value', t.returnValue({ value })) : option('reply-ok', t.confirm),
+        operation.kind === 'read'
+          ? requestOption(t.returnValue({ value }), 'reply-value', request)
+          : requestOption(t.confirm, 'reply-ok', request),
         ...lastOptions,
       ],
     }
@@ -49,8 +46,8 @@ function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayTex
         subject: t.subject.reading({ key }),
         rule: t.readRule({ readQuorum, writeQuorum }),
         options: [
-          option('reply-value', t.returnValue({ value })),
-          option('write-back', t.writeBack({ value })),
+          requestOption(t.returnValue({ value }), 'reply-value', request),
+          requestOption(t.writeBack({ value }), 'write-back', request),
           ...lastOptions,
         ],
       }
@@ -58,7 +55,7 @@ function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayTex
         facts: t.writing({ value: operation.value, key, count: responseCount(coordination) }),
         subject: t.subject.writing({ key, value: operation.value }),
         rule: t.writeRule({ readQuorum }),
-        options: [option('store', t.storeNext({ counter, isShort: counter < 1_000 })), ...lastOptions],
+        options: [requestOption(t.storeNext({ counter, isShort: counter < 1_000 }), 'store', request), ...lastOptions],
       }
 }
 

@@ -4,9 +4,9 @@
 import type { ButtonsText, PlayText } from '#text/missions/replicated-log'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { InboxMessage, Level, PendingRequest } from '../../../sim/model/types.ts'
-import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
+import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { handlesMessagesManually } from '../../kit/defaults.ts'
-import { aboutRequest, waitOption } from '../../kit/play.ts'
+import { aboutRequest, actionOption, waitOption } from '../../kit/play.ts'
 import { isMessage, majority } from '../../kit/protocol.ts'
 import { conflictingVote } from '../../kit/raft.ts'
 import type { ActionButtons } from '../../kit/view.ts'
@@ -25,12 +25,11 @@ import {
   voteCount,
   wouldTruncate,
 } from '../protocol.ts'
+import type { AppendMessage, Operation, ReplicatedLogTypes, RequestVote, Self } from '../state.ts'
 import { electionDueAtMs, electionTimeoutMs, heartbeatIntervalMs, isAtHumanPace, timeoutMinMs } from '../timeouts.ts'
-import type { Action, AppendMessage, Operation, ReplicatedLogTypes, RequestVote, Self } from '../state.ts'
 import { entriesAfter } from './describe.ts'
 
 type LogSituation = Situation<ReplicatedLogTypes>
-type Option = DecisionOption<ReplicatedLogTypes>
 type Card = Pick<LogSituation, 'facts' | 'subject' | 'unblocks' | 'rule' | 'options'>
 type CardText = PlayText['cards']
 
@@ -39,12 +38,6 @@ const COMMIT_OPTIONS_MAX = 3
 const TIMEOUT_NOTICE_MS = 6_000
 /** A node counts as silent after this many heartbeat intervals, which is before an election timeout expires. */
 export const SILENT_HEARTBEATS = 2
-
-const option = (kind: Action['kind'], label: string, fields: { [name: string]: number | string } = {}): Option => ({
-  id: kind,
-  label,
-  choice: { kind, ...fields },
-})
 
 /**
  * Returns how long the election timer has run and how long it lasts, in whole seconds. They are equal once it expires.
@@ -61,13 +54,16 @@ function appendCard({ disk }: Self, { n, from, body }: AppendMessage, t: CardTex
     term: body.term,
     ...entriesAfter(body.prevLog.index, body.commands.length),
   })
-  const options = [option('accept', t.accept, { message: n }), option('reject', t.reject, { message: n })]
+  const options = [
+    actionOption(t.accept, { kind: 'accept', message: n }),
+    actionOption(t.reject, { kind: 'reject', message: n }),
+  ]
   return wouldTruncate(disk.log, body)
     ? {
         facts,
         subject: facts,
         rule: t.truncateRule,
-        options: [...options, option('truncate-and-accept', t.truncate, { message: n })],
+        options: [...options, actionOption(t.truncate, { kind: 'truncate-and-accept', message: n })],
       }
     : { facts, subject: facts, rule: t.appendRule, options }
 }
@@ -85,7 +81,10 @@ function voteCard(self: Self, message: InboxMessage<RequestVote>, t: CardText): 
     subject: t.requestVote({ node: from, term: body.term }),
     unblocks: winner === null,
     rule: t.voteRule,
-    options: [option('grant-vote', t.grant, { message: n }), option('deny-vote', t.deny, { message: n })],
+    options: [
+      actionOption(t.grant, { kind: 'grant-vote', message: n }),
+      actionOption(t.deny, { kind: 'deny-vote', message: n }),
+    ],
   }
 }
 
@@ -152,7 +151,10 @@ function commitSituation(self: Self, t: CardText): LogSituation[] {
       subject: t.commitSubject,
       rule: t.commitRule,
       options: [
-        ...indexes.map(index => ({ ...option('commit', t.commit({ index }), { index }), id: `commit ${index}` })),
+        ...indexes.map(index => ({
+          ...actionOption(t.commit({ index }), { kind: 'commit', index }),
+          id: `commit ${index}`,
+        })),
         waitOption(t.wait),
       ],
     },
@@ -178,7 +180,7 @@ function electionSituation(self: Self, t: CardText): LogSituation[] {
       facts: `${state} ${t.timer(electionTimerSeconds(self))}`,
       subject: silence,
       rule: t.electionRule,
-      options: [option('start-election', t.startElection), waitOption(t.wait)],
+      options: [actionOption(t.startElection, { kind: 'start-election' }), waitOption(t.wait)],
     },
   ]
 }
@@ -187,15 +189,15 @@ function electionSituation(self: Self, t: CardText): LogSituation[] {
 function requestCard(self: Self, request: PendingRequest<Operation>, t: CardText): Card | null {
   const { leader } = self.memory
   const fields = { request: request.n }
-  const reply = option('reply', t.reply, fields)
+  const reply = actionOption(t.reply, { kind: 'reply', ...fields })
   const facts = formatByKind(t.request, request.operation)
   if (request.operation.kind === 'check') return { facts, rule: t.requestRule, options: [reply] }
   if (appliedResult(self, request) !== null)
     return { facts: `${facts} ${t.applied}`, rule: t.requestRule, options: [reply] }
   if (isInLog(self, request) || leader === null) return null
   const forward = isLeader(self)
-    ? option('append', t.append, fields)
-    : option('redirect', t.redirect({ node: leader }), { ...fields, to: leader })
+    ? actionOption(t.append, { kind: 'append', ...fields })
+    : actionOption(t.redirect({ node: leader }), { kind: 'redirect', ...fields, to: leader })
   return { facts, subject: facts, rule: t.requestRule, options: [reply, forward] }
 }
 

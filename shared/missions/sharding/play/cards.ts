@@ -3,7 +3,8 @@
 import type { ButtonsText, PlayText } from '#text/missions/sharding'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { aboutMessage, waitOption } from '../../kit/play.ts'
+import { aboutMessage, actionOption, waitOption } from '../../kit/play.ts'
+import { slider } from '../../kit/view.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   hasOpenOffer,
@@ -44,8 +45,8 @@ const incomingCards = (self: Self, t: CardText): Card[] =>
       subject: t.incomingSubject({ peer: message.from, shard: shardId }),
       rule: t.incomingRule,
       options: [
-        { id: 'install-shard', label: t.takeOver, choice: { kind: 'install-shard', message: message.n } },
-        { id: 'ack-move', label: t.acknowledgeOnly, choice: { kind: 'ack-move', message: message.n } },
+        actionOption(t.takeOver, { kind: 'install-shard', message: message.n }),
+        actionOption(t.acknowledgeOnly, { kind: 'ack-move', message: message.n }),
       ],
     }
   })
@@ -56,7 +57,7 @@ function outgoingCards(self: Self, t: CardText): Card[] {
   const { shard, to, isServed } = disk.outgoingMove
   const move = { peer: to, shard: shard.shardId }
   const { moveAckedAtMs, moveSentAtMs, moveSendCount } = memory
-  const keepServing: Option = { id: 'keep-serving', label: t.keepServing, choice: { kind: 'keep-serving' } }
+  const keepServing: Option = actionOption(t.keepServing, { kind: 'keep-serving' })
   const progress: Pick<Card, 'revision' | 'event' | 'facts'> =
     moveAckedAtMs === null
       ? {
@@ -74,7 +75,7 @@ function outgoingCards(self: Self, t: CardText): Card[] {
       subject: t.outgoingSubject(move),
       rule: t.outgoingRule,
       options: [
-        { id: 'delete-copy', label: t.deleteCopy, choice: { kind: 'delete-copy' } },
+        actionOption(t.deleteCopy, { kind: 'delete-copy' }),
         ...(isServed ? [] : [keepServing]),
         waitOption(t.wait),
       ],
@@ -188,13 +189,12 @@ export const createButtons = (t: ButtonsText): ActionButtons<ShardingTypes> => (
     label: self => t.keepServing({ shard: self.disk.outgoingMove?.shard.shardId ?? 0 }),
     isOffered: ({ disk }) => disk.outgoingMove?.isServed === false,
   },
-  'set-overload-threshold': {
-    label: t.overloadThreshold,
-    fields: { overloadThreshold: { label: t.overloadThreshold } },
-    currentValues: ({ disk: { overloadThreshold } }) => ({ overloadThreshold }),
-    tradeoff: t.overloadTradeoff,
-    isNeverOffered: true,
-  },
+  'set-overload-threshold': slider(
+    'overloadThreshold',
+    t.overloadThreshold,
+    ({ disk }) => disk.overloadThreshold,
+    t.overloadTradeoff,
+  ),
   'install-shard': {
     label: t.takeOver,
   },

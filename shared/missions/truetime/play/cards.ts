@@ -3,7 +3,7 @@
 
 import type { PlayText, TruetimeText } from '#text/missions/truetime'
 import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { waitOption } from '../../kit/play.ts'
+import { actionOption, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   answerWith,
@@ -57,10 +57,7 @@ function cardFor(self: Self, task: Task, t: PlayText['cards']): Card {
       return {
         facts: t.committing({ key, value: task.value, timestamp: task.timestamp }),
         rule: t.commitRule,
-        options: [
-          { id: 'commit', label: t.commit, choice: { kind: 'commit', request: task.request.n } },
-          waitOption(t.wait),
-        ],
+        options: [actionOption(t.commit, { kind: 'commit', request: task.request.n }), waitOption(t.wait)],
       }
     case 'answer': {
       const { event, timestamp } = task
