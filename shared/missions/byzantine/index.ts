@@ -12,12 +12,17 @@ import { adversary } from './adversary.ts'
 import { causedComplaint, couldCause, findCrash, findMissedMessage, involvedFacts, subjectOf } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createButtons } from './play/cards.ts'
+import { createBets } from './play/bets.ts'
+import { drawBoard } from './play/board.ts'
+import { createButtons, listSituations } from './play/cards.ts'
+import { createLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
-import { createPlay } from './play/index.ts'
-import { lesson } from './play/lesson.ts'
+import { explainDecision } from './play/explain.ts'
+import { illustrateLimits } from './play/limits.ts'
 import { createPositions } from './play/positions.ts'
+import { describeStatus } from './play/status.ts'
 import { createStory } from './play/story.ts'
+import { unmask } from './play/unmask.ts'
 import { drawTraitorsInPosition } from './positions/setups.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -49,6 +54,13 @@ const secretRoles: SecretRoles = {
     return Object.fromEntries(traitors.map(node => [node, TRAITOR]))
   },
 }
+
+/** Each row has a number of traitors, and the generals and rounds of messages that it takes without signatures. */
+const COST_BY_TRAITORS = [
+  ['1', '4', '2'],
+  ['2', '7', '3'],
+  ['f', '3f + 1', 'f + 1'],
+]
 
 export const createMission = (t: ByzantineText, kit: KitText): Mission<ByzantineTypes> =>
   defineMission<ByzantineTypes, Mistake>(t, kit, {
@@ -82,9 +94,26 @@ export const createMission = (t: ByzantineText, kit: KitText): Mission<Byzantine
       involvedFacts,
     },
     buttons: createButtons(t.buttons),
-    lesson,
+    lesson: {
+      questionFacts: ['agreement', 'validity', 'termination'],
+      cueRows: { partition: COST_BY_TRAITORS },
+    },
     view: createView(t),
-    play: createPlay(t),
+    play: {
+      board: (self, context) => drawBoard(self, context, t.play.board),
+      situations: self => listSituations(self, t.play.cards),
+      bets: createBets(t.debrief),
+      idleStatus: self => describeStatus(self, t.play.status),
+      tallyLabels: t.play.tally,
+      resultLabels: t.play.result,
+      coach: () => createLessons(t.play),
+      explain: (decision, names) => explainDecision(decision, names, t.play),
+      reviewsBrokenAssumptions: true,
+      illustrate: (facts, context) => [
+        unmask(facts, context, t.play.unmask),
+        ...illustrateLimits(context.size, context.position, t.play.limits),
+      ],
+    },
     story: createStory({ ...t.story, orders: t.view.orders }),
   })
 

@@ -12,9 +12,13 @@ import { adversary } from './adversary.ts'
 import { causedComplaint, couldCause, involvedFacts, missedMessages, subjectOf } from './incident.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createButtons } from './play/cards.ts'
+import { createBets } from './play/bets.ts'
+import { drawPicture } from './play/board.ts'
+import { createButtons, describeIdle, listSituations } from './play/cards.ts'
+import { createLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
-import { createPlay } from './play/index.ts'
+import { explainDecision } from './play/explain.ts'
+import { livePicture } from './play/picture.ts'
 import { createStory } from './play/story.ts'
 import { protocol, versionVectorOf } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -81,7 +85,14 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
       questionFacts: ['unpaid', 'fresh-or-marked', 'marked', 'chat-open', 'no-overdraft', 'reply-after-parent'],
     },
     view: createView(t),
-    play: createPlay(t),
+    play: {
+      board: (self, context) => drawPicture(livePicture(self, context, t.play), context, t.play),
+      situations: self => listSituations(self, t.play),
+      idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
+      bets: createBets(t.debrief),
+      coach: () => createLessons(t.play),
+      explain: (decision, names) => explainDecision(decision, names, t.play),
+    },
     story: createStory(t.story),
   })
 

@@ -11,9 +11,13 @@ import { adversary } from './adversary.ts'
 import { causedComplaint, involvedFacts, missedMessages, subjectOf } from './incident.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createButtons } from './play/cards.ts'
+import { createBets } from './play/bets.ts'
+import { drawBoard } from './play/board.ts'
+import { createButtons, listSituations } from './play/cards.ts'
+import { createLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
-import { createPlay } from './play/index.ts'
+import { explainDecision } from './play/explain.ts'
+import { describeIdleStatus } from './play/idle-status.ts'
 import { createPositions } from './play/positions.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
@@ -55,7 +59,15 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
     buttons: createButtons(t.buttons),
     lesson: { questionFacts: ['add-wins', 'convergence', 'read-your-writes'] },
     view: createView(t),
-    play: createPlay(t),
+    play: {
+      board: (self, context) => drawBoard(self, context, t.play),
+      situations: self => listSituations(self, t.play),
+      bets: createBets(t.debrief),
+      idleStatus: self => describeIdleStatus(self, t.play),
+      coach: () => createLessons(t.play),
+      explain: (decision, names) => explainDecision(decision, names, t.play),
+      reviewsBrokenAssumptions: true,
+    },
     story: createStory(t),
   })
 

@@ -11,9 +11,12 @@ import { adversary } from './adversary.ts'
 import { causedComplaint, couldCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
-import { createButtons } from './play/cards.ts'
+import { createBets } from './play/bets.ts'
+import { drawBoard } from './play/board.ts'
+import { createButtons, describeIdle, listSituations } from './play/cards.ts'
+import { createLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
-import { createPlay } from './play/index.ts'
+import { explainDecision } from './play/explain.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -58,7 +61,15 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
     buttons: createButtons(t.buttons),
     lesson: { questionFacts: ['two-believe', 'one-vote', 'leaderless', 'no-stale-serve', 'no-stale-serve'] },
     view: createView(t, kit),
-    play: createPlay(t, kit),
+    play: {
+      board: (self, context) => drawBoard(self, context, t.play),
+      situations: self => listSituations(self, t.play, kit),
+      bets: createBets(t.debrief),
+      idleStatus: self => describeIdle(self, t.play),
+      tallyLabels: { declined: t.play.redirected },
+      coach: () => createLessons(t.play),
+      explain: (decision, names) => explainDecision(decision, names, t.play),
+    },
     story: createStory({ ...t.story, raft: kit.raft.story }),
   })
 

@@ -11,11 +11,15 @@ import { adversary } from './adversary.ts'
 import { couldCause, exposedBy, involvedFacts, subjectOf } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createButtons } from './play/cards.ts'
+import { drawBank } from './play/bank-board.ts'
+import { createBets } from './play/bets.ts'
+import { createButtons, describeIdle, listSituations } from './play/cards.ts'
+import { createBankLessons, createTillLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
-import { createPlay } from './play/index.ts'
+import { explainDecision } from './play/explain.ts'
 import { createStory } from './play/story.ts'
-import { protocol } from './protocol.ts'
+import { drawTill } from './play/till-board.ts'
+import { isBank, protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
 import { timings } from './state.ts'
@@ -57,7 +61,14 @@ export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<Exactly
       questionFacts: ['no-lost-payment', 'no-double-charge', 'charges', 'no-double-charge', 'no-double-charge'],
     },
     view: createView(t),
-    play: createPlay(t),
+    play: {
+      board: (self, context) => (isBank(self) ? drawBank(self, context, t.play) : drawTill(self, context, t.play)),
+      situations: self => listSituations(self, t.play),
+      idleStatus: (self, situation = null) => describeIdle(self, situation, t.play),
+      bets: createBets(t.debrief),
+      coach: role => (role === 'bank' ? createBankLessons(t.play) : createTillLessons(t.play)),
+      explain: (decision, names) => explainDecision(decision, names, t.play),
+    },
     story: createStory(t.story),
   })
 

@@ -9,17 +9,21 @@ import { texts } from '#text/missions/heartbeat'
 import type { HeartbeatText } from '#text/missions/heartbeat'
 import { texts as kitTexts } from '#text/missions/kit'
 import type { KitText } from '#text/missions/kit'
-import type { Mission } from '../../sim/model/mission.ts'
 import type { RandomFaultLimits } from '../../sim/model/mission-model.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
 import { causedComplaint, couldCause, couldDelayCause, exposedBy, involvedFacts, subjectOf } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createButtons } from './play/cards.ts'
+import { createBets } from './play/bets.ts'
+import { drawBoard } from './play/board.ts'
+import { createButtons, listSituations } from './play/cards.ts'
+import { createLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
-import { createPlay } from './play/index.ts'
+import { costOf, explainDecision } from './play/explain.ts'
+import { describeIdle } from './play/idle.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -69,7 +73,15 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
     buttons: createButtons(t.buttons),
     lesson: { questionFacts: ['mistake-time', 'detection', 'accuracy', 'suspicion-earned'] },
     view: createView(t),
-    play: createPlay(t),
+    play: {
+      board: (self, context) => drawBoard(self, context, t.play),
+      situations: self => listSituations(self, t.play),
+      idleStatus: self => describeIdle(self, t.play),
+      bets: createBets(t.debrief),
+      coach: () => createLessons(t.play),
+      explain: (decision, names) => explainDecision(decision, names, t.play, t.debrief.actual),
+      costOf,
+    },
     story: createStory(t.story),
   })
 

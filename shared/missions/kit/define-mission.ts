@@ -8,6 +8,7 @@ import { fail } from '../../sim/model/assert.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Field } from '../../sim/model/fields.ts'
 import type { InvariantCheck, InvariantText } from '../../sim/model/invariant.ts'
+import type { MessageModel, ActionModel, ProtocolModel } from '../../sim/model/mission-model.ts'
 import type {
   ActionSpec,
   Mission,
@@ -17,10 +18,10 @@ import type {
   Scoring,
   MissionSetup,
 } from '../../sim/model/mission.ts'
-import type { MessageModel, ActionModel, ProtocolModel } from '../../sim/model/mission-model.ts'
-import type { ChallengeText, StagesDefinition } from '../../sim/model/stages.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
+import type { ChallengeText, StagesDefinition } from '../../sim/model/stages.ts'
 import type { InboxMessage, MissionTypes, NodeEvent, PendingRequest, Self, TimingsOf } from '../../sim/model/types.ts'
+import type { MissionPlay } from '../../sim/model/view/play.ts'
 import type { Cue, Lesson, TimedText } from '../../sim/model/view/screen.ts'
 import { mapValues } from '../../util/map-values.ts'
 import type { MetricDefinition } from './checks.ts'
@@ -41,7 +42,7 @@ export interface InvariantEntry extends Omit<InvariantText, 'sentence' | 'proof'
 }
 
 /** The parts of a lesson that join its text with numbers and facts. */
-export interface LessonPlan {
+interface LessonPlan {
   /** The id of the invariant or metric that each question of the debrief is about, in the catalogue's order. */
   questionFacts: readonly string[]
   /** The rows of each cue that has a table. */
@@ -68,6 +69,7 @@ interface MissionText<S extends MissionTypes, M extends Mistake> {
   /** `MissionView` documents it. */
   symptoms?: ById<string>
   challenge: ChallengeText
+  play: Pick<MissionPlay, 'goal' | 'closing'>
   /** The summaries of a node's badge, by code. */
   badges: ById<TextMessage<never>>
   rules: ById<TimedText<TimingsOf<S>>>
@@ -110,7 +112,7 @@ interface MissionDefinition<S extends MissionTypes, M extends Mistake> extends P
   stages: StagesDefinition<S>
   setup: Omit<MissionSetup<S>, 'speed' | 'latency'> & Partial<MissionSetup<S>>
   protocol: ProtocolDefinition<S, M>
-  play: PlayDefinition<S, M>
+  play: Omit<PlayDefinition<S, M>, 'goal' | 'closing'>
   scoring: Omit<Scoring<S>, 'invariants' | 'metrics' | 'assumptions' | 'centralMistakes'> & {
     centralMistakes: readonly M['code'][]
     invariants: ById<InvariantCheck>
@@ -146,7 +148,7 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
       symptoms: text.symptoms ?? {},
       describeBadge: summary => (summary === null ? '' : toFormatter(textOf(text.badges, summary.code))(summary)),
     },
-    play: withMistakeText<S>(play, describeMistake, kit),
+    play: withMistakeText<S>({ ...play, goal: text.play.goal, closing: text.play.closing }, describeMistake, kit),
     setup: { speed: defaultSpeed, ...setup, latency: model.setup.latency },
     protocol: {
       ...protocol,

@@ -18,10 +18,12 @@ import {
 } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createButtons } from './play/cards.ts'
+import { createBets } from './play/bets.ts'
+import { drawBoard } from './play/board.ts'
+import { createButtons, describeIdle, listSituations } from './play/cards.ts'
+import { createLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
-import { createPlay } from './play/index.ts'
-import { lesson } from './play/lesson.ts'
+import { explainDecision } from './play/explain.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -29,6 +31,18 @@ import { stages } from './stages.ts'
 import { timings } from './state.ts'
 import type { LatencyBudgetTypes } from './state.ts'
 import { workload } from './workload.ts'
+
+/**
+ * The results of five policies over 30 minutes at L3, for the runbook. The columns are the hedging delay (s), the queue
+ * limit, the p99 (s), GETs per page and complete pages per minute. A test checks them against the simulation.
+ */
+export const POLICY_RESULTS: readonly (readonly string[])[] = [
+  ['40', '12', '60', '3', '22'],
+  ['20', '12', '31', '3.4', '24'],
+  ['8', '6', '23', '4.4', '29'],
+  ['8', '1', '60', '5.3', '21'],
+  ['2', '6', '60', '11.9', '23'],
+]
 
 export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<LatencyBudgetTypes> =>
   defineMission<LatencyBudgetTypes, Mistake>(t, kit, {
@@ -57,9 +71,19 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
       involvedFacts,
     },
     buttons: createButtons(t.buttons),
-    lesson,
+    lesson: {
+      questionFacts: ['p99', 'asks', 'short-line', 'bounded-wait', 'whole-means-whole'],
+      cueRows: { policies: POLICY_RESULTS },
+    },
     view: createView(t),
-    play: createPlay(t),
+    play: {
+      board: (self, context) => drawBoard(self, context, t.play),
+      situations: self => listSituations(self, t.play),
+      idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
+      bets: createBets(t.debrief),
+      coach: () => createLessons(t.play),
+      explain: (decision, names) => explainDecision(decision, names, t.play),
+    },
     story: createStory(t),
   })
 

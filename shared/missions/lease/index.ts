@@ -4,8 +4,8 @@ import { texts as kitTexts } from '#text/missions/kit'
 import type { KitText } from '#text/missions/kit'
 import { texts } from '#text/missions/lease'
 import type { LeaseText } from '#text/missions/lease'
-import type { Mission } from '../../sim/model/mission.ts'
 import type { LockTracker } from '../../sim/model/mission-model.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
@@ -14,14 +14,17 @@ import { adversary, HOLD_MS_MAX } from './adversary.ts'
 import { causedComplaint, couldCause, findDuplicate, findPause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createButtons } from './play/cards.ts'
+import { createBets } from './play/bets.ts'
+import { drawBoard } from './play/board.ts'
+import { createButtons, describeIdle, listSituations } from './play/cards.ts'
+import { createLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
-import { createPlay } from './play/index.ts'
+import { costOf, explainDecision } from './play/explain.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
-import { assignRoles, timings } from './state.ts'
+import { assignRoles, parseRole, timings } from './state.ts'
 import type { LeaseTypes } from './state.ts'
 import { workload } from './workload.ts'
 
@@ -121,7 +124,15 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
     buttons: createButtons(t.buttons),
     lesson: { questionFacts: ['lease-kept', 'fencing-monotonic', 'no-lost-update', 'one-holder'] },
     view: createView(t),
-    play: createPlay(t),
+    play: {
+      board: (self, context) => drawBoard(self, context, t.play.board),
+      situations: self => listSituations(self, t.play.cards),
+      bets: createBets(t.debrief),
+      idleStatus: self => describeIdle(self, t.play.idle),
+      coach: role => createLessons(parseRole(role), t.play),
+      explain: (decision, names) => explainDecision(decision, names, t.play),
+      costOf,
+    },
     story: createStory(t.story),
   })
 

@@ -11,11 +11,16 @@ import { adversary } from './adversary.ts'
 import { causedComplaint, involvedFacts, subjectOf } from './incident.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createButtons } from './play/cards.ts'
+import { createBets } from './play/bets.ts'
+import { drawBoard } from './play/board.ts'
+import { createButtons, describeIdle, listSituations } from './play/cards.ts'
+import { createLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
-import { createPlay } from './play/index.ts'
-import { createTrafficChart } from './play/traffic.ts'
+import { explainDecision } from './play/explain.ts'
 import { createStory } from './play/story.ts'
+import { drawTraffic } from './play/traffic-board.ts'
+import { createTrafficChart } from './play/traffic.ts'
+import type { Traffic } from './play/traffic.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
@@ -54,7 +59,17 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
     buttons: createButtons(t.buttons),
     lesson: { questionFacts: ['right-answer', 'clock-condition', 'causal-delivery', 'settled'] },
     view: { ...createView(t), chart: createTrafficChart(t.play.traffic) },
-    play: createPlay(t),
+    play: {
+      board: (self, context) =>
+        context.chart === undefined
+          ? drawBoard(self, context, t.play)
+          : drawTraffic(self, context.chart as Traffic, context, t.play),
+      situations: (self, level) => listSituations(self, level, t.play),
+      idleStatus: self => describeIdle(self, t.play),
+      bets: createBets(t.debrief),
+      coach: () => createLessons(t.play),
+      explain: (decision, names) => explainDecision(decision, names, t.play),
+    },
     story: createStory(t.story),
   })
 

@@ -11,9 +11,12 @@ import { adversary } from './adversary.ts'
 import { causedComplaint, couldCause, involvedFacts, subjectOf } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createButtons } from './play/cards.ts'
+import { createBets } from './play/bets.ts'
+import { drawBoard } from './play/board.ts'
+import { createButtons, describeIdle, listSituations } from './play/cards.ts'
+import { createLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
-import { createPlay } from './play/index.ts'
+import { explainDecision } from './play/explain.ts'
 import { createPositions } from './play/positions.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
@@ -56,7 +59,14 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
     buttons: createButtons(t.buttons),
     lesson: { questionFacts: ['adopt-highest', 'chosen-before-said', 'agreement', 'tries'] },
     view: createView(t),
-    play: createPlay(t),
+    play: {
+      board: (self, context) => drawBoard(self, context, t.play),
+      situations: self => listSituations(self, t.play),
+      idleStatus: (self, situation = null) => describeIdle(self, situation, t.play),
+      bets: createBets(t.debrief),
+      coach: () => createLessons(t.play),
+      explain: (decision, names) => explainDecision(decision, names, t.play),
+    },
     story: createStory({ ...t.story, gates: t.play.gates }),
   })
 

@@ -12,10 +12,12 @@ import { adversary } from './adversary.ts'
 import { couldCause, involvedFacts, missedMessages } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createButtons } from './play/cards.ts'
+import { createBets } from './play/bets.ts'
+import { drawBoard } from './play/board.ts'
+import { createButtons, describeIdle, listSituations } from './play/cards.ts'
+import { createLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
-import { createPlay } from './play/index.ts'
-import { lesson } from './play/lesson.ts'
+import { explainDecision } from './play/explain.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -26,6 +28,19 @@ import { workload } from './workload.ts'
 
 /** The range of R and of W. The default is a majority. */
 const quorumSizeRange = { min: 1, max: (nodes: number) => nodes, defaultValue: majorityOf }
+
+/**
+ * A table for the instructor's runbook: the median and the 99th percentile of read latency, and then of write latency,
+ * in seconds. It covers each R and W with R + W = N + 1, for five correct bots without faults.
+ * `test/shared/missions/quorum-store/latency.integration.test.ts` repeats the measurement.
+ */
+const LATENCY_BY_QUORUM_SIZES: readonly (readonly [quorums: string, ...seconds: string[]])[] = [
+  ['1, 5', '7', '10', '7', '10'],
+  ['2, 4', '10', '13', '10', '13'],
+  ['3, 3', '5', '12', '10', '13'],
+  ['4, 2', '6', '11', '10', '13'],
+  ['5, 1', '7', '10', '7', '11'],
+]
 
 export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumStoreTypes> =>
   defineMission<QuorumStoreTypes, Mistake>(t, kit, {
@@ -71,9 +86,19 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
       },
     },
     buttons: createButtons(t.buttons),
-    lesson,
+    lesson: {
+      questionFacts: ['linearizable', 'quorum-before-ack', 'read-time', 'no-lost-write'],
+      cueRows: { healed: LATENCY_BY_QUORUM_SIZES },
+    },
     view: createView(t, kit),
-    play: createPlay(t),
+    play: {
+      board: (self, context) => drawBoard(self, context, t.play),
+      situations: self => listSituations(self, t.play),
+      idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
+      bets: createBets(t.debrief),
+      coach: () => createLessons(t.play),
+      explain: (decision, names) => explainDecision(decision, names, t.play),
+    },
     story: createStory(t.story),
   })
 

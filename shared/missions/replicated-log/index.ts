@@ -11,9 +11,12 @@ import { adversary } from './adversary.ts'
 import { causedComplaint, couldCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
-import { createButtons } from './play/cards.ts'
+import { createBets } from './play/bets.ts'
+import { drawBoard } from './play/board.ts'
+import { createButtons, describeIdle, listSituations } from './play/cards.ts'
+import { createLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
-import { createPlay } from './play/index.ts'
+import { explainDecision } from './play/explain.ts'
 import { createPositions } from './play/positions.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
@@ -58,7 +61,14 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
     buttons: createButtons(t.buttons),
     lesson: { questionFacts: ['cut-off', 'leader-completeness', 'no-lost-commit', 'linearizable'] },
     view: createView(t, kit),
-    play: createPlay(t),
+    play: {
+      board: (self, context) => drawBoard(self, context, t.play),
+      situations: (self, level) => listSituations(self, level, t.play),
+      idleStatus: self => describeIdle(self, t.play.idle),
+      bets: createBets(t.debrief),
+      coach: () => createLessons(t.play),
+      explain: (decision, names) => explainDecision(decision, names, t.play),
+    },
     story: createStory({ ...t.story, command: t.view.command, raft: kit.raft.story }),
   })
 

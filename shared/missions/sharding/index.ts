@@ -11,9 +11,12 @@ import { adversary } from './adversary.ts'
 import { involvedFacts, missedMessages, subjectOf } from './incident.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createButtons } from './play/cards.ts'
+import { createBets } from './play/bets.ts'
+import { drawBoard } from './play/board.ts'
+import { createButtons, describeIdle, listSituations } from './play/cards.ts'
+import { createLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
-import { createPlay } from './play/index.ts'
+import { explainDecision } from './play/explain.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -53,7 +56,12 @@ export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTy
     lesson: { questionFacts: ['busiest', 'p95', 'no-old-owner', 'hops'] },
     view: createView(t, kit),
     play: {
-      ...createPlay(t),
+      board: (self, context) => drawBoard(self, context, t.play.board),
+      situations: self => listSituations(self, t.play.cards),
+      idleStatus: self => describeIdle(self, t.play),
+      bets: createBets(t.debrief),
+      coach: () => createLessons(t.play),
+      explain: (decision, names) => explainDecision(decision, names, t.play),
       counterfactual: {
         question: t.counterfactual.question,
         answer: (round, fork) => t.counterfactual.answer({ ...round, forkRight: fork.right, forkWrong: fork.wrong }),

@@ -4,8 +4,8 @@ import { texts as kitTexts } from '#text/missions/kit'
 import type { KitText } from '#text/missions/kit'
 import { texts } from '#text/missions/truetime'
 import type { TruetimeText } from '#text/missions/truetime'
-import type { Mission } from '../../sim/model/mission.ts'
 import type { RandomFaultLimits } from '../../sim/model/mission-model.ts'
+import type { Mission } from '../../sim/model/mission.ts'
 import type { NodeId, Rng } from '../../sim/model/types.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
@@ -15,9 +15,13 @@ import { couldCause, involvedFacts, subjectOf } from './blame.ts'
 import { INITIAL_UNCERTAINTY_MS } from './clock.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createButtons } from './play/cards.ts'
+import { explainBadClock } from './play/bad-clock.ts'
+import { createBets } from './play/bets.ts'
+import { drawBoard, drawBriefing } from './play/board.ts'
+import { createButtons, describeIdle, listSituations } from './play/cards.ts'
+import { createLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
-import { createPlay } from './play/index.ts'
+import { explainDecision } from './play/explain.ts'
 import { createPositions } from './play/positions.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
@@ -76,7 +80,19 @@ export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTy
     buttons: createButtons(t),
     lesson: { questionFacts: ['external-consistency', 'snapshot-read', 'write-time'] },
     view: createView(t),
-    play: createPlay(t),
+    play: {
+      board: (self, context) => drawBoard(self, context, t.play.board),
+      briefingBoard: () => drawBriefing(t.play.board),
+      situations: self => listSituations(self, t.play.cards),
+      idleStatus: self => describeIdle(self, t.play.idle),
+      bets: createBets(t.debrief),
+      coach: () => createLessons(t.play),
+      explain: ({ violation, ...decision }) =>
+        violation !== null && decision.mistake === null
+          ? explainBadClock({ ...decision, violation }, t.play)
+          : explainDecision({ ...decision, violation }, t.play),
+      reviewsBrokenAssumptions: true,
+    },
     story: createStory(t.story),
   })
 
