@@ -25,3 +25,11 @@ export const exercisedByEach = <E>(extractor: Extractor<E>): InvariantCoverage =
       state.exercisedCount++
     }),
   })
+
+/** Counts an invariant as exercised by every action of these kinds. */
+export const exercisedByActions = <S extends MissionTypes>(...kinds: S['action']['kind'][]): InvariantCoverage =>
+  exercisedByEach({ acted: ({ action }) => (kinds.includes(action.kind) ? action : null) })
+
+/** Counts an invariant as exercised by every reply of this kind. */
+export const exercisedByReplies = <S extends MissionTypes>(kind: S['reply']['kind']): InvariantCoverage =>
+  exercisedByEach({ replied: ({ reply }) => (reply.kind === kind ? reply : null) })

@@ -1,5 +1,6 @@
 import type { OperationStatus } from '../../consistency/history.ts'
 import type { FactOf } from '../../sim/model/facts.ts'
+import type { InvariantContext } from '../../sim/model/invariant.ts'
 import type { Json, MissionTypes, RequestId } from '../../sim/model/types.ts'
 import type { HistorySpec } from '../../sim/model/workload.ts'
 
@@ -66,3 +67,12 @@ export function completionOf<S extends MissionTypes>(
     ? spec.response(end.invocation.operation as S['operation'], end.fact.reply as S['reply'])
     : { status: end.accepted ? 'info' : 'fail', result: undefined }
 }
+
+/** Returns fact handlers that pass every fact about a client's operation to `handle`. */
+export const onCallFacts = <T>(handle: (state: T, fact: CallFact, checker: InvariantContext) => void) => ({
+  asked: handle,
+  requested: handle,
+  replied: handle,
+  expired: handle,
+  unreachable: handle,
+})

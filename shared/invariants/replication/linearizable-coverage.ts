@@ -1,12 +1,11 @@
 import type { Model } from '../../consistency/model.ts'
 import type { InvariantCoverage } from '../../sim/model/invariant.ts'
-import type { FactNo } from '../../sim/model/types.ts'
+import type { FactNo, MissionTypes } from '../../sim/model/types.ts'
 import type { HistorySpec } from '../../sim/model/workload.ts'
-import type { MissionTypes } from '../../sim/model/types.ts'
+import { defineCoverage } from '../common/coverage.ts'
 import { getOrCreate } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
-import { defineCoverage } from '../common/coverage.ts'
-import { completionOf, trackCall } from './calls.ts'
+import { completionOf, onCallFacts, trackCall } from './calls.ts'
 import type { CallFact, PendingCalls } from './calls.ts'
 
 /**
@@ -54,12 +53,6 @@ export function linearizabilityCoverage<S extends MissionTypes>(spec: HistorySpe
   }
   return defineCoverage<State>({
     init: () => ({ pending: {}, objects: {} }),
-    folds: {
-      asked: onCallFact,
-      requested: onCallFact,
-      replied: onCallFact,
-      expired: onCallFact,
-      unreachable: onCallFact,
-    },
+    folds: onCallFacts(onCallFact),
   })
 }

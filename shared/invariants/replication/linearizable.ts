@@ -3,19 +3,14 @@
 // the rest of the module reduces the history to a witness that is small enough to explain. The reduction has a step
 // budget, and prefers a witness that reproduces the violation from the object's initial state.
 
-import { fail } from '../../sim/model/assert.ts'
-import type { InvariantCheck, InvariantContext } from '../../sim/model/invariant.ts'
-import { cloneJson, sameJson } from '../../util/json.ts'
-import type { Json, MissionTypes } from '../../sim/model/types.ts'
-import type { HistorySpec } from '../../sim/model/workload.ts'
 import type { Operation } from '../../consistency/history.ts'
+import { explainViolation } from '../../consistency/linearizable/explain/anomalies.ts'
+import { findWitness } from '../../consistency/linearizable/explain/witness.ts'
 import { realTimeOrder } from '../../consistency/linearizable/order.ts'
 import { relax, relaxSelected } from '../../consistency/linearizable/relax.ts'
-import { checkLinearizability } from '../../consistency/linearizable/search.ts'
-import { explainViolation } from '../../consistency/linearizable/explain/anomalies.ts'
 import type { RelaxationRules } from '../../consistency/linearizable/relax.ts'
 import { relaxationRulesFor } from '../../consistency/linearizable/relaxation-rules.ts'
-import { findWitness } from '../../consistency/linearizable/explain/witness.ts'
+import { checkLinearizability } from '../../consistency/linearizable/search.ts'
 import type { Model } from '../../consistency/model.ts'
 import { models } from '../../consistency/models/index.ts'
 import { recordResponse, recordCall, createOnlineChecker } from '../../consistency/online/index.ts'
@@ -23,7 +18,12 @@ import type { ViolationEvidence, EventOutcome } from '../../consistency/online/i
 import { ONLINE_LIMITS } from '../../consistency/online/state.ts'
 import type { OnlineLimits, OnlineCheckerState } from '../../consistency/online/state.ts'
 import { createSharedBudget } from '../../consistency/verdict.ts'
-import { completionOf, trackCall } from './calls.ts'
+import { fail } from '../../sim/model/assert.ts'
+import type { InvariantCheck, InvariantContext } from '../../sim/model/invariant.ts'
+import type { Json, MissionTypes } from '../../sim/model/types.ts'
+import type { HistorySpec } from '../../sim/model/workload.ts'
+import { cloneJson, sameJson } from '../../util/json.ts'
+import { completionOf, onCallFacts, trackCall } from './calls.ts'
 import type { CallFact, PendingCalls } from './calls.ts'
 import { linearizabilityCoverage } from './linearizable-coverage.ts'
 
@@ -111,13 +111,7 @@ export function linearizable<S extends MissionTypes>(
   return {
     severity: 'severe',
     init: () => ({ online: createOnlineChecker(limits), pending: {} }),
-    folds: {
-      asked: onCallFact,
-      requested: onCallFact,
-      replied: onCallFact,
-      expired: onCallFact,
-      unreachable: onCallFact,
-    },
+    folds: onCallFacts(onCallFact),
     coverage: linearizabilityCoverage(spec, model),
   }
 }

@@ -1,7 +1,7 @@
 // The invariants of the shopping list. They judge a replica by the updates that have reached it, which two vectors
 // record independently of any verdict: `seen` for the adds, and `observedByRemoves` for the removes.
 
-import { defineCoverage } from '../../invariants/common/coverage.ts'
+import { exercisedByActions } from '../../invariants/common/coverage.ts'
 import { sortWitness } from '../../invariants/common/witness.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
@@ -9,17 +9,7 @@ import { defineInvariant } from '../kit/checks.ts'
 import { covers, haveSameTags, includesTag, isSameVector, latestAdds, tagName } from './or-set.ts'
 import type { ItemState, Tag } from './or-set.ts'
 import { itemsOf, stateOf } from './state.ts'
-import type { Action, CrdtFactTypes, CrdtTypes, Disk, OwnAdd } from './state.ts'
-
-const exercisedByAction = (kind: Action['kind']) =>
-  defineCoverage<object, CrdtTypes>({
-    init: () => ({}),
-    folds: {
-      acted(state, { action }) {
-        if (action.kind === kind) state.exercisedCount++
-      },
-    },
-  })
+import type { CrdtFactTypes, CrdtTypes, Disk, OwnAdd } from './state.ts'
 
 /** Returns an add that has reached a replica and that no remove there had observed, if there is one. */
 export const findSurvivingAdd = ({ seen, observedByRemoves }: ItemState): Tag | undefined =>
@@ -44,7 +34,7 @@ const addWins = defineInvariant<object, CrdtTypes>({
       checker.reportViolation(Object.values(values).join(' '), [n], values)
     },
   },
-  coverage: exercisedByAction('decide'),
+  coverage: exercisedByActions<CrdtTypes>('decide'),
 })
 
 /** A client does not find an item missing merely because its own latest add has not reached the replica. */
@@ -61,7 +51,7 @@ const readYourWrites = defineInvariant<{ [client: string]: OwnAdd & { origin: No
       checker.reportViolation(`${node} ${own.item} ${values.tag}`, [own.fact, n], values)
     },
   },
-  coverage: exercisedByAction('answer'),
+  coverage: exercisedByActions<CrdtTypes>('answer'),
 })
 
 const haveSameUpdates = (a: ItemState, b: ItemState): boolean =>
@@ -90,7 +80,7 @@ const convergence = defineInvariant<{ [node: NodeId]: { disk: Disk; fact: FactNo
         }
     },
   },
-  coverage: exercisedByAction('decide'),
+  coverage: exercisedByActions<CrdtTypes>('decide'),
 })
 
 /**
@@ -113,7 +103,7 @@ const oneBooking = defineInvariant<{ sales: { tag: Tag; fact: FactNo }[] }, Crdt
       checker.reportViolation(tagName(reply.tag), [earlier.fact, n], { node, first: earlier.tag.origin, assumption })
     },
   },
-  coverage: exercisedByAction('sell'),
+  coverage: exercisedByActions<CrdtTypes>('sell'),
 })
 
 /** The instructor view lists the invariants in this order. */

@@ -1,7 +1,7 @@
 // The invariants of `truetime`. All three read only the replies that clients receive. The two about real-time order
 // rely on the clocks, so a violation names the assumption if true time was outside one of the intervals involved.
 
-import { exercisedByEach } from '../../invariants/common/coverage.ts'
+import { exercisedByReplies } from '../../invariants/common/coverage.ts'
 import { sortWitness } from '../../invariants/common/witness.ts'
 import type { FactOf } from '../../sim/model/facts.ts'
 import type { ClusterInfo, InvariantCheck } from '../../sim/model/invariant.ts'
@@ -11,13 +11,10 @@ import { DRIFT_PERCENT_MAX } from './clock.ts'
 import type { Timestamp } from './clock.ts'
 import { hasMissed } from './queries.ts'
 import { INITIAL_VERSIONS, mastersAmong, ownerOf } from './state.ts'
-import type { Key, Reply, TrueTimeTypes, Version } from './state.ts'
+import type { Key, TrueTimeTypes, Version } from './state.ts'
 import { DEADLINE_MS_MAX } from './workload.ts'
 
 type ReplyFact = FactOf<'replied', TrueTimeTypes>
-
-const exercisedBy = (kind: Reply['kind']) =>
-  exercisedByEach<NodeId>({ replied: ({ node, reply }) => (reply.kind === kind ? node : null) })
 
 // The assumptions about clocks
 
@@ -99,7 +96,7 @@ const externalConsistency = defineInvariant<{ acknowledged: Sighting[]; badClock
       })
     },
   },
-  coverage: exercisedBy('committed'),
+  coverage: exercisedByReplies<TrueTimeTypes>('committed'),
 })
 
 /** No read of the current value returns an older version than one that was acknowledged or returned before it began. */
@@ -127,7 +124,7 @@ const noStaleRead = defineInvariant<{ seen: { [key: Key]: Sighting[] }; badClock
       })
     },
   },
-  coverage: exercisedBy('value'),
+  coverage: exercisedByReplies<TrueTimeTypes>('value'),
 })
 
 // Snapshots
@@ -178,7 +175,7 @@ const snapshotRead = defineInvariant<{ [key: Key]: KeyHistory }, TrueTimeTypes>(
       history.reads = [...history.reads, read].slice(-HISTORY_MAX)
     },
   },
-  coverage: exercisedBy('value'),
+  coverage: exercisedByReplies<TrueTimeTypes>('value'),
 })
 
 /** The instructor view lists the invariants in this order. */

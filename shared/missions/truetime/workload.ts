@@ -5,16 +5,16 @@
 // Whoever has seen a version goes straight to any node that would still give out a lower timestamp, and whoever got a
 // wrong snapshot reads it again.
 
-import { clockAt } from '../../sim/engine/clock.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { HistorySpec, ScriptContext, ScriptedRequest, MissionWorkload } from '../../sim/model/workload.ts'
-import { idleStudentNodes, observeNode } from '../kit/stages.ts'
+import { registerCall } from '../kit/checks.ts'
+import { idleStudentNodes, observeNode, runningNodes } from '../kit/stages.ts'
 import { approximateTime, middleOf } from './clock.ts'
 import type { Timestamp } from './clock.ts'
 import { findAnomaly } from './complaints.ts'
 import { intervalNow, uncommittedWrites, versionAt, versionsOf } from './queries.ts'
-import { INITIAL_VERSIONS, keyOf, MASTER_COUNT, ownerOf } from './state.ts'
+import { INITIAL_VERSIONS, isMaster, keyOf, MASTER_COUNT, ownerOf } from './state.ts'
 import type { Key, Self, TrueTimeTypes } from './state.ts'
 
 type Client = ScriptContext<TrueTimeTypes>
@@ -34,10 +34,7 @@ const draw = ({ rng, n }: Client, purpose: string, min: number, max: number): nu
   rng.between(purpose, String(n), min, max)
 
 /** Returns the owners that are up, with their clocks as of now. */
-const runningOwners = ({ cluster, nowMs }: Client): Self[] =>
-  cluster.nodes
-    .slice(0, -MASTER_COUNT)
-    .flatMap(({ self, clock, isUp }) => (isUp ? { ...self, clockMs: clockAt(clock, nowMs) } : []))
+const runningOwners = (client: Client): Self[] => runningNodes(client).filter(self => !isMaster(self))
 
 const valueAt = (atMs: number): number => INITIAL_VERSIONS[1].value + 1 + Math.floor(atMs / VALUE_STEP_MS)
 
@@ -188,10 +185,7 @@ const historySpec: HistorySpec<TrueTimeTypes> = {
   model: 'register',
   init: INITIAL_VERSIONS[1].value,
   includes: operation => operation.kind !== 'read-at',
-  call: operation =>
-    operation.kind === 'write'
-      ? { f: 'write', key: operation.key, arg: operation.value }
-      : { f: 'read', key: operation.key, arg: null },
+  call: operation => registerCall(operation.kind === 'write' ? operation : { kind: 'read', key: operation.key }),
   response: (_operation, reply) => ({ status: 'ok', result: reply.kind === 'value' ? reply.version.value : undefined }),
 }
 

@@ -11,7 +11,7 @@ import type { LeaseTypes, Self } from '../state.ts'
 
 type Global = GlobalState<LeaseTypes>
 
-const serverOf = ({ nodes }: Global, role: 'lock' | 'file'): Self =>
+export const serverOf = ({ nodes }: Global, role: 'lock' | 'file'): Self =>
   nodes.find(({ self }) => self.role === role)?.self ?? fail(`no node has the role ${role}`)
 
 /** Returns the worker whose lease is valid on the lock service's clock. */

@@ -29,6 +29,7 @@ import {
 } from '../queries.ts'
 import { fileServerId, nodesWithRole, parseRole } from '../state.ts'
 import type { LeaseTypes, ReceivedMessage, Self } from '../state.ts'
+import { serverOf } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { drawFence, fencePictureOf, withDecision } from './fence.ts'
 import { drawTimeline } from './timeline.ts'
@@ -47,9 +48,6 @@ interface RoleReview {
   advice: string
   adviceBoard: Board
 }
-
-const serverOf = ({ truth }: Decision, role: 'lock' | 'file'): Self =>
-  truth.nodes.find(({ self }) => self.role === role)?.self ?? fail(`no node has the role ${role}`)
 
 /** Returns the message that the decision was about, if any. */
 function messageOfDecision({ self, action, situation }: Decision): ReceivedMessage | undefined {
@@ -132,8 +130,8 @@ function workerAdvice(decision: Decision): keyof DebriefText['workerAdvice'] {
 function workerAdviceTimeline(decision: Decision, advice: ReturnType<typeof workerAdvice>, t: PlayText): Timeline {
   const { self } = decision
   const held = barOf(self)
-  const { count } = serverOf(decision, 'file').disk
-  const lock = serverOf(decision, 'lock')
+  const { count } = serverOf(decision.truth, 'file').disk
+  const lock = serverOf(decision.truth, 'lock')
   const past = held === null ? [] : [{ ...held, toMs: Math.min(0, held.toMs) }]
   const next: Bar = { fromMs: 4_000, toMs: 4_000 + lock.disk.leaseMs, token: nextToken(lock) }
   if (advice === 'useCache' || advice === 'redirect') {
@@ -328,8 +326,8 @@ function trueTimeline(decision: Decision, t: PlayText): Timeline {
 }
 
 function describeTruth(decision: Decision, t: DebriefText): string {
-  const grant = activeGrant(serverOf(decision, 'lock'))
-  const { count, fence } = serverOf(decision, 'file').disk
+  const grant = activeGrant(serverOf(decision.truth, 'lock'))
+  const { count, fence } = serverOf(decision.truth, 'file').disk
   const file = t.trueFile({ count, fence })
   if (grant === null) return `${t.noValidLease} ${file}`
   const holder = grant.node === decision.self.id ? null : grant.node
