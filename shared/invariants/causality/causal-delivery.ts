@@ -1,10 +1,9 @@
 import type { InvariantCheck, FactHandlers, InvariantCoverage } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
-import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
+import { combineFactHandlers, createEventHandlers, defineCoverage } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
 import { getOrCreate, getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
-import { defineCoverage } from '../common/coverage.ts'
 
 /**
  * The creation of an operation at its origin node, or its application at a node. Repeated applications are ignored.

@@ -1,6 +1,14 @@
-import type { ClusterInfo, FactHandlers, InvariantContext } from '../../sim/model/invariant.ts'
+// What invariants are built from: extractors of events, fact handlers, counters of coverage, and witnesses.
+
 import type { Fact, FactKind, FactOf } from '../../sim/model/facts.ts'
-import type { MissionTypes } from '../../sim/model/types.ts'
+import type {
+  ClusterInfo,
+  CoverageState,
+  FactHandlers,
+  InvariantContext,
+  InvariantCoverage,
+} from '../../sim/model/invariant.ts'
+import type { FactNo, MissionTypes, SimMs } from '../../sim/model/types.ts'
 
 /**
  * An extractor of one type of event, such as "a node acts as leader", from facts, the records of what happened in a
@@ -54,3 +62,40 @@ export function combineFactHandlers<T, S extends MissionTypes = MissionTypes>(
   }
   return merged as FactHandlers<T, S>
 }
+
+/**
+ * Builds a counter of how often a run exercises an invariant, that is, reaches a situation in which it could be
+ * violated. The fact handlers (`folds`) get a state `T` in addition to `exercisedCount`.
+ */
+export const defineCoverage = <T extends object, S extends MissionTypes = MissionTypes>(definition: {
+  init(cluster: ClusterInfo<S>): T
+  folds: FactHandlers<T & CoverageState, S>
+  pendingUntilMs?(state: T, cluster: ClusterInfo<S>): readonly SimMs[]
+}): InvariantCoverage =>
+  ({
+    ...definition,
+    init: (cluster: ClusterInfo<S>) => ({ ...definition.init(cluster), exercisedCount: 0 }),
+  }) as unknown as InvariantCoverage
+
+/** Counts an invariant as exercised by every event of one type, such as a reply to a client. */
+export const exercisedByEach = <E>(extractor: Extractor<E>): InvariantCoverage =>
+  defineCoverage({
+    init: () => ({}),
+    folds: createEventHandlers<CoverageState, E>(extractor, state => {
+      state.exercisedCount++
+    }),
+  })
+
+/** Counts an invariant as exercised by every action of these kinds. */
+export const exercisedByActions = <S extends MissionTypes>(...kinds: S['action']['kind'][]): InvariantCoverage =>
+  exercisedByEach({ acted: ({ action }) => (kinds.includes(action.kind) ? action : null) })
+
+/** Counts an invariant as exercised by every reply of this kind. */
+export const exercisedByReplies = <S extends MissionTypes>(kind: S['reply']['kind']): InvariantCoverage =>
+  exercisedByEach({ replied: ({ reply }) => (reply.kind === kind ? reply : null) })
+
+/**
+ * Deduplicates the fact numbers of a witness (the facts that demonstrate a violation) and sorts them, which puts them
+ * in causal order.
+ */
+export const sortWitness = (...facts: FactNo[]): FactNo[] => [...new Set(facts)].toSorted((a, b) => a - b)

@@ -1,13 +1,11 @@
 import type { InvariantCheck, InvariantContext, InvariantCoverage } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
+import { combineFactHandlers, createEventHandlers, defineCoverage, sortWitness } from '../common/extractors.ts'
+import type { Extractor } from '../common/extractors.ts'
+import type { LeaderEvent } from './elections.ts'
 import { termAt } from './log-tree.ts'
 import { recordDisk, createDiskLogs } from './logs.ts'
 import type { CommitEvent, DiskLog, DiskLogs } from './logs.ts'
-import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
-import type { Extractor } from '../common/extractors.ts'
-import type { LeaderEvent } from './terms.ts'
-import { defineCoverage } from '../common/coverage.ts'
-import { sortWitness } from '../common/witness.ts'
 
 /** A leader, with its persisted log at the start of its leadership. `logFact` is the fact that reported that log. */
 interface LeaderRecord {

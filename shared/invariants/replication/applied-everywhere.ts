@@ -7,11 +7,10 @@ import type {
 } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import type { DeliveryEvent } from '../causality/causal-delivery.ts'
-import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
+import { combineFactHandlers, createEventHandlers, defineCoverage } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
-import { defineCoverage } from '../common/coverage.ts'
 
 interface PendingUpdate {
   operation: string

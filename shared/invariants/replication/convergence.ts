@@ -1,13 +1,12 @@
 import { hashOf } from '../../consistency/json.ts'
-import type { InvariantCheck } from '../../sim/model/invariant.ts'
 import { mixValue } from '../../sim/engine/digest.ts'
 import { finalizeHash, hashText } from '../../sim/engine/hash.ts'
+import type { InvariantCheck } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, NodeId, SimMs } from '../../sim/model/types.ts'
-import { createEventHandlers } from '../common/extractors.ts'
+import { createEventHandlers, defineCoverage } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
 import { getOrCreate } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
-import { defineCoverage } from '../common/coverage.ts'
 
 /**
  * A replica's state and the names of all updates that it reflects, in any order. `state` must contain only the part on

@@ -19,13 +19,15 @@ import { ONLINE_LIMITS } from '../../consistency/online/state.ts'
 import type { OnlineLimits, OnlineCheckerState } from '../../consistency/online/state.ts'
 import { createSharedBudget } from '../../consistency/verdict.ts'
 import { fail } from '../../sim/model/assert.ts'
-import type { InvariantCheck, InvariantContext } from '../../sim/model/invariant.ts'
-import type { Json, MissionTypes } from '../../sim/model/types.ts'
+import type { InvariantCheck, InvariantContext, InvariantCoverage } from '../../sim/model/invariant.ts'
+import type { FactNo, Json, MissionTypes } from '../../sim/model/types.ts'
 import type { HistorySpec } from '../../sim/model/workload.ts'
 import { cloneJson, sameJson } from '../../util/json.ts'
+import { defineCoverage } from '../common/extractors.ts'
+import { getOrCreate } from '../common/json-map.ts'
+import type { JsonMap } from '../common/json-map.ts'
 import { completionOf, onCallFacts, trackCall } from './calls.ts'
 import type { CallFact, PendingCalls } from './calls.ts'
-import { linearizabilityCoverage } from './linearizable-coverage.ts'
 
 /** Plain JSON. If an object is no longer checked, `online.objects[...].stopReason` holds the reason. */
 export interface LinearizableState {
@@ -307,4 +309,55 @@ function smallestWitness(
     relaxationRulesFor(type, model, realTimeOrder),
   )
   return relaxedOps.length <= FROM_START_MAX ? { operations: relaxedOps, from: startStates } : small
+}
+
+// Coverage
+
+/**
+ * Per object: whether a mutating operation was invoked (`changed`), and the first success since then (`firstSuccess`).
+ */
+interface CoverageData {
+  pending: PendingCalls
+  objects: JsonMap<{ changed: boolean; firstSuccess: FactNo | null }>
+}
+
+/**
+ * Counts linearizability as exercised by each response that carries a result, such as a value read, and that an earlier
+ * response constrains. Objects that were never modified do not count, and neither do reads that overlap the first
+ * response, because they leave the order unconstrained. O(1) per fact.
+ */
+function linearizabilityCoverage<S extends MissionTypes>(spec: HistorySpec<S>, model: Model): InvariantCoverage {
+  const onCallFact = (state: CoverageData & { exercisedCount: number }, fact: CallFact): void => {
+    const event = trackCall(state.pending, fact)
+    if (event === null || spec.includes?.(event.invocation.operation) === false) return
+    const { invocation } = event
+    const call = spec.call(invocation.operation as S['operation'])
+    const end = event.kind === 'called' ? null : completionOf(spec, event)
+    const operation = {
+      id: invocation.n,
+      client: invocation.client,
+      ...call,
+      status: end?.status ?? 'info',
+      call: invocation.n,
+      ret: end === null ? null : fact.n,
+      result: end?.result,
+    }
+    const object = getOrCreate(state.objects, model.partition(operation), () => ({
+      changed: false,
+      firstSuccess: null,
+    }))
+    const isReadOnly = model.isReadOnly(operation)
+    if (end === null) {
+      if (!isReadOnly) object.changed = true
+      return
+    }
+    if (end.status !== 'ok' || !object.changed) return
+    if (end.result !== undefined && object.firstSuccess !== null && (object.firstSuccess < invocation.n || !isReadOnly))
+      state.exercisedCount++
+    object.firstSuccess ??= fact.n
+  }
+  return defineCoverage<CoverageData>({
+    init: () => ({ pending: {}, objects: {} }),
+    folds: onCallFacts(onCallFact),
+  })
 }

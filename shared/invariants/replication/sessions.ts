@@ -4,15 +4,12 @@
 
 import type { InvariantCheck, InvariantContext } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, SimMs } from '../../sim/model/types.ts'
-import { createEventHandlers } from '../common/extractors.ts'
+import { createEventHandlers, defineCoverage } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
 import { getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
-import { defineCoverage } from '../common/coverage.ts'
 import { compareVersions } from './session-step.ts'
-import type { SessionStep, ObjectVersion } from './session-step.ts'
-import { chainsEndingWith } from './session-chains.ts'
-import type { CrossObjectChain, RecordedStep } from './session-chains.ts'
+import type { ObjectVersion, SessionStep } from './session-step.ts'
 
 const formatVersion = (version: Json | undefined): string =>
   Array.isArray(version) ? (version.length === 0 ? 'none' : version.join('-')) : String(version)
@@ -55,7 +52,7 @@ interface GuaranteeSpec {
 /**
  * Builds the invariant for one session guarantee: a later operation never has an older version than an earlier one, and
  * a later write never has the same version. The guarantees about writes also hold across objects (see
- * `session-chains.ts`). Bounded time per fact; stores one entry per session and object.
+ * `chainsEndingWith`). Bounded time per fact; stores one entry per session and object.
  */
 const guarantee =
   ({ first, then }: GuaranteeSpec) =>
@@ -122,3 +119,55 @@ export const monotonicWrites = guarantee({ first: 'wrote', then: 'wrote' })
 
 /** Checks writes-follow-reads: every reader sees a session's write ordered after what the session had read. */
 export const writesFollowReads = guarantee({ first: 'read', then: 'wrote' })
+
+// The cross-object part of monotonic writes and writes-follow-reads (Terry et al., 1994): a write must not be visible
+// without what its session wrote, or read, before it. For example, Ana reads a question and writes an answer. If Ben
+// reads the answer, he must then find the question too. This part finds such chains of four operations among the most
+// recent ones.
+
+/** Number of recent operations retained. A chain that spans more is not detected. */
+const RECENT_STEPS_MAX = 64
+
+type RecordedStep = SessionStep & { fact: FactNo; atMs: SimMs }
+
+/**
+ * One session performed `cause` and then `write` on another object. A second session read that write and then the first
+ * object.
+ */
+interface CrossObjectChain {
+  cause: RecordedStep
+  write: RecordedStep
+  readOfWrite: RecordedStep
+  readOfCause: RecordedStep
+}
+
+/**
+ * Appends `step` to `recent`, and returns the chains that `step` completes. `first` selects whether their `cause` is a
+ * read or a write. The completing step may be the chain's write, because a version can be read before its writer gets a
+ * reply.
+ */
+function chainsEndingWith(recent: RecordedStep[], step: RecordedStep, first: SessionStep['kind']): CrossObjectChain[] {
+  recent.push(step)
+  if (recent.length > RECENT_STEPS_MAX) recent.shift()
+  const chains: CrossObjectChain[] = []
+  const isRead = step.kind === 'read'
+  for (const readOfWrite of recent) {
+    const { session, key, kind, version } = readOfWrite
+    if (kind !== 'read' || (isRead && (session !== step.session || key === step.key))) continue
+    const write = (isRead ? recent : [step]).find(
+      candidate =>
+        candidate.kind === 'wrote' && candidate.key === key && compareVersions(candidate.version, version) === 0,
+    )
+    if (write === undefined || write.session === session) continue
+    for (const readOfCause of isRead ? [step] : recent) {
+      if (readOfCause.kind !== 'read' || readOfCause.session !== session) continue
+      if (readOfCause.key === key || readOfCause.fact <= readOfWrite.fact) continue
+      for (const cause of recent) {
+        if (cause.fact >= Math.min(write.fact, readOfWrite.fact)) break
+        if (cause.kind === first && cause.session === write.session && cause.key === readOfCause.key)
+          chains.push({ cause, write, readOfWrite, readOfCause })
+      }
+    }
+  }
+  return chains
+}

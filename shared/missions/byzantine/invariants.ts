@@ -1,8 +1,7 @@
 // The interactive consistency conditions IC1 and IC2 (Lamport, Shostak and Pease, 1982), and termination. All three are
 // checked on what the armies are told, and concern only the loyal generals.
 
-import { exercisedByEach } from '../../invariants/common/coverage.ts'
-import { sortWitness } from '../../invariants/common/witness.ts'
+import { exercisedByEach, sortWitness } from '../../invariants/common/extractors.ts'
 import type { FactHandlers, InvariantContext } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { defineInvariant } from '../kit/checks.ts'

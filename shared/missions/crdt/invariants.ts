@@ -1,8 +1,7 @@
 // The invariants of the shopping list. They judge a replica by the updates that have reached it, which two vectors
 // record independently of any verdict: `seen` for the adds, and `observedByRemoves` for the removes.
 
-import { exercisedByActions } from '../../invariants/common/coverage.ts'
-import { sortWitness } from '../../invariants/common/witness.ts'
+import { exercisedByActions, sortWitness } from '../../invariants/common/extractors.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { defineInvariant } from '../kit/checks.ts'

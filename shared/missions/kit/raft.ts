@@ -1,7 +1,7 @@
 // Terms and votes as in Raft (Ongaro and Ousterhout, 2014, section 5.2), shared by the missions that elect a leader.
 
 import type { Extractor } from '../../invariants/common/extractors.ts'
-import type { VoteCast, VoteRequestDelivered } from '../../invariants/consensus/terms.ts'
+import type { VoteCast, VoteRequestDelivered } from '../../invariants/consensus/elections.ts'
 import type { MessageModel } from '../../sim/model/mission-model.ts'
 import type { InboxMessage, MissionTypes, NodeId } from '../../sim/model/types.ts'
 

@@ -1,8 +1,7 @@
 // Extracts the protocol's events from the facts of a run, for the invariants and the metrics.
 
 import type { DeliveryEvent } from '../../invariants/causality/causal-delivery.ts'
-import type { LamportEvent } from '../../invariants/causality/clock-condition.ts'
-import type { VectorEvent } from '../../invariants/causality/vector-exactness.ts'
+import type { LamportEvent, VectorEvent } from '../../invariants/causality/clocks.ts'
 import type { Extractor } from '../../invariants/common/extractors.ts'
 import type { FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'

@@ -1,8 +1,7 @@
 // The invariants of `truetime`. All three read only the replies that clients receive. The two about real-time order
 // rely on the clocks, so a violation names the assumption if true time was outside one of the intervals involved.
 
-import { exercisedByReplies } from '../../invariants/common/coverage.ts'
-import { sortWitness } from '../../invariants/common/witness.ts'
+import { exercisedByReplies, sortWitness } from '../../invariants/common/extractors.ts'
 import type { FactOf } from '../../sim/model/facts.ts'
 import type { ClusterInfo, InvariantCheck } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'

@@ -1,4 +1,4 @@
-import { defineCoverage } from '../../invariants/common/coverage.ts'
+import { defineCoverage } from '../../invariants/common/extractors.ts'
 import type { JsonMap } from '../../invariants/common/json-map.ts'
 import type { InvariantContext } from '../../sim/model/invariant.ts'
 import type { FactNo } from '../../sim/model/types.ts'

@@ -8,7 +8,7 @@ import {
 } from '#shared/invariants/index.ts'
 import type { DeliveryEvent } from '#shared/invariants/causality/causal-delivery.ts'
 import type { Extractor } from '#shared/invariants/common/extractors.ts'
-import type { VectorEvent } from '#shared/invariants/causality/vector-exactness.ts'
+import type { VectorEvent } from '#shared/invariants/causality/clocks.ts'
 import type { InvariantCheck } from '#shared/sim/model/invariant.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'

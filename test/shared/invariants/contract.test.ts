@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { sameJson } from '#shared/util/json.ts'
 import { faults } from '#shared/faults/index.ts'
-import { exercisedByEach } from '#shared/invariants/common/coverage.ts'
+import { exercisedByEach } from '#shared/invariants/common/extractors.ts'
 import * as shared from '#shared/invariants/index.ts'
 import { decodeRecording, encodeRecording } from '#shared/recording/format.ts'
 import { createEntryValidator } from '#shared/recording/validate.ts'

@@ -1,9 +1,7 @@
 import type { DeliveryEvent } from '#shared/invariants/causality/causal-delivery.ts'
-import type { LamportEvent } from '#shared/invariants/causality/clock-condition.ts'
+import type { LamportEvent, VectorEvent } from '#shared/invariants/causality/clocks.ts'
 import type { ReplicaSnapshot } from '#shared/invariants/replication/convergence.ts'
-import type { FencedWrite } from '#shared/invariants/locks/fencing-monotonic.ts'
-import type { AppliedWrite } from '#shared/invariants/locks/mutual-exclusion.ts'
-import type { VectorEvent } from '#shared/invariants/causality/vector-exactness.ts'
+import type { AppliedWrite, FencedWrite } from '#shared/invariants/locks/fencing.ts'
 import { sameJson } from '#shared/util/json.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 

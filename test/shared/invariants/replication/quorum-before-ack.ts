@@ -1,13 +1,16 @@
 import type { InvariantCheck, CoverageState } from '#shared/sim/model/invariant.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
-import { unchangedPrefixLength } from '#shared/invariants/consensus/disks.ts'
-import type { DiskContents, PersistedEntry } from '#shared/invariants/consensus/disks.ts'
-import { createEventHandlers, combineFactHandlers } from '#shared/invariants/common/extractors.ts'
+import { unchangedPrefixLength } from '#shared/invariants/consensus/logs.ts'
+import type { DiskContents, PersistedEntry } from '#shared/invariants/consensus/logs.ts'
+import {
+  combineFactHandlers,
+  createEventHandlers,
+  defineCoverage,
+  sortWitness,
+} from '#shared/invariants/common/extractors.ts'
 import type { Extractor } from '#shared/invariants/common/extractors.ts'
 import { getOrCreate, getEntry } from '#shared/invariants/common/json-map.ts'
 import type { JsonMap } from '#shared/invariants/common/json-map.ts'
-import { defineCoverage } from '#shared/invariants/common/coverage.ts'
-import { sortWitness } from '#shared/invariants/common/witness.ts'
 
 /** A node's reply to a client. `dependsOn` is the entry that the reply depends on, as named by `nameOf`, or null. */
 export interface ReplyEvent {

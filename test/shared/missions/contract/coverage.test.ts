@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
 import type { CoverageWatcher } from '#shared/analysis/invariant-coverage.ts'
-import { exercisedByEach } from '#shared/invariants/common/coverage.ts'
+import { exercisedByEach } from '#shared/invariants/common/extractors.ts'
 import { roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { exercisedByEach } from '#shared/invariants/common/coverage.ts'
+import { exercisedByEach } from '#shared/invariants/common/extractors.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { clockCondition } from '#shared/invariants/causality/clock-condition.ts'
+import { clockCondition } from '#shared/invariants/causality/clocks.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { tierOf } from '../../../missions.ts'

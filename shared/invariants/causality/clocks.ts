@@ -1,10 +1,87 @@
-import type { InvariantCheck } from '../../sim/model/invariant.ts'
+// The invariants that relate logical timestamps to happened-before.
+
+import type { InvariantCheck, InvariantContext } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
-import { createEventHandlers } from '../common/extractors.ts'
+import { createEventHandlers, defineCoverage } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
-import { getOrCreate, getEntry, setEntry } from '../common/json-map.ts'
+import { getEntry, getOrCreate, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
-import { defineCoverage } from '../common/coverage.ts'
+
+// Lamport clocks
+
+/**
+ * An event with the Lamport timestamp that its node assigned.
+ *
+ * - `name`: identifies the event within the run. If a name repeats, it refers to the first event.
+ * - `after`: the direct predecessors other than the previous event at the same node, such as the creation of the
+ *   operation being applied, or a reply that the client has seen. Unknown names are ignored.
+ */
+export interface LamportEvent {
+  name: string
+  node: NodeId
+  after: readonly string[]
+  clock: number
+}
+
+interface LamportRecord {
+  name: string
+  node: NodeId
+  clock: number
+  fact: FactNo
+  atMs: SimMs
+}
+interface LamportState {
+  latest: JsonMap<LamportRecord>
+  named: JsonMap<LamportRecord>
+}
+
+function checkEdge(first: LamportRecord, second: LamportRecord, checker: InvariantContext): void {
+  if (first.clock < second.clock) return
+  checker.reportViolation(`${first.name} before ${second.name}`, [first.fact, second.fact], {
+    first: first.name,
+    firstNode: first.node,
+    firstClock: first.clock,
+    firstMs: first.atMs,
+    second: second.name,
+    secondNode: second.node,
+    secondClock: second.clock,
+    secondMs: second.atMs,
+  })
+}
+
+/**
+ * Checks Lamport's Clock Condition: if e happened before f, then L(e) < L(f) ("Time, clocks, and the ordering of
+ * events", 1978). Comparing direct edges is sufficient: happened-before is their transitive closure and `<` is
+ * transitive, so every path between a violating pair contains a violating edge, which is detected no later than the
+ * pair would be. O(1) per edge; stores one record per event.
+ */
+export const clockCondition = (events: Extractor<LamportEvent>): InvariantCheck<LamportState> => ({
+  severity: 'severe',
+  init: () => ({ latest: {}, named: {} }),
+  folds: createEventHandlers(events, (state, { name, node, after, clock }, fact, checker) => {
+    const record: LamportRecord = { name, node, clock, fact: fact.n, atMs: fact.atMs }
+    const previous = getEntry(state.latest, node)
+    if (previous !== undefined) checkEdge(previous, record, checker)
+    for (const causeName of after) {
+      const cause = getEntry(state.named, causeName)
+      if (cause !== undefined) checkEdge(cause, record, checker)
+    }
+    state.latest[node] = record
+    if (!Object.hasOwn(state.named, name)) setEntry(state.named, name, record)
+  }),
+  // Exercised when an event has a predecessor, at its own node or in `after`.
+  coverage: defineCoverage<{ nodes: JsonMap<true>; named: JsonMap<true> }>({
+    init: () => ({ nodes: {}, named: {} }),
+    folds: createEventHandlers(events, (state, { name, node, after }) => {
+      if (Object.hasOwn(state.nodes, node) || after.some(causeName => Object.hasOwn(state.named, causeName)))
+        state.exercisedCount++
+      state.nodes[node] = true
+      setEntry(state.named, name, true)
+    }),
+  }),
+})
+
+// Vector clocks
 
 /** Like `LamportEvent`, but with a vector timestamp: one entry per node, in cluster order. Missing entries are 0. */
 export interface VectorEvent {
@@ -18,16 +95,16 @@ export interface VectorEvent {
  * A recorded event. `past` is its true vector timestamp (Fidge, Mattern): the number of events of each node in its
  * causal past, including the event itself.
  */
-interface EventRecord {
+interface VectorRecord {
   name: string
   fact: FactNo
   atMs: SimMs
   vector: readonly number[]
   past: number[]
 }
-interface State {
+interface VectorState {
   /** The events of each node, in order. */
-  logs: JsonMap<EventRecord[]>
+  logs: JsonMap<VectorRecord[]>
   /** The position in `logs` of the first event with each name. */
   named: JsonMap<{ node: NodeId; index: number }>
 }
@@ -64,16 +141,16 @@ const formatVector = (vector: readonly number[]): string => `[${vector.join(', '
  * Time per fact depends only on the square of the cluster size and on the event's edges, plus a scan of one node's
  * events for a violation. Stores two vectors per event.
  */
-export const vectorExactness = (events: Extractor<VectorEvent>): InvariantCheck<State> => ({
+export const vectorExactness = (events: Extractor<VectorEvent>): InvariantCheck<VectorState> => ({
   severity: 'severe',
   init: () => ({ logs: {}, named: {} }),
   folds: createEventHandlers(events, (state, { name, node, after, vector }, fact, checker, cluster) => {
     const nodeIndex = cluster.nodes.indexOf(node)
     if (nodeIndex < 0) return
     const log = getOrCreate(state.logs, node, () => [])
-    const record: EventRecord = { name, fact: fact.n, atMs: fact.atMs, vector, past: cluster.nodes.map(() => 0) }
+    const record: VectorRecord = { name, fact: fact.n, atMs: fact.atMs, vector, past: cluster.nodes.map(() => 0) }
     const violation = (
-      first: EventRecord,
+      first: VectorRecord,
       firstNode: NodeId,
       happened: 'before' | 'apart',
       below: 'first' | 'second' | 'neither',
@@ -90,7 +167,7 @@ export const vectorExactness = (events: Extractor<VectorEvent>): InvariantCheck<
         happened,
         below,
       })
-    const follow = (cause: EventRecord, causeNode: NodeId): void => {
+    const follow = (cause: VectorRecord, causeNode: NodeId): void => {
       cause.past.forEach((count, index) => {
         record.past[index] = Math.max(record.past[index] as number, count)
       })
