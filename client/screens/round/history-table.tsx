@@ -1,4 +1,4 @@
-import type { HistoryPanel } from '#shared/sim/model/view/chart.ts'
+import type { HistoryPanel } from '#shared/sim/model/view/screen.ts'
 
 /** Renders the history of a mission's chart. The mission supplies all its text. */
 export function HistoryTable({ panel: { title, head, rows, empty } }: { panel: HistoryPanel }) {

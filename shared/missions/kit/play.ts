@@ -1,7 +1,11 @@
 // Helpers for a mission's decision cards, its pictures and the debrief of a decision.
 
-import type { InboxMessage, MissionTypes, PendingRequest, Self } from '../../sim/model/types.ts'
+import { NODE_IDS } from '../../sim/model/types.ts'
+import type { InboxMessage, MissionTypes, NodeId, PendingRequest, Self } from '../../sim/model/types.ts'
 import type { BoardContext, ReviewedDecision, Situation } from '../../sim/model/view/play.ts'
+import type { GlobalNodeState, GlobalState } from '../../sim/model/view/screen.ts'
+import type { LaneState } from '../../sim/model/view/sequence.ts'
+import type { Safeguard } from '../../sim/model/view/story.ts'
 
 /** The part of a board's context that a picture needs if it does not depend on the decision card. */
 export type PictureContext = Pick<BoardContext, 'size' | 'names'>
@@ -64,3 +68,45 @@ export const subjectOfDecision = <S extends MissionTypes>({ self, action, situat
   action === 'nothing'
     ? { message: messageOnCard(situation), request: requestOnCard(situation) }
     : { message: messageOfAction(self, action), request: requestOfAction(self, action) }
+
+// Queries on the global state of a cluster, for debriefs and for settling bets (a student's guesses about that state).
+
+export const nodesWhere = <S extends MissionTypes>(
+  { nodes }: GlobalState<S>,
+  predicate: (node: GlobalNodeState<S>) => boolean,
+): NodeId[] => nodes.filter(predicate).map(({ self }) => self.id)
+
+/** Returns the true state of the given nodes, in the order of `ids`. */
+export const nodesInOrder = <S extends MissionTypes>(
+  { nodes }: GlobalState<S>,
+  ids: readonly NodeId[],
+): GlobalNodeState<S>[] => ids.flatMap(id => nodes.filter(({ self }) => self.id === id))
+
+/** Returns `from` and the running nodes to which it has an open link in both directions. */
+export const reachableNodes = <S extends MissionTypes>(global: GlobalState<S>, from: NodeId): NodeId[] =>
+  nodesWhere(
+    global,
+    ({ self: { id }, state }) =>
+      id === from || (state === 'ok' && global.link(from, id) === 'open' && global.link(id, from) === 'open'),
+  )
+
+/** Settles a bet whose answers are "No" and "Yes", in that order. `actual` describes the true state. */
+export const settleYesNoBet = (condition: boolean, actual: string): { answerIndex: number; actual: string } => ({
+  answerIndex: condition ? 1 : 0,
+  actual,
+})
+
+/** Returns the name of the node at a seat. The seat comes from a browser, so it may be missing or out of range. */
+export const nodeAtSeat = (seat = 0): NodeId => NODE_IDS[seat] ?? '?'
+
+// Helpers for a mission's `play/story.ts`.
+
+/** The state of a node that has no part in an incident. */
+export const BLANK_LANE: LaneState = { label: '', tone: 'idle' }
+
+/** Formats a safeguard's catalogue entry with the arguments of its sentence. */
+export const safeguard = <Values>(
+  entry: Pick<Safeguard, 'label' | 'result'> & { sentence(values: Values): string },
+  values: NoInfer<Values> & { readonly [name: string]: unknown },
+  priority = 0,
+): Safeguard => ({ ...entry, sentence: entry.sentence(values), priority })

@@ -2,7 +2,7 @@
 
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryAround, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
-import { driftStep, opposedDrifts, outageStep } from './positions/faults.ts'
+import { driftStep, opposedDrifts, outageStep } from './positions.ts'
 import { nodesOf } from './state.ts'
 import type { Self, TrueTimeTypes } from './state.ts'
 import { patientClients, writingClients } from './workload.ts'

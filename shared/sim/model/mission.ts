@@ -1,16 +1,14 @@
 // What playing a protocol in a class adds to its model (mission-model.ts): text, buttons, a judge, metrics, screens
 // and a lesson. See docs/contributors/writing-a-mission.md.
 
-import type { NodeBadge, Lesson, TimedText } from './view/screen.ts'
+import type { Chart, Counterfactual, Lesson, NodeBadge, TimedText } from './view/screen.ts'
 import type { AdversaryContext, AdversaryVerdict } from './adversary.ts'
 import type { Complaint } from './clients.ts'
 import type { Stages } from './stages.ts'
 import type { StartPosition } from './start-position.ts'
-import type { Chart } from './view/chart.ts'
 import type { MissionPlay } from './view/play.ts'
 import type { MissionStory } from './view/story.ts'
 import type { ExposedBy, HarmDetail, IncidentContext, SubjectSource } from './incident.ts'
-import type { Counterfactual } from './view/counterfactual.ts'
 import type { Metric } from './metric.ts'
 import type {
   ActionModel,

@@ -4,7 +4,7 @@
 import { SMALL_SIDE } from '#shared/missions/crdt/workload.ts'
 import { onceLeaderExists } from '#shared/missions/kit/defaults.ts'
 import { adversaryBetween, faultBetween, partitionBetween } from '#shared/missions/kit/stages.ts'
-import { opposedDrifts, outageStep } from '#shared/missions/truetime/positions/faults.ts'
+import { opposedDrifts, outageStep } from '#shared/missions/truetime/positions.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import { TURN_MS } from '#shared/sim/model/plan.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'

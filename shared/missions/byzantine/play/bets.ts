@@ -3,7 +3,7 @@
 import type { DebriefText } from '#text/missions/byzantine'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { Bet } from '../../../sim/model/view/screen.ts'
-import { nodeAtSeat, nodesWhere, settleYesNoBet } from '../../kit/debrief.ts'
+import { nodeAtSeat, nodesWhere, settleYesNoBet } from '../../kit/play.ts'
 import { battleOf, commanderOf, isCommander, isTraitor, movesOf } from '../state.ts'
 import type { ByzantineTypes } from '../state.ts'
 

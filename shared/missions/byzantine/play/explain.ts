@@ -11,21 +11,29 @@ import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { mark, shortenName, strong, text } from '../../../sim/model/view/shapes.ts'
-import { nodesWhere } from '../../kit/debrief.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
+import { nodesWhere } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { liesOf } from '../lies.ts'
 import { correctDecisionOf, mustRelay } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
-import { battleOf, commanderOf, isCommander, isTraitor, movesOf, usesSignatures } from '../state.ts'
-import type { ByzantineTypes, Self } from '../state.ts'
+import {
+  battleOf,
+  commanderOf,
+  isCommander,
+  isTraitor,
+  movesOf,
+  opposite,
+  recipientsOf,
+  usesSignatures,
+} from '../state.ts'
+import type { Action, ByzantineTypes, Lie, Order, Self } from '../state.ts'
 import { heldOrderOf, majorityOfVotes, tallyOf, votesOf } from '../votes.ts'
 import { drawBoard } from './board.ts'
 import { drawPhases } from './layout.ts'
 import { drawLieutenantBoard } from './lieutenant-board.ts'
-import { drawOverview, playOut, toAll, withWrongDecision } from './overview.ts'
+import { drawOverview, outcomeOf, playOut, toAll, withWrongDecision } from './overview.ts'
 import type { Messages, Overview, Scenario } from './overview.ts'
-import { riskOf } from './risk.ts'
 
 type Decision = ReviewedDecision<ByzantineTypes, Mistake>
 type Text = PlayText['debrief']
@@ -145,4 +153,54 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
       caption: excused?.remedy ?? captions.advice,
     },
   }
+}
+
+// The split that a lieutenant's wrong move risked. The debrief shows it if no violation was traced to the move.
+
+/** Returns messages that say `first` to the first `count` of the other lieutenants, and `rest` to the others. */
+const divided = (self: Self, count: number, first: Lie, rest: Lie): Messages =>
+  Object.fromEntries(recipientsOf(self).map((id, index) => [id, index < count ? first : rest]))
+
+/** A traitorous commander holds back the deciding order until its relay reaches only some lieutenants in time. */
+function lateRelay(self: Self): Overview {
+  const orders: Messages = {
+    ...divided(self, majorityOfVotes(self) - 1, 'attack', 'retreat'),
+    [self.id]: 'late-attack',
+  }
+  const half = Math.floor(recipientsOf(self).length / 2)
+  const relay: Messages = { ...divided(self, half, 'attack', 'late-attack'), [self.id]: 'attack' }
+  return playOut(self, { traitors: [commanderOf(self)], orders, relays: { [self.id]: relay } })
+}
+
+/** The commander is loyal, and a traitorous lieutenant repeats the false relay to some. */
+function secondLiar(self: Self, relayed: Order): Overview {
+  const traitors = recipientsOf(self).slice(-1)
+  const truth = opposite(relayed)
+  const lies: Messages = { ...divided(self, 1, truth, relayed), [self.id]: relayed }
+  const relays = { ...Object.fromEntries(traitors.map(id => [id, lies])), [self.id]: toAll(self, relayed) }
+  return playOut(self, { traitors, orders: toAll(self, truth), relays })
+}
+
+/** The commander is the traitor, and every vote that is due goes against the decision. */
+function otherVotes(self: Self, decision: Order): Overview {
+  const orders: Messages = Object.fromEntries(
+    votesOf(self).map(({ from, status, order }) => [
+      from,
+      status === 'counted' ? order : status === 'due' ? opposite(decision) : 'silence',
+    ]),
+  )
+  const battle = playOut(self, { traitors: [commanderOf(self)], orders, relays: {} })
+  return withWrongDecision(battle, self.id, decision)
+}
+
+function worstCaseOf(self: Self, action: Action, mistake: Mistake): Overview | null {
+  if (action.kind === 'decide') return otherVotes(self, action.order)
+  if (action.kind !== 'relay') return null
+  return mistake.code === 'ignoredDeadline' ? lateRelay(self) : secondLiar(self, action.order)
+}
+
+/** Returns a battle that a wrong move would split, or null if the others would outvote it even in the worst case. */
+function riskOf(self: Self, action: Action, mistake: Mistake): Overview | null {
+  const risk = isCommander(self) ? null : worstCaseOf(self, action, mistake)
+  return risk !== null && outcomeOf(risk) === 'split' ? risk : null
 }

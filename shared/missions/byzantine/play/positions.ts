@@ -4,8 +4,8 @@
 import type { PositionsText } from '#text/missions/byzantine'
 import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import { SETUPS } from '../positions/setups.ts'
-import type { PositionId } from '../positions/setups.ts'
+import { SETUPS } from '../positions.ts'
+import type { PositionId } from '../positions.ts'
 import type { ByzantineTypes } from '../state.ts'
 
 /** The votes of each loyal lieutenant: ▲ for attack, ▼ for retreat, and – for one that is missing. */

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { isAction, replyTo, sentIn } from '../../kit/incident-messages.ts'
-import { BLANK_LANE, safeguard } from '../../kit/story.ts'
+import { BLANK_LANE, safeguard } from '../../kit/play.ts'
 import { decidersOf, findBattle, messagesOf } from '../blame.ts'
 import type { BattleFact, BattleIncident } from '../blame.ts'
 import {

@@ -3,7 +3,7 @@
 import type { DebriefText } from '#text/missions/cap'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
-import { nodeAtSeat, reachableNodes, settleYesNoBet } from '../../kit/debrief.ts'
+import { nodeAtSeat, reachableNodes, settleYesNoBet } from '../../kit/play.ts'
 import { isSilent } from '../protocol.ts'
 import { balanceOf, ledgerOf, shareOf } from '../state.ts'
 import type { CapTypes, Ledgers, Self } from '../state.ts'

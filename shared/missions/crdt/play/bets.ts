@@ -2,7 +2,7 @@
 
 import type { DebriefText } from '#text/missions/crdt'
 import type { Bet } from '../../../sim/model/view/screen.ts'
-import { nodesWhere, settleYesNoBet } from '../../kit/debrief.ts'
+import { nodesWhere, settleYesNoBet } from '../../kit/play.ts'
 import { contentOf } from '../metrics.ts'
 import { itemsOf, stateOf } from '../state.ts'
 import type { CrdtTypes } from '../state.ts'

@@ -4,19 +4,18 @@
 import type { PlayText } from '#text/missions/crdt'
 import { capitalize } from '../../../i18n/format.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { Board, BoardMark, BoardSize, Point } from '../../../sim/model/view/board.ts'
+import type { Board, BoardMark, BoardSize, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { mark, nodeMark, partitionLine, strong, text } from '../../../sim/model/view/shapes.ts'
+import { line, mark, nodeMark, packet, partitionLine, strong, text } from '../../../sim/model/view/shapes.ts'
 import { requestOnCard } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { includesTag, isSameTag, latestAdds, maxVector, tagName } from '../or-set.ts'
 import type { ItemState, Tag } from '../or-set.ts'
-import { earlierVerdict, openQuestion, questionsOf } from '../protocol.ts'
-import { itemsOf, stateOf } from '../state.ts'
+import { earlierVerdict, openQuestion, protocol, questionsOf } from '../protocol.ts'
+import { itemsOf, silentPeersOf, stateOf } from '../state.ts'
 import type { CrdtTypes, Item, Question, ReceivedState, Self } from '../state.ts'
 import { holdingOf } from './describe.ts'
-import { drawLegend, drawNodes } from './nodes-and-legend.ts'
-import { itemIcon, liveTag } from './shapes.ts'
+import { checkButton, itemIcon, liveTag, outlinedTag, removedTag } from './shapes.ts'
 import { drawProbeArrow, drawState, middleY } from './state-picture.ts'
 import type { ExploreHandle, Grid, StatePicture } from './state-picture.ts'
 
@@ -27,7 +26,7 @@ const WIDE = { lefts: [84, 432, 780], width: 290 } as const
 const COMPACT = { lefts: [6, 206], width: 178 } as const
 
 /** The item that a board is about, and the tag to look for in it. */
-export interface Focus {
+interface Focus {
   item: Item
   tag?: Tag
 }
@@ -248,7 +247,7 @@ export function drawBoard(self: Self, context: BoardContext<CrdtTypes>, t: PlayT
 }
 
 /** What every replica holds of one item. */
-export interface ReplicaPicture {
+interface ReplicaPicture {
   ownId: NodeId
   item: Item
   replicas: readonly { id: NodeId; tags: readonly Tag[]; isWrong?: boolean }[]
@@ -293,4 +292,72 @@ export function drawReplicas(picture: ReplicaPicture, context: Context, t: PlayT
       ...columns,
     ],
   }
+}
+
+// The parts that every board of `crdt` has: the nodes, of which some may be silent, and the legend.
+
+const OWN_X = 1_128
+const PEER_X = 1_268
+
+/** Draws the link to a peer. That to a silent peer is dotted and crossed out. */
+function linkShapes([x0, y0]: Point, [x1, y1]: Point, isSilent: boolean): Shape[] {
+  const along = (share: number): Point => [x0 + share * (x1 - x0), y0 + share * (y1 - y0)]
+  if (!isSilent) return [line(along(0.22), along(0.78), { stroke: 'ink-3' })]
+  const [x, y] = along(0.5)
+  return [
+    line(along(0.22), along(0.78), { stroke: 'ink-3', dash: 'dotted' }),
+    ...[-9, 9].map(dx => line([x + dx, y - 9], [x - dx, y + 9], { stroke: 'ink', strokeWidth: 4 })),
+  ]
+}
+
+/** Draws the nodes, between which the messages travel: at the right of a wide board, and on top of a compact one. */
+function drawNodes(self: Self, context: PictureContext, t: PlayText): BoardMark[] {
+  const { width, height, isCompact } = context.size
+  const { id, peers } = self
+  const silent = silentPeersOf(self)
+  const spacing = Math.min(96, 420 / peers.length)
+  const ownAt: Point = [OWN_X, height / 2 - 16]
+  return [id, ...peers].toSorted().flatMap((node, seat, nodes) => {
+    const compactAt: Point = [((seat + 0.5) * width) / nodes.length, 18]
+    if (node === id) return [nodeMark(id, isCompact ? compactAt : ownAt, context, { state: 'own', label: t.board.you })]
+    const silentMs = silent.find(({ peer }) => peer === node)?.silentMs
+    const state = silentMs === undefined ? 'known' : 'unknown'
+    if (isCompact)
+      return [nodeMark(node, compactAt, context, { state, label: silentMs === undefined ? undefined : t.board.silent })]
+    const at: Point = [PEER_X, ownAt[1] + (peers.indexOf(node) - (peers.length - 1) / 2) * spacing]
+    const label = silentMs === undefined ? undefined : t.board.silentFor({ silentMs })
+    return [
+      mark(`link ${node}`, [0, 0], linkShapes(ownAt, at, silentMs !== undefined)),
+      nodeMark(node, at, context, { state, label }),
+    ]
+  })
+}
+
+/** Explains the row of numbers, the kinds of tag and the messages. A compact board has room for only some of these. */
+function drawLegend({ isCompact, fontPxMin }: BoardSize, hasCover: boolean, { board: t }: PlayText): BoardMark[] {
+  const y = isCompact ? 308 : 492
+  const icon = { width: isCompact ? 14 : 22, height: isCompact ? 18 : 27, fontPx: fontPxMin }
+  const entry = (key: string, x: number, shapes: Shape[], label: string): BoardMark =>
+    mark(
+      `legend ${key}`,
+      [x, y],
+      [...shapes, text([0.9 * icon.width, 0], label, { sizePx: fontPxMin, anchor: 'start' })],
+    )
+  const vectorFont = { ...strong(fontPxMin, 'ink-2'), anchor: 'start' } as const
+  const coverLabel = isCompact ? t.shortCover : t.cover
+  const wideOnly = [
+    entry('live', 490, liveTag(icon, '', 'accent'), t.liveTag),
+    entry('message', OWN_X, packet(protocol.messages.state.family, '', icon.width, fontPxMin), t.message),
+  ]
+  return [
+    mark('legend vector', [isCompact ? 14 : 84, y], [text([0, 0], isCompact ? t.shortVector : t.vector, vectorFont)]),
+    entry('removed', isCompact ? 172 : 720, removedTag(icon, ''), t.removedTag),
+    entry(
+      'unseen',
+      isCompact ? 310 : 930,
+      hasCover ? checkButton(icon) : outlinedTag(icon, '', 'dashed'),
+      hasCover ? coverLabel : t.notSeen,
+    ),
+    ...(isCompact ? [] : wideOnly),
+  ]
 }

@@ -3,7 +3,7 @@
 import type { CrdtText } from '#text/missions/crdt'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { isAction, ownRequestOf, replyTo } from '../../kit/incident-messages.ts'
-import { BLANK_LANE, safeguard } from '../../kit/story.ts'
+import { BLANK_LANE, safeguard } from '../../kit/play.ts'
 import { addOf, involvedFacts, updatesOf } from '../incident.ts'
 import type { CrdtFact, CrdtIncident } from '../incident.ts'
 import { covers, includesTag, tagName } from '../or-set.ts'

@@ -4,12 +4,14 @@
 import type { PlayText } from '#text/missions/election'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
-import type { Board, BoardColor, BoardMark, BoardSize, Paint } from '../../../sim/model/view/board.ts'
+import type { Board, BoardColor, BoardMark, BoardSize, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import {
+  line,
   mark,
   nodeMark,
   nodeRadius,
   partitionLine,
+  polygon,
   polyline,
   rect,
   strong,
@@ -17,7 +19,6 @@ import {
 } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
 import type { PictureContext } from '../../kit/play.ts'
-import { pennant } from './pennant.ts'
 
 export interface Member {
   id: NodeId
@@ -145,3 +146,16 @@ export function drawCluster(
     marks: [...columns, ...brackets, ...partition],
   }
 }
+
+/** Returns the sign for a leader, given the foot of its pole. It is as wide as it is high. */
+export const pennant = ([x, y]: Point, heightPx: number, color: BoardColor): Shape[] => [
+  line([x, y], [x, y - heightPx], { stroke: color }),
+  polygon(
+    [
+      [x, y - heightPx],
+      [x + heightPx, y - 0.68 * heightPx],
+      [x, y - 0.36 * heightPx],
+    ],
+    { fill: color },
+  ),
+]

@@ -4,7 +4,7 @@ import type { DebriefText } from '#text/missions/exactly-once'
 import { fail } from '../../../sim/model/assert.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
-import { settleYesNoBet } from '../../kit/debrief.ts'
+import { settleYesNoBet } from '../../kit/play.ts'
 import { isBank, purchaseId, unconfirmedPayments } from '../protocol.ts'
 import type { Charge, ExactlyOnceTypes } from '../state.ts'
 

@@ -4,7 +4,7 @@ import type { DebriefText } from '#text/missions/heartbeat'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
-import { nodeAtSeat, nodesWhere, settleYesNoBet } from '../../kit/debrief.ts'
+import { nodeAtSeat, nodesWhere, settleYesNoBet } from '../../kit/play.ts'
 import { silenceMs, suspects } from '../protocol.ts'
 import type { HeartbeatTypes } from '../state.ts'
 

@@ -4,7 +4,7 @@ import type { DebriefText } from '#text/missions/latency-budget'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { ClockMs, NodeId } from '../../../sim/model/types.ts'
 import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
-import { nodeAtSeat, settleYesNoBet } from '../../kit/debrief.ts'
+import { nodeAtSeat, settleYesNoBet } from '../../kit/play.ts'
 import { isStalled, outstandingGets } from '../protocol.ts'
 import type { LatencyBudgetTypes, Self } from '../state.ts'
 

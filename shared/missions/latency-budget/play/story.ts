@@ -4,7 +4,7 @@ import type { LatencyBudgetText, StoryText } from '#text/missions/latency-budget
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
 import { isAction, sendingOf, sentIn } from '../../kit/incident-messages.ts'
-import { BLANK_LANE, safeguard } from '../../kit/story.ts'
+import { BLANK_LANE, safeguard } from '../../kit/play.ts'
 import { endingOf, messagesOf, pageOf, partsMissingAt } from '../blame.ts'
 import type { Page, PageFact, PageIncident } from '../blame.ts'
 import { dueHedges, findRequest, isQueueFull, isStalled, queueLimit, requestAgeMs } from '../protocol.ts'

@@ -5,7 +5,7 @@ import { fail } from '../../../sim/model/assert.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Bet, GlobalNodeState, GlobalState } from '../../../sim/model/view/screen.ts'
-import { nodeAtSeat, settleYesNoBet } from '../../kit/debrief.ts'
+import { nodeAtSeat, settleYesNoBet } from '../../kit/play.ts'
 import { activeGrant } from '../queries.ts'
 import type { LeaseTypes, Self } from '../state.ts'
 

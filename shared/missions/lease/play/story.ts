@@ -6,8 +6,7 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
 import { factsBefore, replyTo, sentIn } from '../../kit/incident-messages.ts'
-import { messageOfAction } from '../../kit/play.ts'
-import { BLANK_LANE, safeguard } from '../../kit/story.ts'
+import { BLANK_LANE, messageOfAction, safeguard } from '../../kit/play.ts'
 import {
   acquisitionOf,
   cachedReadOf,

@@ -1,7 +1,7 @@
 import type { DebriefText } from '#text/missions/logical-clocks'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Bet } from '../../../sim/model/view/screen.ts'
-import { nodeAtSeat, settleYesNoBet } from '../../kit/debrief.ts'
+import { nodeAtSeat, settleYesNoBet } from '../../kit/play.ts'
 import { appliedCounts, findEntry, isDeliverable, isNewOperation, seatOf } from '../protocol.ts'
 import type { LogicalClocksTypes, Self } from '../state.ts'
 

@@ -4,7 +4,7 @@ import type { StoryText } from '#text/missions/logical-clocks'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { replyTo, sendingOf } from '../../kit/incident-messages.ts'
-import { BLANK_LANE, safeguard } from '../../kit/story.ts'
+import { BLANK_LANE, safeguard } from '../../kit/play.ts'
 import {
   findEvent,
   focusOf,

@@ -3,7 +3,7 @@
 import type { DebriefText } from '#text/missions/paxos'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
-import { nodesWhere, settleYesNoBet } from '../../kit/debrief.ts'
+import { nodesWhere, settleYesNoBet } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import { acceptorState, instanceOf } from '../protocol.ts'
 import type { Gate, PaxosTypes } from '../state.ts'

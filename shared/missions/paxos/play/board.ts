@@ -8,10 +8,9 @@ import { centredRect, client, mark, rect, strong, text } from '../../../sim/mode
 import { majority } from '../../kit/protocol.ts'
 import { acceptorState, ballotOf, instanceOf, isProposerRequest, pendingAttempts, preemptedBy } from '../protocol.ts'
 import type { BallotAttempt, Gate, PaxosTypes, Self } from '../state.ts'
-import { drawBallotTable } from './ballot-table.ts'
+import { drawBallotTable, gateSign } from './ballot-table.ts'
 import type { BallotTable, Column } from './ballot-table.ts'
 import { backoffSecondsLeft } from './cards.ts'
-import { gateSign } from './gate-sign.ts'
 
 type Context = BoardContext<PaxosTypes>
 

@@ -4,9 +4,8 @@ import type { PlayText } from '#text/missions/paxos'
 import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
-import { nodesInOrder } from '../../kit/debrief.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { kindOf, subjectOfDecision } from '../../kit/play.ts'
+import { kindOf, nodesInOrder, subjectOfDecision } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import {
   acceptorState,

@@ -2,7 +2,7 @@
 
 import type { DebriefText } from '#text/missions/quorum-store'
 import type { Bet } from '../../../sim/model/view/screen.ts'
-import { nodesWhere, reachableNodes, settleYesNoBet } from '../../kit/debrief.ts'
+import { nodesWhere, reachableNodes, settleYesNoBet } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import { activeRequests, localValue } from '../protocol.ts'
 import { currentEpoch, keysInEpoch } from '../state.ts'

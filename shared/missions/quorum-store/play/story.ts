@@ -4,7 +4,7 @@ import type { StoryText } from '#text/missions/quorum-store'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { arrivalOfRequest, ownRequestOf, replyTo, sentIn } from '../../kit/incident-messages.ts'
-import { safeguard } from '../../kit/story.ts'
+import { safeguard } from '../../kit/play.ts'
 import { findConflict, isReply } from '../blame.ts'
 import type { Reply, StoreFact, StoreIncident } from '../blame.ts'
 import {

@@ -2,7 +2,7 @@
 
 import type { DebriefText } from '#text/missions/replicated-log'
 import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
-import { nodesWhere, settleYesNoBet } from '../../kit/debrief.ts'
+import { nodesWhere, settleYesNoBet } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import { entryIdAt, hasEntry, lastEntryId } from '../log.ts'
 import { isLeader } from '../protocol.ts'

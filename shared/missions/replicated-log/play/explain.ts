@@ -8,9 +8,8 @@ import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
-import { nodesInOrder } from '../../kit/debrief.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { kindOf, subjectOfDecision } from '../../kit/play.ts'
+import { kindOf, nodesInOrder, subjectOfDecision } from '../../kit/play.ts'
 import { isMessage, majority } from '../../kit/protocol.ts'
 import { conflictingVote } from '../../kit/raft.ts'
 import {
@@ -32,9 +31,9 @@ import {
   replicaCount,
   voteCount,
 } from '../protocol.ts'
-import { electionDueAtMs } from '../timeouts.ts'
 import type { Mistake } from '../protocol.ts'
 import type { AppendMessage, Operation, ReplicatedLogTypes, RequestVote, Self } from '../state.ts'
+import { electionDueAtMs } from '../timeouts.ts'
 import { actualReplicaCount, lastCommittedEntry, latestLeader } from './bets.ts'
 import { knownLogs } from './board.ts'
 import { commitCandidates, electionTimerSeconds } from './cards.ts'

@@ -9,7 +9,7 @@ import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../.
 import { findTrigger, historyOf, isAction, sentIn } from '../../kit/incident-messages.ts'
 import { messageOf } from '../../kit/protocol.ts'
 import { describeElection, describeTermInFork, describeVoter, listElections, roleState } from '../../kit/raft-story.ts'
-import { safeguard } from '../../kit/story.ts'
+import { safeguard } from '../../kit/play.ts'
 import {
   carriersOf,
   carries,

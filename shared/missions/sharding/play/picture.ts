@@ -4,7 +4,7 @@
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
-import { nodesInOrder } from '../../kit/debrief.ts'
+import { nodesInOrder } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import type { MessageOf } from '../../kit/protocol.ts'
 import {

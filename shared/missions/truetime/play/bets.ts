@@ -2,7 +2,7 @@
 
 import type { DebriefText } from '#text/missions/truetime'
 import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
-import { reachableNodes, settleYesNoBet } from '../../kit/debrief.ts'
+import { reachableNodes, settleYesNoBet } from '../../kit/play.ts'
 import { masterTimestamp, middleOf, uncertaintyOf } from '../clock.ts'
 import type { Interval, Timestamp } from '../clock.ts'
 import { intervalNow } from '../queries.ts'

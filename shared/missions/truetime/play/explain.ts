@@ -2,7 +2,12 @@
 // timeline after the right decision.
 
 import type { PlayText } from '#text/missions/truetime'
+import type { FactOf } from '../../../sim/model/facts.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
+import { COMPACT_BOARD, estimateTextWidth } from '../../../sim/model/view/board.ts'
+import type { BoardColor, BoardMark } from '../../../sim/model/view/board.ts'
 import type { DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import { circle, line, mark, nodeMark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import type { Interval, Timestamp } from '../clock.ts'
 import type { Mistake } from '../protocol.ts'
@@ -19,10 +24,9 @@ import {
 } from '../queries.ts'
 import type { KnownVersion, Task } from '../queries.ts'
 import type { TrueTimeTypes } from '../state.ts'
-import { trueTimeOf } from './bets.ts'
-import { timelineOf } from './board.ts'
-import { findLowestLatest, riskPanel } from './early-commit.ts'
-import { intervalsPanel, panelOf } from './panels.ts'
+import { intervalsOf, trueTimeOf } from './bets.ts'
+import { drawPanel, PANEL, timelineOf } from './board.ts'
+import { drawAxis, keepInside, windowAround } from './timeline.ts'
 import type { Marker, Timeline } from './timeline.ts'
 
 type Decision = ReviewedDecision<TrueTimeTypes, Mistake>
@@ -176,5 +180,151 @@ export function explainDecision(decision: Decision, t: PlayText): DecisionPictur
     saw: panelOf(timelineWithChoice(review, t), describeKnowledge(review, t.debrief.saw), t),
     truth: risk ?? truthPanel(review, t),
     advice: advicePanel(review, t),
+  }
+}
+
+// The two kinds of picture in the debrief of `truetime`: one node's timeline, and every node's interval.
+
+const panelOf = (timeline: Timeline, caption: string, t: PlayText): DebriefPanel => ({
+  board: drawPanel(timeline, t.board),
+  caption,
+})
+
+/** Draws every owner's interval, with true time, which none of them knew, and the timestamp of the decision. */
+function intervalsPanel(
+  review: Pick<ReviewedDecision<TrueTimeTypes>, 'self' | 'truth'>,
+  timestamp: Timestamp | undefined,
+  caption: string,
+  t: PlayText,
+): DebriefPanel {
+  const { self, truth } = review
+  const size = COMPACT_BOARD
+  const owners = intervalsOf(truth)
+  const trueTime = trueTimeOf(truth)
+  const ends = owners.flatMap(({ interval }) => (interval === null ? [] : [interval.earliest, interval.latest]))
+  const window = windowAround([...ends, trueTime, timestamp ?? trueTime], { left: 40, right: PANEL.right })
+  const { xOf } = window
+  const pitch = (PANEL.axisY - PANEL.top) / owners.length
+  const rows = owners.flatMap(({ self: { id }, interval }, index): BoardMark[] => {
+    const y = PANEL.top + (index + 0.5) * pitch
+    const node = nodeMark(id, [18, y], { size, names: {} }, { state: id === self.id ? 'own' : 'known' })
+    if (interval === null) return [node]
+    const width = xOf(interval.latest) - xOf(interval.earliest)
+    return [node, mark(`interval ${id}`, [xOf(interval.earliest), y], [rect([0, -8], width, 16, { fill: 'beat' })])]
+  })
+  const name = t.pictures.trueTime({ timestamp: trueTime })
+  const nameX = keepInside(xOf(trueTime), estimateTextWidth(name, 15), size)
+  const label = timestamp === undefined ? undefined : { timestamp, content: t.pictures.timestamp({ timestamp }) }
+  const pole = line([0, PANEL.top], [0, PANEL.axisY + 9], { stroke: 'accent', strokeWidth: 3, dash: 'dashed' })
+  const marks = [
+    ...drawAxis(window, PANEL.axisY, size, label),
+    ...rows,
+    ...(timestamp === undefined ? [] : [mark('timestamp', [xOf(timestamp), 0], [pole])]),
+    mark(
+      'true time',
+      [xOf(trueTime), 0],
+      [line([0, PANEL.top - 8], [0, PANEL.axisY], { stroke: 'ink', strokeWidth: 3 })],
+    ),
+    mark('true time label', [nameX, PANEL.boundsY], [text([0, 0], name, strong(15))]),
+  ]
+  return { board: { summary: caption.replaceAll('**', ''), marks }, caption }
+}
+
+// What an early commit risked, if no client noticed it: a later write at another node gets a lower timestamp.
+
+type Moment = Pick<ReviewedDecision<TrueTimeTypes>, 'self' | 'truth'>
+
+const [LEFT_X, CENTRE_X, RIGHT_X] = [102, 195, 288]
+const [WRITE_Y, AXIS_Y, OUTCOME_Y] = [76, 206, 276]
+const [WRITE_WIDTH, WRITE_HEIGHT] = [176, 40]
+const FONT_PX = 15
+
+/** Returns the other owner whose `latest` is lowest. */
+const findLowestLatest = ({ self, truth }: Moment): { id: NodeId; latest: Timestamp } | undefined =>
+  intervalsOf(truth)
+    .flatMap(({ self: { id }, interval }) => (interval === null || id === self.id ? [] : [{ id, ...interval }]))
+    .toSorted((a, b) => a.latest - b.latest)[0]
+
+/** Draws the two writes in real-time order, with lines that cross on the way to their timestamps. */
+function drawReversal(own: Timestamp, node: NodeId, lower: Timestamp, { pictures }: PlayText): BoardMark[] {
+  const { risk } = pictures
+  const drawWrite = (label: string, timestamp: Timestamp, fromX: number, toX: number, color: BoardColor): BoardMark =>
+    mark(
+      `write ${timestamp}`,
+      [0, 0],
+      [
+        line([fromX, WRITE_Y + WRITE_HEIGHT / 2], [toX, AXIS_Y], { stroke: color, strokeWidth: 3 }),
+        rect([fromX - WRITE_WIDTH / 2, WRITE_Y - WRITE_HEIGHT / 2], WRITE_WIDTH, WRITE_HEIGHT, {
+          fill: 'ground',
+          stroke: color,
+        }),
+        text([fromX, WRITE_Y], label, strong(FONT_PX, 'ink')),
+        circle([toX, AXIS_Y], 7, { fill: color }),
+        text([toX, AXIS_Y + 24], pictures.timestamp({ timestamp }), strong(FONT_PX, 'ink')),
+      ],
+    )
+  return [
+    mark('title', [CENTRE_X, PANEL.boundsY], [text([0, 0], risk.title, strong(FONT_PX))]),
+    mark('axis', [0, AXIS_Y], [line([PANEL.left, 0], [PANEL.right, 0], { stroke: 'edge' })]),
+    drawWrite(risk.first, own, LEFT_X, RIGHT_X, 'accent'),
+    drawWrite(risk.second({ node }), lower, RIGHT_X, LEFT_X, 'fault'),
+    mark('outcome', [CENTRE_X, OUTCOME_Y], [text([0, 0], risk.outcome({ node }), strong(FONT_PX, 'fault'))]),
+  ]
+}
+
+/**
+ * Pictures the risk of committing `timestamp` at this moment. If no other node's `latest` was lower, it supposes one
+ * that the student could not rule out. Returns undefined if their `earliest` ruled out every lower timestamp.
+ */
+function riskPanel(moment: Moment, timestamp: Timestamp, t: PlayText): DebriefPanel | undefined {
+  const earliest = intervalNow(moment.self)?.earliest
+  const other = findLowestLatest(moment)
+  if (other === undefined || earliest === undefined || earliest >= timestamp) return undefined
+  const isLower = other.latest < timestamp
+  const lower = isLower ? other.latest : Math.floor((earliest + timestamp) / 2)
+  const caption = isLower
+    ? t.debrief.truth.couldBeLower({ trueTime: trueTimeOf(moment.truth), node: other.id, lower })
+    : t.debrief.truth.couldHaveBeenLower({ node: other.id, latest: other.latest, lower })
+  return {
+    board: { summary: caption.replaceAll('**', ''), marks: drawReversal(timestamp, other.id, lower, t) },
+    caption,
+    isHypothetical: true,
+  }
+}
+
+// The debrief of a violation for which nobody is at fault, because a clock left its bound: the student's interval, true
+// time outside the bad clock's interval, and an interval that would have been wide enough.
+
+type ViolationMoment = ReviewedDecision<TrueTimeTypes> & { violation: FactOf<'violated'> }
+
+export function explainBadClock(moment: ViolationMoment, t: PlayText): DecisionPictures {
+  const { self, truth, violation } = moment
+  const { badClock, saw } = t.debrief
+  const badNode = String(violation.values['badClock'])
+  const trueTime = trueTimeOf(truth)
+  const bad = intervalsOf(truth).find(owner => owner.self.id === badNode)
+  // A poll may have corrected the interval since the request began, and a time master has none.
+  const missed =
+    bad?.interval && (trueTime < bad.interval.earliest || trueTime > bad.interval.latest) ? bad.interval : null
+  const interval = intervalNow(self)
+  const timeline = { ...timelineOf(self, undefined, t.board), commitAt: undefined }
+  const shown = missed ?? interval
+  const widened = shown && {
+    earliest: Math.min(shown.earliest, trueTime - 1),
+    latest: Math.max(shown.latest, trueTime + 1),
+  }
+  const marker: Marker = { timestamp: trueTime, label: t.pictures.trueTime, color: 'ink', isElsewhere: true }
+  const truthCaption =
+    missed === null ? t.debrief.truth.unknown({ trueTime }) : badClock.outside({ trueTime, node: badNode, ...missed })
+  const isOwn = badNode === self.id
+  return {
+    decision: isOwn
+      ? missed === null
+        ? badClock.ownClock
+        : badClock.leftOwnInterval
+      : badClock.otherClock({ node: badNode }),
+    saw: panelOf(timeline, interval === null ? saw.noInterval : badClock.trusted(interval), t),
+    truth: intervalsPanel(moment, undefined, truthCaption, t),
+    advice: panelOf({ key: timeline.key, versions: [], interval: widened, marker }, badClock.advice, t),
   }
 }

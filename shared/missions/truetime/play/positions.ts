@@ -7,9 +7,7 @@ import { brokenAssumptionOf } from '../../../sim/model/results.ts'
 import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { initialBounds, toInterval } from '../clock.ts'
-import { BAD_DRIFT_PERCENT, badClock } from '../positions/bad-clock.ts'
-import { OWNERS } from '../positions/faults.ts'
-import { afterOutage, outage, OUTAGE_WIDENING_MS } from '../positions/outage.ts'
+import { afterOutage, BAD_DRIFT_PERCENT, badClock, outage, OUTAGE_WIDENING_MS, OWNERS } from '../positions.ts'
 import type { TrueTimeTypes } from '../state.ts'
 
 function watchOutage(t: PositionsText['outage']): ReturnType<ClosingQuestion['watch']> {

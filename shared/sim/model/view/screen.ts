@@ -1,7 +1,8 @@
 // The data that a mission supplies to the screens: a node's badge, the lesson, prediction questions and the
 // debrief.
 
-import type { NodeId, Self, MissionTypes } from '../types.ts'
+import type { Json, MissionTypes, NodeId, Self } from '../types.ts'
+import type { Fact } from '../facts.ts'
 
 /** A node's summary in the instructor view. The server sends it, so it is the same in every language. */
 export interface NodeBadge<Summary = { code: string }> {
@@ -106,4 +107,47 @@ export interface Bet<S extends MissionTypes = MissionTypes> {
   offsetMs?(values: readonly number[]): number
   /** Returns the index of the right answer and a description of the true state. `self` may have crashed by then. */
   settle(truth: GlobalState<S>, self: Self<S>, values: readonly number[]): { answerIndex: number; actual: string }
+}
+
+/** A table of earlier settings and their results. `empty` replaces it while it has no rows. */
+export interface HistoryPanel {
+  title: string
+  head: readonly string[]
+  rows: readonly { key: string; cells: readonly string[] }[]
+  empty: string
+}
+
+/**
+ * A chart of the whole cluster's behaviour, whose state `fold` updates with each fact. It reveals what a node cannot
+ * know, so it is sent with the cluster's metrics and, like them, shown only at help level L3. There the mission's
+ * board draws it, from `BoardContext.chart`.
+ */
+export interface Chart<State extends object = object, Data = Json> {
+  /** The ids of the metrics to show beside the sliders. The board shows what the others would. */
+  metricIds: readonly string[]
+  init(): State
+  fold(state: State, fact: Fact): void
+  /** Returns the data sent to the pages a few times a second. It must be small, plain JSON and contain no text. */
+  data(state: State): Data
+  /** Says in one line above the sliders what students should do next, or that they have met the goal. */
+  task(data: Data): { text: string; isMet: boolean }
+  /** Says in one sentence, for the debrief, how the last settings did in comparison with the first. */
+  outcome(data: Data): string
+  /** Returns a panel of earlier settings and their results. It replaces the inbox, which is too fast to read at L3. */
+  historyPanel(data: Data): HistoryPanel
+}
+
+/** The numbers of correct and wrong answers to clients, summed over several runs. */
+export interface ReplyCounts {
+  right: number
+  wrong: number
+}
+
+/** A what-if question that is answered after each round by replaying it with a different protocol design. */
+export interface Counterfactual<M> {
+  question: string
+  /** Lazily loads the mission with the alternative design. */
+  load(): Promise<M>
+  /** Compares the played round with its replay under the alternative design (`fork`), in a sentence or two. */
+  answer(round: ReplyCounts, fork: ReplyCounts): string
 }

@@ -4,7 +4,7 @@ import { actionsOf, completeAction, situationsOf } from '#shared/analysis/decisi
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { missions } from '#shared/missions/index.ts'
 import { logicalClocks } from '#shared/missions/logical-clocks/index.ts'
-import { arrowMark } from '#shared/missions/logical-clocks/play/arrows.ts'
+import { arrowMark } from '#shared/missions/logical-clocks/play/diagram.ts'
 import type { Action, Entry, Self } from '#shared/missions/logical-clocks/state.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'

@@ -1,12 +1,12 @@
 // Three start positions that each break one assumption of OM(1), and one in which signatures let three generals agree.
 
-import type { PlanStep } from '../../../sim/model/plan.ts'
-import type { SecretRoleDraw } from '../../../sim/model/secret-roles.ts'
-import type { PositionModel } from '../../../sim/model/start-position.ts'
-import { NODE_IDS } from '../../../sim/model/types.ts'
-import type { NodeId } from '../../../sim/model/types.ts'
-import { faultBetween } from '../../kit/stages.ts'
-import type { ByzantineTypes, Variant } from '../state.ts'
+import type { PlanStep } from '../../sim/model/plan.ts'
+import type { SecretRoleDraw } from '../../sim/model/secret-roles.ts'
+import type { PositionModel } from '../../sim/model/start-position.ts'
+import { NODE_IDS } from '../../sim/model/types.ts'
+import type { NodeId } from '../../sim/model/types.ts'
+import { faultBetween } from '../kit/stages.ts'
+import type { ByzantineTypes, Variant } from './state.ts'
 
 const SLOW_LINK = { from: 'C', to: 'A' }
 
