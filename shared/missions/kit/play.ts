@@ -1,4 +1,4 @@
-// Helpers for a mission's decision cards, its pictures and the debrief of a decision.
+// Helpers for a mission's decision cards, its pictures, the debrief of a decision, its bets and its story.
 
 import { NODE_IDS } from '../../sim/model/types.ts'
 import type { InboxMessage, MissionTypes, NodeId, PendingRequest, Self } from '../../sim/model/types.ts'
