@@ -1,10 +1,9 @@
 import type { InvariantCheck, FactHandlers, InvariantCoverage } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
-import { createEventHandlers, combineFactHandlers } from '../common/extractors.ts'
+import { combineFactHandlers, createEventHandlers, defineCoverage } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
 import { getOrCreate, getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
-import { defineCoverage } from '../common/coverage.ts'
 
 /**
  * The creation of an operation at its origin node, or its application at a node. Repeated applications are ignored.
@@ -161,7 +160,6 @@ const reorderingCoverage = (deliveries: Extractor<DeliveryEvent>): InvariantCove
  */
 export const causalDelivery = (deliveries: Extractor<DeliveryEvent>): InvariantCheck<State> => ({
   severity: 'severe',
-  concept: 'causal order',
   init: newState,
   folds: createFactHandlers(deliveries),
   coverage: reorderingCoverage(deliveries),

@@ -1,8 +1,7 @@
 // The interactive consistency conditions IC1 and IC2 (Lamport, Shostak and Pease, 1982), and termination. All three are
 // checked on what the armies are told, and concern only the loyal generals.
 
-import { exercisedByEach } from '../../invariants/common/coverage.ts'
-import { sortWitness } from '../../invariants/common/witness.ts'
+import { exercisedByEach, sortWitness } from '../../invariants/common/extractors.ts'
 import type { FactHandlers, InvariantContext } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { defineInvariant } from '../kit/checks.ts'
@@ -96,7 +95,6 @@ const coverage = exercisedByEach<NodeId>({ replied: ({ node }) => node })
 /** IC1: all loyal lieutenants obey the same order. */
 const agreement = defineInvariant<State, ByzantineFactTypes>({
   severity: 'severe',
-  concept: 'consensus',
   init: () => ({ battle: null }),
   folds: {
     ...battleFolds,
@@ -116,7 +114,6 @@ const agreement = defineInvariant<State, ByzantineFactTypes>({
 /** IC2: if the commander is loyal, every loyal lieutenant obeys its order. The commander's own army must as well. */
 const validity = defineInvariant<State, ByzantineFactTypes>({
   severity: 'severe',
-  concept: 'consensus',
   init: () => ({ battle: null }),
   folds: {
     ...battleFolds,
@@ -135,7 +132,6 @@ const validity = defineInvariant<State, ByzantineFactTypes>({
 /** Every loyal general that is running decides before the battle ends. */
 const termination = defineInvariant<State, ByzantineFactTypes>({
   severity: 'liveness',
-  concept: 'consensus',
   init: () => ({ battle: null }),
   folds: {
     ...battleFolds,

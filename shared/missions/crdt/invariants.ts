@@ -1,25 +1,14 @@
 // The invariants of the shopping list. They judge a replica by the updates that have reached it, which two vectors
 // record independently of any verdict: `seen` for the adds, and `observedByRemoves` for the removes.
 
-import { defineCoverage } from '../../invariants/common/coverage.ts'
-import { sortWitness } from '../../invariants/common/witness.ts'
+import { exercisedByActions, sortWitness } from '../../invariants/common/extractors.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { defineInvariant } from '../kit/checks.ts'
 import { covers, haveSameTags, includesTag, isSameVector, latestAdds, tagName } from './or-set.ts'
 import type { ItemState, Tag } from './or-set.ts'
 import { itemsOf, stateOf } from './state.ts'
-import type { Action, CrdtFactTypes, CrdtTypes, Disk, OwnAdd } from './state.ts'
-
-const exercisedByAction = (kind: Action['kind']) =>
-  defineCoverage<object, CrdtTypes>({
-    init: () => ({}),
-    folds: {
-      acted(state, { action }) {
-        if (action.kind === kind) state.exercisedCount++
-      },
-    },
-  })
+import type { CrdtFactTypes, CrdtTypes, Disk, OwnAdd } from './state.ts'
 
 /** Returns an add that has reached a replica and that no remove there had observed, if there is one. */
 export const findSurvivingAdd = ({ seen, observedByRemoves }: ItemState): Tag | undefined =>
@@ -32,7 +21,6 @@ export const findSurvivingAdd = ({ seen, observedByRemoves }: ItemState): Tag | 
  */
 const addWins = defineInvariant<object, CrdtTypes>({
   severity: 'severe',
-  concept: 'merge',
   init: () => ({}),
   folds: {
     replied(_state, { reply, node, n }, checker) {
@@ -45,13 +33,12 @@ const addWins = defineInvariant<object, CrdtTypes>({
       checker.reportViolation(Object.values(values).join(' '), [n], values)
     },
   },
-  coverage: exercisedByAction('decide'),
+  coverage: exercisedByActions<CrdtTypes>('decide'),
 })
 
 /** A client does not find an item missing merely because its own latest add has not reached the replica. */
 const readYourWrites = defineInvariant<{ [client: string]: OwnAdd & { origin: NodeId; fact: FactNo } }, CrdtTypes>({
   severity: 'severe',
-  concept: 'session guarantees',
   init: () => ({}),
   folds: {
     replied(latest, { reply, client, node, n }, checker) {
@@ -63,7 +50,7 @@ const readYourWrites = defineInvariant<{ [client: string]: OwnAdd & { origin: No
       checker.reportViolation(`${node} ${own.item} ${values.tag}`, [own.fact, n], values)
     },
   },
-  coverage: exercisedByAction('answer'),
+  coverage: exercisedByActions<CrdtTypes>('answer'),
 })
 
 const haveSameUpdates = (a: ItemState, b: ItemState): boolean =>
@@ -72,7 +59,6 @@ const haveSameUpdates = (a: ItemState, b: ItemState): boolean =>
 /** Replicas that have received the same updates hold the same tags: strong convergence (Shapiro et al., 2011). */
 const convergence = defineInvariant<{ [node: NodeId]: { disk: Disk; fact: FactNo } }, CrdtTypes>({
   severity: 'minor',
-  concept: 'convergence',
   init: () => ({}),
   folds: {
     stored(replicas, { disk, node, n }, checker, { nodes }) {
@@ -93,7 +79,7 @@ const convergence = defineInvariant<{ [node: NodeId]: { disk: Disk; fact: FactNo
         }
     },
   },
-  coverage: exercisedByAction('decide'),
+  coverage: exercisedByActions<CrdtTypes>('decide'),
 })
 
 /**
@@ -104,7 +90,6 @@ const convergence = defineInvariant<{ [node: NodeId]: { disk: Disk; fact: FactNo
 const oneBooking = defineInvariant<{ sales: { tag: Tag; fact: FactNo }[] }, CrdtTypes>({
   position: 'last-seat',
   severity: 'severe',
-  concept: 'consistency',
   init: () => ({ sales: [] }),
   folds: {
     replied({ sales }, { reply, node, n }, checker) {
@@ -117,7 +102,7 @@ const oneBooking = defineInvariant<{ sales: { tag: Tag; fact: FactNo }[] }, Crdt
       checker.reportViolation(tagName(reply.tag), [earlier.fact, n], { node, first: earlier.tag.origin, assumption })
     },
   },
-  coverage: exercisedByAction('sell'),
+  coverage: exercisedByActions<CrdtTypes>('sell'),
 })
 
 /** The instructor view lists the invariants in this order. */

@@ -1,8 +1,7 @@
 // The invariants of `truetime`. All three read only the replies that clients receive. The two about real-time order
 // rely on the clocks, so a violation names the assumption if true time was outside one of the intervals involved.
 
-import { exercisedByEach } from '../../invariants/common/coverage.ts'
-import { sortWitness } from '../../invariants/common/witness.ts'
+import { exercisedByReplies, sortWitness } from '../../invariants/common/extractors.ts'
 import type { FactOf } from '../../sim/model/facts.ts'
 import type { ClusterInfo, InvariantCheck } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
@@ -11,13 +10,10 @@ import { DRIFT_PERCENT_MAX } from './clock.ts'
 import type { Timestamp } from './clock.ts'
 import { hasMissed } from './queries.ts'
 import { INITIAL_VERSIONS, mastersAmong, ownerOf } from './state.ts'
-import type { Key, Reply, TrueTimeTypes, Version } from './state.ts'
+import type { Key, TrueTimeTypes, Version } from './state.ts'
 import { DEADLINE_MS_MAX } from './workload.ts'
 
 type ReplyFact = FactOf<'replied', TrueTimeTypes>
-
-const exercisedBy = (kind: Reply['kind']) =>
-  exercisedByEach<NodeId>({ replied: ({ node, reply }) => (reply.kind === kind ? node : null) })
 
 // The assumptions about clocks
 
@@ -78,7 +74,6 @@ const highestBefore = (sightings: readonly Sighting[], { atMs, tookMs }: ReplyFa
 /** Whatever starts after a write was acknowledged gets a higher timestamp (Spanner, section 4.1.2; Gifford, 1981). */
 const externalConsistency = defineInvariant<{ acknowledged: Sighting[]; badClocks: BadClocks }, TrueTimeTypes>({
   severity: 'severe',
-  concept: 'external consistency',
   init: () => ({ acknowledged: [], badClocks: {} }),
   folds: {
     'clock-changed': (state, fact, _checker, cluster) => recordBadClock(state, fact, cluster),
@@ -100,13 +95,12 @@ const externalConsistency = defineInvariant<{ acknowledged: Sighting[]; badClock
       })
     },
   },
-  coverage: exercisedBy('committed'),
+  coverage: exercisedByReplies<TrueTimeTypes>('committed'),
 })
 
 /** No read of the current value returns an older version than one that was acknowledged or returned before it began. */
 const noStaleRead = defineInvariant<{ seen: { [key: Key]: Sighting[] }; badClocks: BadClocks }, TrueTimeTypes>({
   severity: 'severe',
-  concept: 'stale read',
   init: () => ({ seen: {}, badClocks: {} }),
   folds: {
     'clock-changed': (state, fact, _checker, cluster) => recordBadClock(state, fact, cluster),
@@ -129,7 +123,7 @@ const noStaleRead = defineInvariant<{ seen: { [key: Key]: Sighting[] }; badClock
       })
     },
   },
-  coverage: exercisedBy('value'),
+  coverage: exercisedByReplies<TrueTimeTypes>('value'),
 })
 
 // Snapshots
@@ -155,7 +149,6 @@ const HISTORY_MAX = 32
  */
 const snapshotRead = defineInvariant<{ [key: Key]: KeyHistory }, TrueTimeTypes>({
   severity: 'severe',
-  concept: 'snapshot read',
   init: () => ({}),
   folds: {
     replied(histories, { reply, n }, checker) {
@@ -181,7 +174,7 @@ const snapshotRead = defineInvariant<{ [key: Key]: KeyHistory }, TrueTimeTypes>(
       history.reads = [...history.reads, read].slice(-HISTORY_MAX)
     },
   },
-  coverage: exercisedBy('value'),
+  coverage: exercisedByReplies<TrueTimeTypes>('value'),
 })
 
 /** The instructor view lists the invariants in this order. */

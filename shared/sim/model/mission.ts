@@ -1,16 +1,14 @@
 // What playing a protocol in a class adds to its model (mission-model.ts): text, buttons, a judge, metrics, screens
 // and a lesson. See docs/contributors/writing-a-mission.md.
 
-import type { NodeBadge, Lesson, TimedText } from './view/screen.ts'
+import type { Chart, Counterfactual, Lesson, NodeBadge, TimedText } from './view/screen.ts'
 import type { AdversaryContext, AdversaryVerdict } from './adversary.ts'
 import type { Complaint } from './clients.ts'
 import type { Stages } from './stages.ts'
 import type { StartPosition } from './start-position.ts'
-import type { Chart } from './view/chart.ts'
 import type { MissionPlay } from './view/play.ts'
 import type { MissionStory } from './view/story.ts'
 import type { ExposedBy, HarmDetail, IncidentContext, SubjectSource } from './incident.ts'
-import type { Counterfactual } from './view/counterfactual.ts'
 import type { Metric } from './metric.ts'
 import type {
   ActionModel,
@@ -217,7 +215,8 @@ export interface MissionView<S extends MissionTypes = MissionTypes> {
    * what went wrong, and names no node.
    */
   symptoms: { readonly [code: string]: string }
-  badge(state: { disk: S['disk']; memory: S['memory'] }, self: Self<S>): NodeBadge
+  /** Summarises a node's true state. While the node is crashed, `self.memory` is an empty object. */
+  badge(self: Self<S>): NodeBadge
   /**
    * If a badge shows one of several subjects, returns the fields that make it show the subject of an incident. `disk`
    * is empty before the node's first write.

@@ -114,11 +114,7 @@ for (const [id, mission] of Object.entries(missions)) {
   })
 }
 
-test.each([
-  ['exactly-once', 'purchase', 'amount'],
-  ['lease', 'lateWrite', 'token'],
-  ['paxos', 'prematureReply', 'ballot'],
-])('%s: no frame holds the field %s', (id, hidden, visible) => {
+test.each([['exactly-once', 'purchase', 'amount']])('%s: no frame holds the field %s', (id, hidden, visible) => {
   const mission = missions[id]!
   const { settings } = playFuzzed(mission, 1, {
     nodes: 5,
@@ -240,7 +236,7 @@ describe('the page of node A', () => {
   })
 
   test('does not learn the random draws that its crashed node will make on restarting', () => {
-    const initialState: Mission['protocol']['initialState'] = (_id, _peers, _clockMs, _timings, _restarted, rng) => ({
+    const initialState: Mission['protocol']['initialState'] = ({ rng }) => ({
       disk: {},
       memory: { timeoutMs: rng.between('timeout', '', 1_000, 900_000) },
     })

@@ -5,13 +5,13 @@ import { fail } from '../../../sim/model/assert.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Bet, GlobalNodeState, GlobalState } from '../../../sim/model/view/screen.ts'
-import { nodeAtSeat, settleYesNoBet } from '../../kit/debrief.ts'
+import { nodeAtSeat, settleYesNoBet } from '../../kit/play.ts'
 import { activeGrant } from '../queries.ts'
 import type { LeaseTypes, Self } from '../state.ts'
 
 type Global = GlobalState<LeaseTypes>
 
-const serverOf = ({ nodes }: Global, role: 'lock' | 'file'): Self =>
+export const serverOf = ({ nodes }: Global, role: 'lock' | 'file'): Self =>
   nodes.find(({ self }) => self.role === role)?.self ?? fail(`no node has the role ${role}`)
 
 /** Returns the worker whose lease is valid on the lock service's clock. */

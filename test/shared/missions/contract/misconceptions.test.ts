@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { exercisedByEach } from '#shared/invariants/common/coverage.ts'
+import { exercisedByEach } from '#shared/invariants/common/extractors.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -61,7 +61,6 @@ test('the invariant harness throws if a witness alone does not reproduce the vio
     name: 'One crash per node',
     statement: 'No node crashes twice.',
     severity: 'minor',
-    concept: 'crashes',
     prevention: 'Do not.',
     init: () => ({ crashCount: 0 }),
     folds: {

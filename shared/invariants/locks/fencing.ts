@@ -1,67 +1,58 @@
+// The invariants on the writes that the holders of a lock make.
+
 import type { InvariantCheck } from '../../sim/model/invariant.ts'
 import type { FactNo, SimMs } from '../../sim/model/types.ts'
-import { createEventHandlers } from '../common/extractors.ts'
+import { createEventHandlers, defineCoverage } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
-import { getOrCreate, getEntry, setEntry } from '../common/json-map.ts'
+import { getEntry, getOrCreate, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
-import { defineCoverage } from '../common/coverage.ts'
 
 /**
- * The acquisition or release of a lock. A holder that acquires the lock again holds it until the new expiry time.
- * `untilMs` is the true time at which the lock expires, as a lease does (Gray and Cheriton, "Leases", 1989), or null if
- * it never does.
+ * A write with a fencing token that a storage service accepted or rejected. `store` is the scope within which tokens
+ * are compared, such as `C` or `C file-1`.
  */
-export type LockEvent =
-  | { change: 'taken'; lock: string; holder: string; untilMs: SimMs | null }
-  | { change: 'left'; lock: string; holder: string }
-
-interface Holder {
-  holder: string
-  fact: FactNo
-  atMs: SimMs
-  untilMs: SimMs | null
+export interface FencedWrite {
+  store: string
+  token: number
+  accepted: boolean
 }
-interface Holders {
-  locks: JsonMap<Holder[]>
+
+interface FencingState {
+  highest: JsonMap<{ token: number; fact: FactNo; atMs: SimMs }>
 }
 
 /**
- * Checks mutual exclusion: a lock never has two holders at once (Dijkstra, "Solution of a problem in concurrent
- * programming control", 1965). A lease that expires in the same millisecond as the next one begins does not overlap it.
- * Reports one violation per lock and pair of holders. Time per fact is linear in the number of concurrent holders,
- * which is one until the invariant is violated.
+ * Checks fencing: a store never accepts a token lower than the highest it has seen, so a holder whose lease expired
+ * during a pause does no harm (Kleppmann, "How to do distributed locking", 2016). In Gray and Cheriton, "Leases", 1989,
+ * the write waits for the lease to expire instead.
+ *
+ * The highest token counts across crashes, so the store must persist it. Equal tokens are allowed, because a holder may
+ * write several times; the lock service is responsible for giving each grant a unique token. O(1) per fact.
  */
-export const oneHolder = (lockEvents: Extractor<LockEvent>): InvariantCheck<Holders> => ({
+export const fencingMonotonic = (writes: Extractor<FencedWrite>): InvariantCheck<FencingState> => ({
   severity: 'severe',
-  concept: 'mutual exclusion',
-  init: () => ({ locks: {} }),
-  folds: createEventHandlers(lockEvents, (state, event, fact, checker) => {
-    const { lock, holder } = event
-    const others = (getEntry(state.locks, lock) ?? []).filter(entry => entry.holder !== holder)
-    if (event.change === 'left') {
-      setEntry(state.locks, lock, others)
-      return
-    }
-    const active = others.filter(({ untilMs }) => untilMs === null || untilMs > fact.atMs)
-    for (const entry of active) {
-      checker.reportViolation(`${lock} ${entry.holder} ${holder}`, [entry.fact, fact.n], {
-        lock,
-        first: entry.holder,
-        firstMs: entry.atMs,
-        untilMs: entry.untilMs,
-        second: holder,
-        secondMs: fact.atMs,
+  init: () => ({ highest: {} }),
+  folds: createEventHandlers(writes, (state, { store, token, accepted }, fact, checker) => {
+    const highest = getEntry(state.highest, store)
+    if (highest === undefined || token > highest.token)
+      setEntry(state.highest, store, { token, fact: fact.n, atMs: fact.atMs })
+    else if (accepted && token < highest.token) {
+      checker.reportViolation(`${store} ${token} after ${highest.token}`, [highest.fact, fact.n], {
+        store,
+        token,
+        atMs: fact.atMs,
+        highest: highest.token,
+        seenMs: highest.atMs,
       })
     }
-    setEntry(state.locks, lock, [...active, { holder, fact: fact.n, atMs: fact.atMs, untilMs: event.untilMs }])
   }),
-  // Exercised when a lock is acquired by a different holder than last time.
-  coverage: defineCoverage<{ last: JsonMap<string> }>({
-    init: () => ({ last: {} }),
-    folds: createEventHandlers(lockEvents, (state, { change, lock, holder }) => {
-      if (change === 'left') return
-      if ((getEntry(state.last, lock) ?? holder) !== holder) state.exercisedCount++
-      setEntry(state.last, lock, holder)
+  // Exercised when a write arrives with a token lower than the highest seen.
+  coverage: defineCoverage<{ highest: JsonMap<number> }>({
+    init: () => ({ highest: {} }),
+    folds: createEventHandlers(writes, (state, { store, token }) => {
+      const highest = getEntry(state.highest, store) ?? token
+      if (token < highest) state.exercisedCount++
+      else setEntry(state.highest, store, token)
     }),
   }),
 })
@@ -94,7 +85,6 @@ interface WritesState {
  */
 export const writesApart = (writes: Extractor<AppliedWrite>): InvariantCheck<WritesState> => ({
   severity: 'severe',
-  concept: 'mutual exclusion',
   init: () => ({ resources: {} }),
   folds: createEventHandlers(writes, (state, { resource, holder, grant }, fact, checker) => {
     const record = getOrCreate(state.resources, resource, () => ({ latest: null, lastByGrant: {} }))
