@@ -1,4 +1,4 @@
-import type { ComponentChildren } from 'preact'
+import type { ComponentChildren, ComponentProps } from 'preact'
 import { useId } from 'preact/hooks'
 import { Icon } from './icon.tsx'
 import type { IconName } from './icon.tsx'
@@ -45,6 +45,28 @@ export function Button(props: ButtonProps) {
       {disabledReason && <span class="sr-only">{disabledReason}</span>}
     </button>
   )
+}
+
+/** Renders a button that looks like a link. */
+export function LinkButton({
+  opensDialog,
+  label,
+  ...props
+}: Pick<ButtonProps, 'children' | 'onClick' | 'opensDialog' | 'label'>) {
+  return (
+    <button
+      type="button"
+      class="link"
+      aria-haspopup={opensDialog ? 'dialog' : undefined}
+      aria-label={label}
+      {...props}
+    />
+  )
+}
+
+/** Renders a link that opens in a new tab, which gets no access to this one. */
+export function NewTabLink(props: Omit<ComponentProps<'a'>, 'role'> & { href: string }) {
+  return <a target="_blank" rel="noreferrer" {...props} />
 }
 
 export interface ShortcutButtonProps {
@@ -152,25 +174,24 @@ export interface SliderProps {
   onInput: (value: number) => void
 }
 
-const fillStyle = (value: number, min: number, max: number): { '--fill': string } => ({
-  '--fill': `${Math.max(0, Math.min(1, (value - min) / Math.max(1e-9, max - min))) * 100}%`,
+const rangeAttributes = ({ min, max, step = 1, value, text, onInput }: SliderProps) => ({
+  type: 'range' as const,
+  min,
+  max,
+  step,
+  value,
+  'aria-valuetext': text,
+  style: { '--fill': `${Math.max(0, Math.min(1, (value - min) / Math.max(1e-9, max - min))) * 100}%` },
+  onInput: ({ currentTarget }: { currentTarget: HTMLInputElement }) => onInput(currentTarget.valueAsNumber),
 })
 
 /** A slider that displays its value. */
-export function Slider({ label, min, max, step = 1, value, text, onInput }: SliderProps) {
+export function Slider(props: SliderProps) {
+  const { label, text } = props
   return (
     <label class="slider">
       <span>{label}</span>
-      <input
-        type="range"
-        min={min}
-        max={max}
-        step={step}
-        value={value}
-        aria-valuetext={text}
-        style={fillStyle(value, min, max)}
-        onInput={event => onInput(event.currentTarget.valueAsNumber)}
-      />
+      <input {...rangeAttributes(props)} />
       <output class="mono" aria-live="off">
         {text}
       </output>
@@ -233,20 +254,8 @@ function InlineSliderValue({
  * A slider that is always expanded and as tall as a `ShortcutButton`. Screen readers announce the value when the user
  * moves it, but not when it changes automatically.
  */
-export function InlineSlider({
-  label,
-  min,
-  max,
-  step = 1,
-  value,
-  text,
-  onInput,
-  shortcut,
-  note,
-  statusText,
-  reset = null,
-  isDisabled,
-}: InlineSliderProps) {
+export function InlineSlider({ shortcut, note, statusText, reset = null, isDisabled, ...slider }: InlineSliderProps) {
+  const { label, text } = slider
   const noteId = useId()
   return (
     <label class={isDisabled ? 'open-slider is-refused' : 'open-slider'}>
@@ -260,18 +269,11 @@ export function InlineSlider({
         {note !== null && <small>{note}</small>}
       </span>
       <input
-        type="range"
-        min={min}
-        max={max}
-        step={step}
-        value={value}
+        {...rangeAttributes(slider)}
         aria-label={label}
-        aria-valuetext={text}
         aria-describedby={noteId}
         aria-disabled={isDisabled || undefined}
         aria-keyshortcuts={shortcut === null ? undefined : String(shortcut)}
-        style={fillStyle(value, min, max)}
-        onInput={event => onInput(event.currentTarget.valueAsNumber)}
       />
       <InlineSliderValue text={text} statusText={statusText} reset={isDisabled ? null : reset} />
       <span class="sr-only" id={noteId}>

@@ -1,20 +1,23 @@
-import { useEffect, useRef } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
+import { texts } from '#text/common'
 import { Icon } from './icon.tsx'
+import type { IconName } from './icon.tsx'
 import { ErrorBoundary } from './error-boundary.tsx'
+import { Button, LinkButton } from './controls.tsx'
 
 export interface DialogProps {
   /** Identifies the dialog to the layout check, which fails unless it has opened every name. */
   name: string
   title: string
   /** Accessible name of the close button. */
-  closeLabel: string
+  closeLabel?: string
   onClose: () => void
   children: ComponentChildren
 }
 
 /** A modal dialog. It traps the focus, closes on Escape or a click outside, and then restores the focus. */
-export function Dialog({ name, title, closeLabel, onClose, children }: DialogProps) {
+export function Dialog({ name, title, closeLabel = texts.close, onClose, children }: DialogProps) {
   const dialogRef = useRef<HTMLDialogElement>(null)
   useEffect(() => {
     dialogRef.current?.showModal()
@@ -52,5 +55,24 @@ export function Dialog({ name, title, closeLabel, onClose, children }: DialogPro
         <ErrorBoundary>{children}</ErrorBoundary>
       </div>
     </dialog>
+  )
+}
+
+interface DialogButtonProps extends Omit<DialogProps, 'onClose'> {
+  /** The button's text, if it is not the dialog's title. */
+  text?: string
+  /** Without an icon, the button looks like a link. */
+  icon?: IconName
+}
+
+/** Renders a button that opens a dialog. */
+export function DialogButton({ text, icon, ...dialog }: DialogButtonProps) {
+  const [isOpen, setOpen] = useState(false)
+  const button = { opensDialog: true, onClick: () => setOpen(true), children: text ?? dialog.title }
+  return (
+    <>
+      {icon === undefined ? <LinkButton {...button} /> : <Button icon={icon} {...button} />}
+      {isOpen && <Dialog {...dialog} onClose={() => setOpen(false)} />}
+    </>
   )
 }

@@ -5,6 +5,7 @@ import { formatFieldValue, targetSelectorsFor } from '../model/faults/form.ts'
 import type { FormValue } from '../model/faults/form.ts'
 import { targetName } from '../model/faults/groups.ts'
 import { texts } from '#text/instructor-view'
+import { Select } from './forms.tsx'
 
 const EXPLICIT_NODES = 'these'
 
@@ -20,26 +21,11 @@ export interface FaultParameterFieldProps {
 }
 
 /** Renders the form control for one fault parameter. */
-export function FaultParameterField({
-  field,
-  value,
-  nodes,
-  resolved,
-  isLeaderless,
-  onChange,
-}: FaultParameterFieldProps) {
+export function FaultParameterField(props: FaultParameterFieldProps) {
+  const { field, value, onChange } = props
   switch (field.type) {
     case 'nodes':
-      return (
-        <NodesField
-          label={field.label}
-          selected={typeof value === 'object' ? value : []}
-          nodes={nodes}
-          resolved={resolved}
-          isLeaderless={isLeaderless}
-          onChange={onChange}
-        />
-      )
+      return <NodesField {...props} />
     case 'integer':
       return (
         <Slider
@@ -56,29 +42,20 @@ export function FaultParameterField({
       return (
         <label class="palette-field">
           <span>{field.label}</span>
-          <select value={String(value)} onChange={event => onChange(event.currentTarget.value)}>
-            {field.options.map(option => (
-              <option key={option} value={option}>
-                {field.names?.[option] ?? option}
-              </option>
-            ))}
-          </select>
+          <Select
+            value={String(value)}
+            options={field.options}
+            nameOf={option => field.names?.[option] ?? option}
+            onChange={onChange}
+          />
         </label>
       )
   }
 }
 
-interface NodesFieldProps {
-  label: string
-  selected: readonly string[]
-  nodes: readonly string[]
-  resolved: readonly string[]
-  isLeaderless: boolean
-  onChange: (value: readonly string[]) => void
-}
-
 /** Selects a set of nodes: either a selector that is resolved when the fault starts, or an explicit list. */
-function NodesField({ label, selected, nodes, resolved, isLeaderless, onChange }: NodesFieldProps) {
+function NodesField({ field: { label }, value, nodes, resolved, isLeaderless, onChange }: FaultParameterFieldProps) {
+  const selected = typeof value === 'object' ? value : []
   const [first = ''] = selected
   // In a leaderless mission the selectors 'leader' and 'any' mean the same. The dropdown offers only 'leader', so show
   // 'any' as that option.
@@ -92,38 +69,35 @@ function NodesField({ label, selected, nodes, resolved, isLeaderless, onChange }
     <div class="nodes-field">
       <label class="palette-field">
         <span>{label}</span>
-        <select
+        <Select
           value={selector}
-          onChange={event =>
-            onChange(event.currentTarget.value === EXPLICIT_NODES ? resolved : [event.currentTarget.value])
-          }
-        >
-          {targetSelectorsFor(isLeaderless).map(option => (
-            <option key={option} value={option}>
-              {targetName(option, isLeaderless)}
-            </option>
-          ))}
-          <option value={EXPLICIT_NODES}>{texts.faults.these}</option>
-        </select>
+          options={[...targetSelectorsFor(isLeaderless), EXPLICIT_NODES]}
+          nameOf={option => (option === EXPLICIT_NODES ? texts.faults.these : targetName(option, isLeaderless))}
+          onChange={option => onChange(option === EXPLICIT_NODES ? resolved : [option])}
+        />
       </label>
-      {selector === EXPLICIT_NODES && (
-        <div class="node-chips" role="group" aria-label={label}>
-          {nodes.map(node => (
-            <button
-              type="button"
-              key={node}
-              aria-pressed={selected.includes(node)}
-              onClick={() =>
-                onChange(
-                  nodes.filter(option => (option === node ? !selected.includes(option) : selected.includes(option))),
-                )
-              }
-            >
-              {node}
-            </button>
-          ))}
-        </div>
-      )}
+      {selector === EXPLICIT_NODES && <NodeChips label={label} nodes={nodes} selected={selected} onChange={onChange} />}
+    </div>
+  )
+}
+
+interface NodeChipsProps {
+  label: string
+  nodes: readonly string[]
+  selected: readonly string[]
+  onChange: (selected: readonly string[]) => void
+}
+
+/** Renders a toggle button for each node. The selection keeps the order of `nodes`. */
+export function NodeChips({ label, nodes, selected, onChange }: NodeChipsProps) {
+  const toggle = (node: string): void => onChange(nodes.filter(id => selected.includes(id) !== (id === node)))
+  return (
+    <div class="node-chips" role="group" aria-label={label}>
+      {nodes.map(node => (
+        <button type="button" key={node} aria-pressed={selected.includes(node)} onClick={() => toggle(node)}>
+          {node}
+        </button>
+      ))}
     </div>
   )
 }

@@ -4,6 +4,7 @@ import { findTopic } from '#shared/lesson/topics.ts'
 import { texts as cardIndex } from '#text/lesson/card-index'
 import { pathTo } from '../../link/page/paths.ts'
 import { texts } from '#text/card-links'
+import { NewTabLink } from '../controls.tsx'
 import './card-links.css'
 
 interface ConceptCardLinksProps {
@@ -29,11 +30,7 @@ export function ConceptCardLinks({ ids, isOnCardsPage = false, hasGlossary = fal
           {cardIndex[id].title}
         </a>
       ))}
-      {hasGlossary && (
-        <a href={pathTo('/cards#terms')} target="_blank" rel="noopener">
-          {texts.glossary}
-        </a>
-      )}
+      {hasGlossary && <NewTabLink href={pathTo('/cards#terms')}>{texts.glossary}</NewTabLink>}
     </p>
   )
 }

@@ -3,6 +3,7 @@ import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { isSourceId } from '#shared/lesson/reading/sources.ts'
 import { texts } from '#text/cards'
 import { Icon } from '../icon.tsx'
+import { DescriptionList } from '../tables.tsx'
 import { Citation } from './citation.tsx'
 import './card-notes.css'
 
@@ -25,14 +26,9 @@ export function ConceptCardNotes({ id }: { id: ConceptCardId }) {
       </section>
       <section>
         <h3>{texts.notes.commonRemarks}</h3>
-        <dl>
-          {commonResponses.map(({ response, reply }) => (
-            <div>
-              <dt>{texts.notes.quoted({ remark: response })}</dt>
-              <dd>{reply}</dd>
-            </div>
-          ))}
-        </dl>
+        <DescriptionList
+          items={commonResponses.map(({ response, reply }) => [texts.notes.quoted({ remark: response }), reply])}
+        />
       </section>
       <ConceptCardSources id={id} />
     </div>

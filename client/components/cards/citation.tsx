@@ -1,5 +1,6 @@
 import { sources } from '#shared/lesson/reading/sources.ts'
 import type { SourceId } from '#shared/lesson/reading/sources.ts'
+import { NewTabLink } from '../controls.tsx'
 
 interface CitationProps {
   id: SourceId
@@ -15,15 +16,7 @@ export function Citation({ id, where, url = sources[id].url }: CitationProps) {
   return (
     <>
       {year === undefined ? authors : `${authors} ${year}`},{' '}
-      <cite lang="en">
-        {url === undefined ? (
-          title
-        ) : (
-          <a href={url} target="_blank" rel="noopener noreferrer">
-            {title}
-          </a>
-        )}
-      </cite>
+      <cite lang="en">{url === undefined ? title : <NewTabLink href={url}>{title}</NewTabLink>}</cite>
       {where !== '' && `; ${where}`}
     </>
   )

@@ -1,5 +1,6 @@
 import { texts } from '#text/common'
 import { pathTo } from '../../link/page/paths.ts'
+import { NewTabLink } from '../controls.tsx'
 
 /**
  * Shown instead of the class page when the school's network blocks the connection to the server. Includes a message
@@ -15,9 +16,9 @@ export function BlockedNotice({ audience }: { audience: 'student' | 'instructor'
       <blockquote>{request({ hostname: location.host })}</blockquote>
       <p>{waits}</p>
       <p>
-        <a class="link" href={pathTo('/preflight')} target="_blank" rel="noopener">
+        <NewTabLink class="link" href={pathTo('/preflight')}>
           {test}
-        </a>
+        </NewTabLink>
       </p>
     </section>
   )

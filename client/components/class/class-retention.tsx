@@ -13,7 +13,8 @@ import {
 import { deleteTermData } from '../../link/storage/saved-classes.ts'
 import { language } from '#language'
 import { texts as all } from '#text/privacy'
-import { Button, SegmentedControl } from '../controls.tsx'
+import { Button } from '../controls.tsx'
+import { SegmentedField } from '../forms.tsx'
 import './class-retention.css'
 
 const texts = all.retention
@@ -103,20 +104,18 @@ export function ClassRetentionPanel({ code, secret, onDeleted, onRestored, child
       )}
       {retention !== null && retention.restorableUntilMs === null && pendingDeletion === null && (
         <>
-          <div class="class-keeping-row">
-            <span>{texts.retainFor}</span>
-            <SegmentedControl
-              label={texts.retainFor}
-              value={retention.retention}
-              onChange={policy => {
-                void setClassRetention(code, secret, policy).then(applyResult)
-              }}
-              options={RETENTION_OPTIONS.map(value => ({
-                value,
-                label: value === 'usual' ? all.days({ days: retention.retentionDays }) : texts[value],
-              }))}
-            />
-          </div>
+          <SegmentedField
+            class="class-keeping-row"
+            label={texts.retainFor}
+            value={retention.retention}
+            onChange={policy => {
+              void setClassRetention(code, secret, policy).then(applyResult)
+            }}
+            options={RETENTION_OPTIONS.map(value => ({
+              value,
+              label: value === 'usual' ? all.days({ days: retention.retentionDays }) : texts[value],
+            }))}
+          />
           <div class="class-keeping-row">
             {retention.hasRecord && <Button onClick={() => setPendingDeletion('sureNames')}>{texts.names}</Button>}
             <Button onClick={() => setPendingDeletion('sureAll')}>{texts.all}</Button>

@@ -1,6 +1,7 @@
 import { pathTo } from '../../link/page/paths.ts'
 import { findSavedClass } from '../../link/storage/saved-classes.ts'
 import { texts } from '#text/instructor'
+import { NewTabLink } from '../controls.tsx'
 
 /**
  * Returns the URL of the grading page. The instructor key (`secret`) goes in the URL fragment unless this browser has
@@ -13,9 +14,5 @@ export function gradesPath(code: string, secret: string, tab?: string, exercise?
 
 /** Links to a class's submissions. Opens a new tab, because the instructor view keeps running and may be projected. */
 export function GradesLink({ code, secret }: { code: string; secret: string }) {
-  return (
-    <a href={gradesPath(code, secret)} target="_blank" rel="noreferrer">
-      {texts.bar.grades}
-    </a>
-  )
+  return <NewTabLink href={gradesPath(code, secret)}>{texts.bar.grades}</NewTabLink>
 }

@@ -7,7 +7,7 @@ import { saveFile } from '../../link/storage/save-file.ts'
 import { findSavedClass, removeSavedClass, saveClass } from '../../link/storage/saved-classes.ts'
 import type { SavedClass } from '../../link/storage/saved-classes.ts'
 import { texts } from '#text/instructor-link'
-import { Button } from '../controls.tsx'
+import { Button, LinkButton } from '../controls.tsx'
 import { Dialog } from '../dialog.tsx'
 import './instructor-link.css'
 
@@ -99,9 +99,9 @@ export function ForgetClassButton({ onForgotten, ...savedClass }: SavedClass & {
   }
   return (
     <>
-      <button type="button" class="link" aria-label={label} aria-haspopup="dialog" onClick={() => setOpen(true)}>
+      <LinkButton label={label} opensDialog onClick={() => setOpen(true)}>
         {texts.forget}
-      </button>
+      </LinkButton>
       {isOpen && (
         <Dialog name="instructor-link" title={label} closeLabel={texts.cancel} onClose={() => setOpen(false)}>
           <p>{texts.forgetDescription}</p>

@@ -5,7 +5,7 @@ import { fetchRounds } from '../../link/api/rounds.ts'
 import { language } from '#language'
 import { texts as common } from '#text/common'
 import { texts as stageTexts } from '#text/stages'
-import { Button } from '../controls.tsx'
+import { Button, NewTabLink } from '../controls.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 
 const texts = common.rounds
@@ -27,12 +27,12 @@ export function ClusterLinks({ id, name, round }: { id: string; name: string; ro
   const values = { cluster: name, n: round }
   return (
     <>
-      <a href={pathTo(`/replay/${id}`)} target="_blank" rel="noreferrer" aria-label={texts.replayOf(values)}>
+      <NewTabLink href={pathTo(`/replay/${id}`)} aria-label={texts.replayOf(values)}>
         {texts.replay}
-      </a>
-      <a href={pathTo(`/report/${id}`)} target="_blank" rel="noreferrer" aria-label={texts.reportOf(values)}>
+      </NewTabLink>
+      <NewTabLink href={pathTo(`/report/${id}`)} aria-label={texts.reportOf(values)}>
         {texts.report}
-      </a>
+      </NewTabLink>
     </>
   )
 }

@@ -8,6 +8,7 @@ import { listHomework, listTakeHome, gradedSheets, sheetToDo } from '../../model
 import type { GradedSheet } from '../../model/sheets/own-work.ts'
 import { texts } from '#text/homework'
 import { texts as sheetTexts } from '#text/sheet'
+import { NewTabLink } from '../controls.tsx'
 import { exerciseTitle, formatDateTime } from './exercise-text.ts'
 import './open-homework.css'
 
@@ -31,17 +32,17 @@ export function OpenHomeworkList({ ownWork, code }: { code: string; ownWork: Own
     <ul class="open-homework" aria-label={texts.open.title}>
       {takeHome.map(({ sheet, round, isDone }) => (
         <li key={sheet}>
-          <a href={sheetPath({ code, sheet, occasion: { round } }) + seatFragment(code)} target="_blank" rel="noopener">
+          <NewTabLink href={sheetPath({ code, sheet, occasion: { round } }) + seatFragment(code)}>
             {texts.title}: {sheetTitle(sheet)}
-          </a>{' '}
+          </NewTabLink>{' '}
           {isDone && <small>{texts.open.done}</small>}
         </li>
       ))}
       {open.map(({ exercise, isDone, lateMs }) => (
         <li key={exercise.id}>
-          <a href={homeworkPath(code, exercise.id)} target="_blank" rel="noopener">
+          <NewTabLink href={homeworkPath(code, exercise.id)}>
             {texts.title}: {exerciseTitle(exercise)}
-          </a>{' '}
+          </NewTabLink>{' '}
           <small>
             {isDone
               ? texts.open.done
@@ -53,9 +54,9 @@ export function OpenHomeworkList({ ownWork, code }: { code: string; ownWork: Own
       ))}
       {graded.map(gradedSheet => (
         <li key={gradedSheetPath(code, gradedSheet) + gradedSheet.sheet}>
-          <a href={gradedSheetPath(code, gradedSheet)} target="_blank" rel="noopener">
+          <NewTabLink href={gradedSheetPath(code, gradedSheet)}>
             {sheetTexts.grade.short}: {sheetTitle(gradedSheet.sheet)}
-          </a>{' '}
+          </NewTabLink>{' '}
           {gradedSheet.grade.line !== '' && <small>{texts.open.withComment}</small>}
         </li>
       ))}
@@ -73,9 +74,9 @@ export function WorkLinks({ ownWork, mission, code }: { code: string; ownWork: O
   const homework = listHomework(ownWork, Date.now()).find(({ isDone }) => !isDone)
   const [graded] = gradedSheets(ownWork)
   const renderLink = (label: string, path: string) => (
-    <a class="work-link" href={path} target="_blank" rel="noopener">
+    <NewTabLink class="work-link" href={path}>
       {label}
-    </a>
+    </NewTabLink>
   )
   return (
     <span class="work-keys">

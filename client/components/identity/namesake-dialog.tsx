@@ -16,12 +16,7 @@ export function NamesakeDialog({ name, onAnswer }: Props) {
   const t = texts.namesake
   const [isSame, setIsSame] = useState(false)
   return (
-    <Dialog
-      name="namesake"
-      title={isSame ? t.claimTitle : t.title({ name })}
-      closeLabel={texts.close}
-      onClose={() => onAnswer(null)}
-    >
+    <Dialog name="namesake" title={isSame ? t.claimTitle : t.title({ name })} onClose={() => onAnswer(null)}>
       <p role="status">{isSame ? `${t.claim} ${t.link}` : t.explanation}</p>
       <div class="identity-actions">
         <Button kind="primary" onClick={() => (isSame ? onAnswer(true) : setIsSame(true))}>

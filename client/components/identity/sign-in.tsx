@@ -33,7 +33,7 @@ function ask(title: string, note: string, yes: string, no: string): Promise<bool
       resolve(isYes)
     }
     mount(
-      <Dialog name="sign-in" title={title} closeLabel={texts.close} onClose={() => answer(false)}>
+      <Dialog name="sign-in" title={title} onClose={() => answer(false)}>
         <p>{note}</p>
         <div class="identity-actions">
           <Button kind="primary" onClick={() => answer(true)}>

@@ -9,6 +9,7 @@ import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts } from '#text/common'
 import { useRecordings } from '../hooks/use-recordings.ts'
 import { useTimeSliced } from '../hooks/use-time-sliced.ts'
+import { ColumnHeadings } from '../tables.tsx'
 import './closing.css'
 
 /** Replays the recordings and returns how each ended. Returns null until the replays finish. */
@@ -41,11 +42,7 @@ export function PositionPicture({
         <thead>
           <tr>
             <td />
-            {Array.from({ length: columns }, (_, index) => (
-              <th scope="col" key={index}>
-                {headings?.[index] ?? index + 1}
-              </th>
-            ))}
+            <ColumnHeadings titles={Array.from({ length: columns }, (_, index) => headings?.[index] ?? index + 1)} />
           </tr>
         </thead>
         <tbody>

@@ -1,5 +1,6 @@
 import type { StartPosition, HasStartPositions } from '#shared/sim/model/start-position.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
+import { SelectField } from '../forms.tsx'
 
 interface Props {
   mission: HasStartPositions
@@ -14,20 +15,13 @@ interface Props {
 export function PositionField({ mission, value, labels, class: name, onChange }: Props) {
   if (mission.setup.positions === undefined) return null
   return (
-    <label class={name}>
-      <span>{labels.label}</span>
-      <select
-        class="field"
-        value={value ?? ''}
-        onChange={({ currentTarget: { value: id } }) => onChange(id || undefined, findStartPosition(mission, id))}
-      >
-        <option value="">{labels.beginning}</option>
-        {Object.entries(mission.setup.positions).map(([id, { title }]) => (
-          <option key={id} value={id}>
-            {title}
-          </option>
-        ))}
-      </select>
-    </label>
+    <SelectField
+      label={labels.label}
+      labelClass={name}
+      value={value ?? ''}
+      options={['', ...Object.keys(mission.setup.positions)]}
+      nameOf={id => findStartPosition(mission, id)?.title ?? labels.beginning}
+      onChange={id => onChange(id || undefined, findStartPosition(mission, id))}
+    />
   )
 }

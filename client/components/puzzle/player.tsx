@@ -11,7 +11,7 @@ import { fail } from '#shared/sim/model/assert.ts'
 import { texts } from '#text/puzzles/page'
 import { Attempt, starsFor } from '../../model/puzzle/attempt.ts'
 import type { Opening } from '../../model/puzzle/attempt.ts'
-import { SegmentedControl } from '../controls.tsx'
+import { NewTabLink, SegmentedControl } from '../controls.tsx'
 import { Continue } from '../course/continue.tsx'
 import { Dialog } from '../dialog.tsx'
 import { Stars } from '../stars.tsx'
@@ -51,7 +51,7 @@ interface EndingProps {
 
 function Ending({ series: { ending, source, fixed }, puzzle, onClose, children }: EndingProps) {
   return (
-    <Dialog name="puzzle-ending" title={ending.anomaly} closeLabel={texts.close} onClose={onClose}>
+    <Dialog name="puzzle-ending" title={ending.anomaly} onClose={onClose}>
       <div class="puzzle-ending">
         <p>{ending.definition}</p>
         {fixed.length === 0 && (
@@ -62,9 +62,9 @@ function Ending({ series: { ending, source, fixed }, puzzle, onClose, children }
         <h3>{source.isRelated ? texts.relatedCase : texts.publishedCase}</h3>
         <p>
           {ending.published}{' '}
-          <a href={source.url} target="_blank" rel="noreferrer" lang="en" translate={false}>
+          <NewTabLink href={source.url} lang="en" translate={false}>
             {source.title}
-          </a>
+          </NewTabLink>
         </p>
         {children}
       </div>

@@ -6,7 +6,7 @@ import { LIST_BYTES_MAX, parseListFile, parseListText } from '#shared/lesson/ter
 import type { ListError, ListRows, ParsedList } from '#shared/lesson/term/gradebook/parse-list.ts'
 import { columnIndices, guessColumns, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
 import type { ColumnsError, ListColumns, Roster } from '#shared/lesson/term/gradebook/roster.ts'
-import { FilePicker, Notice } from '../index.ts'
+import { Checkbox, FilePicker, Notice, SelectField } from '../index.ts'
 import { texts as all } from '#text/students'
 import './lists.css'
 
@@ -107,23 +107,14 @@ export function ColumnPicker({ list }: { list: ListImport }) {
     rows[columns.headingRows - 1]?.[column] ||
     texts.column({ number: column + 1, example: rows[columns.headingRows]?.[column] ?? '' })
   const renderSelect = (part: Exclude<keyof ListColumns, 'headingRows'>) => (
-    <label>
-      <span>{texts[part]}</span>
-      <select
-        class="compact-field"
-        value={String(columns[part] ?? '')}
-        onChange={({ currentTarget: { value } }) =>
-          list.setColumns({ ...columns, [part]: value === '' ? null : Number(value) })
-        }
-      >
-        <option value="">{texts.none}</option>
-        {columnIndices(rows).map(column => (
-          <option key={column} value={String(column)}>
-            {labelOf(column)}
-          </option>
-        ))}
-      </select>
-    </label>
+    <SelectField
+      class="compact-field"
+      label={texts[part]}
+      value={columns[part]}
+      options={[null, ...columnIndices(rows)]}
+      nameOf={column => (column === null ? texts.none : labelOf(column))}
+      onChange={column => list.setColumns({ ...columns, [part]: column })}
+    />
   )
   return (
     <div class="column-picker">
@@ -134,16 +125,14 @@ export function ColumnPicker({ list }: { list: ListImport }) {
         {columns.secondFamily !== null && renderSelect('secondFamily')}
         {renderSelect('key')}
       </div>
-      <label class="list-check">
-        <input
-          type="checkbox"
-          checked={columns.headingRows > 0}
-          onChange={({ currentTarget: { checked } }) =>
-            list.setColumns(guessColumns(rows, checked ? Math.max(1, guessColumns(rows).headingRows) : 0))
-          }
-        />
-        {texts.hasHeadings}
-      </label>
+      <Checkbox
+        class="list-check"
+        label={texts.hasHeadings}
+        checked={columns.headingRows > 0}
+        onChange={checked =>
+          list.setColumns(guessColumns(rows, checked ? Math.max(1, guessColumns(rows).headingRows) : 0))
+        }
+      />
       {columnsError !== null && <Notice kind="error">{describeError(columnsError)}</Notice>}
       {roster !== null && <Preview roster={roster} hasKey={columns.key !== null} />}
     </div>

@@ -40,7 +40,7 @@ export function ConfirmDialog({ kind = 'primary', disabledReason = null, ...prop
     else setErrorText(response.reason)
   }
   return (
-    <Dialog name="confirm" title={props.title} closeLabel={texts.close} onClose={props.onClose}>
+    <Dialog name="confirm" title={props.title} onClose={props.onClose}>
       {props.children}
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       <div class="list-line">

@@ -6,7 +6,7 @@ import type { ClassAccess } from '../../link/api/access.ts'
 import { fetchEarlierVersion, fetchHistory } from '../../link/api/work.ts'
 import type { PieceAddress } from '../../link/api/work.ts'
 import { texts } from '#text/sheet'
-import { Dialog } from '../dialog.tsx'
+import { DialogButton } from '../dialog.tsx'
 import { formatDateTime } from '../homework/exercise-text.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 import { Notice } from '../notice.tsx'
@@ -24,22 +24,11 @@ interface EarlierVersionsProps {
 
 /** A button that opens the versions of a worksheet or homework round that later submissions replaced. */
 export function EarlierVersionsButton(props: EarlierVersionsProps) {
-  const [isOpen, setOpen] = useState(false)
   return (
     <div>
-      <button type="button" class="link" aria-haspopup="dialog" onClick={() => setOpen(true)}>
-        {texts.history.title}
-      </button>
-      {isOpen && (
-        <Dialog
-          name="earlier-versions"
-          title={texts.history.title}
-          closeLabel={texts.close}
-          onClose={() => setOpen(false)}
-        >
-          <EarlierVersions {...props} />
-        </Dialog>
-      )}
+      <DialogButton name="earlier-versions" title={texts.history.title}>
+        <EarlierVersions {...props} />
+      </DialogButton>
     </div>
   )
 }

@@ -6,20 +6,12 @@ import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { RUBRIC_LEVELS, describeCriterion } from '#shared/lesson/sheets/worksheet.ts'
 import { texts } from '#text/sheet'
 import { Icon } from '../icon.tsx'
+import { DescriptionList } from '../tables.tsx'
 
 /** Shows what a worksheet needs for the levels minimum, target and excellent. */
 export function Rubric({ sheet }: { sheet: SheetId }) {
   const { rubric } = sheetOf(sheet).text
-  return (
-    <dl class="ws-rubric">
-      {RUBRIC_LEVELS.map(level => (
-        <div key={level}>
-          <dt>{texts.levels[level]}</dt>
-          <dd>{rubric[level]}</dd>
-        </div>
-      ))}
-    </dl>
-  )
+  return <DescriptionList class="ws-rubric" items={RUBRIC_LEVELS.map(level => [texts.levels[level], rubric[level]])} />
 }
 
 /**

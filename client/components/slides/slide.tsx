@@ -14,6 +14,7 @@ import { exerciseTitle, formatDateTime } from '../homework/exercise-text.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 import { buildGlossary } from '#shared/lesson/reading/glossary.ts'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
+import { DescriptionList } from '../tables.tsx'
 import { FittedTextSlide } from './text-slide.tsx'
 import './slides.css'
 
@@ -30,14 +31,7 @@ function KeyTermsSlide() {
   return (
     <div class="slide">
       <h2>{texts.terms.title}</h2>
-      <dl class="slide-terms">
-        {entries.map(({ term, meanings }) => (
-          <div key={term}>
-            <dt>{term}</dt>
-            <dd>{meanings[0]?.text}</dd>
-          </div>
-        ))}
-      </dl>
+      <DescriptionList class="slide-terms" items={entries.map(({ term, meanings }) => [term, meanings[0]?.text])} />
       <p class="slide-foot">{texts.terms.more}</p>
     </div>
   )

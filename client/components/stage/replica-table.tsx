@@ -3,6 +3,7 @@ import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { recentItemColumns } from '../../model/cluster/recent-item-columns.ts'
 import { texts } from '#text/instructor-view'
+import { ColumnHeadings } from '../tables.tsx'
 import './replica-table.css'
 
 const legends: { readonly [missionId: string]: string } = texts.held.legends
@@ -31,11 +32,7 @@ export function ReplicaTable({ mission, nodes, badges }: Props) {
         <thead>
           <tr>
             <td />
-            {columns.map(column => (
-              <th scope="col" key={column}>
-                {column}
-              </th>
-            ))}
+            <ColumnHeadings titles={columns} />
           </tr>
         </thead>
         <tbody>

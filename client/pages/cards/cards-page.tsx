@@ -5,8 +5,6 @@ import { Button } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 import { texts } from '#text/cards'
-import { chooseLanguage, language } from '../../boot/language.ts'
-import { LANGUAGES } from '#text/languages'
 import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { topics } from '#shared/lesson/topics.ts'
@@ -17,6 +15,7 @@ import { printConceptCards, theme, toggleTheme, urlFragment } from './state.ts'
 import { Glossary } from './glossary.tsx'
 import { SingleConceptCard } from './single-card.tsx'
 import { CourseLink } from '../../components/course/course-link.tsx'
+import { LanguageButtons } from '../../components/index.ts'
 
 /** Maximum number of characters of an unknown card id to quote in the error. */
 const QUOTED_LENGTH_MAX = 40
@@ -96,7 +95,6 @@ export function ConceptCardsPage() {
   const fragment = urlFragment.value
   const card = isConceptCardId(fragment) ? fragment : null
   const view = card === null ? (VIEWS.find(viewId => viewId === fragment) ?? 'all') : null
-  const otherLanguages = Object.entries(LANGUAGES).filter(([tag]) => tag !== language)
   useLayoutEffect(() => {
     document.title = card === null ? texts.pageTitle : getConceptCard(card).title
     scrollTo(0, 0)
@@ -119,11 +117,7 @@ export function ConceptCardsPage() {
         </nav>
         <div class="topbar-right">
           <CourseLink topicId={topics.find(({ cards }) => cards.some(id => id === card))?.id} />
-          {otherLanguages.map(([tag, name]) => (
-            <button key={tag} type="button" class="link" lang={tag} onClick={() => chooseLanguage(tag)}>
-              {name}
-            </button>
-          ))}
+          <LanguageButtons />
           <Button onClick={toggleTheme}>{texts.themes[theme.value === 'dark' ? 'light' : 'dark']}</Button>
         </div>
       </header>

@@ -17,6 +17,7 @@ import { texts } from '#text/homework'
 import { texts as identityTexts } from '#text/identity'
 import { texts as playTexts } from '#text/play'
 import { texts as errorTexts } from '#text/errors'
+import { Form } from '../../components/index.ts'
 import { waitForRefusal } from './enrolment.tsx'
 import type { Attempt, Homework } from './homework.ts'
 import { useAttemptScore } from './use-attempt-score.ts'
@@ -36,8 +37,7 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
   const [nameError, setNameError] = useState('')
   const [refusedName, setRefusedName] = useState<string | null>(null)
   const isRefused = seat === null && refusedName === name
-  const play = async (event: Event): Promise<void> => {
-    event.preventDefault()
+  const play = async (): Promise<void> => {
     const cleaned = cleanName(name)
     if (seat === null && !cleaned.ok)
       return setNameError('max' in cleaned.reason ? errorTexts.nameTooLong(cleaned.reason) : errorTexts.nameEmpty)
@@ -76,7 +76,7 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
         </dl>
         <p class="quiet">{homework.hasServer ? texts.offline : texts.byCode.note}</p>
       </section>
-      <form onSubmit={event => void play(event)}>
+      <Form onSubmit={() => void play()}>
         {seat === null ? (
           <label class="homework-name">
             <b>{texts.name}</b>
@@ -114,7 +114,7 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
           </Button>
         </div>
         <p class="quiet">{texts.triesNote}</p>
-      </form>
+      </Form>
     </div>
   )
 }

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { homeworkRoundOf } from '#shared/lesson/homework/round.ts'
-import { Button } from '../../components/controls.tsx'
+import { Button, LinkButton } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { deserializeRound, serializeRound } from '../../solo/saved-round.ts'
@@ -55,11 +55,7 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
       <SoloBriefing
         choice={choice}
         onGo={go}
-        back={
-          <button type="button" class="link" onClick={() => setBriefing(false)}>
-            {soloTexts.briefing.back}
-          </button>
-        }
+        back={<LinkButton onClick={() => setBriefing(false)}>{soloTexts.briefing.back}</LinkButton>}
       />
     )
   if (solo === null)

@@ -146,7 +146,7 @@ function CodeDialog({
   const save = (): void =>
     saveFile(`${fileStem(classTitle, ['homework', mission, name])}.txt`, [`${code}\n`], 'text/plain')
   return (
-    <Dialog name="homework-code" title={t.title} closeLabel={t.close} onClose={onClose}>
+    <Dialog name="homework-code" title={t.title} onClose={onClose}>
       {submitError !== null && (
         <Notice kind="error">
           {t.notSent} {submitError}

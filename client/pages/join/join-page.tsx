@@ -8,10 +8,9 @@ import { preload } from '../../link/loader/lazy-import.ts'
 import { isOnPublicLink, pathTo } from '../../link/page/paths.ts'
 import { loadSavedClasses } from '../../link/storage/saved-classes.ts'
 import { texts } from '#text/join'
-import { chooseLanguage, language } from '../../boot/language.ts'
-import { LANGUAGES } from '#text/languages'
 import { StudentForm } from './student-form.tsx'
 import { SignOutStatus } from '../../components/identity/sign-out.tsx'
+import { LanguageButtons } from '../../components/index.ts'
 import { learnPath } from './learn-path.ts'
 
 /** A narrower window has no room for the picture, so a phone never downloads it. `join.css` repeats the width. */
@@ -41,21 +40,6 @@ export function DeferredPicture() {
     }
   }, [picture])
   return picture
-}
-
-/** Offers the other languages. */
-export function LanguageButtons() {
-  return (
-    <>
-      {Object.keys(LANGUAGES)
-        .filter(lang => lang !== language)
-        .map(lang => (
-          <button type="button" class="link" lang={lang} onClick={() => chooseLanguage(lang)}>
-            {LANGUAGES[lang]}
-          </button>
-        ))}
-    </>
-  )
 }
 
 /**

@@ -1,7 +1,7 @@
 import '../../style/index.css'
 import './join.css'
 import { parseCodeFromUrl, loadTheme } from '../../link/storage/seats.ts'
-import { DeferredPicture, JoinPage, LanguageButtons } from './join-page.tsx'
+import { DeferredPicture, JoinPage } from './join-page.tsx'
 import { texts } from '#text/join'
 import { mount } from '../../components/mount.ts'
 import { currentPath, isStaticSite } from '../../link/page/paths.ts'
@@ -10,7 +10,7 @@ document.documentElement.dataset['theme'] = loadTheme()
 if (isStaticSite) {
   document.title = 'Netsplit'
   void import('./site-page.tsx').then(({ SitePage }) =>
-    mount(<SitePage title={texts.joinTitle} picture={<DeferredPicture />} languages={<LanguageButtons />} />),
+    mount(<SitePage title={texts.joinTitle} picture={<DeferredPicture />} />),
   )
 } else {
   document.title = texts.joinPageTitle

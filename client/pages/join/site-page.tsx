@@ -10,6 +10,7 @@ import { getOfflineState } from '../../offline/registration.ts'
 import type { OfflineState } from '../../offline/registration.ts'
 import { texts } from '#text/site'
 import { SignOutStatus } from '../../components/identity/sign-out.tsx'
+import { LanguageButtons } from '../../components/index.ts'
 import { learnPath } from './learn-path.ts'
 import './site-page.css'
 
@@ -50,14 +51,8 @@ function LiveClassGuide() {
   )
 }
 
-interface SitePageProps {
-  title: string
-  picture: ComponentChildren
-  languages: ComponentChildren
-}
-
 /** Shows the start page, or how to get a live class if it was opened at the address of a page that needs one. */
-export function SitePage({ title, picture, languages }: SitePageProps) {
+export function SitePage({ title, picture }: { title: string; picture: ComponentChildren }) {
   const isStart = /^\/(index(\.html)?)?$/.test(currentPath())
   return (
     <div class="join site">
@@ -106,7 +101,7 @@ export function SitePage({ title, picture, languages }: SitePageProps) {
         </section>
         <p class="join-links">
           <SignOutStatus />
-          {languages}
+          <LanguageButtons />
           <span translate={false}>v{VERSION}</span>
         </p>
       </footer>

@@ -3,7 +3,7 @@ import { cleanName, suggestName } from '#shared/classroom/names.ts'
 import { CODE_LENGTH } from '#shared/classroom/limits.ts'
 import type { ClassSummary } from '#shared/wire/messages.ts'
 import { ClassCodeInput } from '../../components/class/code-boxes.tsx'
-import { Button } from '../../components/controls.tsx'
+import { Button, LinkButton } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { fetchClassSummary } from '../../link/api/classes.ts'
 import { loadSeat, playUrl, saveSeat } from '../../link/storage/seats.ts'
@@ -238,9 +238,7 @@ export function StudentForm({ start: initialCode }: { start: string }) {
       {heldSeat !== null && (
         <p class="join-held">
           {texts.backNote({ name: heldSeat.name })}{' '}
-          <button type="button" class="link" onClick={() => setIsSomebodyElse(true)}>
-            {texts.somebodyElse}
-          </button>
+          <LinkButton onClick={() => setIsSomebodyElse(true)}>{texts.somebodyElse}</LinkButton>
         </p>
       )}
       <p class="join-error" role="alert">

@@ -1,7 +1,6 @@
 import { useMemo, useState } from 'preact/hooks'
 import { LESSON_LAB_SETTINGS } from '#shared/lesson/lab/heartbeat.ts'
 import type { TimeoutMeasurement, LabSettings } from '#shared/lesson/lab/heartbeat.ts'
-import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button, Slider } from '../../components/controls.tsx'
 import { runExperiment, RUN_DURATION_S, TIMELINE_DURATION_S } from './experiment.ts'
 import { language } from '#language'
@@ -9,10 +8,10 @@ import { formattersFor } from '#shared/i18n/formatters.ts'
 import { texts } from '#text/lab'
 import { LineChart } from './line-chart.tsx'
 import { HeartbeatTimelineChart } from './heartbeat-timeline-chart.tsx'
-import { pathTo } from '../../link/page/paths.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import { topics } from '#shared/lesson/topics.ts'
 import { CourseLink } from '../../components/course/course-link.tsx'
+import { SiteHeader } from '../../components/index.ts'
 
 const formatDecimal = (value: number, decimals: number): string =>
   value.toLocaleString(language, { minimumFractionDigits: decimals, maximumFractionDigits: decimals })
@@ -42,17 +41,11 @@ export function LabPage() {
   }
   return (
     <div class="lab">
-      <header class="topbar">
-        <a class="lab-home" href={pathTo('/')}>
-          <Wordmark sizePx={28} />
-        </a>
-        <div class="topbar-left">
-          <h1>{texts.title}</h1>
-        </div>
-        <div class="topbar-right">
-          <CourseLink topicId={topics.find(({ hasLab }) => hasLab)?.id} />
-        </div>
-      </header>
+      <SiteHeader
+        homeClass="lab-home"
+        left={<h1>{texts.title}</h1>}
+        right={<CourseLink topicId={topics.find(({ hasLab }) => hasLab)?.id} />}
+      />
       <section class="lab-dials" aria-label={texts.dials}>
         <p>{texts.lead}</p>
         <Slider

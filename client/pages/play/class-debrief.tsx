@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { MissionConceptCardLinks } from '../../components/cards/card-links.tsx'
-import { Button } from '../../components/controls.tsx'
+import { Button, NewTabLink } from '../../components/controls.tsx'
 import { OpenHomeworkList, WorkLinks } from '../../components/homework/open-homework.tsx'
 import { ClassSheetLinks } from '../../components/sheets/class-sheet-links.tsx'
 import { describeShortfall, Stars } from '../../components/stars.tsx'
@@ -76,9 +76,7 @@ export function ClassDebrief({ game, lobby, work }: { game: StudentSession; lobb
       {recording !== null && (
         <>
           <p>
-            <a href={pathTo(`/report/${recording.id}${OWN_SEAT_HASH}`)} target="_blank" rel="noopener">
-              {texts.inClass.report}
-            </a>
+            <NewTabLink href={pathTo(`/report/${recording.id}${OWN_SEAT_HASH}`)}>{texts.inClass.report}</NewTabLink>
           </p>
           <ClassSheetLinks code={game.code} mission={missionId} />
         </>

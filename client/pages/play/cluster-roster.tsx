@@ -4,6 +4,7 @@ import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { NodeGlyph } from '../../components/stage/glyphs.tsx'
 import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
+import { LinkButton } from '../../components/index.ts'
 
 interface ClusterRosterProps {
   game: StudentSession
@@ -56,9 +57,9 @@ export function ClusterRoster({ game, note, children }: ClusterRosterProps) {
           {game.isListed.value ? (
             texts.changeLaptopByLink
           ) : (
-            <button type="button" class="link" aria-haspopup="dialog" onClick={() => setLinkOpen(true)}>
+            <LinkButton opensDialog onClick={() => setLinkOpen(true)}>
               {texts.seatLink.open}
-            </button>
+            </LinkButton>
           )}
         </span>
       </p>

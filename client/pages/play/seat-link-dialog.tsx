@@ -10,7 +10,7 @@ export function SeatLinkDialog({ game, onClose }: { game: StudentSession; onClos
   const t = texts.seatLink
   const url = location.origin + seatUrl(game.code, { name: game.name.value, token: game.token() })
   return (
-    <Dialog name="seat-link" title={t.open} closeLabel={t.close} onClose={onClose}>
+    <Dialog name="seat-link" title={t.open} onClose={onClose}>
       <p>{t.note}</p>
       <CopyableLink label={t.label} url={url} />
       <QrCode text={url} sizePx={200} label={t.label} />

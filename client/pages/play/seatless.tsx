@@ -9,6 +9,7 @@ import type { CoachControl } from '../../screens/coach/use-coach.tsx'
 import { usePreloadStage } from './lobby.tsx'
 import { DisconnectedBanner, PlayTopBar } from '../../screens/round/top-bar.tsx'
 import { pathTo } from '../../link/page/paths.ts'
+import { NewTabLink } from '../../components/index.ts'
 
 const noClearings = [] as const
 
@@ -16,9 +17,9 @@ const noClearings = [] as const
 export function SoloLink() {
   return (
     <p>
-      <a class="link" href={pathTo('/course')} target="_blank" rel="noopener">
+      <NewTabLink class="link" href={pathTo('/course')}>
         {joinTexts.solo}
-      </a>{' '}
+      </NewTabLink>{' '}
       <span class="quiet">{texts.soloNote}</span>
     </p>
   )

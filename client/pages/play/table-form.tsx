@@ -3,9 +3,9 @@ import { TABLE_NUMBER_MAX } from '#shared/classroom/limits.ts'
 import { describeRequestFailure } from '#shared/describe/refusals.ts'
 import { texts as all } from '#text/play'
 import { Button } from '../../components/controls.tsx'
-import { Dialog } from '../../components/dialog.tsx'
 import type { LobbySeat } from '../../link/room/lobby-view.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
+import { DialogButton, Form } from '../../components/index.ts'
 
 const texts = all.table
 
@@ -26,13 +26,7 @@ export function TableForm({ game }: { game: StudentSession }) {
     if (result.ok) setDraft(latest => (latest === text ? null : latest))
   }
   return (
-    <form
-      class="table-form"
-      onSubmit={event => {
-        event.preventDefault()
-        void save()
-      }}
-    >
+    <Form class="table-form" onSubmit={() => void save()}>
       <label>
         {texts.label}
         <input
@@ -49,24 +43,16 @@ export function TableForm({ game }: { game: StudentSession }) {
       <p id="table-status" role="status">
         {error === null ? describeTable(own, seats) : <b>{error}</b>}
       </p>
-    </form>
+    </Form>
   )
 }
 
 /** Opens the form in a dialog, for a screen that has no room for it. */
 export function TableLink({ game }: { game: StudentSession }) {
-  const [isOpen, setOpen] = useState(false)
   return (
-    <>
-      <button type="button" class="link" aria-haspopup="dialog" onClick={() => setOpen(true)}>
-        {texts.open}
-      </button>
-      {isOpen && (
-        <Dialog name="table" title={texts.open} closeLabel={all.seatLink.close} onClose={() => setOpen(false)}>
-          <TableForm game={game} />
-        </Dialog>
-      )}
-    </>
+    <DialogButton name="table" title={texts.open}>
+      <TableForm game={game} />
+    </DialogButton>
   )
 }
 

@@ -1,5 +1,4 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button } from '../../components/controls.tsx'
 import { CopyableText } from '../../components/class/copy-link.tsx'
 import { Icon } from '../../components/icon.tsx'
@@ -29,6 +28,7 @@ import { isStorageUnavailable } from '../../link/storage/safe-storage.ts'
 import { findMissingFeatures } from '../../boot/missing-features.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { toLobbyView } from '../../link/room/lobby-view.ts'
+import { SiteHeader } from '../../components/index.ts'
 
 const JOIN_TIMEOUT_MS = 20_000
 
@@ -214,11 +214,7 @@ export function PreflightPage({ durationMs }: { durationMs: number }) {
   const [runNumber, setRunNumber] = useState(1)
   return (
     <div class="preflight">
-      <header class="topbar">
-        <a class="preflight-home" href={pathTo('/')}>
-          <Wordmark sizePx={28} />
-        </a>
-      </header>
+      <SiteHeader homeClass="preflight-home" />
       <PreflightRun key={runNumber} durationMs={durationMs} onRestart={() => setRunNumber(runNumber + 1)} />
     </div>
   )

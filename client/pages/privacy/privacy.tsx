@@ -2,18 +2,15 @@ import { useEffect, useState } from 'preact/hooks'
 
 // Imported through the index: a module shared only by this page and the start page would become an extra chunk for the
 // start page to load.
-import { formatClassCode, Wordmark } from '../../components/index.ts'
+import { DescriptionList, LanguageButtons, SiteHeader, formatClassCode } from '../../components/index.ts'
 import { ClassRetentionPanel } from '../../components/class/class-retention.tsx'
 import { fetchRetentionPolicy } from '../../link/api/retention.ts'
 import { removeSavedClass, loadSavedClasses } from '../../link/storage/saved-classes.ts'
-import { chooseLanguage, language } from '../../boot/language.ts'
-import { LANGUAGES } from '#text/languages'
 import { texts as common } from '#text/common'
 import { texts } from '#text/privacy'
 import { isClassCode } from '#shared/classroom/class-code.ts'
-import type { RetentionPolicy } from '#shared/wire/retention.ts'
-import { pathTo } from '../../link/page/paths.ts'
 import { SignOutButton } from '../../components/identity/sign-out.tsx'
+import { useLoaded } from '../../components/hooks/use-loaded.ts'
 
 const { server, until, who, browser } = texts
 
@@ -22,45 +19,28 @@ const { server, until, who, browser } = texts
  * here.
  */
 export function PrivacyPage() {
-  const [retention, setRetention] = useState<RetentionPolicy | null>(null)
-  useEffect(() => {
-    void fetchRetentionPolicy().then(response => {
-      if (response.ok) setRetention(response.value)
-    })
-  }, [])
+  const response = useLoaded(fetchRetentionPolicy, [])
+  const retention = response?.ok === true ? response.value : null
   return (
     <div class="privacy">
-      <header class="topbar">
-        <a class="privacy-home" href={pathTo('/')}>
-          <Wordmark sizePx={28} />
-        </a>
-        <div class="topbar-right">
-          {Object.keys(LANGUAGES)
-            .filter(locale => locale !== language)
-            .map(locale => (
-              <button key={locale} type="button" class="link" lang={locale} onClick={() => chooseLanguage(locale)}>
-                {LANGUAGES[locale]}
-              </button>
-            ))}
-          <SignOutButton />
-        </div>
-      </header>
+      <SiteHeader
+        homeClass="privacy-home"
+        right={
+          <>
+            <LanguageButtons />
+            <SignOutButton />
+          </>
+        }
+      />
       <main>
         <h1>{texts.pageTitle}</h1>
         <p class="privacy-lead">{texts.lead}</p>
         <div class="privacy-parts">
           <section>
             <h2>{server.title}</h2>
-            <dl>
-              {[server.name, server.list, server.rounds, server.puzzles, server.work, server.address].map(
-                ([term, text]) => (
-                  <div key={term}>
-                    <dt>{term}</dt>
-                    <dd>{text}</dd>
-                  </div>
-                ),
-              )}
-            </dl>
+            <DescriptionList
+              items={[server.name, server.list, server.rounds, server.puzzles, server.work, server.address]}
+            />
           </section>
           <section>
             <h2>{until.title}</h2>

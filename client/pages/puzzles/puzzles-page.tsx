@@ -14,14 +14,13 @@ import { ContinueTo } from '../../components/course/continue.tsx'
 import { CourseLink } from '../../components/course/course-link.tsx'
 import { Notice } from '../../components/notice.tsx'
 import { PuzzlePlayer } from '../../components/puzzle/player.tsx'
-import { Wordmark } from '../../components/stage/brand.tsx'
 import { Stars } from '../../components/stars.tsx'
 import { replaceUrl } from '../../link/page/history-entry.ts'
-import { pathTo } from '../../link/page/paths.ts'
 import { addProgress, loadProgress, loadPuzzleProgress } from '../../link/storage/progress.ts'
 import { findNext } from '../../model/course/items.ts'
 import { courseItems, endingOf } from '../../model/course/outline.ts'
 import { formatAddress, parseAddress } from '../../model/puzzle/address.ts'
+import { SiteHeader } from '../../components/index.ts'
 
 const starsOf = ({ id }: Puzzle): number => loadPuzzleProgress(id).stars
 
@@ -37,11 +36,11 @@ function readAddress() {
 function Title({ shown }: { shown: ReadonlySignal<{ puzzle: Puzzle }> }) {
   const { puzzle } = shown.value
   return (
-    <div class="topbar-left">
+    <>
       <h1>{puzzle.text.title}</h1>
       <Stars stars={starsOf(puzzle)} />
       <span class="quiet">{topicHeading(endingOf(puzzle).topicId).name}</span>
-    </div>
+    </>
   )
 }
 
@@ -58,15 +57,11 @@ export function PuzzlesPage() {
   const ending = endingOf(first)
   return (
     <div class="puzzles">
-      <header class="topbar">
-        <a class="puzzles-home" href={pathTo('/')}>
-          <Wordmark sizePx={28} />
-        </a>
-        <Title shown={shown} />
-        <div class="topbar-right">
-          <CourseLink topicId={ending.topicId} />
-        </div>
-      </header>
+      <SiteHeader
+        homeClass="puzzles-home"
+        left={<Title shown={shown} />}
+        right={<CourseLink topicId={ending.topicId} />}
+      />
       <main>
         {isDamaged && (
           <div role="alert">

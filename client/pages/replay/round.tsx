@@ -10,7 +10,14 @@ import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { texts } from '#text/replay'
 import { currentFragment } from '../../boot/query-copy.ts'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
-import { Button, FilePicker, InvariantStatusIcon, SegmentedControl, TopBar } from '../../components/index.ts'
+import {
+  Button,
+  FilePicker,
+  InvariantStatusIcon,
+  NewTabLink,
+  SegmentedControl,
+  TopBar,
+} from '../../components/index.ts'
 import { Menu } from '../../components/menu.tsx'
 import { enterFullScreen } from '../../link/page/full-screen.ts'
 import { pathTo } from '../../link/page/paths.ts'
@@ -113,9 +120,9 @@ export function RoundPage({ round, id, info = null, featured = null, text, name:
                 </Button>
               ))}
               {id !== null && (
-                <a class="button button-quiet" href={pathTo(`/report/${id}`)} target="_blank" rel="noopener">
+                <NewTabLink class="button button-quiet" href={pathTo(`/report/${id}`)}>
                   {texts.tools.report}
-                </a>
+                </NewTabLink>
               )}
               {document.fullscreenEnabled && (
                 <Button kind="quiet" onClick={enterFullScreen}>

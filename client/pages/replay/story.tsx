@@ -280,12 +280,7 @@ export function StoryView({ round, state, name }: StoryViewProps) {
         {story && <StepButtons story={story} state={state} />}
       </div>
       {showsWitness && (
-        <Dialog
-          name="replay-witness"
-          title={texts.story.witnessTitle}
-          closeLabel={texts.story.close}
-          onClose={() => setShowsWitness(false)}
-        >
+        <Dialog name="replay-witness" title={texts.story.witnessTitle} onClose={() => setShowsWitness(false)}>
           {witness}
         </Dialog>
       )}

@@ -3,7 +3,7 @@ import { metricGroups, formatMetricValue } from '#shared/review/report/metric-ro
 import { visibleSeats } from '#shared/review/report/names.ts'
 import type { Report } from '#shared/review/report/report.ts'
 import { texts as reportText } from '#text/report-metrics'
-import { Notice } from '../../components/index.ts'
+import { Notice, TableHead } from '../../components/index.ts'
 import { texts as all } from '#text/report'
 import { KeyMetrics, ReportHeading } from './cluster.tsx'
 import { MetricCards } from './metrics.tsx'
@@ -105,19 +105,12 @@ export function ClassReportView({
       <section>
         <h2>{texts.byCluster}</h2>
         <table class="report-table report-class">
-          <thead>
-            <tr>
-              <th scope="col">{texts.cluster}</th>
-              {columns.map(
-                (key, index) =>
-                  isColumnVisible[index] && (
-                    <th scope="col" key={key}>
-                      {COLUMN_LABELS[key]}
-                    </th>
-                  ),
-              )}
-            </tr>
-          </thead>
+          <TableHead
+            titles={[
+              texts.cluster,
+              ...columns.filter((_, index) => isColumnVisible[index]).map(key => COLUMN_LABELS[key]),
+            ]}
+          />
           <tbody>
             {loaded.map(({ report, id }, index) => (
               <tr key={id}>

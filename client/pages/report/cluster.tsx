@@ -7,7 +7,7 @@ import type { Report } from '#shared/review/report/report.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts as reportText } from '#text/report-metrics'
 import { texts as resultText } from '#text/results'
-import { InvariantStatus, StatePanel } from '../../components/index.ts'
+import { InvariantStatus, NewTabLink, StatePanel } from '../../components/index.ts'
 import { describeShortfall, Stars } from '../../components/stars.tsx'
 import { formatInvariantStatus } from '../../model/cluster/format-status.ts'
 import { describeVersions } from '../../model/replay/replay-text.ts'
@@ -34,9 +34,9 @@ export function ClusterReportView({ loaded, onSeat }: { loaded: LoadedReport; on
         details={texts.facts({ nodes: nodes.length, minutes: endMs / 60_000 })}
       >
         {id !== null && (
-          <a class="no-print" href={pathTo(`/replay/${id}`)} target="_blank" rel="noreferrer">
+          <NewTabLink class="no-print" href={pathTo(`/replay/${id}`)}>
             {texts.watch}
-          </a>
+          </NewTabLink>
         )}
       </ReportHeading>
       <RecordingWarnings report={report} />

@@ -3,7 +3,7 @@ import { classReportJson, reportJson, visibleSeats } from '#shared/review/report
 import type { VisibleSeat } from '#shared/review/report/names.ts'
 import { OWN_SEAT_HASH } from '../../link/api/recording-info.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { Button, SegmentedControl, TopBar } from '../../components/index.ts'
+import { Button, Checkbox, SegmentedControl, TopBar } from '../../components/index.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
 import { texts } from '#text/report'
 import { ClusterReportView } from './cluster.tsx'
@@ -119,14 +119,12 @@ export function ReportDocument({ loaded }: { loaded: LoadedReport }) {
         right={
           <>
             {students.length > 0 && typeof view === 'string' && (
-              <label class="report-each">
-                <input
-                  type="checkbox"
-                  checked={printsEachSeat}
-                  onChange={event => setPrintsEachSeat(event.currentTarget.checked)}
-                />
-                <span>{texts.each}</span>
-              </label>
+              <Checkbox
+                class="report-each"
+                label={<span>{texts.each}</span>}
+                checked={printsEachSeat}
+                onChange={setPrintsEachSeat}
+              />
             )}
             <Button onClick={() => print()}>{texts.print}</Button>
             <Button

@@ -2,6 +2,7 @@ import type { ReportedIncident } from '#shared/review/report/report.ts'
 import { texts } from '#text/report'
 import { IncidentSummary } from '../../components/incident.tsx'
 import { pathTo } from '../../link/page/paths.ts'
+import { NewTabLink } from '../../components/index.ts'
 import type { LoadedReport } from './load-report.ts'
 
 /** Shows an incident and, unless the recording is a local file, links to its story. */
@@ -19,15 +20,13 @@ export function IncidentItem({
       <h3>{incident.title}</h3>
       <IncidentSummary account={incident} />
       {id !== null && (
-        <a
+        <NewTabLink
           class="no-print"
           href={pathTo(`/replay/${id}${fragment}`)}
-          target="_blank"
-          rel="noreferrer"
           aria-label={`${texts.watch}: ${incident.title}`}
         >
           {texts.watch}
-        </a>
+        </NewTabLink>
       )}
     </article>
   )

@@ -5,19 +5,13 @@ import { capitalize } from '#shared/i18n/format.ts'
 import { ObjectiveVerdict } from '../../components/verdict.tsx'
 import { formatMetric, formatObjective } from '../../model/cluster/format-metric.ts'
 import { texts } from '#text/report'
+import { DescriptionList, TableHead } from '../../components/index.ts'
 
 /** Lists metrics with their values, or the reason why a value is missing. */
 export function MetricList({ rows }: { rows: readonly MetricRow[] }) {
-  return (
-    <dl class="report-lines">
-      {rows.map(row => (
-        <div key={row.key}>
-          <dt>{row.label}</dt>
-          <dd>{row.value === null ? <i class="quiet">{row.missingReason}</i> : <b>{formatMetricValue(row)}</b>}</dd>
-        </div>
-      ))}
-    </dl>
-  )
+  const renderValue = (row: MetricRow) =>
+    row.value === null ? <i class="quiet">{row.missingReason}</i> : <b>{formatMetricValue(row)}</b>
+  return <DescriptionList class="report-lines" items={rows.map(row => [row.label, renderValue(row)])} />
 }
 
 /** Shows all metrics of one or more clusters, with a card per group. */
@@ -43,15 +37,7 @@ export function MetricCards({ reports }: { reports: readonly Report[] }) {
 export function MissionMetrics({ metrics }: { metrics: readonly MissionMetric[] }) {
   return (
     <table class="report-table">
-      <thead>
-        <tr>
-          {[texts.metric, texts.value, texts.objective, texts.result].map(title => (
-            <th scope="col" key={title}>
-              {title}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead titles={[texts.metric, texts.value, texts.objective, texts.result]} />
       <tbody>
         {metrics.map(metric => (
           <tr key={metric.id}>

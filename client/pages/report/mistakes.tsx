@@ -4,6 +4,7 @@ import { isStudentViewer, visibleSeats } from '#shared/review/report/names.ts'
 import { texts as mistakeNames } from '#text/lesson/mistakes'
 import { texts } from '#text/report'
 import { pathTo } from '../../link/page/paths.ts'
+import { NewTabLink } from '../../components/index.ts'
 import type { LoadedReport } from './load-report.ts'
 
 /** Lists the wrong answers of the seats that the reader may see, by kind, with the most frequent kind first. */
@@ -37,15 +38,13 @@ export function MistakeList({ loaded }: { loaded: LoadedReport }) {
               <li key={fact}>
                 <span class="mono">{formatClock(atMs)}</span> {wasWithdrawn ? t.withdrawn({ sentence }) : sentence}{' '}
                 {id !== null && (
-                  <a
+                  <NewTabLink
                     class="no-print"
                     href={pathTo(`/replay/${id}#${incident === null ? `move=${atMs}` : `incident=${incident}`}`)}
-                    target="_blank"
-                    rel="noreferrer"
                     aria-label={t.watch({ title, clock: formatClock(atMs) })}
                   >
                     {texts.watch}
-                  </a>
+                  </NewTabLink>
                 )}
               </li>
             ))}

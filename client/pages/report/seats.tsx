@@ -5,7 +5,7 @@ import type { Report } from '#shared/review/report/report.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts as reportText } from '#text/report-metrics'
 import { texts as resultText } from '#text/results'
-import { NodeGlyph } from '../../components/index.ts'
+import { ColumnHeadings, LinkButton, NodeGlyph } from '../../components/index.ts'
 import { texts } from '#text/report'
 
 const columns = texts.seatColumns
@@ -39,11 +39,7 @@ export function SeatTable({
       <table class="report-table report-seats">
         <thead>
           <tr>
-            {headings.map(title => (
-              <th scope="col" key={title}>
-                {title}
-              </th>
-            ))}
+            <ColumnHeadings titles={headings} />
             {onSeat !== undefined && (
               <th class="no-print">
                 <span class="sr-only">{texts.title}</span>
@@ -73,9 +69,9 @@ export function SeatTable({
               <td>{seat.causedViolations ?? '–'}</td>
               {onSeat !== undefined && (
                 <td class="no-print">
-                  <button type="button" class="link" onClick={() => onSeat(seat.node)}>
+                  <LinkButton onClick={() => onSeat(seat.node)}>
                     {isOwn ? texts.mine : texts.reportOf({ node: seat.node })}
-                  </button>
+                  </LinkButton>
                 </td>
               )}
             </tr>

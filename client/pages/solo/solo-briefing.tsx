@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { clusterInfoOf } from '#shared/sim/create-world.ts'
-import { Button } from '../../components/controls.tsx'
+import { Button, LinkButton } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { SampleBoard } from '../../components/mission-stage/sample-board.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
@@ -95,9 +95,7 @@ export function SoloBriefing({ choice, onGo, back }: SoloBriefingProps) {
             </button>
           </div>
           {coach.isRepeat && coach.open !== null && (
-            <button type="button" class="link" onClick={coach.open}>
-              {coachTexts.openAgain}
-            </button>
+            <LinkButton onClick={coach.open}>{coachTexts.openAgain}</LinkButton>
           )}
         </main>
       </FogPanel>

@@ -7,9 +7,7 @@ import { MissionConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { Button } from '../../components/controls.tsx'
 import { Notice } from '../../components/notice.tsx'
 import { SheetLinks } from '../../components/sheets/sheet-links.tsx'
-import { Wordmark } from '../../components/stage/brand.tsx'
 import { openReplay } from '../../link/page/open-replay.ts'
-import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import { fileStem } from '../../link/storage/document-name.ts'
 import { handOverRecording } from '../../link/storage/hand-over.ts'
@@ -18,6 +16,7 @@ import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '#text/solo'
 import type { CourseStanding } from '../../screens/debrief/closing-card.tsx'
 import { StudentDebrief } from '../../screens/debrief/student-debrief.tsx'
+import { SiteHeader } from '../../components/index.ts'
 
 export interface SoloDebriefProps {
   solo: SoloGame
@@ -58,17 +57,7 @@ export function SoloDebrief({
   }
   const save = (): void =>
     saveFile(`${fileStem('', [mission.id, String(choice.seed)])}.jsonl`, [recordingText()], 'application/jsonl')
-  const topBar = (
-    <header class="topbar">
-      <a class="solo-home" href={pathTo('/')}>
-        <Wordmark sizePx={28} />
-      </a>
-      <div class="topbar-left">
-        <h1>{findStartPosition(mission, choice.position)?.title ?? topicHeading(mission.id).name}</h1>
-      </div>
-      <div class="topbar-right">{navButtons}</div>
-    </header>
-  )
+  const title = findStartPosition(mission, choice.position)?.title ?? topicHeading(mission.id).name
   return (
     <>
       <StudentDebrief
@@ -78,7 +67,7 @@ export function SoloDebrief({
         liveEvaluation={solo.evaluation}
         names={{}}
         previousStars={previousStars}
-        topBar={topBar}
+        topBar={<SiteHeader homeClass="solo-home" left={<h1>{title}</h1>} right={navButtons} />}
         course={course}
         onTryAgain={onTryAgain}
         nextSteps={

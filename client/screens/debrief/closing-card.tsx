@@ -7,6 +7,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { Emphasis } from '../../components/emphasis.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { texts } from '#text/student-debrief'
+import { DescriptionList } from '../../components/index.ts'
 
 /** Asks the exam question. It is not scored, and any answer shows the reason. */
 function ExamQuestion({ exam: { question, answers, rightIndex, reason } }: { exam: ShuffledExam }) {
@@ -89,16 +90,10 @@ export function ClosingCard({ mission, round, course }: ClosingCardProps) {
             <p class="debrief-origin">
               {texts.closing.inTextbooks({ algorithm })} <Emphasis text={origin} />
             </p>
-            <dl class="debrief-terms">
-              {terms.map(({ term, definition }) => (
-                <div key={term}>
-                  <dt>{term}</dt>
-                  <dd>
-                    <Emphasis text={definition} />
-                  </dd>
-                </div>
-              ))}
-            </dl>
+            <DescriptionList
+              class="debrief-terms"
+              items={terms.map(({ term, definition }) => [term, <Emphasis text={definition} />])}
+            />
           </>
         )}
       </section>

@@ -19,7 +19,6 @@ import { useMediaQuery } from '../../components/hooks/use-media-query.ts'
 import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { OwnPositionSummary } from '../../components/position/closing.tsx'
 import { fragmentOf } from '../../model/replay/replay-start.ts'
-import { texts as common } from '#text/common'
 import { texts } from '#text/student-debrief'
 import { BetsScreen } from './bets-screen.tsx'
 import { ClosingCard } from './closing-card.tsx'
@@ -263,12 +262,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
         </footer>
       </div>
       {overlay === 'moves' && (
-        <Dialog
-          name="round-details"
-          title={texts.moves.title}
-          closeLabel={common.close}
-          onClose={() => setOverlay(null)}
-        >
+        <Dialog name="round-details" title={texts.moves.title} onClose={() => setOverlay(null)}>
           <div class="debrief-details">
             <MoveList
               mission={mission}
@@ -279,12 +273,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
         </Dialog>
       )}
       {overlay === 'details' && (
-        <Dialog
-          name="round-details"
-          title={texts.details.title}
-          closeLabel={common.close}
-          onClose={() => setOverlay(null)}
-        >
+        <Dialog name="round-details" title={texts.details.title} onClose={() => setOverlay(null)}>
           <div class="debrief-details">
             <RoundDetails mission={mission} recordings={recordings} debrief={debrief} />
             {props.extras}

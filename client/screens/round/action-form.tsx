@@ -8,6 +8,7 @@ import type { ActionForm } from '../../model/student/card-controller.ts'
 import { formatValueWithUnit } from '../../model/student/sliders.ts'
 import type { SeatState } from '../../model/student/student-types.ts'
 import { texts } from '#text/play'
+import { Form } from '../../components/index.ts'
 
 type FormValues = { readonly [name: string]: number | number[] }
 
@@ -81,15 +82,12 @@ export function ActionFormView({ seat, form, label, onSubmit, onCancel }: Action
   const element = useRef<HTMLFormElement>(null)
   useTemporaryFocus(() => element.current?.querySelector('input')?.focus())
   return (
-    <form
+    <Form
       ref={element}
       class="action-form"
       aria-label={label}
       onKeyDown={event => readKey(event) === 'Escape' && onCancel()}
-      onSubmit={event => {
-        event.preventDefault()
-        onSubmit(values)
-      }}
+      onSubmit={() => onSubmit(values)}
     >
       <div class="action-form-fields">
         {form.fields.map(({ name, field }) => {
@@ -105,6 +103,6 @@ export function ActionFormView({ seat, form, label, onSubmit, onCancel }: Action
         {texts.card.confirm}
       </Button>
       <Button onClick={onCancel}>{texts.cancel}</Button>
-    </form>
+    </Form>
   )
 }

@@ -1,4 +1,5 @@
 import type { HistoryPanel } from '#shared/sim/model/view/chart.ts'
+import { TableHead } from '../../components/index.ts'
 
 /** Renders the history of a mission's chart. The mission supplies all its text. */
 export function HistoryTable({ panel: { title, head, rows, empty } }: { panel: HistoryPanel }) {
@@ -13,15 +14,7 @@ export function HistoryTable({ panel: { title, head, rows, empty } }: { panel: H
     <section class="history-table">
       <table>
         <caption>{title}</caption>
-        <thead>
-          <tr>
-            {head.map(heading => (
-              <th key={heading} scope="col">
-                {heading}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead titles={head} />
         <tbody>
           {rows.map(({ key, cells }) => (
             <tr key={key}>

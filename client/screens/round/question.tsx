@@ -1,13 +1,13 @@
 import { useState } from 'preact/hooks'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { VoteResult } from '../../components/class/vote-result.tsx'
-import { SegmentedControl } from '../../components/controls.tsx'
 import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
 import { shortcutOf } from '../../model/read-key.ts'
 import { optionOfKey, voteKeysOf } from '../../model/vote-keys.ts'
 import { InstructorText } from '../../components/slides/instructor-text.tsx'
+import { SegmentedField } from '../../components/index.ts'
 
 /** The three selectable confidence levels, in percent. */
 const confidences = [50, 75, 95] as const
@@ -21,15 +21,13 @@ interface ConfidencePickerProps {
 
 function ConfidencePicker({ value, onChange }: ConfidencePickerProps) {
   return (
-    <div class="question-sure">
-      <span>{texts.howSure}</span>
-      <SegmentedControl
-        label={texts.howSure}
-        value={value}
-        onChange={onChange}
-        options={confidences.map(confidence => ({ value: confidence, label: texts.confidence[confidence] }))}
-      />
-    </div>
+    <SegmentedField
+      class="question-sure"
+      label={texts.howSure}
+      value={value}
+      onChange={onChange}
+      options={confidences.map(confidence => ({ value: confidence, label: texts.confidence[confidence] }))}
+    />
   )
 }
 

@@ -14,7 +14,7 @@ const listPagesAndDialogs = (): string[] => [
     .map(({ path }) => `page ${basename(path, '.html')}`)
     .filter(name => name !== 'page demo-view'),
   ...readFiles('client/**/*.tsx').flatMap(({ text }) =>
-    [...text.matchAll(/<Dialog\s+(?:name="([\w-]+)")?|data-dialog="([\w-]+)"/g)].map(
+    [...text.matchAll(/<Dialog(?:Button)?\s+(?!\{\.\.\.dialog\})(?:name="([\w-]+)")?|data-dialog="([\w-]+)"/g)].map(
       match => `dialog ${match[1] ?? match[2] ?? 'whose first property is not its name'}`,
     ),
   ),

@@ -130,7 +130,7 @@ describe.each([false, true])('a public link whose hostname is permanent: %s', is
     await view.click('button', texts.close)
     await view.click('button', texts.closeAnyway)
     await view.findControl('button', texts.open)
-    await view.click('button', controlText.close)
+    await view.click('button', commonText.close)
     await view.find('.round-headline h2', viewText.attention.interrupted)
     await view.click('button', frameText.publicLink.reopen)
     await view.click('button', texts.open)

@@ -8,8 +8,8 @@ import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import type { SheetSync } from '../../../model/sheets/sheet-sync.ts'
 import { texts } from '#text/sheet'
-import { Button } from '../../controls.tsx'
-import { Dialog } from '../../dialog.tsx'
+import { Button, LinkButton, NewTabLink } from '../../controls.tsx'
+import { Dialog, DialogButton } from '../../dialog.tsx'
 import { ExampleBadge } from '../parts/origin.tsx'
 import { Rubric, RubricChecklist } from '../rubric.tsx'
 import { SheetForm } from '../sheet-form.tsx'
@@ -22,24 +22,13 @@ import { warnOfUnsavedWork } from '../../../link/page/sign-out.ts'
 
 /** A button that shows a graded worksheet with its corrections. Renders nothing before grading or after an edit. */
 function CorrectionsButton({ store: { work, summary, isDirty } }: { store: SheetSync }) {
-  const [isOpen, setOpen] = useState(false)
   if (sheetOf(work.value.sheet).check === undefined) return null
   if (isDirty.value || summary.value === null || !isGradeCurrent(summary.value)) return null
   return (
     <div>
-      <Button icon="check" opensDialog onClick={() => setOpen(true)}>
-        {texts.grade.corrections}
-      </Button>
-      {isOpen && (
-        <Dialog
-          name="corrections"
-          title={texts.grade.corrections}
-          closeLabel={texts.close}
-          onClose={() => setOpen(false)}
-        >
-          <FilledSheet work={work.value} isGrading />
-        </Dialog>
-      )}
+      <DialogButton name="corrections" icon="check" title={texts.grade.corrections}>
+        <FilledSheet work={work.value} isGrading />
+      </DialogButton>
     </div>
   )
 }
@@ -146,18 +135,16 @@ export function SheetEditor({ store, initialWork, children }: SheetEditorProps) 
           <SaveStatus store={store} />
         </div>
         {(!isBlank(work) || JSON.stringify(work.given) !== JSON.stringify(initialWork.given)) && (
-          <button type="button" class="link" aria-haspopup="dialog" onClick={() => setConfirming(true)}>
+          <LinkButton opensDialog onClick={() => setConfirming(true)}>
             {texts.anew.button}
-          </button>
+          </LinkButton>
         )}
-        <a href={pathTo('/cards#terms')} target="_blank" rel="noopener">
-          {texts.glossary}
-        </a>
+        <NewTabLink href={pathTo('/cards#terms')}>{texts.glossary}</NewTabLink>
         <ExampleSheetButton sheet={work.sheet} />
         {head !== null && <SubmitButton store={store} head={head} />}
       </div>
       {isConfirming && (
-        <Dialog name="restart-sheet" title={texts.anew.button} closeLabel={texts.close} onClose={close}>
+        <Dialog name="restart-sheet" title={texts.anew.button} onClose={close}>
           <p>{texts.anew.what}</p>
           <Button onClick={reset}>{texts.anew.do}</Button>
         </Dialog>

@@ -4,6 +4,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 import type { SheetOrigin } from '#shared/lesson/sheets/sheet-work.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { texts } from '#text/sheet'
+import { NewTabLink } from '../../controls.tsx'
 
 /** The round that the enclosing worksheet is about. Null for example data. */
 export const SheetOriginContext = createContext<SheetOrigin | null>(null)
@@ -19,15 +20,13 @@ export function ReplayLink({ atMs }: { atMs: number }) {
   const recording = useContext(SheetOriginContext)?.recording ?? null
   if (recording === null) return null
   return (
-    <a
+    <NewTabLink
       class="ws-see"
       href={pathTo(`/replay/${recording}#t=${atMs}`)}
-      target="_blank"
-      rel="noreferrer"
       aria-label={texts.seeItAt({ time: formatClock(atMs, 'm:ss') })}
     >
       {texts.seeIt}
-    </a>
+    </NewTabLink>
   )
 }
 

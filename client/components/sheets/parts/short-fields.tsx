@@ -1,3 +1,4 @@
+import { Select } from '../../forms.tsx'
 import './short-fields.css'
 
 export interface NumberFieldProps {
@@ -49,18 +50,13 @@ export interface ChoiceFieldProps<Value> {
 export function ChoiceField<Value>({ label, hint, options, value, onInput }: ChoiceFieldProps<Value>) {
   const selectedIndex = options.findIndex(([optionValue]) => optionValue === value)
   return (
-    <select
+    <Select
       class={selectedIndex < 0 ? 'ws-input ws-select is-empty' : 'ws-input ws-select'}
-      aria-label={label}
+      label={label}
       value={selectedIndex}
-      onChange={({ currentTarget }) => onInput(options[Number(currentTarget.value)]?.[0] ?? null)}
-    >
-      <option value={-1}>{hint}</option>
-      {options.map(([, text], index) => (
-        <option key={index} value={index}>
-          {text}
-        </option>
-      ))}
-    </select>
+      options={[-1, ...options.keys()]}
+      nameOf={index => options[index]?.[1] ?? hint}
+      onChange={index => onInput(options[index]?.[0] ?? null)}
+    />
   )
 }

@@ -24,6 +24,7 @@ import { NodeGlyph } from '../../stage/glyphs.tsx'
 import { PartitionGlyph } from '../../stage/partition-glyph.tsx'
 import { ExampleBadge, ReplayLink, useOwnNode } from '../parts/origin.tsx'
 import { readKey } from '../../../model/read-key.ts'
+import { LinkButton } from '../../controls.tsx'
 
 /** One state of the partition table: its time, the replicas on each side of the partition, and what had happened. */
 function PartitionStatePicture({ state, t }: { state: ReplicaState; t: PartitionTableText }) {
@@ -113,9 +114,7 @@ function Answer({ row, isActive, t, onChoose, onExplain, onOpen }: AnswerProps) 
           </b>
           <bdi>{row.explanation}</bdi>
         </p>
-        <button type="button" class="link" onClick={onOpen}>
-          {t.change}
-        </button>
+        <LinkButton onClick={onOpen}>{t.change}</LinkButton>
       </div>
     )
   return (
@@ -214,16 +213,14 @@ function Form({ problem, answers: { rows }, text, onChange }: SheetFormProps<Pre
                   charsMax={STATE_CHARS_MAX}
                   onInput={text => updateRow(index, { state: text })}
                 />
-                <button
-                  type="button"
-                  class="link"
+                <LinkButton
                   onClick={() => {
                     onChange({ rows: rows.filter((_, n) => n !== index) })
                     focusRow(-1, '')
                   }}
                 >
                   {text.remove}
-                </button>
+                </LinkButton>
               </div>
             ) : (
               <PartitionStatePicture state={state} t={text} />
@@ -243,16 +240,14 @@ function Form({ problem, answers: { rows }, text, onChange }: SheetFormProps<Pre
         )
       })}
       {rows.length < PREFILLED_ROWS + ROWS_ADDED_MAX && rows.every(({ verdict }) => verdict !== null) && (
-        <button
-          type="button"
-          class="link"
+        <LinkButton
           onClick={() => {
             onChange({ rows: [...rows, EMPTY_ROW] })
             focusRow(rows.length, ' input')
           }}
         >
           {text.add}
-        </button>
+        </LinkButton>
       )}
     </div>
   )

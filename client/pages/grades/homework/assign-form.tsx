@@ -8,7 +8,7 @@ import { parseSiteUrl } from '#shared/lesson/homework/site-link.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { isSheetId, sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { Button, SegmentedControl } from '../../../components/controls.tsx'
+import { Button } from '../../../components/controls.tsx'
 import { ChoiceField } from '../../../components/choice-field.tsx'
 import { Notice } from '../../../components/notice.tsx'
 import { createExercise } from '../../../link/api/homework.ts'
@@ -19,6 +19,7 @@ import { texts as tabTexts } from '#text/homework-tab'
 import type { GradesTabProps } from '../tab.ts'
 import { endOfDay, DueDateField } from './due-date.tsx'
 import { formatLocalDate } from '../../../link/storage/document-name.ts'
+import { Form, SegmentedField, SelectField } from '../../../components/index.ts'
 
 const texts = tabTexts.form
 const WEEK_MS = 7 * 86_400_000
@@ -55,16 +56,15 @@ function RoleField({ choice: { mission, role }, onChange }: { choice: Choice; on
   const { roles } = mission.lesson
   if (roles === undefined || role === undefined) return null
   return (
-    <div class="homework-field">
-      <span>{texts.role}</span>
-      <SegmentedControl
-        label={texts.role}
-        value={role}
-        onChange={onChange}
-        options={Object.entries(roles).map(([value, { name }]) => ({ value, label: name }))}
-      />
+    <SegmentedField
+      class="homework-field"
+      label={texts.role}
+      value={role}
+      onChange={onChange}
+      options={Object.entries(roles).map(([value, { name }]) => ({ value, label: name }))}
+    >
       <small>{roles[role]?.description}</small>
-    </div>
+    </SegmentedField>
   )
 }
 
@@ -128,35 +128,25 @@ export function AssignForm({
     else setErrorText(response.reason)
   }
   return (
-    <form
-      class="homework-form"
-      onSubmit={event => {
-        event.preventDefault()
-        void submit()
-      }}
-    >
+    <Form class="homework-form" onSubmit={() => void submit()}>
       <h2>{texts.title}</h2>
       <p class="quiet">{texts.lead}</p>
       <div class="homework-row">
-        <label class="homework-field">
-          <span>{texts.mission}</span>
-          <select class="field" value={missionId} onChange={event => selectMission(event.currentTarget.value)}>
-            {missionTopics.map(entry => (
-              <option value={entry.id}>
-                {topicHeading(entry.id).name}: {topicHeading(entry.id).question}
-              </option>
-            ))}
-          </select>
-        </label>
-        <div class="homework-field">
-          <span>{texts.length}</span>
-          <SegmentedControl
-            label={texts.length}
-            value={minutes}
-            onChange={setMinutes}
-            options={EXERCISE_MINUTES.map(value => ({ value, label: texts.minutes({ minutes: value }) }))}
-          />
-        </div>
+        <SelectField
+          label={texts.mission}
+          labelClass="homework-field"
+          value={missionId}
+          options={missionTopics.map(({ id }) => id)}
+          nameOf={id => `${topicHeading(id).name}: ${topicHeading(id).question}`}
+          onChange={selectMission}
+        />
+        <SegmentedField
+          class="homework-field"
+          label={texts.length}
+          value={minutes}
+          onChange={setMinutes}
+          options={EXERCISE_MINUTES.map(value => ({ value, label: texts.minutes({ minutes: value }) }))}
+        />
         <DueDateField day={day} min={formatLocalDate(Date.now())} onInput={setDay} />
       </div>
       <RoleField choice={choice} onChange={role => setChoice({ ...choice, role })} />
@@ -207,6 +197,6 @@ export function AssignForm({
           {texts.set}
         </Button>
       </div>
-    </form>
+    </Form>
   )
 }

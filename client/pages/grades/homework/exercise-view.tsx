@@ -8,7 +8,7 @@ import { CopyableLink } from '../../../components/class/copy-link.tsx'
 import { instructorPath } from '../instructor-path.ts'
 import { QrCode } from '../../../components/class/qr-code.tsx'
 import { StoredLevelNotice } from '../../../components/class/stored-level-notice.tsx'
-import { Button } from '../../../components/controls.tsx'
+import { Button, NewTabLink } from '../../../components/controls.tsx'
 import { exerciseTitle, sheetTitles } from '../../../components/homework/exercise-text.ts'
 import { Dialog } from '../../../components/dialog.tsx'
 import { Notice } from '../../../components/notice.tsx'
@@ -21,6 +21,7 @@ import { endOfDay, DueDateField } from './due-date.tsx'
 import { ExerciseResults } from './results.tsx'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { formatLocalDate } from '../../../link/storage/document-name.ts'
+import { Form } from '../../../components/index.ts'
 
 /** Shows one exercise: its settings, its link, `children`, and the students' submissions. */
 export function ExerciseView({ task, children, ...props }: RenderableProps<GradesTabProps & { task: HomeworkTask }>) {
@@ -57,9 +58,7 @@ export function ExerciseView({ task, children, ...props }: RenderableProps<Grade
             </>
           ) : (
             <CopyableLink label={texts.siteAddress} url={url}>
-              <a href={url} target="_blank" rel="noreferrer">
-                {texts.trySite}
-              </a>
+              <NewTabLink href={url}>{texts.trySite}</NewTabLink>
             </CopyableLink>
           )}
           {site === undefined && !work.students.some(isListed) && (
@@ -67,12 +66,9 @@ export function ExerciseView({ task, children, ...props }: RenderableProps<Grade
               {texts.noList.text} <a href={instructorPath(access, '?students')}>{texts.noList.link}</a>
             </p>
           )}
-          <form
+          <Form
             class="homework-row"
-            onSubmit={event => {
-              event.preventDefault()
-              void updateExercise(access, exercise.id, { dueAtMs: endOfDay(day) }).then(handleResponse)
-            }}
+            onSubmit={() => void updateExercise(access, exercise.id, { dueAtMs: endOfDay(day) }).then(handleResponse)}
           >
             <DueDateField day={day} onInput={setDay} />
             {day !== formatLocalDate(exercise.dueAtMs) && (
@@ -85,7 +81,7 @@ export function ExerciseView({ task, children, ...props }: RenderableProps<Grade
                 {texts.withdraw.button}
               </Button>
             )}
-          </form>
+          </Form>
         </div>
         <QrCode text={url} sizePx={184} label={texts.qr} />
       </header>

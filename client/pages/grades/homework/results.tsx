@@ -30,6 +30,7 @@ import { fetchSubmission } from '../../../link/api/work.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { runInSlices } from '../../../model/run-in-slices.ts'
 import { texts as common } from '#text/common'
+import { LinkButton, TableHead } from '../../../components/index.ts'
 
 const RETRY_DELAY_MS = 3_000
 /** The results of the replays appear in at most this many steps, because each step renders the whole table. */
@@ -114,13 +115,7 @@ export function ExerciseResults({ access, work, task }: GradesTabProps & { task:
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       {rows.length > 0 && (
         <table class="homework-table">
-          <thead>
-            <tr>
-              {[texts.name, texts.quality, texts.result, texts.received, texts.sheets, texts.replay].map(head => (
-                <th scope="col">{head}</th>
-              ))}
-            </tr>
-          </thead>
+          <TableHead titles={[texts.name, texts.quality, texts.result, texts.received, texts.sheets, texts.replay]} />
           <tbody>
             {rows.map(({ student, submission, grade, checked }) => {
               const result = homeworkResultOf(exercise, submission)
@@ -256,13 +251,7 @@ function EarlierRound({ code, submission, task, scale, name, onWatch }: EarlierR
   const checked = useTimeSliced(() => verifyCodeInSteps(code, [task]), [code])
   return (
     <table class="homework-table">
-      <thead>
-        <tr>
-          {[texts.quality, texts.result, texts.replay].map(head => (
-            <th scope="col">{head}</th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead titles={[texts.quality, texts.result, texts.replay]} />
       <tbody>
         <tr>
           <ResultCells scale={scale} grade={null} score={homeworkResultOf(task.exercise, submission)} />
@@ -294,9 +283,9 @@ function ReplayCell({ name, checked, onWatch }: ReplayCellProps) {
     )
   return (
     <td>
-      <button type="button" class="link" aria-label={`${texts.replay}: ${name}`} onClick={() => onWatch(checked)}>
+      <LinkButton label={`${texts.replay}: ${name}`} onClick={() => onWatch(checked)}>
         {texts.replay}
-      </button>
+      </LinkButton>
     </td>
   )
 }

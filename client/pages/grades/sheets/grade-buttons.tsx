@@ -2,7 +2,7 @@ import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { FEEDBACK_LENGTH_MAX, GRADE_LEVELS } from '#shared/wire/work.ts'
 import type { GradeLevel } from '#shared/wire/work.ts'
-import { ShortcutButton } from '../../../components/index.ts'
+import { LinkButton, ShortcutButton } from '../../../components/index.ts'
 import { texts as all } from '#text/grades'
 import { readKey } from '../../../model/read-key.ts'
 
@@ -72,9 +72,7 @@ export function GradeButtons({
       {currentLevel === null ? (
         feedback !== '' && <small>{texts.commentHint}</small>
       ) : (
-        <button type="button" class="link" onClick={onClearGrade}>
-          {texts.takeBack}
-        </button>
+        <LinkButton onClick={onClearGrade}>{texts.takeBack}</LinkButton>
       )}
     </div>
   )

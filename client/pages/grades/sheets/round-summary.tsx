@@ -7,6 +7,7 @@ import { IncidentSummary } from '../../../components/incident.tsx'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { texts as all } from '#text/grades'
+import { NewTabLink } from '../../../components/index.ts'
 
 const texts = all.sheets.round
 
@@ -50,9 +51,7 @@ export function RoundSummary({ from }: { from: SheetOrigin | null }) {
       {report !== null && <Summary report={report} node={from.node} />}
       {recording !== null && (
         <p>
-          <a href={pathTo(`/replay/${recording}`)} target="_blank" rel="noreferrer">
-            {texts.replay}
-          </a>
+          <NewTabLink href={pathTo(`/replay/${recording}`)}>{texts.replay}</NewTabLink>
         </p>
       )}
     </section>

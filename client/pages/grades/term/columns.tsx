@@ -15,6 +15,7 @@ import { pathTo } from '../../../link/page/paths.ts'
 import { language } from '#language'
 import { texts } from '#text/term'
 import { pieceUrl } from '../piece-url.ts'
+import { NewTabLink } from '../../../components/index.ts'
 
 /**
  * A column of the term table, which lists each student's results over the whole school term. `value` returns a row's
@@ -172,15 +173,13 @@ export const roundColumns = ({ rounds }: TermTableData, measure: RoundMeasure): 
       const part = participations[index] ?? { status: 'unknown' }
       if (part.status !== 'played') return part.status === 'pending' ? pending() : quiet(t.parts[part.status])
       return (
-        <a
+        <NewTabLink
           href={pathTo(`/report/${part.recording}#node=${part.node}`)}
-          target="_blank"
-          rel="noreferrer"
           tabIndex={-1}
           title={formatTooltip(part)}
         >
           {renderMeasure(part, measure)}
-        </a>
+        </NewTabLink>
       )
     },
   }))

@@ -8,7 +8,7 @@ import type { PointScale } from '#shared/lesson/term/points.ts'
 import type { StudentRow, TermTableData } from '#shared/lesson/term/table.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { texts as termText } from '#text/lesson/term'
-import { Button, Dialog, Notice } from '../../../components/index.ts'
+import { Button, Checkbox, DescriptionList, Dialog, Notice } from '../../../components/index.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { language } from '#language'
 import { texts as all } from '#text/term'
@@ -45,7 +45,7 @@ export function GradebookDialog({ list, onClose, ...data }: GradebookData & { li
   const [acceptedRoster, setAcceptedRoster] = useState<Roster | null>(null)
   if (roster !== null && roster === acceptedRoster && list.refusal === null)
     return (
-      <Dialog name="gradebook" title={texts.title} closeLabel={all.close} onClose={onClose}>
+      <Dialog name="gradebook" title={texts.title} onClose={onClose}>
         <div class="term-line">
           <b>{texts.listSummary({ platform: texts.platforms[roster.platform], people: roster.people.length })}</b>
           <Button onClick={() => setAcceptedRoster(null)}>{texts.changeList}</Button>
@@ -54,18 +54,14 @@ export function GradebookDialog({ list, onClose, ...data }: GradebookData & { li
       </Dialog>
     )
   return (
-    <Dialog name="gradebook" title={texts.title} closeLabel={all.close} onClose={onClose}>
+    <Dialog name="gradebook" title={texts.title} onClose={onClose}>
       {table === null && (
         <>
           <p>{texts.why}</p>
-          <dl class="term-platforms">
-            {PLATFORM_IDS.map(id => (
-              <div key={id}>
-                <dt>{texts.platforms[id]}</dt>
-                <dd>{texts.exportAt[id]}</dd>
-              </div>
-            ))}
-          </dl>
+          <DescriptionList
+            class="term-platforms"
+            items={PLATFORM_IDS.map(id => [texts.platforms[id], texts.exportAt[id]])}
+          />
         </>
       )}
       <div class="term-line">
@@ -145,10 +141,7 @@ function MatchAndExport({ roster, ...data }: GradebookData & { roster: Roster })
       </p>
       {unmatchedNames.length > 0 && <small>{texts.without({ names: formatNames(unmatchedNames) })}</small>}
       {term.rounds.length > 0 && (
-        <label class="term-line">
-          <input type="checkbox" checked={withRounds} onChange={event => setWithRounds(event.currentTarget.checked)} />
-          {texts.withRounds}
-        </label>
+        <Checkbox class="term-line" label={texts.withRounds} checked={withRounds} onChange={setWithRounds} />
       )}
       <div class="term-line">
         <Button

@@ -5,7 +5,7 @@ import { POINTS_MAX, parsePoints, DEFAULT_POINTS } from '#shared/lesson/term/poi
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import type { GradeLevel } from '#shared/wire/work.ts'
 import { texts as termText } from '#text/lesson/term'
-import { Button, Dialog } from '../../../components/index.ts'
+import { Button, Checkbox, Dialog } from '../../../components/index.ts'
 import { language } from '#language'
 import { texts as all } from '#text/term'
 
@@ -66,7 +66,7 @@ export function PointsDialog({ scale: { points, thresholds }, errorText, onChang
     onChange({ points: DEFAULT_POINTS, thresholds: DEFAULT_THRESHOLDS })
   }
   return (
-    <Dialog name="points" title={texts.title} closeLabel={all.close} onClose={onClose}>
+    <Dialog name="points" title={texts.title} onClose={onClose}>
       <p>
         {texts.text} {texts.rule}
       </p>
@@ -77,14 +77,12 @@ export function PointsDialog({ scale: { points, thresholds }, errorText, onChang
         labelOf={level => level}
         onChange={next => onChange({ points: next, thresholds })}
       />
-      <label class="term-line">
-        <input
-          type="checkbox"
-          checked={thresholds !== null}
-          onChange={event => onChange({ points, thresholds: event.currentTarget.checked ? DEFAULT_THRESHOLDS : null })}
-        />
-        {texts.byQuality}
-      </label>
+      <Checkbox
+        class="term-line"
+        label={texts.byQuality}
+        checked={thresholds !== null}
+        onChange={checked => onChange({ points, thresholds: checked ? DEFAULT_THRESHOLDS : null })}
+      />
       {thresholds !== null && (
         <>
           <LevelInputs

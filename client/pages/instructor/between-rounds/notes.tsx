@@ -15,7 +15,7 @@ import { Emphasis } from '../../../components/emphasis.tsx'
 import { IncidentSummary } from '../../../components/incident.tsx'
 import type { StoryFrame } from '../../../model/result-slides.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
-import { Button } from '../../../components/index.ts'
+import { Button, DescriptionList, LinkButton } from '../../../components/index.ts'
 import { VoteResult } from '../../../components/class/vote-result.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts } from '#text/between-rounds'
@@ -91,11 +91,7 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
   const cue = running && cueAt(running.plan, running.at)
   const isAnswerDue = currentResultPart(lobby) === 'answer' && wasPausedVoteAsked(lobby)
   const pausedVote = isAnswerDue && played && pausedVoteOf(played.mission)
-  const skipButton = skip !== null && (
-    <button type="button" class="link" onClick={skip.run}>
-      {skip.label}
-    </button>
-  )
+  const skipButton = skip !== null && <LinkButton onClick={skip.run}>{skip.label}</LinkButton>
   return (
     <>
       {question !== null && (
@@ -236,9 +232,9 @@ function StoryNotes(props: SessionProps & { played: PlayedRound }) {
         </>
       )}
       {storyChoices(props).map(({ label, run }) => (
-        <button key={label} type="button" class="link" onClick={run}>
+        <LinkButton key={label} onClick={run}>
           {label}
-        </button>
+        </LinkButton>
       ))}
     </>
   )
@@ -283,16 +279,8 @@ function IfYouHear({ replies }: { replies: readonly Reply[] }) {
 }
 
 function Replies({ replies }: { replies: readonly Reply[] }) {
-  return (
-    <dl class="replies">
-      {replies.map(({ response, reply }) => (
-        <div key={response}>
-          <dt>{frameTexts.quote({ sentence: response })}</dt>
-          <dd>{reply}</dd>
-        </div>
-      ))}
-    </dl>
-  )
+  const items = replies.map(({ response, reply }) => [frameTexts.quote({ sentence: response }), reply] as const)
+  return <DescriptionList class="replies" items={items} />
 }
 
 /** For the Advanced drawer: the projected card's sources, and a button that puts its question to the vote. */

@@ -8,6 +8,7 @@ import { connectProjector } from '../../../link/room/projector-connection.ts'
 import { ProjectorPage } from '../../projector/projector.tsx'
 import { currentResultPart, storyChoices } from '../session/navigation.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
+import { LinkButton } from '../../../components/index.ts'
 import type { PlayedRound } from './played-round.ts'
 import '../../projector/projector.css'
 
@@ -57,9 +58,9 @@ export function StoryPreview(props: SessionProps & { played: PlayedRound }) {
         </p>
         {isChart &&
           storyChoices(props).map(({ label, run }) => (
-            <button key={label} type="button" class="link" onClick={run}>
+            <LinkButton key={label} onClick={run}>
               {label}
-            </button>
+            </LinkButton>
           ))}
       </header>
       <Miniature class="story-preview">{diagram && <SequenceFigure view={answerViewOf(diagram)} />}</Miniature>

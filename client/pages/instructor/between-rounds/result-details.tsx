@@ -6,7 +6,7 @@ import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import { texts as common } from '#text/common'
 import { texts as resultText } from '#text/results'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
-import { ObjectiveVerdict } from '../../../components/index.ts'
+import { ColumnHeadings, LinkButton, NewTabLink, ObjectiveVerdict } from '../../../components/index.ts'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
@@ -43,14 +43,9 @@ export function DiscussionQuestions({ session, mission }: { session: InstructorS
         <li key={question}>
           {question}{' '}
           {session.question.value === null && (
-            <button
-              type="button"
-              class="link"
-              aria-label={`${directTexts.poll.this}: ${question}`}
-              onClick={() => openPoll(session, question)}
-            >
+            <LinkButton label={`${directTexts.poll.this}: ${question}`} onClick={() => openPoll(session, question)}>
               {directTexts.poll.this}
-            </button>
+            </LinkButton>
           )}
           <small>
             {describeEvidence(
@@ -91,11 +86,9 @@ function MetricsTable({ session }: { session: InstructorSession }) {
     <table class="debrief-metrics">
       <thead>
         <tr>
-          {[t.cluster, texts.metrics.result, resultText.safetyLabel, resultText.availabilityLabel, t.p99].map(title => (
-            <th scope="col" key={title}>
-              {title}
-            </th>
-          ))}
+          <ColumnHeadings
+            titles={[t.cluster, texts.metrics.result, resultText.safetyLabel, resultText.availabilityLabel, t.p99]}
+          />
           {metricColumns.map(metric => (
             <th scope="col" key={metric.id}>
               {metric.title}
@@ -129,14 +122,9 @@ function MetricsTable({ session }: { session: InstructorSession }) {
                 {id === undefined ? (
                   <span class="quiet">{t.saving}</span>
                 ) : (
-                  <a
-                    href={pathTo(`/report/${id}`)}
-                    target="_blank"
-                    rel="noreferrer"
-                    aria-label={t.reportOf({ cluster: cluster.name })}
-                  >
+                  <NewTabLink href={pathTo(`/report/${id}`)} aria-label={t.reportOf({ cluster: cluster.name })}>
                     {t.report}
-                  </a>
+                  </NewTabLink>
                 )}
               </td>
             </tr>

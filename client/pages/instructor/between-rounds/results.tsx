@@ -6,7 +6,7 @@ import { capitalize } from '#shared/i18n/format.ts'
 import { cueAt } from '#shared/lesson/sessions/cues.ts'
 import { IncidentSummary } from '../../../components/incident.tsx'
 import { GradesLink } from '../../../components/class/grades-link.tsx'
-import { InvariantStatusIcon } from '../../../components/index.ts'
+import { InvariantStatusIcon, NewTabLink } from '../../../components/index.ts'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
@@ -104,11 +104,7 @@ interface PageLinkProps extends SessionProps {
 export function PageLink({ session, lobby, played, selected }: PageLinkProps) {
   const running = session.runningPlan.value
   const slideKind = lobby.shown?.slide.kind
-  const link = (path: string, label: string) => (
-    <a href={pathTo(path)} target="_blank" rel="noreferrer">
-      {label}
-    </a>
-  )
+  const link = (path: string, label: string) => <NewTabLink href={pathTo(path)}>{label}</NewTabLink>
   if (selected === null) {
     if (running !== null && cueAt(running.plan, running.at)?.kind === 'lab') return link('/lab', texts.openLab)
     if (slideKind === 'home' && !lobby.shortLessonTopic)

@@ -3,7 +3,7 @@ import type { Slide } from '#shared/classroom/session/slides.ts'
 import { CONCEPT_CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { texts } from '#text/session'
-import { Button } from '../../../components/index.ts'
+import { Button, Select } from '../../../components/index.ts'
 import { conceptCardName, sheetName } from '../session/names.ts'
 import { SHEET_MINUTES_DEFAULT } from '#shared/classroom/session/plan.ts'
 
@@ -18,31 +18,23 @@ export function SlidePicker({ onShow }: { onShow(slide: Slide): void }) {
   const [sheet, setSheet] = useState<string>(SHEET_IDS[0] ?? '')
   return (
     <div class="instructor-row slide-picker">
-      <select
+      <Select
         class="field"
-        aria-label={texts.edit.card}
+        label={texts.edit.card}
         value={card}
-        onChange={event => setCard(event.currentTarget.value)}
-      >
-        {CONCEPT_CARD_IDS.map(id => (
-          <option key={id} value={id}>
-            {conceptCardName(id)}
-          </option>
-        ))}
-      </select>
+        options={CONCEPT_CARD_IDS}
+        nameOf={conceptCardName}
+        onChange={setCard}
+      />
       <Button onClick={() => onShow({ kind: 'card', card })}>{t.card}</Button>
-      <select
+      <Select
         class="field"
-        aria-label={texts.edit.sheet}
+        label={texts.edit.sheet}
         value={sheet}
-        onChange={event => setSheet(event.currentTarget.value)}
-      >
-        {SHEET_IDS.map(id => (
-          <option key={id} value={id}>
-            {sheetName(id)}
-          </option>
-        ))}
-      </select>
+        options={SHEET_IDS}
+        nameOf={sheetName}
+        onChange={setSheet}
+      />
       <Button onClick={() => onShow({ kind: 'sheet', sheet, minutes: SHEET_MINUTES_DEFAULT })}>{t.sheet}</Button>
     </div>
   )

@@ -3,7 +3,7 @@ import { LANGUAGES } from '#text/languages'
 import { chooseLanguage, language } from '../../../boot/language.ts'
 import { useIsLinkSaved } from '../../../components/class/instructor-link.tsx'
 import { Menu } from '../../../components/menu.tsx'
-import { Button, ConnectionBadge, Icon } from '../../../components/index.ts'
+import { Button, ConnectionBadge, Icon, NewTabLink } from '../../../components/index.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { soundOn, toggleSound } from '../../../sound/index.ts'
 import { texts } from '#text/instructor'
@@ -90,14 +90,9 @@ export function ProjectorLink({ session, kind }: { session: InstructorSession; k
   const key = session.links.value?.projector
   if (key === undefined) return null
   return (
-    <a
-      class={`button button-${kind}`}
-      href={pathTo(`/projector#${session.code}.${key}`)}
-      target="_blank"
-      rel="noreferrer"
-    >
+    <NewTabLink class={`button button-${kind}`} href={pathTo(`/projector#${session.code}.${key}`)}>
       {kind === 'light' && <Icon name="expand" />}
       <span>{directTexts.share.openProjector}</span>
-    </a>
+    </NewTabLink>
   )
 }

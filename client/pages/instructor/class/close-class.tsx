@@ -1,8 +1,7 @@
 import { signal } from '@preact/signals'
-import { Button, Dialog } from '../../../components/index.ts'
+import { Button, Dialog, NewTabLink } from '../../../components/index.ts'
 import { ClassRetentionPanel } from '../../../components/class/class-retention.tsx'
 import { removeSavedClass, findSavedClass } from '../../../link/storage/saved-classes.ts'
-import { texts as directTexts } from '#text/lesson-controls'
 import { texts } from '#text/instructor'
 import { texts as privacy } from '#text/privacy'
 import type { InstructorSession } from '../state/session.ts'
@@ -34,9 +33,7 @@ export function RetentionControls({ session, onRestored }: { session: Instructor
         {...(onRestored === undefined ? {} : { onRestored })}
       />
       <p>
-        <a href={pathTo('/privacy')} target="_blank" rel="noreferrer">
-          {privacy.retention.more}
-        </a>
+        <NewTabLink href={pathTo('/privacy')}>{privacy.retention.more}</NewTabLink>
       </p>
     </>
   )
@@ -48,7 +45,7 @@ export function CloseClassSheet({ session }: { session: InstructorSession }) {
     session.sheet.value = null
   }
   return (
-    <Dialog name="close-class" title={texts.bar.close} closeLabel={directTexts.close} onClose={cancel}>
+    <Dialog name="close-class" title={texts.bar.close} onClose={cancel}>
       <p>{texts.bar.closeDescription}</p>
       <div class="instructor-row">
         <Button
@@ -69,12 +66,7 @@ export function CloseClassSheet({ session }: { session: InstructorSession }) {
 /** Offers the retention controls for a class that stays open. */
 export function RetentionSheet({ session }: { session: InstructorSession }) {
   return (
-    <Dialog
-      name="retention"
-      title={texts.bar.data}
-      closeLabel={directTexts.close}
-      onClose={() => (session.sheet.value = null)}
-    >
+    <Dialog name="retention" title={texts.bar.data} onClose={() => (session.sheet.value = null)}>
       <RetentionControls session={session} />
     </Dialog>
   )

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import { texts } from '#text/instructor-frame'
-import { Notice } from '../../../components/index.ts'
+import { LinkButton, Notice } from '../../../components/index.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { saveRoundCounted } from '../../../link/api/rounds.ts'
 
@@ -21,9 +21,7 @@ export function CountRoundButton({ access, round, isCounted, onSaved }: CountRou
   }
   return (
     <div class="count-round">
-      <button type="button" class="link" onClick={() => void toggle()}>
-        {isCounted ? texts.doNotCount : texts.countAgain}
-      </button>
+      <LinkButton onClick={() => void toggle()}>{isCounted ? texts.doNotCount : texts.countAgain}</LinkButton>
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
     </div>
   )

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { OPEN_CLASS_KEY_LENGTH_MAX, TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
-import { Button, FogPanel, Notice, TopBar } from '../../../components/index.ts'
+import { Button, FogPanel, Form, Notice, TopBar } from '../../../components/index.ts'
 import { ChoiceField } from '../../../components/choice-field.tsx'
 import { SavedClassList } from '../../../components/class/saved-class-list.tsx'
 import { GradesLink } from '../../../components/class/grades-link.tsx'
@@ -52,12 +52,7 @@ export function OpenClassPage({ onGradedClass }: { onGradedClass: () => void }) 
         <main class="instructor-card">
           <h1>{texts.open.title}</h1>
           <p class="quiet">{texts.open.description}</p>
-          <form
-            onSubmit={event => {
-              event.preventDefault()
-              void submit()
-            }}
-          >
+          <Form onSubmit={() => void submit()}>
             <label>
               <span>{texts.open.field}</span>
               <input
@@ -99,7 +94,7 @@ export function OpenClassPage({ onGradedClass }: { onGradedClass: () => void }) 
             <Button kind="primary" type="submit" iconAfter="right">
               {texts.open.button}
             </Button>
-          </form>
+          </Form>
           <PendingPlanNotice />
           {linkedSessionFragment.value !== null && <Notice kind="info">{sessionTexts.choose.comesAlong}</Notice>}
           {errorText !== null && <Notice kind="error">{errorText}</Notice>}
@@ -161,12 +156,7 @@ export function MissingSecretPage({ code }: { code: string }) {
           <p>
             {texts.noSecret.classOf} <b class="mono">{code}</b>. {texts.noSecret.description}
           </p>
-          <form
-            onSubmit={event => {
-              event.preventDefault()
-              submit()
-            }}
-          >
+          <Form onSubmit={submit}>
             <label>
               <span>{texts.noSecret.field}</span>
               <input
@@ -183,7 +173,7 @@ export function MissingSecretPage({ code }: { code: string }) {
             <Button kind="primary" type="submit">
               {texts.noSecret.button}
             </Button>
-          </form>
+          </Form>
           {isInvalid && <Notice kind="error">{texts.noSecret.wrong}</Notice>}
           <p class="quiet">
             {texts.noSecret.lost} <code translate={false}>{newKeyCommand(code)}</code>

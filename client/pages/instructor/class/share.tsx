@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { Button, CopyableLink, QrCode, SegmentedControl, Dialog } from '../../../components/index.ts'
+import { Button, CopyableLink, QrCode, Dialog, SegmentedField } from '../../../components/index.ts'
 import type { CopyableLinkProps } from '../../../components/class/copy-link.tsx'
 import { markLinkSaved } from '../../../components/class/instructor-link.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
@@ -20,7 +20,6 @@ export function ShareSheet({ session, lobby }: { session: InstructorSession; lob
     <Dialog
       name="share-class"
       title={t.title}
-      closeLabel={texts.close}
       onClose={() => {
         session.sheet.value = null
       }}
@@ -49,22 +48,19 @@ export function ShareSheet({ session, lobby }: { session: InstructorSession; lob
           <ClassLinkReminder session={session} when="always" />
         </>
       )}
-      <div class="share-scores">
-        <span>
-          <b>{texts.scores.label}</b> <small>{texts.scores.description}</small>
-        </span>
-        <SegmentedControl
-          label={texts.scores.label}
-          value={lobby.scoresLive ? 'live' : 'after'}
-          onChange={when => {
-            void session.command({ kind: 'scores', live: when === 'live' })
-          }}
-          options={[
-            { value: 'after', label: texts.scores.after },
-            { value: 'live', label: texts.scores.live },
-          ]}
-        />
-      </div>
+      <SegmentedField
+        class="share-scores"
+        label={texts.scores.label}
+        description={texts.scores.description}
+        value={lobby.scoresLive ? 'live' : 'after'}
+        onChange={when => {
+          void session.command({ kind: 'scores', live: when === 'live' })
+        }}
+        options={[
+          { value: 'after', label: texts.scores.after },
+          { value: 'live', label: texts.scores.live },
+        ]}
+      />
       <p class="quiet" role="status">
         {t.pages({ pages: session.instructorCount.value })}
       </p>

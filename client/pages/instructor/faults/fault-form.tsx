@@ -4,7 +4,7 @@ import { faultTitle } from '#shared/describe/faults.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { Button, Icon } from '../../../components/index.ts'
+import { Button, Form, Icon, Select } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import {
   defaultFormValues,
@@ -85,12 +85,11 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
     if (await startFault(session, cluster, { type, params, durationMs: ms })) onDone()
   }
   return (
-    <form
+    <Form
       class="frame-panel palette-form"
       ref={form}
       aria-label={faultTitle(type)}
-      onSubmit={event => {
-        event.preventDefault()
+      onSubmit={() => {
         if (refusal === null) void start(values, durationMs)
       }}
     >
@@ -152,33 +151,21 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
       <div class="palette-start">
         <label class="palette-field">
           <span>{texts.faults.lasts}</span>
-          <select
-            value={String(durationMs)}
-            onChange={event =>
-              change({ durationMs: event.currentTarget.value === 'null' ? null : Number(event.currentTarget.value) })
-            }
-          >
-            {[...new Set([...allowedDurations(fault), durationMs])].map(ms => (
-              <option key={ms} value={String(ms)}>
-                {formatFaultDuration(ms)}
-              </option>
-            ))}
-          </select>
+          <Select
+            value={durationMs}
+            options={[...new Set([...allowedDurations(fault), durationMs])]}
+            nameOf={formatFaultDuration}
+            onChange={ms => change({ durationMs: ms })}
+          />
         </label>
-        <select
+        <Select
           class="palette-when"
-          aria-label={texts.faults.when}
-          value={String(startDelayMs.value)}
-          onChange={event => {
-            startDelayMs.value = Number(event.currentTarget.value)
-          }}
-        >
-          {START_DELAYS_MS.map(ms => (
-            <option key={ms} value={String(ms)}>
-              {ms === 0 ? texts.faults.now : texts.faults.inTime({ clock: formatDuration(ms) })}
-            </option>
-          ))}
-        </select>
+          label={texts.faults.when}
+          value={startDelayMs.value}
+          options={START_DELAYS_MS}
+          nameOf={ms => (ms === 0 ? texts.faults.now : texts.faults.inTime({ clock: formatDuration(ms) }))}
+          onChange={ms => (startDelayMs.value = ms)}
+        />
         <Button type="submit" disabledReason={refusal}>
           {texts.faults.start}
         </Button>
@@ -194,7 +181,7 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
             : null
         }
       />
-    </form>
+    </Form>
   )
 }
 

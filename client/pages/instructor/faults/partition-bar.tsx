@@ -4,6 +4,7 @@ import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts
 import { previewPartition } from '../../../model/faults/preview.ts'
 import { texts as all } from '#text/instructor-view'
 import { useTemporaryFocus } from '../../../components/hooks/use-temporary-focus.ts'
+import { NodeChips } from '../../../components/fault-fields.tsx'
 import { stageHighlight } from './fault-commands.ts'
 
 const texts = all.cut
@@ -32,20 +33,7 @@ export function PartitionBar({ cluster, where, onPartition, onCancel }: Partitio
     <div class="cut-bar" ref={barRef}>
       <p role="status">{texts.description({ where })}</p>
       <div class="cut-side">
-        <div class="node-chips" role="group" aria-label={texts.byKey}>
-          {cluster.nodes.map(node => (
-            <button
-              type="button"
-              key={node}
-              aria-pressed={side.includes(node)}
-              onClick={() =>
-                setSide(cluster.nodes.filter(id => (id === node ? !side.includes(id) : side.includes(id))))
-              }
-            >
-              {node}
-            </button>
-          ))}
-        </div>
+        <NodeChips label={texts.byKey} nodes={cluster.nodes} selected={side} onChange={setSide} />
         <Button icon="cut" disabledReason={isValid ? null : texts.needs} onClick={() => onPartition(side)}>
           {texts.do({ side: side.join(' ') })}
         </Button>

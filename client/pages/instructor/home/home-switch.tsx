@@ -3,7 +3,6 @@
 import { signal } from '@preact/signals'
 import { useLayoutEffect } from 'preact/hooks'
 import { texts } from '#text/instructor-frame'
-import { texts as directTexts } from '#text/lesson-controls'
 import { Button, Dialog } from '../../../components/index.ts'
 import { publicLinkStatus } from '../../../link/api/origins.ts'
 import type { SessionProps } from '../state/session.ts'
@@ -45,7 +44,7 @@ export function EndLessonDialog({ session, lobby }: SessionProps) {
     void session.command({ kind: 'session', plan: null })
   }
   return (
-    <Dialog name="end-lesson" title={texts.end.title} closeLabel={directTexts.close} onClose={close}>
+    <Dialog name="end-lesson" title={texts.end.title} onClose={close}>
       <p>{texts.end.description}</p>
       {publicLinkStatus.value?.link?.open && lobby.phase !== 'round' && <p>{texts.end.closesLink}</p>}
       <div class="instructor-row">

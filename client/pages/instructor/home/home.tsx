@@ -10,7 +10,7 @@ import { texts } from '#text/class-home'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts as voteTexts } from '#text/vote'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
-import { Button, formatClassCode, Notice, TopBar } from '../../../components/index.ts'
+import { Button, formatClassCode, Notice, TopBar, LinkButton } from '../../../components/index.ts'
 import { fetchHistory } from '../../../link/api/rounds.ts'
 import { preload } from '../../../link/loader/lazy-import.ts'
 import { hasTermData } from '../../../link/storage/saved-classes.ts'
@@ -170,14 +170,10 @@ function NextStep({ session, lobby, lessons }: SessionProps & { lessons: readonl
         {plan && <EditLessonLink session={session} plan={plan} />}
         {plan && <PrintNotesLink plan={plan} />}
         <AllLessonsLink session={session} />
-        {lobby.isBetweenLessons && (
-          <button type="button" class="link" onClick={chooseSingleRound}>
-            {texts.single}
-          </button>
-        )}
-        <button type="button" class="link" aria-haspopup="dialog" onClick={() => openPoll(session)}>
+        {lobby.isBetweenLessons && <LinkButton onClick={chooseSingleRound}>{texts.single}</LinkButton>}
+        <LinkButton opensDialog onClick={() => openPoll(session)}>
           {voteTexts.key}
-        </button>
+        </LinkButton>
       </div>
     </>
   )

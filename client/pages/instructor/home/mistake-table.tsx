@@ -7,7 +7,7 @@ import { termTrends } from '#shared/lesson/mistakes/trends.ts'
 import type { PastRound } from '#shared/wire/rounds.ts'
 import { texts } from '#text/learnt'
 import { texts as mistakeNames } from '#text/lesson/mistakes'
-import { Button } from '../../../components/index.ts'
+import { Button, NewTabLink, TableHead } from '../../../components/index.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { conceptCardName, missionName } from '../session/names.ts'
 import './mistake-table.css'
@@ -27,13 +27,7 @@ export function MistakeTable({ rounds }: { rounds: readonly PastRound[] }) {
       <p class="quiet">{trends.length === 0 ? texts.noneYet : texts.legend}</p>
       {trends.length > 0 && (
         <table>
-          <thead>
-            <tr>
-              <th scope="col">{texts.columns.mistake}</th>
-              <th scope="col">{texts.columns.students}</th>
-              <th scope="col">{texts.columns.card}</th>
-            </tr>
-          </thead>
+          <TableHead titles={[texts.columns.mistake, texts.columns.students, texts.columns.card]} />
           <tbody>
             {trends.slice(0, showsAll ? undefined : FIRST_ROWS_MAX).map(trend => (
               <TrendRow key={trend.code} trend={trend} />
@@ -65,9 +59,9 @@ function TrendRow({ trend }: { trend: MistakeTrend<MistakeKindId> }) {
       </td>
       <td>
         {card !== null && (
-          <a class="link" href={pathTo(`/cards#${card}`)} target="_blank" rel="noopener">
+          <NewTabLink class="link" href={pathTo(`/cards#${card}`)}>
             {conceptCardName(card)}
-          </a>
+          </NewTabLink>
         )}
       </td>
     </tr>

@@ -8,7 +8,7 @@ import { texts as stageTexts } from '#text/stages'
 import { ClusterLinks } from '../../../components/class/round-list.tsx'
 import { useStoredStories } from '../../../components/hooks/use-class-stories.ts'
 import { IncidentSummary } from '../../../components/incident.tsx'
-import { Button, Icon } from '../../../components/index.ts'
+import { Button, Icon, NewTabLink } from '../../../components/index.ts'
 import { Stars } from '../../../components/stars.tsx'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { pathTo } from '../../../link/page/paths.ts'
@@ -84,15 +84,13 @@ function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound
         <Result summary={summary} />
       )}
       <CountRoundButton access={access} round={round} isCounted={!isUncounted} onSaved={onChange} />
-      <a
+      <NewTabLink
         class="button"
         href={pathTo(`/replay/${ranked[0]?.id}${fragment}`)}
-        target="_blank"
-        rel="noreferrer"
         aria-label={texts.replayOf({ round })}
       >
         <Icon name="play" sizePx={14} /> {common.rounds.replay}
-      </a>
+      </NewTabLink>
       <button type="button" class="button button-quiet" aria-expanded={isOpen} onClick={() => setIsOpen(!isOpen)}>
         {texts.clusters({ count: ranked.length })} <Icon name="down" sizePx={14} />
       </button>

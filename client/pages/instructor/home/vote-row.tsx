@@ -7,6 +7,7 @@ import { InstructorText } from '../../../components/slides/instructor-text.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
 import { fragmentOf } from '../../../model/replay/replay-start.ts'
 import { useDescribedQuestion } from '../session/puzzle.ts'
+import { NewTabLink } from '../../../components/index.ts'
 
 const t = texts.votes
 
@@ -37,13 +38,7 @@ export function VoteRow({ vote, rounds }: { vote: PastVote; rounds: readonly Pas
       </summary>
       <VoteResult question={{ ...latest, options: question.options, firstVote, correctAnswer }} />
       {cluster && (
-        <a
-          href={pathTo(`/replay/${cluster.id}${fragmentOf({ id: source.incident })}`)}
-          target="_blank"
-          rel="noreferrer"
-        >
-          {t.replay}
-        </a>
+        <NewTabLink href={pathTo(`/replay/${cluster.id}${fragmentOf({ id: source.incident })}`)}>{t.replay}</NewTabLink>
       )}
     </details>
   )

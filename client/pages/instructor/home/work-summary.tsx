@@ -6,6 +6,7 @@ import { usePolled } from '../../../components/hooks/use-polled.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { fetchClassWork } from '../../../link/api/work.ts'
 import { needsGrading } from '../../../model/grading/grading-queues.ts'
+import { LinkButton, NewTabLink } from '../../../components/index.ts'
 import { SetHomeworkLink } from './set-homework-link.tsx'
 
 const POLL_INTERVAL_MS = 10_000
@@ -14,11 +15,7 @@ const POLL_INTERVAL_MS = 10_000
 export function WorkSummary({ access, onManageStudents }: { access: ClassAccess; onManageStudents: () => void }) {
   const { value: work } = usePolled(fetchClassWork, access, POLL_INTERVAL_MS)
   if (work === null) return null
-  const linkTo = (tab: string, exercise?: string) => ({
-    href: gradesPath(access.code, access.key, tab, exercise),
-    target: '_blank',
-    rel: 'noreferrer',
-  })
+  const pathOf = (tab: string, exercise?: string): string => gradesPath(access.code, access.key, tab, exercise)
   const sheets = sheetsDoneInClass(work)
   const ungraded = sheets.filter(needsGrading).length
   return (
@@ -26,22 +23,23 @@ export function WorkSummary({ access, onManageStudents }: { access: ClassAccess;
       <section class="home-work">
         <h2>{texts.grades}</h2>
         <p>
-          <a {...linkTo('sheets')}>{texts.sheets}</a> <small>{texts.toGrade({ count: sheets.length, ungraded })}</small>
+          <NewTabLink href={pathOf('sheets')}>{texts.sheets}</NewTabLink>{' '}
+          <small>{texts.toGrade({ count: sheets.length, ungraded })}</small>
         </p>
         <p>
-          <a {...linkTo('term')}>{texts.term}</a>
+          <NewTabLink href={pathOf('term')}>{texts.term}</NewTabLink>
         </p>
         <p>
-          <button type="button" class="link" aria-haspopup="dialog" onClick={onManageStudents}>
+          <LinkButton opensDialog onClick={onManageStudents}>
             {instructorTexts.roster.manage}
-          </button>
+          </LinkButton>
         </p>
       </section>
       <section class="home-work">
         <h2>{texts.homework}</h2>
         {homeworkOfClass(work).map(({ id, title, details }) => (
           <p key={id}>
-            <a {...linkTo('homework', id)}>{title}</a>{' '}
+            <NewTabLink href={pathOf('homework', id)}>{title}</NewTabLink>{' '}
             {details.map(detail => (
               <small key={detail}>{detail} </small>
             ))}

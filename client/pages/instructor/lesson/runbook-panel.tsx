@@ -18,20 +18,13 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 import { missionStepsOf } from '../setup/round-setup.ts'
+import { TableHead } from '../../../components/index.ts'
 
 /** Renders the table that accompanies a cue. */
 function RunbookTable({ table: { head, rows } }: { table: SmallTable }) {
   return (
     <table class="runbook-table">
-      <thead>
-        <tr>
-          {head.map((title, index) => (
-            <th key={index} scope="col">
-              {title}
-            </th>
-          ))}
-        </tr>
-      </thead>
+      <TableHead titles={head} />
       <tbody>
         {rows.map(([rowTitle, ...cells]) => (
           <tr key={rowTitle}>

@@ -1,7 +1,7 @@
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { copyText } from '../../../components/class/instructor-link.tsx'
 import { StorageWarning } from '../../../components/class/saved-class-list.tsx'
-import { Button, formatClassCode, QrCode } from '../../../components/index.ts'
+import { Button, formatClassCode, QrCode, LinkButton } from '../../../components/index.ts'
 import { getJoinBaseUrl, joinUrl, stripProtocol } from '../../../link/api/origins.ts'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { texts } from '#text/instructor'
@@ -98,9 +98,9 @@ function Roster({ session, lobby }: SessionProps) {
       <header>
         <h2>{texts.roster.joined({ students: lobby.here })}</h2>
         <p>{admission === 'open' ? hint : texts.roster.admission[admission]}</p>
-        <button type="button" class="link" aria-haspopup="dialog" onClick={() => (session.sheet.value = 'people')}>
+        <LinkButton opensDialog onClick={() => (session.sheet.value = 'people')}>
           {texts.roster.manage}
-        </button>
+        </LinkButton>
       </header>
       <Seating session={session} lobby={lobby} />
     </section>

@@ -5,10 +5,9 @@ import { formatByCode } from '#shared/i18n/message.ts'
 import { PUBLIC_LINK_HOURS } from '#shared/wire/public-link.ts'
 import type { PublicLinkStatus } from '#shared/wire/public-link.ts'
 import { texts as instructorTexts } from '#text/instructor'
-import { texts as directTexts } from '#text/lesson-controls'
 import { texts } from '#text/public-link'
 import { Emphasis } from '../../../components/emphasis.tsx'
-import { Button, Dialog, Notice } from '../../../components/index.ts'
+import { Button, Dialog, NewTabLink, Notice } from '../../../components/index.ts'
 import { getJoinBaseUrl, publicLinkStatus, serverUrls, stripProtocol } from '../../../link/api/origins.ts'
 import { readLinkSecret, setPublicLinkOpen } from '../../../link/api/public-link.ts'
 import { pathTo } from '../../../link/page/paths.ts'
@@ -26,7 +25,6 @@ export function JoinHelpDialog({ session, lobby }: SessionProps) {
     <Dialog
       name="join-help"
       title={status?.link ? texts.title : instructorTexts.join.trouble}
-      closeLabel={directTexts.close}
       onClose={() => (session.sheet.value = null)}
     >
       {otherUrls.length > 0 && <p>{texts.others({ hostnames: otherUrls.map(stripProtocol).join(', ') })}</p>}
@@ -39,9 +37,7 @@ export function JoinHelpDialog({ session, lobby }: SessionProps) {
       {status?.link && <LinkControls session={session} lobby={lobby} status={status} link={status.link} />}
       <p class="quiet">
         {texts.preflight}{' '}
-        <a href={pathTo('/preflight')} target="_blank" rel="noopener">
-          {`${stripProtocol(getJoinBaseUrl())}/preflight`}
-        </a>
+        <NewTabLink href={pathTo('/preflight')}>{`${stripProtocol(getJoinBaseUrl())}/preflight`}</NewTabLink>
       </p>
     </Dialog>
   )

@@ -4,7 +4,7 @@ import type { PublicLinkStatus } from '#shared/wire/public-link.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/public-link'
 import { copyText } from '../../../components/class/instructor-link.tsx'
-import { Button, SegmentedControl } from '../../../components/index.ts'
+import { Button, Checkbox, SegmentedControl } from '../../../components/index.ts'
 import '../../../components/roster/lists.css'
 
 type Tunnel = 'ngrok' | 'ssh'
@@ -40,10 +40,7 @@ export function TunnelSteps(status: PublicLinkStatus) {
         <input class="field mono" value={address} onInput={event => setAddress(event.currentTarget.value)} />
       </label>
       {address.trim() !== '' && hostname === null && <small role="alert">{texts.steps.badAddress}</small>}
-      <label class="list-check">
-        <input type="checkbox" checked={isPermanent} onChange={() => setIsPermanent(!isPermanent)} />
-        {texts.steps.permanent}
-      </label>
+      <Checkbox class="list-check" label={texts.steps.permanent} checked={isPermanent} onChange={setIsPermanent} />
     </li>
   )
   return (

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { SegmentedControl } from '../../../components/index.ts'
+import { DescriptionList, SegmentedControl } from '../../../components/index.ts'
 import { KEY_MAP } from '../../../keys/key-map.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as frameTexts } from '#text/instructor-frame'
@@ -85,7 +85,10 @@ function SectionContent({ section, ...props }: RoundAdvancedProps & { section: S
       return (
         <>
           <SafetyPanel {...props} />
-          <InvariantStatements mission={props.mission} />
+          <DescriptionList
+            class="invariant-statements"
+            items={Object.values(props.mission.scoring.invariants).map(({ name, statement }) => [name, statement])}
+          />
         </>
       )
     case 'lesson':
@@ -101,34 +104,11 @@ function SectionContent({ section, ...props }: RoundAdvancedProps & { section: S
     case 'class':
       return <ClassSection session={session} lobby={lobby} />
     case 'shortcuts':
-      return <ShortcutList />
+      return (
+        <DescriptionList
+          class="shortcut-list"
+          items={SHORTCUTS.map(([key, action]) => [<kbd>{key}</kbd>, texts.advanced.shortcuts[action]])}
+        />
+      )
   }
-}
-
-function InvariantStatements({ mission }: { mission: Mission }) {
-  return (
-    <dl class="invariant-statements">
-      {Object.entries(mission.scoring.invariants).map(([id, { name, statement }]) => (
-        <div key={id}>
-          <dt>{name}</dt>
-          <dd>{statement}</dd>
-        </div>
-      ))}
-    </dl>
-  )
-}
-
-function ShortcutList() {
-  return (
-    <dl class="shortcut-list">
-      {SHORTCUTS.map(([key, action]) => (
-        <div key={key}>
-          <dt>
-            <kbd>{key}</kbd>
-          </dt>
-          <dd>{texts.advanced.shortcuts[action]}</dd>
-        </div>
-      ))}
-    </dl>
-  )
 }

@@ -3,6 +3,7 @@ import type { SessionPlan } from '#shared/classroom/session/plan.ts'
 import { findDraft } from '../../../link/storage/lesson-drafts.ts'
 import { texts } from '#text/session'
 import type { InstructorSession } from '../state/session.ts'
+import { LinkButton } from '../../../components/index.ts'
 
 /** The lesson that the dialog of lessons edits, or null while it lists them. */
 export const editedLesson = signal<SessionPlan | null>(null)
@@ -20,17 +21,17 @@ export function EditLessonLink({ session, plan, label = texts.edit.open }: EditL
     session.sheet.value = 'session'
   }
   return (
-    <button type="button" class="link" aria-haspopup="dialog" onClick={open}>
+    <LinkButton opensDialog onClick={open}>
       {findDraft(plan) === undefined ? label : texts.edit.openDraft}
-    </button>
+    </LinkButton>
   )
 }
 
 /** Opens the list of lessons, which can also open a file. */
 export function AllLessonsLink({ session }: { session: InstructorSession }) {
   return (
-    <button type="button" class="link" aria-haspopup="dialog" onClick={() => (session.sheet.value = 'session')}>
+    <LinkButton opensDialog onClick={() => (session.sheet.value = 'session')}>
       {texts.label}
-    </button>
+    </LinkButton>
   )
 }

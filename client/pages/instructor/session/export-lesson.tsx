@@ -4,6 +4,7 @@ import { saveFile } from '../../../link/storage/save-file.ts'
 import { planFileName } from '../../../model/faults/upcoming-steps.ts'
 import { texts } from '#text/session'
 import type { InstructorSession } from '../state/session.ts'
+import { LinkButton } from '../../../components/index.ts'
 import { planName } from './names.ts'
 import { savedLessons, useSavedLessons } from './saved-lessons.ts'
 
@@ -18,9 +19,9 @@ export function LessonExports({ session }: { session: InstructorSession }) {
   return (
     <div class="instructor-row">
       {savedLessons.value.map(plan => (
-        <button key={plan.title} type="button" class="link" onClick={() => exportLesson(plan)}>
+        <LinkButton key={plan.title} onClick={() => exportLesson(plan)}>
           {texts.choose.export({ title: planName(plan) })}
-        </button>
+        </LinkButton>
       ))}
     </div>
   )

@@ -1,5 +1,6 @@
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts } from '#text/instructor'
+import { SelectField } from '../../../components/index.ts'
 
 const t = texts.setup
 
@@ -26,22 +27,15 @@ export function ClusterParameters({
       <summary>{t.numbers}</summary>
       <div class="setup-choices">
         {parameters.map(([name, choice]) => (
-          <label class="setup-field" key={name}>
-            <span>{choice.label}</span>
-            <select
-              class="field"
-              value={chosen[name] ?? choice.defaultValue(nodeCount)}
-              onChange={event => choose(name, Number(event.currentTarget.value), choice.defaultValue(nodeCount))}
-            >
-              {Array.from({ length: choice.max(nodeCount) - choice.min + 1 }, (_, offset) => choice.min + offset).map(
-                value => (
-                  <option key={value} value={value}>
-                    {value}
-                  </option>
-                ),
-              )}
-            </select>
-          </label>
+          <SelectField
+            key={name}
+            label={choice.label}
+            labelClass="setup-field"
+            value={chosen[name] ?? choice.defaultValue(nodeCount)}
+            options={Array.from({ length: choice.max(nodeCount) - choice.min + 1 }, (_, offset) => choice.min + offset)}
+            nameOf={String}
+            onChange={value => choose(name, value, choice.defaultValue(nodeCount))}
+          />
         ))}
       </div>
     </details>

@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
 import { minutesToSimulatedMs, ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
-import { Button, FilePicker, SegmentedControl } from '../../../components/index.ts'
+import { Button, FilePicker, SegmentedControl, SegmentedField, SelectField } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts as directTexts } from '#text/lesson-controls'
 import { texts } from '#text/instructor'
@@ -37,15 +37,13 @@ export function SetupForm({ session, lobby }: SessionProps) {
     mission === null ? { min: lobby.clusterSize, max: lobby.clusterSize } : clusterSizeRange(mission, lobby.position)
   const sizes = Array.from({ length: max - min + 1 }, (_, index) => min + index)
   const sizeField = (
-    <div class="setup-field">
-      <span>{t.nodes}</span>
-      <SegmentedControl
-        label={t.nodes}
-        value={lobby.clusterSize}
-        onChange={clusterSize => update({ clusterSize })}
-        options={sizes.map(value => ({ value, label: String(value) }))}
-      />
-    </div>
+    <SegmentedField
+      class="setup-field"
+      label={t.nodes}
+      value={lobby.clusterSize}
+      onChange={clusterSize => update({ clusterSize })}
+      options={sizes.map(value => ({ value, label: String(value) }))}
+    />
   )
   if (lobby.stage === 'challenge')
     return (
@@ -85,22 +83,15 @@ export function SetupForm({ session, lobby }: SessionProps) {
       )}
       <div class="setup-pair">
         {sizeField}
-        <label class="setup-field">
-          <span>{directTexts.minutes.label}</span>
-          <select
-            class="setup-minutes"
-            value={lobby.minutes}
-            onChange={event => updateSingleRound({ minutes: Number(event.currentTarget.value) })}
-          >
-            {[...new Set([...ROUND_MINUTES_OPTIONS, lobby.minutes])]
-              .toSorted((a, b) => a - b)
-              .map(minutes => (
-                <option key={minutes} value={minutes}>
-                  {directTexts.minutes.option({ minutes })}
-                </option>
-              ))}
-          </select>
-        </label>
+        <SelectField
+          class="setup-minutes"
+          label={directTexts.minutes.label}
+          labelClass="setup-field"
+          value={lobby.minutes}
+          options={[...new Set([...ROUND_MINUTES_OPTIONS, lobby.minutes])].toSorted((a, b) => a - b)}
+          nameOf={minutes => directTexts.minutes.option({ minutes })}
+          onChange={minutes => updateSingleRound({ minutes })}
+        />
       </div>
       {parameters}
       <FaultSourceField session={session} lobby={lobby} />

@@ -1,7 +1,7 @@
 import { STAGES } from '#shared/sim/model/types.ts'
 import { texts } from '#text/stages'
 import { StoredLevelNotice } from '../../../components/class/stored-level-notice.tsx'
-import { SegmentedControl } from '../../../components/index.ts'
+import { SegmentedField } from '../../../components/index.ts'
 import { switchToSingleRound } from '../lobby/activity.ts'
 import type { SessionProps } from '../state/session.ts'
 import { selectStage } from './round-setup.ts'
@@ -10,21 +10,20 @@ import { selectStage } from './round-setup.ts'
 export function StageField({ session, lobby }: SessionProps) {
   const { stage = 'guided' } = lobby
   return (
-    <div class="setup-field">
-      <span>{texts.label}</span>
-      <SegmentedControl
-        label={texts.label}
-        value={stage}
-        options={STAGES.map(value => ({ value, label: texts.names[value] }))}
-        onChange={next => {
-          switchToSingleRound({ session, lobby })
-          selectStage({ session, lobby }, next)
-        }}
-      />
+    <SegmentedField
+      class="setup-field"
+      label={texts.label}
+      value={stage}
+      options={STAGES.map(value => ({ value, label: texts.names[value] }))}
+      onChange={next => {
+        switchToSingleRound({ session, lobby })
+        selectStage({ session, lobby }, next)
+      }}
+    >
       <small>{stage === 'challenge' ? session.selectedMission()?.stages.challenge.title : texts.notes[stage]}</small>
       {stage !== 'challenge' && (
         <StoredLevelNotice level={lobby.level} onReset={() => selectStage({ session, lobby }, stage)} />
       )}
-    </div>
+    </SegmentedField>
   )
 }

@@ -3,7 +3,7 @@ import { ADMISSION_POLICIES } from '#shared/classroom/class-record.ts'
 import type { AdmissionPolicy } from '#shared/classroom/class-record.ts'
 import { hasPersonalLink } from '#shared/classroom/tokens.ts'
 import { texts as all } from '#text/students'
-import { Notice, SegmentedControl } from '../../../components/index.ts'
+import { Notice, SegmentedField } from '../../../components/index.ts'
 import { ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
 import { setAdmission } from '../../../link/api/work.ts'
 import type { RosterProps } from './roster-props.ts'
@@ -24,17 +24,14 @@ export function AdmissionControl({ access, work, refresh }: RosterProps) {
   }
   return (
     <>
-      <div class="people-choice">
-        <span>
-          <b>{texts.label}</b> <small>{texts.effects[work.admission]}</small>
-        </span>
-        <SegmentedControl
-          label={texts.label}
-          value={work.admission}
-          onChange={admission => void choose(admission)}
-          options={ADMISSION_POLICIES.map(value => ({ value, label: texts.policies[value] }))}
-        />
-      </div>
+      <SegmentedField
+        class="people-choice"
+        label={texts.label}
+        description={texts.effects[work.admission]}
+        value={work.admission}
+        onChange={admission => void choose(admission)}
+        options={ADMISSION_POLICIES.map(value => ({ value, label: texts.policies[value] }))}
+      />
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       {isConfirming && (
         <ConfirmDialog

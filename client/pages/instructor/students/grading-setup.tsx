@@ -16,7 +16,7 @@ export function GradingSetupDialog({ session }: { session: InstructorSession }) 
   const close = (): void => void (session.sheet.value = null)
   const listedCount = work?.students.filter(isListed).length ?? 0
   return (
-    <Dialog name="grading-setup" title={texts.setup.title} closeLabel={texts.close} onClose={close}>
+    <Dialog name="grading-setup" title={texts.setup.title} onClose={close}>
       <p role="status">{listedCount === 0 ? texts.setup.realNames : texts.setup.listed({ count: listedCount })}</p>
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       {work !== null && <ClassListControls access={access} work={work} refresh={refresh} />}

@@ -6,7 +6,7 @@ import { NAME_UNITS_MAX } from '#shared/classroom/names.ts'
 import { NOTICE_LENGTH_MAX } from '#shared/wire/messages.ts'
 import type { RosterEntry } from '#shared/wire/work.ts'
 import { texts } from '#text/students'
-import { Button, SegmentedControl } from '../../../components/index.ts'
+import { Button, Form, SegmentedField } from '../../../components/index.ts'
 import { formatTables } from '../class/seat-text.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import type { Whereabouts } from './whereabouts.ts'
@@ -18,46 +18,37 @@ export function ClassControls({ session, lobby }: SessionProps) {
   return (
     <>
       <NoticeForm session={session} student={null} label={t.all} />
-      <div class="people-choice">
-        <span>
-          <b>{t.standIn.label}</b> <small>{t.standIn.description}</small>
-        </span>
-        <SegmentedControl
-          label={t.standIn.label}
-          value={String(lobby.standInAfterS)}
-          onChange={seconds => {
-            void session.command({ kind: 'stand-in', afterS: Number(seconds) })
-          }}
-          options={STAND_IN_OPTIONS_S.map(seconds => ({
-            value: String(seconds),
-            label: t.standIn.after({ seconds }),
-          }))}
-        />
-      </div>
-      <div class="people-choice">
-        <span>
-          <b>{t.sharedLaptops.label}</b> <small>{t.sharedLaptops.description}</small>
-        </span>
-        <SegmentedControl
-          label={t.sharedLaptops.label}
-          value={lobby.sharedLaptops ? 'yes' : 'no'}
-          onChange={value => {
-            void session.command({ kind: 'shared-laptops', allowed: value === 'yes' })
-          }}
-          options={(['no', 'yes'] as const).map(value => ({ value, label: t.sharedLaptops[value] }))}
-        />
-      </div>
-      <div class="people-choice">
-        <span>
-          <b>{t.names.label}</b> <small>{t.names.description}</small>
-        </span>
-        <SegmentedControl
-          label={t.names.label}
-          value={lobby.realNames ? 'real' : 'nicknames'}
-          onChange={value => void session.command({ kind: 'real-names', on: value === 'real' })}
-          options={(['nicknames', 'real'] as const).map(value => ({ value, label: t.names[value] }))}
-        />
-      </div>
+      <SegmentedField
+        class="people-choice"
+        label={t.standIn.label}
+        description={t.standIn.description}
+        value={String(lobby.standInAfterS)}
+        onChange={seconds => {
+          void session.command({ kind: 'stand-in', afterS: Number(seconds) })
+        }}
+        options={STAND_IN_OPTIONS_S.map(seconds => ({
+          value: String(seconds),
+          label: t.standIn.after({ seconds }),
+        }))}
+      />
+      <SegmentedField
+        class="people-choice"
+        label={t.sharedLaptops.label}
+        description={t.sharedLaptops.description}
+        value={lobby.sharedLaptops ? 'yes' : 'no'}
+        onChange={value => {
+          void session.command({ kind: 'shared-laptops', allowed: value === 'yes' })
+        }}
+        options={(['no', 'yes'] as const).map(value => ({ value, label: t.sharedLaptops[value] }))}
+      />
+      <SegmentedField
+        class="people-choice"
+        label={t.names.label}
+        description={t.names.description}
+        value={lobby.realNames ? 'real' : 'nicknames'}
+        onChange={value => void session.command({ kind: 'real-names', on: value === 'real' })}
+        options={(['nicknames', 'real'] as const).map(value => ({ value, label: t.names[value] }))}
+      />
     </>
   )
 }
@@ -80,10 +71,9 @@ export function RenameForm({ session, student, takesFocus, onRenamed }: RenameFo
     if (await session.command({ kind: 'rename', student: student.id, name: name.trim() })) onRenamed()
   }
   return (
-    <form
+    <Form
       class="person-line"
-      onSubmit={event => {
-        event.preventDefault()
+      onSubmit={() => {
         if (name.trim() !== '') void rename()
       }}
     >
@@ -101,7 +91,7 @@ export function RenameForm({ session, student, takesFocus, onRenamed }: RenameFo
       <Button type="submit" disabledReason={name.trim() === '' ? t.needsName : null}>
         {t.rename}
       </Button>
-    </form>
+    </Form>
   )
 }
 
@@ -169,13 +159,7 @@ export function NoticeForm({
     setSent(true)
   }
   return (
-    <form
-      class="person-line"
-      onSubmit={event => {
-        event.preventDefault()
-        void send()
-      }}
-    >
+    <Form class="person-line" onSubmit={() => void send()}>
       <label>
         <span>{label}</span>
         <input
@@ -191,6 +175,6 @@ export function NoticeForm({
       </label>
       <Button type="submit">{t.send}</Button>
       <span role="status">{sent ? t.sent : ''}</span>
-    </form>
+    </Form>
   )
 }

@@ -57,7 +57,7 @@ export function PersonalLinkDialog({
   }
   const link = credentials && linkOf(access.code, credentials)
   return (
-    <Dialog name="personal-links" title={texts.of({ name: student.name })} closeLabel={all.close} onClose={onClose}>
+    <Dialog name="personal-links" title={texts.of({ name: student.name })} onClose={onClose}>
       {link !== null && (
         <>
           <p>{texts.private}</p>

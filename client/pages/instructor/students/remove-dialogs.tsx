@@ -5,7 +5,7 @@ import { useState } from 'preact/hooks'
 import { groupBy } from '#shared/util/group-by.ts'
 import type { ClassWork, RosterEntry } from '#shared/wire/work.ts'
 import { texts } from '#text/students'
-import { Button } from '../../../components/index.ts'
+import { Button, Checkbox } from '../../../components/index.ts'
 import { ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
 import { removeStudents, setAdmission } from '../../../link/api/work.ts'
 import type { RosterProps } from './roster-props.ts'
@@ -52,10 +52,7 @@ export function RemoveDialog({ access, work, refresh, students, onClose, alterna
       {children ?? <NameList students={students} label={texts.title({ count: ids.length })} />}
       {!isNoWorkLost && <p>{texts.remove.effect({ pieces: countPieces(work, students) })}</p>}
       {work.admission === 'open' && (
-        <label class="list-check">
-          <input type="checkbox" checked={shouldLock} onChange={() => setShouldLock(!shouldLock)} />
-          {texts.remove.lock}
-        </label>
+        <Checkbox class="list-check" label={texts.remove.lock} checked={shouldLock} onChange={setShouldLock} />
       )}
     </ConfirmDialog>
   )

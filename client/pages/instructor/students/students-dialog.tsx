@@ -42,12 +42,7 @@ export function StudentsDialog({ session, lobby }: { session: InstructorSession;
     searchField.current?.focus()
   }
   return (
-    <Dialog
-      name="people"
-      title={texts.people.title}
-      closeLabel={texts.close}
-      onClose={() => (session.sheet.value = null)}
-    >
+    <Dialog name="people" title={texts.people.title} onClose={() => (session.sheet.value = null)}>
       <label>
         <span>{texts.people.filter}</span>
         <input

@@ -21,6 +21,7 @@ import type { StudentSession } from '../../../model/student/student-session.ts'
 import { texts } from '#text/slides'
 import { seatFragment } from '../../../link/storage/seats.ts'
 import type { SeatWork } from '../own-rounds.tsx'
+import { NewTabLink } from '../../../components/index.ts'
 
 export interface SlideContentProps {
   game: StudentSession
@@ -56,7 +57,7 @@ export function SlideContent({ game: { code, link }, slide, sinceMs, work }: Sli
       return (
         <section class="shown-words">
           <h2>{texts.terms.title}</h2>
-          <NewTabLink href={pathTo('/cards#terms')} label={texts.terms.open} />
+          <OpenButton href={pathTo('/cards#terms')} label={texts.terms.open} />
         </section>
       )
     case 'sheet':
@@ -65,7 +66,7 @@ export function SlideContent({ game: { code, link }, slide, sinceMs, work }: Sli
           <p class="quiet">{texts.sheet.kicker}</p>
           <h2>{titleOfSheet(slide.sheet)}</h2>
           {slide.question !== undefined && <p>{texts.sheet.question({ n: slide.question })}</p>}
-          <NewTabLink
+          <OpenButton
             href={sheetUrl(
               slide.sheet,
               slide.question,
@@ -87,7 +88,7 @@ function HomeworkSlide({ code, work }: { code: string; work: SeatWork | null }) 
     <section class="shown-words">
       <h2>{texts.home.title}</h2>
       {due?.map(exercise => (
-        <NewTabLink
+        <OpenButton
           key={exercise.id}
           href={pathTo(exercisePath(code, exercise)) + seatFragment(code)}
           label={describeHomework(exercise)}
@@ -99,10 +100,10 @@ function HomeworkSlide({ code, work }: { code: string; work: SeatWork | null }) 
 }
 
 /** Opens a new tab, so that this one keeps the student's seat. */
-function NewTabLink({ href, label }: { href: string; label: string }) {
+function OpenButton({ href, label }: { href: string; label: string }) {
   return (
-    <a class="button button-primary" href={href} target="_blank" rel="noopener">
+    <NewTabLink class="button button-primary" href={href}>
       {label}
-    </a>
+    </NewTabLink>
   )
 }

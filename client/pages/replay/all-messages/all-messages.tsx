@@ -8,7 +8,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts as all } from '#text/replay'
-import { SegmentedControl } from '../../../components/index.ts'
+import { SegmentedControl, Select } from '../../../components/index.ts'
 import type { ReplayStart } from '../../../model/replay/replay-start.ts'
 import { factsAround } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
@@ -94,17 +94,14 @@ function Views({ round, start, story: { story, linkedMs, decision }, moments, na
     <>
       <div class="replay-toolbar">
         <SegmentedControl label={texts.view} value={view} onChange={setView} options={views} />
-        <select
+        <Select
           class="field all-messages-node"
-          aria-label={texts.node}
-          value={node ?? ''}
-          onChange={event => setNode(event.currentTarget.value || null)}
-        >
-          <option value="">{texts.allNodes}</option>
-          {nodes.map(id => (
-            <option value={id}>{texts.oneNode({ node: id })}</option>
-          ))}
-        </select>
+          label={texts.node}
+          value={node}
+          options={[null, ...nodes]}
+          nameOf={id => (id === null ? texts.allNodes : texts.oneNode({ node: id }))}
+          onChange={setNode}
+        />
         {view === 'diagram' && <FigureMenu name={name} showsText={showsText} />}
       </div>
       <div class="all-messages">

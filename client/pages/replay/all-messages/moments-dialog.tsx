@@ -33,7 +33,7 @@ export function MomentsDialog({
   onClose,
 }: MomentsDialogProps) {
   return (
-    <Dialog name="moments" title={texts.title} closeLabel={texts.close} onClose={onClose}>
+    <Dialog name="moments" title={texts.title} onClose={onClose}>
       <section class="moments" aria-label={texts.bookmarks}>
         <h3>
           {texts.bookmarks} <small>{texts.keys}</small>

@@ -48,7 +48,7 @@ export function ExportRoundDialog({
     if (result.ok) saveFile(`${stem}${suffix}`, [...result.chunks], type)
   }
   return (
-    <Dialog name="export" title={texts.title} closeLabel={texts.close} onClose={onClose}>
+    <Dialog name="export" title={texts.title} onClose={onClose}>
       <ul class="export-list">
         <li>
           <Button kind="primary" icon="save" onClick={() => saveFile(name, [text], 'application/x-ndjson')}>

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import type { RecordingShare } from '#shared/wire/share.ts'
-import { Button, CopyableLink, SegmentedControl, Dialog } from '../../../components/index.ts'
+import { Button, CopyableLink, Dialog, SegmentedField } from '../../../components/index.ts'
 import { gzip } from '../../../link/storage/gzip.ts'
 import { startPollingOrigins, getServerUrl } from '../../../link/api/origins.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
@@ -34,7 +34,7 @@ export function ShareRoundDialog({ id, info, fragment, text, name, onClose }: Sh
   const stem = name.replace(/\.(jsonl|json|txt)$/, '')
   const save = async (): Promise<void> => saveFile(`${stem}.jsonl.gz`, [await gzip(text)], 'application/gzip')
   return (
-    <Dialog name="share-round" title={texts.title} closeLabel={texts.close} onClose={onClose}>
+    <Dialog name="share-round" title={texts.title} onClose={onClose}>
       {id !== null && (
         <section class="share-part">
           <h3>{texts.link}</h3>
@@ -92,27 +92,21 @@ function Links({ id, fragment }: { id: string; fragment: string }) {
     <>
       <p class="quiet">{texts.linkDescription}</p>
       <div class="share-wish">
-        <div>
-          <span>{texts.names}</span>
-          <SegmentedControl
-            label={texts.names}
-            value={names}
-            onChange={setNames}
-            options={[
-              { value: 'without', label: texts.without },
-              { value: 'with', label: texts.withNames },
-            ]}
-          />
-        </div>
-        <div>
-          <span>{texts.lasts}</span>
-          <SegmentedControl
-            label={texts.lasts}
-            value={days}
-            onChange={setDays}
-            options={EXPIRY_DAYS.map(value => ({ value, label: texts.days({ days: value }) }))}
-          />
-        </div>
+        <SegmentedField
+          label={texts.names}
+          value={names}
+          onChange={setNames}
+          options={[
+            { value: 'without', label: texts.without },
+            { value: 'with', label: texts.withNames },
+          ]}
+        />
+        <SegmentedField
+          label={texts.lasts}
+          value={days}
+          onChange={setDays}
+          options={EXPIRY_DAYS.map(value => ({ value, label: texts.days({ days: value }) }))}
+        />
         <Button
           kind="primary"
           onClick={() => {

@@ -1,6 +1,7 @@
 import { EXPLANATION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { texts } from '#text/vote'
 import { MarkupField } from '../material/markup-field.tsx'
+import { SelectField } from '../../../../components/index.ts'
 
 /** The index of the correct option (null if there is none) and its explanation. */
 export interface CorrectAnswer {
@@ -20,26 +21,13 @@ interface CorrectAnswerFieldProps {
 export function CorrectAnswerField({ options, answer, onChange }: CorrectAnswerFieldProps) {
   return (
     <div class="ask-right">
-      <label>
-        <span>{texts.right}</span>
-        <select
-          class="field"
-          value={answer.option ?? ''}
-          onChange={({ currentTarget: { value } }) =>
-            onChange({ ...answer, option: value === '' ? null : Number(value) }, true)
-          }
-        >
-          <option value="">{texts.none}</option>
-          {options.map(
-            (label, option) =>
-              label !== '' && (
-                <option key={option} value={option}>
-                  {label}
-                </option>
-              ),
-          )}
-        </select>
-      </label>
+      <SelectField
+        label={texts.right}
+        value={answer.option}
+        options={[null, ...options.flatMap((label, option) => (label === '' ? [] : option))]}
+        nameOf={option => options[option ?? -1] ?? texts.none}
+        onChange={option => onChange({ ...answer, option }, true)}
+      />
       {answer.option !== null && (
         <label>
           <span>{texts.why}</span>

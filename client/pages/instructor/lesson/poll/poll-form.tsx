@@ -3,7 +3,7 @@ import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
 import type { PreparedQuestion } from '#shared/lesson/questions/mission-questions.ts'
 import { ownMaterialOf } from '#shared/lesson/sessions/cues.ts'
 import type { QuestionCue } from '#shared/classroom/session/plan.ts'
-import { Button } from '../../../../components/index.ts'
+import { Button, Form, SelectField } from '../../../../components/index.ts'
 import { texts } from '#text/lesson-controls'
 import type { InstructorSession } from '../../state/session.ts'
 import { selectedCluster } from '../../state/session.ts'
@@ -56,34 +56,24 @@ export function PollForm({
   // Loaded on demand, because its preview needs the Markdown libraries.
   const editor = useLoaded(() => import('../material/question-editor.tsx'), [])
   const refusal = canBeAsked(question) ? null : t.needs
-  const submit = (event: Event): void => {
-    event.preventDefault()
+  const submit = (): void => {
     const { text, options, right } = withoutEmptyOptions(question)
     if (refusal === null) askQuestion(session, { text, options, ...(right && { correctAnswer: right }) })
   }
   return (
-    <form class="ask-sheet" onSubmit={submit}>
+    <Form class="ask-sheet" onSubmit={submit}>
       <p class="quiet">{inRound ? t.description : t.descriptionOutsideRound}</p>
       {presets.length > 0 && (
-        <label>
-          <span>{t.ready}</span>
-          <select
-            class="field"
-            value={presets[presetIndex]?.text === question.text ? presetIndex : -1}
-            onChange={event => {
-              const index = Number(event.currentTarget.value)
-              setPresetIndex(index)
-              setQuestion(presets[index] ?? EMPTY_QUESTION)
-            }}
-          >
-            <option value={-1}>{t.own}</option>
-            {presets.map((item, index) => (
-              <option key={index} value={index}>
-                {headlineOf(item.text)}
-              </option>
-            ))}
-          </select>
-        </label>
+        <SelectField
+          label={t.ready}
+          value={presets[presetIndex]?.text === question.text ? presetIndex : -1}
+          options={[-1, ...presets.keys()]}
+          nameOf={index => (presets[index] === undefined ? t.own : headlineOf(presets[index].text))}
+          onChange={index => {
+            setPresetIndex(index)
+            setQuestion(presets[index] ?? EMPTY_QUESTION)
+          }}
+        />
       )}
       {editor && (
         <editor.QuestionEditor
@@ -95,6 +85,6 @@ export function PollForm({
       <Button kind="primary" type="submit" icon={inRound ? 'pause' : 'people'} disabledReason={refusal}>
         {inRound ? t.send : t.sendAfter}
       </Button>
-    </form>
+    </Form>
   )
 }

@@ -25,7 +25,6 @@ export function PollSheet({
       <Dialog
         name="poll"
         title={question === null ? (inRound ? t.title : t.sendAfter) : question.open ? t.open : t.closed}
-        closeLabel={texts.close}
         onClose={() => {
           session.sheet.value = null
         }}

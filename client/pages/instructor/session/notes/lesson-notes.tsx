@@ -23,6 +23,7 @@ import { FORMULA } from '#shared/lesson/markup/formulas.ts'
 import type { TextSlide } from '#shared/classroom/session/slides.ts'
 import { voteKeysOf } from '../../../../model/vote-keys.ts'
 import { hasMarkup } from '../../../../components/slides/instructor-text.tsx'
+import { TableHead } from '../../../../components/index.ts'
 import './lesson-notes.css'
 
 /** Opens the browser's print dialog with the plan's notes in place of the page. */
@@ -59,15 +60,7 @@ function LessonNotes({ plan, mission }: { plan: SessionPlan; mission: Mission | 
       <StoredLevelNotice level={level} />
       <p>{mission?.lesson.brief}</p>
       <table>
-        <thead>
-          <tr>
-            {Object.values(texts.notes.columns).map(title => (
-              <th key={title} scope="col">
-                {title}
-              </th>
-            ))}
-          </tr>
-        </thead>
+        <TableHead titles={Object.values(texts.notes.columns)} />
         {plan.steps.map((_, step) => (
           <StepRows key={step} plan={plan} step={step} />
         ))}

@@ -21,7 +21,7 @@ import type { Deck } from '#shared/lesson/markup/deck.ts'
 import { textsOf } from '#shared/lesson/markup/notes.ts'
 import type { TextSlide } from '#shared/classroom/session/slides.ts'
 import { StoredLevelNotice } from '../../../../components/class/stored-level-notice.tsx'
-import { Button } from '../../../../components/index.ts'
+import { Button, SelectField } from '../../../../components/index.ts'
 import { Icon } from '../../../../components/icon.tsx'
 import { Menu } from '../../../../components/menu.tsx'
 import { discardDraft, findDraft, storeDraft } from '../../../../link/storage/lesson-drafts.ts'
@@ -49,7 +49,7 @@ import {
   withStartPosition,
   withSteps,
 } from './edits.ts'
-import { TextField, OrderControls, SelectField } from './fields.tsx'
+import { TextField, OrderControls } from './fields.tsx'
 import { formatSessionPlanError } from './format-error.ts'
 import { CueFields, StepFields } from './step-fields.tsx'
 

@@ -3,33 +3,6 @@
 import { Button } from '../../../../components/index.ts'
 import { texts } from '#text/session'
 
-interface SelectFieldProps<T extends string> {
-  label: string
-  value: string
-  options: readonly T[]
-  nameOf(option: T): string
-  onChange(option: T): void
-}
-
-export function SelectField<T extends string>({ label, value, options, nameOf, onChange }: SelectFieldProps<T>) {
-  const pick = (index: number): void => {
-    const option = options[index]
-    if (option !== undefined) onChange(option)
-  }
-  return (
-    <label>
-      <span>{label}</span>
-      <select class="field" value={value} onChange={event => pick(event.currentTarget.selectedIndex)}>
-        {options.map(option => (
-          <option key={option} value={option}>
-            {nameOf(option)}
-          </option>
-        ))}
-      </select>
-    </label>
-  )
-}
-
 /** Number input that passes its value on unchecked. Plan validation reports any error. */
 export function MinutesField({
   value,

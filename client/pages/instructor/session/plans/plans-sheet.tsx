@@ -6,7 +6,6 @@ import { topics } from '#shared/lesson/topics.ts'
 import { Button, FilePicker, Notice, Dialog } from '../../../../components/index.ts'
 import { readSessionFile, decodeSessionFragment } from '../../../../link/storage/session-plans.ts'
 import { lessonDrafts } from '../../../../link/storage/lesson-drafts.ts'
-import { texts as directTexts } from '#text/lesson-controls'
 import { texts } from '#text/session'
 import type { SessionProps } from '../../state/session.ts'
 import { clearLinkedSessionFragment, linkedSessionFragment } from '../session-link.ts'
@@ -63,13 +62,7 @@ export function PlansSheet({ session }: SessionProps) {
     <PlanRow key={planName(plan)} plan={plan} onStart={start} onChange={setEdited} onRemove={onRemove} />
   )
   return (
-    <Dialog
-      name="plans"
-      key={edited === null}
-      title={edited === null ? texts.label : texts.edit.title}
-      closeLabel={directTexts.close}
-      onClose={close}
-    >
+    <Dialog name="plans" key={edited === null} title={edited === null ? texts.label : texts.edit.title} onClose={close}>
       {edited !== null ? (
         <SessionPlanEditor session={session} initialPlan={edited} onDone={close} onBack={() => setEdited(null)} />
       ) : (

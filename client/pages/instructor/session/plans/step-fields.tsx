@@ -17,10 +17,11 @@ import { texts } from '#text/session'
 import { builtInGuidance, conceptCardName, missionName, sheetName } from '../names.ts'
 import { QuestionEditor } from '../../lesson/material/question-editor.tsx'
 import { withStartPosition } from './edits.ts'
-import { TextField, MinutesField, SelectField } from './fields.tsx'
+import { TextField, MinutesField } from './fields.tsx'
 import { SlideFields } from './slide-fields.tsx'
 import { STAGES } from '#shared/sim/model/types.ts'
 import { texts as stageTexts } from '#text/stages'
+import { Checkbox, SelectField } from '../../../../components/index.ts'
 
 const t = texts.edit
 
@@ -88,7 +89,12 @@ export function CueFields({
         />
       )}
       {cue.kind === 'card' && isConceptCardId(cue.card) && getConceptCard(cue.card).vote !== null && (
-        <CheckField label={t.voted} isOn={cue.isVoted} onChange={isVoted => onChange({ ...cue, isVoted })} />
+        <Checkbox
+          class="plan-check plan-vote"
+          label={t.voted}
+          checked={cue.isVoted === true}
+          onChange={isVoted => onChange({ ...cue, isVoted })}
+        />
       )}
       {cue.kind === 'sheet' && (
         <SelectField
@@ -140,12 +146,18 @@ export function CueFields({
             labels={instructorTexts.setup.position}
             onChange={id => onChange(withStartPosition(cue, id))}
           />
-          <CheckField
+          <Checkbox
+            class="plan-check plan-vote"
             label={t.practice}
-            isOn={cue.isPractice}
+            checked={cue.isPractice === true}
             onChange={isPractice => onChange({ ...cue, isPractice })}
           />
-          <CheckField label={t.pausedVote} isOn={cue.isVoted} onChange={isVoted => onChange({ ...cue, isVoted })} />
+          <Checkbox
+            class="plan-check plan-vote"
+            label={t.pausedVote}
+            checked={cue.isVoted === true}
+            onChange={isVoted => onChange({ ...cue, isVoted })}
+          />
         </>
       )}
       <SelectField
@@ -176,23 +188,6 @@ function PuzzleField(props: { value: string; onChange(id: string): void }) {
   return <SelectField {...props} label={t.puzzle} options={registry.puzzles.map(({ id }) => id)} nameOf={nameOf} />
 }
 
-function CheckField({
-  label,
-  isOn,
-  onChange,
-}: {
-  label: string
-  isOn: boolean | undefined
-  onChange(isOn: boolean): void
-}) {
-  return (
-    <label class="plan-check plan-vote">
-      <input type="checkbox" checked={isOn === true} onChange={event => onChange(event.currentTarget.checked)} />
-      {label}
-    </label>
-  )
-}
-
 interface HomeworkSheetsProps {
   missionId: string
   sheets: readonly string[]
@@ -205,17 +200,14 @@ function HomeworkSheetsField({ missionId, sheets, onChange }: HomeworkSheetsProp
     <div class="plan-home" role="group" aria-label={texts.cues.home}>
       <p>{t.homeworkHint}</p>
       {SHEET_IDS.filter(id => canPrefillFrom(id, missionId) || sheets.includes(id)).map(id => (
-        <label key={id} class="plan-check">
-          <input
-            type="checkbox"
-            checked={sheets.includes(id)}
-            disabled={!sheets.includes(id) && sheets.length >= EXERCISE_SHEETS_MAX}
-            onChange={({ currentTarget }) =>
-              onChange(currentTarget.checked ? [...sheets, id] : sheets.filter(other => other !== id))
-            }
-          />
-          {sheetName(id)}
-        </label>
+        <Checkbox
+          key={id}
+          class="plan-check"
+          label={sheetName(id)}
+          checked={sheets.includes(id)}
+          disabled={!sheets.includes(id) && sheets.length >= EXERCISE_SHEETS_MAX}
+          onChange={checked => onChange(checked ? [...sheets, id] : sheets.filter(other => other !== id))}
+        />
       ))}
     </div>
   )
