@@ -2,6 +2,7 @@ import { h, render } from 'preact'
 import type { ComponentChildren } from 'preact'
 import { restrictBrowserTranslation } from './browser-translation.ts'
 import { watchSignOut } from '../link/page/sign-out.ts'
+import { loadTheme } from '../link/storage/seats.ts'
 import { ErrorBoundary } from './error-boundary.tsx'
 
 let root: HTMLElement | null = null
@@ -20,4 +21,11 @@ function initRoot(): HTMLElement | null {
 export function mount(page: ComponentChildren): void {
   root ??= initRoot()
   if (root !== null) render(h(ErrorBoundary, { resetKey: page, children: page }), root)
+}
+
+/** Renders a page in the user's theme, and names its tab. */
+export function mountPage(title: string, page: ComponentChildren): void {
+  document.documentElement.dataset['theme'] = loadTheme()
+  document.title = title
+  mount(page)
 }

@@ -1,7 +1,7 @@
 // The key of a class is in the instructor's browser, which may lose it. These controls get a copy out of the browser.
 // They never show the key, because the page may be projected.
 
-import { useEffect, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { getServerUrl } from '../../link/api/origins.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
 import { findSavedClass, removeSavedClass, saveClass } from '../../link/storage/saved-classes.ts'
@@ -9,6 +9,7 @@ import type { SavedClass } from '../../link/storage/saved-classes.ts'
 import { texts } from '#text/instructor-link'
 import { Button, LinkButton } from '../controls.tsx'
 import { Dialog } from '../dialog.tsx'
+import { useWindowEvent } from '../hooks/use-window-event.ts'
 import './instructor-link.css'
 
 /** Copies text that is in no field. The Clipboard API needs HTTPS, and the `copy` event does not. */
@@ -31,11 +32,7 @@ export async function copyText(text: string): Promise<boolean> {
 /** Returns whether the instructor has copied or downloaded the link with this key, in any tab of this browser. */
 export function useIsLinkSaved(code: string, secret: string): boolean {
   const [, forceRender] = useState({})
-  useEffect(() => {
-    const onStorage = (): void => forceRender({})
-    addEventListener('storage', onStorage)
-    return () => removeEventListener('storage', onStorage)
-  }, [])
+  useWindowEvent('storage', () => forceRender({}))
   const saved = findSavedClass(code)
   return saved?.secret === secret && saved.isLinkSaved === true
 }

@@ -1,4 +1,4 @@
-import { useEffect, useMemo } from 'preact/hooks'
+import { useMemo } from 'preact/hooks'
 import type { ClassStory } from '#shared/review/story/class-stories.ts'
 import type { StoryResource } from '#shared/review/story/stored-story.ts'
 import type { ClassAccess } from '../../link/api/access.ts'
@@ -12,14 +12,10 @@ export function useStoredStories(
   recordingId: string | undefined,
   resource: StoryResource,
 ): readonly ClassStory[] | null {
-  const request = useMemo(() => new AbortController(), [access.key, recordingId, resource])
-  useEffect(() => () => request.abort(), [request])
   return useLoaded(
-    () =>
-      recordingId === undefined
-        ? undefined
-        : formatPendingStories(fetchStories(access, recordingId, resource, request.signal)),
-    [request],
+    signal =>
+      recordingId === undefined ? undefined : formatPendingStories(fetchStories(access, recordingId, resource, signal)),
+    [access.key, recordingId, resource],
   )
 }
 

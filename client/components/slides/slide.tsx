@@ -11,7 +11,7 @@ import { ConceptCard } from '../cards/concept-card.tsx'
 import { formatClassCode } from '../class/code-boxes.tsx'
 import { QrCode } from '../class/qr-code.tsx'
 import { exerciseTitle, formatDateTime } from '../homework/exercise-text.ts'
-import { useLoaded } from '../hooks/use-loaded.ts'
+import { lazyComponent, useLoaded } from '../hooks/use-loaded.ts'
 import { buildGlossary } from '#shared/lesson/reading/glossary.ts'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
 import { DescriptionList } from '../tables.tsx'
@@ -164,10 +164,7 @@ function SheetSlide({ slide: { sheet, question }, remainingMs, submissionCount }
 }
 
 /** Loads the names of all mistakes only when their slide is shown. */
-export function LazyMistakesSlide({ trends }: Extract<Slide, { kind: 'mistakes' }>) {
-  const parts = useLoaded(() => import('./mistakes.tsx'), [])
-  return parts && <parts.MistakesSlide trends={trends} />
-}
+export const LazyMistakesSlide = lazyComponent(async () => (await import('./mistakes.tsx')).MistakesSlide)
 
 /** Loads the simulation and the stage only when a demo slide is shown. */
 function Demo(props: { missionId: string; elapsedMs(): number }) {

@@ -3,7 +3,7 @@
 
 import type { ClassSummary, CreatedClass } from '#shared/wire/messages.ts'
 import { fetchJson } from './http.ts'
-import { tryOr, storeItem } from '../storage/safe-storage.ts'
+import { loadItem, storeItem } from '../storage/safe-storage.ts'
 import { texts } from '#text/common'
 import { PHASES } from '#shared/classroom/phase.ts'
 
@@ -18,7 +18,7 @@ export class OpenClassKeyError extends Error {}
  * opening classes, which is remembered once it has worked. Throws an error whose message can be shown to the user.
  */
 export async function createClass(title: string, realNames: boolean, typedKey?: string): Promise<CreatedClass> {
-  const key = typedKey ?? tryOr(() => localStorage.getItem(KEY_STORAGE_NAME), null) ?? ''
+  const key = typedKey ?? loadItem(KEY_STORAGE_NAME) ?? ''
   const result = await fetchJson<CreatedClass>('/api/classes', {
     method: 'POST',
     body: { title, realNames, key },

@@ -3,7 +3,7 @@
 import { LINK_SECRET_FRAGMENT } from '#shared/wire/public-link.ts'
 import type { PublicLinkStatus } from '#shared/wire/public-link.ts'
 import { replaceUrl } from '../page/history-entry.ts'
-import { storeItem, tryOr } from '../storage/safe-storage.ts'
+import { loadItem, storeItem } from '../storage/safe-storage.ts'
 import { fetchClassJson } from './access.ts'
 import type { ClassAccess } from './access.ts'
 import { addressScopeOf, publicLinkStatus } from './origins.ts'
@@ -45,8 +45,7 @@ export function watchPublicLink(access: ClassAccess): () => void {
 }
 
 /** Returns the secret that this browser has received, which may be that of an earlier start, or '' if it has none. */
-export const readLinkSecret = (): string =>
-  tryOr(() => localStorage.getItem(SECRET_STORAGE_KEY), null) ?? secretOfThisPage
+export const readLinkSecret = (): string => loadItem(SECRET_STORAGE_KEY) ?? secretOfThisPage
 
 /** Gives the public link to a class, or closes it. Resolves to null, or to a sentence that says why that failed. */
 export async function setPublicLinkOpen(access: ClassAccess, isOpen: boolean): Promise<string | null> {

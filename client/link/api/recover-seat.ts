@@ -1,13 +1,13 @@
 // A server that runs on an old backup refuses a valid token, and the student then joins again and gets another. The
 // browser therefore remembers refused seats, and goes back to one when the server accepts it again.
 
-import { tryOr, storeItem } from '../storage/safe-storage.ts'
+import { loadItem, storeItem } from '../storage/safe-storage.ts'
 import { loadSeat, saveSeat } from '../storage/seats.ts'
 import { fetchOwnWork } from './own-work.ts'
 
 /** Maps the tokens of refused seats to their names. */
 function loadRefusedSeats(key: string): Map<string, string> {
-  return new Map(new URLSearchParams(tryOr(() => localStorage.getItem(key), null) ?? ''))
+  return new Map(new URLSearchParams(loadItem(key) ?? ''))
 }
 
 /**

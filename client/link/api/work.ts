@@ -142,6 +142,16 @@ export function createPieceWriter(access: ClassAccess, item: WorkItem, revision:
 const submissionPath = ({ student, item }: Pick<SubmittedPiece, 'student' | 'item'>): string =>
   `/handed/${itemKey(item)}/${encodeURIComponent(student)}`
 
+/** What a component needs to show and change the students of a class and their work. */
+export interface ClassWorkProps {
+  /** The class code and the instructor's secret. */
+  access: ClassAccess
+  /** Polled every few seconds. The object's identity changes only when its content does. */
+  work: ClassWork
+  /** Refetches `work` immediately. Call it after a change. */
+  refresh: () => Promise<void>
+}
+
 export const fetchClassWork = (access: ClassAccess): Promise<ApiResult<ClassWork>> => fetchWorkJson(access, '')
 
 export const fetchSubmission = (

@@ -4,7 +4,7 @@ import { signal } from '@preact/signals'
 import type { Cue, SessionPlan } from '#shared/classroom/session/plan.ts'
 import { isDeepEqual } from '#shared/sim/engine/disk.ts'
 import { upgradeLessonDraft } from '#shared/sim/model/stored-names.ts'
-import { tryOr } from './safe-storage.ts'
+import { tryOr, writeItem } from './safe-storage.ts'
 
 /** A cue in a draft. `origin` is its index among all cues of the draft's base, and absent if it is new. */
 export type DraftCue = Cue & { origin?: number }
@@ -35,10 +35,7 @@ export const findDraft = (base: SessionPlan): LessonDraft | undefined =>
 function replaceDraft(base: SessionPlan, ...added: LessonDraft[]): boolean {
   // Another tab may have stored the draft of another lesson.
   lessonDrafts.value = [...added, ...load(lessonDrafts.peek()).filter(draft => !isDeepEqual(draft.base, base))]
-  return tryOr(() => {
-    localStorage.setItem(STORAGE_KEY, JSON.stringify(lessonDrafts.peek()))
-    return true
-  }, false)
+  return writeItem(STORAGE_KEY, JSON.stringify(lessonDrafts.peek()))
 }
 
 /** Stores a draft in place of any with the same base. Returns false if storage is unavailable. */

@@ -6,7 +6,7 @@ export const FRAGMENT_CHARS_MAX = 8_000
 const TEXT_BYTES_MAX = 65_536
 
 /** Returns null if the result would be too large. */
-async function decompress(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array<ArrayBuffer> | null> {
+async function decompress(bytes: Uint8Array<ArrayBuffer>): Promise<ArrayBuffer | null> {
   const chunks: Uint8Array<ArrayBuffer>[] = []
   let length = 0
   const reader = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('deflate-raw')).getReader()
@@ -21,13 +21,7 @@ async function decompress(bytes: Uint8Array<ArrayBuffer>): Promise<Uint8Array<Ar
     }
     chunks.push(value)
   }
-  const result = new Uint8Array(length)
-  let offset = 0
-  for (const chunk of chunks) {
-    result.set(chunk, offset)
-    offset += chunk.length
-  }
-  return result
+  return new Blob(chunks).arrayBuffer()
 }
 
 const fromBase64Url = (text: string): Uint8Array<ArrayBuffer> =>

@@ -4,7 +4,7 @@
 // and 1.1 are merged into every read, and are deleted once a write has succeeded.
 
 import { STAGES } from '#shared/sim/model/types.ts'
-import { tryOr } from './safe-storage.ts'
+import { loadItem, tryOr } from './safe-storage.ts'
 
 export const PROGRESS_KEY = 'netsplit-progress'
 const LEGACY_KEYS = ['netsplit-puzzles', 'netsplit-played', 'netsplit-coached']
@@ -108,7 +108,7 @@ let cached: { entries: readonly string[]; progress: Progress } | null = null
 
 /** Returns the progress of all tabs of this browser. */
 export function loadProgress(): Progress {
-  const entries = [PROGRESS_KEY, ...LEGACY_KEYS].map(key => tryOr(() => localStorage.getItem(key), null) ?? '')
+  const entries = [PROGRESS_KEY, ...LEGACY_KEYS].map(key => loadItem(key) ?? '')
   if (cached === null || cached.entries.some((entry, index) => entry !== entries[index])) {
     const [current = '', ...legacy] = entries
     cached = { entries, progress: merge(parseLegacy(legacy), parseProgress(parseJson(current))) }

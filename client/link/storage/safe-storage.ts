@@ -7,6 +7,16 @@ export const tryOr = <T>(operation: () => T, fallback: T): T => {
   }
 }
 
+/** Reads an item of `localStorage`. Returns null if it is missing or storage is blocked. */
+export const loadItem = (key: string): string | null => tryOr(() => localStorage.getItem(key), null)
+
+/** Writes an item even after signing out, so personal data needs `storeItem`. Returns whether it was stored. */
+export const writeItem = (key: string, value: string): boolean =>
+  tryOr(() => {
+    localStorage.setItem(key, value)
+    return true
+  }, false)
+
 /** Tests whether local storage is blocked or too full for another key. */
 export const isStorageUnavailable = (): boolean =>
   tryOr(() => {
@@ -22,8 +32,7 @@ export const SIGN_OUT_KEY = 'netsplit-signed-out'
  * name of the window, which all history entries of a tab share.
  */
 export const readSignOutId = (): string =>
-  tryOr(() => localStorage.getItem(SIGN_OUT_KEY), null) ??
-  tryOr(() => (window.name.startsWith(SIGN_OUT_KEY) ? window.name : ''), '')
+  loadItem(SIGN_OUT_KEY) ?? tryOr(() => (window.name.startsWith(SIGN_OUT_KEY) ? window.name : ''), '')
 
 /** Data that a sign-out cannot reach, such as that of other history entries, is valid only under this id. */
 export const signOutIdAtLoad = readSignOutId()
@@ -35,9 +44,4 @@ export const hasSignedOut = (): boolean => ![signOutIdAtLoad, ''].includes(readS
  * Writes a user's data to local storage, and returns whether that succeeded. It fails after a sign-out, because pages
  * save their state as they close.
  */
-export const storeItem = (key: string, value: string): boolean =>
-  !hasSignedOut() &&
-  tryOr(() => {
-    localStorage.setItem(key, value)
-    return true
-  }, false)
+export const storeItem = (key: string, value: string): boolean => !hasSignedOut() && writeItem(key, value)

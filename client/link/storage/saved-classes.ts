@@ -1,7 +1,7 @@
 // Stores the instructor keys of the classes that this browser can run.
 
 import { parseClassCode } from '#shared/classroom/class-code.ts'
-import { tryOr, storeItem } from './safe-storage.ts'
+import { tryOr, storeItem, loadItem } from './safe-storage.ts'
 import { takeUrlCredential } from '../page/url-credential.ts'
 
 const storageKey = 'netsplit-host-classes'
@@ -50,8 +50,7 @@ export function saveClass(saved: SavedClass): boolean {
  */
 export const termStorageKey = (code: string): string => `netsplit-term-${code}`
 
-export const hasTermData = (code: string): boolean =>
-  tryOr(() => localStorage.getItem(termStorageKey(code)) !== null, false)
+export const hasTermData = (code: string): boolean => loadItem(termStorageKey(code)) !== null
 
 export function deleteTermData(code: string): void {
   tryOr(() => localStorage.removeItem(termStorageKey(code)), undefined)

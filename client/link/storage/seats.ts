@@ -1,4 +1,4 @@
-import { tryOr, storeItem } from './safe-storage.ts'
+import { tryOr, storeItem, loadItem, writeItem } from './safe-storage.ts'
 import { extractPartialCode, looksLikeCode } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../page/paths.ts'
 import { takeUrlCredential } from '../page/url-credential.ts'
@@ -80,11 +80,11 @@ export type Theme = 'dark' | 'light'
 
 /** Returns the saved theme. Defaults to dark. */
 export function loadTheme(): Theme {
-  return tryOr(() => localStorage.getItem(THEME_KEY), null) === 'light' ? 'light' : 'dark'
+  return loadItem(THEME_KEY) === 'light' ? 'light' : 'dark'
 }
 
 export function saveTheme(theme: Theme): void {
-  tryOr(() => localStorage.setItem(THEME_KEY, theme), undefined)
+  writeItem(THEME_KEY, theme)
 }
 
 /** Extracts a class code from `?code=ABC234`, `#ABC234` or `/ABC234`. Returns '' if there is none. */

@@ -3,7 +3,7 @@
 import type { SessionPlan } from '#shared/classroom/session/plan.ts'
 import { parseSessionPlan, SESSION_TEXT_MAX } from '#shared/lesson/sessions/plan-file.ts'
 import type { SessionParseResult } from '#shared/lesson/sessions/plan-file.ts'
-import { storeItem, tryOr } from './safe-storage.ts'
+import { loadItem, storeItem } from './safe-storage.ts'
 import { decodeFragment } from './packed-fragment.ts'
 
 /** One lesson on each line, newest first. They served every class, so they stay here after one has imported them. */
@@ -12,7 +12,7 @@ const PREFIX = '#session='
 
 const importedTitlesKey = (code: string): string => `netsplit-imported-lessons-${code}`
 
-const loadLines = (key: string): string[] => tryOr(() => localStorage.getItem(key), null)?.split('\n') ?? []
+const loadLines = (key: string): string[] => loadItem(key)?.split('\n') ?? []
 
 /** Returns the lessons in those texts that this version can parse. */
 export const parseSessionPlans = (texts: readonly string[]): SessionPlan[] =>

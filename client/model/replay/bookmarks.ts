@@ -3,6 +3,8 @@ import { z } from 'zod'
 import { encodeLine, inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
+import { loadItem, tryOr, writeItem } from '../../link/storage/safe-storage.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 
 /** A bookmarked time in a round. `isLocal`: stored in this browser instead of in the recording. */
 export interface Bookmark {
@@ -34,38 +36,21 @@ export const recordedBookmarks = (recording: Pick<Recording, 'entries'>): Bookma
 
 /** Returns a recording's questions in time order, with anonymous answer counts. Only a student's last answer counts. */
 export function recordedQuestions(recording: Recording): RecordedQuestion[] {
-  const questions = new Map<
-    number,
-    { atMs: SimMs; question: string; answersBySeat: Map<number, { answer: string; confidence: number | null }> }
-  >()
-  for (const input of inputsOf(recording)) {
-    if (input.kind !== 'prediction' || input.n >= FIRST_CRASH_QUESTION_NUMBER) continue
-    const entry = questions.get(input.n) ?? {
-      atMs: input.atMs,
-      question: input.question,
-      answersBySeat: new Map<number, { answer: string; confidence: number | null }>(),
-    }
-    entry.answersBySeat.set(input.seat, { answer: input.answer, confidence: input.confidence })
-    questions.set(input.n, entry)
-  }
-  return [...questions]
-    .map(([n, { atMs, question, answersBySeat }]) => {
-      const confidencesByAnswer = new Map<string, (number | null)[]>()
-      for (const { answer, confidence } of answersBySeat.values())
-        confidencesByAnswer.set(answer, [...(confidencesByAnswer.get(answer) ?? []), confidence])
-      const answers = [...confidencesByAnswer].map(([answer, confidences]) => ({
+  const predictions = inputsOf(recording).filter(input => input.kind === 'prediction')
+  const questions = [...groupBy(predictions, ({ n }) => n)].flatMap(([n, inputs]) => {
+    const [first] = inputs
+    if (first === undefined || n >= FIRST_CRASH_QUESTION_NUMBER) return []
+    const latestBySeat = new Map(inputs.map(input => [input.seat, input]))
+    const answers = [...groupBy(latestBySeat.values(), ({ answer }) => answer)]
+      .map(([answer, votes]) => ({
         answer,
-        count: confidences.length,
-        confidencePercent: meanConfidence(confidences),
+        count: votes.length,
+        confidencePercent: meanConfidence(votes.map(({ confidence }) => confidence)),
       }))
-      return {
-        n,
-        atMs,
-        question,
-        answers: answers.toSorted((a, b) => b.count - a.count || a.answer.localeCompare(b.answer)),
-      }
-    })
-    .toSorted((a, b) => a.atMs - b.atMs)
+      .toSorted((a, b) => b.count - a.count || a.answer.localeCompare(b.answer))
+    return { n, atMs: first.atMs, question: first.question, answers }
+  })
+  return questions.toSorted((a, b) => a.atMs - b.atMs)
 }
 
 /** Merges bookmarks in time order. At equal times the last wins, and a local one wins over a recorded one. */
@@ -130,32 +115,19 @@ export function adjacentTime(times: readonly SimMs[], nowMs: SimMs, direction: 1
   )
 }
 
-export type BookmarkStorage = Pick<Storage, 'getItem' | 'setItem'>
 const storageKey = (digest: string): string => `netsplit-bookmarks-${digest}`
 const storedBookmarksSchema = z
   .array(z.object({ atMs: z.number().min(0), text: z.string().max(BOOKMARK_CHARS_MAX) }))
   .max(BOOKMARKS_MAX)
 
 /** Loads the local bookmarks of the round with this digest. Returns none if storage is unavailable or invalid. */
-export function loadBookmarks(digest: string, storage: BookmarkStorage): Bookmark[] {
-  try {
-    return storedBookmarksSchema
-      .parse(JSON.parse(storage.getItem(storageKey(digest)) ?? '[]'))
-      .map(({ atMs, text }) => ({ atMs, text, isLocal: true }))
-  } catch {
-    return []
-  }
+export function loadBookmarks(digest: string): Bookmark[] {
+  const stored = tryOr(() => storedBookmarksSchema.parse(JSON.parse(loadItem(storageKey(digest)) ?? '[]')), [])
+  return stored.map(({ atMs, text }) => ({ atMs, text, isLocal: true }))
 }
 
 /** Saves the local bookmarks. Returns false if the browser refuses. */
-export function saveBookmarks(digest: string, bookmarks: readonly Bookmark[], storage: BookmarkStorage): boolean {
-  try {
-    storage.setItem(
-      storageKey(digest),
-      JSON.stringify(bookmarks.map(({ atMs, text }) => ({ atMs, text: text.slice(0, BOOKMARK_CHARS_MAX) }))),
-    )
-    return true
-  } catch {
-    return false
-  }
+export function saveBookmarks(digest: string, bookmarks: readonly Bookmark[]): boolean {
+  const stored = bookmarks.map(({ atMs, text }) => ({ atMs, text: text.slice(0, BOOKMARK_CHARS_MAX) }))
+  return writeItem(storageKey(digest), JSON.stringify(stored))
 }

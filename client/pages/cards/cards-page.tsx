@@ -11,11 +11,12 @@ import { topics } from '#shared/lesson/topics.ts'
 import { ConceptCardNotes } from '../../components/cards/card-notes.tsx'
 import { ConceptCard } from '../../components/cards/concept-card.tsx'
 import { ReadingList, TopicReadings } from './reading.tsx'
-import { printConceptCards, theme, toggleTheme, urlFragment } from './state.ts'
+import { printConceptCards, urlFragment } from './state.ts'
 import { Glossary } from './glossary.tsx'
 import { SingleConceptCard } from './single-card.tsx'
 import { CourseLink } from '../../components/course/course-link.tsx'
 import { LanguageButtons } from '../../components/index.ts'
+import { theme, toggleTheme } from '../../model/theme.ts'
 
 /** Maximum number of characters of an unknown card id to quote in the error. */
 const QUOTED_LENGTH_MAX = 40

@@ -1,7 +1,7 @@
 import { effect, signal } from '@preact/signals'
 import { currentFragment } from '../../boot/query-copy.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
-import { saveTheme, loadTheme } from '../../link/storage/seats.ts'
+import { theme } from '../../model/theme.ts'
 
 /** The URL fragment without `#`: a card id, `reading`, `terms`, or empty for all cards. */
 export const urlFragment = signal(currentFragment().slice(1))
@@ -27,13 +27,6 @@ export function toggleNotes(): void {
   if (areNotesVisible.value) url.searchParams.set('notes', '')
   else url.searchParams.delete('notes')
   replaceUrl(url)
-}
-
-export const theme = signal(loadTheme())
-
-export function toggleTheme(): void {
-  theme.value = theme.value === 'dark' ? 'light' : 'dark'
-  saveTheme(theme.value)
 }
 
 const { dataset } = document.documentElement

@@ -1,11 +1,8 @@
 import '../../style/index.css'
 import './demo.css'
-import { mount } from '../../components/mount.ts'
-import { loadTheme } from '../../link/storage/seats.ts'
+import { mountPage } from '../../components/mount.ts'
 import { texts } from '#text/demo'
 import { DemoPage } from './demo-page.tsx'
 import { DemoConnection } from './demo-connection.ts'
 
-document.documentElement.dataset['theme'] = loadTheme()
-document.title = texts.pageTitle
-mount(<DemoPage demo={new DemoConnection()} />)
+mountPage(texts.pageTitle, <DemoPage demo={new DemoConnection()} />)

@@ -5,7 +5,7 @@ import { SavedClassList } from '../../components/class/saved-class-list.tsx'
 import { GradesLink } from '../../components/class/grades-link.tsx'
 import { SaveLinkReminder } from '../../components/class/instructor-link.tsx'
 import { sheetsDoneInClass } from '../../components/homework/homework-list.ts'
-import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { lazyComponent } from '../../components/hooks/use-loaded.ts'
 import { usePolled } from '../../components/hooks/use-polled.ts'
 import { ProgressNotice } from '../../components/notice.tsx'
 import { formatClassCode, Notice, SegmentedControl, TopBar } from '../../components/index.ts'
@@ -17,21 +17,20 @@ import { findSavedClass, findUrlKey } from '../../link/storage/saved-classes.ts'
 import { texts } from '#text/grades'
 import { instructorPath } from './instructor-path.ts'
 import { clearPieceFromUrl, findPieceInUrl } from './piece-url.ts'
-import type { GradesTab, GradesTabProps } from './tab.ts'
 import { useRecountedWork } from './use-recounted-work.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
 /** The tabs in display order. The keys appear in the URL: `/grades?class=CODE&tab=KEY`. */
-const tabs = {
-  sheets: { label: texts.tabs.sheets, load: async () => (await import('./sheets/sheets-tab.tsx')).SheetsTab },
-  homework: { label: texts.tabs.homework, load: async () => (await import('./homework/homework-tab.tsx')).HomeworkTab },
-  term: { label: texts.tabs.term, load: async () => (await import('./term/term-tab.tsx')).TermTab },
-} as const satisfies Record<string, GradesTab>
+const TABS = {
+  sheets: lazyComponent(async () => (await import('./sheets/sheets-tab.tsx')).SheetsTab),
+  homework: lazyComponent(async () => (await import('./homework/homework-tab.tsx')).HomeworkTab),
+  term: lazyComponent(async () => (await import('./term/term-tab.tsx')).TermTab),
+}
+type TabId = keyof typeof TABS
 
 const POLL_INTERVAL_MS = 3_000
 
-const allTabs: Readonly<Record<string, GradesTab>> = tabs
-const tabIds = Object.keys(allTabs)
+const tabIds = Object.keys(TABS) as TabId[]
 
 /**
  * Returns the class code from the URL, with the instructor's secret from the URL fragment or else from browser storage.
@@ -60,7 +59,7 @@ export function App() {
 }
 
 /** Returns the tab that lists the piece of work in the URL, or else the tab that the URL names. */
-function tabIdInUrl(work: ClassWork | null): string {
+function tabIdInUrl(work: ClassWork | null): TabId {
   const piece = work && findPieceInUrl(work.pieces)
   if (piece) return sheetsDoneInClass(work).includes(piece) ? 'sheets' : 'homework'
   const requested = new URLSearchParams(location.search).get('tab')
@@ -70,8 +69,9 @@ function tabIdInUrl(work: ClassWork | null): string {
 function ClassGrades({ access }: { access: ClassAccess }) {
   const { value: storedWork, errorText, refresh } = usePolled(fetchClassWork, access, POLL_INTERVAL_MS)
   const { work, pendingCount, failedNames } = useRecountedWork(access, storedWork)
-  const [chosenTabId, setTabId] = useState<string | null>(null)
+  const [chosenTabId, setTabId] = useState<TabId | null>(null)
   const tabId = chosenTabId ?? tabIdInUrl(work)
+  const Tab = TABS[tabId]
   useEffect(() => {
     const url = new URL(location.href)
     url.searchParams.set('tab', tabId)
@@ -99,7 +99,7 @@ function ClassGrades({ access }: { access: ClassAccess }) {
               clearPieceFromUrl()
               setTabId(id)
             }}
-            options={Object.entries(allTabs).map(([value, { label }]) => ({ value, label }))}
+            options={tabIds.map(value => ({ value, label: texts.tabs[value] }))}
           />
         }
       />
@@ -121,18 +121,12 @@ function ClassGrades({ access }: { access: ClassAccess }) {
         </div>
       )}
       <main class="grades-tab" aria-busy={work === null && errorText === null}>
-        {work !== null && <LazyTab key={tabId} id={tabId} access={access} work={work} refresh={refresh} />}
+        {work !== null && (
+          <ErrorBoundary key={tabId}>
+            <Tab access={access} work={work} refresh={refresh} />
+          </ErrorBoundary>
+        )}
       </main>
     </div>
-  )
-}
-
-function LazyTab({ id, ...props }: GradesTabProps & { id: string }) {
-  // Wrap the component in an object: a state setter would call a bare function.
-  const loaded = useLoaded(() => allTabs[id]?.load().then(Component => ({ Component })), [id])
-  return loaded === null ? null : (
-    <ErrorBoundary>
-      <loaded.Component {...props} />
-    </ErrorBoundary>
   )
 }

@@ -1,4 +1,4 @@
-import type { ComponentChildren, ComponentProps } from 'preact'
+import type { ComponentChildren } from 'preact'
 import { signal } from '@preact/signals'
 import { useEffect, useState } from 'preact/hooks'
 import { findTopic } from '#shared/lesson/topics.ts'
@@ -20,7 +20,7 @@ import { isOneScreenMode, toggleBlank, toggleOneScreenMode } from './frame/proje
 import { handlerOf, useKeyActions } from '../../keys/bindings.ts'
 import { acceptRelayedPresses } from '../../keys/relay.ts'
 import { linkedSessionFragment, takeSessionFragmentFromUrl } from './session/session-link.ts'
-import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { lazyComponent, useLoaded } from '../../components/hooks/use-loaded.ts'
 import { ShareSheet } from './class/share.tsx'
 import './class/people.css'
 import './session/session.css'
@@ -29,10 +29,8 @@ import { MissingSecretPage, OpenClassPage } from './class/open-class.tsx'
 import { LinkDownNotice } from './public-link/link-button.tsx'
 import { RoundView } from './round/round.tsx'
 import { EndLessonDialog, useShowsHome } from './home/home-switch.tsx'
-import type { ClassHome } from './home/home.tsx'
 import { openInstructorSession } from './state/session.ts'
 import type { SessionProps, InstructorSession, SheetName } from './state/session.ts'
-import { theme } from './state/theme.ts'
 import { takePlanFromUrl } from './faults/plans.ts'
 import {
   enterClass,
@@ -44,6 +42,8 @@ import {
 import { LessonExports } from './session/export-lesson.tsx'
 import { setUrlCredential } from '../../link/page/url-credential.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
+import { theme } from '../../model/theme.ts'
+import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
 
 /** The dialogs that the next class shows, one after the other. */
 const dueSheets = signal<readonly SheetName[]>([])
@@ -69,15 +69,11 @@ function takeFragment(): void {
  * URL.
  */
 export function App() {
-  useEffect(() => {
-    const syncWithUrl = (): void => {
-      takeFragment()
-      currentClass.value = takeClassFromUrl()
-    }
+  useEffect(takeFragment, [])
+  useWindowEvent('hashchange', () => {
     takeFragment()
-    addEventListener('hashchange', syncWithUrl)
-    return () => removeEventListener('hashchange', syncWithUrl)
-  }, [])
+    currentClass.value = takeClassFromUrl()
+  })
   useEffect(() => {
     document.documentElement.dataset['theme'] = theme.value
   }, [theme.value])
@@ -171,10 +167,7 @@ function PhasePage(props: SessionProps) {
   )
 }
 
-function LazyHome(props: ComponentProps<typeof ClassHome>) {
-  const module = useLoaded(() => import('./home/home.tsx'), [])
-  return module && <module.ClassHome {...props} />
-}
+const LazyHome = lazyComponent(async () => (await import('./home/home.tsx')).ClassHome)
 
 /** Renders whichever modal dialog (`session.sheet`) is open, in any phase. */
 function Sheets({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
@@ -207,20 +200,11 @@ function Sheets({ session, lobby }: { session: InstructorSession; lobby: LobbyVi
 }
 
 /** Loads the session plans sheet on demand, to keep the plan parser and editor out of the initial bundle. */
-function LazyPlansSheet(props: SessionProps) {
-  const module = useLoaded(() => import('./session/plans/plans-sheet.tsx'), [])
-  return module && <module.PlansSheet {...props} />
-}
+const LazyPlansSheet = lazyComponent(async () => (await import('./session/plans/plans-sheet.tsx')).PlansSheet)
 
-function LazyGradingSetup(props: Pick<SessionProps, 'session'>) {
-  const module = useLoaded(() => import('./students/grading-setup.tsx'), [])
-  return module && <module.GradingSetupDialog {...props} />
-}
+const LazyGradingSetup = lazyComponent(async () => (await import('./students/grading-setup.tsx')).GradingSetupDialog)
 
-function LazyJoinHelp(props: SessionProps) {
-  const module = useLoaded(() => import('./public-link/join-help.tsx'), [])
-  return module && <module.JoinHelpDialog {...props} />
-}
+const LazyJoinHelp = lazyComponent(async () => (await import('./public-link/join-help.tsx')).JoinHelpDialog)
 
 function ConnectionRefusedPage({ session }: { session: InstructorSession }) {
   const refusalCode = session.link.refusedBy.value

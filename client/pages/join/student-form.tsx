@@ -14,6 +14,7 @@ import type { DroppedChars } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
 import { setTabItem } from '../../link/storage/tab-storage.ts'
+import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
 
 /** State of the lookup of the typed class code. */
 type ClassLookup =
@@ -135,15 +136,11 @@ export function StudentForm({ start: initialCode }: { start: string }) {
   const refusedBy = isOpen && heldSeat === null ? lookup.classInfo.admission : undefined
   // The back/forward cache may restore the page as it was before a seat was stored. Re-render, or joining again would
   // take a second seat.
-  useEffect(() => {
-    const onPageShow = (event: PageTransitionEvent): void => {
-      if (!event.persisted) return
-      setIsSomebodyElse(false)
-      forceRender({})
-    }
-    addEventListener('pageshow', onPageShow)
-    return () => removeEventListener('pageshow', onPageShow)
-  }, [])
+  useWindowEvent('pageshow', event => {
+    if (!event.persisted) return
+    setIsSomebodyElse(false)
+    forceRender({})
+  })
 
   // After typing the code, the student can type a name or press Enter. A code from the URL moves no focus.
   useLayoutEffect(() => {

@@ -4,16 +4,14 @@ import '../../style/index.css'
 import './missing.css'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
-import { loadTheme } from '../../link/storage/seats.ts'
-import { mount } from '../../components/mount.ts'
+import { mountPage } from '../../components/mount.ts'
 import { texts as all } from '#text/common'
 import { pathTo } from '../../link/page/paths.ts'
 
 const texts = all.missing
 
-document.documentElement.dataset['theme'] = loadTheme()
-document.title = `Netsplit: ${texts.title}`
-mount(
+mountPage(
+  `Netsplit: ${texts.title}`,
   <FogPanel>
     <main class="missing">
       <Wordmark sizePx={40} />

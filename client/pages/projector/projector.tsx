@@ -1,5 +1,5 @@
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
-import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { lazyComponent } from '../../components/hooks/use-loaded.ts'
 import { useWakeLock } from '../../components/hooks/use-wake-lock.ts'
 import { Logo, Wordmark } from '../../components/index.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
@@ -108,10 +108,7 @@ function PhaseView({ view, link }: { view: ProjectorView; link: ProjectorConnect
   return <ProjectorDebrief view={view} slide={slide} stories={stories} />
 }
 
-function LazyPuzzle(props: { view: ProjectorView; puzzleId: string }) {
-  const module = useLoaded(() => import('./puzzle.tsx'), [])
-  return module && <module.ProjectorPuzzle {...props} />
-}
+const LazyPuzzle = lazyComponent(async () => (await import('./puzzle.tsx')).ProjectorPuzzle)
 
 function describeRound({ phase, round, isPractice }: ProjectorView): string {
   if (phase === 'debrief') return texts.round({ n: round })

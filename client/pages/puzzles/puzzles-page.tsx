@@ -3,7 +3,7 @@
 
 import { useSignal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
-import { useEffect, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import type { Puzzle } from '#shared/puzzles/puzzle.ts'
 import { findPuzzle, puzzles } from '#shared/puzzles/registry.ts'
@@ -21,6 +21,7 @@ import { findNext } from '../../model/course/items.ts'
 import { courseItems, endingOf } from '../../model/course/outline.ts'
 import { formatAddress, parseAddress } from '../../model/puzzle/address.ts'
 import { SiteHeader } from '../../components/index.ts'
+import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
 
 const starsOf = ({ id }: Puzzle): number => loadPuzzleProgress(id).stars
 
@@ -48,11 +49,7 @@ export function PuzzlesPage() {
   const [{ visit, puzzle: first, isDamaged, ...attack }, setStart] = useState(() => ({ ...readAddress(), visit: 0 }))
   // Each edit stores a new object, so that the title reads the stars again.
   const shown = useSignal({ puzzle: first })
-  useEffect(() => {
-    const onHashChange = (): void => setStart(start => ({ ...readAddress(), visit: start.visit + 1 }))
-    addEventListener('hashchange', onHashChange)
-    return () => removeEventListener('hashchange', onHashChange)
-  }, [])
+  useWindowEvent('hashchange', () => setStart(start => ({ ...readAddress(), visit: start.visit + 1 })))
 
   const ending = endingOf(first)
   return (

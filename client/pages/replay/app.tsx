@@ -14,6 +14,7 @@ import { fetchRecordingInfo } from '../../link/api/recording-info.ts'
 import { formatStories } from '../../localized/stories.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
 import { currentPath } from '../../link/page/paths.ts'
+import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
 
 /** Offers to open a local recording. */
 function OpenFilePage({ onFile, failure }: { onFile: (file: File) => void; failure?: ComponentChildren }) {
@@ -85,11 +86,7 @@ export function App() {
   useFileDrop(openFile)
   // A link to another incident of the same recording does not load the page again.
   const [linkCount, setLinkCount] = useState(0)
-  useEffect(() => {
-    const onHashChange = (): void => setLinkCount(count => count + 1)
-    addEventListener('hashchange', onHashChange)
-    return () => removeEventListener('hashchange', onHashChange)
-  }, [])
+  useWindowEvent('hashchange', () => setLinkCount(count => count + 1))
 
   const isFinal = loading.state === 'ready' || (loading.state === 'failed' && !loading.canRetry)
   if (isFinal && request !== null && details === null) return <LoadingPage text={texts.story.pending} />

@@ -1,4 +1,4 @@
-import { useEffect, useMemo, useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import {
   mergeBookmarks,
@@ -11,9 +11,10 @@ import {
   toggleBookmark,
   embedBookmarks,
 } from '../../model/replay/bookmarks.ts'
-import type { RecordedQuestion, Bookmark, BookmarkStorage } from '../../model/replay/bookmarks.ts'
+import type { RecordedQuestion, Bookmark } from '../../model/replay/bookmarks.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
 import { texts as all } from '#text/replay'
+import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
 
 const texts = all.moments
 
@@ -30,31 +31,21 @@ export interface MomentsState {
   embedIn(text: string): string
 }
 
-/** Where storage is blocked, even reading `localStorage` throws, so it is read only inside these guarded calls. */
-const storage: BookmarkStorage = {
-  getItem: key => localStorage.getItem(key),
-  setItem: (key, value) => localStorage.setItem(key, value),
-}
-
 /** Combines the recording's bookmarks with the local ones, which are stored under the round's digest. */
 export function useMoments({ replayed }: ReplayRound): MomentsState {
   const { digest, recording } = replayed
   const recorded = useMemo(() => recordedBookmarks(recording), [recording])
   const questions = useMemo(() => recordedQuestions(recording), [recording])
-  const [localBookmarks, setLocalBookmarks] = useState<readonly Bookmark[]>(() => loadBookmarks(digest, storage))
+  const [localBookmarks, setLocalBookmarks] = useState<readonly Bookmark[]>(() => loadBookmarks(digest))
   const [errorText, setErrorText] = useState('')
   // Each save writes the whole list, so it must include what other tabs have added.
-  useEffect(() => {
-    const onStorage = ({ key }: StorageEvent): void => {
-      if (key?.endsWith(digest) === true) setLocalBookmarks(loadBookmarks(digest, storage))
-    }
-    addEventListener('storage', onStorage)
-    return () => removeEventListener('storage', onStorage)
-  }, [digest])
+  useWindowEvent('storage', ({ key }) => {
+    if (key?.endsWith(digest) === true) setLocalBookmarks(loadBookmarks(digest))
+  })
   const save = (next: readonly Bookmark[] | null): void => {
     if (next === null) return setErrorText(texts.full)
     setLocalBookmarks(next)
-    setErrorText(saveBookmarks(digest, next, storage) ? '' : texts.storageUnavailable)
+    setErrorText(saveBookmarks(digest, next) ? '' : texts.storageUnavailable)
   }
   const bookmarks = useMemo(() => mergeBookmarks(recorded, localBookmarks), [recorded, localBookmarks])
   return {

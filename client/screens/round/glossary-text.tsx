@@ -118,39 +118,26 @@ export function GlossaryTooltip() {
   // A layout effect, so that the listeners exist before a term can be touched.
   useLayoutEffect(() => {
     const controller = new AbortController()
-    const listenerOptions = { signal: controller.signal, capture: true }
-    document.addEventListener(
-      'pointerover',
-      ({ target, pointerType }) => {
-        if (!(target instanceof Element) || box.current?.contains(target) === true) return
-        const term = target.closest('[data-meaning]')
-        // On touch, tapping a term inside a button activates the button instead.
-        if (term === null || (pointerType === 'touch' && term.closest('button') !== null)) setTooltip(unlessFocused)
-        else setTooltip(createTooltip(term, [term]))
-      },
-      listenerOptions,
-    )
-    document.addEventListener(
-      'focusin',
-      ({ target }) => {
-        if (target instanceof Element && target.matches('.explained:focus-visible'))
-          setTooltip(createTooltip(target, target.querySelectorAll('[data-meaning]')))
-      },
-      listenerOptions,
-    )
-    document.addEventListener(
-      'focusout',
-      ({ target }) => setTooltip(current => (current?.anchor === target ? null : current)),
-      listenerOptions,
-    )
-    document.addEventListener('scroll', () => setTooltip(unlessFocused), listenerOptions)
-    document.addEventListener(
-      'keydown',
-      event => {
-        if (readKey(event) === 'Escape') setTooltip(null)
-      },
-      listenerOptions,
-    )
+    const listen = <Type extends keyof DocumentEventMap>(
+      type: Type,
+      listener: (event: DocumentEventMap[Type]) => void,
+    ) => document.addEventListener(type, listener, { signal: controller.signal, capture: true })
+    listen('pointerover', ({ target, pointerType }) => {
+      if (!(target instanceof Element) || box.current?.contains(target) === true) return
+      const term = target.closest('[data-meaning]')
+      // On touch, tapping a term inside a button activates the button instead.
+      if (term === null || (pointerType === 'touch' && term.closest('button') !== null)) setTooltip(unlessFocused)
+      else setTooltip(createTooltip(term, [term]))
+    })
+    listen('focusin', ({ target }) => {
+      if (target instanceof Element && target.matches('.explained:focus-visible'))
+        setTooltip(createTooltip(target, target.querySelectorAll('[data-meaning]')))
+    })
+    listen('focusout', ({ target }) => setTooltip(current => (current?.anchor === target ? null : current)))
+    listen('scroll', () => setTooltip(unlessFocused))
+    listen('keydown', event => {
+      if (readKey(event) === 'Escape') setTooltip(null)
+    })
     return () => controller.abort()
   }, [])
   // Use the top layer if the browser supports popovers; otherwise render in place.

@@ -3,6 +3,7 @@ import { useSize } from '../../components/hooks/use-size.ts'
 import type { LobbyView } from '../../link/room/connection.ts'
 import type { Theme } from '../../link/storage/seats.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
+import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
 import { RoundScreen } from './round.tsx'
 import './scaled-screen.css'
 
@@ -42,10 +43,6 @@ export function ScaledScreen({ game, lobby, theme }: { game: StudentSession; lob
 function usePageSize(): { width: number; height: number } {
   const readSize = (): { width: number; height: number } => ({ width: innerWidth, height: innerHeight })
   const [size, setSize] = useState(readSize)
-  useEffect(() => {
-    const measure = (): void => setSize(readSize())
-    addEventListener('resize', measure)
-    return () => removeEventListener('resize', measure)
-  }, [])
+  useWindowEvent('resize', () => setSize(readSize()))
   return size
 }

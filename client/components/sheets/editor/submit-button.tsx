@@ -1,4 +1,4 @@
-import { useLayoutEffect, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { criteriaOf, isBlank, highestAttainableLevel } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { OwnPieceSummary } from '#shared/wire/work.ts'
@@ -7,6 +7,7 @@ import { language } from '#language'
 import { texts } from '#text/sheet'
 import { ShortcutButton } from '../../controls.tsx'
 import { readKey } from '../../../model/read-key.ts'
+import { useWindowEvent } from '../../hooks/use-window-event.ts'
 
 const t = texts.handIn
 
@@ -46,15 +47,11 @@ export function SubmitButton({ store, head }: { store: SheetSync; head: OwnPiece
     setWarnedWork(null)
     void store.submit()
   }
-  useLayoutEffect(() => {
-    const onKeyDown = (event: KeyboardEvent): void => {
-      if (readKey(event) !== 'Enter' || !(event.ctrlKey || event.metaKey) || event.repeat) return
-      if (document.querySelector('dialog[open]') !== null) return
-      event.preventDefault()
-      press()
-    }
-    addEventListener('keydown', onKeyDown)
-    return () => removeEventListener('keydown', onKeyDown)
+  useWindowEvent('keydown', event => {
+    if (readKey(event) !== 'Enter' || !(event.ctrlKey || event.metaKey) || event.repeat) return
+    if (document.querySelector('dialog[open]') !== null) return
+    event.preventDefault()
+    press()
   })
   return (
     <div class="ws-hand-in" aria-live="polite">

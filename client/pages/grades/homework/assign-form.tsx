@@ -16,10 +16,10 @@ import { addressScopeOf, getServerUrl } from '../../../link/api/origins.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { randomSeed } from '../../../solo/choice-url.ts'
 import { texts as tabTexts } from '#text/homework-tab'
-import type { GradesTabProps } from '../tab.ts'
 import { endOfDay, DueDateField } from './due-date.tsx'
 import { formatLocalDate } from '../../../link/storage/document-name.ts'
 import { Form, SegmentedField, SelectField } from '../../../components/index.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 
 const texts = tabTexts.form
 const WEEK_MS = 7 * 86_400_000
@@ -74,7 +74,7 @@ export function AssignForm({
   work,
   refresh,
   onAssigned,
-}: GradesTabProps & { onAssigned: (id: string) => void }) {
+}: ClassWorkProps & { onAssigned: (id: string) => void }) {
   const submittedSheets = new Set(work.pieces.flatMap(({ item }) => (item.kind === 'sheet' ? [item.name] : [])))
   const suggested = work.suggestedHomework
   const [missionId, setMissionId] = useState(suggested?.mission ?? missionTopics[0]?.id ?? '')

@@ -16,15 +16,15 @@ import { updateExercise, withdrawExercise } from '../../../link/api/homework.ts'
 import type { ApiResult } from '../../../link/api/http.ts'
 import { getServerUrl } from '../../../link/api/origins.ts'
 import { texts } from '#text/homework-tab'
-import type { GradesTabProps } from '../tab.ts'
 import { endOfDay, DueDateField } from './due-date.tsx'
 import { ExerciseResults } from './results.tsx'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { formatLocalDate } from '../../../link/storage/document-name.ts'
 import { Form } from '../../../components/index.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 
 /** Shows one exercise: its settings, its link, `children`, and the students' submissions. */
-export function ExerciseView({ task, children, ...props }: RenderableProps<GradesTabProps & { task: HomeworkTask }>) {
+export function ExerciseView({ task, children, ...props }: RenderableProps<ClassWorkProps & { task: HomeworkTask }>) {
   const { access, work, refresh } = props
   const { exercise, mission } = task
   const { site } = exercise

@@ -9,7 +9,7 @@ import { getMissionIfLoaded, isMissionLoading } from '../../../localized/mission
 import { texts } from '#text/homework-tab'
 import { clearPieceFromUrl, findPieceInUrl } from '../piece-url.ts'
 import { SheetGrading } from '../sheets/sheets-tab.tsx'
-import type { GradesTabProps } from '../tab.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 import { CodeImport } from './code-import.tsx'
 import { ExerciseView } from './exercise-view.tsx'
 import { AssignForm } from './assign-form.tsx'
@@ -19,7 +19,7 @@ import './homework-tab.css'
 type View = 'form' | 'codes' | { id: string; isGrading?: boolean }
 
 /** The homework tab: sets homework, shows and grades what was handed in, and imports codes. */
-export function HomeworkTab(props: GradesTabProps) {
+export function HomeworkTab(props: ClassWorkProps) {
   const loading = props.work.exercises.filter(({ mission }) => isMissionLoading(mission))
   // The tab waits for its missions only once, so that an exercise assigned elsewhere does not reset it.
   const isReady = useRef(false)
@@ -38,7 +38,7 @@ function viewInUrl(entries: readonly HomeworkEntry[]): View {
   return entry === undefined || linkedId === 'new' ? 'form' : { id: entry.id }
 }
 
-function Exercises(props: GradesTabProps) {
+function Exercises(props: ClassWorkProps) {
   const { work } = props
   const tasks = work.exercises.toReversed().flatMap((exercise): HomeworkTask[] => {
     const mission = getMissionIfLoaded(exercise.mission)

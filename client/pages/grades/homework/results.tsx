@@ -23,10 +23,10 @@ import { openReplay } from '../../../link/page/open-replay.ts'
 import { texts as tabTexts } from '#text/homework-tab'
 import { language } from '#language'
 import { StudentName } from '../../../components/roster/student-name.tsx'
-import type { GradesTabProps } from '../tab.ts'
 import { formatCodeRefusal } from './refusal-text.ts'
 import { verifyCodeInSteps } from '#shared/lesson/homework/check.ts'
 import { fetchSubmission } from '../../../link/api/work.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { runInSlices } from '../../../model/run-in-slices.ts'
 import { texts as common } from '#text/common'
@@ -81,7 +81,7 @@ const texts = tabTexts.results
 const HOUR_MS = 3_600_000
 
 /** Lists the students who submitted an exercise, with the result of replaying their round, and those who did not. */
-export function ExerciseResults({ access, work, task }: GradesTabProps & { task: HomeworkTask }) {
+export function ExerciseResults({ access, work, task }: ClassWorkProps & { task: HomeworkTask }) {
   const { exercise } = task
   const { scale = DEFAULT_SCALE } = work
   const pieces = work.pieces.filter(({ item }) => belongsToExercise(exercise, item))

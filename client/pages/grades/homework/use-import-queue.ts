@@ -3,7 +3,7 @@ import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import type { ClassAccess } from '../../../link/api/access.ts'
 import { runInSlices } from '../../../model/run-in-slices.ts'
 import { texts } from '#text/homework-tab'
-import type { GradesTabProps } from '../tab.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 import { importVerifiedCode, verifySubmissionInSteps } from './import-code.ts'
 import type { ImportResult } from './import-code.ts'
 import { decodeFile, readCodes } from './read-codes.ts'
@@ -32,7 +32,7 @@ export interface ImportQueue {
   settle(entry: ImportEntry, action: (access: ClassAccess) => Promise<ImportResult>): Promise<void>
 }
 
-export function useImportQueue({ access, refresh }: GradesTabProps, tasks: readonly HomeworkTask[]): ImportQueue {
+export function useImportQueue({ access, refresh }: ClassWorkProps, tasks: readonly HomeworkTask[]): ImportQueue {
   const [entries, setEntries] = useState<readonly ImportEntry[]>([])
   const [errors, setErrors] = useState<readonly string[]>([])
   const next = entries.find(({ result }) => result === null)

@@ -6,6 +6,7 @@ import type { SubmittedPiece } from '#shared/wire/work.ts'
 import { sheetsDoneInClass } from '../../../components/homework/homework-list.ts'
 import { Notice } from '../../../components/index.ts'
 import { gradeSubmission } from '../../../link/api/work.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 import { GradeOutbox, submissionKey } from '../../../model/grading/outbox.ts'
 import type { GradeApi } from '../../../model/grading/outbox.ts'
 import { buildGradingQueues, needsGrading } from '../../../model/grading/grading-queues.ts'
@@ -13,7 +14,6 @@ import type { GradingQueue } from '../../../model/grading/grading-queues.ts'
 import { language } from '#language'
 import { texts as all } from '#text/grades'
 import { findPieceInUrl } from '../piece-url.ts'
-import type { GradesTabProps } from '../tab.ts'
 import { GradingView } from './grading.tsx'
 import { warnOfUnsavedWork } from '../../../link/page/sign-out.ts'
 import './sheets-tab.css'
@@ -41,11 +41,11 @@ function formatQueueLabel({ item, sheet, submissions }: GradingQueue): string {
 }
 
 /** The tab for the worksheets that were done in class. */
-export function SheetsTab(props: GradesTabProps) {
+export function SheetsTab(props: ClassWorkProps) {
   return <SheetGrading {...props} pieces={sheetsDoneInClass(props.work)} />
 }
 
-interface SheetGradingProps extends GradesTabProps {
+interface SheetGradingProps extends ClassWorkProps {
   pieces: readonly SubmittedPiece[]
   /** Goes before the menu of worksheets. */
   children?: ComponentChildren

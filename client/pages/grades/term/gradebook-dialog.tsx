@@ -18,9 +18,9 @@ import { MergeDialog } from '../../../components/roster/confirm-dialog.tsx'
 import { nameWithKey } from '../../../components/roster/student-name.tsx'
 import { SuggestionTable } from '../../../components/roster/suggestion-table.tsx'
 import type { Pairing } from '../../../components/roster/suggestion-table.tsx'
-import type { GradesTabProps } from '../tab.ts'
 import { confirmPeople, createKeyLookup } from './confirm-people.ts'
 import { fileStem } from '../../../link/storage/document-name.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 
 const texts = all.gradebook
 /** Maximum number of people without a match who are listed by name. The list may cover a whole year group. */
@@ -29,7 +29,7 @@ const UNMATCHED_NAMES_MAX = 20
 const formatNames = (names: readonly string[]): string =>
   names.slice(0, UNMATCHED_NAMES_MAX).join('; ') + (names.length > UNMATCHED_NAMES_MAX ? ' …' : '')
 
-interface GradebookData extends GradesTabProps {
+interface GradebookData extends ClassWorkProps {
   term: TermTableData
   points: PointScale
   /** Why the rounds cannot be counted yet, or null if they can. */

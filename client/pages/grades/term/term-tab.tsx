@@ -8,7 +8,6 @@ import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { Button, Notice, SegmentedControl } from '../../../components/index.ts'
 import { language } from '#language'
 import { texts } from '#text/term'
-import type { GradesTabProps } from '../tab.ts'
 import { ROUND_MEASURES, roundColumns, summaryColumns, workColumns } from './columns.tsx'
 import type { RoundMeasure, TermColumn } from './columns.tsx'
 import { GradebookDialog } from './gradebook-dialog.tsx'
@@ -25,6 +24,8 @@ import { uploadCachedResults } from '../../../model/grading/term-cache.ts'
 import './term.css'
 import { classAndDate, fileStem } from '../../../link/storage/document-name.ts'
 import { usePrintTitle } from '../../../components/hooks/use-print-title.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
+import { useWindowEvent } from '../../../components/hooks/use-window-event.ts'
 
 /** Relative column widths on an A4 page. `PAGE_WIDTH` excludes the name column. */
 const COLUMN_WIDTH: { readonly [K in TermColumn['kind']]: number } = { summary: 3, work: 4, round: 3 }
@@ -57,19 +58,15 @@ interface PrintViewProps {
  */
 function PrintView({ title, note, columns, rows }: PrintViewProps) {
   const containerRef = useRef<HTMLDivElement>(null)
-  useEffect(() => {
-    const draw = (): void => {
-      const pages = paginateColumns(columns).map(pageColumns => (
-        <section key={pageColumns[0]?.key}>
-          <h2>{title}</h2>
-          <p>{note}</p>
-          <TermGrid columns={pageColumns} rows={rows} />
-        </section>
-      ))
-      if (containerRef.current !== null) render(pages, containerRef.current)
-    }
-    addEventListener('beforeprint', draw)
-    return () => removeEventListener('beforeprint', draw)
+  useWindowEvent('beforeprint', () => {
+    const pages = paginateColumns(columns).map(pageColumns => (
+      <section key={pageColumns[0]?.key}>
+        <h2>{title}</h2>
+        <p>{note}</p>
+        <TermGrid columns={pageColumns} rows={rows} />
+      </section>
+    ))
+    if (containerRef.current !== null) render(pages, containerRef.current)
   })
   return <div class="term-paper" data-theme="light" ref={containerRef} />
 }
@@ -98,7 +95,7 @@ function useFinishedRounds(access: ClassAccess): { rounds: readonly SeatedRound[
 const COLUMN_FILTERS = ['all', 'work', 'rounds'] as const
 
 /** The term tab: each student's results over all rounds, worksheets and homework, for reading, printing and export. */
-export function TermTab(props: GradesTabProps) {
+export function TermTab(props: ClassWorkProps) {
   const { access, work } = props
   const { rounds, errorText } = useFinishedRounds(access)
   if (rounds === null) return errorText === null ? null : <Notice kind="error">{errorText}</Notice>
@@ -125,7 +122,7 @@ function sortRows(
   return key === NAME_COLUMN_KEY && descending ? byName.toReversed() : byName
 }
 
-function TermTable({ rounds, ...props }: GradesTabProps & { rounds: readonly SeatedRound[] }) {
+function TermTable({ rounds, ...props }: ClassWorkProps & { rounds: readonly SeatedRound[] }) {
   const { access, work, refresh } = props
   const { code } = access
   const { scale, errorText: scaleError, setScale } = useGradingScale(props)

@@ -3,14 +3,14 @@ import type { GradingScale } from '#shared/classroom/grading-scale.ts'
 import { DEFAULT_SCALE } from '#shared/lesson/term/homework-levels.ts'
 import { saveGradingScale } from '../../../link/api/homework.ts'
 import { retryWithBackoff } from '../../../link/api/work.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 import { loadCachedScale } from '../../../model/grading/term-cache.ts'
-import type { GradesTabProps } from '../tab.ts'
 
 /**
  * Returns the class's grading scale from the server. A change shows at once and is saved in the background. `errorText`
  * says why the latest one was not saved.
  */
-export function useGradingScale({ access, work, refresh }: GradesTabProps): {
+export function useGradingScale({ access, work, refresh }: ClassWorkProps): {
   scale: GradingScale
   errorText: string | null
   setScale: (scale: GradingScale) => void

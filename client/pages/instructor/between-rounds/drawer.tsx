@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { useLoaded } from '../../../components/hooks/use-loaded.ts'
+import { lazyComponent } from '../../../components/hooks/use-loaded.ts'
 import { Button, SegmentedControl } from '../../../components/index.ts'
 import { texts as allTexts } from '#text/between-rounds'
 import { texts as sessionTexts } from '#text/session'
@@ -94,7 +94,4 @@ function SectionContent({ section, played, isInLobby, ...props }: DrawerProps & 
 }
 
 /** Loaded on demand, to keep the cards out of the initial bundle. */
-function LazyCardTools(props: SessionProps) {
-  const module = useLoaded(() => import('./notes.tsx'), [])
-  return module && <module.ConceptCardTools {...props} />
-}
+const LazyCardTools = lazyComponent(async () => (await import('./notes.tsx')).ConceptCardTools)

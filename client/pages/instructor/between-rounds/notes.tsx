@@ -1,6 +1,5 @@
 // What the instructor reads beside the preview: the answer, the votes, and replies to what students may say.
 
-import type { Slide } from '#shared/classroom/session/slides.ts'
 import type { ClassStory } from '#shared/review/story/class-stories.ts'
 import type { Vote } from '#shared/review/story/vote.ts'
 import { getConceptCard } from '#shared/lesson/cards/card.ts'
@@ -14,7 +13,7 @@ import { ConceptCardSources } from '../../../components/cards/card-notes.tsx'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { IncidentSummary } from '../../../components/incident.tsx'
 import type { StoryFrame } from '../../../model/result-slides.ts'
-import { useLoaded } from '../../../components/hooks/use-loaded.ts'
+import { lazyComponent } from '../../../components/hooks/use-loaded.ts'
 import { Button, DescriptionList, LinkButton } from '../../../components/index.ts'
 import { VoteResult } from '../../../components/class/vote-result.tsx'
 import type { LobbyView } from '../../../link/room/connection.ts'
@@ -119,7 +118,9 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
       {slideKind === 'puzzle' && running !== null && (
         <Note title={sessionTexts.steps.puzzle} text={formatStepTimeLeft(session, running)} />
       )}
-      {lobby.shown?.slide.kind === 'puzzle' && <LazySolution {...lobby.shown.slide} />}
+      {lobby.shown?.slide.kind === 'puzzle' && lobby.shown.slide.attack === undefined && (
+        <LazySolution puzzleId={lobby.shown.slide.puzzle} />
+      )}
       {slideKind === 'text' && running !== null && (
         <div>
           <EditLessonLink session={session} plan={running.plan} label={sessionTexts.edit.title} />
@@ -163,16 +164,10 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
 }
 
 /** Loads the worksheets only when one is shown. */
-function LazySheetNotes(slide: Extract<Slide, { kind: 'sheet' }>) {
-  const module = useLoaded(() => import('./sheet-notes.tsx'), [])
-  return module && <module.SheetNotes {...slide} />
-}
+const LazySheetNotes = lazyComponent(async () => (await import('./sheet-notes.tsx')).SheetNotes)
 
 /** Offers a solution until the class sees one. */
-function LazySolution({ puzzle, attack }: Extract<Slide, { kind: 'puzzle' }>) {
-  const module = useLoaded(() => import('./puzzle-solution.tsx'), [])
-  return module && attack === undefined ? <module.PuzzleSolution puzzleId={puzzle} /> : null
-}
+const LazySolution = lazyComponent(async () => (await import('./puzzle-solution.tsx')).PuzzleSolution)
 
 function Note({ title, text }: { title: string; text: string }) {
   return (

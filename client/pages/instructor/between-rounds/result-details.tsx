@@ -2,10 +2,9 @@
 
 import { formatSafety } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import { texts as common } from '#text/common'
 import { texts as resultText } from '#text/results'
-import { useLoaded } from '../../../components/hooks/use-loaded.ts'
+import { lazyComponent } from '../../../components/hooks/use-loaded.ts'
 import { ColumnHeadings, LinkButton, NewTabLink, ObjectiveVerdict } from '../../../components/index.ts'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { pathTo } from '../../../link/page/paths.ts'
@@ -65,19 +64,17 @@ export function DiscussionQuestions({ session, mission }: { session: InstructorS
  * Shows the mission's counterfactual (what would have happened under other conditions) for the whole class. Loaded on
  * demand because it needs the simulation.
  */
-function LazyCounterfactual(props: { mission: Mission; ids: readonly string[] }) {
-  const module = useLoaded(() => import('../../../components/class/counterfactual.tsx'), [])
-  return module && <module.CounterfactualOfRounds {...props} />
-}
+const LazyCounterfactual = lazyComponent(
+  async () => (await import('../../../components/class/counterfactual.tsx')).CounterfactualOfRounds,
+)
 
 /**
  * Shows the question posed by the round's start position (a prepared situation that the round begins in) and how the
  * clusters answered it. Loaded on demand because it needs the simulation.
  */
-function LazyPositionSummary(props: { mission: Mission; position: StartPosition; ids: readonly string[] }) {
-  const module = useLoaded(() => import('../../../components/position/closing.tsx'), [])
-  return module && <module.ClassPositionSummary {...props} />
-}
+const LazyPositionSummary = lazyComponent(
+  async () => (await import('../../../components/position/closing.tsx')).ClassPositionSummary,
+)
 
 function MetricsTable({ session }: { session: InstructorSession }) {
   const clusters = clustersByStars(session)

@@ -9,8 +9,8 @@ import { soundOn, toggleSound } from '../../../sound/index.ts'
 import { texts } from '#text/instructor'
 import { texts as directTexts } from '#text/lesson-controls'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
-import { theme, toggleTheme } from '../state/theme.ts'
 import { SignOutButton } from '../../../components/identity/sign-out.tsx'
+import { theme, toggleTheme } from '../../../model/theme.ts'
 
 /** Round-trip time above which the connection is shown as slow. */
 const SLOW_RTT_MS = 400

@@ -14,27 +14,17 @@ import { saveFile } from '../../../link/storage/save-file.ts'
 import { replaceUrl } from '../../../link/page/history-entry.ts'
 import { readPlan } from '../../../model/faults/read-plan.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
+import { loadItem, writeItem } from '../../../link/storage/safe-storage.ts'
 
 const STORAGE_KEY = 'netsplit-host-plan'
 const SEED_MAX = 100_000
 
-function loadAutoRun(): boolean {
-  try {
-    return localStorage.getItem(STORAGE_KEY) !== 'off'
-  } catch {
-    return true
-  }
-}
-
 /** Whether the fault plan runs automatically. Sent when a round starts, and persisted in local storage. */
-export const shouldAutoRunPlan = signal(loadAutoRun())
+export const shouldAutoRunPlan = signal(loadItem(STORAGE_KEY) !== 'off')
 export function setAutoRunPlan(enabled: boolean): void {
   shouldAutoRunPlan.value = enabled
-  try {
-    localStorage.setItem(STORAGE_KEY, enabled ? 'on' : 'off')
-  } catch {
-    /* Without storage, the setting lasts until the page is closed. */
-  }
+  // Without storage, the setting lasts until the page is closed.
+  writeItem(STORAGE_KEY, enabled ? 'on' : 'off')
 }
 
 /** A plan read from a file or link, or the error from reading it. */

@@ -1,6 +1,6 @@
 // The dialog "Students cannot connect?". It leads from the commands of a tunnel to a public link that has been checked.
 
-import { useEffect, useState } from 'preact/hooks'
+import { useState } from 'preact/hooks'
 import { formatByCode } from '#shared/i18n/message.ts'
 import { PUBLIC_LINK_HOURS } from '#shared/wire/public-link.ts'
 import type { PublicLinkStatus } from '#shared/wire/public-link.ts'
@@ -12,6 +12,7 @@ import { getJoinBaseUrl, publicLinkStatus, serverUrls, stripProtocol } from '../
 import { readLinkSecret, setPublicLinkOpen } from '../../../link/api/public-link.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import type { SessionProps } from '../state/session.ts'
+import { useWindowEvent } from '../../../components/hooks/use-window-event.ts'
 import { TunnelSteps } from './tunnel-steps.tsx'
 import './join-help.css'
 
@@ -54,15 +55,12 @@ function LinkControls({ session, lobby, status, link: { url, open, isTaken, isPe
   const [hasSecret, setHasSecret] = useState(readLinkSecret() !== '')
   const [isConfirming, setConfirming] = useState(false)
   // The instructor may open the address with the secret, in this tab or another, while the dialog is open.
-  useEffect(() => {
-    const controller = new AbortController()
-    const update = (): void => {
-      setErrorText(null)
-      setHasSecret(readLinkSecret() !== '')
-    }
-    for (const type of ['hashchange', 'storage']) addEventListener(type, update, { signal: controller.signal })
-    return () => controller.abort()
-  }, [])
+  const update = (): void => {
+    setErrorText(null)
+    setHasSecret(readLinkSecret() !== '')
+  }
+  useWindowEvent('hashchange', update)
+  useWindowEvent('storage', update)
   async function toggle(): Promise<void> {
     const mustAsk = open !== null && !isConfirming && (lobby.here > 0 || lobby.phase === 'round')
     setConfirming(mustAsk)

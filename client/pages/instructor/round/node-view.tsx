@@ -9,7 +9,7 @@ import { createReadOnlySession } from '../../../model/student/read-only-session.
 import { ScaledScreen } from '../../../screens/round/scaled-screen.tsx'
 import '../../../screens/style/round-screen.css'
 import type { SessionProps } from '../state/session.ts'
-import { theme } from '../state/theme.ts'
+import { theme } from '../../../model/theme.ts'
 
 const POLL_INTERVAL_MS = 500
 /** Stands for the student at the viewed seat, which a bot may be playing. */

@@ -12,6 +12,7 @@ import { manageStudent } from '../students/students-dialog.tsx'
 import { DELAY_MS, delayOn, describeTargetOfNodes, dropOn, nodeFault } from '../faults/fault-commands.ts'
 import type { FaultRequest } from '../faults/fault-commands.ts'
 import type { SessionProps } from '../state/session.ts'
+import { useWindowEvent } from '../../../components/hooks/use-window-event.ts'
 import { useKeyboardFocus } from './keyboard-focus.ts'
 
 const texts = all.menu
@@ -40,12 +41,11 @@ export function StageMenu(props: StageMenuProps) {
   useKeyboardFocus(menu, 'button')
   useLayoutEffect(() => {
     if (menu.current !== null) positionMenu(menu.current, point)
-    const closeIfOutside = (event: Event): void => {
-      if (event.target instanceof Node && menu.current?.contains(event.target) === false) onClose()
-    }
-    addEventListener('pointerdown', closeIfOutside, true)
-    return () => removeEventListener('pointerdown', closeIfOutside, true)
   })
+  const closeIfOutside = (event: Event): void => {
+    if (event.target instanceof Node && menu.current?.contains(event.target) === false) onClose()
+  }
+  useWindowEvent('pointerdown', closeIfOutside, { capture: true })
   const where = describeTargetOfNodes(session, cluster)
   const title =
     target.kind === 'node'

@@ -6,12 +6,12 @@ import { texts as all } from '#text/students'
 import { Notice, SegmentedField } from '../../../components/index.ts'
 import { ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
 import { setAdmission } from '../../../link/api/work.ts'
-import type { RosterProps } from './roster-props.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 
 const texts = all.admission
 
 /** Sets who may enter the class. It asks first if that signs anybody out. */
-export function AdmissionControl({ access, work, refresh }: RosterProps) {
+export function AdmissionControl({ access, work, refresh }: ClassWorkProps) {
   const [errorText, setErrorText] = useState<string | null>(null)
   const [isConfirming, setConfirming] = useState(false)
   const withoutLinkCount = work.students.filter(student => !hasPersonalLink(student)).length

@@ -6,12 +6,12 @@ import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { Button, Notice } from '../../../components/index.ts'
 import { useListImport } from '../../../components/roster/column-picker.tsx'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 import { ClassListDialog } from './class-list-dialog.tsx'
 import { LinkButtons } from './personal-links.tsx'
-import type { RosterProps } from './roster-props.ts'
 
 /** Adds people to the class list, and hands out their personal links. */
-export function ClassListControls(props: RosterProps) {
+export function ClassListControls(props: ClassWorkProps) {
   const { work } = props
   const [isAdding, setAdding] = useState(false)
   const [errorText, setErrorText] = useState<string | null>(null)

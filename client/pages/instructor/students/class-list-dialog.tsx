@@ -5,8 +5,8 @@ import { matchByKey } from '#shared/lesson/term/gradebook/match.ts'
 import { normalizeKey } from '#shared/lesson/term/gradebook/roster.ts'
 import { Notice } from '../../../components/index.ts'
 import { addToClassList } from '../../../link/api/work.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 import { texts as all } from '#text/students'
-import type { RosterProps } from './roster-props.ts'
 import { ColumnPicker, ListFilePicker } from '../../../components/roster/column-picker.tsx'
 import type { ListImport } from '../../../components/roster/column-picker.tsx'
 import { ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
@@ -20,7 +20,7 @@ export function ClassListDialog({
   refresh,
   list,
   onClose,
-}: RosterProps & { list: ListImport; onClose: () => void }) {
+}: ClassWorkProps & { list: ListImport; onClose: () => void }) {
   const { roster } = list
   const entries = useMemo(() => {
     const people = roster?.people ?? []

@@ -9,12 +9,12 @@ import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { Button, CopyableLink, Dialog, Notice, QrCode } from '../../../components/index.ts'
 import { getPermanentLinkUrl, getServerUrl } from '../../../link/api/origins.ts'
 import { fetchPersonalLinks, renewSeatToken, renewPersonalLinks } from '../../../link/api/work.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 import { basePath } from '../../../link/page/paths.ts'
 import { personalUrl } from '../../../link/page/personal-link.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { spreadsheetLocale } from '../../../localized/spreadsheet-locale.ts'
 import { texts as all } from '#text/students'
-import type { RosterProps } from './roster-props.ts'
 import { nameWithKey } from '../../../components/roster/student-name.tsx'
 import { ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
 
@@ -31,7 +31,7 @@ export function PersonalLinkDialog({
   refresh,
   student,
   onClose,
-}: RosterProps & {
+}: ClassWorkProps & {
   student: RosterEntry
   onClose: () => void
 }) {
@@ -88,7 +88,7 @@ export function LinkButtons({
   work,
   refresh,
   onError,
-}: RosterProps & { onError: (errorText: string | null) => void }) {
+}: ClassWorkProps & { onError: (errorText: string | null) => void }) {
   const [printedRows, setPrintedRows] = useState<readonly LinkRow[] | null>(null)
   const [isConfirming, setConfirming] = useState(false)
   const [isRenewed, setRenewed] = useState(false)

@@ -8,7 +8,7 @@ import { texts } from '#text/students'
 import { Button, Checkbox } from '../../../components/index.ts'
 import { ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
 import { removeStudents, setAdmission } from '../../../link/api/work.ts'
-import type { RosterProps } from './roster-props.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 import type { Whereabouts } from './whereabouts.ts'
 
 /** Counts what the students have handed in. */
@@ -23,7 +23,7 @@ const NameList = ({ students, label }: { students: readonly RosterEntry[]; label
   </p>
 )
 
-interface RemoveDialogProps extends RosterProps {
+interface RemoveDialogProps extends ClassWorkProps {
   students: readonly RosterEntry[]
   onClose: () => void
   alternative?: ComponentChildren
@@ -61,7 +61,7 @@ export function RemoveDialog({ access, work, refresh, students, onClose, alterna
 const BULK_GROUPS = ['left', 'connected', 'established'] as const
 type BulkGroup = (typeof BULK_GROUPS)[number]
 
-interface BulkRemovalDialogProps extends RosterProps {
+interface BulkRemovalDialogProps extends ClassWorkProps {
   names: readonly RosterEntry[]
   whereabouts: ReadonlyMap<string, Whereabouts>
   /** Ticks students in the list, where the instructor can then spare some. */

@@ -14,6 +14,7 @@ import { MergeDialog } from '../../../components/roster/confirm-dialog.tsx'
 import { describeOrigin, nameWithKey, StudentName } from '../../../components/roster/student-name.tsx'
 import { SuggestionTable } from '../../../components/roster/suggestion-table.tsx'
 import { fetchClassWork, mergeStudents } from '../../../link/api/work.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 import type { LobbyView } from '../../../link/room/connection.ts'
 import { countMixedRoster } from '../../../model/grading/roster-count.ts'
 import type { InstructorSession } from '../state/session.ts'
@@ -22,7 +23,6 @@ import { ClassListControls } from './class-list-controls.tsx'
 import { ClassControls, NoticeForm, RenameForm, SeatControls } from './live-controls.tsx'
 import { PersonalLinkDialog } from './personal-links.tsx'
 import { BulkRemovalDialog, countPieces, RemoveDialog } from './remove-dialogs.tsx'
-import type { RosterProps } from './roster-props.ts'
 import { locateStudents, matchesQuery } from './whereabouts.ts'
 import type { Whereabouts } from './whereabouts.ts'
 import './students.css'
@@ -69,7 +69,7 @@ function LoadedList({
   initialStudent,
   restartSearch,
   roster,
-}: StudentListProps & { roster: RosterProps }) {
+}: StudentListProps & { roster: ClassWorkProps }) {
   const { work, refresh } = roster
   const { students } = work
   const [dialog, setDialog] = useState<OpenDialog | null>(null)
@@ -275,7 +275,7 @@ function MergeStudentsDialog({
   refresh,
   proposed,
   onClose,
-}: RosterProps & { proposed: readonly Merge[]; onClose: () => void }) {
+}: ClassWorkProps & { proposed: readonly Merge[]; onClose: () => void }) {
   const [merges, setMerges] = useState(proposed)
   const canSwap = merges.length === 1 && merges.every(({ from, into }) => identityRankOf(from) === identityRankOf(into))
   // Newest first, because a student may claim an older record that is itself merged into another.

@@ -1,4 +1,4 @@
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
 import {
   BOOKMARKS_MAX,
   BOOKMARK_CHARS_MAX,
@@ -12,7 +12,7 @@ import {
   toggleBookmark,
   embedBookmarks,
 } from '#client/model/replay/bookmarks.ts'
-import type { Bookmark, BookmarkStorage } from '#client/model/replay/bookmarks.ts'
+import type { Bookmark } from '#client/model/replay/bookmarks.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -40,7 +40,7 @@ const recordWith = (inputs: readonly Input[]): Recording =>
     extraInputs: inputs,
   }).recording
 
-function fakeStorage(refuses = false): BookmarkStorage & { items: Map<string, string> } {
+function fakeStorage(refuses = false): Pick<Storage, 'getItem' | 'setItem'> & { items: Map<string, string> } {
   const items = new Map<string, string>()
   return {
     items,
@@ -114,11 +114,11 @@ describe('bookmarks and questions', () => {
 
   test('stores bookmarks by digest, reports storage failures and ignores invalid data', () => {
     const store = fakeStorage()
+    vi.stubGlobal('localStorage', store)
     const bookmarks: Bookmark[] = [{ atMs: 7, text: 'x'.repeat(200), isLocal: true }]
-    expect(saveBookmarks('d1', bookmarks, store)).toBe(true)
-    expect(loadBookmarks('d1', store)).toEqual([{ atMs: 7, text: 'x'.repeat(BOOKMARK_CHARS_MAX), isLocal: true }])
-    expect(loadBookmarks('d2', store)).toEqual([])
-    expect(saveBookmarks('d1', bookmarks, fakeStorage(true))).toBe(false)
+    expect(saveBookmarks('d1', bookmarks)).toBe(true)
+    expect(loadBookmarks('d1')).toEqual([{ atMs: 7, text: 'x'.repeat(BOOKMARK_CHARS_MAX), isLocal: true }])
+    expect(loadBookmarks('d2')).toEqual([])
     for (const bad of [
       '{',
       '[{"atMs":-1,"text":""}]',
@@ -126,8 +126,10 @@ describe('bookmarks and questions', () => {
       JSON.stringify(Array.from({ length: BOOKMARKS_MAX + 1 }, () => ({ atMs: 1, text: '' }))),
     ]) {
       store.items.set('netsplit-bookmarks-bad', bad)
-      expect(loadBookmarks('bad', store)).toEqual([])
+      expect(loadBookmarks('bad')).toEqual([])
     }
+    vi.stubGlobal('localStorage', fakeStorage(true))
+    expect(saveBookmarks('d1', bookmarks)).toBe(false)
   })
 
   test('embeds local bookmarks in a recording without changing its digests', () => {

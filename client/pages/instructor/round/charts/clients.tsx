@@ -5,7 +5,7 @@ import { Chart } from '../../../../components/timeline/chart.tsx'
 import { language } from '#language'
 import { formattersFor } from '#shared/i18n/formatters.ts'
 import { texts as all } from '#text/instructor-view'
-import { theme } from '../../state/theme.ts'
+import { theme } from '../../../../model/theme.ts'
 
 const texts = all.metrics
 const LATENCY_LINES = [

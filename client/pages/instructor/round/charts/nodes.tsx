@@ -1,7 +1,7 @@
 import type { LoadTimeSeries } from '#shared/analysis/metrics.ts'
 import { Chart } from '../../../../components/timeline/chart.tsx'
 import { texts as all } from '#text/instructor-view'
-import { theme } from '../../state/theme.ts'
+import { theme } from '../../../../model/theme.ts'
 
 const texts = all.metrics
 /** Number of boxes drawn per node. Higher counts appear only as a number. */

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals'
-import { saveTheme, loadTheme } from '../../../link/storage/seats.ts'
+import { loadTheme, saveTheme } from '../link/storage/seats.ts'
 
-/** Theme of the instructor view. Dark by default. */
+/** The theme of a page that lets its user switch it. Dark by default. */
 export const theme = signal(loadTheme())
 
 export function toggleTheme(): void {
