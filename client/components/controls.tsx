@@ -5,7 +5,7 @@ import type { IconName } from './icon.tsx'
 import { arrowDirectionOf } from '../model/read-key.ts'
 
 export interface ButtonProps {
-  children: ComponentChildren
+  children?: ComponentChildren
   onClick?: () => void
   icon?: IconName
   iconAfter?: IconName

@@ -61,6 +61,10 @@ const paths = {
 
 export type IconName = keyof typeof paths
 
+/** Returns the attributes that name a picture for screen readers, or hide it from them if it has no label. */
+export const pictureRole = (label: string | undefined) =>
+  label ? ({ role: 'img', 'aria-label': label } as const) : ({ 'aria-hidden': 'true' } as const)
+
 export interface IconProps {
   name: IconName
   sizePx?: number
@@ -71,7 +75,6 @@ export interface IconProps {
 /** Renders an icon in the current text colour. */
 export function Icon({ name, sizePx = 18, label }: IconProps) {
   const solid = name === 'play' || name === 'step' || name === 'stepBack'
-  const ariaProps = label ? { role: 'img' as const, 'aria-label': label } : { 'aria-hidden': 'true' as const }
   return (
     <svg
       class={`icon icon-${name}`}
@@ -79,7 +82,7 @@ export function Icon({ name, sizePx = 18, label }: IconProps) {
       height={sizePx}
       style={{ '--icon-size': toRem(sizePx) }}
       viewBox="0 0 20 20"
-      {...ariaProps}
+      {...pictureRole(label)}
     >
       <path
         d={paths[name]}

@@ -17,7 +17,7 @@ function yieldToEventLoop(): Promise<unknown> {
 export async function runInSlices<Y, R>(
   steps: Generator<Y, R, void>,
   signal: AbortSignal,
-  onProgress: (step: Y) => void,
+  onProgress?: (step: Y) => void,
   sliceMs = SLICE_MS,
 ): Promise<R> {
   for (;;) {
@@ -26,7 +26,7 @@ export async function runInSlices<Y, R>(
       const step = steps.next()
       if (step.done === true) return step.value
       if (performance.now() >= untilMs) {
-        onProgress(step.value)
+        onProgress?.(step.value)
         break
       }
     }

@@ -40,3 +40,12 @@ export function groupViolationMarkers<B extends { atMs: number }>(
   }
   return groups
 }
+
+/** Returns the ticks of a round's time axis: one for each minute, or for every ten in a long round. */
+export function timelineTicks(endMs: number): { atMs: number; label: string }[] {
+  const intervalMs = endMs > 1_200_000 ? 600_000 : 60_000
+  return Array.from({ length: Math.floor(endMs / intervalMs) + 1 }, (_, n) => ({
+    atMs: n * intervalMs,
+    label: `${(n * intervalMs) / 60_000}:00`,
+  }))
+}

@@ -5,9 +5,8 @@ import type { SceneLayout } from './layers/scene-layout.ts'
 import { linkPath } from './link-path.ts'
 import { overlap } from './packet-labels.ts'
 import type { Box } from './packet-labels.ts'
-import type { StageFault } from './scene.ts'
+import type { Point, StageFault } from './scene.ts'
 import { distancePx } from './stroke.ts'
-import type { Point } from './stroke.ts'
 
 const GRID_PX = 6
 /** Half the size of a node with its ring, flag and badges, in radii. */

@@ -2,7 +2,7 @@
 // left, with one jagged partition line between neighbouring groups. A blocked link that no such line crosses, as in a
 // ring, gets a short line of its own.
 
-import type { NodePosition, StagePartition, StageScene } from './scene.ts'
+import type { NodePosition, NodePositions, Point, StagePartition, StageScene } from './scene.ts'
 
 /** More groups than this do not fit side by side. */
 const GROUPS_MAX = 3
@@ -22,9 +22,6 @@ const COLUMN_BEND_RADII = 1.4
 /** Upper limits on half the length of a line across one link: in px, and as a fraction of the link's length. */
 const LINK_PARTITION_LINE_PX = 30
 const LINK_PARTITION_LINE_FRACTION = 0.16
-
-type Point = Pick<NodePosition, 'x' | 'y'>
-type Positions = Record<string, NodePosition>
 
 /** A group of nodes and the horizontal range that it occupies. */
 interface Group {
@@ -91,7 +88,7 @@ export function findGrouping(
 }
 
 /** Places grouped nodes of radius `r`. */
-export function layOutGroups({ groups, bridge }: Grouping, r: number, height: number): Positions {
+export function layOutGroups({ groups, bridge }: Grouping, r: number, height: number): NodePositions {
   const positions = groups.flatMap((group, index) =>
     layOutGroup(group, index === 0 ? 'left' : 'right', index === 0 || index === groups.length - 1, r, height),
   )
@@ -133,7 +130,7 @@ function layOutGroup(
 /** Computes the partition lines of a scene: one between neighbouring groups, one across every other blocked link. */
 export function computePartitionLines(
   partitions: readonly StagePartition[],
-  positions: Positions,
+  positions: NodePositions,
   width: number,
   height: number,
 ): PartitionLine[] {
@@ -170,7 +167,12 @@ export function computePartitionLines(
   return [...groupLines, ...linkLines]
 }
 
-function lineAcrossLink(partition: StagePartition, a: string, b: string, positions: Positions): PartitionLine | null {
+function lineAcrossLink(
+  partition: StagePartition,
+  a: string,
+  b: string,
+  positions: NodePositions,
+): PartitionLine | null {
   const from = positions[a]
   const to = positions[b]
   if (!from || !to) return null

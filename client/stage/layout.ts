@@ -1,5 +1,13 @@
 import { findGrouping, layOutGroups, SIDE_LABEL_PX } from './groups.ts'
-import type { NodePosition, StagePartition, StageNode, StageScene } from './scene.ts'
+import type {
+  NodePosition,
+  StagePartition,
+  StageNode,
+  StageScene,
+  NodePositions,
+  Point,
+  PartitionSides,
+} from './scene.ts'
 
 /** The smallest half-width of the ellipse that may remain between labels at its sides. */
 const LABELLED_REACH_PX_MIN = 170
@@ -22,16 +30,12 @@ export const withoutSliding = (scene: StageScene): StageScene => ({
  * Computes the node positions, in CSS pixels. A partition moves the nodes into groups, and they slide there and back as
  * it opens and heals. The result depends only on the scene and the size, so a replay can run backwards.
  */
-export function layoutNodes(
-  { nodes, partitions = [] }: LaidOutScene,
-  width: number,
-  height: number,
-): Record<string, NodePosition> {
+export function layoutNodes({ nodes, partitions = [] }: LaidOutScene, width: number, height: number): NodePositions {
   const connected = layOutConnected(nodes, width, height)
   const r = Object.values(connected)[0]?.r
   if (partitions.length === 0 || r === undefined) return connected
   const ids = nodes.map(({ id }) => id)
-  const layOutWith = (some: readonly StagePartition[]): Record<string, NodePosition> => {
+  const layOutWith = (some: readonly StagePartition[]): NodePositions => {
     const grouping = findGrouping(ids, some, width)
     return grouping === null ? connected : layOutGroups(grouping, r, height)
   }
@@ -48,7 +52,7 @@ export function layoutNodes(
 }
 
 /** Places the nodes of a cluster without partitions on an ellipse, in the given order. */
-function layOutConnected(nodes: LaidOutScene['nodes'], width: number, height: number): Record<string, NodePosition> {
+function layOutConnected(nodes: LaidOutScene['nodes'], width: number, height: number): NodePositions {
   const base = Math.max(12, Math.min(width / 7, height / 7))
   // Labels hang below nodes, so shift the ellipse up a little.
   const labelPx = Math.max(24, 54 - base * 0.55)
@@ -73,12 +77,8 @@ function layOutConnected(nodes: LaidOutScene['nodes'], width: number, height: nu
 }
 
 /** Splits the nodes by an infinite line through two points. Returns null if they are all on one side. */
-export function sidesOfLine(
-  positions: Record<string, NodePosition>,
-  from: { x: number; y: number },
-  to: { x: number; y: number },
-): [string[], string[]] | null {
-  const sides: [string[], string[]] = [[], []]
+export function sidesOfLine(positions: NodePositions, from: Point, to: Point): PartitionSides | null {
+  const sides: PartitionSides = [[], []]
   for (const [id, position] of Object.entries(positions)) {
     const cross = (to.x - from.x) * (position.y - from.y) - (to.y - from.y) * (position.x - from.x)
     sides[cross < 0 ? 0 : 1].push(id)

@@ -1,5 +1,4 @@
-import type { NodePosition } from './scene.ts'
-import type { Point } from './stroke.ts'
+import type { NodePositions, Point } from './scene.ts'
 
 /** The space between a node and the end of a link. */
 const NODE_GAP_PX = 8
@@ -13,11 +12,7 @@ export interface LinkPath {
 }
 
 /** Returns the path from one node to another, moved `offsetPx` to the right, or null if one of them has no position. */
-export function linkPath(
-  positions: Record<string, NodePosition>,
-  [a, b]: readonly [string, string],
-  offsetPx = 0,
-): LinkPath | null {
+export function linkPath(positions: NodePositions, [a, b]: readonly [string, string], offsetPx = 0): LinkPath | null {
   const from = positions[a]
   const to = positions[b]
   if (!from || !to) return null

@@ -2,7 +2,7 @@
 // labelled, and no label covers a node or another label.
 
 import { SIDE_LABEL_PX } from './groups.ts'
-import type { NodePosition } from './scene.ts'
+import type { NodePosition, Point } from './scene.ts'
 
 export const PACKET_LABEL_FONT_PX = 13
 /** An upper estimate of the average width of a character. */
@@ -15,16 +15,12 @@ const REPEATS_MAX = 2
 const NODE_LABEL_RADII = { halfWidth: 2.2, height: 2.1 }
 
 /** A label and a point: the centre of its packet before it is placed, and its own centre afterwards. */
-export interface PacketLabel {
+export interface PacketLabel extends Point {
   label: string
-  x: number
-  y: number
 }
 
 /** A rectangle, given by its centre and half its size. */
-export interface Box {
-  x: number
-  y: number
+export interface Box extends Point {
   halfWidth: number
   halfHeight: number
 }

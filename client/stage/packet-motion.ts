@@ -1,4 +1,4 @@
-import type { NodePosition, StagePacket } from './scene.ts'
+import type { NodePosition, Point, StagePacket } from './scene.ts'
 
 /** Animation durations. They do not affect the simulation. */
 export const DEPART_ANIMATION_MS = 900
@@ -12,13 +12,7 @@ const ARRIVE_START_FRACTION = 0.8
 
 const FULL_PATH = [0, 1] as const
 
-interface Point {
-  x: number
-  y: number
-}
-export interface PacketPose {
-  x: number
-  y: number
+export interface PacketPose extends Point {
   alpha: number
   angle: number
 }

@@ -1,8 +1,11 @@
 import type { Palette } from './palette.ts'
-import type { NodePosition, FaultPreview } from './scene.ts'
+import type { FaultPreview, NodePositions } from './scene.ts'
+import { tracePolyline } from './stroke.ts'
+import { linkPath } from './link-path.ts'
 
 /** Offset of an arrow from its link's centre line, so that the two directions do not overlap. */
 const arrowOffsetPx = 5
+const arrowInsetPx = 6
 const headPx = 9
 
 /**
@@ -12,7 +15,7 @@ const headPx = 9
 export function paintFaultPreview(
   context: CanvasRenderingContext2D,
   preview: FaultPreview,
-  positions: Readonly<Record<string, NodePosition>>,
+  positions: Readonly<NodePositions>,
   palette: Palette,
 ): void {
   context.strokeStyle = context.fillStyle = palette.fault
@@ -26,33 +29,13 @@ export function paintFaultPreview(
     context.arc(position.x, position.y, position.r + 9, 0, Math.PI * 2)
     context.stroke()
   }
-  for (const [a, b] of preview.links) {
-    const from = positions[a]
-    const to = positions[b]
-    if (!from || !to) continue
-    const dx = to.x - from.x
-    const dy = to.y - from.y
-    const length = Math.hypot(dx, dy) || 1
-    const ux = dx / length
-    const uy = dy / length
-    const pointAt = (along: number, beside: number) => ({
-      x: from.x + ux * along - uy * beside,
-      y: from.y + uy * along + ux * beside,
-    })
-    const start = pointAt(from.r + 14, arrowOffsetPx)
-    const tip = pointAt(length - to.r - 14, arrowOffsetPx)
-    const neck = length - to.r - 14 - headPx
-    const wings = [pointAt(neck, arrowOffsetPx - 5), pointAt(neck, arrowOffsetPx + 5)] as const
+  for (const { at, length } of preview.links.flatMap(link => linkPath(positions, link, arrowOffsetPx) ?? [])) {
+    const neck = length - arrowInsetPx - headPx
     context.lineWidth = 2
     context.setLineDash([7, 5])
-    context.beginPath()
-    context.moveTo(start.x, start.y)
-    context.lineTo(pointAt(neck, arrowOffsetPx).x, pointAt(neck, arrowOffsetPx).y)
+    tracePolyline(context, [at(arrowInsetPx), at(neck)])
     context.stroke()
-    context.beginPath()
-    context.moveTo(tip.x, tip.y)
-    for (const wing of wings) context.lineTo(wing.x, wing.y)
-    context.closePath()
+    tracePolyline(context, [at(length - arrowInsetPx), at(neck, -5), at(neck, 5)])
     context.fill()
   }
   context.setLineDash([])

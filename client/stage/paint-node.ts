@@ -4,17 +4,10 @@ import type { Palette } from './palette.ts'
 /** How far a node's image extends from its centre, in radii. */
 export const NODE_EXTENT_RADII = 2
 
-/** Tests whether a node gets a dotted outline: it was never heard from, or its student is idle. */
-export const hasDottedOutline = ({ state }: Pick<StageNode, 'state'>): boolean => state === 'silent' || state === 'idle'
-
 /** Paints a node centred on the origin. Timer rings are animated, so they are drawn separately. */
 export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r: number, palette: Palette): void {
-  const colour =
-    node.state === 'crashed'
-      ? palette.fault
-      : node.state === 'suspected' || hasDottedOutline(node)
-        ? palette['ink-3']
-        : palette.ink
+  const isIdle = node.state === 'idle'
+  const colour = node.state === 'crashed' ? palette.fault : isIdle ? palette['ink-3'] : palette.ink
   const stroke = Math.max(2, r * 0.085)
   const outline = (): void => {
     context.beginPath()
@@ -37,14 +30,14 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
     outline()
     context.lineWidth = stroke
     context.strokeStyle = colour
-    context.lineCap = hasDottedOutline(node) ? 'round' : 'butt'
-    context.setLineDash(hasDottedOutline(node) ? [1, 6] : node.state === 'suspected' ? [11, 5] : [])
+    context.lineCap = isIdle ? 'round' : 'butt'
+    context.setLineDash(isIdle ? [1, 6] : [])
     context.stroke()
     context.setLineDash([])
   }
   const third = node.fill === 'third' && node.state !== 'crashed'
   const textColour = node.state === 'crashed' ? palette.ink : node.fill === 'full' ? palette.stage : colour
-  paintText(context, node.id, 0, third ? -r * 0.2 : 0, r * (third ? 0.88 : 1.02), textColour, palette.font)
+  paintText(context, node.id, third ? -r * 0.2 : 0, r * (third ? 0.88 : 1.02), textColour, palette.font)
   if (node.isLeader && node.state !== 'crashed') {
     const h = r * 0.62
     context.beginPath()
@@ -77,10 +70,6 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
       context.closePath()
       context.fill()
     })
-  if (node.state === 'suspected')
-    paintBadge(context, r, palette['ink-2'], () =>
-      paintText(context, '?', 0, 0, r * 0.56, palette.ground, palette.font),
-    )
   if (node.badge !== null && r >= 12) {
     const size = Math.max(12.2, r * 0.44)
     const width = size * (node.badge.length * 0.62 + 0.7)
@@ -90,7 +79,7 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
     context.lineWidth = 1.2
     context.fillRect(-width / 2, r * 1.02 - height / 2, width, height)
     context.strokeRect(-width / 2, r * 1.02 - height / 2, width, height)
-    paintText(context, node.badge, 0, r * 1.02, size, palette.ink, palette.mono)
+    paintText(context, node.badge, r * 1.02, size, palette.ink, palette.mono)
   }
   if (node.selected) {
     const q = r * 1.5
@@ -112,11 +101,10 @@ export function paintNode(context: CanvasRenderingContext2D, node: StageNode, r:
   }
 }
 
-/** Paints text centred on a point. The vertical offset centres capital letters. */
+/** Paints text centred on the node's vertical axis, at height `y`. The vertical offset centres capital letters. */
 function paintText(
   context: CanvasRenderingContext2D,
   text: string,
-  x: number,
   y: number,
   size: number,
   colour: string,
@@ -125,7 +113,7 @@ function paintText(
   context.fillStyle = colour
   context.textAlign = 'center'
   context.font = `800 ${size}px ${family}`
-  context.fillText(text, x, y + size * 0.35)
+  context.fillText(text, 0, y + size * 0.35)
 }
 
 function paintCrashed(context: CanvasRenderingContext2D, r: number, stroke: number, palette: Palette): void {

@@ -1,10 +1,12 @@
 import type { Palette } from './palette.ts'
+import { tracePolyline } from './stroke.ts'
+import type { Point } from './scene.ts'
 
 /** Paints a partition as two matching torn edges with a hatched gap, which widens with `progress`. */
 export function paintPartitionLine(
   context: CanvasRenderingContext2D,
-  from: { x: number; y: number },
-  to: { x: number; y: number },
+  from: Point,
+  to: Point,
   progress: number,
   oneWay: boolean,
   palette: Palette,
@@ -23,14 +25,8 @@ export function paintPartitionLine(
     })
   const left = edge(-gap / 2)
   const right = edge(gap / 2)
-  const trace = (points: readonly { x: number; y: number }[]): void =>
-    points.forEach((point, index) =>
-      index === 0 ? context.moveTo(point.x, point.y) : context.lineTo(point.x, point.y),
-    )
   context.save()
-  context.beginPath()
-  const area = [...left, ...right.toReversed()]
-  trace(area)
+  tracePolyline(context, [...left, ...right.toReversed()])
   context.closePath()
   context.fillStyle = palette.void
   context.fill()
@@ -51,8 +47,7 @@ export function paintPartitionLine(
   for (const [index, points] of [left, right].entries()) {
     // For a one-way partition, the edge that still lets messages through is dashed.
     context.setLineDash(oneWay && index === 1 ? [8, 7] : [])
-    context.beginPath()
-    trace(points)
+    tracePolyline(context, points)
     context.stroke()
   }
   context.setLineDash([])

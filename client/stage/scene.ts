@@ -2,6 +2,11 @@
  * A node on the stage. Live play, the instructor view and the replay all describe the stage with these types, and the
  * image is a pure function of a `StageScene`.
  */
+export interface Point {
+  x: number
+  y: number
+}
+
 export interface StageNode {
   id: string
   /** A square is a bot, a circle is a student. */
@@ -12,8 +17,8 @@ export interface StageNode {
   isLeader: boolean
   /** A short tag below the node, such as `T3` for term 3. */
   badge: string | null
-  /** `silent`: nobody is connected to its seat. `idle`: its student is not responding. */
-  state: 'ok' | 'crashed' | 'paused' | 'suspected' | 'silent' | 'idle'
+  /** `idle`: its student is not responding. */
+  state: 'ok' | 'crashed' | 'paused' | 'idle'
   /** How much of the ring around the node is drawn, from 0 to 1. */
   ring: { fraction: number } | null
   /** Text at the node: its player, then its state. */
@@ -116,7 +121,7 @@ export interface StageOptions {
   /** Returns the current scene. Called up to once per frame, so it must be cheap. */
   scene(): StageScene
   /** Called when nodes have moved, or a fault has started or ended. */
-  onLayout?(positions: Record<string, NodePosition>): void
+  onLayout?(positions: NodePositions): void
   renderer?: RendererName | 'auto'
 }
 
@@ -126,7 +131,7 @@ export interface StageControls {
   /** The target with the keyboard focus. */
   focused: StageTarget | null
   /** Called with what was picked and where, in CSS pixels from the stage's top left corner. */
-  onPick?: (target: StageTarget, point: Pick<NodePosition, 'x' | 'y'>) => void
+  onPick?: (target: StageTarget, point: Point) => void
   /** Called at the end of a drag. `sides` is null if the line separates no nodes. */
   onDrawPartition?: (sides: PartitionSides | null) => void
   /** Called during a drag with the sides that the line would separate, or null. Called with null when it ends. */
@@ -134,13 +139,14 @@ export interface StageControls {
 }
 
 /** A node's centre and radius, in CSS pixels of the container. */
-export interface NodePosition {
-  x: number
-  y: number
+export interface NodePosition extends Point {
   r: number
   /** Where its label is. Default: below it. */
   labelSide?: 'left' | 'right'
 }
+
+/** The position of each node, by its id. */
+export type NodePositions = Record<string, NodePosition>
 
 export interface StageHandle {
   destroy(): void
@@ -148,5 +154,5 @@ export interface StageHandle {
   /** On an interactive stage, abandons a press or a drag. Returns whether there was one. */
   cancelGesture?(): boolean
   /** On an interactive stage, returns a point at which a click picks the target, or null if it is not drawn. */
-  locate?(target: StageTarget): Pick<NodePosition, 'x' | 'y'> | null
+  locate?(target: StageTarget): Point | null
 }

@@ -1,10 +1,5 @@
 import { sidesOfLine } from './layout.ts'
-import type { NodePosition } from './scene.ts'
-
-export interface Point {
-  x: number
-  y: number
-}
+import type { NodePositions, PartitionSides, Point } from './scene.ts'
 
 /** A shorter stroke is treated as accidental. */
 const STROKE_PX_MIN = 30
@@ -26,10 +21,7 @@ function isInside({ x, y }: Point, polygon: readonly Point[]): boolean {
  * Splits the nodes by a freehand stroke. A loop separates the nodes inside it from the rest, and any other stroke
  * continues straight beyond its ends. Returns null if all nodes are on one side.
  */
-export function sidesOfStroke(
-  positions: Record<string, NodePosition>,
-  stroke: readonly Point[],
-): [string[], string[]] | null {
+export function sidesOfStroke(positions: NodePositions, stroke: readonly Point[]): PartitionSides | null {
   const [first] = stroke
   const last = stroke.at(-1)
   const lengthPx = stroke.reduce((sum, point, index) => sum + distancePx(point, stroke[index - 1] ?? point), 0)
@@ -42,4 +34,13 @@ export function sidesOfStroke(
   const side = ids.filter(id => sideOfChord.includes(id) !== enclosed.includes(id))
   const rest = ids.filter(id => !side.includes(id))
   return side.length > 0 && rest.length > 0 ? [side, rest] : null
+}
+
+/** Starts a new path through `points`, on a canvas or in a Phaser `Graphics`. */
+export function tracePolyline(
+  pen: Pick<CanvasRenderingContext2D, 'beginPath' | 'lineTo'>,
+  points: readonly Point[],
+): void {
+  pen.beginPath()
+  for (const { x, y } of points) pen.lineTo(x, y)
 }

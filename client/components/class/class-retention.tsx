@@ -29,7 +29,7 @@ export interface ClassRetentionPanelProps {
    */
   onDeleted: () => void
   /** Called after a class that had expired is restored. */
-  onRestored?: () => void
+  onRestored?: (() => void) | undefined
   /** Rendered instead if the class has been deleted elsewhere. */
   children?: ComponentChildren
 }

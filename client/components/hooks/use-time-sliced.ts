@@ -15,7 +15,7 @@ export function useTimeSliced<R>(
   useLayoutEffect(() => {
     if (steps === null) return
     const controller = new AbortController()
-    runInSlices(steps, controller.signal, () => undefined, sliceMs).then(
+    runInSlices(steps, controller.signal, undefined, sliceMs).then(
       result => setDone({ steps, result }),
       (error: unknown) => {
         if (controller.signal.aborted) return

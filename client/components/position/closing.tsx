@@ -71,18 +71,18 @@ export function PositionPicture({
   )
 }
 
-/** The summary of a student's own round. */
-export function OwnPositionSummary({
-  mission,
-  position: { title, closing },
-  recordings,
-  ownNode,
-}: {
+export interface PositionProps {
   mission: Mission
   position: StartPosition
+}
+
+interface OwnSummaryProps extends PositionProps {
   recordings: readonly Recording[]
   ownNode: NodeId | undefined
-}) {
+}
+
+/** The summary of a student's own round. */
+export function OwnPositionSummary({ mission, position: { title, closing }, recordings, ownNode }: OwnSummaryProps) {
   const ending = usePositionOutcomes(mission, closing, recordings)?.[0]
   return (
     <section class="closing closing-own" aria-label={title}>
@@ -120,15 +120,8 @@ export function VerdictCounts({ endings }: { endings: readonly StartPositionOutc
 }
 
 /** The instructor's summary of the recordings with these ids. */
-export function ClassPositionSummary({
-  mission,
-  position: { title, closing },
-  ids,
-}: {
-  mission: Mission
-  position: StartPosition
-  ids: readonly string[]
-}) {
+export function ClassPositionSummary({ mission, position, ids }: PositionProps & { ids: readonly string[] }) {
+  const { title, closing } = position
   const endings = usePositionOutcomes(mission, closing, useRecordings(mission, ids))
   return (
     <section class="closing" aria-label={title}>

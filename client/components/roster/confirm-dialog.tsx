@@ -7,9 +7,13 @@ import type { ClassWork, RosterEntry } from '#shared/wire/work.ts'
 import { Button, Dialog, Notice } from '../index.ts'
 import type { ApiResult } from '../../link/api/http.ts'
 import { texts } from '#text/students'
+import type { ClassWorkProps } from '../../link/api/work.ts'
 import { describeOrigin, nameWithKey } from './student-name.tsx'
 import '../identity/identity.css'
 import './lists.css'
+
+/** The props of a dialog that changes the students of a class. */
+export type RosterDialogProps = ClassWorkProps & { onClose: () => void }
 
 interface ConfirmDialogProps {
   title: string

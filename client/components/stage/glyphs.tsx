@@ -1,6 +1,5 @@
-import { hasDottedOutline } from '../../stage/paint-node.ts'
 import { packetPaths } from '../../stage/packet-paths.ts'
-import { Icon } from '../icon.tsx'
+import { Icon, pictureRole } from '../icon.tsx'
 import type { StageNode, StagePacket } from '../../stage/scene.ts'
 import { texts } from '#text/common'
 
@@ -22,9 +21,14 @@ export const packetTextColour = (family: PacketFamily, hollow: boolean): string 
 /** Draws a message. The shape shows its family, and a hollow shape a rejection. */
 export function PacketGlyph({ family, content, hollow = false, sizePx = 24, label }: PacketGlyphProps) {
   const colour = `var(--${family})`
-  const ariaProps = label ? { role: 'img' as const, 'aria-label': label } : { 'aria-hidden': 'true' as const }
   return (
-    <svg class="packet-glyph" width={sizePx * 1.5} height={sizePx * 1.5} viewBox="-.75 -.75 1.5 1.5" {...ariaProps}>
+    <svg
+      class="packet-glyph"
+      width={sizePx * 1.5}
+      height={sizePx * 1.5}
+      viewBox="-.75 -.75 1.5 1.5"
+      {...pictureRole(label)}
+    >
       <path
         d={packetPaths[family]}
         fill={hollow ? 'none' : colour}
@@ -49,7 +53,8 @@ export interface NodeGlyphProps {
   glyph: string
   shape?: StageNode['shape']
   fill?: StageNode['fill']
-  state?: StageNode['state']
+  /** `silent`: nobody is connected to its seat. */
+  state?: StageNode['state'] | 'suspected' | 'silent'
   isOwn?: boolean
   isLeader?: boolean
   badge?: string | null
@@ -61,7 +66,7 @@ export interface NodeGlyphProps {
 /** Draws a node as SVG, for panels and tiles. `sizePx` is the width of the whole drawing. */
 export function NodeGlyph(props: NodeGlyphProps) {
   const { glyph: char, shape = 'circle', fill = 'empty', state = 'ok', isOwn = false, sizePx = 64 } = props
-  const dotted = hasDottedOutline({ state })
+  const dotted = state === 'silent' || state === 'idle'
   const colour = isOwn
     ? 'var(--accent-ink)'
     : state === 'crashed'
@@ -71,9 +76,6 @@ export function NodeGlyph(props: NodeGlyphProps) {
         : 'var(--ink)'
   const fillColour = isOwn ? 'var(--accent)' : colour
   const dash = dotted ? '1 6' : state === 'suspected' ? '11 5' : undefined
-  const ariaProps = props.label
-    ? { role: 'img' as const, 'aria-label': props.label }
-    : { 'aria-hidden': 'true' as const }
   const small = sizePx < 32
   const textColour =
     fill === 'full' && state !== 'crashed'
@@ -95,7 +97,7 @@ export function NodeGlyph(props: NodeGlyphProps) {
       width={sizePx}
       height={sizePx}
       viewBox={small ? '-31 -31 62 62' : '-48 -54 96 102'}
-      {...ariaProps}
+      {...pictureRole(props.label)}
     >
       {state === 'crashed' ? (
         <>

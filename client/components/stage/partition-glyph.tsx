@@ -1,7 +1,7 @@
+import { pictureRole } from '../icon.tsx'
+
 /** Draws a partition as two matching torn edges with a hatched gap. Its width is a third of its height. */
 export function PartitionGlyph({ heightPx = 90, label }: { heightPx?: number; label?: string }) {
-  const ariaProps =
-    label === undefined ? { 'aria-hidden': 'true' as const } : { role: 'img' as const, 'aria-label': label }
   const left = 'M9 0L3 13L13 26L5 39L12 52L2 65L10 78L5 90'
   const right = 'L17 90L22 78L14 65L24 52L17 39L25 26L15 13L21 0z'
   return (
@@ -11,7 +11,7 @@ export function PartitionGlyph({ heightPx = 90, label }: { heightPx?: number; la
       height={heightPx}
       viewBox="0 0 28 90"
       preserveAspectRatio="none"
-      {...ariaProps}
+      {...pictureRole(label)}
     >
       <path d={left + right} fill="var(--void)" />
       <path

@@ -1,7 +1,4 @@
-interface Point {
-  x: number
-  y: number
-}
+import type { Point } from '../../stage/scene.ts'
 
 /** Returns the sideways offset, in px, of the n-th corner of a partition line. */
 const toothOffset = (n: number): number => (n % 2 === 0 ? 1 : -1) * (3 + ((n * 7) % 5))

@@ -5,8 +5,7 @@ import { texts } from '#text/common'
 import { texts as targetTexts } from '#text/stage-targets'
 import { readKey } from '../../model/read-key.ts'
 import type { GroupQuorum } from '../../stage/groups.ts'
-import type { StageNode, StageScene, StageTarget } from '../../stage/scene.ts'
-import type { Point } from '../../stage/stroke.ts'
+import type { Point, StageNode, StageScene, StageTarget } from '../../stage/scene.ts'
 import { indexAfterKey, listTargets, targetId } from '../../stage/targets.ts'
 
 interface StageListProps {

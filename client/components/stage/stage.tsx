@@ -3,7 +3,7 @@ import { readKey } from '../../model/read-key.ts'
 import { parseRenderer } from '../../stage/detect-webgl.ts'
 import { computeGroupQuorums, computePartitionLines } from '../../stage/groups.ts'
 import type {
-  NodePosition,
+  NodePositions,
   StageControls,
   StageHandle,
   StageOptions,
@@ -42,7 +42,7 @@ export function Stage(props: StageProps) {
   const [focused, setFocused] = useState<StageTarget | null>(null)
   const latest = useRef({ ...props, pickable, focused })
   latest.current = { ...props, pickable, focused }
-  const [positions, setPositions] = useState<Record<string, NodePosition>>({})
+  const [positions, setPositions] = useState<NodePositions>({})
   const [scene, setScene] = useState(props.scene)
   const [hasFailed, setHasFailed] = useState(false)
   const isLoading = !hasFailed && Object.keys(positions).length === 0

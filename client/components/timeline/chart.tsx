@@ -89,10 +89,7 @@ export function Chart({ label, times, series, violationTimes = [], theme }: Char
   return <div class="chart" ref={container} role="img" aria-label={label} />
 }
 
-const toAlignedData = ({
-  times,
-  series,
-}: {
-  times: readonly number[]
-  series: readonly ChartSeries[]
-}): uPlot.AlignedData => [[...times], ...series.map(({ values }) => [...values])]
+const toAlignedData = ({ times, series }: Pick<ChartProps, 'times' | 'series'>): uPlot.AlignedData => [
+  [...times],
+  ...series.map(({ values }) => [...values]),
+]

@@ -11,22 +11,26 @@ import { useSize } from '../hooks/use-size.ts'
 import { FaultBand } from './timeline-band.tsx'
 import { readKey } from '../../model/read-key.ts'
 
+interface TimelineMark {
+  atMs: number
+  label: string
+}
+
 export interface TimelineProps {
   durationMs: number
   /** Bookmarked instants, each drawn as its icon. */
-  bookmarks?: readonly { key: string; atMs: number; label: string; icon: IconName }[]
+  bookmarks?: readonly (TimelineMark & { icon: IconName })[]
   bands: readonly TimelineBand[]
-  violations?: readonly { key: string; atMs: number; label: string }[]
+  violations?: readonly TimelineMark[]
   /** In time order. */
-  mistakes?: readonly { atMs: number; label: string }[]
+  mistakes?: readonly TimelineMark[]
   cursorMs?: number | null
-  ticks?: readonly { atMs: number; label: string }[]
+  ticks?: readonly TimelineMark[]
   /** Makes the cursor a slider. The arrow keys move it by 1 s, Page Up and Page Down by 10 s. */
   onSeek?: (atMs: number) => void
   label?: string
   /** The maximum number of rows of bands. Further overlapping bands share the last row. */
   rowsMax?: number
-  children?: ComponentChildren
 }
 
 /** The cracked ring that marks a violation. */
@@ -67,7 +71,6 @@ export function Timeline({
   onSeek,
   label = texts.timeline,
   rowsMax = Infinity,
-  children,
 }: TimelineProps) {
   const container = useRef<HTMLDivElement>(null)
   const { width } = useSize(container)
@@ -82,6 +85,14 @@ export function Timeline({
     if (!onSeek || !(event.currentTarget instanceof HTMLElement)) return
     const box = event.currentTarget.getBoundingClientRect()
     onSeek(Math.round(Math.max(0, Math.min(1, (event.clientX - box.left) / box.width)) * durationMs))
+  }
+  const renderMarker = (className: string, glyph: ComponentChildren, mark: TimelineMark, more = 0) => {
+    const text = more === 0 ? mark.label : texts.andMore({ label: mark.label, more })
+    return (
+      <span class={className} style={{ left: percent(mark.atMs) }} role="img" aria-label={text} title={text}>
+        {glyph}
+      </span>
+    )
   }
   const seekMsByKey: Record<string, number> = { ArrowLeft: -1000, ArrowRight: 1000, PageDown: -10_000, PageUp: 10_000 }
   return (
@@ -99,7 +110,6 @@ export function Timeline({
         if (event.currentTarget.hasPointerCapture(event.pointerId)) seek(event)
       }}
     >
-      {children}
       {bands.map((band, index) => (
         <FaultBand
           key={band.key}
@@ -143,47 +153,15 @@ export function Timeline({
           }}
         />
       )}
-      {groupViolationMarkers(violations, durationMs, width).map(({ first: violation, more }) => {
-        const description = more === 0 ? violation.label : texts.andMore({ label: violation.label, more })
-        return (
-          <span
-            key={violation.key}
-            class="violation-mark"
-            style={{ left: percent(violation.atMs) }}
-            role="img"
-            aria-label={description}
-            title={description}
-          >
-            <ViolationGlyph />
-          </span>
-        )
-      })}
-      {groupViolationMarkers(mistakes.filter(isVisible), durationMs, width).map(({ first, more }) => {
-        const description = more === 0 ? first.label : texts.andMore({ label: first.label, more })
-        return (
-          <span
-            class="timeline-mark is-mistake"
-            style={{ left: percent(first.atMs) }}
-            role="img"
-            aria-label={description}
-            title={description}
-          >
-            <Icon name="cross" sizePx={14} />
-          </span>
-        )
-      })}
-      {bookmarks.filter(isVisible).map(bookmark => (
-        <span
-          key={bookmark.key}
-          class="timeline-mark"
-          style={{ left: percent(bookmark.atMs) }}
-          role="img"
-          aria-label={bookmark.label}
-          title={bookmark.label}
-        >
-          <Icon name={bookmark.icon} sizePx={14} />
-        </span>
-      ))}
+      {groupViolationMarkers(violations, durationMs, width).map(({ first, more }) =>
+        renderMarker('violation-mark', <ViolationGlyph />, first, more),
+      )}
+      {groupViolationMarkers(mistakes.filter(isVisible), durationMs, width).map(({ first, more }) =>
+        renderMarker('timeline-mark is-mistake', <Icon name="cross" sizePx={14} />, first, more),
+      )}
+      {bookmarks
+        .filter(isVisible)
+        .map(mark => renderMarker('timeline-mark', <Icon name={mark.icon} sizePx={14} />, mark))}
     </div>
   )
 }

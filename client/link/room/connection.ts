@@ -77,9 +77,6 @@ export function classifyFailure(code: number | null, reason: string): Refusal | 
   return { by, text: REFUSAL_TEXTS[by] ?? (reason === '' ? texts.link.refused : reason) }
 }
 
-export { elapsedMsAt, remainingMsAt } from './lobby-view.ts'
-export type { LobbyView } from './lobby-view.ts'
-
 /** A `lost` connection reconnects automatically. A `refused` one does not, and `refusal` says why. */
 type ConnectionState = 'connecting' | 'live' | 'lost' | 'refused'
 
@@ -108,6 +105,9 @@ export interface RoomConnection {
   watchCluster(cluster: number): void
   close(): void
 }
+
+/** A page's handler for each message from the server that it needs. */
+export type MessageHandlers = { [K in keyof MessagesToClient]?: (message: MessagesToClient[K]) => void }
 
 const RETRY_MS_MIN = 300
 const RETRY_BACKOFF_FACTOR = 1.6
@@ -155,7 +155,7 @@ const PONG_PATIENCE_DURING_FACTS = 5
 export function connectToRoom(
   code: string,
   options: () => JoinOptions,
-  handlers: { [K in keyof MessagesToClient]?: (message: MessagesToClient[K]) => void },
+  handlers: MessageHandlers,
   dial: Dial = dialRoom,
 ): RoomConnection {
   const state = signal<ConnectionState>('connecting')

@@ -1,7 +1,7 @@
-import type { InstructorCommand, MessagesToClient } from '#shared/wire/messages.ts'
+import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import { connectToRoom } from './connection.ts'
-import type { RoomConnection } from './connection.ts'
+import type { MessageHandlers, RoomConnection } from './connection.ts'
 import { isClassCode } from '#shared/classroom/class-code.ts'
 
 /** Parses `#CODE.SECRET` or `#CODE`. Returns null for anything else. */
@@ -16,11 +16,7 @@ export interface InstructorConnection extends RoomConnection {
   command(command: InstructorCommand): Promise<string | Rejection | null>
 }
 
-export function connectAsInstructor(
-  code: string,
-  secret: string,
-  handlers: { [K in keyof MessagesToClient]?: (message: MessagesToClient[K]) => void },
-): InstructorConnection {
+export function connectAsInstructor(code: string, secret: string, handlers: MessageHandlers): InstructorConnection {
   // A new id for each page load, so that a duplicated tab does not displace the original.
   const device = Math.random().toString(36).slice(2, 10)
   const connection = connectToRoom(code, () => ({ role: 'instructor', secret, device }), handlers)

@@ -180,3 +180,31 @@ export function elapsedMsAt(lobby: LobbyView, nowMs: number): number {
 /** Returns the wall-clock time left in the round, at the current speed. */
 export const remainingMsAt = (lobby: LobbyView, nowMs: number): number =>
   (lobby.durationMs - elapsedMsAt(lobby, nowMs)) / lobby.speed
+
+/** Returns the lobby of a round that runs in this page, at its start. It has one cluster and no class. */
+export function createLocalLobby(
+  round: Pick<LobbyView, 'missionId' | 'level' | 'clusterSize' | 'durationMs' | 'clusters'> & Partial<LobbyView>,
+): LobbyView {
+  return {
+    title: '',
+    code: '',
+    phase: 'round',
+    round: 1,
+    roundNumber: 1,
+    isPractice: false,
+    minutes: round.durationMs / 60_000,
+    chosen: {},
+    paused: false,
+    loadState: '',
+    speed: 1,
+    elapsedMs: 0,
+    here: 1,
+    sharedLaptops: false,
+    realNames: false,
+    scoresLive: false,
+    projectorHidesFaults: false,
+    standInAfterS: 0,
+    readAtMs: 0,
+    ...round,
+  }
+}

@@ -25,10 +25,13 @@ import type { ServerError } from '#shared/wire/errors.ts'
 import { PACING_POLL_MS, SelfPacing } from '#shared/analysis/decisions/self-pacing.ts'
 import type { PacingView } from '#shared/analysis/decisions/self-pacing.ts'
 import { describeReason } from '../server-errors.ts'
-import type { RoomConnection, LobbyView } from './connection.ts'
+import type { RoomConnection, MessageHandlers } from './connection.ts'
 import type { RequestResult, RequestType, RequestBodies } from './requests.ts'
 import { SLEEP_GAP_MS } from './wake-events.ts'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'
+import { createNullConnection } from './null-connection.ts'
+import { createLocalLobby } from './lobby-view.ts'
+import type { LobbyView } from './lobby-view.ts'
 
 /** A round that runs in the page, without a server. */
 export interface LocalRound {
@@ -91,7 +94,7 @@ const METRICS_INTERVAL_MS = 500
  */
 export function createLocalConnection(
   round: LocalRound,
-  on: { [K in keyof MessagesToClient]?: (message: MessagesToClient[K]) => void },
+  on: MessageHandlers,
   onFact: (fact: Fact) => void,
 ): LocalConnection {
   const { mission, settings, seed, seat, script } = round
@@ -129,43 +132,24 @@ export function createLocalConnection(
   /** The time that a retry cannot pass until the student has chosen. */
   let stopAtMs = script?.stopAtMs ?? Infinity
 
-  const lobby = signal<LobbyView>({
-    title: '',
-    code: '',
-    phase: 'round',
-    round: 1,
-    roundNumber: 1,
-    isPractice: false,
-    missionId: mission.id,
-    level: settings.level,
-    clusterSize: seatCountOf(mission, settings.nodes),
-    minutes: durationMs / 60_000,
-    chosen: {},
-    paused: false,
-    loadState: '',
-    speed: clock.speed,
-    elapsedMs: 0,
-    durationMs,
-    here: 1,
-    sharedLaptops: false,
-    realNames: false,
-    scoresLive: false,
-    projectorHidesFaults: false,
-    standInAfterS: 0,
-    readAtMs: now(),
-    clusters: [
-      {
-        name: round.cluster,
-        seats: ids.slice(0, seatCountOf(mission, ids.length)).map((node, index) => ({
-          node,
-          student: index === seat ? '1' : '',
-          name: index === seat ? round.name : '',
-          here: index === seat,
-          playedBy: settings.playedBy[index] ?? 'bot',
-        })),
-      },
-    ],
-  })
+  const seats = ids.slice(0, seatCountOf(mission, ids.length)).map((node, index) => ({
+    node,
+    student: index === seat ? '1' : '',
+    name: index === seat ? round.name : '',
+    here: index === seat,
+    playedBy: settings.playedBy[index] ?? 'bot',
+  }))
+  const lobby = signal(
+    createLocalLobby({
+      missionId: mission.id,
+      level: settings.level,
+      clusterSize: seats.length,
+      speed: clock.speed,
+      durationMs,
+      readAtMs: now(),
+      clusters: [{ name: round.cluster, seats }],
+    }),
+  )
   const publishLobby = (): void => {
     lobby.value = {
       ...lobby.value,
@@ -361,21 +345,13 @@ export function createLocalConnection(
     pump()
   })
   return {
+    ...createNullConnection(lobby),
     sim,
     inputs,
     lobby,
     pacing: pacingView,
-    state: signal('live' as const),
-    refusal: signal(null),
-    refusedBy: signal(null),
-    blocked: signal(false),
-    busy: signal(false),
-    proxyError: signal(null),
-    rttMs: signal(null),
     request: (_type, body) => Promise.resolve(receive(body)),
     resync: () => view.sendSnapshot(page),
-    inspectNode: () => undefined,
-    watchCluster: () => undefined,
     dismissVerdict() {
       pacing?.dismissVerdict()
       pump()

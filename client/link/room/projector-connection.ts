@@ -7,16 +7,13 @@ import { pathTo } from '../page/paths.ts'
 import { detectProxyError } from '../api/proxy-error.ts'
 import { reloadIfOutdated } from '../page/auto-reload.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
+import type { ClassAccess } from '../api/access.ts'
 
 const POLL_INTERVAL_MS = 500
 const HIDDEN_POLL_INTERVAL_MS = 5_000
 const RETRY_DELAY_MS = 3_000
 const TIMEOUT_MS = 8_000
 
-export interface ProjectorKey {
-  code: string
-  key: string
-}
 /**
  * `wrong` and `deleted` are final. `tooMany` and `lost` are retried. `gone` means that the class is closed and may yet
  * be deleted.
@@ -24,7 +21,7 @@ export interface ProjectorKey {
 type ProjectorState = 'connecting' | 'live' | 'lost' | 'tooMany' | 'wrong' | 'gone' | 'deleted'
 
 export interface ProjectorConnection {
-  readonly access: ProjectorKey
+  readonly access: ClassAccess
   readonly view: ReadonlySignal<ProjectorView | null>
   /** When the view arrived, by `performance.now()`. */
   readonly readAtMs: ReadonlySignal<number>
@@ -39,7 +36,7 @@ const stateForStatus = (status: number): ProjectorState =>
  * Polls the projector view twice a second, and less often in a hidden tab. Keeps the last view while the server is
  * unreachable.
  */
-export function connectProjector({ code, key }: ProjectorKey): ProjectorConnection {
+export function connectProjector({ code, key }: ClassAccess): ProjectorConnection {
   const view = signal<ProjectorView | null>(null)
   const state = signal<ProjectorState>('connecting')
   const readAtMs = signal(0)

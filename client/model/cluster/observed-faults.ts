@@ -25,8 +25,8 @@ export interface FaultTracker {
   readonly partitionSpans: readonly PartitionSpan[]
   /** Returns the node's processing delay per event at that time; 0 if it is not slowed. */
   workMs(node: NodeId, nowMs: SimMs): number
-  /** Returns when the node's crash or pause ends by itself, or null if it does not. */
-  endOf(node: NodeId, effect: 'crash' | 'pause', nowMs: SimMs): SimMs | null
+  /** Returns when the node's crash ends by itself, or null if it does not. */
+  crashEndOf(node: NodeId, nowMs: SimMs): SimMs | null
 }
 
 /** A period in which a fault partitioned links. */
@@ -40,14 +40,13 @@ interface Partition {
   fault: ObservedFault
   sides: [NodeId[], NodeId[]]
   oneWay: boolean
-  span: { -readonly [K in keyof PartitionSpan]: PartitionSpan[K] }
+  span: PartitionSpan
 }
 
 export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
   const all: ObservedFault[] = []
   const partitions: Partition[] = []
-  const partitionSpans: Partition['span'][] = []
-  const phaseChanges = new Map<ObservedFault, { atMs: SimMs; phase: number }[]>()
+  const partitionSpans: PartitionSpan[] = []
   const stageFaults = new Map<ObservedFault, StageFault>()
   const statsTracker = createFaultStatsTracker()
   const isActive = (fault: ObservedFault, nowMs: SimMs): boolean =>
@@ -67,7 +66,6 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
     all,
     add(fact) {
       if (fact.kind === 'fault-started') {
-        const initialPhases = [{ atMs: fact.atMs, phase: 0 }]
         const fault: ObservedFault = {
           id: fact.fault,
           type: fact.type,
@@ -78,11 +76,10 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
           endedMs: null,
           nodes: fact.nodes,
           links: fact.links,
-          phaseChanges: initialPhases,
+          phaseChanges: [{ atMs: fact.atMs, phase: 0 }],
         }
         all.push(fault)
         stageFaults.set(fault, toStageFault(fault, nodes))
-        phaseChanges.set(fault, initialPhases)
         open(fault, 0, fact.atMs)
         statsTracker.started(fault)
         return true
@@ -90,7 +87,7 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
       if (fact.kind === 'fault-toggled') {
         const fault = all.findLast(item => item.id === fact.fault && item.endedMs === null)
         if (fault === undefined) return true
-        phaseChanges.get(fault)?.push({ atMs: fact.atMs, phase: fact.phase })
+        fault.phaseChanges = [...fault.phaseChanges, { atMs: fact.atMs, phase: fact.phase }]
         close(fault, fact.atMs)
         open(fault, fact.phase, fact.atMs)
         return true
@@ -138,15 +135,10 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
             : max,
         0,
       ),
-    endOf(node, effect, nowMs) {
+    crashEndOf(node, nowMs) {
       let end: SimMs | null = null
       for (const fault of all) {
-        const context = { ids: nodes, phase: 0 }
-        const isAffected =
-          effect === 'crash'
-            ? isNodeDownBy(fault, node, context)
-            : nodeEffectOf(fault, node, context)?.power === 'pause'
-        if (!isActive(fault, nowMs) || !isAffected) continue
+        if (!isActive(fault, nowMs) || !isNodeDownBy(fault, node, { ids: nodes, phase: 0 })) continue
         if (fault.endsAtMs === null) return null
         end = Math.max(end ?? 0, fault.endsAtMs)
       }

@@ -149,7 +149,7 @@ export function createClusterObserver(
 
   const describeNode = (id: NodeId, change: PowerChange, badge: NodeBadge, nowMs: SimMs): string => {
     if (change.power === 'crashed') {
-      const end = faultTracker.endOf(id, 'crash', nowMs)
+      const end = faultTracker.crashEndOf(id, nowMs)
       const crashText = change.lostWrite ? texts.stage.lostPower : texts.stage.crashed
       return end === null
         ? crashText
@@ -253,14 +253,7 @@ function nodeLabelLines(
   return all.filter((line): line is string => line !== null && line !== '')
 }
 
-/** Returns the last change at or before `nowMs`, by binary search. */
+/** Returns the last change at or before `nowMs`. */
 function powerAt(changes: readonly PowerChange[], nowMs: SimMs): PowerChange {
-  let low = 0
-  let high = changes.length
-  while (low < high) {
-    const middle = (low + high) >> 1
-    if ((changes[middle]?.atMs ?? Infinity) <= nowMs) low = middle + 1
-    else high = middle
-  }
-  return changes[low - 1] ?? { atMs: 0, power: 'ok', lostWrite: false }
+  return changes.findLast(({ atMs }) => atMs <= nowMs) ?? { atMs: 0, power: 'ok', lostWrite: false }
 }

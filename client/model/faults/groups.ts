@@ -1,6 +1,7 @@
 import { createTargetContext, isNodeSelector } from '#shared/chaos/selectors.ts'
 import type { LabelledFault } from '#shared/describe/faults.ts'
 import { texts } from '#text/instructor-view'
+import { groupBy } from '#shared/util/group-by.ts'
 import { resolveFormValues, defaultFormValues } from './form.ts'
 
 /** A category of faults in the palette. */
@@ -26,19 +27,11 @@ export function faultGroupOf(fault: LabelledFault): FaultGroup {
   return isPartition ? 'network' : 'messages'
 }
 
-/** Groups entries in palette order, preserving their order within each group. Omits empty groups. */
-export function groupByFaultGroup<T>(
-  entries: readonly T[],
-  faultOf: (entry: T) => LabelledFault | undefined,
-): { group: FaultGroup; title: string; entries: T[] }[] {
-  const entriesByGroup = new Map<FaultGroup, T[]>()
-  for (const entry of entries) {
-    const fault = faultOf(entry)
-    if (fault === undefined) continue
-    const group = faultGroupOf(fault)
-    entriesByGroup.set(group, [...(entriesByGroup.get(group) ?? []), entry])
-  }
-  return (Object.keys(texts.groups) as FaultGroup[]).flatMap(group =>
-    entriesByGroup.has(group) ? [{ group, title: texts.groups[group], entries: entriesByGroup.get(group) ?? [] }] : [],
-  )
+/** Groups faults in palette order, preserving their order within each group. Omits empty groups. */
+export function groupByFaultGroup(faults: readonly LabelledFault[]): { title: string; types: string[] }[] {
+  const byGroup = groupBy<LabelledFault, string>(faults, faultGroupOf)
+  return Object.entries(texts.groups).flatMap(([group, title]) => {
+    const types = byGroup.get(group)?.map(({ type }) => type)
+    return types === undefined ? [] : { title, types }
+  })
 }

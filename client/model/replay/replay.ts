@@ -12,7 +12,7 @@ import type { ReplayResult } from '#shared/recording/replay.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
-import { assignBandRows } from '../timeline-layout.ts'
+import { assignBandRows, timelineTicks } from '../timeline-layout.ts'
 import type { TimeBand } from '../timeline-layout.ts'
 import { faultBandLabel } from './replay-text.ts'
 import { createClusterObserver } from '../cluster/observer.ts'
@@ -139,15 +139,6 @@ function describeFaultTarget(
     : labels.join(` ${to} `)
 }
 
-/** Returns a tick for every minute, or for every ten minutes in a long round. */
-function timelineTicks(endMs: SimMs): { atMs: SimMs; label: string }[] {
-  const intervalMs = endMs > 1_200_000 ? 600_000 : 60_000
-  return Array.from({ length: Math.floor(endMs / intervalMs) + 1 }, (_, n) => ({
-    atMs: n * intervalMs,
-    label: `${(n * intervalMs) / 60_000}:00`,
-  }))
-}
-
 /** Returns the index of the last fact at or before `ms`, or -1, by binary search. */
 export function factIndexAt(facts: readonly Fact[], ms: SimMs): number {
   let low = 0
@@ -177,20 +168,10 @@ export function factsAround(
   after: number,
   node: NodeId | null,
 ): number[] {
-  const list: number[] = []
-  const current = index >= 0 && (node === null || facts[index]?.node === node) ? index : null
-  for (let position = index, n = 0; n < before; n++) {
-    const adjacent = adjacentFact(facts, position, -1, node)
-    if (adjacent === null) break
-    list.unshift(adjacent)
-    position = adjacent
+  const walk = (from: number, step: 1 | -1, count: number): number[] => {
+    const next = count > 0 ? adjacentFact(facts, from, step, node) : null
+    return next === null ? [] : [next, ...walk(next, step, count - 1)]
   }
-  if (current !== null) list.push(current)
-  for (let position = index, n = 0; n < after; n++) {
-    const adjacent = adjacentFact(facts, position, 1, node)
-    if (adjacent === null) break
-    list.push(adjacent)
-    position = adjacent
-  }
-  return list
+  const current = index >= 0 && (node === null || facts[index]?.node === node) ? [index] : []
+  return [...walk(index, -1, before).toReversed(), ...current, ...walk(index, 1, after)]
 }

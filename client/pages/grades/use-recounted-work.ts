@@ -30,7 +30,7 @@ async function recount(
   ])
   const code = response.ok ? response.value.content : null
   if (mission === null || typeof code !== 'string') return null
-  const checked = await runInSlices(verifyCodeInSteps(code, [{ exercise, mission }]), signal, () => undefined)
+  const checked = await runInSlices(verifyCodeInSteps(code, [{ exercise, mission }]), signal)
   return checked.ok ? verifiedResultOf(checked) : null
 }
 

@@ -116,35 +116,25 @@ export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: Ho
         </Button>
       )}
       {submissionCode !== null && (
-        <CodeDialog
-          submissionCode={submissionCode}
-          classTitle={homework.title}
-          instructions={hasServer ? texts.code.send : texts.byCode.send}
-          mission={task.mission.id}
-          onClose={() => setSubmissionCode(null)}
-        />
+        <CodeDialog {...submissionCode} homework={homework} onClose={() => setSubmissionCode(null)} />
       )}
     </footer>
   )
 }
 
 function CodeDialog({
-  submissionCode,
-  classTitle,
-  instructions,
-  mission,
+  homework,
   onClose,
-}: {
-  submissionCode: SubmissionCode
-  classTitle: string
-  instructions: string
-  mission: string
-  onClose: () => void
-}) {
+  ...submissionCode
+}: SubmissionCode & { homework: Homework; onClose(): void }) {
   const { code, name, hasSheets, submitError } = submissionCode
   const t = texts.code
   const save = (): void =>
-    saveFile(`${fileStem(classTitle, ['homework', mission, name])}.txt`, [`${code}\n`], 'text/plain')
+    saveFile(
+      `${fileStem(homework.title, ['homework', homework.task.mission.id, name])}.txt`,
+      [`${code}\n`],
+      'text/plain',
+    )
   return (
     <Dialog name="homework-code" title={t.title} onClose={onClose}>
       {submitError !== null && (
@@ -152,7 +142,7 @@ function CodeDialog({
           {t.notSent} {submitError}
         </Notice>
       )}
-      <p>{instructions}</p>
+      <p>{homework.hasServer ? t.send : texts.byCode.send}</p>
       <CopyableText label={t.label({ length: code.length })} text={code} buttonLabel={t.copy} rows={5}>
         <Button icon="save" onClick={save}>
           {t.save}

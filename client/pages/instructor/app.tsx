@@ -7,15 +7,12 @@ import { BlockedNotice, Button, ConnectionBadge, Notice, TopBar } from '../../co
 import { fetchClassRetention } from '../../link/api/retention.ts'
 import { takeLinkSecretFromUrl, watchPublicLink } from '../../link/api/public-link.ts'
 import { findSavedClass, loadSavedClasses } from '../../link/storage/saved-classes.ts'
-import type { LobbyView } from '../../link/room/connection.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/instructor'
-import { initialQuestion } from './lesson/poll/open-poll.ts'
 import { PollSheet } from './lesson/poll/poll-sheet.tsx'
 import { BetweenRoundsPage } from './between-rounds/page.tsx'
 import { CloseClassSheet, RetentionControls, RetentionSheet, classTitleOf } from './class/close-class.tsx'
 import { StudentsDialog, takeStudentsRequestFromUrl } from './students/students-dialog.tsx'
-import { currentRunbookState } from './lesson/runbook-panel.tsx'
 import { isOneScreenMode, toggleBlank, toggleOneScreenMode } from './frame/projector-menu.tsx'
 import { handlerOf, useKeyActions } from '../../keys/bindings.ts'
 import { acceptRelayedPresses } from '../../keys/relay.ts'
@@ -44,6 +41,7 @@ import { setUrlCredential } from '../../link/page/url-credential.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import { theme } from '../../model/theme.ts'
 import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
+import type { LobbyView } from '../../link/room/lobby-view.ts'
 
 /** The dialogs that the next class shows, one after the other. */
 const dueSheets = signal<readonly SheetName[]>([])
@@ -111,7 +109,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   if (link.state.value === 'refused') return <ConnectionRefusedPage session={session} />
   if (lobby === null || isLoadingMission(session, lobby))
     return (
-      <Waiting state={link.blocked.value ? 'blocked' : link.state.value === 'lost' ? 'gone' : 'slow'}>
+      <StatusPage state={link.blocked.value ? 'blocked' : link.state.value === 'lost' ? 'gone' : 'slow'}>
         {link.blocked.value ? (
           <BlockedNotice audience="instructor" />
         ) : (
@@ -119,7 +117,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
             {link.state.value === 'lost' ? (link.proxyError.value ?? texts.link.lost) : texts.link.connecting}
           </p>
         )}
-      </Waiting>
+      </StatusPage>
     )
   if (lobby.phase === 'closed') return <ClassEndedPage session={session} />
   return (
@@ -170,14 +168,10 @@ function PhasePage(props: SessionProps) {
 const LazyHome = lazyComponent(async () => (await import('./home/home.tsx')).ClassHome)
 
 /** Renders whichever modal dialog (`session.sheet`) is open, in any phase. */
-function Sheets({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
+function Sheets({ session, lobby }: SessionProps) {
   switch (session.sheet.value) {
     case 'ask':
-      return lobby.phase === 'round' ? (
-        <PollSheet session={session} initialText={currentRunbookState(session, lobby).cue?.question ?? ''} inRound />
-      ) : (
-        <PollSheet session={session} initialText={initialQuestion.value} inRound={false} />
-      )
+      return <PollSheet session={session} lobby={lobby} />
     case 'people':
       return <StudentsDialog session={session} lobby={lobby} />
     case 'session':
@@ -229,34 +223,28 @@ function ConnectionRefusedPage({ session }: { session: InstructorSession }) {
   const isOpenElsewhere = refusalCode === 'replaced'
   if (refusalCode === 'ended') return <ClassEndedPage session={session} />
   return (
-    <div class="instructor-wait">
-      <TopBar />
-      <main>
-        <h1>{isOpenElsewhere ? texts.link.elsewhere : texts.link.refused}</h1>
-        <p>{isOpenElsewhere ? texts.link.elsewhereDescription : session.link.refusal.value}</p>
-        {refusalCode === 'noClass' && <p>{texts.link.unknownHere}</p>}
-        <div class="instructor-row">
-          <Button kind="primary" onClick={() => location.reload()}>
-            {isOpenElsewhere ? texts.link.bringBack : texts.link.again}
-          </Button>
-          <OpenAnotherClassButton />
-        </div>
-      </main>
-    </div>
+    <StatusPage>
+      <h1>{isOpenElsewhere ? texts.link.elsewhere : texts.link.refused}</h1>
+      <p>{isOpenElsewhere ? texts.link.elsewhereDescription : session.link.refusal.value}</p>
+      {refusalCode === 'noClass' && <p>{texts.link.unknownHere}</p>}
+      <div class="instructor-row">
+        <Button kind="primary" onClick={() => location.reload()}>
+          {isOpenElsewhere ? texts.link.bringBack : texts.link.again}
+        </Button>
+        <OpenAnotherClassButton />
+      </div>
+    </StatusPage>
   )
 }
 
 /** Page for a class that was deleted when its retention period ended. Its primary instructor can restore it here. */
 function ExpiredClass({ session }: { session: InstructorSession }) {
   return (
-    <div class="instructor-wait">
-      <TopBar />
-      <main>
-        <h1>{classTitleOf(session)}</h1>
-        <RetentionControls session={session} onRestored={() => location.reload()} />
-        <OpenAnotherClassButton />
-      </main>
-    </div>
+    <StatusPage>
+      <h1>{classTitleOf(session)}</h1>
+      <RetentionControls session={session} onRestored={() => location.reload()} />
+      <OpenAnotherClassButton />
+    </StatusPage>
   )
 }
 
@@ -264,13 +252,13 @@ function ExpiredClass({ session }: { session: InstructorSession }) {
  * Button that leaves this class and forgets nothing. The current entry stays in the history because it may hold the
  * only copy of the secret.
  */
-function OpenAnotherClassButton({ kind }: { kind?: 'primary' }) {
+function OpenAnotherClassButton({ kind = 'plain' }: { kind?: 'plain' | 'primary' }) {
   const leave = (): void => {
     history.pushState(null, '', location.pathname + location.search)
     currentClass.value = null
   }
   return (
-    <Button {...(kind === undefined ? {} : { kind })} onClick={leave}>
+    <Button kind={kind} onClick={leave}>
       {texts.link.another}
     </Button>
   )
@@ -297,10 +285,11 @@ function ClassEndedPage({ session }: { session: InstructorSession }) {
   )
 }
 
-function Waiting({ state, children }: { state: 'blocked' | 'gone' | 'slow'; children: ComponentChildren }) {
+/** The frame of the pages that appear in place of a class. */
+function StatusPage({ state, children }: { state?: 'blocked' | 'gone' | 'slow'; children: ComponentChildren }) {
   return (
     <div class="instructor-wait">
-      <TopBar right={<ConnectionBadge state={state} />} />
+      <TopBar right={state && <ConnectionBadge state={state} />} />
       <main>{children}</main>
     </div>
   )

@@ -2,6 +2,7 @@ import { useMemo, useState } from 'preact/hooks'
 import { LESSON_LAB_SETTINGS } from '#shared/lesson/lab/heartbeat.ts'
 import type { TimeoutMeasurement, LabSettings } from '#shared/lesson/lab/heartbeat.ts'
 import { Button, Slider } from '../../components/controls.tsx'
+import type { SliderProps } from '../../components/controls.tsx'
 import { runExperiment, RUN_DURATION_S, TIMELINE_DURATION_S } from './experiment.ts'
 import { language } from '#language'
 import { formattersFor } from '#shared/i18n/formatters.ts'
@@ -48,22 +49,18 @@ export function LabPage() {
       />
       <section class="lab-dials" aria-label={texts.dials}>
         <p>{texts.lead}</p>
-        <Slider
+        <SecondsSlider
           label={texts.timeout}
           min={0.1}
           max={2}
-          step={0.01}
           value={settings.timeoutS}
-          text={secondsLabel(settings.timeoutS)}
           onInput={timeoutS => change({ timeoutS })}
         />
-        <Slider
+        <SecondsSlider
           label={texts.interval}
           min={0.05}
           max={1}
-          step={0.01}
           value={settings.intervalS}
-          text={secondsLabel(settings.intervalS)}
           onInput={intervalS => change({ intervalS })}
         />
         <Slider
@@ -75,22 +72,18 @@ export function LabPage() {
           text={percentLabel(settings.slowShare, 0)}
           onInput={slowShare => change({ slowShare })}
         />
-        <Slider
+        <SecondsSlider
           label={texts.min}
           min={0}
           max={2}
-          step={0.01}
           value={minExtraS}
-          text={secondsLabel(minExtraS)}
           onInput={value => change({ extraS: [value, Math.max(value, maxExtraS)] })}
         />
-        <Slider
+        <SecondsSlider
           label={texts.max}
           min={0}
           max={2}
-          step={0.01}
           value={maxExtraS}
-          text={secondsLabel(maxExtraS)}
           onInput={value => change({ extraS: [Math.min(value, minExtraS), value] })}
         />
         <div class="lab-buttons">
@@ -169,4 +162,8 @@ export function LabPage() {
       </main>
     </div>
   )
+}
+
+function SecondsSlider(props: Omit<SliderProps, 'step' | 'text'>) {
+  return <Slider {...props} step={0.01} text={secondsLabel(props.value)} />
 }

@@ -1,6 +1,5 @@
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
-import type { LobbyView } from '../../link/room/connection.ts'
 import { NodeGlyph } from '../../components/stage/glyphs.tsx'
 import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
@@ -20,6 +19,7 @@ import { briefingOf, StageBriefing } from '../../components/mission-stage/stage-
 import { texts as stageTexts } from '#text/stages'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
+import type { LobbyView } from '../../link/room/lobby-view.ts'
 
 /** Shows the round's prices, for a mission that is about choosing between answers that have a price. */
 function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Mission; lobby: LobbyView }) {

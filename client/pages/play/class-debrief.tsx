@@ -8,7 +8,6 @@ import { ClassSheetLinks } from '../../components/sheets/class-sheet-links.tsx'
 import { describeShortfall, Stars } from '../../components/stars.tsx'
 import { OWN_SEAT_HASH } from '../../link/api/recording-info.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import type { LobbyView } from '../../link/room/connection.ts'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { describeLoadState } from '../../model/load-state.ts'
@@ -20,6 +19,7 @@ import { StandaloneQuestion } from './standalone-question.tsx'
 import { DisconnectedBanner, PlayTopBar } from '../../screens/round/top-bar.tsx'
 import { DebriefPlaceholder } from '../../screens/debrief/debrief-frame.tsx'
 import { useDebriefModule } from '../../screens/debrief/load.ts'
+import type { LobbyView } from '../../link/room/lobby-view.ts'
 
 const QUESTIONS_MAX = 3
 

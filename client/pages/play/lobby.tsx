@@ -1,7 +1,6 @@
 import { useEffect } from 'preact/hooks'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
-import type { LobbyView } from '../../link/room/connection.ts'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { formatClassCode } from '../../components/class/code-boxes.tsx'
 import { NodeGlyph, PacketGlyph } from '../../components/stage/glyphs.tsx'
@@ -20,6 +19,7 @@ import { CoachButton } from '../../screens/coach/use-coach.tsx'
 import type { CoachControl } from '../../screens/coach/use-coach.tsx'
 import { preload } from '../../link/loader/lazy-import.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
+import type { LobbyView } from '../../link/room/lobby-view.ts'
 
 const STAGE_PRELOAD_DELAY_MS = 1_500
 

@@ -1,11 +1,10 @@
 import type { ResultSlide } from '#shared/classroom/session/slides.ts'
 import type { ClassStory } from '#shared/review/story/class-stories.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
-import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { useRecordings } from '../../components/hooks/use-recordings.ts'
 import { PositionPicture, usePositionOutcomes, VerdictCounts } from '../../components/position/closing.tsx'
+import type { PositionProps } from '../../components/position/closing.tsx'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
 import { discussionOf, frameIndexOf, resultSlide } from '../../model/result-slides.ts'
 import { texts } from '#text/projector'
@@ -15,10 +14,8 @@ import { ProjectorStory } from './story.tsx'
 import { ProjectorVote } from './vote.tsx'
 import { ChallengeResults } from './challenge-results.tsx'
 
-interface PositionClosingProps {
+interface PositionClosingProps extends PositionProps {
   view: ProjectorView
-  mission: Mission
-  position: StartPosition
   isAnswered: boolean
 }
 

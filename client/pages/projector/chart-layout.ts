@@ -6,8 +6,8 @@
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { describeBriefly } from '#shared/describe/results.ts'
+import type { Point } from '../../stage/scene.ts'
 import { isLargeClass } from './layout.ts'
-import type { Point } from './layout.ts'
 
 export const CHART = { width: 1792, height: 790, top: 56, bottom: 690 }
 /** X positions: where the row headings end, and the ends of the axis, which move inwards if labels need room. */

@@ -9,6 +9,7 @@ import { texts as resultText } from '#text/results'
 import { InvariantStatusIcon } from '../../components/panels.tsx'
 import { STAR_PATH } from '../../components/stars.tsx'
 import { texts } from '#text/projector'
+import type { Point } from '../../stage/scene.ts'
 import {
   CHART,
   chooseChartQuestion,
@@ -22,7 +23,6 @@ import {
 } from './chart-layout.ts'
 import type { ChartLayout, ChartMark } from './chart-layout.ts'
 import { isLargeClass } from './layout.ts'
-import type { Point } from './layout.ts'
 import { Screen } from './screen.tsx'
 import './chart.css'
 

@@ -4,8 +4,8 @@
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { faultIcon } from '../../components/fault-icons.ts'
 import { Icon, NodeGlyph } from '../../components/index.ts'
+import type { Point } from '../../stage/scene.ts'
 import type { DrawnFault, FaultGroup } from './fault-groups.ts'
-import type { Point } from './layout.ts'
 
 const BOX = { width: 560, height: 460 }
 const RING = { x: 210, y: 170 }

@@ -1,12 +1,10 @@
 /** Geometry of the projector's lobby in CSS pixels, for any number of clusters and nodes. */
 
+import type { Point } from '../../stage/scene.ts'
+
 export interface Size {
   width: number
   height: number
-}
-export interface Point {
-  x: number
-  y: number
 }
 /** The centre and size of the area assigned to one cluster. */
 export interface GridCell extends Point, Size {}

@@ -22,15 +22,21 @@ export type LoadState =
   | { state: 'fetching'; statusText: string }
   | { state: 'replaying'; statusText: string }
   | { state: 'failed'; statusText: string; canRetry: boolean }
-  | {
-      state: 'ready'
-      round: ReplayRound
-      /** The recording's id on the server; null for a local file. */
-      id: string | null
-      text: string
-      name: string
-      loadCount: number
-    }
+  | LoadedRecording
+
+interface LoadedRecording {
+  state: 'ready'
+  round: ReplayRound
+  /** The recording's id on the server; null for a local file. */
+  id: string | null
+  text: string
+  name: string
+  loadCount: number
+}
+
+type OnState = (state: LoadState) => void
+/** Resolves to null after a failure or an abort. */
+type Loading = Promise<LoadedRecording | null>
 
 /** Largest recording that is loaded. */
 const BYTES_MAX = RECORDING_CHARS_MAX
@@ -56,12 +62,8 @@ class LoadError extends Error {
 }
 
 /** Fetches and replays a recording, reporting each state to `onState`. Never rejects. */
-export async function loadRecordingById(
-  id: string,
-  onState: (state: LoadState) => void,
-  signal: AbortSignal,
-): Promise<void> {
-  await reportingErrors(onState, signal, async () => {
+export function loadRecordingById(id: string, onState: OnState, signal: AbortSignal): Loading {
+  return reportingErrors(onState, signal, async () => {
     onState({ state: 'fetching', statusText: texts.fetching({ percent: 0 }) })
     const path = pathTo(`/api/recordings/${encodeURIComponent(id)}`)
     const response = await downloadText(path, signal, await resolveKeyHeadersFor(id), (share, bytes) =>
@@ -77,28 +79,21 @@ export async function loadRecordingById(
     if (response.status === 410) throw new LoadError(texts.links.expired)
     if (response.status === 409) throw new LoadError(texts.failed.running, true)
     if (response.status !== 200) throw new LoadError(texts.failed.network, true)
-    await openRecording(response.text, `${id}.jsonl`, onState, signal, id)
+    return openRecording(response.text, `${id}.jsonl`, onState, signal, id)
   })
 }
 
 /** Reads and replays a local file, which may be gzipped. Never rejects. */
-export async function loadRecordingFile(
-  file: File,
-  onState: (state: LoadState) => void,
-  signal: AbortSignal,
-): Promise<void> {
-  await reportingErrors(onState, signal, async () => {
+export function loadRecordingFile(file: File, onState: OnState, signal: AbortSignal): Loading {
+  return reportingErrors(onState, signal, async () => {
     onState({ state: 'fetching', statusText: texts.fetching({ percent: 0 }) })
-    if (file.size > BYTES_MAX) throw new LoadError(texts.failed.unreadable)
-    const isCompressed = await isGzip(file).catch(() => {
+    const refuse = (): never => {
       throw new LoadError(texts.failed.unreadable)
-    })
-    const text = isCompressed
-      ? await decompressOrThrow(file, signal)
-      : await file.text().catch(() => {
-          throw new LoadError(texts.failed.unreadable)
-        })
-    await openRecording(text, file.name.replace(/\.gz$/i, ''), onState, signal)
+    }
+    if (file.size > BYTES_MAX) refuse()
+    const isCompressed = await isGzip(file).catch(refuse)
+    const text = await (isCompressed ? decompressOrThrow(file, signal) : file.text().catch(refuse))
+    return openRecording(text, file.name.replace(/\.gz$/i, ''), onState, signal)
   })
 }
 
@@ -111,30 +106,21 @@ async function decompressOrThrow(file: Blob, signal: AbortSignal): Promise<strin
 }
 
 /** Replays a recording that another page in this tab passed on. Never rejects. */
-export async function loadRecordingText(
-  text: string,
-  name: string,
-  onState: (state: LoadState) => void,
-  signal: AbortSignal,
-): Promise<void> {
-  await reportingErrors(onState, signal, () => openRecording(text, name, onState, signal))
+export function loadRecordingText(text: string, name: string, onState: OnState, signal: AbortSignal): Loading {
+  return reportingErrors(onState, signal, () => openRecording(text, name, onState, signal))
 }
 
-async function reportingErrors(
-  onState: (state: LoadState) => void,
-  signal: AbortSignal,
-  work: () => Promise<void>,
-): Promise<void> {
+async function reportingErrors(onState: OnState, signal: AbortSignal, work: () => Promise<LoadedRecording>): Loading {
   try {
-    await work()
+    const loaded = await work()
+    onState(loaded)
+    return loaded
   } catch (error) {
-    if (signal.aborted) return
+    if (signal.aborted) return null
     if (!(error instanceof LoadError)) console.error(error)
-    onState(
-      error instanceof LoadError
-        ? { state: 'failed', statusText: error.message, canRetry: error.canRetry }
-        : { state: 'failed', statusText: texts.failed.broken, canRetry: false },
-    )
+    const { message, canRetry } = error instanceof LoadError ? error : new LoadError(texts.failed.broken)
+    onState({ state: 'failed', statusText: message, canRetry })
+    return null
   }
 }
 
@@ -177,10 +163,10 @@ async function loadStoredFacts(
 async function openRecording(
   text: string,
   name: string,
-  onState: (state: LoadState) => void,
+  onState: OnState,
   signal: AbortSignal,
   id: string | null = null,
-): Promise<void> {
+): Promise<LoadedRecording> {
   const missions = await loadMissions([recordedMissionId(text)]).catch(() => {
     throw new LoadError(texts.failed.network, true)
   })
@@ -196,13 +182,13 @@ async function openRecording(
   else if (result.ok) replayed = await replayOrUseStoredFacts(result, id, onState, signal)
   else throw new LoadError(`${texts.failed.broken} ${result.error}`)
   if (replayed === null) throw new LoadError(texts.failed.otherVersion)
-  const round = await runInSlices(buildReplayRound(replayed), signal, () => undefined, LONG_SLICE_MS).catch(
+  const round = await runInSlices(buildReplayRound(replayed), signal, undefined, LONG_SLICE_MS).catch(
     (error: unknown) => {
       // A mission need not understand the facts of its earlier versions.
       throw replayed.fromCache ? new LoadError(texts.failed.otherVersion) : error
     },
   )
-  onState({ state: 'ready', round, id, text, name, loadCount: ++loadCount })
+  return { state: 'ready', round, id, text, name, loadCount: ++loadCount }
 }
 
 /**
@@ -212,7 +198,7 @@ async function openRecording(
 async function replayOrUseStoredFacts(
   parsed: ParsedRecording,
   id: string | null,
-  onState: (state: LoadState) => void,
+  onState: OnState,
   signal: AbortSignal,
 ): Promise<ReplayResult | null> {
   const { mission, recording, damage } = parsed

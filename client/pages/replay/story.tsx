@@ -53,6 +53,11 @@ export interface StoryState {
   choose(incident: IncidentOutline | null): void
 }
 
+interface StoryProps {
+  round: ReplayRound
+  state: StoryState
+}
+
 function* tryStory(
   round: ReplayRound,
   incident: IncidentOutline | null,
@@ -134,7 +139,7 @@ function Witness({ round: { mission, replayed }, violation }: { round: ReplayRou
 }
 
 /** Offers the class's story, the round's best incidents, the reader's own and the one on show. */
-function IncidentMenu({ round, state }: { round: ReplayRound; state: StoryState }) {
+function IncidentMenu({ round, state }: StoryProps) {
   const { mission, incidents } = round
   const { featured } = state
   // The mission may no longer know the mistake of a stored story.
@@ -170,13 +175,7 @@ function IncidentMenu({ round, state }: { round: ReplayRound; state: StoryState 
 /**
  * Tells a student what the others did while their node was cut off. It is no step, because it may have caused nothing.
  */
-function IsolationNote({
-  round: { mission, evaluation },
-  state: { ownNode, decision },
-}: {
-  round: ReplayRound
-  state: StoryState
-}) {
+function IsolationNote({ round: { mission, evaluation }, state: { ownNode, decision } }: StoryProps) {
   const isolations = useMemo(
     () => (evaluation === null || ownNode === null ? [] : findIsolations(mission, evaluation.trace, ownNode)),
     [mission, evaluation, ownNode],
@@ -189,9 +188,7 @@ function IsolationNote({
   )
 }
 
-interface StoryViewProps {
-  round: ReplayRound
-  state: StoryState
+interface StoryViewProps extends StoryProps {
   /** The start of a saved figure's file name. */
   name: string
 }

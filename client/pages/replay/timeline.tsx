@@ -14,8 +14,7 @@ export function RoundTimeline({ round, ...props }: RoundTimelineProps) {
   const marks = useMemo(
     () => ({
       mistakes: round.mistakes.map(({ title, atMs }) => ({ atMs, label: texts.timeline.mistake({ title, atMs }) })),
-      violations: round.replayed.violations.map(({ n, atMs, invariant }) => ({
-        key: String(n),
+      violations: round.replayed.violations.map(({ atMs, invariant }) => ({
         atMs,
         label: texts.timeline.violation({ invariant: invariantName(round.mission, invariant), atMs }),
       })),

@@ -1,6 +1,6 @@
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useEffect } from 'preact/hooks'
 import { ProgressNotice } from '../../components/notice.tsx'
-import { Button, FilePicker, Notice, TopBar } from '../../components/index.ts'
+import { TopBar } from '../../components/index.ts'
 import { useFileDrop } from '../../components/hooks/use-file-drop.ts'
 import { texts } from '#text/report'
 import { recordingIdFromPath } from '../replay/load.ts'
@@ -8,28 +8,17 @@ import { ReportDocument } from './document.tsx'
 import { loadReport } from './load-report.ts'
 import type { ReportLoadState } from './load-report.ts'
 import { currentPath } from '../../link/page/paths.ts'
+import { OpenRecording, useLatestLoad } from '../replay/open-recording.tsx'
 
 /** The report page. Loads a recording from the server by its URL, or from a local file. */
 export function App() {
   const id = recordingIdFromPath(currentPath())
-  const [loadState, setLoadState] = useState<ReportLoadState | null>(null)
-  const running = useRef<AbortController | null>(null)
-  const startLoading = (source: string | File): void => {
-    running.current?.abort()
-    const controller = new AbortController()
-    running.current = controller
-    void loadReport(
-      source,
-      next => {
-        if (running.current === controller) setLoadState(next)
-      },
-      controller.signal,
-    )
-  }
-  useEffect(() => {
+  const [loadState, start] = useLatestLoad<ReportLoadState | null>(null)
+  const startLoading = (source: string | File): void => start((onState, signal) => loadReport(source, onState, signal))
+  const openId = (): void => {
     if (id !== null) startLoading(id)
-    return () => running.current?.abort()
-  }, [])
+  }
+  useEffect(openId, [])
   useFileDrop(startLoading)
   if (loadState?.state === 'ready') return <ReportDocument key={loadState.loaded.stem} loaded={loadState.loaded} />
   const failed = loadState?.state === 'failed' ? loadState : null
@@ -41,30 +30,13 @@ export function App() {
         {isLoading ? (
           <ProgressNotice text={loadState?.state === 'waiting' ? loadState.statusText : ''} />
         ) : (
-          <>
-            {failed !== null && (
-              <div role="alert" class="report-failure">
-                <Notice
-                  kind="info"
-                  {...(failed.canRetry && id !== null
-                    ? {
-                        action: (
-                          <Button icon="again" onClick={() => startLoading(id)}>
-                            {texts.again}
-                          </Button>
-                        ),
-                      }
-                    : {})}
-                >
-                  <b>{failed.statusText}</b>
-                </Notice>
-              </div>
-            )}
-            <h1>{texts.open.title}</h1>
-            <p class="quiet">{texts.open.description}</p>
-            <FilePicker label={texts.open.button} kind="button button-primary" onFile={startLoading} />
-            <p class="quiet">{texts.open.drop}</p>
-          </>
+          <OpenRecording
+            texts={{ ...texts.open, again: texts.again }}
+            failure={failed && { ...failed, canRetry: failed.canRetry && id !== null }}
+            failureClass="report-failure"
+            onRetry={openId}
+            onFile={startLoading}
+          />
         )}
       </main>
     </div>

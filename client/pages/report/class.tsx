@@ -1,12 +1,12 @@
 import { aggregateMetrics } from '#shared/review/report/class-metrics.ts'
-import { metricGroups, formatMetricValue } from '#shared/review/report/metric-rows.ts'
+import { formatMetricValue } from '#shared/review/report/metric-rows.ts'
 import { visibleSeats } from '#shared/review/report/names.ts'
 import type { Report } from '#shared/review/report/report.ts'
 import { texts as reportText } from '#text/report-metrics'
 import { Notice, TableHead } from '../../components/index.ts'
 import { texts as all } from '#text/report'
 import { KeyMetrics, ReportHeading } from './cluster.tsx'
-import { MetricCards } from './metrics.tsx'
+import { MetricCards, metricRowsByKey } from './metrics.tsx'
 import { ERROR_CAUSES } from '#shared/analysis/load.ts'
 import type { LoadedReport } from './load-report.ts'
 import { SeatTable } from './seats.tsx'
@@ -15,6 +15,16 @@ import { pathTo } from '../../link/page/paths.ts'
 import { reportOrigin } from './load-report.ts'
 
 const texts = all.wholeClass
+
+/**
+ * The reports of a class loaded so far. `progress` is a status text, or null when done. `failed` has the error texts.
+ */
+export interface ClassReports {
+  loaded: readonly LoadedReport[]
+  progress: string | null
+  failed: readonly string[]
+}
+
 const columns = [
   'stars',
   'availability',
@@ -47,9 +57,7 @@ const COLUMN_LABELS: { readonly [key: string]: string } = {
 
 /** Returns one row's formatted values in column order, with null for a missing one. */
 function classRowValues(reports: readonly Report[]): (string | null)[] {
-  const metricRows = new Map(
-    metricGroups(reports).flatMap(group => group.lines.map(metricRow => [metricRow.key, metricRow] as const)),
-  )
+  const metricRows = metricRowsByKey(reports)
   const sumOf = (keys: readonly string[]): string | null =>
     keys.every(key => metricRows.get(key)?.value === null)
       ? null
@@ -62,15 +70,7 @@ function classRowValues(reports: readonly Report[]): (string | null)[] {
 }
 
 /** The report for all clusters of a round. */
-export function ClassReportView({
-  loaded,
-  progress,
-  failed,
-}: {
-  loaded: readonly LoadedReport[]
-  progress: string | null
-  failed: readonly string[]
-}) {
+export function ClassReportView({ loaded, progress, failed }: ClassReports) {
   const reports = loaded.map(({ report }) => report)
   const [first] = loaded
   const clusterValues = reports.map(report => classRowValues([report]))

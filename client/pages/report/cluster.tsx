@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { formatMoves, formatSafety } from '#shared/describe/results.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
-import { metricGroups, totalResult, formatMetricValue } from '#shared/review/report/metric-rows.ts'
+import { totalResult, formatMetricValue } from '#shared/review/report/metric-rows.ts'
 import { isStudentViewer, visibleSeats } from '#shared/review/report/names.ts'
 import type { Report } from '#shared/review/report/report.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
@@ -13,7 +13,7 @@ import { formatInvariantStatus } from '../../model/cluster/format-status.ts'
 import { describeVersions } from '../../model/replay/replay-text.ts'
 import { texts } from '#text/report'
 import { IncidentItem } from './incidents.tsx'
-import { MetricCards, MissionMetrics } from './metrics.tsx'
+import { MetricCards, MissionMetrics, metricRowsByKey } from './metrics.tsx'
 import { MistakeList } from './mistakes.tsx'
 import type { LoadedReport } from './load-report.ts'
 import { SeatTable } from './seats.tsx'
@@ -130,9 +130,7 @@ export function ClusterStars({ result }: { result: RoundResult | null }) {
 
 /** Shows the most important metrics. */
 export function KeyMetrics({ reports }: { reports: readonly Report[] }) {
-  const metricRows = new Map(
-    metricGroups(reports).flatMap(group => group.lines.map(metricRow => [metricRow.key, metricRow] as const)),
-  )
+  const metricRows = metricRowsByKey(reports)
   const total = totalResult(reports)
   const item = (
     label: string,

@@ -10,20 +10,12 @@ import { ClusterReportView } from './cluster.tsx'
 import { loadReport } from './load-report.ts'
 import type { LoadedReport } from './load-report.ts'
 import { ClassReportView } from './class.tsx'
+import type { ClassReports } from './class.tsx'
 import { SeatReportView } from './seat.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 import { fileStem } from '../../link/storage/document-name.ts'
 import { usePrintTitle } from '../../components/hooks/use-print-title.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
-
-/**
- * The reports of a class loaded so far. `progress` is a status text, or null when done. `failed` has the error texts.
- */
-export interface ClassReports {
-  loaded: readonly LoadedReport[]
-  progress: string | null
-  failed: readonly string[]
-}
 
 /** Loads the round's other clusters one by one while `isEnabled`. Loaded reports are retained. */
 function useClassReports(first: LoadedReport, isEnabled: boolean): ClassReports {
@@ -61,10 +53,7 @@ function useClassReports(first: LoadedReport, isEnabled: boolean): ClassReports 
     return () => controller.abort()
   }, [isEnabled])
   return {
-    loaded: clusters.flatMap(({ id }) => {
-      const report = reports.get(id)
-      return report === undefined ? [] : [report]
-    }),
+    loaded: clusters.flatMap(({ id }) => reports.get(id) ?? []),
     progress,
     failed: [...failed.values()],
   }
@@ -171,11 +160,7 @@ export function ReportDocument({ loaded }: { loaded: LoadedReport }) {
       <main class="report-paper" ref={paper} tabIndex={-1}>
         <ErrorBoundary resetKey={viewKey}>
           {view === 'class' ? (
-            <ClassReportView
-              loaded={classReports.loaded}
-              progress={classReports.progress}
-              failed={classReports.failed}
-            />
+            <ClassReportView {...classReports} />
           ) : selectedSeat === undefined ? (
             <ClusterReportView loaded={loaded} onSeat={open} />
           ) : (

@@ -44,26 +44,18 @@ export async function loadReport(
 ): Promise<void> {
   const id = typeof source === 'string' ? source : null
   const about = id === null ? Promise.resolve(null) : fetchRecordingInfo(id)
-  const result: { ready: Extract<LoadState, { state: 'ready' }> | null } = { ready: null }
   const handleLoadState = (state: LoadState): void => {
-    if (state.state === 'ready') result.ready = state
-    else if (state.state === 'failed')
-      onState({ state: 'failed', statusText: state.statusText, canRetry: state.canRetry })
-    else if (state.state !== 'idle') onState({ state: 'waiting', statusText: state.statusText })
+    if (state.state === 'failed') onState(state)
+    else if ('statusText' in state) onState({ state: 'waiting', statusText: state.statusText })
   }
-  await (typeof source === 'string'
+  const ready = await (typeof source === 'string'
     ? loadRecordingById(source, handleLoadState, signal)
     : loadRecordingFile(source, handleLoadState, signal))
-  const { ready } = result
   if (ready === null) return
   try {
     onState({ state: 'waiting', statusText: texts.computing })
     const { round, name } = ready
-    const report = await runInSlices(
-      buildReportInSteps(round.replayed, round.mission, round.evaluation),
-      signal,
-      () => undefined,
-    )
+    const report = await runInSlices(buildReportInSteps(round.replayed, round.mission, round.evaluation), signal)
     const { replayed, mission } = round
     const selfAt = snapshotNodeStates(
       round,

@@ -53,3 +53,6 @@ export function MissionMetrics({ metrics }: { metrics: readonly MissionMetric[] 
     </table>
   )
 }
+
+export const metricRowsByKey = (reports: readonly Report[]): Map<string, MetricRow> =>
+  new Map(metricGroups(reports).flatMap(({ lines }) => lines.map(row => [row.key, row])))

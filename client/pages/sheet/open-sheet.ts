@@ -24,7 +24,6 @@ import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import type { PlayedRound } from '#shared/wire/rounds.ts'
 import { fetchJson } from '../../link/api/http.ts'
-import type { LoadState } from '../replay/load.ts'
 import { setUrlCredential } from '../../link/page/url-credential.ts'
 
 /** Limited because each candidate round is replayed in the browser. */
@@ -38,16 +37,13 @@ async function replayRecording(source: { id: string } | { text: string }): Promi
   const loading = import('../replay/load.ts')
   const loader = await loading.catch(() => null)
   const { signal } = new AbortController()
-  let replayed: Replayed | null = null
-  const onProgress = (progress: LoadState): void => {
-    if (progress.state !== 'ready') return
-    const { recording, facts } = progress.round.replayed
-    replayed = { header: recording.header, mission: progress.round.mission, facts }
-  }
-  await ('id' in source
-    ? loader?.loadRecordingById(source.id, onProgress, signal)
-    : loader?.loadRecordingText(source.text, '', onProgress, signal))
-  return replayed
+  const ignoreProgress = (): void => undefined
+  const loaded = await ('id' in source
+    ? loader?.loadRecordingById(source.id, ignoreProgress, signal)
+    : loader?.loadRecordingText(source.text, '', ignoreProgress, signal))
+  if (!loaded) return null
+  const { recording, mission, facts } = loaded.round.replayed
+  return { header: recording.header, mission, facts }
 }
 
 /**

@@ -228,7 +228,7 @@ function StyleGuide({ theme }: { theme: 'dark' | 'light' }) {
           onSeek={value => {
             cursorMs.value = value
           }}
-          violations={[{ key: 'one', atMs: 156_000, label: 'no-stale-serve violated at 02:36' }]}
+          violations={[{ atMs: 156_000, label: 'no-stale-serve violated at 02:36' }]}
           ticks={[
             { atMs: 60_000, label: '1:00' },
             { atMs: 180_000, label: '3:00' },

@@ -50,5 +50,5 @@ export async function warmUpDebrief(mission: Mission, signal: AbortSignal): Prom
     header: createHeader(mission, 1, settings, 'Practice', 1),
     entries: [{ t: 'input', input: { kind: 'end', atMs: WARM_UP_MS } }],
   }
-  await runInSlices(buildDebriefInSteps(mission, recording, 0), signal, () => undefined)
+  await runInSlices(buildDebriefInSteps(mission, recording, 0), signal)
 }

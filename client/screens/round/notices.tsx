@@ -3,10 +3,10 @@
 import { useEffect, useState } from 'preact/hooks'
 import { Button } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
-import type { LobbyView } from '../../link/room/connection.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { InstructorText } from '../../components/slides/instructor-text.tsx'
 import { texts } from '#text/play'
+import type { LobbyView } from '../../link/room/lobby-view.ts'
 
 /**
  * Shows that a bot has taken over the student's node, with a button to take it back. Any action shortcut does so too.

@@ -4,9 +4,8 @@ import { isLinkPartitioned } from '../groups.ts'
 import type { SceneLayout } from '../layers/scene-layout.ts'
 import { linkPath } from '../link-path.ts'
 import type { LinkPath } from '../link-path.ts'
-import type { NodePosition } from '../scene.ts'
+import type { NodePosition, Point } from '../scene.ts'
 import { distancePx } from '../stroke.ts'
-import type { Point } from '../stroke.ts'
 
 const NODE_REACH_PX_MIN = 18
 const LINK_REACH_PX = 14

@@ -8,9 +8,16 @@ import { strokePolyline } from '../layers/faults.ts'
 import { colourNumber } from '../palette.ts'
 import { startRenderer } from '../renderer.ts'
 import type { PollResult, SceneHost } from '../renderer.ts'
-import type { PartitionSides, StageControls, StageHandle, StageOptions, StageScene, StageTarget } from '../scene.ts'
+import type {
+  PartitionSides,
+  Point,
+  StageControls,
+  StageHandle,
+  StageOptions,
+  StageScene,
+  StageTarget,
+} from '../scene.ts'
 import { distancePx, sidesOfStroke } from '../stroke.ts'
-import type { Point } from '../stroke.ts'
 import { listTargets, targetId } from '../targets.ts'
 import { Effects } from './effects.ts'
 import { clearestPointOf, computeLinkAreas, isOnLink, messageReachPx, nodeReachPx } from './hit-areas.ts'

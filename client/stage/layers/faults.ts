@@ -7,8 +7,8 @@ import { linkPath } from '../link-path.ts'
 import type { LinkPath } from '../link-path.ts'
 import { colourNumber } from '../palette.ts'
 import type { Palette } from '../palette.ts'
-import type { NodePosition, StageFault, StageScene } from '../scene.ts'
-import type { Point } from '../stroke.ts'
+import type { NodePosition, Point, StageFault, StageScene } from '../scene.ts'
+import { tracePolyline } from '../stroke.ts'
 import type { SceneLayout } from './scene-layout.ts'
 import { unknownAlpha } from './surface.ts'
 
@@ -32,8 +32,7 @@ interface LinkMark {
 }
 
 export function strokePolyline(graphics: Graphics, points: readonly Point[]): void {
-  graphics.beginPath()
-  for (const { x, y } of points) graphics.lineTo(x, y)
+  tracePolyline(graphics, points)
   graphics.strokePath()
 }
 

@@ -3,11 +3,12 @@ import { isLinkPartitioned } from '../groups.ts'
 import { colourNumber } from '../palette.ts'
 import type { Palette } from '../palette.ts'
 import type { StageScene } from '../scene.ts'
+import { linkPath } from '../link-path.ts'
 import type { SceneLayout } from './scene-layout.ts'
 
-/** The spacing of a link's dots, and their distance from the nodes. */
+/** The spacing of a link's dots, and their distance from the ends of its path. */
 const pitchPx = 9
-const nodeGapPx = 12
+const insetPx = 4
 /** The dots are squares. At this size they look round, and Phaser would trace hundreds of circles in every frame. */
 const dotPx = 2
 
@@ -21,18 +22,11 @@ export function drawLinks(
   dots.clear().fillStyle(colourNumber(palette.edge), 0.55)
   for (const [index, a] of nodes.entries())
     for (const b of nodes.slice(index + 1)) {
-      const from = positions[a.id]
-      const to = positions[b.id]
-      if (!from || !to || isLinkPartitioned(partitionLines, a.id, b.id)) continue
-      const dx = to.x - from.x
-      const dy = to.y - from.y
-      const length = Math.hypot(dx, dy)
-      for (let along = from.r + nodeGapPx; along < length - to.r - nodeGapPx; along += pitchPx)
-        dots.fillRect(
-          from.x + (dx * along) / length - dotPx / 2,
-          from.y + (dy * along) / length - dotPx / 2,
-          dotPx,
-          dotPx,
-        )
+      const path = linkPath(positions, [a.id, b.id])
+      if (path === null || isLinkPartitioned(partitionLines, a.id, b.id)) continue
+      for (let along = insetPx; along < path.length - insetPx; along += pitchPx) {
+        const { x, y } = path.at(along)
+        dots.fillRect(x - dotPx / 2, y - dotPx / 2, dotPx, dotPx)
+      }
     }
 }

@@ -1,7 +1,7 @@
 import { computePartitionLines } from '../groups.ts'
 import type { PartitionLine } from '../groups.ts'
 import { layoutNodes } from '../layout.ts'
-import type { NodePosition, StageScene } from '../scene.ts'
+import type { NodePositions, StageScene } from '../scene.ts'
 
 /** A packet's size relative to the smallest node's radius, and its bounds. Large packets would hide small nodes. */
 const packetPerRadius = 0.9
@@ -10,7 +10,7 @@ const packetPxMax = 24
 
 /** The positions of a scene's nodes, its partition lines, and the size of its packets. */
 export interface SceneLayout {
-  positions: Record<string, NodePosition>
+  positions: NodePositions
   partitionLines: readonly PartitionLine[]
   packetPx: number
 }

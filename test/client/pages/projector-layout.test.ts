@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { layOutGrid, layOutRing, NAMED_CLUSTERS_MAX } from '#client/pages/projector/layout.ts'
-import type { Point } from '#client/pages/projector/layout.ts'
+import type { Point } from '#client/stage/scene.ts'
 import { CLUSTER_NAMES } from '#shared/classroom/cluster-names.ts'
 
 /** The space between the lobby's header and footer on three projectors. */

@@ -96,15 +96,7 @@ export function CodeImport({ queue }: { queue: ImportQueue }) {
   )
 }
 
-const SubmissionSummary = ({
-  name,
-  submission,
-  statusText,
-}: {
-  name: string
-  submission: VerifiedCode
-  statusText: string
-}) => (
+const renderSummary = (name: string, submission: VerifiedCode, statusText: string) => (
   <p>
     <b>
       <bdi>{name}</bdi>
@@ -131,23 +123,13 @@ function ImportOutcome({ entry, result, queue }: { entry: ImportEntry; result: I
         </p>
       )
     case 'filed':
-      return (
-        <SubmissionSummary
-          name={result.name}
-          submission={result.verified}
-          statusText={result.isNew ? texts.filedNew : texts.filed}
-        />
-      )
+      return renderSummary(result.name, result.verified, result.isNew ? texts.filedNew : texts.filed)
     case 'known':
-      return <SubmissionSummary name={result.name} submission={result.verified} statusText={texts.known} />
+      return renderSummary(result.name, result.verified, texts.known)
     case 'failed':
       return (
         <>
-          <SubmissionSummary
-            name={result.verified.name}
-            submission={result.verified}
-            statusText={`${texts.failed} ${result.reason}`}
-          />
+          {renderSummary(result.verified.name, result.verified, `${texts.failed} ${result.reason}`)}
           {renderChoice(texts.again, access => importVerifiedCode(access, result.verified))}
         </>
       )
@@ -160,7 +142,7 @@ function ImportOutcome({ entry, result, queue }: { entry: ImportEntry; result: I
       ]
       return (
         <>
-          <SubmissionSummary name={verified.name} submission={verified} statusText={reasons.join(' ')} />
+          {renderSummary(verified.name, verified, reasons.join(' '))}
           {choices.map(choice =>
             renderChoice((choice.replaces ? texts.replace : texts.fileFor)({ name: nameOf(choice) }), access =>
               savePieces(access, verified, choice.student, choice.pieces),

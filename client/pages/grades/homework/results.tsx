@@ -63,7 +63,7 @@ function useReplayResults(
         if (!response.ok) return void setTimeout(begin, RETRY_DELAY_MS)
         const { content } = response.value
         const steps = verifyCodeInSteps(typeof content === 'string' ? content : '', [task])
-        finished.set(submissionKey(piece), await runInSlices(steps, controller.signal, () => undefined))
+        finished.set(submissionKey(piece), await runInSlices(steps, controller.signal))
       }
       setResults(previous => new Map([...previous, ...finished]))
     }

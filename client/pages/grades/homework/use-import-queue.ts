@@ -45,16 +45,14 @@ export function useImportQueue({ access, refresh }: ClassWorkProps, tasks: reado
     if (next === undefined) return
     const controller = new AbortController()
     settle(next, async () => {
-      const verified = await runInSlices(
-        verifySubmissionInSteps(next.code, tasks),
-        controller.signal,
-        () => undefined,
-      ).catch((error: unknown): ImportResult => {
-        // A code that makes the mission throw must not block the rest of the queue.
-        if (controller.signal.aborted) throw error
-        console.error(error)
-        return { is: 'refused', refusal: { code: 'runaway' }, name: null }
-      })
+      const verified = await runInSlices(verifySubmissionInSteps(next.code, tasks), controller.signal).catch(
+        (error: unknown): ImportResult => {
+          // A code that makes the mission throw must not block the rest of the queue.
+          if (controller.signal.aborted) throw error
+          console.error(error)
+          return { is: 'refused', refusal: { code: 'runaway' }, name: null }
+        },
+      )
       if ('is' in verified) return verified
       return importVerifiedCode(access, verified).catch((error: unknown): ImportResult => {
         // Without a result, the entry would wait for ever and block those after it.

@@ -2,7 +2,7 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { latenessAt } from '#shared/lesson/homework/result.ts'
 import { belongsToExercise } from '#shared/wire/homework.ts'
 import { GRADE_LEVELS, gradingStatusOf } from '#shared/wire/work.ts'
-import type { ClassWork, GradeLevel, GradeRequest, SubmittedPiece } from '#shared/wire/work.ts'
+import type { GradeLevel, GradeRequest, SubmittedPiece } from '#shared/wire/work.ts'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { Button, Notice } from '../../../components/index.ts'
 import { ExampleSheetButton } from '../../../components/sheets/editor/example.tsx'
@@ -22,6 +22,7 @@ import { RoundSummary } from './round-summary.tsx'
 import { isWorkedExample, parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWorkParseResult } from '#shared/lesson/sheets/sheet-work.ts'
 import { fetchSubmission } from '../../../link/api/work.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 import { submissionKey } from '../../../model/grading/outbox.ts'
 import type { GradeOutbox } from '../../../model/grading/outbox.ts'
 import { readKey } from '../../../model/read-key.ts'
@@ -72,24 +73,15 @@ const dateTimeFormat = new Intl.DateTimeFormat(language, { dateStyle: 'medium', 
 const usesArrowKeys = (target: EventTarget | null): boolean =>
   target instanceof Element && target.closest('select, [role="radiogroup"]') !== null
 
-interface GradingProps {
-  access: ClassAccess
+interface GradingProps extends Pick<ClassWorkProps, 'access' | 'work'> {
   pile: GradingQueue
-  students: ClassWork['students']
-  exercises: ClassWork['exercises']
   outbox: GradeOutbox
   saveGrade: (piece: SubmittedPiece, grade: GradeRequest) => void
 }
 
 /** Grades the submissions of one worksheet: the list of students, the open submission, and the grade buttons. */
-export function GradingView({
-  access,
-  pile: { submissions, sheet: sheetId },
-  students,
-  exercises,
-  outbox,
-  saveGrade,
-}: GradingProps) {
+export function GradingView({ access, work, pile: { submissions, sheet: sheetId }, outbox, saveGrade }: GradingProps) {
+  const { students, exercises } = work
   // A snapshot from when the piece was opened, so that a resubmission does not change it while it is being read.
   const [opened, setOpened] = useState(
     () => findPieceInUrl(submissions) ?? nextUngraded(submissions, null) ?? submissions[0] ?? null,

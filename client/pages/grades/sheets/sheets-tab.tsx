@@ -97,8 +97,7 @@ export function SheetGrading({ access, work, refresh, pieces, children }: SheetG
         key={pile.key}
         access={access}
         pile={pile}
-        students={work.students}
-        exercises={work.exercises}
+        work={work}
         outbox={outbox}
         saveGrade={(piece, grade) => void outbox.submit(gradeApi, piece, grade)}
       />

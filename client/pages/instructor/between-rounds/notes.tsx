@@ -16,7 +16,6 @@ import type { StoryFrame } from '../../../model/result-slides.ts'
 import { lazyComponent } from '../../../components/hooks/use-loaded.ts'
 import { Button, DescriptionList, LinkButton } from '../../../components/index.ts'
 import { VoteResult } from '../../../components/class/vote-result.tsx'
-import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts } from '#text/between-rounds'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts as directTexts } from '#text/lesson-controls'
@@ -37,8 +36,9 @@ import { describeFaultPlan } from '../setup/setup.tsx'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { PrivateNotes, QuestionNotes } from '../lesson/material/private-notes.tsx'
 import { InstructorText } from '../../../components/slides/instructor-text.tsx'
-import type { PlayedRound } from './played-round.ts'
+import type { PlayedProps, PlayedRound } from './played-round.ts'
 import { texts as stageTexts } from '#text/stages'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
 
 interface ProjectedProps {
   lobby: LobbyView
@@ -101,7 +101,7 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
       )}
       {question !== null && <QuestionNotes question={question} />}
       {slideKind === 'text' && cue?.kind === 'text' && <PrivateNotes sources={textsOf(cue)} />}
-      {played?.previewed && <StoryAccount session={session} story={played.previewed} played={played} />}
+      {played?.previewed && <StoryAccount session={session} lobby={lobby} story={played.previewed} played={played} />}
       {isStory && (
         <div class="story-notes">
           {played && <StoryNotes session={session} lobby={lobby} played={played} />}
@@ -185,15 +185,7 @@ const describeSource = (session: InstructorSession, { cluster }: ClassStory): st
     ? texts.story.example
     : texts.story.from({ cluster: session.classView.value?.clusters[cluster]?.name ?? '' })
 
-function StoryAccount({
-  session,
-  story,
-  played,
-}: {
-  session: InstructorSession
-  story: ClassStory
-  played: PlayedRound
-}) {
+function StoryAccount({ session, story, played }: PlayedProps & { story: ClassStory }) {
   const isExampleFirst = played.discussion?.index === 0 && played.discussion.story.cluster === null
   const isViolated = session.classView.value?.clusters.some(({ result }) => result.safety.causes > 0)
   return (
@@ -213,7 +205,7 @@ function StoryAccount({
   )
 }
 
-function StoryNotes(props: SessionProps & { played: PlayedRound }) {
+function StoryNotes(props: PlayedProps) {
   const { frame, nextFrame, previewed } = props.played
   return (
     <>

@@ -4,11 +4,11 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import { useClassStories } from '../../../components/hooks/use-class-stories.ts'
-import type { LobbyView } from '../../../link/room/connection.ts'
 import { discussionOf, frameIndexOf, resultSlide } from '../../../model/result-slides.ts'
 import type { Discussion, StoryFrame } from '../../../model/result-slides.ts'
 import type { SessionProps } from '../state/session.ts'
 import type { Stage } from '#shared/sim/model/types.ts'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
 
 /** The round under debrief. */
 export interface PlayedRound {
@@ -27,6 +27,8 @@ export interface PlayedRound {
   /** The story that the instructor sees before the class does: beside the chart, or the end of the story before it. */
   previewed: ClassStory | undefined
 }
+
+export type PlayedProps = SessionProps & { played: PlayedRound }
 
 /** Returns the result slide that the projector view shows, if any. A debrief without a slide shows the chart. */
 export function currentResultSlide({ phase, shown }: LobbyView): ResultSlide | null {

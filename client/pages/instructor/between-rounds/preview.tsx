@@ -7,9 +7,9 @@ import { useSize } from '../../../components/hooks/use-size.ts'
 import { connectProjector } from '../../../link/room/projector-connection.ts'
 import { ProjectorPage } from '../../projector/projector.tsx'
 import { currentResultPart, storyChoices } from '../session/navigation.ts'
-import type { InstructorSession, SessionProps } from '../state/session.ts'
+import type { InstructorSession } from '../state/session.ts'
 import { LinkButton } from '../../../components/index.ts'
-import type { PlayedRound } from './played-round.ts'
+import type { PlayedProps } from './played-round.ts'
 import '../../projector/projector.css'
 
 /** The class's projector view, through a connection of its own. */
@@ -43,7 +43,7 @@ export function ProjectorPreview({ session }: { session: InstructorSession }) {
 }
 
 /** Shows the diagram of a story before it is projected, with the mistake marked. The notes have its account. */
-export function StoryPreview(props: SessionProps & { played: PlayedRound }) {
+export function StoryPreview(props: PlayedProps) {
   const { discussion, previewed, isPending } = props.played
   const isChart = currentResultPart(props.lobby) === 'chart'
   const diagram = previewed?.steps[0]?.diagram

@@ -26,12 +26,7 @@ export function RetentionControls({ session, onRestored }: { session: Instructor
   }
   return (
     <>
-      <ClassRetentionPanel
-        code={code}
-        secret={secret}
-        onDeleted={leave}
-        {...(onRestored === undefined ? {} : { onRestored })}
-      />
+      <ClassRetentionPanel code={code} secret={secret} onDeleted={leave} onRestored={onRestored} />
       <p>
         <NewTabLink href={pathTo('/privacy')}>{privacy.retention.more}</NewTabLink>
       </p>
@@ -41,11 +36,8 @@ export function RetentionControls({ session, onRestored }: { session: Instructor
 
 /** Asks for confirmation before closing the class for everyone, and offers the retention controls. */
 export function CloseClassSheet({ session }: { session: InstructorSession }) {
-  const cancel = (): void => {
-    session.sheet.value = null
-  }
   return (
-    <Dialog name="close-class" title={texts.bar.close} onClose={cancel}>
+    <Dialog name="close-class" title={texts.bar.close} onClose={session.closeSheet}>
       <p>{texts.bar.closeDescription}</p>
       <div class="instructor-row">
         <Button
@@ -56,7 +48,7 @@ export function CloseClassSheet({ session }: { session: InstructorSession }) {
         >
           {texts.bar.reallyClose}
         </Button>
-        <Button onClick={cancel}>{texts.bar.cancelClose}</Button>
+        <Button onClick={session.closeSheet}>{texts.bar.cancelClose}</Button>
       </div>
       <RetentionControls session={session} />
     </Dialog>
@@ -66,7 +58,7 @@ export function CloseClassSheet({ session }: { session: InstructorSession }) {
 /** Offers the retention controls for a class that stays open. */
 export function RetentionSheet({ session }: { session: InstructorSession }) {
   return (
-    <Dialog name="retention" title={texts.bar.data} onClose={() => (session.sheet.value = null)}>
+    <Dialog name="retention" title={texts.bar.data} onClose={session.closeSheet}>
       <RetentionControls session={session} />
     </Dialog>
   )

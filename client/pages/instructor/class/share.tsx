@@ -2,28 +2,21 @@ import { useState } from 'preact/hooks'
 import { Button, CopyableLink, QrCode, Dialog, SegmentedField } from '../../../components/index.ts'
 import type { CopyableLinkProps } from '../../../components/class/copy-link.tsx'
 import { markLinkSaved } from '../../../components/class/instructor-link.tsx'
-import type { LobbyView } from '../../../link/room/connection.ts'
 import { joinUrl, getServerUrl } from '../../../link/api/origins.ts'
 import { texts } from '#text/lesson-controls'
-import type { InstructorSession } from '../state/session.ts'
+import type { SessionProps } from '../state/session.ts'
 import { ClassLinkReminder } from './link-reminder.tsx'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 
 const t = texts.share
 
 /** Shows the links of a class: for students, the projector, a co-instructor, and the instructor's own second device. */
-export function ShareSheet({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
+export function ShareSheet({ session, lobby }: SessionProps) {
   const { code } = session
   const keys = session.links.value
   const origin = getServerUrl()
   return (
-    <Dialog
-      name="share-class"
-      title={t.title}
-      onClose={() => {
-        session.sheet.value = null
-      }}
-    >
+    <Dialog name="share-class" title={t.title} onClose={session.closeSheet}>
       <div class="share-row">
         <CopyableLink label={t.join} url={joinUrl(code)} />
         <QrCode text={joinUrl(code)} sizePx={92} label={t.join} />

@@ -6,7 +6,7 @@ import { Icon, SegmentedControl } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
 import { subscribeToClusters } from '../state/session.ts'
-import type { SessionProps } from '../state/session.ts'
+import type { ClusterProps } from '../state/session.ts'
 import {
   DELAY_MS,
   delayOn,
@@ -35,8 +35,7 @@ const quickFaultsFor = (cluster: ObservedCluster) => [
   { ...nodeFault('crash', pickRunningNode(cluster)), description: texts.quick.crash({ ms: QUICK_FAULT_MS }) },
 ]
 
-interface FaultBarProps extends SessionProps {
-  cluster: ObservedCluster
+interface FaultBarProps extends ClusterProps {
   /** Whether More faults is open. */
   isExpanded: boolean
   onToggle: () => void
@@ -89,9 +88,9 @@ export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: Faul
   )
 }
 
-function NextPresetFault({ session, lobby, cluster }: SessionProps & { cluster: ObservedCluster }) {
+function NextPresetFault({ session, lobby, cluster }: ClusterProps) {
   subscribeToClusters(session)
-  const next = upcomingSteps(session, cluster, lobby.durationMs).find(({ step }) => step.do === 'fault')
+  const next = upcomingSteps({ session, lobby, cluster }).find(({ step }) => step.do === 'fault')
   if (next?.step.do !== 'fault') return null
   const remainingMs = next.atMs - cluster.clock.at(performance.now())
   const { type, when } = next.step

@@ -1,6 +1,7 @@
 // The commands that start and heal faults. Each click sends one command, however many clusters it concerns.
 
 import { signal } from '@preact/signals'
+import { useEffect } from 'preact/hooks'
 import { createTargetContext } from '#shared/chaos/selectors.ts'
 import { labelledFaults as faults } from '#shared/describe/faults.ts'
 import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
@@ -16,6 +17,14 @@ export { faults }
 export const targetsAllClusters = signal(true)
 /** The nodes and links to highlight on the stage, such as the targets of a previewed fault. */
 export const stageHighlight = signal<FaultPreview | null>(null)
+
+/** Highlights `preview` on the stage while the calling component is mounted. */
+export function useStageHighlight(preview: FaultPreview | null): void {
+  useEffect(() => {
+    stageHighlight.value = preview
+    return () => void (stageHighlight.value = null)
+  }, [JSON.stringify(preview)])
+}
 
 const randomSeed = (): number => Math.floor(Math.random() * 4_294_967_296)
 /**

@@ -1,11 +1,10 @@
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import { dependsOnLeader } from '#shared/chaos/selectors.ts'
 import { faultTitle } from '#shared/describe/faults.ts'
 import type { FaultParams } from '#shared/sim/model/fault.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { Button, Form, Icon, Select } from '../../../components/index.ts'
-import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import {
   defaultFormValues,
   allowedDurations,
@@ -17,10 +16,10 @@ import { previewFault, faultRefusalText } from '../../../model/faults/preview.ts
 import type { FaultEffectPreview } from '../../../model/faults/preview.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { texts } from '#text/instructor-view'
-import { stageHighlight, describeTarget, faults, resolveParams, startFault } from './fault-commands.ts'
+import { describeTarget, faults, resolveParams, startFault, useStageHighlight } from './fault-commands.ts'
 import { FaultParameterField } from '../../../components/fault-fields.tsx'
 import { requireRound, subscribeToClusters } from '../state/session.ts'
-import type { InstructorSession } from '../state/session.ts'
+import type { ClusterProps } from '../state/session.ts'
 import { signal } from '@preact/signals'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import { useKeyboardFocus } from '../round/keyboard-focus.ts'
@@ -31,17 +30,15 @@ import { formatDuration } from '#shared/i18n/format.ts'
 const START_DELAYS_MS: readonly number[] = [0, 15_000, 30_000, 60_000, 120_000, 300_000]
 const startDelayMs = signal(0)
 
-interface FaultFormProps {
-  session: InstructorSession
+interface FaultFormProps extends ClusterProps {
   type: string
   mission: Mission
-  cluster: ObservedCluster
   onBack: () => void
   onDone: () => void
 }
 
 /** Form for one fault: one-click presets, parameter fields, and a preview of the effect. */
-export function FaultForm({ session, type, mission, cluster, onBack, onDone }: FaultFormProps) {
+export function FaultForm({ session, lobby, type, mission, cluster, onBack, onDone }: FaultFormProps) {
   const fault = faults[type] ?? fail(`unknown fault ${type}`)
   const form = useRef<HTMLFormElement>(null)
   useKeyboardFocus(form, 'button')
@@ -58,23 +55,16 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
   const presets = presetsFor(fault, isLeaderless)
   const preset = hoveredPreset === null ? undefined : presets[hoveredPreset]
   const preview = previewFault(fault, resolveParams(cluster, fault, preset?.params ?? values), cluster.nodes, mission)
-  const refusal = faultRefusalText(fault, resolveParams(cluster, fault, values), cluster.nodes, mission)
-  const key = JSON.stringify(preview.refusal === null ? preview.aim : null)
-  useEffect(() => {
-    stageHighlight.value = preview.refusal === null ? preview.aim : null
-    return () => {
-      stageHighlight.value = null
-    }
-  }, [key])
+  const refusalOf = (params: FaultParams): string | null =>
+    faultRefusalText(fault, resolveParams(cluster, fault, params), cluster.nodes, mission)
+  const refusal = refusalOf(values)
+  useStageHighlight(preview.refusal === null ? preview.aim : null)
   const start = async (chosen: FaultParams, ms: number | null): Promise<void> => {
     const params = keepValidTargets(fault, chosen, cluster.nodes)
-    const lobby = session.link.lobby.value
     const delayMs = startDelayMs.value
-    if (delayMs > 0 && lobby !== null) {
+    if (delayMs > 0) {
       scheduleFault(
-        session,
-        lobby,
-        cluster,
+        { session, lobby, cluster },
         { do: 'fault', atMs: 0, type, params: { ...params } as PlannedFault['params'], durationMs: ms },
         delayMs,
       )
@@ -103,12 +93,7 @@ export function FaultForm({ session, type, mission, cluster, onBack, onDone }: F
       <div class="palette-scroll">
         <div class="presets" role="group" aria-label={texts.faults.ready}>
           {presets.map((item, index) => {
-            const presetRefusal = faultRefusalText(
-              fault,
-              resolveParams(cluster, fault, item.params),
-              cluster.nodes,
-              mission,
-            )
+            const presetRefusal = refusalOf(item.params)
             const ms = item.durationMs === undefined ? durationMs : item.durationMs
             return (
               <button

@@ -23,7 +23,7 @@ export function MoreFaults({ session, lobby, mission, onChoose }: MoreFaultsProp
   const panel = useRef<HTMLElement>(null)
   useKeyboardFocus(panel, '.fault-key')
   const { suggested } = mission.faults
-  const others = Object.keys(faults).filter(type => !suggested.includes(type))
+  const others = Object.values(faults).filter(({ type }) => !suggested.includes(type))
   const renderButton = (type: string) => {
     const refusal = faults[type] && disallowedReason(faults[type], mission)
     return (
@@ -47,10 +47,10 @@ export function MoreFaults({ session, lobby, mission, onChoose }: MoreFaultsProp
       <details>
         <summary>{texts.others}</summary>
         <div class="fault-groups">
-          {groupByFaultGroup(others, type => faults[type]).map(({ group, title, entries }) => (
-            <div key={group} role="group" aria-label={title}>
+          {groupByFaultGroup(others).map(({ title, types }) => (
+            <div key={title} role="group" aria-label={title}>
               <h3 class="frame-label">{title}</h3>
-              <div>{entries.map(renderButton)}</div>
+              <div>{types.map(renderButton)}</div>
             </div>
           ))}
         </div>

@@ -1,11 +1,11 @@
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import { Button } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { previewPartition } from '../../../model/faults/preview.ts'
 import { texts as all } from '#text/instructor-view'
 import { useTemporaryFocus } from '../../../components/hooks/use-temporary-focus.ts'
 import { NodeChips } from '../../../components/fault-fields.tsx'
-import { stageHighlight } from './fault-commands.ts'
+import { useStageHighlight } from './fault-commands.ts'
 
 const texts = all.cut
 
@@ -23,12 +23,7 @@ export function PartitionBar({ cluster, where, onPartition, onCancel }: Partitio
   const barRef = useRef<HTMLDivElement>(null)
   useTemporaryFocus(() => barRef.current?.querySelector('button')?.focus())
   const isValid = side.length > 0 && side.length < cluster.nodes.length
-  useEffect(() => {
-    stageHighlight.value = isValid ? previewPartition(side, cluster.nodes) : null
-    return () => {
-      stageHighlight.value = null
-    }
-  }, [side])
+  useStageHighlight(isValid ? previewPartition(side, cluster.nodes) : null)
   return (
     <div class="cut-bar" ref={barRef}>
       <p role="status">{texts.description({ where })}</p>
@@ -37,9 +32,7 @@ export function PartitionBar({ cluster, where, onPartition, onCancel }: Partitio
         <Button icon="cut" disabledReason={isValid ? null : texts.needs} onClick={() => onPartition(side)}>
           {texts.do({ side: side.join(' ') })}
         </Button>
-        <Button kind="quiet" icon="cross" label={all.close} onClick={onCancel}>
-          {''}
-        </Button>
+        <Button kind="quiet" icon="cross" label={all.close} onClick={onCancel} />
       </div>
     </div>
   )

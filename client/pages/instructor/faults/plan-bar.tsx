@@ -1,33 +1,24 @@
 import { Button } from '../../../components/index.ts'
-import type { LobbyView } from '../../../link/room/connection.ts'
-import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { MOVE_FAR_MS } from '../../../model/faults/plan-edit.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/instructor'
 import { canUndo, upcomingSteps, moveStep, removeStep, undoPlanEdit } from './plan-draft.ts'
-import type { InstructorSession } from '../state/session.ts'
+import type { ClusterProps } from '../state/session.ts'
 import { formatClock } from '#shared/i18n/format.ts'
+import { faultTitle } from '#shared/describe/faults.ts'
 import { requireRound } from '../state/session.ts'
 
 const t = texts.plans.edit
 
 /** Toolbar that moves or removes the selected step of the fault plan, and undoes changes. */
-export function PlanBar({
-  session,
-  lobby,
-  cluster,
-  nameOf,
-  focusStep,
-}: {
-  session: InstructorSession
-  lobby: LobbyView
-  cluster: ObservedCluster
-  nameOf: (type: string) => string
-  focusStep: (stepIndex: number) => void
-}) {
+export function PlanBar({ focusStep, ...target }: ClusterProps & { focusStep: (stepIndex: number) => void }) {
+  const { session, cluster } = target
   const { selectedStep, undoStack } = requireRound(session)
   const stepIndex = selectedStep.value
-  const upcoming = stepIndex === null ? undefined : upcomingSteps(session, cluster, lobby.durationMs)[stepIndex]
+  const upcoming = stepIndex === null ? undefined : upcomingSteps(target)[stepIndex]
+  const move = (index: number, byMs: number): void => {
+    selectedStep.value = moveStep(target, index, byMs)
+  }
   const close = (): void => {
     selectedStep.value = null
     undoStack.value = []
@@ -42,7 +33,7 @@ export function PlanBar({
           <>
             <b>
               {t.at({
-                what: upcoming.step.do === 'halt' ? texts.plans.halt : nameOf(upcoming.step.type),
+                what: upcoming.step.do === 'halt' ? texts.plans.halt : faultTitle(upcoming.step.type),
                 clock: formatClock(upcoming.atMs, 'm:ss'),
               })}
             </b>{' '}
@@ -52,27 +43,11 @@ export function PlanBar({
       </p>
       {upcoming !== undefined && stepIndex !== null && (
         <>
-          <Button
-            icon="left"
-            label={t.earlier}
-            onClick={() => {
-              selectedStep.value = moveStep(session, lobby, cluster, stepIndex, -MOVE_FAR_MS)
-            }}
-          >
-            {''}
-          </Button>
-          <Button
-            icon="right"
-            label={t.later}
-            onClick={() => {
-              selectedStep.value = moveStep(session, lobby, cluster, stepIndex, MOVE_FAR_MS)
-            }}
-          >
-            {''}
-          </Button>
+          <Button icon="left" label={t.earlier} onClick={() => move(stepIndex, -MOVE_FAR_MS)} />
+          <Button icon="right" label={t.later} onClick={() => move(stepIndex, MOVE_FAR_MS)} />
           <Button
             onClick={() => {
-              removeStep(session, lobby, cluster, stepIndex)
+              removeStep(target, stepIndex)
               focusStep(stepIndex)
             }}
           >
@@ -84,16 +59,14 @@ export function PlanBar({
         <Button
           icon="undo"
           onClick={() => {
-            undoPlanEdit(session, lobby, cluster)
+            undoPlanEdit(target)
             focusStep(0)
           }}
         >
           {t.undo}
         </Button>
       )}
-      <Button kind="quiet" icon="cross" label={common.close} onClick={close}>
-        {''}
-      </Button>
+      <Button kind="quiet" icon="cross" label={common.close} onClick={close} />
     </div>
   )
 }

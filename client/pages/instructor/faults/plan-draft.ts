@@ -1,6 +1,5 @@
 // Edits to the fault plan of the running round. They appear immediately and are sent to the server after a debounce.
 
-import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import {
   pendingSteps,
@@ -15,7 +14,7 @@ import type { PendingStep } from '../../../model/faults/plan-edit.ts'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import { texts } from '#text/instructor'
 import { targetOf } from './fault-commands.ts'
-import type { InstructorSession } from '../state/session.ts'
+import type { ClusterProps, InstructorSession } from '../state/session.ts'
 import type { PlanDraft } from '../state/round.ts'
 import { requireRound } from '../state/session.ts'
 
@@ -26,29 +25,20 @@ const UNDO_DEPTH_MAX = 20
 const nowOf = (cluster: ObservedCluster): number => cluster.clock.at(performance.now())
 
 /** Returns the steps that have not yet started in a cluster, including pending edits. */
-export function upcomingSteps(
-  session: InstructorSession,
-  cluster: ObservedCluster,
-  endMs: number,
-): readonly PendingStep[] {
+export function upcomingSteps({ session, lobby, cluster }: ClusterProps): readonly PendingStep[] {
   const ownDraft = requireRound(session).planDraft.value
   const nowMs = nowOf(cluster)
   return ownDraft !== null &&
     ownDraft.cluster === cluster.cluster &&
     (ownDraft.isPending || ownDraft.basePlans === cluster.plans)
     ? dropStartedOrPastSteps(ownDraft.upcoming, cluster.observer.faults, nowMs, ownDraft.atMs)
-    : pendingSteps(cluster.plans, cluster.observer.faults, nowMs, endMs)
+    : pendingSteps(cluster.plans, cluster.observer.faults, nowMs, lobby.durationMs)
 }
 
 export const canUndo = (session: InstructorSession, cluster: ObservedCluster): boolean =>
   requireRound(session).undoStack.value.some(entry => entry.cluster === cluster.cluster)
 
-function applyDraft(
-  session: InstructorSession,
-  lobby: LobbyView,
-  cluster: ObservedCluster,
-  next: readonly PendingStep[],
-): void {
+function applyDraft({ session, lobby, cluster }: ClusterProps, next: readonly PendingStep[]): void {
   const ownDraft: PlanDraft = {
     cluster: cluster.cluster,
     upcoming: next,
@@ -74,77 +64,47 @@ function applyDraft(
   }, DEBOUNCE_MS)
 }
 
-function applyWithUndo(
-  session: InstructorSession,
-  lobby: LobbyView,
-  cluster: ObservedCluster,
-  next: readonly PendingStep[],
-): void {
+function applyWithUndo(target: ClusterProps, next: readonly PendingStep[]): void {
+  const { session, cluster } = target
   const { undoStack } = requireRound(session)
   undoStack.value = [
     ...undoStack.value,
-    { cluster: cluster.cluster, upcoming: upcomingSteps(session, cluster, lobby.durationMs), atMs: nowOf(cluster) },
+    { cluster: cluster.cluster, upcoming: upcomingSteps(target), atMs: nowOf(cluster) },
   ].slice(-UNDO_DEPTH_MAX)
-  applyDraft(session, lobby, cluster, next)
+  applyDraft(target, next)
 }
 
 /** Shifts an upcoming step by `deltaMs` and returns its new index. */
-export function moveStep(
-  session: InstructorSession,
-  lobby: LobbyView,
-  cluster: ObservedCluster,
-  stepIndex: number,
-  deltaMs: number,
-): number {
-  const upcoming = upcomingSteps(session, cluster, lobby.durationMs)
+export function moveStep(target: ClusterProps, stepIndex: number, deltaMs: number): number {
+  const upcoming = upcomingSteps(target)
   const key = upcoming[stepIndex]?.key ?? ''
-  const next = withStepMoved(upcoming, key, deltaMs, nowOf(cluster), lobby.durationMs)
-  applyWithUndo(session, lobby, cluster, next)
+  const next = withStepMoved(upcoming, key, deltaMs, nowOf(target.cluster), target.lobby.durationMs)
+  applyWithUndo(target, next)
   return Math.max(
     0,
     next.findIndex(entry => entry.key === key),
   )
 }
 
-export function removeStep(
-  session: InstructorSession,
-  lobby: LobbyView,
-  cluster: ObservedCluster,
-  stepIndex: number,
-): void {
-  const upcoming = upcomingSteps(session, cluster, lobby.durationMs)
+export function removeStep(target: ClusterProps, stepIndex: number): void {
+  const upcoming = upcomingSteps(target)
   const key = upcoming[stepIndex]?.key
-  if (key !== undefined) applyWithUndo(session, lobby, cluster, withoutStep(upcoming, key))
-  requireRound(session).selectedStep.value = null
+  if (key !== undefined) applyWithUndo(target, withoutStep(upcoming, key))
+  requireRound(target.session).selectedStep.value = null
 }
 
 /** Adds a fault to the plan, to start after `delayMs`. */
-export function scheduleFault(
-  session: InstructorSession,
-  lobby: LobbyView,
-  cluster: ObservedCluster,
-  fault: PlannedFault,
-  delayMs: number,
-): void {
-  applyWithUndo(
-    session,
-    lobby,
-    cluster,
-    addStep(upcomingSteps(session, cluster, lobby.durationMs), fault, nowOf(cluster) + delayMs),
-  )
+export function scheduleFault(target: ClusterProps, fault: PlannedFault, delayMs: number): void {
+  applyWithUndo(target, addStep(upcomingSteps(target), fault, nowOf(target.cluster) + delayMs))
 }
 
 /** Reverts the last edit of this cluster's plan. Steps that have started since are not affected. */
-export function undoPlanEdit(session: InstructorSession, lobby: LobbyView, cluster: ObservedCluster): void {
+export function undoPlanEdit(target: ClusterProps): void {
+  const { session, cluster } = target
   const { undoStack, selectedStep } = requireRound(session)
   const last = undoStack.value.findLast(entry => entry.cluster === cluster.cluster)
   if (last === undefined) return
   undoStack.value = undoStack.value.filter(entry => entry !== last)
   selectedStep.value = null
-  applyDraft(
-    session,
-    lobby,
-    cluster,
-    dropStartedOrPastSteps(last.upcoming, cluster.observer.faults, nowOf(cluster), last.atMs),
-  )
+  applyDraft(target, dropStartedOrPastSteps(last.upcoming, cluster.observer.faults, nowOf(cluster), last.atMs))
 }

@@ -7,7 +7,6 @@ import { Button, Timeline } from '../../../components/index.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import type { BandEditControls } from '../../../components/timeline/timeline-band.tsx'
 import type { TimelineBand } from '../../../components/index.ts'
-import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { toStageFault } from '../../../model/cluster/stage-fault.ts'
 import { buildPlanFromRound } from '../../../model/faults/upcoming-steps.ts'
@@ -15,29 +14,23 @@ import { texts } from '#text/instructor'
 import { describeTarget, targetOf } from './fault-commands.ts'
 import { downloadPlan } from './plans.ts'
 import { requireRound, subscribeToClusters } from '../state/session.ts'
-import type { InstructorSession } from '../state/session.ts'
+import type { ClusterProps } from '../state/session.ts'
 import { PlanBar } from './plan-bar.tsx'
 import { canUndo, upcomingSteps, moveStep, removeStep } from './plan-draft.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { readPlan } from '../../../model/faults/read-plan.ts'
+import { timelineTicks } from '../../../model/timeline-layout.ts'
 
-/** Returns the spacing of the axis ticks: one minute, or ten in a long round. */
-const tickIntervalMs = (durationMs: number): number => (durationMs > 1_200_000 ? 600_000 : 60_000)
 /** Rows of bands, the bars that represent faults on the timeline. */
 const ROWS_MAX = 6
 /** Maximum number of bands for faults that have started. Older ones are in the replay. */
 const BANDS_MAX = 24
 const VIOLATIONS_MAX = 40
 
-interface FaultTimelineProps {
-  session: InstructorSession
-  lobby: LobbyView
-  cluster: ObservedCluster
-}
-
 /** Shows the past and planned faults of the selected cluster on a timeline, with controls to save and cancel them. */
-export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
+export function FaultTimeline(props: ClusterProps) {
+  const { session, lobby, cluster } = props
   subscribeToClusters(session)
   const nowMs = cluster.clock.at(performance.now())
   const { plans } = cluster
@@ -57,8 +50,7 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
     if (checked.ok) downloadPlan(plan)
     else session.showNotice(formatPlanError(checked.error))
   }
-  const intervalMs = tickIntervalMs(lobby.durationMs)
-  const upcoming = upcomingSteps(session, cluster, lobby.durationMs)
+  const upcoming = upcomingSteps(props)
   const editing = selectedStep.value !== null || canUndo(session, cluster)
   // Focus the band at this index, else the previous band, else any remaining button, so that the focus is never lost.
   const focusStep = (index: number): void => {
@@ -79,12 +71,12 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
       selectedStep.value = selectedStep.value === index ? null : index
     },
     move: byMs => {
-      const next = moveStep(session, lobby, cluster, index, byMs)
+      const next = moveStep(props, index, byMs)
       selectedStep.value = next
       focusStep(next)
     },
     remove: () => {
-      removeStep(session, lobby, cluster, index)
+      removeStep(props, index)
       focusStep(index)
     },
   })
@@ -103,21 +95,15 @@ export function FaultTimeline({ session, lobby, cluster }: FaultTimelineProps) {
           ),
         ]}
         violations={cluster.observer.violations.slice(-VIOLATIONS_MAX).map(violation => ({
-          key: `${violation.n}`,
           atMs: violation.atMs,
           label: texts.plans.broke({
             invariant: invariantName(mission, violation.invariant),
             clock: formatClock(violation.atMs),
           }),
         }))}
-        ticks={Array.from({ length: Math.floor(lobby.durationMs / intervalMs) + 1 }, (_, n) => ({
-          atMs: n * intervalMs,
-          label: `${(n * intervalMs) / 60_000}:00`,
-        })).slice(1, -1)}
+        ticks={timelineTicks(lobby.durationMs).slice(1, -1)}
       />
-      {editing && (
-        <PlanBar session={session} lobby={lobby} cluster={cluster} nameOf={faultTitle} focusStep={focusStep} />
-      )}
+      {editing && <PlanBar {...props} focusStep={focusStep} />}
       <Button icon="save" label={texts.plans.saveLong} onClick={() => void save()}>
         {texts.plans.save}
       </Button>
@@ -168,26 +154,8 @@ export function describeCondition(when: PlanCondition): string {
 function bandOf(step: PlanStep, key: string, fromMs: number, endMs: number, edit: BandEditControls): TimelineBand[] {
   if (fromMs >= endMs) return []
   const conditionText = step.when === undefined ? '' : `, ${describeCondition(step.when)}`
-  if (step.do === 'halt')
-    return [
-      {
-        key,
-        label: texts.plans.halt + conditionText,
-        fromMs,
-        toMs: Math.min(endMs, fromMs + 1_000),
-        kind: 'planned',
-        edit,
-      },
-    ]
-  return [
-    {
-      key,
-      icon: faultIcon(step.type),
-      label: faultTitle(step.type) + conditionText,
-      fromMs,
-      toMs: Math.min(endMs, step.durationMs === null ? endMs : fromMs + step.durationMs),
-      kind: 'planned',
-      edit,
-    },
-  ]
+  const durationMs = step.do === 'halt' ? 1_000 : (step.durationMs ?? Infinity)
+  const band = { key, fromMs, toMs: Math.min(endMs, fromMs + durationMs), kind: 'planned', edit } as const
+  if (step.do === 'halt') return [{ ...band, label: texts.plans.halt + conditionText }]
+  return [{ ...band, icon: faultIcon(step.type), label: faultTitle(step.type) + conditionText }]
 }

@@ -38,20 +38,19 @@ export function EndLessonButton({ session }: Pick<SessionProps, 'session'>) {
 
 /** Asks for confirmation, because a lesson cannot be resumed. */
 export function EndLessonDialog({ session, lobby }: SessionProps) {
-  const close = (): void => void (session.sheet.value = null)
   const end = (): void => {
-    close()
+    session.closeSheet()
     void session.command({ kind: 'session', plan: null })
   }
   return (
-    <Dialog name="end-lesson" title={texts.end.title} onClose={close}>
+    <Dialog name="end-lesson" title={texts.end.title} onClose={session.closeSheet}>
       <p>{texts.end.description}</p>
       {publicLinkStatus.value?.link?.open && lobby.phase !== 'round' && <p>{texts.end.closesLink}</p>}
       <div class="instructor-row">
         <Button kind="primary" onClick={end}>
           {texts.end.label}
         </Button>
-        <Button onClick={close}>{texts.end.cancel}</Button>
+        <Button onClick={session.closeSheet}>{texts.end.cancel}</Button>
       </div>
     </Dialog>
   )

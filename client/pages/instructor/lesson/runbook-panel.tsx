@@ -2,8 +2,6 @@ import { faultTitle } from '#shared/describe/faults.ts'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
-import { elapsedMsAt } from '../../../link/room/connection.ts'
-import type { LobbyView } from '../../../link/room/connection.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { currentCue, plannedCues, questionTimeMs } from '../../../model/faults/runbook.ts'
 import type { PlayedFaults, Runbook } from '../../../model/faults/runbook.ts'
@@ -19,6 +17,8 @@ import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 import { missionStepsOf } from '../setup/round-setup.ts'
 import { TableHead } from '../../../components/index.ts'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
+import { elapsedMsAt } from '../../../link/room/lobby-view.ts'
 
 /** Renders the table that accompanies a cue. */
 function RunbookTable({ table: { head, rows } }: { table: SmallTable }) {
@@ -99,7 +99,7 @@ const NEXT_STEPS_SHOWN = 3
 export function RunbookPanel({ session, lobby, cluster }: SessionProps & { cluster: ObservedCluster | null }) {
   subscribeToClusters(session)
   const { cue } = currentRunbookState(session, lobby, cluster)
-  const upcoming = cluster === null ? [] : upcomingSteps(session, cluster, lobby.durationMs)
+  const upcoming = cluster === null ? [] : upcomingSteps({ session, lobby, cluster })
   return (
     <div class="runbook">
       <h2 class="frame-label">{texts.runbook}</h2>

@@ -5,10 +5,10 @@ import type { CuePosition, SessionFaults, SessionPlan } from '#shared/classroom/
 import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
 import { firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
 import { findTopic } from '#shared/lesson/topics.ts'
-import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts } from '#text/instructor'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { savedLessons } from '../session/saved-lessons.ts'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
 
 export const ACTIVITIES = ['first', 'mission', 'single'] as const
 export type Activity = (typeof ACTIVITIES)[number]

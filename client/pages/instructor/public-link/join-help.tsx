@@ -26,7 +26,7 @@ export function JoinHelpDialog({ session, lobby }: SessionProps) {
     <Dialog
       name="join-help"
       title={status?.link ? texts.title : instructorTexts.join.trouble}
-      onClose={() => (session.sheet.value = null)}
+      onClose={session.closeSheet}
     >
       {otherUrls.length > 0 && <p>{texts.others({ hostnames: otherUrls.map(stripProtocol).join(', ') })}</p>}
       {status?.link === null && (
@@ -100,7 +100,7 @@ function LinkControls({ session, lobby, status, link: { url, open, isTaken, isPe
       {isConfirming && <p role="alert">{texts.confirmClose}</p>}
       <div class="instructor-row">
         {open?.isVerified === true && (
-          <Button kind="primary" onClick={() => (session.sheet.value = null)}>
+          <Button kind="primary" onClick={session.closeSheet}>
             {texts.done}
           </Button>
         )}

@@ -2,7 +2,6 @@ import { useState } from 'preact/hooks'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { DescriptionList, SegmentedControl } from '../../../components/index.ts'
 import { KEY_MAP } from '../../../keys/key-map.ts'
-import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts } from '#text/instructor-view'
 import { ClassSection } from '../class/class-actions.tsx'
@@ -10,10 +9,11 @@ import { ActiveFaults } from '../faults/active-faults.tsx'
 import { FaultTimeline } from '../faults/timeline.tsx'
 import { RunbookPanel } from '../lesson/runbook-panel.tsx'
 import { SessionStrip, ShortenControls } from '../session/strip.tsx'
-import type { SessionProps } from '../state/session.ts'
-import { MetricsPanel } from './metrics-panel.tsx'
+import type { ClusterProps } from '../state/session.ts'
+import { MetricValues } from './metrics-panel.tsx'
 import { SafetyPanel } from './safety-panel.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
+import { ClusterCharts } from './charts/charts.tsx'
 
 const SECTIONS = ['invariants', 'faults', 'metrics', 'lesson', 'class', 'shortcuts'] as const
 type Section = (typeof SECTIONS)[number]
@@ -30,9 +30,8 @@ const SHORTCUTS = [
   ['Esc', 'close'],
 ] as const
 
-interface RoundAdvancedProps extends SessionProps {
+interface RoundAdvancedProps extends ClusterProps {
   mission: Mission
-  cluster: ObservedCluster
   /** Whether another panel lies on top of this one. */
   isCovered: boolean
 }
@@ -80,7 +79,12 @@ function SectionContent({ section, ...props }: RoundAdvancedProps & { section: S
         </>
       )
     case 'metrics':
-      return <MetricsPanel session={session} cluster={cluster} />
+      return (
+        <>
+          <MetricValues {...props} />
+          <ClusterCharts {...props} />
+        </>
+      )
     case 'invariants':
       return (
         <>

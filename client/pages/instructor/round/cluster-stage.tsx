@@ -5,7 +5,6 @@ import type { IdleSeat } from '#shared/wire/messages.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import { Button, Stage } from '../../../components/index.ts'
 import { ReplicaTable } from '../../../components/stage/replica-table.tsx'
-import type { LobbyView } from '../../../link/room/connection.ts'
 import { formatOffset } from '../../../model/cluster/format-metric.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import type { SceneOptions } from '../../../model/cluster/observer.ts'
@@ -25,8 +24,9 @@ import type { FaultRequest } from '../faults/fault-commands.ts'
 import { PartitionBar } from '../faults/partition-bar.tsx'
 import { isAdvanced } from '../state/advanced.ts'
 import { subscribeToClusters } from '../state/session.ts'
-import type { InstructorSession, SessionProps } from '../state/session.ts'
+import type { ClusterProps, InstructorSession } from '../state/session.ts'
 import { theme } from '../../../model/theme.ts'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
 import { describeIdleSeat } from './headline.tsx'
 import { StageMenu } from './stage-menu.tsx'
 import type { MenuAnchor } from './stage-menu.tsx'
@@ -40,9 +40,8 @@ const SMOOTH_CLUSTERS_MAX = 20
 /** What the instructor is doing on the stage: choosing the sides of a partition, or using a menu. */
 export type StageTool = { kind: 'partition' } | ({ kind: 'menu' } & MenuAnchor)
 
-interface ClusterStageProps extends SessionProps {
+interface ClusterStageProps extends ClusterProps {
   mission: Mission
-  cluster: ObservedCluster
   /** Whether a panel lies on top of the stage. */
   isCovered: boolean
   tool: StageTool | null
@@ -134,7 +133,7 @@ const highlightLink = (one: string, other: string): FaultPreview => ({
 })
 
 /** Names the cluster and its time, and says why it is paused. */
-function StageStatus({ session, lobby, cluster }: SessionProps & { cluster: ObservedCluster }) {
+function StageStatus({ session, lobby, cluster }: ClusterProps) {
   subscribeToClusters(session)
   const nowMs = cluster.clock.at(performance.now())
   return (

@@ -1,27 +1,16 @@
 import { formatSafety } from '#shared/describe/results.ts'
 import { texts as resultText } from '#text/results'
 import { ObjectiveVerdict } from '../../../components/index.ts'
-import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { texts as all } from '#text/instructor-view'
-import { ClusterCharts } from './charts/charts.tsx'
 import { subscribeToClusters } from '../state/session.ts'
-import type { InstructorSession } from '../state/session.ts'
+import type { ClusterProps } from '../state/session.ts'
 
 const texts = all.metrics
 
-/** Shows the selected cluster's result, metrics and charts. */
-export function MetricsPanel({ session, cluster }: { session: InstructorSession; cluster: ObservedCluster }) {
-  return (
-    <>
-      <MetricValues session={session} cluster={cluster} />
-      <ClusterCharts session={session} cluster={cluster} />
-    </>
-  )
-}
-
-function MetricValues({ session, cluster }: { session: InstructorSession; cluster: ObservedCluster }) {
+/** Shows the selected cluster's result and metrics. */
+export function MetricValues({ session, cluster }: ClusterProps) {
   subscribeToClusters(session)
   const { result } = cluster
   const resultRows = [

@@ -3,13 +3,12 @@
 import { computed } from '@preact/signals'
 import { useEffect, useMemo } from 'preact/hooks'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { LobbyView } from '../../../link/room/connection.ts'
-import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { createReadOnlySession } from '../../../model/student/read-only-session.ts'
 import { ScaledScreen } from '../../../screens/round/scaled-screen.tsx'
 import '../../../screens/style/round-screen.css'
-import type { SessionProps } from '../state/session.ts'
+import type { ClusterProps } from '../state/session.ts'
 import { theme } from '../../../model/theme.ts'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
 
 const POLL_INTERVAL_MS = 500
 /** Stands for the student at the viewed seat, which a bot may be playing. */
@@ -26,9 +25,8 @@ const withViewedSeat = (lobby: LobbyView, cluster: number, node: string): LobbyV
   })),
 })
 
-interface NodeScreenProps extends SessionProps {
+interface NodeScreenProps extends ClusterProps {
   mission: Mission
-  cluster: ObservedCluster
   node: string
 }
 

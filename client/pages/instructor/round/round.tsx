@@ -3,7 +3,6 @@ import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { Button } from '../../../components/index.ts'
-import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { playSound } from '../../../sound/index.ts'
 import { texts } from '#text/instructor-view'
 import { FaultBar } from '../faults/fault-bar.tsx'
@@ -12,7 +11,7 @@ import { MoreFaults } from '../faults/more-faults.tsx'
 import { InstructorFrame } from '../frame/frame.tsx'
 import { isAdvanced } from '../state/advanced.ts'
 import { selectedCluster } from '../state/session.ts'
-import type { InstructorSession, SessionProps } from '../state/session.ts'
+import type { ClusterProps, InstructorSession, SessionProps } from '../state/session.ts'
 import { RoundAdvanced } from './advanced.tsx'
 import { ClusterStage } from './cluster-stage.tsx'
 import type { StageTool } from './cluster-stage.tsx'
@@ -31,9 +30,8 @@ type Tool =
   | { kind: 'fault-form'; type: string }
   | { kind: 'node-view'; node: string }
 
-interface ToolProps extends SessionProps {
+interface ToolProps extends ClusterProps {
   mission: Mission
-  cluster: ObservedCluster
   tool: Tool | null
   setTool: (tool: Tool | null) => void
 }
@@ -111,7 +109,7 @@ function useViolationSound(session: InstructorSession): void {
 
 /** The headline, the stage or what replaces it, and the fault buttons. */
 function CentreColumn(props: ToolProps) {
-  const { session, lobby, mission, cluster, tool, setTool } = props
+  const { session, lobby, tool, setTool } = props
   const question = session.question.value
   const isListingFaults = tool?.kind === 'more-faults'
   const isVoting = question !== null && tool === null
@@ -129,13 +127,9 @@ function CentreColumn(props: ToolProps) {
           </ErrorBoundary>
           <ErrorBoundary>
             <ClusterStage
-              session={session}
-              lobby={lobby}
-              mission={mission}
-              cluster={cluster}
+              {...props}
               isCovered={isListingFaults || isVoting}
               tool={isStageTool ? tool : null}
-              setTool={setTool}
               onViewNode={node => setTool({ kind: 'node-view', node })}
             />
           </ErrorBoundary>
@@ -148,21 +142,14 @@ function CentreColumn(props: ToolProps) {
       )}
       <ErrorBoundary>
         <FaultBar
-          session={session}
-          lobby={lobby}
-          cluster={cluster}
+          {...props}
           isExpanded={isListingFaults || tool?.kind === 'fault-form'}
           onToggle={() => setTool(isListingFaults ? null : { kind: 'more-faults' })}
         />
       </ErrorBoundary>
       {isListingFaults && (
         <ErrorBoundary>
-          <MoreFaults
-            session={session}
-            lobby={lobby}
-            mission={mission}
-            onChoose={type => setTool({ kind: 'fault-form', type })}
-          />
+          <MoreFaults {...props} onChoose={type => setTool({ kind: 'fault-form', type })} />
         </ErrorBoundary>
       )}
     </div>
@@ -171,7 +158,6 @@ function CentreColumn(props: ToolProps) {
 
 /** The safety panel or Advanced, and the fault form, which covers it because it marks nodes and links on the stage. */
 function SideColumn({ tool, setTool, ...props }: ToolProps) {
-  const { session, mission, cluster } = props
   const close = (): void => setTool(null)
   const Panel = isAdvanced.value ? RoundAdvanced : SafetyPanel
   return (
@@ -181,14 +167,7 @@ function SideColumn({ tool, setTool, ...props }: ToolProps) {
       </ErrorBoundary>
       {tool?.kind === 'fault-form' && (
         <ErrorBoundary>
-          <FaultForm
-            session={session}
-            type={tool.type}
-            mission={mission}
-            cluster={cluster}
-            onBack={() => setTool({ kind: 'more-faults' })}
-            onDone={close}
-          />
+          <FaultForm {...props} type={tool.type} onBack={() => setTool({ kind: 'more-faults' })} onDone={close} />
         </ErrorBoundary>
       )}
     </div>

@@ -8,10 +8,10 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import { IncidentSummary } from '../../../components/incident.tsx'
 import { InvariantStatus, InvariantStatusIcon } from '../../../components/index.ts'
 import { formatInvariantStatus } from '../../../model/cluster/format-status.ts'
-import type { InvariantStatusView, ObservedCluster } from '../../../model/cluster/instructor-model.ts'
+import type { InvariantStatusView } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
 import { subscribeToClusters } from '../state/session.ts'
-import type { InstructorSession } from '../state/session.ts'
+import type { ClusterProps } from '../state/session.ts'
 
 const texts = all.safety
 
@@ -25,9 +25,7 @@ const NEEDS_RIVAL_CANDIDATES: ReadonlySet<string> = new Set(['one-vote', 'electi
 export const servedPercent = ({ availability: { served, ended } }: RoundResult): number | null =>
   ended === 0 ? null : Math.floor((100 * served) / ended)
 
-interface SafetyPanelProps {
-  session: InstructorSession
-  cluster: ObservedCluster
+interface SafetyPanelProps extends ClusterProps {
   mission: Mission
   /** Whether another panel lies on top of this one. */
   isCovered: boolean

@@ -1,17 +1,16 @@
 // The menu that opens at a node or a link of the stage. One more click starts a fault there.
 
 import { useLayoutEffect, useRef } from 'preact/hooks'
+import type { ComponentChildren } from 'preact'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { Icon } from '../../../components/index.ts'
-import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { arrowDirectionOf } from '../../../model/read-key.ts'
-import type { StageTarget } from '../../../stage/scene.ts'
-import type { Point } from '../../../stage/stroke.ts'
+import type { Point, StageTarget } from '../../../stage/scene.ts'
 import { texts as all } from '#text/instructor-view'
 import { manageStudent } from '../students/students-dialog.tsx'
 import { DELAY_MS, delayOn, describeTargetOfNodes, dropOn, nodeFault } from '../faults/fault-commands.ts'
 import type { FaultRequest } from '../faults/fault-commands.ts'
-import type { SessionProps } from '../state/session.ts'
+import type { ClusterProps } from '../state/session.ts'
 import { useWindowEvent } from '../../../components/hooks/use-window-event.ts'
 import { useKeyboardFocus } from './keyboard-focus.ts'
 
@@ -27,8 +26,7 @@ export interface MenuAnchor {
   point: Point
 }
 
-interface StageMenuProps extends SessionProps, MenuAnchor {
-  cluster: ObservedCluster
+interface StageMenuProps extends ClusterProps, MenuAnchor {
   onStart: (request: FaultRequest) => void
   onViewNode: (node: string) => void
   onClose: () => void
@@ -82,6 +80,10 @@ export function StageMenu(props: StageMenuProps) {
   )
 }
 
+function FaultChoice(props: { onClick: () => void; children: ComponentChildren }) {
+  return <button type="button" role="menuitem" class="fault-key" {...props} />
+}
+
 function NodeItems({ node, onStart, onViewNode }: StageMenuProps & { node: string }) {
   const choices = [
     { label: texts.crash, request: nodeFault('crash', node) },
@@ -91,10 +93,10 @@ function NodeItems({ node, onStart, onViewNode }: StageMenuProps & { node: strin
     <>
       <div class="fault-choices">
         {choices.map(({ label, request }) => (
-          <button type="button" role="menuitem" key={label} class="fault-key" onClick={() => onStart(request)}>
+          <FaultChoice key={label} onClick={() => onStart(request)}>
             <Icon name={faultIcon(request.type)} sizePx={16} />
             {label}
-          </button>
+          </FaultChoice>
         ))}
       </div>
       <button type="button" role="menuitem" class="stage-menu-row" onClick={() => onViewNode(node)}>
@@ -124,15 +126,9 @@ function LinkItems({ nodes, onStart }: Pick<StageMenuProps, 'onStart'> & { nodes
       </p>
       <div class="fault-choices">
         {directions.map(({ label, links }) => (
-          <button
-            type="button"
-            role="menuitem"
-            key={label}
-            class="fault-key"
-            onClick={() => onStart(requestFor(links))}
-          >
+          <FaultChoice key={label} onClick={() => onStart(requestFor(links))}>
             {label}
-          </button>
+          </FaultChoice>
         ))}
       </div>
     </div>

@@ -2,7 +2,6 @@ import { useEffect, useState } from 'preact/hooks'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { allowedSpeeds } from '#shared/wire/messages.ts'
 import { Button } from '../../../components/index.ts'
-import { remainingMsAt } from '../../../link/room/connection.ts'
 import { formatNumber } from '../../../model/faults/form.ts'
 import { texts as all } from '#text/instructor-view'
 import { texts as voteTexts } from '#text/vote'
@@ -12,6 +11,7 @@ import { selectedCluster, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import { texts as stageTexts } from '#text/stages'
+import { remainingMsAt } from '../../../link/room/lobby-view.ts'
 
 const texts = all.bar
 /** How long End round waits for the second press. */

@@ -21,7 +21,6 @@ import {
 import { shownAttackOf } from '#shared/lesson/sessions/puzzle-step.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
-import type { LobbyView } from '../../../link/room/connection.ts'
 import { useKeyActions } from '../../../keys/bindings.ts'
 import { adjacentFrame, adjacentPart, frameIndexOf, resultSlide } from '../../../model/result-slides.ts'
 import { texts } from '#text/session'
@@ -34,6 +33,7 @@ import { chosenPlan, cueAfterJoining, startActivity } from '../lobby/activity.ts
 import { updateSetup } from '../setup/round-setup.ts'
 import { subscribeToClusters } from '../state/session.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
 import { cueName } from './names.ts'
 import { conceptCardToVoteOn } from './votes.ts'
 

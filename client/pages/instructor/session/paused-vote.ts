@@ -4,8 +4,8 @@ import type { RunningSession } from '#shared/classroom/session/plan.ts'
 import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
 import { roundCueAt } from '#shared/lesson/sessions/cues.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { LobbyView } from '../../../link/room/connection.ts'
 import { getTabItem, setTabItem } from '../../../link/storage/tab-storage.ts'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
 
 /** Returns whether the plan calls for a vote in the round that is being played or was played last. */
 export const hasPausedVote = ({ plan, played }: RunningSession): boolean =>

@@ -32,14 +32,7 @@ export function formatStepTimeLeft(session: InstructorSession, running: RunningS
 
 export function SessionPlansButton({ session }: { session: InstructorSession }) {
   return (
-    <Button
-      kind="quiet"
-      icon="clock"
-      opensDialog
-      onClick={() => {
-        session.sheet.value = 'session'
-      }}
-    >
+    <Button kind="quiet" icon="clock" opensDialog onClick={() => (session.sheet.value = 'session')}>
       {texts.label}
     </Button>
   )

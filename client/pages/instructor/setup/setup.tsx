@@ -3,7 +3,6 @@ import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
 import { minutesToSimulatedMs, ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
 import { Button, FilePicker, SegmentedControl, SegmentedField, SelectField } from '../../../components/index.ts'
-import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts as directTexts } from '#text/lesson-controls'
 import { texts } from '#text/instructor'
 import { texts as sessionTexts } from '#text/session'
@@ -17,6 +16,7 @@ import { PositionField } from '../../../components/position/position-field.tsx'
 import { clusterSizeRange } from '#shared/classroom/cluster-size.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 import { texts as stageTexts } from '#text/stages'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
 import './setup.css'
 
 const t = texts.setup
@@ -100,7 +100,7 @@ export function SetupForm({ session, lobby }: SessionProps) {
 }
 
 /** Selects the fault plan of the next rounds: the mission's, a random one, or a file. */
-function FaultSourceField({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
+function FaultSourceField({ session, lobby }: SessionProps) {
   const [error, setError] = useState<string | null>(null)
   const mission = session.selectedMission()
   const applyPlan = async (plan: FaultPlan | null): Promise<void> => {

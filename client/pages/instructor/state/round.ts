@@ -7,11 +7,12 @@ import type { PendingStep } from '../../../model/faults/plan-edit.ts'
 import type { ActivePlan, IdleSeat, MessagesToClient } from '#shared/wire/messages.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { guardedEffect } from '../../../link/page/report-errors.ts'
-import type { LobbyView } from '../../../link/room/connection.ts'
+import type { MessageHandlers } from '../../../link/room/connection.ts'
 import { getMissionIfLoaded, waitForMission } from '../../../localized/missions.ts'
 import { createInstructorModel } from '../../../model/cluster/instructor-model.ts'
 import type { InstructorModel } from '../../../model/cluster/instructor-model.ts'
 import type { FormValues } from '../../../model/faults/form.ts'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
 
 /** The steps of a cluster's fault plan that had not started at the round time `atMs`. */
 interface PlanVersion {
@@ -80,7 +81,7 @@ export const waitForRoundMission = (name: string, message: unknown): Promise<unk
 interface RoundTracker {
   /** The running or last round of the class, or null until its first message has been handled. */
   readonly round: ReadonlySignal<InstructorRound | null>
-  readonly handlers: { [K in keyof MessagesToClient]?: (message: MessagesToClient[K]) => void }
+  readonly handlers: MessageHandlers
   /** Keeps the clusters' clocks at the lobby's speed, until the returned function is called. */
   start(): () => void
 }

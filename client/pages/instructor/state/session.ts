@@ -9,7 +9,7 @@ import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { InstructorCommand, IdleSeat, MessagesToClient } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
-import type { LobbyView } from '../../../link/room/connection.ts'
+import type { MessageHandlers } from '../../../link/room/connection.ts'
 import { connectAsInstructor } from '../../../link/room/instructor-connection.ts'
 import { withPrerequisites } from '../../../link/room/ordered-handlers.ts'
 import type { InstructorConnection } from '../../../link/room/instructor-connection.ts'
@@ -19,6 +19,7 @@ import { texts } from '#text/instructor'
 import { formatReason } from '../../../link/format-reason.ts'
 import { storeSecret } from './class-secret.ts'
 import { guardedEffect } from '../../../link/page/report-errors.ts'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
 import { createRoundTracker, waitForRoundMission } from './round.ts'
 import type { InstructorRound } from './round.ts'
 
@@ -67,6 +68,7 @@ export interface InstructorSession {
   readonly secret: string
   /** The open dialog, if any. */
   readonly sheet: Signal<SheetName | null>
+  closeSheet(this: void): void
   /** Increments twice a second. */
   readonly tick: ReadonlySignal<number>
   /** The current notice, such as why a command was refused. Cleared after a few seconds. */
@@ -102,7 +104,7 @@ export function openInstructorSession(code: string, secret: string): InstructorS
   }
   const tracker = createRoundTracker(() => link.lobby.value, resync)
   const { round } = tracker
-  const handlers: { [K in keyof MessagesToClient]?: (message: MessagesToClient[K]) => void } = {
+  const handlers: MessageHandlers = {
     ...tracker.handlers,
     plan: message => {
       plan.value = message.plan
@@ -150,6 +152,7 @@ export function openInstructorSession(code: string, secret: string): InstructorS
     instructorCount,
     showNotice,
     sheet,
+    closeSheet: () => void (sheet.value = null),
     runningPlan,
     serverMs: () => Date.now() + clockOffsetMs,
     round,
@@ -186,6 +189,11 @@ function formatRefusal(refusal: string | Rejection): string {
 export interface SessionProps {
   session: InstructorSession
   lobby: LobbyView
+}
+
+/** The props of a component that shows or changes one cluster of the running round. */
+export interface ClusterProps extends SessionProps {
+  cluster: ObservedCluster
 }
 
 /** Makes the calling component re-render twice a second, for clocks that keep running while a round is paused. */

@@ -5,22 +5,16 @@ import { matchByKey } from '#shared/lesson/term/gradebook/match.ts'
 import { normalizeKey } from '#shared/lesson/term/gradebook/roster.ts'
 import { Notice } from '../../../components/index.ts'
 import { addToClassList } from '../../../link/api/work.ts'
-import type { ClassWorkProps } from '../../../link/api/work.ts'
 import { texts as all } from '#text/students'
 import { ColumnPicker, ListFilePicker } from '../../../components/roster/column-picker.tsx'
 import type { ListImport } from '../../../components/roster/column-picker.tsx'
 import { ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
+import type { RosterDialogProps } from '../../../components/roster/confirm-dialog.tsx'
 
 const texts = all.list
 
 /** Reads a pasted or chosen list, shows what adding it would change, and adds its people to the class list. */
-export function ClassListDialog({
-  access,
-  work,
-  refresh,
-  list,
-  onClose,
-}: ClassWorkProps & { list: ListImport; onClose: () => void }) {
+export function ClassListDialog({ access, work, refresh, list, onClose }: RosterDialogProps & { list: ListImport }) {
   const { roster } = list
   const entries = useMemo(() => {
     const people = roster?.people ?? []

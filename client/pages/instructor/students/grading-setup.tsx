@@ -13,15 +13,14 @@ const POLL_INTERVAL_MS = 30_000
 export function GradingSetupDialog({ session }: { session: InstructorSession }) {
   const access = { code: session.code, key: session.secret }
   const { value: work, errorText, refresh } = usePolled(fetchClassWork, access, POLL_INTERVAL_MS)
-  const close = (): void => void (session.sheet.value = null)
   const listedCount = work?.students.filter(isListed).length ?? 0
   return (
-    <Dialog name="grading-setup" title={texts.setup.title} onClose={close}>
+    <Dialog name="grading-setup" title={texts.setup.title} onClose={session.closeSheet}>
       <p role="status">{listedCount === 0 ? texts.setup.realNames : texts.setup.listed({ count: listedCount })}</p>
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       {work !== null && <ClassListControls access={access} work={work} refresh={refresh} />}
       <div class="list-line">
-        <Button onClick={close}>{listedCount === 0 ? texts.setup.later : texts.setup.done}</Button>
+        <Button onClick={session.closeSheet}>{listedCount === 0 ? texts.setup.later : texts.setup.done}</Button>
         <small>{texts.setup.where}</small>
       </div>
     </Dialog>

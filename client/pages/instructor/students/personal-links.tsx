@@ -17,6 +17,7 @@ import { spreadsheetLocale } from '../../../localized/spreadsheet-locale.ts'
 import { texts as all } from '#text/students'
 import { nameWithKey } from '../../../components/roster/student-name.tsx'
 import { ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
+import type { RosterDialogProps } from '../../../components/roster/confirm-dialog.tsx'
 
 const texts = all.links
 
@@ -31,10 +32,7 @@ export function PersonalLinkDialog({
   refresh,
   student,
   onClose,
-}: ClassWorkProps & {
-  student: RosterEntry
-  onClose: () => void
-}) {
+}: RosterDialogProps & { student: RosterEntry }) {
   const [credentials, setCredentials] = useState<StudentCredentials | null>(null)
   const [errorText, setErrorText] = useState<string | null>(null)
   const [isBusy, setBusy] = useState(hasPersonalLink(student))

@@ -7,8 +7,8 @@ import type { ClassWork, RosterEntry } from '#shared/wire/work.ts'
 import { texts } from '#text/students'
 import { Button, Checkbox } from '../../../components/index.ts'
 import { ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
+import type { RosterDialogProps } from '../../../components/roster/confirm-dialog.tsx'
 import { removeStudents, setAdmission } from '../../../link/api/work.ts'
-import type { ClassWorkProps } from '../../../link/api/work.ts'
 import type { Whereabouts } from './whereabouts.ts'
 
 /** Counts what the students have handed in. */
@@ -23,9 +23,8 @@ const NameList = ({ students, label }: { students: readonly RosterEntry[]; label
   </p>
 )
 
-interface RemoveDialogProps extends ClassWorkProps {
+interface RemoveDialogProps extends RosterDialogProps {
   students: readonly RosterEntry[]
-  onClose: () => void
   alternative?: ComponentChildren
   /** Replaces the list of names. */
   children?: ComponentChildren
@@ -61,12 +60,11 @@ export function RemoveDialog({ access, work, refresh, students, onClose, alterna
 const BULK_GROUPS = ['left', 'connected', 'established'] as const
 type BulkGroup = (typeof BULK_GROUPS)[number]
 
-interface BulkRemovalDialogProps extends ClassWorkProps {
+interface BulkRemovalDialogProps extends RosterDialogProps {
   names: readonly RosterEntry[]
   whereabouts: ReadonlyMap<string, Whereabouts>
   /** Ticks students in the list, where the instructor can then spare some. */
   onTick: (students: readonly RosterEntry[]) => void
-  onClose: () => void
 }
 
 /** Removes names that came in bulk. Real students may be among them, so only those who left nothing are preselected. */

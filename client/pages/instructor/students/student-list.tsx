@@ -11,13 +11,14 @@ import { texts } from '#text/students'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { Button, Notice } from '../../../components/index.ts'
 import { MergeDialog } from '../../../components/roster/confirm-dialog.tsx'
+import type { RosterDialogProps } from '../../../components/roster/confirm-dialog.tsx'
 import { describeOrigin, nameWithKey, StudentName } from '../../../components/roster/student-name.tsx'
 import { SuggestionTable } from '../../../components/roster/suggestion-table.tsx'
 import { fetchClassWork, mergeStudents } from '../../../link/api/work.ts'
 import type { ClassWorkProps } from '../../../link/api/work.ts'
-import type { LobbyView } from '../../../link/room/connection.ts'
 import { countMixedRoster } from '../../../model/grading/roster-count.ts'
 import type { InstructorSession } from '../state/session.ts'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
 import { AdmissionControl } from './admission-control.tsx'
 import { ClassListControls } from './class-list-controls.tsx'
 import { ClassControls, NoticeForm, RenameForm, SeatControls } from './live-controls.tsx'
@@ -269,13 +270,7 @@ const proposeMerge = (older: RosterEntry, newer: RosterEntry): Merge =>
   identityRankOf(newer) > identityRankOf(older) ? { from: older, into: newer } : { from: newer, into: older }
 
 /** Confirms and makes merges. For one pair of the same kind, the instructor chooses which record stays. */
-function MergeStudentsDialog({
-  access,
-  work,
-  refresh,
-  proposed,
-  onClose,
-}: ClassWorkProps & { proposed: readonly Merge[]; onClose: () => void }) {
+function MergeStudentsDialog({ access, proposed, ...props }: RosterDialogProps & { proposed: readonly Merge[] }) {
   const [merges, setMerges] = useState(proposed)
   const canSwap = merges.length === 1 && merges.every(({ from, into }) => identityRankOf(from) === identityRankOf(into))
   // Newest first, because a student may claim an older record that is itself merged into another.
@@ -285,7 +280,7 @@ function MergeStudentsDialog({
       merges.toReversed().map(({ from, into }) => ({ from: from.id, into: into.id })),
     )
   return (
-    <MergeDialog {...{ work, merges, request, refresh, onClose }}>
+    <MergeDialog {...props} merges={merges} request={request}>
       {canSwap && (
         <div>
           <Button onClick={() => setMerges(merges.map(({ from, into }) => ({ from: into, into: from })))}>

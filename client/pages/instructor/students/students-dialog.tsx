@@ -6,8 +6,8 @@ import { texts } from '#text/lesson-controls'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { Dialog, Notice } from '../../../components/index.ts'
 import { replaceUrl } from '../../../link/page/history-entry.ts'
-import type { LobbyView } from '../../../link/room/connection.ts'
 import type { InstructorSession } from '../state/session.ts'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
 
 /** The student who is ticked when the dialog next opens. */
 const requestedStudent = signal<string | null>(null)
@@ -42,7 +42,7 @@ export function StudentsDialog({ session, lobby }: { session: InstructorSession;
     searchField.current?.focus()
   }
   return (
-    <Dialog name="people" title={texts.people.title} onClose={() => (session.sheet.value = null)}>
+    <Dialog name="people" title={texts.people.title} onClose={session.closeSheet}>
       <label>
         <span>{texts.people.filter}</span>
         <input

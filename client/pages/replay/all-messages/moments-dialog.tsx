@@ -1,37 +1,24 @@
 import { Button, Icon, Dialog, TallyChart } from '../../../components/index.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { BOOKMARK_CHARS_MAX } from '../../../model/replay/bookmarks.ts'
-import type { RecordedQuestion, Bookmark } from '../../../model/replay/bookmarks.ts'
 import { InstructorText } from '../../../components/slides/instructor-text.tsx'
 import { texts as all } from '#text/replay'
 import { formatClock } from '#shared/i18n/format.ts'
+import type { MomentsState } from '../use-moments.ts'
 
 const texts = all.moments
 
-export interface MomentsDialogProps {
-  bookmarks: readonly Bookmark[]
-  questions: readonly RecordedQuestion[]
+interface MomentsDialogProps {
+  moments: MomentsState
   nowMs: SimMs
-  errorText: string
   onToggle: () => void
-  onNote: (bookmark: Bookmark, text: string) => void
-  onDelete: (bookmark: Bookmark) => void
   onSeek: (ms: SimMs) => void
   onClose: () => void
 }
 
 /** Lists the round's bookmarks and the questions put to the class. */
-export function MomentsDialog({
-  bookmarks,
-  questions,
-  nowMs,
-  errorText,
-  onToggle,
-  onNote,
-  onDelete,
-  onSeek,
-  onClose,
-}: MomentsDialogProps) {
+export function MomentsDialog({ moments, nowMs, onToggle, onSeek, onClose }: MomentsDialogProps) {
+  const { bookmarks, questions, errorText } = moments
   return (
     <Dialog name="moments" title={texts.title} onClose={onClose}>
       <section class="moments" aria-label={texts.bookmarks}>
@@ -51,14 +38,14 @@ export function MomentsDialog({
                 placeholder={texts.noteShort}
                 maxLength={BOOKMARK_CHARS_MAX}
                 value={bookmark.text}
-                onInput={event => onNote(bookmark, event.currentTarget.value)}
+                onInput={event => moments.setText(bookmark, event.currentTarget.value)}
               />
               {bookmark.isLocal ? (
                 <button
                   type="button"
                   class="chip-stop"
                   aria-label={texts.remove({ clock: formatClock(bookmark.atMs) })}
-                  onClick={() => onDelete(bookmark)}
+                  onClick={() => moments.remove(bookmark)}
                 >
                   <Icon name="cross" sizePx={14} />
                 </button>

@@ -7,6 +7,7 @@ import { PLAYBACK_SPEEDS } from '../../../model/replay/playback-clock.ts'
 import { useReplayKeys } from '../keys.ts'
 import { RoundTimeline } from '../timeline.tsx'
 import type { MomentsState } from '../use-moments.ts'
+import type { ButtonProps } from '../../../components/controls.tsx'
 import { MomentsDialog } from './moments-dialog.tsx'
 import type { CursorViewProps } from './use-cursor.ts'
 
@@ -14,29 +15,18 @@ const texts = all.scrub
 
 const markersOf = ({ bookmarks, questions }: MomentsState) => [
   ...bookmarks.map(({ atMs, text }) => ({
-    key: `bookmark ${atMs}`,
     atMs,
     label: (text === '' ? texts.mark : texts.markWithText)({ clock: formatClock(atMs), text }),
     icon: 'flag' as const,
   })),
-  ...questions.map(({ n, atMs, question }) => ({
-    key: `question ${n}`,
+  ...questions.map(({ atMs, question }) => ({
     atMs,
     label: texts.questionAsked({ clock: formatClock(atMs), question }),
     icon: 'help' as const,
   })),
 ]
 
-function IconButton({
-  icon,
-  ...props
-}: {
-  icon: IconName
-  label: string
-  kind?: 'primary'
-  opensDialog?: true
-  onClick: () => void
-}) {
+function IconButton({ icon, ...props }: ButtonProps & { icon: IconName; label: string }) {
   return (
     <Button title={props.label} {...props}>
       <Icon name={icon} />
@@ -99,13 +89,9 @@ export function Playback({ round, cursor, moments }: Omit<CursorViewProps, 'node
       </div>
       {showsMoments && (
         <MomentsDialog
-          bookmarks={moments.bookmarks}
-          questions={moments.questions}
+          moments={moments}
           nowMs={nowMs}
-          errorText={moments.errorText}
           onToggle={toggleBookmark}
-          onNote={moments.setText}
-          onDelete={moments.remove}
           onSeek={seek}
           onClose={() => setShowsMoments(false)}
         />

@@ -4,8 +4,9 @@ import type { ExportFormatName } from '#shared/export/index.ts'
 import { Button } from '../../../components/index.ts'
 import { Dialog } from '../../../components/dialog.tsx'
 import { saveFile } from '../../../link/storage/save-file.ts'
-import type { ReplayRound } from '../../../model/replay/replay.ts'
 import { texts as all } from '#text/replay'
+import type { ReplayRound } from '../../../model/replay/replay.ts'
+import type { ShareRoundDialogProps } from './share.tsx'
 
 const texts = all.save
 /** Each format's file name suffix and media type. */
@@ -18,29 +19,13 @@ const FILE_TYPES: { readonly [F in ExportFormatName]: [suffix: string, type: str
 }
 
 /** Downloads the recording, or an export for other tools. `name` is the recording's file name. */
-export function ExportRoundDialog({
-  round,
-  text,
-  name,
-  onClose,
-}: {
-  round: ReplayRound
-  text: string
-  name: string
-  onClose: () => void
-}) {
+export function ExportRoundDialog({ round, text, name, onClose }: ShareRoundDialogProps & { round: ReplayRound }) {
   const [errorText, setErrorText] = useState<string | null>(null)
   const stem = name.replace(/\.(jsonl|json|txt)$/, '')
-  const { replayed, mission } = round
+  const { recording, mission, facts, endMs, damage } = round.replayed
   const save = (format: ExportFormatName): void => {
     const result = exportFormats[format].write(
-      {
-        header: replayed.recording.header,
-        mission,
-        facts: replayed.facts,
-        endMs: replayed.endMs,
-        damage: replayed.damage,
-      },
+      { header: recording.header, mission, facts, endMs, damage },
       { key: null },
     )
     const [suffix, type] = FILE_TYPES[format]

@@ -109,9 +109,7 @@ function Form({ problem, answers, text, onChange }: SheetFormProps<Prefill, Answ
           icon="cross"
           label={text.ofArrow({ field: text.removeArrow, arrow: index + 1 })}
           onClick={() => onChange({ states, arrows: arrows.toSpliced(index, 1) })}
-        >
-          {null}
-        </Button>
+        />
       </div>
     )
   }

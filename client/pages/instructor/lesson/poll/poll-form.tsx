@@ -5,11 +5,13 @@ import { ownMaterialOf } from '#shared/lesson/sessions/cues.ts'
 import type { QuestionCue } from '#shared/classroom/session/plan.ts'
 import { Button, Form, SelectField } from '../../../../components/index.ts'
 import { texts } from '#text/lesson-controls'
-import type { InstructorSession } from '../../state/session.ts'
+import type { InstructorSession, SessionProps } from '../../state/session.ts'
 import { selectedCluster } from '../../state/session.ts'
 import { useLoaded } from '../../../../components/hooks/use-loaded.ts'
 import { headlineOf } from '../../session/names.ts'
 import { canBeAsked, EMPTY_QUESTION, withoutEmptyOptions } from '../material/question-draft.ts'
+import { initialQuestion } from './open-poll.ts'
+import { currentRunbookState } from '../runbook-panel.tsx'
 
 const t = texts.poll
 
@@ -17,7 +19,7 @@ const t = texts.poll
 export function askQuestion(session: InstructorSession, { text, options, correctAnswer }: PreparedQuestion): void {
   const command = { kind: 'ask' as const, text, options: [...options], ...(correctAnswer && { right: correctAnswer }) }
   void session.command(command).then(isAsked => {
-    if (isAsked && session.link.lobby.peek()?.phase === 'round') session.sheet.value = null
+    if (isAsked && session.link.lobby.peek()?.phase === 'round') session.closeSheet()
   })
 }
 
@@ -38,15 +40,9 @@ function preparedQuestions(session: InstructorSession): QuestionCue[] {
 }
 
 /** Form for polling the class with a prepared question or a new one. `initialText` selects the one to start with. */
-export function PollForm({
-  session,
-  initialText,
-  inRound,
-}: {
-  session: InstructorSession
-  initialText: string
-  inRound: boolean
-}) {
+export function PollForm({ session, lobby }: SessionProps) {
+  const inRound = lobby.phase === 'round'
+  const initialText = inRound ? (currentRunbookState(session, lobby).cue?.question ?? '') : initialQuestion.value
   const presets = preparedQuestions(session)
   // Two questions of a lesson may have the same text, so the list goes by index.
   const [presetIndex, setPresetIndex] = useState(

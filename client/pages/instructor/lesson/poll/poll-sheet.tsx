@@ -1,7 +1,7 @@
 import { Dialog } from '../../../../components/index.ts'
 import { texts } from '#text/lesson-controls'
 import { useDescribedQuestion } from '../../session/puzzle.ts'
-import type { InstructorSession } from '../../state/session.ts'
+import type { SessionProps } from '../../state/session.ts'
 import { PollForm } from './poll-form.tsx'
 import { VotePanel } from './vote-panel.tsx'
 import './poll.css'
@@ -9,15 +9,8 @@ import './poll.css'
 const t = texts.poll
 
 /** Modal sheet for polling the class: first the form, then the vote. */
-export function PollSheet({
-  session,
-  initialText,
-  inRound,
-}: {
-  session: InstructorSession
-  initialText: string
-  inRound: boolean
-}) {
+export function PollSheet({ session, lobby }: SessionProps) {
+  const inRound = lobby.phase === 'round'
   const question = session.question.value
   const described = useDescribedQuestion(question)
   return (
@@ -25,14 +18,12 @@ export function PollSheet({
       <Dialog
         name="poll"
         title={question === null ? (inRound ? t.title : t.sendAfter) : question.open ? t.open : t.closed}
-        onClose={() => {
-          session.sheet.value = null
-        }}
+        onClose={session.closeSheet}
       >
         {question !== null ? (
           described && <VotePanel session={session} question={described} inRound={inRound} />
         ) : (
-          <PollForm session={session} initialText={initialText} inRound={inRound} />
+          <PollForm session={session} lobby={lobby} />
         )}
       </Dialog>
     </div>

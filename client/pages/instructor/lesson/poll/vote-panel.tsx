@@ -25,7 +25,7 @@ export function VotePanel({ session, question, inRound }: VotePanelProps) {
   const isFullyRevealed = disclosure === (correctAnswer === null ? 'votes' : 'answer')
   const send = (command: InstructorCommand) => (): void => void session.command(command)
   const closeAndSend = (command: InstructorCommand) => (): void => {
-    session.sheet.value = null
+    session.closeSheet()
     void session.command(command)
   }
   const buttonKind = (isNext: boolean): 'primary' | 'plain' => (isNext ? 'primary' : 'plain')

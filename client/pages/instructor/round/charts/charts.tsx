@@ -1,13 +1,12 @@
-import type { ObservedCluster } from '../../../../model/cluster/instructor-model.ts'
 import { language } from '#language'
 import { formattersFor } from '#shared/i18n/formatters.ts'
 import { texts as all } from '#text/instructor-view'
 import { subscribeToClusters } from '../../state/session.ts'
-import type { InstructorSession } from '../../state/session.ts'
-import { ErrorsChart, LatencyChart } from './clients.tsx'
+import type { ClusterProps } from '../../state/session.ts'
+import { ChartCell, ErrorsChart, LatencyChart } from './clients.tsx'
 import { LagChart, MissedHeartbeatsChart, QueueChart } from './nodes.tsx'
 
-const skewText = all.metrics
+const texts = all.metrics
 /** Extent of the axis on each side of zero. */
 const SKEW_RANGE_S = 5
 /** Clocks closer than this fraction of the axis share one label. */
@@ -36,16 +35,12 @@ function ClockSkewChart({ nodes, offsetsMs }: { nodes: readonly string[]; offset
     } else groups.push({ label: node, positions: [position] })
   }
   return (
-    <div class="chart-cell">
-      <h3>
-        <span>{skewText.skew}</span>
-        <b>{formattersFor(language).seconds(spreadMs, 'tenths')}</b>
-      </h3>
+    <ChartCell title={texts.skew} value={formattersFor(language).seconds(spreadMs, 'tenths')}>
       <div
         class="chart-skew"
         role="img"
-        aria-label={skewText.perNode({
-          title: skewText.skew,
+        aria-label={texts.perNode({
+          title: texts.skew,
           values: nodes
             .map((node, index) => `${node} ${formattersFor(language).seconds(offsetsMs[index] ?? 0, 'tenths')}`)
             .join(', '),
@@ -63,17 +58,15 @@ function ClockSkewChart({ nodes, offsetsMs }: { nodes: readonly string[]; offset
         <i>0</i>
         <i>+{SKEW_RANGE_S}</i>
       </div>
-    </div>
+    </ChartCell>
   )
 }
-
-const texts = all.metrics
 
 /**
  * Charts the selected cluster's last five minutes: latency, errors by cause, replication lag, queue length, missed
  * heartbeats and clock skew. Redrawn twice a second.
  */
-export function ClusterCharts({ session, cluster }: { session: InstructorSession; cluster: ObservedCluster }) {
+export function ClusterCharts({ session, cluster }: ClusterProps) {
   subscribeToClusters(session)
   const metrics = cluster.metrics()
   const nowMs = cluster.clock.at(performance.now())

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact'
 import { ERROR_CAUSES } from '#shared/analysis/load.ts'
 import type { ErrorCause } from '#shared/analysis/load.ts'
 import type { LoadTimeSeries } from '#shared/analysis/metrics.ts'
@@ -16,24 +17,33 @@ const LATENCY_LINES = [
 const BARS_HEIGHT = 40
 const BARS_WIDTH = 120
 
+export interface TimeSeriesProps {
+  metrics: LoadTimeSeries
+  faultTimesMs: readonly number[]
+}
+
+/** Frames a chart with its title and, if it has one, its current value. */
+export function ChartCell(props: { title: string; value?: string | number; children: ComponentChildren }) {
+  return (
+    <div class="chart-cell">
+      <h3>
+        <span>{props.title}</span>
+        {props.value !== undefined && <b>{props.value}</b>}
+      </h3>
+      {props.children}
+    </div>
+  )
+}
+
 const formatLatency = (ms: number | null | undefined): string =>
   ms === null || ms === undefined ? all.none : formattersFor(language).seconds(ms, 'tenths')
 
 /** Charts the median and the highest client latency over time. */
-export function LatencyChart({
-  metrics: { latencyMs, timesMs },
-  faultTimesMs,
-}: {
-  metrics: LoadTimeSeries
-  faultTimesMs: readonly number[]
-}) {
+export function LatencyChart({ metrics: { latencyMs, timesMs }, faultTimesMs }: TimeSeriesProps) {
   const latestMs = (percentile: number): number | null => latencyMs[percentile]?.findLast(ms => ms !== null) ?? null
   const hasResponses = latestMs(50) !== null
   return (
-    <div class="chart-cell">
-      <h3>
-        <span>{texts.latency}</span>
-      </h3>
+    <ChartCell title={texts.latency}>
       {hasResponses ? (
         <div class="chart-row">
           <Chart
@@ -62,7 +72,7 @@ export function LatencyChart({
       ) : (
         <p class="chart-none">{texts.noLatency}</p>
       )}
-    </div>
+    </ChartCell>
   )
 }
 
@@ -78,11 +88,7 @@ export function ErrorsChart({ metrics: { errors, timesMs } }: { metrics: LoadTim
   )
   const width = BARS_WIDTH / Math.max(1, timesMs.length)
   return (
-    <div class="chart-cell">
-      <h3>
-        <span>{texts.errors}</span>
-        <b>{total}</b>
-      </h3>
+    <ChartCell title={texts.errors} value={total}>
       {total === 0 ? (
         <p class="chart-none">{texts.noErrors}</p>
       ) : (
@@ -129,6 +135,6 @@ export function ErrorsChart({ metrics: { errors, timesMs } }: { metrics: LoadTim
           </p>
         </>
       )}
-    </div>
+    </ChartCell>
   )
 }

@@ -1,9 +1,15 @@
-import type { LoadTimeSeries } from '#shared/analysis/metrics.ts'
 import { Chart } from '../../../../components/timeline/chart.tsx'
 import { texts as all } from '#text/instructor-view'
 import { theme } from '../../../../model/theme.ts'
+import { ChartCell } from './clients.tsx'
+import type { TimeSeriesProps } from './clients.tsx'
 
 const texts = all.metrics
+
+interface PerNodeProps {
+  nodes: readonly string[]
+  values: { readonly [node: string]: number }
+}
 /** Number of boxes drawn per node. Higher counts appear only as a number. */
 const MISSED_BOXES_MAX = 4
 
@@ -14,22 +20,11 @@ const formatPerNode = (nodes: readonly string[], values: { readonly [node: strin
   nodes.map(node => `${node} ${values[node] ?? 0}`).join(', ')
 
 /** Charts the queue length of the node whose queue is currently the longest. */
-export function QueueChart({
-  metrics: { queue, queueNow, timesMs },
-  nodes,
-  faultTimesMs,
-}: {
-  metrics: LoadTimeSeries
-  nodes: readonly string[]
-  faultTimesMs: readonly number[]
-}) {
+export function QueueChart({ metrics, nodes, faultTimesMs }: TimeSeriesProps & { nodes: readonly string[] }) {
+  const { queue, queueNow, timesMs } = metrics
   const worst = findWorstNode(nodes, queueNow)
   return (
-    <div class="chart-cell">
-      <h3>
-        <span>{texts.queueAt({ node: worst })}</span>
-        <b>{queueNow[worst] ?? 0}</b>
-      </h3>
+    <ChartCell title={texts.queueAt({ node: worst })} value={queueNow[worst] ?? 0}>
       <Chart
         theme={theme.value}
         label={texts.perNode({ title: texts.queue, values: formatPerNode(nodes, queueNow) })}
@@ -37,27 +32,15 @@ export function QueueChart({
         violationTimes={faultTimesMs}
         series={[{ label: worst, values: queue[worst] ?? [], bold: true }]}
       />
-    </div>
+    </ChartCell>
   )
 }
 
 /** Charts each node's replication lag as a bar. */
-export function LagChart({
-  title,
-  nodes,
-  values,
-}: {
-  title: string
-  nodes: readonly string[]
-  values: { readonly [node: string]: number }
-}) {
+export function LagChart({ title, nodes, values }: PerNodeProps & { title: string }) {
   const maxValue = Math.max(1, ...nodes.map(node => values[node] ?? 0))
   return (
-    <div class="chart-cell">
-      <h3>
-        <span>{title}</span>
-        <b>{values[findWorstNode(nodes, values)] ?? 0}</b>
-      </h3>
+    <ChartCell title={title} value={values[findWorstNode(nodes, values)] ?? 0}>
       <ul class="chart-nodes" aria-label={title}>
         {nodes.map(node => (
           <li key={node}>
@@ -69,24 +52,14 @@ export function LagChart({
           </li>
         ))}
       </ul>
-    </div>
+    </ChartCell>
   )
 }
 
 /** Charts how many recent heartbeats each node has missed. */
-export function MissedHeartbeatsChart({
-  nodes,
-  values,
-}: {
-  nodes: readonly string[]
-  values: { readonly [node: string]: number }
-}) {
+export function MissedHeartbeatsChart({ nodes, values }: PerNodeProps) {
   return (
-    <div class="chart-cell">
-      <h3>
-        <span>{texts.missed}</span>
-        <b>{values[findWorstNode(nodes, values)] ?? 0}</b>
-      </h3>
+    <ChartCell title={texts.missed} value={values[findWorstNode(nodes, values)] ?? 0}>
       <ul class="chart-missed" aria-label={texts.missed}>
         {nodes.map(node => (
           <li key={node}>
@@ -102,6 +75,6 @@ export function MissedHeartbeatsChart({
           </li>
         ))}
       </ul>
-    </div>
+    </ChartCell>
   )
 }

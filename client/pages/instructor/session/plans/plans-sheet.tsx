@@ -27,7 +27,7 @@ export function PlansSheet({ session }: SessionProps) {
   const [deleted, setDeleted] = useState<SessionPlan | null>(null)
   const running = session.runningPlan.value
   const close = (): void => {
-    session.sheet.value = null
+    session.closeSheet()
     setEdited(null)
   }
   // Closes even on failure: the dialog would cover the error notice.

@@ -1,0 +1,51 @@
+// What the replay and the report show until their recording has loaded.
+
+import { useEffect, useRef, useState } from 'preact/hooks'
+import { Button, FilePicker, Notice } from '../../components/index.ts'
+
+type Load<State> = (onState: (state: State) => void, signal: AbortSignal) => Promise<unknown>
+
+/** Returns the state of the latest load, and a function that starts a load and aborts the previous one. */
+export function useLatestLoad<State>(initial: State): [state: State, start: (load: Load<State>) => void] {
+  const [state, setState] = useState(initial)
+  const running = useRef<AbortController | null>(null)
+  useEffect(() => () => running.current?.abort(), [])
+  const start = (load: Load<State>): void => {
+    running.current?.abort()
+    const { signal } = (running.current = new AbortController())
+    void load(next => signal.aborted || setState(next), signal)
+  }
+  return [state, start]
+}
+
+interface OpenRecordingProps {
+  texts: Record<'title' | 'description' | 'button' | 'drop' | 'again', string>
+  failure: { statusText: string; canRetry: boolean } | null
+  failureClass: string
+  onRetry: () => void
+  onFile: (file: File) => void
+}
+
+/** Asks for a recording file, and says why the last recording could not be opened. */
+export function OpenRecording({ texts, failure, failureClass, onRetry, onFile }: OpenRecordingProps) {
+  const retryButton = (
+    <Button icon="again" onClick={onRetry}>
+      {texts.again}
+    </Button>
+  )
+  return (
+    <>
+      {failure !== null && (
+        <div role="alert" class={failureClass}>
+          <Notice kind="info" action={failure.canRetry && retryButton}>
+            <b>{failure.statusText}</b>
+          </Notice>
+        </div>
+      )}
+      <h1>{texts.title}</h1>
+      <p class="quiet">{texts.description}</p>
+      <FilePicker label={texts.button} kind="button button-primary" onFile={onFile} />
+      <p class="quiet">{texts.drop}</p>
+    </>
+  )
+}
