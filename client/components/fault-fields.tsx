@@ -1,9 +1,8 @@
 import { isNodeSelector } from '#shared/chaos/selectors.ts'
 import type { LabelledField } from '#shared/describe/faults.ts'
 import { Slider } from './controls.tsx'
-import { formatFieldValue, targetSelectorsFor } from '../model/faults/form.ts'
+import { formatFieldValue, targetSelectorsFor, targetName } from '../model/faults/form.ts'
 import type { FormValue } from '../model/faults/form.ts'
-import { targetName } from '../model/faults/groups.ts'
 import { texts } from '#text/instructor-view'
 import { Select } from './forms.tsx'
 

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest'
 import { layoutNodes, sidesOfLine } from '#client/stage/layout.ts'
-import { paintFaultPreview } from '#client/stage/paint-fault-preview.ts'
+import { paintFaultPreview } from '#client/stage/layers/faults.ts'
 import type { Palette } from '#client/stage/palette.ts'
-import { previewPartition } from '#client/model/faults/preview.ts'
+import { previewPartition } from '#client/model/faults/form.ts'
 import { fogDensityAt } from '#client/stage/fog.ts'
 import {
   ARRIVE_ANIMATION_MS,

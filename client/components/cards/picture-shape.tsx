@@ -3,9 +3,27 @@ import type { ConceptCardShape } from '#shared/lesson/cards/picture.ts'
 import { packetPaths } from '../../stage/packet-paths.ts'
 import { Icon } from '../icon.tsx'
 import { NodeGlyph, PacketGlyph, packetTextColour } from '../stage/glyphs.tsx'
-import { BasicShape } from './basic-shape.tsx'
 import { useId } from 'preact/hooks'
-import { partitionLinePath, partitionRingPath } from '../stage/partition-paths.ts'
+import type { PlainMark } from '#shared/lesson/cards/shapes.ts'
+import type { Point } from '../../stage/scene.ts'
+
+/** Returns the sideways offset, in px, of the n-th corner of a partition line. */
+const toothOffset = (n: number): number => (n % 2 === 0 ? 1 : -1) * (3 + ((n * 7) % 5))
+
+/** Returns the SVG path of a jagged line between two points. */
+function partitionLinePath([from, to]: readonly [Point, Point]): string {
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1
+  const x = (to.x - from.x) / length
+  const y = (to.y - from.y) / length
+  const teeth = Math.ceil(length / 16)
+  return `M${Array.from({ length: teeth + 1 }, (_, n) => `${from.x + (x * length * n) / teeth + y * toothOffset(n)} ${from.y + (y * length * n) / teeth - x * toothOffset(n)}`).join('L')}`
+}
+
+/** Returns the SVG path of a jagged circle around a point. */
+function partitionRingPath({ x, y }: Point, radius: number): string {
+  const teeth = 2 * Math.round(radius / 5)
+  return `M${Array.from({ length: teeth }, (_, n) => `${x + Math.cos((2 * Math.PI * n) / teeth) * (radius + toothOffset(n))} ${y + Math.sin((2 * Math.PI * n) / teeth) * (radius + toothOffset(n))}`).join('L')}z`
+}
 
 const DOT_STEP = 9
 /** Dot widths, by increasing distance from the fog's edge. */
@@ -198,4 +216,32 @@ function LabeledPacket({ at, family, caption, width, height, hollow, pointsLeft 
       </text>
     </g>
   )
+}
+
+const stateClasses = (base: string, ...states: (string | false | undefined)[]): string =>
+  [base, ...states.flatMap(state => (state ? `is-${state}` : []))].join(' ')
+
+/** Renders a box, a text or a line. The page must load `style/shapes.css`. */
+function BasicShape({ mark }: { mark: PlainMark }) {
+  if (mark.kind === 'line')
+    return <polyline class={stateClasses('mark-line', mark.dash, mark.color)} points={mark.points.join(' ')} />
+  const [x, y] = mark.at
+  switch (mark.kind) {
+    case 'box':
+      return <rect class={stateClasses('mark-box', mark.tone)} x={x} y={y} width={mark.width} height={mark.height} />
+    case 'text':
+      return (
+        <text
+          class={stateClasses('mark-text', mark.color)}
+          x={x}
+          y={y}
+          font-size={mark.sizePx ?? 13}
+          text-anchor={mark.anchor ?? 'middle'}
+        >
+          {mark.text}
+        </text>
+      )
+    default:
+      return unreachable(mark)
+  }
 }

@@ -1,7 +1,7 @@
 import { useMemo } from 'preact/hooks'
 import type { ClassStory } from '#shared/review/story/class-stories.ts'
 import type { StoryResource } from '#shared/review/story/stored-story.ts'
-import type { ClassAccess } from '../../link/api/access.ts'
+import type { ClassAccess } from '../../link/api/http.ts'
 import { fetchStories } from '../../link/api/stories.ts'
 import { formatPendingStories } from '../../localized/stories.ts'
 import { useLoaded } from './use-loaded.ts'

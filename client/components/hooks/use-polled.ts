@@ -1,6 +1,5 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
-import type { ClassAccess } from '../../link/api/access.ts'
-import type { ApiResult } from '../../link/api/http.ts'
+import type { ClassAccess, ApiResult } from '../../link/api/http.ts'
 import { poll } from '../../link/api/polling.ts'
 import type { PollState, Poller } from '../../link/api/polling.ts'
 

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { EarlierVersion, EarlierVersionWithContent, Submission } from '#shared/wire/work.ts'
-import type { ClassAccess } from '../../link/api/access.ts'
+import type { ClassAccess } from '../../link/api/http.ts'
 import { fetchEarlierVersion, fetchHistory } from '../../link/api/work.ts'
 import type { PieceAddress } from '../../link/api/work.ts'
 import { texts } from '#text/sheet'
@@ -11,7 +11,7 @@ import { formatDateTime } from '../homework/exercise-text.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 import { Notice } from '../notice.tsx'
 import { InstructorText } from '../slides/instructor-text.tsx'
-import { FilledSheet } from './filled-sheet.tsx'
+import { FilledSheet } from './views.tsx'
 
 interface EarlierVersionsProps {
   access: ClassAccess

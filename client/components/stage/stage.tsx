@@ -1,7 +1,7 @@
-import { useEffect, useRef, useState } from 'preact/hooks'
+import { useEffect, useRef, useState, useLayoutEffect } from 'preact/hooks'
 import { readKey } from '../../model/read-key.ts'
 import { parseRenderer } from '../../stage/detect-webgl.ts'
-import { computeGroupQuorums, computePartitionLines } from '../../stage/groups.ts'
+import { computeGroupQuorums, computePartitionLines, SIDE_LABEL_PX } from '../../stage/groups.ts'
 import type {
   NodePositions,
   StageControls,
@@ -9,10 +9,18 @@ import type {
   StageOptions,
   StageScene,
   StageTarget,
+  NodePosition,
+  StageNode,
 } from '../../stage/scene.ts'
 import { texts } from '#text/common'
-import { FaultLabels } from './fault-labels.tsx'
-import { GroupCaption, NodeLabel } from './stage-labels.tsx'
+import { formatDuration } from '#shared/i18n/format.ts'
+import { texts as faultLabelsTexts } from '#text/fault-labels'
+import { placeFaultLabels } from '../../stage/fault-label-layout.ts'
+import type { LabelSpace } from '../../stage/fault-label-layout.ts'
+import { isSliding, layoutNodes } from '../../stage/layout.ts'
+import type { Box } from '../../stage/packet-labels.ts'
+import './fault-labels.css'
+import type { GroupQuorum } from '../../stage/groups.ts'
 import { StageList } from './stage-list.tsx'
 
 const LABEL_REFRESH_MS = 500
@@ -129,5 +137,128 @@ export function Stage(props: StageProps) {
         />
       )}
     </section>
+  )
+}
+
+// The text on top of the stage's canvas: each node's label and each group's quorum.
+
+/** Shows a node's player and state, below the node or beside it. */
+function NodeLabel({ node, position: { x, y, r, labelSide } }: { node: StageNode; position: NodePosition }) {
+  const ringPx = node.ring ? Math.max(7, r * 0.24) : 0
+  const style =
+    labelSide === undefined
+      ? { '--x': `${x}px`, left: `${x}px`, top: `${y + r + ringPx + (node.badge ? 12 : 6)}px` }
+      : { left: `${x + (r * 1.3 + 6) * (labelSide === 'left' ? -1 : 1)}px`, top: `${y}px`, width: `${SIDE_LABEL_PX}px` }
+  return (
+    <div class={`stage-label is-${node.state} is-${labelSide ?? 'below'}`} style={style}>
+      {node.labelLines.map((line, index) => (index === 0 ? <b>{line}</b> : <span>{line}</span>))}
+    </div>
+  )
+}
+
+/** Says under a group whether it has a quorum. */
+function GroupCaption({ ids, x, width, hasQuorum }: GroupQuorum) {
+  return (
+    <p class="stage-caption" style={{ left: `${x}px`, width: `${width}px` }}>
+      {texts.stage[hasQuorum ? 'quorum' : 'noQuorum']({ count: ids.length })}
+    </p>
+  )
+}
+
+/** The free space around each label. */
+const MARGIN_PX = 2
+
+interface FaultLabelsProps extends Pick<LabelSpace, 'positions' | 'partitionLines'> {
+  scene: StageScene
+  /** The stage's root element. */
+  stage: HTMLElement
+  onHeal: ((faultId: string) => void) | undefined
+}
+
+/** Measures the names and captions on a stage in its own pixels, which CSS may have scaled. */
+function measureTexts(stage: HTMLElement): Box[] {
+  const origin = stage.getBoundingClientRect()
+  const scale = origin.width / stage.offsetWidth
+  return [...stage.querySelectorAll('.stage-labels :is(b, span, p)')].map(element => {
+    const { x, y, width, height } = element.getBoundingClientRect()
+    const halfWidth = width / scale / 2
+    const halfHeight = height / scale / 2
+    return { x: (x - origin.x) / scale + halfWidth, y: (y - origin.y) / scale + halfHeight, halfWidth, halfHeight }
+  })
+}
+
+/** Labels each running fault where it acts. If the labels do not fit in the picture, they form a list below it. */
+function FaultLabels({ scene, stage, positions, partitionLines, onHeal }: FaultLabelsProps) {
+  const { faults, nowMs } = scene
+  const list = useRef<HTMLUListElement>(null)
+  const last = useRef<{ layoutKey: string; boxes: Map<string, Box> } | null>(null)
+  // The list shrinks the picture, so it stays until there is a reason to try again.
+  const roomKey = [
+    stage.clientWidth,
+    stage.clientHeight,
+    scene.key,
+    scene.partitions.length,
+    ...faults.map(({ id }) => id),
+  ].join()
+  const [crowdedKey, setCrowdedKey] = useState('')
+  if (crowdedKey !== '' && crowdedKey !== roomKey) setCrowdedKey('')
+  const isListed = crowdedKey === roomKey || Object.keys(positions).length === 0
+
+  useLayoutEffect(() => {
+    if (isListed) return
+    const { clientWidth: width, clientHeight: height } = stage.querySelector('.stage-container') ?? stage
+    const items = [...(list.current?.querySelectorAll('li') ?? [])]
+    const labels = faults.map((fault, index) => ({
+      fault,
+      halfWidth: (items[index]?.offsetWidth ?? 0) / 2 + MARGIN_PX,
+      halfHeight: (items[index]?.offsetHeight ?? 0) / 2 + MARGIN_PX,
+    }))
+    const layoutKey = JSON.stringify([positions, scene.key])
+    const space = { width, height, positions, partitionLines, texts: measureTexts(stage) }
+    const boxes = placeFaultLabels(
+      labels,
+      space,
+      last.current?.layoutKey === layoutKey ? last.current.boxes : undefined,
+    )
+    last.current = boxes && { layoutKey, boxes }
+    // A lack of room proves nothing while the nodes are still on their way.
+    const hasSettled =
+      !isSliding(scene) && JSON.stringify(positions) === JSON.stringify(layoutNodes(scene, width, height))
+    if (boxes === null && hasSettled) setCrowdedKey(roomKey)
+    for (const [index, { style }] of items.entries()) {
+      const box = boxes?.get(faults[index]?.id ?? '')
+      if (box === undefined) continue
+      style.left = `${Math.round(box.x - box.halfWidth + MARGIN_PX)}px`
+      style.top = `${Math.round(box.y - box.halfHeight + MARGIN_PX)}px`
+    }
+  })
+
+  const formatTimed = onHeal ? faultLabelsTexts.timed : faultLabelsTexts.healsIn
+  return (
+    <ul
+      ref={list}
+      class={isListed ? 'fault-labels is-listed' : 'fault-labels'}
+      aria-label={faultLabelsTexts.running}
+      tabIndex={isListed && !onHeal ? 0 : undefined}
+    >
+      {faults.map(({ id, label, mark, endsAtMs, unknown }) => (
+        <li key={id} class={unknown === true || mark === 'none' ? 'fault-label is-quiet' : 'fault-label'}>
+          <span>{endsAtMs === null ? label : formatTimed({ label, left: formatDuration(endsAtMs - nowMs) })}</span>
+          {onHeal && (
+            <button
+              type="button"
+              aria-label={faultLabelsTexts.healFault({ label })}
+              onClick={({ detail }) => {
+                // The button is about to disappear. A click by the keyboard has a `detail` of 0.
+                if (detail === 0) stage.querySelector<HTMLElement>('.stage-twin [tabindex="0"]')?.focus()
+                onHeal(id)
+              }}
+            >
+              {faultLabelsTexts.heal}
+            </button>
+          )}
+        </li>
+      ))}
+    </ul>
   )
 }

@@ -1,14 +1,13 @@
 import { formatClock } from '#shared/i18n/format.ts'
-import type { TimelineBand } from './timeline-band.tsx'
+import type { TimeBand } from '../../model/timeline-layout.ts'
 import type { ComponentChildren } from 'preact'
 import { toRem } from '../../style/rem.ts'
-import { useRef } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import { assignBandRows, groupViolationMarkers } from '../../model/timeline-layout.ts'
 import { texts } from '#text/common'
 import { Icon } from '../icon.tsx'
 import type { IconName } from '../icon.tsx'
 import { useSize } from '../hooks/use-size.ts'
-import { FaultBand } from './timeline-band.tsx'
 import { readKey } from '../../model/read-key.ts'
 
 interface TimelineMark {
@@ -163,5 +162,92 @@ export function Timeline({
         .filter(isVisible)
         .map(mark => renderMarker('timeline-mark', <Icon name={mark.icon} sizePx={14} />, mark))}
     </div>
+  )
+}
+
+export interface TimelineBand extends TimeBand {
+  /** Identifies a band that is too short for its label. */
+  icon?: IconName
+  edit?: BandEditControls
+}
+
+/** The operations on an editable band. */
+export interface BandEditControls {
+  isSelected: boolean
+  select(): void
+  move(deltaMs: number): void
+  remove(): void
+}
+
+/** A shorter pointer movement counts as a click. */
+const DRAG_THRESHOLD_PX = 4
+
+/**
+ * One fault on the timeline. A planned fault can be dragged, moved with the arrow keys (1 s, or 10 s with Shift) and
+ * removed with Delete.
+ */
+function FaultBand({
+  band,
+  style,
+  msPerPx,
+}: {
+  band: TimelineBand
+  style: { [name: string]: string }
+  msPerPx: () => number
+}) {
+  const dragStartX = useRef(0)
+  const [offsetPx, setOffsetPx] = useState(0)
+  const { edit, icon, label } = band
+  const content = (
+    <>
+      {icon && <Icon name={icon} sizePx={13} />}
+      <i>{label}</i>
+    </>
+  )
+  if (edit === undefined)
+    return (
+      <span class={`band band-${band.kind}`} title={band.label} style={style}>
+        {content}
+      </span>
+    )
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const key = readKey(event)
+    const stepMs = event.shiftKey ? 10_000 : 1_000
+    const deltaMs = key === 'ArrowLeft' ? -stepMs : key === 'ArrowRight' ? stepMs : 0
+    if (deltaMs !== 0) edit.move(deltaMs)
+    else if (key === 'Delete' || key === 'Backspace') edit.remove()
+    else return
+    event.preventDefault()
+    event.stopPropagation()
+  }
+  return (
+    <button
+      type="button"
+      class={`band band-${band.kind} band-edit`}
+      title={band.label}
+      aria-pressed={edit.isSelected}
+      data-band={band.key}
+      style={{ ...style, ...(offsetPx === 0 ? {} : { transform: `translateX(${offsetPx}px)` }) }}
+      onKeyDown={onKeyDown}
+      onPointerDown={event => {
+        event.stopPropagation()
+        event.currentTarget.setPointerCapture(event.pointerId)
+        dragStartX.current = event.clientX
+      }}
+      onPointerMove={event => {
+        if (event.currentTarget.hasPointerCapture(event.pointerId)) setOffsetPx(event.clientX - dragStartX.current)
+      }}
+      onPointerCancel={() => setOffsetPx(0)}
+      onPointerUp={event => {
+        const moved = event.clientX - dragStartX.current
+        setOffsetPx(0)
+        if (Math.abs(moved) >= DRAG_THRESHOLD_PX) edit.move(Math.round((moved * msPerPx()) / 1_000) * 1_000)
+      }}
+      onClick={event => {
+        if (event.detail === 0 || Math.abs(event.clientX - dragStartX.current) < DRAG_THRESHOLD_PX) edit.select()
+      }}
+    >
+      {content}
+    </button>
   )
 }

@@ -4,9 +4,8 @@
 import type { Exercise, ExerciseSpec } from '#shared/classroom/exercises.ts'
 import type { GradingScale } from '#shared/classroom/grading-scale.ts'
 import type { ExerciseChange, PublicExercise, OwnPass, HomeworkPasses } from '#shared/wire/homework.ts'
-import type { ApiResult } from './http.ts'
+import type { ApiResult, ClassAccess } from './http.ts'
 import { fetchWorkJson } from './work.ts'
-import type { ClassAccess } from './access.ts'
 
 const exerciseApiPath = (id: string): string => `/homework/${encodeURIComponent(id)}`
 

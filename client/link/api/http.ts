@@ -1,6 +1,7 @@
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ErrorBody, ServerError } from '#shared/wire/errors.ts'
 import { texts } from '#text/common'
+import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { describeReason } from '../server-errors.ts'
 import { pathTo } from '../page/paths.ts'
 import { detectProxyError } from './proxy-error.ts'
@@ -74,3 +75,23 @@ export async function fetchJson<T>(
     return { ok: false, reason: texts.link.noAnswerTry, isNotFound: false, isTransient: true }
   }
 }
+
+/** A class code and a credential: a seat token, an instructor key, or '' for none. */
+export interface ClassAccess {
+  code: string
+  key: string
+}
+
+const DEFAULT_TIMEOUT_MS = 10_000
+
+/** Sends one request to `path` under the class's API URL, with the key as a bearer token. Never rejects. */
+export const fetchClassJson = <T>(
+  { code, key }: ClassAccess,
+  path: string,
+  options: Partial<Omit<RequestOptions, 'headers'>> = {},
+): Promise<ApiResult<T>> =>
+  fetchJson(`/api/classes/${encodeURIComponent(code)}${path}`, {
+    timeoutMs: DEFAULT_TIMEOUT_MS,
+    headers: key === '' ? {} : { [KEYS_HEADER]: `Bearer ${key}` },
+    ...options,
+  })

@@ -1,9 +1,8 @@
 // Requests for the lessons that are saved with a class. They need an instructor's key.
 
 import type { SessionPlan } from '#shared/classroom/session/plan.ts'
-import { fetchClassJson } from './access.ts'
-import type { ClassAccess } from './access.ts'
-import type { ApiResult } from './http.ts'
+import { fetchClassJson } from './http.ts'
+import type { ClassAccess, ApiResult } from './http.ts'
 
 /** Fetches the lessons, newest first, each as the text of a lesson file. */
 export const fetchLessons = (access: ClassAccess): Promise<ApiResult<string[]>> => fetchClassJson(access, '/lessons')

@@ -1,7 +1,6 @@
 import type { OwnWork } from '#shared/wire/work.ts'
-import { fetchClassJson } from './access.ts'
-import type { ClassAccess } from './access.ts'
-import type { ApiResult } from './http.ts'
+import { fetchClassJson } from './http.ts'
+import type { ClassAccess, ApiResult } from './http.ts'
 
 /**
  * Fetches a student's assignments, submissions and grades. Separate from `work.ts`, because the play page needs only

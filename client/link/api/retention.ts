@@ -2,8 +2,7 @@
 // instructor's key.
 
 import type { ClassRetention, RetentionOption, RetentionPolicy } from '#shared/wire/retention.ts'
-import { fetchClassJson } from './access.ts'
-import { fetchJson } from './http.ts'
+import { fetchClassJson, fetchJson } from './http.ts'
 import type { ApiResult } from './http.ts'
 
 const timeoutMs = 20_000

@@ -1,9 +1,8 @@
 import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import type { ClassHistory, PlayedRound, PlayedRounds, SeatedRounds } from '#shared/wire/rounds.ts'
 import { texts } from '#text/common'
-import { fetchClassJson } from './access.ts'
-import type { ClassAccess } from './access.ts'
-import type { ApiResult } from './http.ts'
+import { fetchClassJson } from './http.ts'
+import type { ClassAccess, ApiResult } from './http.ts'
 
 const fetchRecordings = (access: ClassAccess): Promise<ApiResult<PlayedRounds>> => fetchClassJson(access, '/recordings')
 

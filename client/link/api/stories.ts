@@ -2,7 +2,7 @@ import type { StoredStory, StoryBatch, StoryResource } from '#shared/review/stor
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { download } from '../loader/download.ts'
 import { pathTo } from '../page/paths.ts'
-import type { ClassAccess } from './access.ts'
+import type { ClassAccess } from './http.ts'
 
 /**
  * Fetches stories of the round to which a recording belongs, with an instructor or projector key. It waits while

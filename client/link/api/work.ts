@@ -24,9 +24,8 @@ import type {
   PieceWrite,
   PieceWriteResult,
 } from '#shared/wire/work.ts'
-import { fetchClassJson } from './access.ts'
-import type { ClassAccess } from './access.ts'
-import type { ApiResult, RequestOptions } from './http.ts'
+import { fetchClassJson } from './http.ts'
+import type { ClassAccess, ApiResult, RequestOptions } from './http.ts'
 
 /** How long a write is retried. By then a crashed server has restarted, or another has taken over its classes. */
 const RETRY_WINDOW_MS = 60_000

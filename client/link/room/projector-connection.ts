@@ -7,7 +7,7 @@ import { pathTo } from '../page/paths.ts'
 import { detectProxyError } from '../api/proxy-error.ts'
 import { reloadIfOutdated } from '../page/auto-reload.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
-import type { ClassAccess } from '../api/access.ts'
+import type { ClassAccess } from '../api/http.ts'
 
 const POLL_INTERVAL_MS = 500
 const HIDDEN_POLL_INTERVAL_MS = 5_000

@@ -2,6 +2,8 @@ import { language } from '#language'
 import { formattersFor } from '#shared/i18n/formatters.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
 import { texts } from '#text/common'
+import type { InvariantOutcome } from '#shared/analysis/invariant-coverage.ts'
+import { formatDuration } from '#shared/i18n/format.ts'
 
 /** Formats a metric, e.g. `12 s`, `3` or `40%`. Returns `fallback` if it has no value. */
 export function formatMetric(
@@ -29,4 +31,20 @@ export function formatObjective({ unit, objective }: Pick<Metric, 'unit' | 'obje
 export function formatOffset(ms: number): string {
   const tenthsMs = Math.round(ms / 100) * 100
   return `${tenthsMs < 0 ? '−' : '+'}${texts.seconds.tenths({ ms: Math.abs(tenthsMs) })}`
+}
+
+/** Formats an invariant's status. A deadline is shown relative to `nowMs`. */
+export function formatInvariantStatus(status: InvariantOutcome, nowMs: number): string {
+  switch (status.state) {
+    case 'kept':
+      return texts.invariantStatus.kept({ times: status.times })
+    case 'broken':
+      return texts.invariantStatus.broken({ times: status.times })
+    case 'due':
+      return status.atMs === null
+        ? texts.invariantStatus.due
+        : texts.invariantStatus.dueIn({ time: formatDuration(status.atMs - nowMs) })
+    case 'untried':
+      return texts.invariantStatus.untried
+  }
 }

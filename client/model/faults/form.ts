@@ -1,4 +1,4 @@
-import { isNodeSelector, resolveSelectors, selectorsFor } from '#shared/chaos/selectors.ts'
+import { isNodeSelector, resolveSelectors, selectorsFor, createTargetContext } from '#shared/chaos/selectors.ts'
 import type { SelectorContext, NodeSelector } from '#shared/chaos/selectors.ts'
 import type { LabelledFault, LabelledField, LabelledPreset } from '#shared/describe/faults.ts'
 import type { Json, NodeId } from '#shared/sim/model/types.ts'
@@ -6,6 +6,12 @@ import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
 import { texts } from '#text/instructor-view'
 import { language } from '#language'
 import { formatDuration } from '#shared/i18n/format.ts'
+import { groupBy } from '#shared/util/group-by.ts'
+import { describeFault, describeFaultRefusal } from '#shared/describe/faults.ts'
+import { partition } from '#shared/faults/network/partition.ts'
+import { checkFaultAllowed, computeFaultScope, validateFaultParams } from '#shared/sim/validate-fault.ts'
+import type { FaultPermissions } from '#shared/sim/validate-fault.ts'
+import type { FaultPreview } from '../../stage/scene.ts'
 
 /** A value in a fault's form. A node may be a selector such as `leader`, which is resolved when the fault starts. */
 export type FormValue = number | string | readonly string[]
@@ -85,4 +91,94 @@ export function formatFieldValue(field: Extract<LabelledField, { type: 'integer'
 /** Formats a fault's duration, e.g. `1:30` or `until healed`. */
 export function formatFaultDuration(ms: number | null): string {
   return ms === null ? texts.faults.untilHealed : formatDuration(ms)
+}
+
+/** A category of faults in the palette. */
+type FaultGroup = keyof typeof texts.groups
+
+/** Returns the form's label for a node selector. A node id is returned unchanged. */
+export const targetName = (target: string, isLeaderless = false): string =>
+  isNodeSelector(target) ? texts.targets[isLeaderless && target === 'leader' ? 'any' : target] : target
+
+/** A sample cluster to which a fault is applied in order to classify it. */
+const SAMPLE_NODES = ['A', 'B', 'C', 'D', 'E']
+
+/** Classifies a fault by its effects, so that new faults need not declare a group. */
+export function faultGroupOf(fault: LabelledFault): FaultGroup {
+  if (fault.clock !== undefined) return 'clocks'
+  if (fault.node !== undefined) return 'nodes'
+  const params = resolveFormValues(fault, defaultFormValues(fault), createTargetContext(SAMPLE_NODES, [], 0))
+  const isPartition = SAMPLE_NODES.some(from =>
+    SAMPLE_NODES.some(
+      to => to !== from && fault.link?.(params, from, to, { ids: SAMPLE_NODES, phase: 0 })?.partitioned === true,
+    ),
+  )
+  return isPartition ? 'network' : 'messages'
+}
+
+/** Groups faults in palette order, preserving their order within each group. Omits empty groups. */
+export function groupByFaultGroup(faults: readonly LabelledFault[]): { title: string; types: string[] }[] {
+  const byGroup = groupBy<LabelledFault, string>(faults, faultGroupOf)
+  return Object.entries(texts.groups).flatMap(([group, title]) => {
+    const types = byGroup.get(group)?.map(({ type }) => type)
+    return types === undefined ? [] : { title, types }
+  })
+}
+
+/** What a fault would do if started, or why it cannot be started. */
+export type FaultEffectPreview =
+  | { refusal: string }
+  | { refusal: null; aim: FaultPreview; sentence: string; composes: string }
+
+/** Previews a fault with resolved parameters on a cluster, subject to what the mission allows. */
+export function previewFault(
+  fault: LabelledFault,
+  params: FaultParams,
+  nodes: readonly NodeId[],
+  mission: FaultPermissions,
+): FaultEffectPreview {
+  const refusal = faultRefusalText(fault, params, nodes, mission)
+  if (refusal !== null) return { refusal }
+  const aim = computeFaultScope(fault, params, nodes)
+  if (aim.nodes.length + aim.links.length === 0) return { refusal: texts.faults.nobody }
+  return {
+    refusal: null,
+    aim,
+    sentence: describeFault(fault.type, params),
+    composes: fault.compositionHelp,
+  }
+}
+
+/**
+ * Returns why the fault cannot be started with these parameters, or null if it can. The mission's restrictions are
+ * reported first, because editing the form would not help.
+ */
+export function faultRefusalText(
+  fault: LabelledFault,
+  params: FaultParams,
+  nodes: readonly NodeId[],
+  mission: FaultPermissions,
+): string | null {
+  const forbidden = checkFaultAllowed(fault, params, mission)
+  if (forbidden !== null) return describeFaultRefusal(forbidden)
+  const emptyField = Object.entries(fault.fields).find(
+    ([name, field]) => field.type === 'nodes' && isEmpty(params[name]),
+  )
+  if (emptyField !== undefined) return texts.faults.chooseOne({ field: emptyField[1].label })
+  const paramsError = validateFaultParams(fault, params, nodes)
+  return paramsError === null ? null : describeFaultRefusal(paramsError)
+}
+
+const isEmpty = (value: Json | undefined): boolean => Array.isArray(value) && value.length === 0
+
+/** Returns the two sides of a partition and all links between them. */
+export const previewPartition = (side: readonly NodeId[], nodes: readonly NodeId[]): FaultPreview => ({
+  ...computeFaultScope(partition, { side: [...side] }, nodes),
+  sides: [side, nodes.filter(node => !side.includes(node))],
+})
+
+/** Returns why the mission does not allow the fault, or null if it does. */
+export function disallowedReason(fault: LabelledFault, mission: FaultPermissions): string | null {
+  const refusal = checkFaultAllowed(fault, defaultFormValues(fault), mission)
+  return refusal === null ? null : describeFaultRefusal(refusal)
 }

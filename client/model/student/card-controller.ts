@@ -16,7 +16,7 @@ import {
   warnedActionFor,
 } from '#shared/analysis/decisions/situations.ts'
 import { describeRefusal } from '#shared/describe/refusals.ts'
-import type { Json, Self } from '#shared/sim/model/types.ts'
+import type { Json, Self, Level } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { DecisionOption, Situation } from '#shared/sim/model/view/play.ts'
 import { isGuided } from '#shared/sim/model/stages.ts'
@@ -25,11 +25,27 @@ import { texts } from '#text/play'
 import { includesFields } from './action-queue.ts'
 import type { ActionQueue } from './action-queue.ts'
 import { assignKeys } from './option-keys.ts'
-import { missingFields } from './missing-fields.ts'
-import type { StudentFilledField } from './missing-fields.ts'
 import { CONFIRM_MS_MAX, CONFIRM_MS_MIN } from './press-guard.ts'
 import type { PacingView } from '#shared/analysis/decisions/self-pacing.ts'
+import type { Field } from '#shared/sim/model/fields.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ActionOutcome, SeatState } from './student-types.ts'
+
+/** A field of an action that the student must fill in. */
+type StudentFilledField = {
+  name: string
+  field: Extract<Field, { type: 'integer' | 'choice' | 'peer' | 'stamp' }>
+}
+
+/** Returns the fields that the student has yet to fill in. At help level L0 the node fills in none of them. */
+export function missingFields(mission: Mission, level: Level, self: Self, action: PartialAction): StudentFilledField[] {
+  const known = level === 'L0' ? action : completeAction(mission, self, action)
+  return Object.entries(mission.protocol.actions[action.kind]?.fields ?? {}).flatMap(([name, field]) =>
+    field.type === 'message' || field.type === 'request' || field.type === 'durable' || Object.hasOwn(known, name)
+      ? []
+      : [{ name, field }],
+  )
+}
 
 /** A card that a press has settled stays for this long, so that the student sees the answer to the press. */
 export const LINGER_MS = 500

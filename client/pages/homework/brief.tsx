@@ -11,16 +11,16 @@ import { Button } from '../../components/controls.tsx'
 import { formatDateTime } from '../../components/homework/exercise-text.ts'
 import { formatGrade } from '../../components/homework/grade-text.ts'
 import { Notice } from '../../components/notice.tsx'
-import { isRoundOutdated } from '../../solo/saved-round.ts'
 import { texts as stageTexts } from '#text/stages'
 import { texts } from '#text/homework'
 import { texts as identityTexts } from '#text/identity'
 import { texts as playTexts } from '#text/play'
 import { texts as errorTexts } from '#text/errors'
 import { Form } from '../../components/index.ts'
+import { isRoundOutdated } from '../../solo/saved-round.ts'
 import { waitForRefusal } from './enrolment.tsx'
 import type { Attempt, Homework } from './homework.ts'
-import { useAttemptScore } from './use-attempt-score.ts'
+import { useAttemptScore } from './homework.ts'
 
 /** Shows the exercise, the student's name and their attempts so far. */
 export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay: () => void }) {

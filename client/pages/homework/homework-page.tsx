@@ -3,7 +3,6 @@ import { homeworkRoundOf } from '#shared/lesson/homework/round.ts'
 import { Button, LinkButton } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
-import { deserializeRound, serializeRound } from '../../solo/saved-round.ts'
 import { startSolo } from '../../solo/solo-game.ts'
 import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
 import { texts } from '#text/homework'
@@ -13,6 +12,7 @@ import { HomeworkWorkspace } from './workspace.tsx'
 import type { Homework } from './homework.ts'
 import { SignOutButton } from '../../components/identity/sign-out.tsx'
 import { texts as soloTexts } from '#text/solo'
+import { deserializeRound, serializeRound } from '../../solo/saved-round.ts'
 
 /** A running round is saved periodically, because no unload event fires when a laptop loses power. */
 const AUTOSAVE_INTERVAL_MS = 5_000

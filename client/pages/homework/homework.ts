@@ -1,14 +1,16 @@
 import { computed, signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { fingerprintOf, decodeSolution, encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
-import type { Solution } from '#shared/lesson/homework/code/solution.ts'
-import { extractMoves } from '#shared/lesson/homework/play.ts'
+import type { Solution, HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
+import { extractMoves, replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { upgradeSheetWork } from '#shared/sim/model/stored-names.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type { OwnPiece, WorkItem } from '#shared/wire/work.ts'
+import { scoreOf } from '#shared/lesson/homework/result.ts'
+import type { HomeworkScore } from '#shared/lesson/homework/result.ts'
 import type { ApiResult } from '../../link/api/http.ts'
 import { isStorageUnavailable } from '../../link/storage/safe-storage.ts'
 import { saveSeat, formatSeatHash } from '../../link/storage/seats.ts'
@@ -21,6 +23,7 @@ import { fetchOwnSeat, fetchPieces } from './load-exercise.ts'
 import type { LoadedExercise, OwnSeat } from './load-exercise.ts'
 import { setUrlCredential } from '../../link/page/url-credential.ts'
 import { warnOfUnsavedWork } from '../../link/page/sign-out.ts'
+import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 
 /** A finished attempt. `code` is its encoded form, which is both stored and submitted. */
 export interface Attempt {
@@ -182,4 +185,13 @@ export function createHomework(loaded: LoadedExercise): Homework {
       return (pendingEnrolment ??= enrolStudent().finally(() => (pendingEnrolment = null)))
     },
   }
+}
+
+/** Replays an attempt as the server will, and returns its score. Null until the replay has finished. */
+export function useAttemptScore({ mission, exercise }: HomeworkTask, attempt: Attempt | null): HomeworkScore | null {
+  const played = useTimeSliced(
+    () => attempt && replayAttemptInSteps(mission, exercise, attempt.solution.moves),
+    [attempt?.code],
+  )
+  return played?.ok === true ? scoreOf(played.outcome.result) : null
 }

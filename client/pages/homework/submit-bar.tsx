@@ -14,8 +14,8 @@ import { saveFile } from '../../link/storage/save-file.ts'
 import { texts } from '#text/homework'
 import type { Homework } from './homework.ts'
 import type { HomeworkSheet } from './sheets.ts'
-import { isRoundChanged, isSheetChanged, submitHomework } from './submissions.ts'
-import { useAttemptScore } from './use-attempt-score.ts'
+import { isRoundChanged, isSheetChanged, submitHomework } from './sheets.ts'
+import { useAttemptScore } from './homework.ts'
 import { fileStem } from '../../link/storage/document-name.ts'
 
 /** Maximum message length of many chat apps, in characters. */

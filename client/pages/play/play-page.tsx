@@ -1,4 +1,4 @@
-import { useEffect, useRef } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
 import { BlockedNotice } from '../../components/class/blocked.tsx'
 import { useWakeLock } from '../../components/hooks/use-wake-lock.ts'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
@@ -6,21 +6,21 @@ import { Button } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { texts as common } from '#text/common'
 import { texts } from '#text/play'
-import { Briefing } from './briefing.tsx'
+import { texts as joinTexts } from '#text/join'
+import { Briefing, Lobby, usePreloadStage } from './before-round.tsx'
 import { ClassDebrief } from './class-debrief.tsx'
-import { useCoach } from '../../screens/coach/use-coach.tsx'
+import { useCoach, CoachButton } from '../../screens/coach/use-coach.tsx'
 import type { CoachControl } from '../../screens/coach/use-coach.tsx'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
-import { Lobby } from './lobby.tsx'
 import { ClassEnded, useOwnWork } from './own-rounds.tsx'
 import type { SeatWork } from './own-rounds.tsx'
-import { SlideOverlay } from './slides/slide-overlay.tsx'
-import { useSheetNotifier } from './slides/sheet-notifier.ts'
+import { SlideOverlay, useSheetNotifier } from './slides/slide-overlay.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { StandaloneQuestion } from './standalone-question.tsx'
 import { RoundScreen } from '../../screens/round/round.tsx'
-import { JoinAfterRound, NoSeatScreen, SoloLink } from './seatless.tsx'
+import { fetchClassSummary } from '../../link/api/classes.ts'
+import { NewTabLink } from '../../components/index.ts'
 import { DisconnectedBanner, PlayTopBar } from '../../screens/round/top-bar.tsx'
 import { usePreloadDebrief } from '../../screens/debrief/load.ts'
 import { pathTo } from '../../link/page/paths.ts'
@@ -195,4 +195,55 @@ function PhaseScreen({ game, work }: ScreenProps) {
     case 'closed':
       return <ClassEnded game={game} work={work} />
   }
+}
+
+/** Opens solo practice in a new tab, so that this tab stays in the class. */
+function SoloLink() {
+  return (
+    <p>
+      <NewTabLink class="link" href={pathTo('/course')}>
+        {joinTexts.solo}
+      </NewTabLink>{' '}
+      <span class="quiet">{texts.soloNote}</span>
+    </p>
+  )
+}
+
+/** How often a student who was refused a seat asks whether the round is over. */
+const ROUND_CHECK_INTERVAL_MS = 5_000
+
+/** If a round is being played, says that the student will join when it ends, and then reloads the page to do so. */
+function JoinAfterRound({ code }: { code: string }) {
+  const [isWaiting, setIsWaiting] = useState(false)
+  useEffect(() => {
+    const check = async (): Promise<void> => {
+      // After a failed request, the next check tries again.
+      const summary = await fetchClassSummary(code).catch(() => null)
+      if (summary?.phase === 'round') setIsWaiting(true)
+      else if (summary !== null && isWaiting) location.reload()
+    }
+    void check()
+    const timer = setInterval(() => void check(), ROUND_CHECK_INTERVAL_MS)
+    return () => clearInterval(timer)
+  }, [code, isWaiting])
+  return <p role="status">{isWaiting && texts.joinsAfterRound}</p>
+}
+
+/** The screen for a student when all seats of the round are taken. Offers practice until the next round. */
+function NoSeatScreen({ game, coach }: { game: StudentSession; coach: CoachControl }) {
+  usePreloadStage()
+  return (
+    <div class="play">
+      <PlayTopBar game={game} />
+      <FogPanel key={game.theme.value} clearings={noClearings}>
+        <main class="play-refused">
+          <h1>{texts.noSeatNow}</h1>
+          <p>{texts.meanwhile}</p>
+          <CoachButton coach={coach} />
+          <SoloLink />
+        </main>
+      </FogPanel>
+      <DisconnectedBanner game={game} />
+    </div>
+  )
 }

@@ -3,7 +3,7 @@ import { Button } from '../../components/controls.tsx'
 import { CopyableText } from '../../components/class/copy-link.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { InvariantStatusIcon } from '../../components/panels.tsx'
-import { probeConnection } from './connection-probe.ts'
+import { probeConnection, probeRoutes, probeClock, probeRendering } from './probes.ts'
 import {
   assessMeasurements,
   formatPreflightReport,
@@ -14,8 +14,6 @@ import {
 } from './findings.ts'
 import type { Finding, JoinMeasurement, Measurements } from './findings.ts'
 import { texts } from '#text/preflight'
-import { probeClock, probeRendering } from './device-probes.ts'
-import { probeRoutes } from './route-probe.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { texts as common } from '#text/common'

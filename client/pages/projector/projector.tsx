@@ -15,16 +15,22 @@ import type { ProjectorConnection } from '../../link/room/projector-connection.t
 import { ruleCardAtLevel } from '#shared/describe/resolve-text.ts'
 import { InPlay } from './in-play.tsx'
 import { ProjectorLobby } from './lobby.tsx'
-import { ProjectorSlide } from './projector-slide.tsx'
+import { formatClassCode } from '../../components/class/code-boxes.tsx'
+import { useTick } from '../../components/hooks/use-tick.ts'
+import { SlideBox, SlideView } from '../../components/slides/slide.tsx'
+import type { SlideViewProps } from '../../components/slides/slide.tsx'
+import { stripProtocol, getJoinBaseUrl } from '../../link/api/origins.ts'
+import { AddressNotice } from '../../components/class/address-notice.tsx'
 import { useClassStories } from '../../components/hooks/use-class-stories.ts'
 import { JoinAddress } from './screen.tsx'
-import { listParameters } from './parameters.ts'
 import { ProjectorPoll } from './poll.tsx'
 import { ProjectorDebrief } from './after-round.tsx'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 import { briefingOf, StageBriefing } from '../../components/mission-stage/stage-briefing.tsx'
 import { texts as stageTexts } from '#text/stages'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { texts as slidesTexts } from '#text/slides'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
 /** Full-screen notice with an optional hint. */
@@ -189,6 +195,45 @@ function Briefing({ view }: { view: ProjectorView }) {
           <PositionPicture picture={position.closing.picture} />
           <h2>{position.closing.question}</h2>
         </aside>
+      )}
+    </main>
+  )
+}
+
+/** Lists the values that a mission's rules refer to, such as R, W and N. Empty if it has no cluster-wide parameters. */
+export function listParameters(mission: Mission, nodeCount: number, chosen: ProjectorView['chosen'] = {}): string[] {
+  const values = Object.entries(mission.setup.parameters ?? {}).map(
+    ([name, { label, defaultValue }]) => `${label}: ${chosen[name] ?? defaultValue(nodeCount)}`,
+  )
+  return values.length === 0 ? [] : [...values, `${texts.nodeCount}: ${nodeCount}`]
+}
+
+interface ProjectorSlideProps extends Pick<SlideViewProps, 'slide'> {
+  view: ProjectorView
+  link: ProjectorConnection
+}
+
+/** Shows a slide at full size, with the class code below it for latecomers. */
+function ProjectorSlide({ slide, view: { title, code, activeSlide, homework = [] }, link }: ProjectorSlideProps) {
+  useTick(250)
+  const elapsedMs = (): number => (activeSlide?.elapsedMs ?? 0) + performance.now() - link.readAtMs.peek()
+  return (
+    <main class="projector projector-slide" data-theme={slide.kind === 'blank' ? 'dark' : undefined}>
+      <h1 class="sr-only">{title}</h1>
+      <SlideBox>
+        <SlideView
+          slide={slide}
+          code={code}
+          homework={homework}
+          elapsedMs={elapsedMs}
+          submissionCount={activeSlide?.submissionCount ?? null}
+        />
+      </SlideBox>
+      <p>
+        {slidesTexts.join({ hostname: stripProtocol(getJoinBaseUrl()) })} <b class="mono">{formatClassCode(code)}</b>
+      </p>
+      {(slide.kind === 'code' || slide.kind === 'home') && (
+        <AddressNotice use={slide.kind === 'home' ? 'later' : 'class'} />
       )}
     </main>
   )

@@ -90,7 +90,7 @@ export function RoundPage({ round, id, info = null, featured = null, text, name:
     () => (tab === 'allMessages' ? import('./all-messages/all-messages.tsx') : undefined),
     [tab],
   )
-  const dialogs = useLoaded(() => (dialog === null ? undefined : import('./dialogs/index.ts')), [dialog])
+  const dialogs = useLoaded(() => (dialog === null ? undefined : import('./dialogs.tsx')), [dialog])
   const name = info === null ? fileName : `${recordingStem(info, round.replayed.recording.header)}.jsonl`
   const stem = name.replace(/\.\w+$/, '')
   const labelledMs = tab === 'story' ? state.linkedMs : null

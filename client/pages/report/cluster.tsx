@@ -3,21 +3,22 @@ import { formatMoves, formatSafety } from '#shared/describe/results.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { totalResult, formatMetricValue } from '#shared/review/report/metric-rows.ts'
 import { isStudentViewer, visibleSeats } from '#shared/review/report/names.ts'
-import type { Report } from '#shared/review/report/report.ts'
+import type { Report, ReportedIncident } from '#shared/review/report/report.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts as reportText } from '#text/report-metrics'
 import { texts as resultText } from '#text/results'
 import { InvariantStatus, NewTabLink, StatePanel } from '../../components/index.ts'
 import { describeShortfall, Stars } from '../../components/stars.tsx'
-import { formatInvariantStatus } from '../../model/cluster/format-status.ts'
+import { formatInvariantStatus } from '../../model/cluster/format-metric.ts'
 import { describeVersions } from '../../model/replay/replay-text.ts'
 import { texts } from '#text/report'
-import { IncidentItem } from './incidents.tsx'
-import { MetricCards, MissionMetrics, metricRowsByKey } from './metrics.tsx'
-import { MistakeList } from './mistakes.tsx'
+import { formatClock } from '#shared/i18n/format.ts'
+import { kindOfMistake } from '#shared/lesson/mistakes/kinds.ts'
+import { texts as mistakeNames } from '#text/lesson/mistakes'
+import { IncidentSummary } from '../../components/incident.tsx'
+import { MetricCards, MissionMetrics, metricRowsByKey, LatencyStrip } from './metrics.tsx'
 import type { LoadedReport } from './load-report.ts'
-import { SeatTable } from './seats.tsx'
-import { LatencyStrip } from './latency-strip.tsx'
+import { SeatTable } from './seat.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 import { reportOrigin } from './load-report.ts'
 
@@ -162,5 +163,80 @@ export function KeyMetrics({ reports }: { reports: readonly Report[] }) {
     <section class="report-glance" aria-label={texts.glance}>
       <StatePanel items={items} />
     </section>
+  )
+}
+
+/** Lists the wrong answers of the seats that the reader may see, by kind, with the most frequent kind first. */
+function MistakeList({ loaded }: { loaded: LoadedReport }) {
+  const { report, id } = loaded
+  const t = texts.mistakes
+  const mistakes = visibleSeats(loaded)
+    .flatMap(({ seat: { node, wrongAnswers }, name }) =>
+      wrongAnswers.map(answer => {
+        const kind = kindOfMistake(report.missionId, answer.code)
+        const who = name === null || answer.isByEarlierStudent ? node : t.who({ node, name })
+        return { ...answer, who, title: kind === undefined ? answer.code : mistakeNames[kind] }
+      }),
+    )
+    .toSorted((a, b) => a.fact - b.fact)
+  const groups = [...new Set(mistakes.map(({ title }) => title))]
+    .map(title => ({ title, answers: mistakes.filter(mistake => mistake.title === title) }))
+    .toSorted((a, b) => b.answers.length - a.answers.length)
+  if (groups.length === 0) return null
+  return (
+    <section class="report-mistakes">
+      <h2>{isStudentViewer(loaded) ? t.ownTitle : t.title}</h2>
+      {groups.map(({ title, answers }) => (
+        <details key={title}>
+          <summary>
+            <b>{title}</b>{' '}
+            {t.summary({ count: answers.length, who: [...new Set(answers.map(({ who }) => who))].toSorted() })}
+          </summary>
+          <ul>
+            {answers.map(({ fact, atMs, incident, sentence, wasWithdrawn }) => (
+              <li key={fact}>
+                <span class="mono">{formatClock(atMs)}</span> {wasWithdrawn ? t.withdrawn({ sentence }) : sentence}{' '}
+                {id !== null && (
+                  <NewTabLink
+                    class="no-print"
+                    href={pathTo(`/replay/${id}#${incident === null ? `move=${atMs}` : `incident=${incident}`}`)}
+                    aria-label={t.watch({ title, clock: formatClock(atMs) })}
+                  >
+                    {texts.watch}
+                  </NewTabLink>
+                )}
+              </li>
+            ))}
+          </ul>
+        </details>
+      ))}
+    </section>
+  )
+}
+
+/** Shows an incident and, unless the recording is a local file, links to its story. */
+export function IncidentItem({
+  loaded: { report, id },
+  incident,
+}: {
+  loaded: LoadedReport
+  incident: ReportedIncident
+}) {
+  // The replay may be able to trace a violation of another version, which the report does not judge.
+  const fragment = report.result === null ? `#violation=${incident.violation}` : `#incident=${incident.id}`
+  return (
+    <article class="report-incident">
+      <h3>{incident.title}</h3>
+      <IncidentSummary account={incident} />
+      {id !== null && (
+        <NewTabLink
+          class="no-print"
+          href={pathTo(`/replay/${id}${fragment}`)}
+          aria-label={`${texts.watch}: ${incident.title}`}
+        >
+          {texts.watch}
+        </NewTabLink>
+      )}
+    </article>
   )
 }

@@ -8,11 +8,10 @@ import { createSheetWork, isBlank } from '#shared/lesson/sheets/sheet-work.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { exercisePath } from '#shared/wire/homework.ts'
 import { parseOccasion } from '#shared/wire/work.ts'
-import type { Occasion } from '#shared/wire/work.ts'
+import type { Occasion, OwnWork } from '#shared/wire/work.ts'
 import { Button } from '../../components/controls.tsx'
-import { describeSubmission } from '../../components/sheets/editor/submit-button.tsx'
-import { OwnGrade } from '../../components/sheets/editor/sheet-notices.tsx'
-import { PrintedSheet } from '../../components/sheets/editor/printed-sheet.tsx'
+import { describeSubmission, PrintedSheet } from '../../components/sheets/editor/sheet-editor.tsx'
+import { OwnGrade } from '../../components/sheets/editor/assessment.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 import { sheetPath } from '../../link/page/sheet-address.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
@@ -20,9 +19,15 @@ import { draftSlot } from '../../link/storage/drafts.ts'
 import { parseDraft } from '../../model/sheets/draft.ts'
 import { piecesForSheet } from '../../model/sheets/occasion.ts'
 import { texts } from '#text/sheet'
+import { texts as identityTexts } from '#text/identity'
 import { SheetPageFrame } from './frame.tsx'
 import type { SheetUser } from './open-sheet.ts'
-import { StudentHome } from './student-home.tsx'
+import { OpenHomeworkList } from '../../components/homework/open-homework.tsx'
+import '../../components/identity/identity.css'
+import type { ClassAccess } from '../../link/api/http.ts'
+import { personalUrl } from '../../link/page/personal-link.ts'
+import { listPreviousStudents } from '../../link/storage/identities.ts'
+import { SignInNotice } from '../../components/identity/sign-in.tsx'
 import { fileStem } from '../../link/storage/document-name.ts'
 import { usePrintTitle } from '../../components/hooks/use-print-title.ts'
 import { seatFragment } from '../../link/storage/seats.ts'
@@ -134,5 +139,41 @@ export function SheetList({
         <PrintedSheet key={sheet} work={createSheetWork(sheet)} classTitle={classTitle} />
       ))}
     </>
+  )
+}
+
+/** What a personal link opens with: who the student is, the way into the game, and their homework. */
+function StudentHome({ access: { code, key }, own }: { access: ClassAccess; own: OwnWork }) {
+  const t = identityTexts.home
+  return (
+    <section class="identity-section">
+      <div class="identity-home">
+        <p>
+          {t.signedInAs}{' '}
+          <b>
+            <bdi>{own.student.name}</bdi>
+          </b>
+          .
+        </p>
+        {listPreviousStudents(code)
+          .filter(({ token }) => token !== key)
+          .map(previous => (
+            <a key={previous.student.id} href={personalUrl(code, previous)}>
+              {t.switchTo({ name: previous.student.name })}
+            </a>
+          ))}
+        {own.open && (
+          <Button
+            kind="primary"
+            iconAfter="right"
+            onClick={() => location.assign(pathTo(`/play?code=${code}`) + seatFragment(code))}
+          >
+            {t.joinGame}
+          </Button>
+        )}
+      </div>
+      <SignInNotice />
+      <OpenHomeworkList code={code} ownWork={own} />
+    </section>
   )
 }

@@ -6,7 +6,7 @@ import { reportLongPastes } from '../../components/long-paste.tsx'
 import { mount } from '../../components/mount.ts'
 import { loadTheme } from '../../link/storage/seats.ts'
 import { texts } from '#text/sheet'
-import { parseSheetAddress } from './address.ts'
+import { parseSheetAddress } from './open-sheet.ts'
 import { App } from './app.tsx'
 
 const address = parseSheetAddress(location.search)

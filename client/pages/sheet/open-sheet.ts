@@ -2,13 +2,13 @@ import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { formatOccasion, itemKey } from '#shared/wire/work.ts'
+import { formatOccasion, itemKey, ITEM_NAME_PATTERN, parseOccasion } from '#shared/wire/work.ts'
 import type { Occasion, OwnWork, WorkItem } from '#shared/wire/work.ts'
 import { takeCheckedWork } from '../../components/identity/sign-in.tsx'
 import { fetchRounds } from '../../link/api/rounds.ts'
 import { fetchOwnWork } from '../../link/api/own-work.ts'
 import { createPieceWriter, fetchOwnPiece } from '../../link/api/work.ts'
-import type { ClassAccess } from '../../link/api/access.ts'
+import type { ClassAccess } from '../../link/api/http.ts'
 import type { SheetAddress } from '../../link/page/sheet-address.ts'
 import { recoverSeat } from '../../link/api/recover-seat.ts'
 import { draftSlot, studentDraftSlot } from '../../link/storage/drafts.ts'
@@ -18,13 +18,38 @@ import { findSeatToken } from '../../link/storage/seats.ts'
 import { SheetSync } from '../../model/sheets/sheet-sync.ts'
 import type { SheetEndpoint } from '../../model/sheets/sheet-sync.ts'
 import { defaultSheetRound } from '../../model/sheets/occasion.ts'
-import { canPrefillFrom } from '#shared/lesson/sheets/ids.ts'
+import { canPrefillFrom, isSheetId } from '#shared/lesson/sheets/ids.ts'
 import type { StudentRound } from '#shared/lesson/sheets/worksheet.ts'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import type { PlayedRound } from '#shared/wire/rounds.ts'
+import { extractPartialCode } from '#shared/classroom/class-code.ts'
 import { fetchJson } from '../../link/api/http.ts'
 import { setUrlCredential } from '../../link/page/url-credential.ts'
+
+/** `unknownSheet` is a sheet name in the URL that matches no worksheet. */
+export type ParsedSheetAddress = SheetAddress & { unknownSheet?: string }
+
+/** Parses a query string written by `sheetPath`. Ignores invalid parameters. */
+export function parseSheetAddress(search: string): ParsedSheetAddress {
+  const params = new URLSearchParams(search)
+  const integerParam = (name: string): number | undefined =>
+    /^\d{1,15}$/.test(params.get(name) ?? '') ? Number(params.get(name)) : undefined
+  const [code, sheet, homework] = [
+    extractPartialCode(params.get('class') ?? ''),
+    params.get('sheet'),
+    params.get('homework'),
+  ]
+  const occasionText = formatOccasion(homework === null ? { round: integerParam('round') ?? -1 } : { homework })
+  return {
+    code: code === '' ? undefined : code,
+    ...(isSheetId(sheet) ? { sheet } : sheet === null ? {} : { unknownSheet: sheet.slice(0, 40) }),
+    occasion: (ITEM_NAME_PATTERN.test(occasionText) ? parseOccasion(occasionText) : null) ?? undefined,
+    isHandedOver: params.has('handed'),
+    question: integerParam('question'),
+    untilMs: integerParam('until'),
+  }
+}
 
 /** Limited because each candidate round is replayed in the browser. */
 const CANDIDATE_ROUNDS_MAX = 3

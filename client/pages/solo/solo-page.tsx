@@ -11,9 +11,9 @@ import { addProgress, loadProgress, roundId } from '../../link/storage/progress.
 import { findNext, isFinished, listRounds } from '../../model/course/items.ts'
 import type { CourseItem } from '../../model/course/items.ts'
 import { formatSoloChoice, nextSeed, parseSoloChoice } from '../../solo/choice-url.ts'
-import { resumeRound } from '../../solo/saved-round.ts'
 import { startSolo } from '../../solo/solo-game.ts'
 import type { SoloChoice, SoloGame } from '../../solo/solo-game.ts'
+import { resumeRound } from '../../solo/saved-round.ts'
 import { SoloBriefing } from './solo-briefing.tsx'
 import { SoloRound } from './solo-round.tsx'
 

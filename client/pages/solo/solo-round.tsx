@@ -1,12 +1,26 @@
-import { useEffect } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
+import type { ComponentChildren } from 'preact'
 import { useWakeLock } from '../../components/hooks/use-wake-lock.ts'
 import { texts } from '#text/solo'
+import { topicHeading } from '#shared/lesson/topic-heading.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { RoundScreen } from '../../screens/round/round.tsx'
-import { SoloDebrief } from './solo-debrief.tsx'
-import type { SoloDebriefProps } from './solo-debrief.tsx'
+import { MissionConceptCardLinks } from '../../components/cards/card-links.tsx'
+import { Button } from '../../components/controls.tsx'
+import { Notice } from '../../components/notice.tsx'
+import { SheetLinks } from '../../components/sheets/sheet-links.tsx'
+import { openReplay } from '../../link/page/open-replay.ts'
+import { sheetPath } from '../../link/page/sheet-address.ts'
+import { fileStem } from '../../link/storage/document-name.ts'
+import { handOverRecording } from '../../link/storage/hand-over.ts'
+import { saveFile } from '../../link/storage/save-file.ts'
+import type { SoloGame, SoloChoice } from '../../solo/solo-game.ts'
+import type { CourseStanding } from '../../screens/debrief/closing-card.tsx'
+import { StudentDebrief } from '../../screens/debrief/student-debrief.tsx'
+import { SiteHeader } from '../../components/index.ts'
 import type { MenuItem } from '../../screens/round/menu.tsx'
 import { saveRound } from '../../solo/saved-round.ts'
-import type { SoloGame } from '../../solo/solo-game.ts'
 import './solo.css'
 
 interface SoloRoundProps extends SoloDebriefProps {
@@ -53,5 +67,96 @@ export function SoloRound({ solo, onSave = saveRound, requiresFullRound = false,
         pacing: link.pacing.value,
       }}
     />
+  )
+}
+
+interface SoloDebriefProps {
+  solo: SoloGame
+  /** If set, the last screen offers to repeat the round with the same seed. */
+  onAgain?: (choice: SoloChoice) => void
+  /** Starts a new round after a missed challenge. */
+  onTryAgain?: () => void
+  /** The main button of the last screen. */
+  nextButton: ComponentChildren
+  /** Buttons in the top bar that lead away from this round. */
+  navButtons: ComponentChildren
+  /** A further button, for the dialog with the details. */
+  detailsButton?: ComponentChildren
+  course?: CourseStanding
+  /** Whether to link to worksheets. False for homework, which has worksheets of its own. */
+  offersSheets?: boolean
+}
+
+/** The debrief of a round that ran in this page. */
+function SoloDebrief({
+  solo,
+  onAgain,
+  onTryAgain,
+  nextButton,
+  navButtons,
+  detailsButton,
+  course,
+  offersSheets = true,
+}: SoloDebriefProps) {
+  const { choice } = solo
+  const { mission, previousStars } = choice
+  const recording = useMemo(() => solo.partialRecording(), [solo])
+  const [errorText, setErrorText] = useState<string | null>(null)
+  const recordingText = (): string => encodeRecording(solo.recording())
+  const watchReplay = async (hash: string): Promise<void> => {
+    const errorCode = await openReplay(recordingText(), hash)
+    if (errorCode !== null) setErrorText(texts[errorCode])
+  }
+  const save = (): void =>
+    saveFile(`${fileStem('', [mission.id, String(choice.seed)])}.jsonl`, [recordingText()], 'application/jsonl')
+  const title = findStartPosition(mission, choice.position)?.title ?? topicHeading(mission.id).name
+  return (
+    <>
+      <StudentDebrief
+        mission={mission}
+        recording={recording}
+        seat={solo.seat}
+        liveEvaluation={solo.evaluation}
+        names={{}}
+        previousStars={previousStars}
+        topBar={<SiteHeader homeClass="solo-home" left={<h1>{title}</h1>} right={navButtons} />}
+        course={course}
+        onTryAgain={onTryAgain}
+        nextSteps={
+          <>
+            {nextButton}
+            {onAgain !== undefined && (
+              <Button icon="again" onClick={() => onAgain({ ...choice, previousStars: solo.result().stars })}>
+                {texts.playAgain}
+              </Button>
+            )}
+          </>
+        }
+        extras={
+          <>
+            <MissionConceptCardLinks mission={mission.id} />
+            {offersSheets && (
+              <SheetLinks
+                mission={mission.id}
+                pathOf={sheet => sheetPath({ sheet, isHandedOver: true })}
+                onFollow={() => handOverRecording(recordingText())}
+              />
+            )}
+            <p>
+              <Button icon="save" onClick={save}>
+                {texts.save}
+              </Button>
+            </p>
+            {detailsButton && <p>{detailsButton}</p>}
+          </>
+        }
+        onReplay={hash => void watchReplay(hash)}
+      />
+      {errorText !== null && (
+        <div class="play-banner">
+          <Notice kind="error">{errorText}</Notice>
+        </div>
+      )}
+    </>
   )
 }

@@ -2,7 +2,7 @@ import { useMemo } from 'preact/hooks'
 import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import type { Debrief } from '#shared/review/debrief/debrief.ts'
 import type { Review } from '#shared/review/debrief/reviews.ts'
-import { describeIncident } from '#shared/describe/incident.ts'
+import { describeIncident, describeRelated } from '#shared/describe/incident.ts'
 import { formatClock, uncapitalize } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
@@ -12,6 +12,9 @@ import { Icon } from '../../components/icon.tsx'
 import { BoardPicture } from '../../components/stage/board-picture.tsx'
 import { readableArea } from '../../stage/board/fit.ts'
 import { texts } from '#text/student-debrief'
+import { describeIsolation } from '#shared/review/debrief/isolation.ts'
+import type { Incident } from '#shared/sim/model/incident.ts'
+import { texts as incidentText } from '#text/incident'
 import { MissionMetrics } from '../round/policy.tsx'
 
 type Names = BoardContext['names']
@@ -156,5 +159,57 @@ export function MetricsReview({ mission, debrief, names }: { mission: Mission; d
         <FinalMetricsTable mission={mission} debrief={debrief} />
       </div>
     </>
+  )
+}
+
+/** Says what else led up to a harm: the fault, and the nearest related mistake unless it repeats the student's own. */
+function IncidentNote({ mission, incident }: { mission: Mission; incident: Incident }) {
+  const { fault, harm } = describeIncident(incident, mission)
+  const [nearest] = incident.related
+  const isRepetition = nearest?.node === incident.node && nearest.mistake.code === incident.mistake?.code
+  return (
+    <p>
+      {fault && (
+        <span data-part="fault">
+          <b>{texts.notes.fault(fault)}</b> {fault.sentence}{' '}
+        </span>
+      )}
+      {harm && nearest && nearest.atMs <= harm.atMs && !isRepetition && (
+        <span>
+          <b>{texts.notes.related(nearest)}</b> {describeRelated(nearest, mission)}
+        </span>
+      )}
+    </p>
+  )
+}
+
+interface ReviewNotesProps {
+  mission: Mission
+  debrief: Debrief
+  review: Review | undefined
+}
+
+/** The lines below a review: first what belongs to its incident, and then what else the student could not see. */
+export function ReviewNotes({ mission, debrief, review }: ReviewNotesProps) {
+  const { incidentOfOthers: other, brokenAssumption } = debrief
+  const excused = brokenAssumption && describeIncident(brokenAssumption, mission)
+  const asides = [
+    describeIsolation(mission, debrief.isolations, review?.fact.atMs),
+    other?.violation && texts.otherViolation[other.node === null ? 'unknown' : 'blamed'](other.violation),
+  ].filter(Boolean)
+  return (
+    <div class="debrief-note debrief-notes">
+      {review?.incident && <IncidentNote mission={mission} incident={review.incident} />}
+      {excused && (
+        <p class="debrief-assumption">
+          {review?.kind !== 'broken-assumption' && excused.harm?.sentence} <b>{excused.decision?.sentence}</b>
+        </p>
+      )}
+      {asides.length > 0 && (
+        <p>
+          <b>{incidentText.aside}</b> {asides.join(' ')}
+        </p>
+      )}
+    </div>
   )
 }

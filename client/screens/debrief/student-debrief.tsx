@@ -11,7 +11,7 @@ import { createRetryScript } from '#shared/review/debrief/retry.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
-import type { BoardContext } from '#shared/sim/model/view/play.ts'
+import type { BoardContext, Illustration } from '#shared/sim/model/view/play.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { Button } from '../../components/controls.tsx'
 import { Dialog } from '../../components/dialog.tsx'
@@ -20,7 +20,7 @@ import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { OwnPositionSummary } from '../../components/position/closing.tsx'
 import { fragmentOf } from '../../model/replay/replay-start.ts'
 import { texts } from '#text/student-debrief'
-import { BetsScreen } from './bets-screen.tsx'
+import { Icon } from '../../components/icon.tsx'
 import { ClosingCard } from './closing-card.tsx'
 import type { CourseStanding } from './closing-card.tsx'
 import { DebriefFrame, DebriefPlaceholder } from './debrief-frame.tsx'
@@ -32,17 +32,43 @@ import {
   PANELS,
   RetryOffer,
   RetryVerdict,
+  ReviewNotes,
 } from './decision-review.tsx'
-import { IllustrationScreen } from './illustration.tsx'
-import { MoveList } from './move-list.tsx'
-import { hasSeenAnswer, markAnswerSeen } from './progress.ts'
-import { ResultBand } from './result-band.tsx'
+import { Emphasis } from '../../components/emphasis.tsx'
+import { BoardPicture } from '../../components/stage/board-picture.tsx'
+import { readableArea } from '../../stage/board/fit.ts'
+import { MoveList, RoundDetails } from './round-details.tsx'
+import { getTabItem, setTabItem } from '../../link/storage/tab-storage.ts'
+import { ResultBand, ChallengeReview } from './result.tsx'
 import { Retry } from './retry.tsx'
-import { ReviewNotes } from './review-notes.tsx'
-import { RoundDetails } from './round-details.tsx'
-import { ChallengeReview } from './challenge-review.tsx'
 import { texts as stageTexts } from '#text/stages'
+import { inputsOf } from '#shared/recording/format.ts'
+import type { BoardSize } from '#shared/sim/model/view/board.ts'
+import type { SettledBet } from '#shared/review/debrief/settled-bets.ts'
+import { formatClock } from '#shared/i18n/format.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
+
+// Remembers that a student has seen the answer in their latest debrief. The debrief starts anew after a reload and
+// after each question of the instructor, and must not hide the answer again.
+
+/** Stands in for the tab's storage where that is blocked. */
+let seenInPage: string | undefined
+
+/** A solo round has no id. The times of its inputs tell it from another attempt with the same seed. */
+function fingerprintOf(recording: Recording): string {
+  const { missionId, seed, round } = recording.header
+  return [missionId, seed, round, inputsOf(recording).reduce((sum, { atMs }) => sum + atMs, 0)].join()
+}
+
+/** Returns whether this tab has shown the answer in a round's debrief. */
+const hasSeenAnswer = (recording: Recording): boolean =>
+  (seenInPage ?? getTabItem('seen-answer')) === fingerprintOf(recording)
+
+/** Records that this tab has shown the answer in a round's debrief. */
+function markAnswerSeen(recording: Recording): void {
+  seenInPage = fingerprintOf(recording)
+  setTabItem('seen-answer', seenInPage)
+}
 
 /** Time slices can be long because the page is not interactive until the debrief is computed. */
 const DEBRIEF_SLICE_MS = 250
@@ -303,5 +329,53 @@ export function StudentDebrief(props: StudentDebriefProps) {
       {props.extras}
       <div class="debrief-buttons">{props.nextSteps}</div>
     </DebriefPlaceholder>
+  )
+}
+
+/** Shows a screen of the debrief that a mission draws, such as the one that reveals the secret roles. */
+function IllustrationScreen({ headline, board, notes, size }: Illustration & { size: BoardSize }) {
+  return (
+    <section class="debrief-story">
+      <h2 class="debrief-headline">{headline}</h2>
+      <div class="debrief-measured">
+        <div class="debrief-picture" style={readableArea(size)}>
+          <BoardPicture board={board} size={size} />
+        </div>
+      </div>
+      {notes.map(note => (
+        <p key={note}>
+          <Emphasis text={note} />
+        </p>
+      ))}
+    </section>
+  )
+}
+
+function describeOutcome({ answer, outcome }: SettledBet): string {
+  if (outcome === null) return texts.bets.open
+  const verdict = outcome.isWon
+    ? texts.bets.right({ answer })
+    : texts.bets.wrong({ answer, right: outcome.correctAnswer })
+  return `${verdict} ${texts.bets.truthAt({ time: formatClock(outcome.atMs, 'm:ss'), truth: outcome.explanation })}`
+}
+
+/** Lists the student's bets. Each answer names its instant, because it may have been false a moment later. */
+function BetsScreen({ bets }: { bets: readonly SettledBet[] }) {
+  const outcomes = bets.flatMap(({ outcome }) => outcome ?? [])
+  return (
+    <section class="debrief-bets">
+      <h2>{texts.bets.title({ won: outcomes.filter(({ isWon }) => isWon).length, total: outcomes.length })}</h2>
+      <ul class="settled-bets">
+        {bets.map((bet, index) => (
+          <li key={index}>
+            {bet.outcome === null ? <Icon name="help" /> : <Icon name={bet.outcome.isWon ? 'check' : 'cross'} />}
+            <span>
+              <time class="mono">{formatClock(bet.promptedAtMs, 'm:ss')}</time> {bet.question}{' '}
+              <b>{describeOutcome(bet)}</b>
+            </span>
+          </li>
+        ))}
+      </ul>
+    </section>
   )
 }

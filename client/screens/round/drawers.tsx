@@ -3,7 +3,7 @@
 import type { ComponentChildren } from 'preact'
 import { useRef } from 'preact/hooks'
 import { formatClock } from '#shared/i18n/format.ts'
-import { resolveText } from '#shared/describe/resolve-text.ts'
+import { resolveText, ruleCardAtLevel } from '#shared/describe/resolve-text.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { TermConceptCardLinks } from '../../components/cards/card-links.tsx'
@@ -16,7 +16,6 @@ import { useTemporaryFocus } from '../../components/hooks/use-temporary-focus.ts
 import { texts } from '#text/play'
 import { packetAppearance } from '../../model/packet-appearance.ts'
 import { GlossaryText } from './glossary-text.tsx'
-import { RuleList } from './rule-card.tsx'
 import { briefingOf } from '../../components/mission-stage/stage-briefing.tsx'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
@@ -154,5 +153,37 @@ export function RuleGuide({ mission, level, stage }: Pick<SeatState, 'mission' |
         </dl>
       </section>
     </div>
+  )
+}
+
+/** Lists a mission's rules in order, as they apply at a help level. */
+export function RuleList({ mission, level }: { mission: Mission; level: Level }) {
+  const { glossary } = mission.lesson
+  return (
+    <ol class="rules-list" key={`${mission.id} ${level}`} translate>
+      {ruleCardAtLevel(mission, level).map(rule => (
+        <li>
+          <span>
+            <b>
+              <GlossaryText text={rule.strong} glossary={glossary} />
+            </b>{' '}
+            <GlossaryText text={rule.rest} glossary={glossary} />
+          </span>
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+/** Explains the parts of the screen. */
+export function ScreenGuide({ level }: { level: Level }) {
+  return (
+    <ul class="how-to" key={level} translate>
+      {(level === 'L3' ? texts.howToPolicy : texts.howTo).map(([part, explanation]) => (
+        <li>
+          <b>{part}</b> {explanation}
+        </li>
+      ))}
+    </ul>
   )
 }

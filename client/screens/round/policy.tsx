@@ -13,9 +13,10 @@ import { formatMetric, formatObjective } from '../../model/cluster/format-metric
 import type { SeatState } from '../../model/student/student-types.ts'
 import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
-import { HistoryTable } from './history-table.tsx'
+import { TableHead } from '../../components/index.ts'
 import { ChallengeGoal } from '../../components/mission-stage/challenge-goal.tsx'
 import { texts as stageTexts } from '#text/stages'
+import type { HistoryPanel } from '#shared/sim/model/view/chart.ts'
 
 /** Returns the student's task at help level L3, where the rules run automatically and the student tunes them. */
 function describeTask(mission: Mission, chartData: MetricsUpdate['chart']): { text: string; isMet: boolean } {
@@ -221,5 +222,41 @@ export function MissionMetrics({
         })}
       </tbody>
     </table>
+  )
+}
+
+/** Renders the history of a mission's chart. The mission supplies all its text. */
+function HistoryTable({ panel: { title, head, rows, empty } }: { panel: HistoryPanel }) {
+  if (rows.length === 0)
+    return (
+      <section class="history-table">
+        <h3>{title}</h3>
+        <p>{empty}</p>
+      </section>
+    )
+  return (
+    <section class="history-table">
+      <table>
+        <caption>{title}</caption>
+        <TableHead titles={head} />
+        <tbody>
+          {rows.map(({ key, cells }) => (
+            <tr key={key}>
+              {cells.map((cell, index) =>
+                index === 0 ? (
+                  <th key={index} scope="row">
+                    {cell}
+                  </th>
+                ) : (
+                  <td key={index} class="mono">
+                    {cell}
+                  </td>
+                ),
+              )}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+    </section>
   )
 }

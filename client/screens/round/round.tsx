@@ -5,7 +5,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { missionForRole } from '#shared/describe/resolve-text.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { isGuided, isSliderChallenge } from '#shared/sim/model/stages.ts'
-import type { Self } from '#shared/sim/model/types.ts'
+import type { Self, NodeId, Roles } from '#shared/sim/model/types.ts'
 import type { Board, BoardSize } from '#shared/sim/model/view/board.ts'
 import type { BoardContext, Situation } from '#shared/sim/model/view/play.ts'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
@@ -15,7 +15,6 @@ import { LiveBoard } from '../../components/stage/live-board.tsx'
 import { describeShortfall, Stars } from '../../components/stars.tsx'
 import { elapsedMsAt } from '../../link/room/lobby-view.ts'
 import type { LobbyView } from '../../link/room/lobby-view.ts'
-import { nodeHasClients } from '../../model/cluster/has-clients.ts'
 import { digitOf, readKey, shortcutOf } from '../../model/read-key.ts'
 import type { DecisionCardController, DecisionCardView } from '../../model/student/card-controller.ts'
 import { SKIP_KEY, WAIT_KEY } from '../../model/student/option-keys.ts'
@@ -25,27 +24,35 @@ import type { StudentSession } from '../../model/student/student-session.ts'
 import type { SeatState } from '../../model/student/student-types.ts'
 import { playSound } from '../../sound/index.ts'
 import { texts } from '#text/play'
-import { useBet } from './bet.ts'
-import { BetOffer } from './bet-offer.tsx'
-import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay } from './paused-overlay.tsx'
-import { ComplaintStrip } from './complaint.tsx'
-import { CrashedCard, CrashedOverlay } from './crashed.tsx'
+import type { MissionModel } from '#shared/sim/model/mission-model.ts'
+import { LEVELS } from '#shared/sim/model/types.ts'
+import { useBet, BetOffer } from './bet.tsx'
+import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay, CrashedCard, CrashedOverlay } from './node-down.tsx'
+import { ComplaintStrip, Announcement, PauseNotice, StandInNotice, Toast } from './notices.tsx'
 import { Drawer, MessageList, RuleGuide } from './drawers.tsx'
 import type { DrawerSpec } from './drawers.tsx'
 import { GlossaryTooltip } from './glossary-text.tsx'
 import { PlayMenu } from './menu.tsx'
 import type { MenuItem } from './menu.tsx'
-import { Announcement, PauseNotice, StandInNotice, Toast } from './notices.tsx'
 import { PlayLayout } from './play-layout.tsx'
 import { PastSettings, PolicyCard } from './policy.tsx'
 import { answerQuestion, QuestionSheet } from './question.tsx'
 import { ClientTallyView, SituationQueue } from './queue-and-tally.tsx'
-import { PacingStatus } from './self-paced.tsx'
-import { SituationCard } from './situation-card.tsx'
+import { PacingStatus, SituationCard } from './situation-card.tsx'
 import { ConnectionWarning, DisconnectedBanner } from './top-bar.tsx'
 import { ChallengeGoal } from '../../components/mission-stage/challenge-goal.tsx'
 import { optionOfKey } from '../../model/vote-keys.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
+
+/** Returns whether clients send requests to this node. Some roles never receive any. */
+const nodeHasClients = (
+  mission: Pick<MissionModel, 'workload'>,
+  nodeCount: number,
+  id: NodeId,
+  roles: Roles = {},
+): boolean =>
+  LEVELS.some(level => mission.workload.clientCount(nodeCount, level) > 0) &&
+  (mission.workload.contactNodes?.(roles).includes(id) ?? true)
 
 const REFRESH_MS = 200
 /** A situation plays one warning sound when it has less time left than this. */

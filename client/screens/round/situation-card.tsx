@@ -1,12 +1,21 @@
-import { ActionFormView } from './action-form.tsx'
+import { useRef, useState } from 'preact/hooks'
+import { Button, Slider } from '../../components/controls.tsx'
+import { useTemporaryFocus } from '../../components/hooks/use-temporary-focus.ts'
+import { readKey } from '../../model/read-key.ts'
+import type { ActionForm, DecisionCardView } from '../../model/student/card-controller.ts'
+import { formatValueWithUnit } from '../../model/student/sliders.ts'
+import { Form } from '../../components/index.ts'
 import { Icon } from '../../components/icon.tsx'
-import type { DecisionCardView } from '../../model/student/card-controller.ts'
-import type { PacingView } from '#shared/analysis/decisions/self-pacing.ts'
+import type { PacingView, AnswerVerdict } from '#shared/analysis/decisions/self-pacing.ts'
+import { NODE_IDS } from '#shared/sim/model/types.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
+import { texts } from '#text/play'
+import type { IdleStatus, Situation } from '#shared/sim/model/view/play.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import type { SeatState } from '../../model/student/student-types.ts'
-import type { OpenBet } from './bet.ts'
+import type { OpenBet } from './bet.tsx'
 import { DecisionCard, EventGlyph } from './decision-card.tsx'
-import { describeInterval } from './self-paced.tsx'
+import type { DecisionCardProps } from './decision-card.tsx'
 
 interface SituationCardProps {
   game: StudentSession
@@ -82,5 +91,181 @@ export function SituationCard({ game, seat, card, showsRule, pacing, onContinue,
         />
       )}
     </DecisionCard>
+  )
+}
+
+type FormValues = { readonly [name: string]: number | number[] }
+
+/** Input for a logical timestamp: one box for the Lamport clock and one for each entry of the vector clock. */
+function TimestampInput({
+  label,
+  peers,
+  value,
+  onInput,
+}: {
+  label: string
+  peers: readonly NodeId[]
+  value: readonly number[]
+  onInput: (value: number[]) => void
+}) {
+  const nodeIds = NODE_IDS.slice(0, peers.length + 1)
+  const names = [texts.clockBox, ...nodeIds]
+  return (
+    <fieldset class="stamp-input">
+      <legend>{label}</legend>
+      {names.map((name, boxIndex) => (
+        <label key={name}>
+          <span>{name}</span>
+          <input
+            class="field mono"
+            type="number"
+            min={0}
+            step={1}
+            inputMode="numeric"
+            value={value[boxIndex] ?? 0}
+            onFocus={event => event.currentTarget.select()}
+            onInput={event =>
+              onInput(
+                value.map((component, index) =>
+                  index === boxIndex ? Math.max(0, Math.round(event.currentTarget.valueAsNumber) || 0) : component,
+                ),
+              )
+            }
+          />
+        </label>
+      ))}
+    </fieldset>
+  )
+}
+
+/** Returns zeros for a timestamp. A number starts at its current value, rounded and clamped, or else at its default. */
+function initialValues({ mission, self }: SeatState, { action, fields }: ActionForm): FormValues {
+  const peer = self.peers.find(id => Object.values(action).includes(id)) ?? null
+  const current = mission.protocol.actions[action.kind]?.currentValues?.(self, peer) ?? {}
+  return Object.fromEntries(
+    fields.map(({ name, field }) => {
+      if (field.type !== 'integer') return [name, Array.from({ length: self.peers.length + 2 }, () => 0)]
+      const { min, max, step, defaultValue } = field
+      const value = current[name]
+      return [name, value === undefined ? defaultValue : Math.max(min, Math.min(max, Math.round(value / step) * step))]
+    }),
+  )
+}
+
+interface ActionFormProps {
+  seat: SeatState
+  form: ActionForm
+  label: string
+  onSubmit: (values: FormValues) => void
+  onCancel: () => void
+}
+
+/** Asks for the numbers and timestamps that an action lacks, in the place of the card's options. */
+function ActionFormView({ seat, form, label, onSubmit, onCancel }: ActionFormProps) {
+  const [values, setValues] = useState(() => initialValues(seat, form))
+  const element = useRef<HTMLFormElement>(null)
+  useTemporaryFocus(() => element.current?.querySelector('input')?.focus())
+  return (
+    <Form
+      ref={element}
+      class="action-form"
+      aria-label={label}
+      onKeyDown={event => readKey(event) === 'Escape' && onCancel()}
+      onSubmit={() => onSubmit(values)}
+    >
+      <div class="action-form-fields">
+        {form.fields.map(({ name, field }) => {
+          const value = values[name] ?? 0
+          const onInput = (next: number | number[]): void => setValues({ ...values, [name]: next })
+          if (field.type === 'stamp' && Array.isArray(value))
+            return <TimestampInput label={field.label} peers={seat.self.peers} value={value} onInput={onInput} />
+          if (field.type !== 'integer' || Array.isArray(value)) return null
+          return <Slider {...field} value={value} text={formatValueWithUnit(value, field.unit)} onInput={onInput} />
+        })}
+      </div>
+      <Button kind="light" type="submit">
+        {texts.card.confirm}
+      </Button>
+      <Button onClick={onCancel}>{texts.cancel}</Button>
+    </Form>
+  )
+}
+
+// The parts of the round's screen that only a self-paced round has.
+
+type Content = Pick<DecisionCardProps, 'cardKey' | 'glyph' | 'facts' | 'rule' | 'feedback' | 'isSilent'> &
+  Partial<Pick<DecisionCardProps, 'options'>>
+
+interface Moment {
+  seat: SeatState
+  /** The situation that the node is working on or waiting in. */
+  situation: Situation | null
+  pacing: PacingView
+}
+
+function describeVerdict({ mission, self }: SeatState, verdict: AnswerVerdict): Content {
+  const { mistake, isJudged, isNewlyMastered } = verdict
+  const explanation = mistake && mission.view.describeMistake(self.id, mistake)
+  if (explanation !== null)
+    return {
+      cardKey: 'verdict',
+      glyph: <Icon name="cross" sizePx={24} />,
+      facts: texts.pacing.wrong(verdict),
+      rule: explanation.advice ?? explanation.sentence,
+      options: [{ id: 'continue', label: texts.pacing.continue }],
+    }
+  return {
+    cardKey: 'verdict',
+    glyph: <Icon name={isJudged ? 'check' : 'chosen'} sizePx={24} />,
+    facts: isJudged ? texts.pacing.right(verdict) : texts.card.youChose(verdict),
+    feedback: isNewlyMastered ? { kind: 'remark', text: texts.pacing.mastered } : null,
+  }
+}
+
+const describeStatus = ({ facts, note }: IdleStatus): Content => ({
+  cardKey: 'idle',
+  glyph: <Icon name="eye" sizePx={24} />,
+  facts,
+  feedback: { kind: 'remark', text: note },
+})
+
+function describeActivity({ seat: { mission, self }, situation, pacing }: Moment): Content {
+  const { latest } = pacing.automatic
+  // The heading stays the same through a run of automatic answers, which come too fast to read each.
+  if (latest !== null)
+    return {
+      cardKey: 'idle',
+      glyph: <Icon name="bot" sizePx={24} />,
+      facts: texts.pacing.nodeDecides,
+      feedback: { kind: 'done', text: `${latest.situation.subject ?? latest.situation.facts} **${latest.label}**` },
+    }
+  if (situation !== null && !pacing.isWaiting) {
+    const glyph = <EventGlyph mission={mission} event={situation.event} />
+    return { cardKey: 'idle', glyph, facts: situation.subject ?? situation.facts }
+  }
+  return describeStatus(mission.play.idleStatus(self, situation))
+}
+
+/** Fills the card between questions: with the verdict on the last answer, then with what the node does or awaits. */
+function describeInterval(moment: Moment): Content {
+  const { verdict, newStatus } = moment.pacing
+  if (verdict !== null) return describeVerdict(moment.seat, verdict)
+  if (newStatus !== null) return describeStatus(newStatus)
+  // The node's activity changes faster than a screen reader could speak.
+  return { ...describeActivity(moment), isSilent: true }
+}
+
+/** Says whether time runs, and how much the node has taken over. */
+export function PacingStatus({ pacing: { question, verdict, automatic } }: { pacing: PacingView }) {
+  const t = texts.pacing
+  const isStopped = question !== null || Boolean(verdict?.mistake)
+  return (
+    <p class="pacing-status">
+      <b>
+        <Icon name={isStopped ? 'pause' : 'play'} />
+        {question?.isSpotCheck ? t.spotCheck : isStopped ? t.stopped : t.running}
+      </b>{' '}
+      {automatic.count > 0 && <span>{t.automatic(automatic)}</span>}
+    </p>
   )
 }

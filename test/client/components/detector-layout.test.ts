@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { LINE_HEIGHT, layOutStateMachine } from '#client/components/sheets/views/detector/layout.ts'
+import { LINE_HEIGHT, layOutStateMachine } from '#client/components/sheets/views/detector.tsx'
 import { ARROWS_MAX, ARROW_CONDITION_CHARS_MAX } from '#shared/lesson/sheets/detector/schema.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 

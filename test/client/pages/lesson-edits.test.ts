@@ -9,7 +9,7 @@ import {
   removeSelected,
   splitAllDecks,
 } from '#client/pages/instructor/session/plans/edits.ts'
-import { canBeAsked, withoutEmptyOptions } from '#client/pages/instructor/lesson/material/question-draft.ts'
+import { canBeAsked, withoutEmptyOptions } from '#client/pages/instructor/lesson/material/parts.tsx'
 import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 
 const slide = { kind: 'text', title: 'Welcome', markdown: '' } as const

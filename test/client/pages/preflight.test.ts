@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { probeConnection } from '#client/pages/preflight/connection-probe.ts'
+import { probeConnection } from '#client/pages/preflight/probes.ts'
 import {
   assessClock,
   assessMeasurements,

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { groupByFaults, locateFault } from '#client/pages/projector/fault-groups.ts'
-import { smallerSideOf } from '#client/pages/projector/fault-picture.tsx'
+import { groupByFaults, locateFault, smallerSideOf } from '#client/pages/projector/running-faults.tsx'
 import type { PublicFault } from '#shared/seat/visibility.ts'
 
 const ids = ['A', 'B', 'C', 'D', 'E']

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { listParameters } from '#client/pages/projector/parameters.ts'
+import { listParameters } from '#client/pages/projector/projector.tsx'
 import { missions } from '#shared/missions/index.ts'
 
 const quorumStore = missions['quorum-store']!

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { missingFields } from '#client/model/student/missing-fields.ts'
+import { missingFields } from '#client/model/student/card-controller.ts'
 import { actionsOf, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { formatSoloChoice } from '#client/solo/choice-url.ts'
 import { saveRound, resumeRound, serializeRound } from '#client/solo/saved-round.ts'

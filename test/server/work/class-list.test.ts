@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { ClassAccess } from '#client/link/api/access.ts'
+import type { ClassAccess } from '#client/link/api/http.ts'
 import { createExercise, fetchOwnPass, fetchPasses, updateExercise } from '#client/link/api/homework.ts'
 import { fetchClassSummary } from '#client/link/api/classes.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'

@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import type { ClassAccess } from '#client/link/api/access.ts'
+import type { ClassAccess } from '#client/link/api/http.ts'
 import * as api from '#client/link/api/work.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
 import { gradingStatusOf } from '#shared/wire/work.ts'

@@ -3,7 +3,7 @@ import { afterAll, beforeAll, beforeEach, expect, onTestFinished, test, vi } fro
 import * as api from '#client/link/api/homework.ts'
 import { fetchOwnWork } from '#client/link/api/own-work.ts'
 import { fetchClassWork, enrol, createPieceWriter, importSubmission } from '#client/link/api/work.ts'
-import type { ClassAccess } from '#client/link/api/access.ts'
+import type { ClassAccess } from '#client/link/api/http.ts'
 import { tooManyRequestsError } from '#server/work/refusal.ts'
 import { ReplayPool } from '#server/work/replay/pool.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'

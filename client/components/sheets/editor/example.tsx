@@ -2,7 +2,7 @@ import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { texts } from '#text/sheet'
 import { DialogButton } from '../../dialog.tsx'
-import { FilledSheet } from '../filled-sheet.tsx'
+import { FilledSheet } from '../views.tsx'
 
 function ExampleSheet({ sheet }: { sheet: SheetId }) {
   const { examplePrefill, exampleAnswers, text } = sheetOf(sheet)

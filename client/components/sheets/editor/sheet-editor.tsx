@@ -3,22 +3,30 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
-import { isBlank } from '#shared/lesson/sheets/sheet-work.ts'
+import { isBlank, criteriaOf, highestAttainableLevel } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import type { SheetSync } from '../../../model/sheets/sheet-sync.ts'
 import { texts } from '#text/sheet'
-import { Button, LinkButton, NewTabLink } from '../../controls.tsx'
+import type { OwnPieceSummary } from '#shared/wire/work.ts'
+import { language } from '#language'
+import { topicHeading } from '#shared/lesson/topic-heading.ts'
+import { Button, LinkButton, NewTabLink, ShortcutButton } from '../../controls.tsx'
 import { Dialog, DialogButton } from '../../dialog.tsx'
 import { ExampleBadge } from '../parts/origin.tsx'
-import { Rubric, RubricChecklist } from '../rubric.tsx'
-import { SheetForm } from '../sheet-form.tsx'
+import { Rubric, RubricChecklist, ConflictNotice, OwnGrade } from './assessment.tsx'
+import { SheetForm, FilledSheet } from '../views.tsx'
 import { isGradeCurrent } from '../../../model/sheets/own-work.ts'
-import { FilledSheet } from '../filled-sheet.tsx'
 import { ExampleSheetButton } from './example.tsx'
-import { describeSubmission, SubmitButton } from './submit-button.tsx'
-import { ConflictNotice, OwnGrade } from './sheet-notices.tsx'
+import { readKey } from '../../../model/read-key.ts'
+import { useWindowEvent } from '../../hooks/use-window-event.ts'
 import { warnOfUnsavedWork } from '../../../link/page/sign-out.ts'
+import './printed-sheet.css'
+import { Wordmark } from '../../stage/brand.tsx'
+import { RuledLines } from '../parts/fields.tsx'
+import { classAndDate } from '../../../link/storage/document-name.ts'
+
+const t = texts.handIn
 
 /** A button that shows a graded worksheet with its corrections. Renders nothing before grading or after an edit. */
 function CorrectionsButton({ store: { work, summary, isDirty } }: { store: SheetSync }) {
@@ -150,5 +158,89 @@ export function SheetEditor({ store, initialWork, children }: SheetEditorProps) 
         </Dialog>
       )}
     </div>
+  )
+}
+
+/** Describes when a worksheet was submitted and whether it has changed since. Returns '' if it was never submitted. */
+export function describeSubmission({ handed, hasDraft }: OwnPieceSummary, hasUnsavedChanges = false): string {
+  if (handed === null) return ''
+  const time = new Date(handed.atMs).toLocaleString(language, {
+    day: 'numeric',
+    month: 'short',
+    hour: 'numeric',
+    minute: '2-digit',
+  })
+  return hasDraft || hasUnsavedChanges ? `${t.at({ time })} ${t.changed}` : t.at({ time })
+}
+
+/** Returns why the worksheet cannot be submitted now, or null if it can. */
+function getDisabledReason({ work, conflict, submitState }: SheetSync): string | null {
+  if (submitState.value === 'on-its-way') return t.submitting
+  if (conflict.value !== null) return t.rival
+  return isBlank(work.value) ? t.blank : null
+}
+
+/**
+ * The submit button. Ctrl+Enter or Cmd+Enter triggers it, even in a text field. If the worksheet misses the rubric's
+ * minimum, the first press warns and the second submits.
+ */
+function SubmitButton({ store, head }: { store: SheetSync; head: OwnPieceSummary }) {
+  const [warnedWork, setWarnedWork] = useState<SheetWork | null>(null)
+  const work = store.work.value
+  const isDone = head.handed !== null && !head.hasDraft && !store.isDirty.value
+  const disabledReason = isDone ? t.done : getDisabledReason(store)
+  const isWarned = warnedWork === work
+  const reachableLevel = highestAttainableLevel(criteriaOf(work))
+  const press = (): void => {
+    if (disabledReason !== null) return
+    if (reachableLevel === null && !isWarned) return setWarnedWork(work)
+    setWarnedWork(null)
+    void store.submit()
+  }
+  useWindowEvent('keydown', event => {
+    if (readKey(event) !== 'Enter' || !(event.ctrlKey || event.metaKey) || event.repeat) return
+    if (document.querySelector('dialog[open]') !== null) return
+    event.preventDefault()
+    press()
+  })
+  return (
+    <div class="ws-hand-in" aria-live="polite">
+      <ShortcutButton
+        shortcut={null}
+        label={isWarned ? t.anyway : head.handed === null ? t.first : t.again}
+        consequence={t.keys}
+        state={
+          disabledReason !== null ? 'refused' : isWarned ? 'warned' : reachableLevel === 'excellent' ? 'hot' : 'rest'
+        }
+        reason={disabledReason ?? (isWarned ? t.lacking : null)}
+        onPress={press}
+      />
+    </div>
+  )
+}
+
+/** A worksheet on an A4 page, visible only in print. Elements with the class `ws-screen` are not printed. */
+export function PrintedSheet({ work, name = '', classTitle }: { work: SheetWork; name?: string; classTitle: string }) {
+  const { sheet, from } = work
+  return (
+    <article class="ws-printed" data-theme="light">
+      <header>
+        <Wordmark sizePx={22} />
+        {classTitle !== '' && <small>{classAndDate(classTitle)}</small>}
+        {from !== null && (
+          <small>
+            {texts.paper.round({ mission: `${topicHeading(from.mission).name}.`, round: from.round, node: from.node })}
+          </small>
+        )}
+      </header>
+      <h2>{sheetTitle(sheet)}</h2>
+      <p>{sheetOf(sheet).text.task}</p>
+      <div class="ws-signed">
+        <RuledLines label={texts.paper.name} text={name} />
+        <RuledLines label={texts.paper.date} text="" />
+      </div>
+      <FilledSheet work={work} />
+      <Rubric sheet={sheet} />
+    </article>
   )
 }

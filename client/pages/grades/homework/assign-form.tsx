@@ -16,12 +16,12 @@ import { addressScopeOf, getServerUrl } from '../../../link/api/origins.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { randomSeed } from '../../../solo/choice-url.ts'
 import { texts as tabTexts } from '#text/homework-tab'
-import { endOfDay, DueDateField } from './due-date.tsx'
 import { formatLocalDate } from '../../../link/storage/document-name.ts'
 import { Form, SegmentedField, SelectField } from '../../../components/index.ts'
 import type { ClassWorkProps } from '../../../link/api/work.ts'
 
 const texts = tabTexts.form
+
 const WEEK_MS = 7 * 86_400_000
 
 /** Where students open the homework: on this server, or on a static site. */
@@ -198,5 +198,26 @@ export function AssignForm({
         </Button>
       </div>
     </Form>
+  )
+}
+
+/** Returns the last millisecond of a local date, or NaN if the date is invalid. */
+export const endOfDay = (day: string): number => new Date(`${day}T23:59:59.999`).getTime()
+
+/** Input for the due date. `min` is the earliest selectable date. */
+export function DueDateField({ day, min, onInput }: { day: string; min?: string; onInput: (day: string) => void }) {
+  return (
+    <label class="homework-field">
+      <span>{tabTexts.lastDay}</span>
+      <input
+        type="date"
+        class="field"
+        required
+        min={min}
+        max="2090-12-31"
+        value={day}
+        onInput={event => onInput(event.currentTarget.value)}
+      />
+    </label>
   )
 }

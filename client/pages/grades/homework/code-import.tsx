@@ -1,4 +1,4 @@
-import { useState } from 'preact/hooks'
+import { useState, useEffect } from 'preact/hooks'
 import { unreachable } from '#shared/sim/model/assert.ts'
 import { texts as resultText } from '#text/results'
 import { Button } from '../../../components/controls.tsx'
@@ -8,13 +8,106 @@ import { Icon } from '../../../components/icon.tsx'
 import type { IconName } from '../../../components/icon.tsx'
 import { Notice } from '../../../components/notice.tsx'
 import { texts as tabTexts } from '#text/homework-tab'
+import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { nameWithKey } from '../../../components/roster/student-name.tsx'
-import { importVerifiedCode, savePieces } from './import-code.ts'
+import { importVerifiedCode, savePieces, formatCodeRefusal, verifySubmissionInSteps } from './import-code.ts'
 import type { ImportResult, VerifiedCode } from './import-code.ts'
-import { formatCodeRefusal } from './refusal-text.ts'
-import type { ImportEntry, ImportQueue } from './use-import-queue.ts'
+import type { ClassAccess } from '../../../link/api/http.ts'
+import { runInSlices } from '../../../model/run-in-slices.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
+import { decodeFile, readCodes } from './read-codes.ts'
 
 const texts = tabTexts.codes
+
+/** Limits for one text or file: enough for a few codes from each student of the largest class. */
+const CODES_MAX = 300
+const TEXT_LENGTH_MAX = 4_000_000
+
+/** `fileName` is '' for pasted text. `result` is null while the code is queued or being replayed. */
+interface ImportEntry {
+  n: number
+  code: string
+  fileName: string
+  result: ImportResult | null
+}
+
+/** The codes added since the tab was opened. They are imported one at a time, in order. */
+interface ImportQueue {
+  entries: readonly ImportEntry[]
+  /** Errors about the latest text or files as a whole. */
+  errors: readonly string[]
+  /** Returns whether the text was accepted. */
+  addText(text: string): Promise<boolean>
+  addFiles(files: readonly File[]): Promise<void>
+  /** Runs an import action for an entry, such as the instructor's decision, and records the result. */
+  settle(entry: ImportEntry, action: (access: ClassAccess) => Promise<ImportResult>): Promise<void>
+}
+
+export function useImportQueue({ access, refresh }: ClassWorkProps, tasks: readonly HomeworkTask[]): ImportQueue {
+  const [entries, setEntries] = useState<readonly ImportEntry[]>([])
+  const [errors, setErrors] = useState<readonly string[]>([])
+  const next = entries.find(({ result }) => result === null)
+  const settle: ImportQueue['settle'] = async ({ n }, action) => {
+    const result = await action(access)
+    setEntries(previous => previous.map(item => (item.n === n ? { ...item, result } : item)))
+    await refresh()
+  }
+  useEffect(() => {
+    if (next === undefined) return
+    const controller = new AbortController()
+    settle(next, async () => {
+      const verified = await runInSlices(verifySubmissionInSteps(next.code, tasks), controller.signal).catch(
+        (error: unknown): ImportResult => {
+          // A code that makes the mission throw must not block the rest of the queue.
+          if (controller.signal.aborted) throw error
+          console.error(error)
+          return { is: 'refused', refusal: { code: 'runaway' }, name: null }
+        },
+      )
+      if ('is' in verified) return verified
+      return importVerifiedCode(access, verified).catch((error: unknown): ImportResult => {
+        // Without a result, the entry would wait for ever and block those after it.
+        console.error(error)
+        return { is: 'failed', verified, reason: String(error) }
+      })
+    }).catch((error: unknown) => {
+      if (!controller.signal.aborted) throw error
+    })
+    return () => controller.abort()
+  }, [next?.n])
+
+  /** Queues the codes in a text. Returns an error message, or null on success. */
+  async function enqueue(text: string | null, fileName: string): Promise<string | null> {
+    const codes = text === null || text.length > TEXT_LENGTH_MAX ? null : await readCodes(text)
+    if (codes === null || codes.length > CODES_MAX) return tabTexts.codes.tooMuch({ max: CODES_MAX })
+    if (codes.length === 0) return tabTexts.codes.none
+    setEntries(previous => [
+      ...previous,
+      ...codes.map((code, index) => ({ n: previous.length + index + 1, code, fileName, result: null })),
+    ])
+    return null
+  }
+
+  return {
+    entries,
+    errors,
+    settle,
+    async addText(text) {
+      const errorText = await enqueue(text, '')
+      setErrors(errorText === null ? [] : [errorText])
+      return errorText === null
+    },
+    async addFiles(files) {
+      const fileErrors: string[] = []
+      for (const item of files) {
+        const bytes = item.size > TEXT_LENGTH_MAX ? null : await item.arrayBuffer().catch(() => new ArrayBuffer(0))
+        const errorText = await enqueue(bytes === null ? null : decodeFile(new Uint8Array(bytes)), item.name)
+        if (errorText !== null) fileErrors.push(`${item.name}: ${errorText}`)
+      }
+      setErrors(fileErrors)
+    },
+  }
+}
 
 const icons: Record<ImportResult['is'], IconName> = {
   filed: 'check',

@@ -12,12 +12,16 @@ import type { Json } from '#shared/sim/model/types.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type { ClassWork, RosterEntry, WorkItem, WorkImport } from '#shared/wire/work.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import { unreachable } from '#shared/sim/model/assert.ts'
+import { texts } from '#text/homework-tab'
 import { fetchPasses } from '../../../link/api/homework.ts'
 import { fetchClassWork, fetchSubmission, retryWithBackoff, importSubmission } from '../../../link/api/work.ts'
-import type { ClassAccess } from '../../../link/api/access.ts'
+import type { ClassAccess } from '../../../link/api/http.ts'
+
+const t = texts.refusals
 
 /** One part of a submission: the played round or one worksheet. */
-
 interface Piece {
   item: WorkItem
   content: Json
@@ -167,4 +171,31 @@ export async function importVerifiedCode(
     choices.push({ student, pieces, replaces })
   }
   return { is: 'asks', verified, choices, isByName: owner.is === 'namesake' }
+}
+
+/** Returns a sentence that tells the instructor why a code was rejected. */
+export function formatCodeRefusal(refusal: CodeRejection): string {
+  switch (refusal.code) {
+    case 'cut-off':
+      return t.cutOff[refusal.at]
+    case 'impossible': {
+      const why = refusal.reason?.code ?? 'over'
+      const reason =
+        why === 'over' || why === 'crashed' || why === 'message-gone' || why === 'request-gone' ? why : 'value'
+      return `${t.impossible({ move: refusal.move, time: formatClock(refusal.atMs, 'm:ss') })} ${t.why[reason]}`
+    }
+    case 'too-fast':
+      return t.tooFast({ time: formatClock(refusal.atMs, 'm:ss') })
+    case 'does-not-follow':
+      return t.otherRound
+    case 'changed':
+    case 'too-long':
+    case 'other-exercise':
+    case 'other-version':
+    case 'unreadable':
+    case 'runaway':
+      return t[refusal.code]
+    default:
+      return unreachable(refusal)
+  }
 }

@@ -1,31 +1,41 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { latenessAt } from '#shared/lesson/homework/result.ts'
 import { belongsToExercise } from '#shared/wire/homework.ts'
-import { GRADE_LEVELS, gradingStatusOf } from '#shared/wire/work.ts'
-import type { GradeLevel, GradeRequest, SubmittedPiece } from '#shared/wire/work.ts'
+import { GRADE_LEVELS, gradingStatusOf, FEEDBACK_LENGTH_MAX } from '#shared/wire/work.ts'
+import type { GradeLevel, GradeRequest, SubmittedPiece, ClassWork } from '#shared/wire/work.ts'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
-import { Button, Notice } from '../../../components/index.ts'
+import { Button, Notice, LinkButton, ShortcutButton, NewTabLink } from '../../../components/index.ts'
 import { ExampleSheetButton } from '../../../components/sheets/editor/example.tsx'
 import { EarlierVersionsButton } from '../../../components/sheets/earlier-versions.tsx'
-import { FilledSheet } from '../../../components/sheets/filled-sheet.tsx'
-import { RubricChecklist } from '../../../components/sheets/rubric.tsx'
-import type { ClassAccess } from '../../../link/api/access.ts'
-import { nextUngraded } from '../../../model/grading/grading-queues.ts'
+import { FilledSheet } from '../../../components/sheets/views.tsx'
+import { RubricChecklist } from '../../../components/sheets/editor/assessment.tsx'
+import type { ClassAccess } from '../../../link/api/http.ts'
+import { nextUngraded, needsGrading } from '../../../model/grading/grading-queues.ts'
 import type { GradingQueue } from '../../../model/grading/grading-queues.ts'
 import { language } from '#language'
 import { texts as all } from '#text/grades'
-import { findPieceInUrl } from '../piece-url.ts'
+import { findPieceInUrl } from '../addresses.ts'
 import { StudentName } from '../../../components/roster/student-name.tsx'
-import { FEEDBACK_INPUT_ID, GradeButtons } from './grade-buttons.tsx'
-import { formatGradingStatus, SubmissionList } from './submission-list.tsx'
-import { RoundSummary } from './round-summary.tsx'
+import { countMixedRoster } from '../../../model/grading/roster-count.ts'
+import { IncidentSummary } from '../../../components/incident.tsx'
+import { useLoaded } from '../../../components/hooks/use-loaded.ts'
+import { pathTo } from '../../../link/page/paths.ts'
 import { isWorkedExample, parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import type { SheetWorkParseResult } from '#shared/lesson/sheets/sheet-work.ts'
+import type { SheetWorkParseResult, SheetOrigin } from '#shared/lesson/sheets/sheet-work.ts'
+import type { SheetId } from '#shared/lesson/sheets/ids.ts'
+import { sheetOf } from '#shared/lesson/sheets/registry.ts'
+import { topicHeading } from '#shared/lesson/topic-heading.ts'
+import { formatMoves, formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
+import type { Report } from '#shared/review/report/report.ts'
+import { texts as resultText } from '#text/results'
 import { fetchSubmission } from '../../../link/api/work.ts'
 import type { ClassWorkProps } from '../../../link/api/work.ts'
 import { submissionKey } from '../../../model/grading/outbox.ts'
 import type { GradeOutbox } from '../../../model/grading/outbox.ts'
 import { readKey } from '../../../model/read-key.ts'
+
+const texts = all.sheets
+const roundTexts = all.sheets.round
 
 /** A worksheet's content and its submission number, which may be later than the one requested. */
 interface FetchedSheet {
@@ -66,7 +76,6 @@ function useSubmittedSheet(
   }
 }
 
-const texts = all.sheets
 const dateTimeFormat = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' })
 
 /** Returns true if the element handles arrow keys itself. */
@@ -217,6 +226,210 @@ export function GradingView({ access, work, pile: { submissions, sheet: sheetId 
           </>
         )}
       </aside>
+    </>
+  )
+}
+
+const FEEDBACK_INPUT_ID = 'marking-line'
+
+interface GradeButtonsProps {
+  sheet: SheetId
+  /** The grade of this version of the worksheet, if any. */
+  currentLevel: GradeLevel | null
+  /** False until the latest version of the worksheet is displayed. */
+  canGrade: boolean
+  feedback: string
+  onFeedbackInput: (text: string) => void
+  onFeedbackBlur: () => void
+  onGrade: (level: GradeLevel) => void
+  onClearGrade: () => void
+}
+
+/** Shows the rubric as four buttons, and a field for one line of feedback. */
+function GradeButtons({
+  sheet,
+  currentLevel,
+  canGrade,
+  feedback,
+  onFeedbackInput,
+  onFeedbackBlur,
+  onGrade,
+  onClearGrade,
+}: GradeButtonsProps) {
+  const rubric = { 'not-yet': texts.belowMinimum, ...sheetOf(sheet).text.rubric }
+  return (
+    <div class="marking-keys">
+      {GRADE_LEVELS.map((level, index) => (
+        <ShortcutButton
+          key={level}
+          shortcut={index + 1}
+          label={level === currentLevel ? texts.currentGrade({ level: texts.levels[level] }) : texts.levels[level]}
+          consequence={rubric[level]}
+          state={!canGrade ? 'refused' : level === currentLevel ? 'hot' : 'rest'}
+          onPress={isDoubleClick => {
+            // The second click would grade the next worksheet unread.
+            if (!isDoubleClick) onGrade(level)
+          }}
+        />
+      ))}
+      <label class="marking-line">
+        <span class="key-cap" aria-hidden="true">
+          L
+        </span>
+        <input
+          id={FEEDBACK_INPUT_ID}
+          class="field"
+          aria-label={texts.comment}
+          aria-keyshortcuts="L"
+          placeholder={texts.comment}
+          autocomplete="off"
+          maxLength={FEEDBACK_LENGTH_MAX}
+          value={feedback}
+          onInput={event => onFeedbackInput(event.currentTarget.value)}
+          onBlur={onFeedbackBlur}
+          onKeyDown={event => {
+            if (['Enter', 'Escape'].includes(readKey(event))) event.currentTarget.blur()
+          }}
+        />
+      </label>
+      {currentLevel === null ? (
+        feedback !== '' && <small>{texts.commentHint}</small>
+      ) : (
+        <LinkButton onClick={onClearGrade}>{texts.takeBack}</LinkButton>
+      )}
+    </div>
+  )
+}
+
+function formatGradingStatus(piece: SubmittedPiece): string {
+  if (piece.grade === null) return texts.ungraded
+  return gradingStatusOf(piece) === 'changed' ? texts.changed : texts.levels[piece.grade.level]
+}
+
+interface SubmissionListProps {
+  pieces: readonly SubmittedPiece[]
+  students: ClassWork['students']
+  /** Id of the student whose worksheet is shown. */
+  openStudent: string | null
+  onOpen: (piece: SubmittedPiece) => void
+}
+
+/**
+ * Lists the students who have submitted, with their grades, and those who have not. The list is a single tab stop;
+ * arrow keys move between worksheets.
+ */
+function SubmissionList({ pieces, students, openStudent, onOpen }: SubmissionListProps) {
+  const list = useRef<HTMLElement>(null)
+  const names = new Map(students.map(({ id, name }) => [id, name]))
+  const submitters = new Set(pieces.map(({ student }) => student))
+  const missing = students.filter(({ id }) => !submitters.has(id))
+  const { compare } = new Intl.Collator(language, { numeric: true })
+  const count = pieces.length
+  const mixed = countMixedRoster(students)
+  useEffect(() => {
+    list.current?.querySelector('[aria-current="true"]')?.scrollIntoView({ block: 'nearest' })
+  }, [openStudent])
+  return (
+    <nav class="marking-list" ref={list} aria-label={all.sheets.students}>
+      <h2>
+        {mixed === null
+          ? texts.submittedOf({ count, of: students.length })
+          : texts.submittedAndListed({ count, ...mixed })}
+      </h2>
+      <ul>
+        {pieces.map(piece => (
+          <li key={piece.student}>
+            <button
+              type="button"
+              aria-current={piece.student === openStudent}
+              tabIndex={openStudent === null || piece.student === openStudent ? 0 : -1}
+              class={needsGrading(piece) ? 'is-waiting' : undefined}
+              onClick={() => onOpen(piece)}
+            >
+              <bdi>{names.get(piece.student)}</bdi> <small>{formatGradingStatus(piece)}</small>
+            </button>
+          </li>
+        ))}
+      </ul>
+      {missing.length > 0 && (
+        <h2>{(mixed === null ? texts.missing : texts.missingNames)({ count: missing.length })}</h2>
+      )}
+      <ul class="quiet">
+        {missing
+          .toSorted((a, b) => compare(a.name, b.name))
+          .map(({ id, name }) => (
+            <li key={id} class="marking-missing">
+              <bdi>{name}</bdi>
+            </li>
+          ))}
+      </ul>
+    </nav>
+  )
+}
+
+/** Reports by recording id, which the students of a cluster share. Failures are not cached. */
+const reports = new Map<string, Promise<Report | null>>()
+
+async function computeReport(recording: string): Promise<Report | null> {
+  const { loadReport } = await import('../../report/load-report.ts')
+  let report: Report | null = null
+  await loadReport(
+    recording,
+    progress => {
+      if (progress.state === 'ready') report = progress.loaded.report
+      else if (progress.state === 'failed') reports.delete(recording)
+    },
+    new AbortController().signal,
+  )
+  return report
+}
+
+function cachedReport(recording: string): Promise<Report | null> {
+  const report = reports.get(recording) ?? computeReport(recording)
+  reports.set(recording, report)
+  return report
+}
+
+/** Summarises the round that a worksheet refers to, with a link to its replay. */
+function RoundSummary({ from }: { from: SheetOrigin | null }) {
+  const recording = from?.recording ?? null
+  const report = useLoaded(() => (recording === null ? undefined : cachedReport(recording)), [recording])
+  if (from === null) return <p class="marking-round quiet">{roundTexts.none}</p>
+  return (
+    <section class="marking-round">
+      <h3>{topicHeading(from.mission).name}</h3>
+      <p>
+        {roundTexts.accordingToSheet}{' '}
+        {recording === null
+          ? roundTexts.alone({ node: from.node })
+          : roundTexts.where({ round: from.round, cluster: from.cluster, node: from.node })}
+      </p>
+      {report !== null && <Summary report={report} node={from.node} />}
+      {recording !== null && (
+        <p>
+          <NewTabLink href={pathTo(`/replay/${recording}`)}>{roundTexts.replay}</NewTabLink>
+        </p>
+      )}
+    </section>
+  )
+}
+
+function Summary({ report: { seats, result, incidents }, node }: { report: Report; node: string }) {
+  if (result === null) return <p class="quiet">{roundTexts.noStars}</p>
+  const seat = seats.find(candidate => candidate.node === node)
+  const moves = seat?.quality?.moves
+  const incident = seat?.incident ?? incidents[0]
+  return (
+    <>
+      <p>
+        <b>{resultText.stars(result)}.</b> {resultText.shortfall[shortfallKeyOf(result)]}{' '}
+        {moves !== undefined && `${node}: ${formatMoves(moves)}.`}
+      </p>
+      <p class="quiet">
+        {resultText.availabilityLabel}: {resultText.availability(result.availability)}. {resultText.safetyLabel}:{' '}
+        {formatSafety(result.safety)}.
+      </p>
+      {incident && <IncidentSummary account={incident} />}
     </>
   )
 }

@@ -13,7 +13,7 @@ import { buildGradingQueues, needsGrading } from '../../../model/grading/grading
 import type { GradingQueue } from '../../../model/grading/grading-queues.ts'
 import { language } from '#language'
 import { texts as all } from '#text/grades'
-import { findPieceInUrl } from '../piece-url.ts'
+import { findPieceInUrl } from '../addresses.ts'
 import { GradingView } from './grading.tsx'
 import { warnOfUnsavedWork } from '../../../link/page/sign-out.ts'
 import './sheets-tab.css'

@@ -1,7 +1,7 @@
 import { useMemo, useState } from 'preact/hooks'
 import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
 import { matchStudents } from '#shared/lesson/term/gradebook/match.ts'
-import { PLATFORM_IDS } from '#shared/lesson/term/gradebook/roster.ts'
+import { PLATFORM_IDS, normalizeKey } from '#shared/lesson/term/gradebook/roster.ts'
 import type { Roster, RosterPerson } from '#shared/lesson/term/gradebook/roster.ts'
 import { fullTitle } from '#shared/lesson/term/items.ts'
 import type { PointScale } from '#shared/lesson/term/points.ts'
@@ -12,17 +12,56 @@ import { Button, Checkbox, DescriptionList, Dialog, Notice } from '../../../comp
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { language } from '#language'
 import { texts as all } from '#text/term'
+import { groupBy } from '#shared/util/group-by.ts'
+import type { RosterEntry } from '#shared/wire/work.ts'
 import { ColumnPicker, ListFilePicker } from '../../../components/roster/column-picker.tsx'
 import type { ListImport } from '../../../components/roster/column-picker.tsx'
 import { MergeDialog } from '../../../components/roster/confirm-dialog.tsx'
 import { nameWithKey } from '../../../components/roster/student-name.tsx'
 import { SuggestionTable } from '../../../components/roster/suggestion-table.tsx'
 import type { Pairing } from '../../../components/roster/suggestion-table.tsx'
-import { confirmPeople, createKeyLookup } from './confirm-people.ts'
+import type { ClassAccess, ApiResult } from '../../../link/api/http.ts'
+import { addToClassList, fetchClassWork, mergeStudents } from '../../../link/api/work.ts'
 import { fileStem } from '../../../link/storage/document-name.ts'
 import type { ClassWorkProps } from '../../../link/api/work.ts'
 
 const texts = all.gradebook
+
+/** Returns a function that finds the student who has a person's key on the class list, if any. */
+function createKeyLookup(students: readonly RosterEntry[]): (person: RosterPerson) => RosterEntry | undefined {
+  const byKey = groupBy(students, ({ listKey }) => listKey && normalizeKey(listKey))
+  return ({ key }) => byKey.get(normalizeKey(key))?.[0]
+}
+
+/**
+ * Stores on the server that students are these people of a gradebook: it adds each person to the class list, unless
+ * `matches` has a record for them, and merges the student into that record. Safe to repeat after a failure.
+ */
+async function confirmPeople(
+  access: ClassAccess,
+  pairings: readonly Pairing<RosterPerson>[],
+  matches: ReadonlyMap<RosterPerson, RosterEntry>,
+): Promise<ApiResult<unknown>> {
+  const unlisted = pairings.flatMap(({ person }) =>
+    matches.has(person) ? [] : [{ key: person.key, name: person.name }],
+  )
+  if (unlisted.length > 0) {
+    const added = await addToClassList(access, unlisted)
+    if (!added.ok) return added
+  }
+  const work = await fetchClassWork(access)
+  if (!work.ok) return work
+  const { students } = work.value
+  const findKeyHolder = createKeyLookup(students)
+  const ids = new Set(students.map(({ id }) => id))
+  const merges = pairings.flatMap(({ student, person }) => {
+    const into = matches.get(person) ?? findKeyHolder(person)
+    const isDone = into?.id === student.id || !ids.has(student.id)
+    return into === undefined || isDone ? [] : [{ from: student.id, into: into.id }]
+  })
+  return merges.length === 0 ? work : mergeStudents(access, merges)
+}
+
 /** Maximum number of people without a match who are listed by name. The list may cover a whole year group. */
 const UNMATCHED_NAMES_MAX = 20
 

@@ -1,21 +1,45 @@
 import { useState } from 'preact/hooks'
 import { lazyComponent } from '../../../components/hooks/use-loaded.ts'
-import { Button, SegmentedControl } from '../../../components/index.ts'
+import {
+  Button,
+  SegmentedControl,
+  ColumnHeadings,
+  LinkButton,
+  NewTabLink,
+  ObjectiveVerdict,
+  Select,
+} from '../../../components/index.ts'
 import { texts as allTexts } from '#text/between-rounds'
 import { texts as sessionTexts } from '#text/session'
 import { texts as voteTexts } from '#text/vote'
-import { openPoll } from '../lesson/poll/open-poll.ts'
+import type { Slide } from '#shared/classroom/session/slides.ts'
+import { CONCEPT_CARD_IDS } from '#shared/lesson/cards/ids.ts'
+import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
+import { SHEET_MINUTES_DEFAULT } from '#shared/classroom/session/plan.ts'
+import { formatSafety } from '#shared/describe/results.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { texts as common } from '#text/common'
+import { texts as resultText } from '#text/results'
+import { texts as instructorViewTexts } from '#text/instructor-view'
+import { texts as instructorTexts } from '#text/instructor'
+import { texts as directTexts } from '#text/lesson-controls'
+import { openPoll } from '../lesson/poll/poll-sheet.tsx'
 import { SessionPlansButton, SessionStrip, ShortenControls } from '../session/strip.tsx'
-import { MissionField } from '../setup/mission-field.tsx'
+import { MissionField, SetupForm, StageField } from '../setup/setup.tsx'
 import { selectMission } from '../setup/round-setup.ts'
-import { SetupForm } from '../setup/setup.tsx'
-import { StageField } from '../setup/stage-field.tsx'
-import type { SessionProps } from '../state/session.ts'
+import type { SessionProps, InstructorSession } from '../state/session.ts'
 import type { PlayedRound } from './played-round.ts'
-import { DiscussionQuestions, ResultDetails } from './result-details.tsx'
-import { SlidePicker } from './slide-picker.tsx'
+import { describeShortfall, Stars } from '../../../components/stars.tsx'
+import { pathTo } from '../../../link/page/paths.ts'
+import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
+import { describeEvidence } from '../../../model/replay/evidence.ts'
+import { subscribeToClusters } from '../state/session.ts'
+import { clustersByStars, recordingIdOf } from './results.tsx'
+import { conceptCardName, sheetName } from '../session/names.ts'
 
 const texts = allTexts.drawer
+const t = sessionTexts.choose
+const debriefTexts = instructorTexts.debrief
 
 type Section = keyof typeof texts.sections
 
@@ -95,3 +119,156 @@ function SectionContent({ section, played, isInLobby, ...props }: DrawerProps & 
 
 /** Loaded on demand, to keep the cards out of the initial bundle. */
 const LazyCardTools = lazyComponent(async () => (await import('./notes.tsx')).ConceptCardTools)
+
+/**
+ * Projects a card or worksheet only when its button is pressed. Otherwise arrow keys in the list would project every
+ * entry.
+ */
+function SlidePicker({ onShow }: { onShow(slide: Slide): void }) {
+  const [card, setCard] = useState<string>(CONCEPT_CARD_IDS[0] ?? '')
+  const [sheet, setSheet] = useState<string>(SHEET_IDS[0] ?? '')
+  return (
+    <div class="instructor-row slide-picker">
+      <Select
+        class="field"
+        label={sessionTexts.edit.card}
+        value={card}
+        options={CONCEPT_CARD_IDS}
+        nameOf={conceptCardName}
+        onChange={setCard}
+      />
+      <Button onClick={() => onShow({ kind: 'card', card })}>{t.card}</Button>
+      <Select
+        class="field"
+        label={sessionTexts.edit.sheet}
+        value={sheet}
+        options={SHEET_IDS}
+        nameOf={sheetName}
+        onChange={setSheet}
+      />
+      <Button onClick={() => onShow({ kind: 'sheet', sheet, minutes: SHEET_MINUTES_DEFAULT })}>{t.sheet}</Button>
+    </div>
+  )
+}
+
+// The details of a debrief, for the Advanced drawer: a table of results, and further questions.
+
+function ResultDetails({ session, played }: { session: InstructorSession; played: PlayedRound }) {
+  subscribeToClusters(session)
+  const { mission, position, ids } = played
+  return (
+    <>
+      <MetricsTable session={session} />
+      {position !== undefined && <LazyPositionSummary mission={mission} position={position} ids={ids} />}
+      {mission.play.counterfactual !== undefined && <LazyCounterfactual mission={mission} ids={ids} />}
+    </>
+  )
+}
+
+/** Lists the mission's discussion questions, each with evidence from this round and a button that asks it. */
+function DiscussionQuestions({ session, mission }: { session: InstructorSession; mission: Mission }) {
+  subscribeToClusters(session)
+  return (
+    <ol class="debrief-ask">
+      {mission.lesson.questions.map(({ question, facts }) => (
+        <li key={question}>
+          {question}{' '}
+          {session.question.value === null && (
+            <LinkButton label={`${directTexts.poll.this}: ${question}`} onClick={() => openPoll(session, question)}>
+              {directTexts.poll.this}
+            </LinkButton>
+          )}
+          <small>
+            {describeEvidence(
+              facts,
+              session.classView.value?.clusters ?? [],
+              cluster => cluster.clock.at(performance.now()),
+              metric => formatMetric(metric, instructorViewTexts.none),
+            )}
+          </small>
+        </li>
+      ))}
+    </ol>
+  )
+}
+
+/**
+ * Shows the mission's counterfactual (what would have happened under other conditions) for the whole class. Loaded on
+ * demand because it needs the simulation.
+ */
+const LazyCounterfactual = lazyComponent(
+  async () => (await import('../../../components/class/counterfactual.tsx')).CounterfactualOfRounds,
+)
+
+/**
+ * Shows the question posed by the round's start position (a prepared situation that the round begins in) and how the
+ * clusters answered it. Loaded on demand because it needs the simulation.
+ */
+const LazyPositionSummary = lazyComponent(
+  async () => (await import('../../../components/position/closing.tsx')).ClassPositionSummary,
+)
+
+function MetricsTable({ session }: { session: InstructorSession }) {
+  const clusters = clustersByStars(session)
+  const metricColumns = clusters[0]?.missionMetrics(clusters[0].clock.at(performance.now())) ?? []
+  return (
+    <table class="debrief-metrics">
+      <thead>
+        <tr>
+          <ColumnHeadings
+            titles={[
+              debriefTexts.cluster,
+              instructorViewTexts.metrics.result,
+              resultText.safetyLabel,
+              resultText.availabilityLabel,
+              debriefTexts.p99,
+            ]}
+          />
+          {metricColumns.map(metric => (
+            <th scope="col" key={metric.id}>
+              {metric.title}
+              {formatObjective(metric) !== null && <small>{formatObjective(metric)}</small>}
+            </th>
+          ))}
+          <th scope="col">{debriefTexts.report}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {clusters.map(cluster => {
+          const { result } = cluster
+          const p99Ms = cluster.p99Ms()
+          const id = recordingIdOf(session, cluster.cluster)
+          return (
+            <tr key={cluster.name}>
+              <th scope="row">{cluster.name}</th>
+              <td class="debrief-result">
+                <Stars stars={result.stars} /> {result.shortfall !== null && <small>{describeShortfall(result)}</small>}
+              </td>
+              <td>{formatSafety(result.safety)}</td>
+              <td>{resultText.availability(result.availability)}</td>
+              <td>{p99Ms === null ? debriefTexts.none : common.seconds.tenths({ ms: p99Ms })}</td>
+              {cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => (
+                <td key={metric.id}>
+                  {formatMetric(metric, debriefTexts.none)}{' '}
+                  <ObjectiveVerdict objective={metric.objective} value={metric.value} missedOnly />
+                </td>
+              ))}
+              <td>
+                {id === undefined ? (
+                  <span class="quiet">{debriefTexts.saving}</span>
+                ) : (
+                  <NewTabLink
+                    href={pathTo(`/report/${id}`)}
+                    aria-label={debriefTexts.reportOf({ cluster: cluster.name })}
+                  >
+                    {debriefTexts.report}
+                  </NewTabLink>
+                )}
+              </td>
+            </tr>
+          )
+        })}
+      </tbody>
+    </table>
+  )
+}

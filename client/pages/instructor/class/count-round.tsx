@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks'
 import { texts } from '#text/instructor-frame'
 import { LinkButton, Notice } from '../../../components/index.ts'
-import type { ClassAccess } from '../../../link/api/access.ts'
+import type { ClassAccess } from '../../../link/api/http.ts'
 import { saveRoundCounted } from '../../../link/api/rounds.ts'
 
 interface CountRoundButtonProps {

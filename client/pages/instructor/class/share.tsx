@@ -1,11 +1,14 @@
 import { useState } from 'preact/hooks'
 import { Button, CopyableLink, QrCode, Dialog, SegmentedField } from '../../../components/index.ts'
 import type { CopyableLinkProps } from '../../../components/class/copy-link.tsx'
-import { markLinkSaved } from '../../../components/class/instructor-link.tsx'
+import { markLinkSaved, SaveLinkReminder, useIsLinkSaved } from '../../../components/class/instructor-link.tsx'
 import { joinUrl, getServerUrl } from '../../../link/api/origins.ts'
 import { texts } from '#text/lesson-controls'
-import type { SessionProps } from '../state/session.ts'
-import { ClassLinkReminder } from './link-reminder.tsx'
+import type { SessionProps, InstructorSession } from '../state/session.ts'
+import { usePolled } from '../../../components/hooks/use-polled.ts'
+import { fetchClassWork } from '../../../link/api/work.ts'
+import { classTitleOf } from './class-actions.tsx'
+import { findSavedClass } from '../../../link/storage/saved-classes.ts'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 
 const t = texts.share
@@ -79,4 +82,15 @@ function SecretLink({ note, ...link }: CopyableLinkProps & { note: string }) {
       </Button>
     </p>
   )
+}
+
+const POLL_INTERVAL_MS = 10_000
+
+/** Asks the instructor to save their link: at once, or when there is work or the key could not be stored. */
+export function ClassLinkReminder({ session, when }: { session: InstructorSession; when: 'always' | 'has-work' }) {
+  const { code, secret } = session
+  const key = useIsLinkSaved(code, secret) ? '' : secret
+  const hasWork = (usePolled(fetchClassWork, { code, key }, POLL_INTERVAL_MS).value?.pieces.length ?? 0) > 0
+  if (!hasWork && when === 'has-work' && findSavedClass(code) !== undefined) return null
+  return <SaveLinkReminder code={code} secret={secret} title={classTitleOf(session)} hasWork={hasWork} />
 }

@@ -1,3 +1,4 @@
+import { useRef } from 'preact/hooks'
 import { faultTitle } from '#shared/describe/faults.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { ALL_LINKS } from '#shared/faults/common.ts'
@@ -5,8 +6,10 @@ import { faultIcon } from '../../../components/fault-icons.ts'
 import { Icon, SegmentedControl } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { texts as lessonControlsTexts } from '#text/lesson-controls'
 import { subscribeToClusters } from '../state/session.ts'
-import type { ClusterProps } from '../state/session.ts'
+import type { ClusterProps, SessionProps } from '../state/session.ts'
 import {
   DELAY_MS,
   delayOn,
@@ -18,9 +21,12 @@ import {
   QUICK_FAULT_MS,
   startFault,
   targetsAllClusters,
+  faults,
 } from './fault-commands.ts'
 import { upcomingSteps } from './plan-draft.ts'
 import { describeCondition } from './timeline.tsx'
+import { groupByFaultGroup, disallowedReason } from '../../../model/faults/form.ts'
+import { useKeyboardFocus } from '../round/keyboard-focus.ts'
 
 const texts = all.faults
 
@@ -99,4 +105,62 @@ function NextPresetFault({ session, lobby, cluster }: ClusterProps) {
       ? describeCondition(when)
       : texts.inTime({ clock: formatDuration(remainingMs / lobby.speed) })
   return <p class="next-fault">{texts.nextPreset({ fault: faultTitle(type).toLowerCase(), timing })}</p>
+}
+
+interface MoreFaultsProps extends SessionProps {
+  mission: Mission
+  onChoose: (type: string) => void
+}
+
+/** Offers the faults that suit the mission, and folds the others away. Choosing one opens its settings. */
+export function MoreFaults({ session, lobby, mission, onChoose }: MoreFaultsProps) {
+  const panel = useRef<HTMLElement>(null)
+  useKeyboardFocus(panel, '.fault-key')
+  const { suggested } = mission.faults
+  const others = Object.values(faults).filter(({ type }) => !suggested.includes(type))
+  const renderButton = (type: string) => {
+    const refusal = faults[type] && disallowedReason(faults[type], mission)
+    return (
+      <button
+        type="button"
+        key={type}
+        class={refusal ? 'fault-key is-refused' : 'fault-key'}
+        data-fault={type}
+        title={refusal ?? undefined}
+        onClick={() => onChoose(type)}
+      >
+        <Icon name={faultIcon(type)} sizePx={16} />
+        <span>{faultTitle(type)}</span>
+      </button>
+    )
+  }
+  return (
+    <section class="stage-cover more-faults" aria-label={texts.more} ref={panel}>
+      <h2 class="frame-label">{texts.suggested}</h2>
+      <div class="fault-choices">{suggested.map(renderButton)}</div>
+      <details>
+        <summary>{texts.others}</summary>
+        <div class="fault-groups">
+          {groupByFaultGroup(others).map(({ title, types }) => (
+            <div key={title} role="group" aria-label={title}>
+              <h3 class="frame-label">{title}</h3>
+              <div>{types.map(renderButton)}</div>
+            </div>
+          ))}
+        </div>
+      </details>
+      <ProjectorFaultsSwitch session={session} lobby={lobby} />
+    </section>
+  )
+}
+
+/** Sets whether the projector view draws the running faults, which no node could know. */
+function ProjectorFaultsSwitch({ session, lobby: { projectorHidesFaults } }: SessionProps) {
+  const toggle = (): void => void session.command({ kind: 'projector-faults', hidden: !projectorHidesFaults })
+  return (
+    <button type="button" class="frame-switch" role="switch" aria-checked={!projectorHidesFaults} onClick={toggle}>
+      {lessonControlsTexts.projectorFaults}
+      <i aria-hidden="true" />
+    </button>
+  )
 }

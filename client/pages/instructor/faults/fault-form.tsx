@@ -11,9 +11,10 @@ import {
   keepValidTargets,
   presetsFor,
   formatFaultDuration,
+  previewFault,
+  faultRefusalText,
 } from '../../../model/faults/form.ts'
-import { previewFault, faultRefusalText } from '../../../model/faults/preview.ts'
-import type { FaultEffectPreview } from '../../../model/faults/preview.ts'
+import type { FaultEffectPreview } from '../../../model/faults/form.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { texts } from '#text/instructor-view'
 import { describeTarget, faults, resolveParams, startFault, useStageHighlight } from './fault-commands.ts'

@@ -3,24 +3,29 @@ import { faultTitle } from '#shared/describe/faults.ts'
 import { encodePlan } from '#shared/chaos/plan.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import type { PlanCondition, PlanStep } from '#shared/sim/model/plan.ts'
-import { Button, Timeline } from '../../../components/index.ts'
+import { Button, Timeline, FaultChip } from '../../../components/index.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
-import type { BandEditControls } from '../../../components/timeline/timeline-band.tsx'
+import type { BandEditControls } from '../../../components/timeline/timeline.tsx'
 import type { TimelineBand } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { toStageFault } from '../../../model/cluster/stage-fault.ts'
-import { buildPlanFromRound } from '../../../model/faults/upcoming-steps.ts'
+import { buildPlanFromRound, MOVE_FAR_MS } from '../../../model/faults/plan-edit.ts'
 import { texts } from '#text/instructor'
 import { describeTarget, targetOf } from './fault-commands.ts'
 import { downloadPlan } from './plans.ts'
 import { requireRound, subscribeToClusters } from '../state/session.ts'
-import type { ClusterProps } from '../state/session.ts'
-import { PlanBar } from './plan-bar.tsx'
-import { canUndo, upcomingSteps, moveStep, removeStep } from './plan-draft.ts'
+import type { ClusterProps, InstructorSession } from '../state/session.ts'
+import { canUndo, upcomingSteps, moveStep, removeStep, undoPlanEdit } from './plan-draft.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
+import { texts as common } from '#text/common'
+import { texts as instructorViewTexts } from '#text/instructor-view'
 import { readPlan } from '../../../model/faults/read-plan.ts'
 import { timelineTicks } from '../../../model/timeline-layout.ts'
+import { describeFaultStats, describeFaultState } from '../../../model/cluster/fault-effects.ts'
+import { formatOffset } from '../../../model/cluster/format-metric.ts'
+
+const t = texts.plans.edit
 
 /** Rows of bands, the bars that represent faults on the timeline. */
 const ROWS_MAX = 6
@@ -158,4 +163,122 @@ function bandOf(step: PlanStep, key: string, fromMs: number, endMs: number, edit
   const band = { key, fromMs, toMs: Math.min(endMs, fromMs + durationMs), kind: 'planned', edit } as const
   if (step.do === 'halt') return [{ ...band, label: texts.plans.halt + conditionText }]
   return [{ ...band, icon: faultIcon(step.type), label: faultTitle(step.type) + conditionText }]
+}
+
+/** Toolbar that moves or removes the selected step of the fault plan, and undoes changes. */
+function PlanBar({ focusStep, ...target }: ClusterProps & { focusStep: (stepIndex: number) => void }) {
+  const { session, cluster } = target
+  const { selectedStep, undoStack } = requireRound(session)
+  const stepIndex = selectedStep.value
+  const upcoming = stepIndex === null ? undefined : upcomingSteps(target)[stepIndex]
+  const move = (index: number, byMs: number): void => {
+    selectedStep.value = moveStep(target, index, byMs)
+  }
+  const close = (): void => {
+    selectedStep.value = null
+    undoStack.value = []
+    focusStep(stepIndex ?? 0)
+  }
+  return (
+    <div class="plan-bar" role="group" aria-label={t.label}>
+      <p role="status">
+        {upcoming === undefined || stepIndex === null ? (
+          t.changed
+        ) : (
+          <>
+            <b>
+              {t.at({
+                what: upcoming.step.do === 'halt' ? texts.plans.halt : faultTitle(upcoming.step.type),
+                clock: formatClock(upcoming.atMs, 'm:ss'),
+              })}
+            </b>{' '}
+            <span class="quiet">{t.description}</span>
+          </>
+        )}
+      </p>
+      {upcoming !== undefined && stepIndex !== null && (
+        <>
+          <Button icon="left" label={t.earlier} onClick={() => move(stepIndex, -MOVE_FAR_MS)} />
+          <Button icon="right" label={t.later} onClick={() => move(stepIndex, MOVE_FAR_MS)} />
+          <Button
+            onClick={() => {
+              removeStep(target, stepIndex)
+              focusStep(stepIndex)
+            }}
+          >
+            {t.remove}
+          </Button>
+        </>
+      )}
+      {canUndo(session, cluster) && (
+        <Button
+          icon="undo"
+          onClick={() => {
+            undoPlanEdit(target)
+            focusStep(0)
+          }}
+        >
+          {t.undo}
+        </Button>
+      )}
+      <Button kind="quiet" icon="cross" label={common.close} onClick={close} />
+    </div>
+  )
+}
+
+/** Lists the active faults of the selected cluster with their measured effects. */
+export function ActiveFaults({ session, cluster }: { session: InstructorSession; cluster: ObservedCluster }) {
+  subscribeToClusters(session)
+  const { observer, nodes } = cluster
+  const atMs = cluster.clock.at(performance.now())
+  const active = observer.faultsAt(atMs)
+  return (
+    <div class="active-faults">
+      <h2 class="frame-label">{instructorViewTexts.faults.active({ count: active.length, cluster: cluster.name })}</h2>
+      {active.map(fault => (
+        <FaultChip
+          key={fault.id}
+          icon={faultIcon(fault.type)}
+          title={toStageFault(fault, nodes).label}
+          detail={[describeFaultState(fault, atMs, observer.skewMs), describeFaultStats(fault, observer.statsOf(fault))]
+            .filter(part => part !== null && part !== '')
+            .join('; ')}
+          secondsLeft={fault.endsAtMs === null ? null : (fault.endsAtMs - atMs) / 1_000}
+          secondsTotal={fault.endsAtMs === null ? null : (fault.endsAtMs - fault.startedMs) / 1_000}
+        />
+      ))}
+      <SkewedClocksNotice session={session} cluster={cluster} atMs={atMs} />
+    </div>
+  )
+}
+
+/** Offers to reset the clocks that remain skewed after all faults have ended. */
+export function SkewedClocksNotice({
+  session,
+  cluster,
+  atMs,
+}: {
+  session: Pick<InstructorSession, 'command'>
+  cluster: ObservedCluster
+  atMs: number
+}) {
+  const skewedNodes = cluster.nodes.filter(node => cluster.observer.skewMs(node, atMs) !== 0)
+  if (skewedNodes.length === 0 || cluster.observer.faultsAt(atMs).length > 0) return null
+  return (
+    <div class="skewed-clocks">
+      <p>
+        {instructorViewTexts.faults.bent({
+          clocks: skewedNodes.map(node => `${node} ${formatOffset(cluster.observer.skewMs(node, atMs))}`).join(', '),
+        })}
+      </p>
+      <Button
+        icon="clock"
+        onClick={() => {
+          void session.command({ kind: 'set-clocks', cluster: targetOf(cluster) })
+        }}
+      >
+        {instructorViewTexts.faults.setClocks}
+      </Button>
+    </div>
+  )
 }

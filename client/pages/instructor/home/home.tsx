@@ -1,7 +1,7 @@
 // The home of a class: its next lesson, past lessons, homework and grades. It names no student, so it can be projected.
 
 import type { ComponentChildren } from 'preact'
-import { useEffect } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
 import { lessonOfClass } from '#shared/lesson/sessions/presets.ts'
@@ -9,28 +9,49 @@ import { topics } from '#shared/lesson/topics.ts'
 import { texts } from '#text/class-home'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts as voteTexts } from '#text/vote'
+import type { MistakeTrend } from '#shared/classroom/mistake-counts.ts'
+import { formatTrend } from '#shared/lesson/mistakes/format.ts'
+import { cardOfMistake } from '#shared/lesson/mistakes/kinds.ts'
+import type { MistakeKindId } from '#shared/lesson/mistakes/kinds.ts'
+import { termTrends } from '#shared/lesson/mistakes/trends.ts'
+import type { PastRound } from '#shared/wire/rounds.ts'
+import { texts as learntTexts } from '#text/learnt'
+import { texts as mistakeNames } from '#text/lesson/mistakes'
+import { texts as instructorTexts } from '#text/instructor'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
-import { Button, formatClassCode, Notice, TopBar, LinkButton } from '../../../components/index.ts'
+import {
+  Button,
+  formatClassCode,
+  Notice,
+  TopBar,
+  LinkButton,
+  NewTabLink,
+  TableHead,
+} from '../../../components/index.ts'
 import { fetchHistory } from '../../../link/api/rounds.ts'
 import { preload } from '../../../link/loader/lazy-import.ts'
 import { hasTermData } from '../../../link/storage/saved-classes.ts'
 import { nextInCourse, pastLessonsOf } from '../../../model/class-history.ts'
 import type { PastLesson } from '../../../model/class-history.ts'
-import { ClassMenu, ProjectorLink } from '../class/class-actions.tsx'
-import { classTitleOf, RetentionControls } from '../class/close-class.tsx'
-import { ClassLinkReminder } from '../class/link-reminder.tsx'
-import { NextButton } from '../frame/bottom-bar.tsx'
-import { openPoll } from '../lesson/poll/open-poll.ts'
+import { ClassMenu, ProjectorLink, classTitleOf, RetentionControls } from '../class/class-actions.tsx'
+import { ClassLinkReminder } from '../class/share.tsx'
+import { NextButton } from '../frame/frame.tsx'
+import { openPoll } from '../lesson/poll/poll-sheet.tsx'
 import { chooseActivity, ownVersionOf } from '../lobby/activity.ts'
 import { PublicLinkButton } from '../public-link/link-button.tsx'
-import { AllLessonsLink, EditLessonLink } from '../session/edit-link.tsx'
-import { planName, runningStepName } from '../session/names.ts'
-import { PrintNotesLink } from '../session/notes/print-link.tsx'
+import { AllLessonsLink, EditLessonLink, PrintNotesLink } from '../session/lesson-links.tsx'
+import { planName, runningStepName, conceptCardName, missionName } from '../session/names.ts'
 import type { SessionProps } from '../state/session.ts'
 import { EndLessonButton, requestedPage } from './home-switch.tsx'
-import { MistakeTable } from './mistake-table.tsx'
+import { pathTo } from '../../../link/page/paths.ts'
+import './mistake-table.css'
 import { PastLessons } from './past-lessons.tsx'
-import { WorkSummary } from './work-summary.tsx'
+import { gradesPath } from '../../../components/class/grades-link.tsx'
+import { homeworkOfClass, sheetsDoneInClass } from '../../../components/homework/homework-list.ts'
+import type { ClassAccess } from '../../../link/api/http.ts'
+import { fetchClassWork } from '../../../link/api/work.ts'
+import { needsGrading } from '../../../model/grading/grading-queues.ts'
+import { SetHomeworkLink } from './set-homework-link.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 import { useSavedLessons } from '../session/saved-lessons.ts'
 import './home.css'
@@ -187,5 +208,103 @@ function Heading({ label, title, note }: { label: string; title: string; note: s
       </h2>
       <p>{note}</p>
     </header>
+  )
+}
+
+/** Further mistakes are listed on request. */
+const FIRST_ROWS_MAX = 5
+
+/** Lists the mistakes of a term's rounds, which are given oldest first. What to teach again comes first. */
+function MistakeTable({ rounds }: { rounds: readonly PastRound[] }) {
+  const [showsAll, setShowsAll] = useState(false)
+  const summaries = rounds.flatMap(({ summary }) => summary ?? [])
+  if (summaries.every(({ mistakes = [] }) => mistakes.length === 0)) return null
+  const trends = termTrends(summaries)
+  return (
+    <section class="mistake-table">
+      <h2>{learntTexts.title}</h2>
+      <p class="quiet">{trends.length === 0 ? learntTexts.noneYet : learntTexts.legend}</p>
+      {trends.length > 0 && (
+        <table>
+          <TableHead titles={[learntTexts.columns.mistake, learntTexts.columns.students, learntTexts.columns.card]} />
+          <tbody>
+            {trends.slice(0, showsAll ? undefined : FIRST_ROWS_MAX).map(trend => (
+              <TrendRow key={trend.code} trend={trend} />
+            ))}
+          </tbody>
+        </table>
+      )}
+      {trends.length > FIRST_ROWS_MAX && (
+        <div class="instructor-row">
+          <Button onClick={() => setShowsAll(!showsAll)}>
+            {showsAll ? learntTexts.showFewer : learntTexts.showAll({ count: trends.length })}
+          </Button>
+        </div>
+      )}
+    </section>
+  )
+}
+
+function TrendRow({ trend }: { trend: MistakeTrend<MistakeKindId> }) {
+  const card = cardOfMistake(trend.missionId, trend.code)
+  const rounds = trend.rounds.flatMap(({ round, met }) => (met > 0 ? [String(round)] : []))
+  return (
+    <tr>
+      <th scope="row">
+        {mistakeNames[trend.code]} <small>{missionName(trend.missionId)}</small>
+      </th>
+      <td>
+        {formatTrend(trend)} <small>{learntTexts.rounds({ count: rounds.length, rounds })}</small>
+      </td>
+      <td>
+        {card !== null && (
+          <NewTabLink class="link" href={pathTo(`/cards#${card}`)}>
+            {conceptCardName(card)}
+          </NewTabLink>
+        )}
+      </td>
+    </tr>
+  )
+}
+
+const WORK_POLL_INTERVAL_MS = 10_000
+
+/** Counts what a class has handed in, and links to the tabs of the grading page. */
+function WorkSummary({ access, onManageStudents }: { access: ClassAccess; onManageStudents: () => void }) {
+  const { value: work } = usePolled(fetchClassWork, access, WORK_POLL_INTERVAL_MS)
+  if (work === null) return null
+  const pathOf = (tab: string, exercise?: string): string => gradesPath(access.code, access.key, tab, exercise)
+  const sheets = sheetsDoneInClass(work)
+  const ungraded = sheets.filter(needsGrading).length
+  return (
+    <>
+      <section class="home-work">
+        <h2>{texts.grades}</h2>
+        <p>
+          <NewTabLink href={pathOf('sheets')}>{texts.sheets}</NewTabLink>{' '}
+          <small>{texts.toGrade({ count: sheets.length, ungraded })}</small>
+        </p>
+        <p>
+          <NewTabLink href={pathOf('term')}>{texts.term}</NewTabLink>
+        </p>
+        <p>
+          <LinkButton opensDialog onClick={onManageStudents}>
+            {instructorTexts.roster.manage}
+          </LinkButton>
+        </p>
+      </section>
+      <section class="home-work">
+        <h2>{texts.homework}</h2>
+        {homeworkOfClass(work).map(({ id, title, details }) => (
+          <p key={id}>
+            <NewTabLink href={pathOf('homework', id)}>{title}</NewTabLink>{' '}
+            {details.map(detail => (
+              <small key={detail}>{detail} </small>
+            ))}
+          </p>
+        ))}
+        <SetHomeworkLink class="button" code={access.code} secret={access.key} />
+      </section>
+    </>
   )
 }

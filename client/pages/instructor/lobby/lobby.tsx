@@ -1,3 +1,4 @@
+import { useId } from 'preact/hooks'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { copyText } from '../../../components/class/instructor-link.tsx'
 import { StorageWarning } from '../../../components/class/saved-class-list.tsx'
@@ -5,16 +6,24 @@ import { Button, formatClassCode, QrCode, LinkButton } from '../../../components
 import { getJoinBaseUrl, joinUrl, stripProtocol } from '../../../link/api/origins.ts'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { texts } from '#text/instructor'
+import type { RunningSession, SessionPlan } from '#shared/classroom/session/plan.ts'
+import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
+import { texts as directTexts } from '#text/lesson-controls'
+import { texts as stageTexts } from '#text/stages'
 import { BetweenRoundsDrawer } from '../between-rounds/drawer.tsx'
 import { ClassMenu, ProjectorLink } from '../class/class-actions.tsx'
-import { ClassLinkReminder } from '../class/link-reminder.tsx'
+import { ClassLinkReminder } from '../class/share.tsx'
 import { InstructorFrame } from '../frame/frame.tsx'
-import { HomeButton } from '../home/home-switch.tsx'
-import { currentGuidance } from '../session/names.ts'
+import { HomeButton, EndLessonButton } from '../home/home-switch.tsx'
+import { currentGuidance, planNameAndLength } from '../session/names.ts'
 import { useNavigation } from '../session/navigation.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
-import { ActivityPanel, RunningPlanPanel } from './activity-panel.tsx'
-import { chosenPlan } from './activity.ts'
+import { AllLessonsLink, EditLessonLink, PrintNotesLink } from '../session/lesson-links.tsx'
+import { MissionField, OwnFaultsField, StageField } from '../setup/setup.tsx'
+import { selectMission } from '../setup/round-setup.ts'
+import { ACTIVITIES, chooseActivity, chosenActivity, chosenPlan, planOf } from './activity.ts'
+import type { Activity } from './activity.ts'
+import { useSavedLessons } from '../session/saved-lessons.ts'
 import { Seating } from './seating.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 import './lobby.css'
@@ -103,6 +112,97 @@ function Roster({ session, lobby }: SessionProps) {
         </LinkButton>
       </header>
       <Seating session={session} lobby={lobby} />
+    </section>
+  )
+}
+
+/** Offers the first lesson, a mission's lesson or a single round, and the mission. */
+function ActivityPanel({ session, lobby }: SessionProps) {
+  const titleId = useId()
+  useSavedLessons(session)
+  const plan = chosenPlan(lobby)
+  const chooseMission = (missionId: string): void => {
+    if (chosenActivity(lobby) === 'first') chooseActivity('mission')
+    selectMission({ session, lobby }, missionId)
+  }
+  return (
+    <section class="activity-panel" aria-labelledby={titleId}>
+      <div class="activities" role="radiogroup" aria-labelledby={titleId}>
+        <h2 id={titleId}>{texts.activities.title}</h2>
+        {ACTIVITIES.map(activity => (
+          <ActivityOption key={activity} activity={activity} lobby={lobby} />
+        ))}
+      </div>
+      <MissionField current={plan?.mission.missionId ?? lobby.missionId} onChoose={chooseMission} />
+      {plan === null ? (
+        <>
+          <StageField session={session} lobby={lobby} />
+          <OwnFaultsField session={session} lobby={lobby} />
+        </>
+      ) : (
+        <div class="lesson-links">
+          <EditLessonLink session={session} plan={plan} />
+          <AllLessonsLink session={session} />
+          <PrintNotesLink plan={plan} />
+          <OwnFaultsField session={session} lobby={lobby} />
+        </div>
+      )}
+    </section>
+  )
+}
+
+function ActivityOption({ activity, lobby }: Pick<SessionProps, 'lobby'> & { activity: Activity }) {
+  const plan = planOf(activity, lobby)
+  const isChosen = activity === chosenActivity(lobby)
+  const [name, description] = texts.activities[activity]
+  return (
+    <label class={isChosen ? 'activity is-chosen' : 'activity'}>
+      <input type="radio" name="activity" checked={isChosen} onChange={() => chooseActivity(activity)} />
+      <b>{plan?.title ?? name}</b>{' '}
+      <span>{directTexts.minutes.option({ minutes: plan === null ? lobby.minutes : plannedMinutes(plan) })}</span>{' '}
+      <span>{description}</span>
+      {isChosen && plan !== null && <PlanOutline plan={plan} />}
+    </label>
+  )
+}
+
+/** Draws the steps of a plan to scale, with those in which students play highlighted. */
+function PlanOutline({ plan: { steps } }: { plan: SessionPlan }) {
+  const isPlay = steps.map(({ cues }) => cues.some(({ kind }) => kind === 'round'))
+  const kinds = steps.map(({ kind }) => kind)
+  const labels = new Map([
+    [steps.length - 1, stageTexts.names.challenge],
+    [kinds.lastIndexOf('play', kinds.indexOf('compare')), stageTexts.names.unguided],
+    [isPlay.indexOf(true), stageTexts.names.guided],
+  ])
+  return (
+    <span class="plan-outline" aria-hidden="true">
+      {steps.map(({ minutes }, index) => (
+        <span key={index} class={isPlay[index] ? 'is-play' : undefined} style={{ flexGrow: minutes }}>
+          <small>{labels.get(index)}</small>
+        </span>
+      ))}
+    </span>
+  )
+}
+
+/** Replaces the choices while a session plan is at the step in which students join. */
+function RunningPlanPanel({ session, lobby, running }: SessionProps & { running: RunningSession }) {
+  return (
+    <section class="activity-panel">
+      <h2>{planNameAndLength(running.plan)}</h2>
+      <div class="lesson-links">
+        <EditLessonLink session={session} plan={running.plan} />
+        <PrintNotesLink plan={running.plan} />
+        {!lobby.shortLessonTopic && <OwnFaultsField session={session} lobby={lobby} />}
+      </div>
+      {running.played.length === 0 ? (
+        <Button onClick={() => void session.command({ kind: 'session', plan: null, isChange: true })}>
+          {texts.activities.change}
+        </Button>
+      ) : (
+        <EndLessonButton session={session} />
+      )}
     </section>
   )
 }

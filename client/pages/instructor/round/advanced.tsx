@@ -1,19 +1,22 @@
 import { useState } from 'preact/hooks'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { DescriptionList, SegmentedControl } from '../../../components/index.ts'
-import { KEY_MAP } from '../../../keys/key-map.ts'
+import { DescriptionList, SegmentedControl, ObjectiveVerdict } from '../../../components/index.ts'
+import { KEY_MAP } from '../../../keys/bindings.ts'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts } from '#text/instructor-view'
+import { formatSafety } from '#shared/describe/results.ts'
+import { texts as resultText } from '#text/results'
 import { ClassSection } from '../class/class-actions.tsx'
-import { ActiveFaults } from '../faults/active-faults.tsx'
-import { FaultTimeline } from '../faults/timeline.tsx'
+import { ActiveFaults, FaultTimeline } from '../faults/timeline.tsx'
 import { RunbookPanel } from '../lesson/runbook-panel.tsx'
 import { SessionStrip, ShortenControls } from '../session/strip.tsx'
 import type { ClusterProps } from '../state/session.ts'
-import { MetricValues } from './metrics-panel.tsx'
+import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
+import { describeShortfall, Stars } from '../../../components/stars.tsx'
+import { subscribeToClusters } from '../state/session.ts'
 import { SafetyPanel } from './safety-panel.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
-import { ClusterCharts } from './charts/charts.tsx'
+import { ClusterCharts } from './charts.tsx'
 
 const SECTIONS = ['invariants', 'faults', 'metrics', 'lesson', 'class', 'shortcuts'] as const
 type Section = (typeof SECTIONS)[number]
@@ -115,4 +118,39 @@ function SectionContent({ section, ...props }: RoundAdvancedProps & { section: S
         />
       )
   }
+}
+
+/** Shows the selected cluster's result and metrics. */
+function MetricValues({ session, cluster }: ClusterProps) {
+  subscribeToClusters(session)
+  const { result } = cluster
+  const resultRows = [
+    { label: texts.metrics.result, value: <Stars stars={result.stars} />, note: describeShortfall(result) },
+    { label: resultText.availabilityLabel, value: resultText.availability(result.availability) },
+    { label: resultText.safetyLabel, value: formatSafety(result.safety) },
+  ]
+  return (
+    <dl class="metric-list">
+      {resultRows.map(({ label, value, note }) => (
+        <div key={label} title={note}>
+          <dt>{label}</dt>
+          <dd>
+            <b>{value}</b>
+          </dd>
+        </div>
+      ))}
+      {cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => {
+        const objective = formatObjective(metric)
+        return (
+          <div key={metric.id} title={objective === null ? metric.title : `${metric.title}: ${objective}`}>
+            <dt>{metric.title}</dt>
+            <dd>
+              <b class={metric.value === null ? 'metric-none' : undefined}>{formatMetric(metric, texts.none)}</b>{' '}
+              <ObjectiveVerdict objective={metric.objective} value={metric.value} missedOnly />
+            </dd>
+          </div>
+        )
+      })}
+    </dl>
+  )
 }

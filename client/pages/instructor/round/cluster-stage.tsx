@@ -19,9 +19,12 @@ import {
   partitionOf,
   stageHighlight,
   startFault,
+  useStageHighlight,
 } from '../faults/fault-commands.ts'
 import type { FaultRequest } from '../faults/fault-commands.ts'
-import { PartitionBar } from '../faults/partition-bar.tsx'
+import { previewPartition } from '../../../model/faults/form.ts'
+import { useTemporaryFocus } from '../../../components/hooks/use-temporary-focus.ts'
+import { NodeChips } from '../../../components/fault-fields.tsx'
 import { isAdvanced } from '../state/advanced.ts'
 import { subscribeToClusters } from '../state/session.ts'
 import type { ClusterProps, InstructorSession } from '../state/session.ts'
@@ -188,4 +191,33 @@ function describeSeats(
       return texts.stage.clock({ offset: formatOffset(cluster.observer.offsetMs(node, nowMs)) })
     },
   }
+}
+
+interface PartitionBarProps {
+  cluster: ObservedCluster
+  /** Names the clusters that will be partitioned. */
+  where: string
+  onPartition: (side: readonly string[]) => void
+  onCancel: () => void
+}
+
+/** Lets the keyboard choose the nodes of one side of a partition. The stage previews the result. */
+function PartitionBar({ cluster, where, onPartition, onCancel }: PartitionBarProps) {
+  const [side, setSide] = useState<readonly string[]>([])
+  const barRef = useRef<HTMLDivElement>(null)
+  useTemporaryFocus(() => barRef.current?.querySelector('button')?.focus())
+  const isValid = side.length > 0 && side.length < cluster.nodes.length
+  useStageHighlight(isValid ? previewPartition(side, cluster.nodes) : null)
+  return (
+    <div class="cut-bar" ref={barRef}>
+      <p role="status">{texts.cut.description({ where })}</p>
+      <div class="cut-side">
+        <NodeChips label={texts.cut.byKey} nodes={cluster.nodes} selected={side} onChange={setSide} />
+        <Button icon="cut" disabledReason={isValid ? null : texts.cut.needs} onClick={() => onPartition(side)}>
+          {texts.cut.do({ side: side.join(' ') })}
+        </Button>
+        <Button kind="quiet" icon="cross" label={texts.close} onClick={onCancel} />
+      </div>
+    </div>
+  )
 }

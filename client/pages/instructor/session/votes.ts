@@ -1,7 +1,11 @@
 import { signal } from '@preact/signals'
 import type { RunningSession } from '#shared/classroom/session/plan.ts'
-import { cueAt } from '#shared/lesson/sessions/cues.ts'
+import { cueAt, roundCueAt } from '#shared/lesson/sessions/cues.ts'
+import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SessionProps } from '../state/session.ts'
+import { getTabItem, setTabItem } from '../../../link/storage/tab-storage.ts'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
 
 /** Keys of the cues (items of the session plan) whose poll has already run on this page. */
 const votedCues = signal<readonly string[]>([])
@@ -22,3 +26,28 @@ export function conceptCardToVoteOn({ session, lobby }: SessionProps): string | 
     ? cue.card
     : null
 }
+
+// A lesson pauses its first round for one vote. The notes repeat its answer in the debrief.
+
+/** Returns whether the plan calls for a vote in the round that is being played or was played last. */
+export const hasPausedVote = ({ plan, played }: RunningSession): boolean =>
+  roundCueAt(plan, played.at(-1))?.isVoted === true
+
+/** Returns the mission's first question about a fault. `answer` is empty if it depends on the round. */
+export function pausedVoteOf(mission: Mission): { question: string; answer: string } | undefined {
+  const cue = Object.entries(mission.lesson.cues).find(([id, { question }]) => id !== 'opening' && question)?.[1]
+  const prepared = missionQuestions(mission).find(({ text }) => text === cue?.question)
+  if (prepared === undefined) return undefined
+  const { text, options, correctAnswer } = prepared
+  return { question: text, answer: correctAnswer ? `${options[correctAnswer.option]}. ${correctAnswer.why}` : '' }
+}
+
+const roundKey = ({ code, round }: LobbyView): string => `${code} ${round}`
+
+/** Records that the planned question has been asked in the current round. */
+export function markPausedVoteAsked(lobby: LobbyView): void {
+  setTabItem('paused-vote', roundKey(lobby))
+}
+
+/** Returns whether the planned question was asked in the round that is being played or was played last. */
+export const wasPausedVoteAsked = (lobby: LobbyView): boolean => getTabItem('paused-vote') === roundKey(lobby)

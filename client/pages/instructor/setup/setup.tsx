@@ -1,23 +1,36 @@
-import { useState } from 'preact/hooks'
+import { useState, useRef } from 'preact/hooks'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
 import { minutesToSimulatedMs, ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
-import { Button, FilePicker, SegmentedControl, SegmentedField, SelectField } from '../../../components/index.ts'
+import { Button, FilePicker, SegmentedControl, SegmentedField, SelectField, Icon } from '../../../components/index.ts'
 import { texts as directTexts } from '#text/lesson-controls'
 import { texts } from '#text/instructor'
 import { texts as sessionTexts } from '#text/session'
-import { createRandomPlan, downloadPlan, loadedPlan, readPlanFile, setAutoRunPlan } from '../faults/plans.ts'
-import { ClusterParameters } from './cluster-parameters.tsx'
+import {
+  createRandomPlan,
+  downloadPlan,
+  loadedPlan,
+  readPlanFile,
+  setAutoRunPlan,
+  shouldAutoRunPlan,
+} from '../faults/plans.ts'
 import { lessonInLobby, setLessonFaults, switchToSingleRound } from '../lobby/activity.ts'
-import { faultSourceOf, missionStepsOf, updateSetup } from './round-setup.ts'
+import { faultSourceOf, missionStepsOf, updateSetup, selectStage } from './round-setup.ts'
 import type { FaultSource, RoundSetup } from './round-setup.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { PositionField } from '../../../components/position/position-field.tsx'
 import { clusterSizeRange } from '#shared/classroom/cluster-size.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 import { texts as stageTexts } from '#text/stages'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { STAGES } from '#shared/sim/model/types.ts'
+import { topicHeading } from '#shared/lesson/topic-heading.ts'
+import { findTopic, missionTopics } from '#shared/lesson/topics.ts'
 import type { LobbyView } from '../../../link/room/lobby-view.ts'
 import './setup.css'
+import { StoredLevelNotice } from '../../../components/class/stored-level-notice.tsx'
+import { TopicIcon } from '../../../components/course/topic-icon.tsx'
+import { getMissionIfLoaded } from '../../../localized/missions.ts'
 
 const t = texts.setup
 
@@ -227,4 +240,133 @@ export function describeFaultPlan(session: InstructorSession, lobby: LobbyView):
     case 'file':
       return t.ofFile({ faults: faultsText, plan: title })
   }
+}
+
+/** Edits the cluster-wide numeric parameters of the next round, if its mission has any. */
+function ClusterParameters({
+  mission,
+  nodeCount,
+  chosen,
+  onChoose,
+}: {
+  mission: Mission
+  nodeCount: number
+  chosen: { readonly [name: string]: number }
+  onChoose: (chosen: { readonly [name: string]: number }) => void
+}) {
+  const choose = (name: string, value: number, defaultValue: number): void => {
+    const { [name]: _before, ...rest } = chosen
+    onChoose(value === defaultValue ? rest : { ...rest, [name]: value })
+  }
+  const parameters = Object.entries(mission.setup.parameters ?? {})
+  if (parameters.length === 0) return null
+  return (
+    <details class="setup-numbers">
+      <summary>{t.numbers}</summary>
+      <div class="setup-choices">
+        {parameters.map(([name, choice]) => (
+          <SelectField
+            key={name}
+            label={choice.label}
+            labelClass="setup-field"
+            value={chosen[name] ?? choice.defaultValue(nodeCount)}
+            options={Array.from({ length: choice.max(nodeCount) - choice.min + 1 }, (_, offset) => choice.min + offset)}
+            nameOf={String}
+            onChange={value => choose(name, value, choice.defaultValue(nodeCount))}
+          />
+        ))}
+      </div>
+    </details>
+  )
+}
+
+/** Selects the stage of a single round. A lesson sets the stage of each of its rounds. */
+export function StageField({ session, lobby }: SessionProps) {
+  const { stage = 'guided' } = lobby
+  return (
+    <SegmentedField
+      class="setup-field"
+      label={stageTexts.label}
+      value={stage}
+      options={STAGES.map(value => ({ value, label: stageTexts.names[value] }))}
+      onChange={next => {
+        switchToSingleRound({ session, lobby })
+        selectStage({ session, lobby }, next)
+      }}
+    >
+      <small>
+        {stage === 'challenge' ? session.selectedMission()?.stages.challenge.title : stageTexts.notes[stage]}
+      </small>
+      {stage !== 'challenge' && (
+        <StoredLevelNotice level={lobby.level} onReset={() => selectStage({ session, lobby }, stage)} />
+      )}
+    </SegmentedField>
+  )
+}
+
+/** Turns off the planned faults of a lesson that is about to start, or of single rounds other than a challenge. */
+export function OwnFaultsField({ session, lobby }: SessionProps) {
+  const lesson = lessonInLobby({ session, lobby })
+  if (lesson === null && (session.runningPlan.value !== null || lobby.stage === 'challenge')) return null
+  const isOn = lesson === null ? !shouldAutoRunPlan.value : lesson.mission.faults === 'none'
+  const toggle = (): void => {
+    if (lesson === null) setAutoRunPlan(isOn)
+    else setLessonFaults(session, isOn ? 'mission' : 'none')
+  }
+  return (
+    <label class="own-faults" title={lesson === null ? texts.setup.ofNobody : texts.setup.inLesson.none}>
+      <input type="checkbox" checked={isOn} onChange={toggle} />
+      {texts.setup.ownFaults}
+    </label>
+  )
+}
+
+interface MissionFieldProps {
+  current: string
+  onChoose(id: string): void
+}
+
+/** Selects a mission. The list lies invisibly over a picture of the choice. */
+export function MissionField({ current, onChoose }: MissionFieldProps) {
+  const isOpenedByPointer = useRef(false)
+  // Choosing a mission applies its defaults immediately, so start loading all missions in the background.
+  const isLoading = missionTopics.map(({ id }) => getMissionIfLoaded(id)).includes(null)
+  const currentTopic = findTopic(current)
+  const choose = (list: HTMLSelectElement): void => {
+    // A focused list would take the next Space.
+    if (isOpenedByPointer.current) list.blur()
+    onChoose(list.value)
+  }
+  return (
+    <div class="mission-field">
+      <span class="frame-label" aria-hidden="true">
+        {texts.setup.mission}
+      </span>
+      <div class="mission-choice">
+        {currentTopic !== undefined && (
+          <p aria-hidden="true">
+            <TopicIcon topic={currentTopic} />
+            <span>
+              <b>{topicHeading(currentTopic.id).name}</b> {topicHeading(currentTopic.id).question}
+            </span>
+            <Icon name="down" />
+          </p>
+        )}
+        <select
+          aria-label={texts.setup.mission}
+          disabled={isLoading}
+          value={current}
+          onPointerDown={() => (isOpenedByPointer.current = true)}
+          onBlur={() => (isOpenedByPointer.current = false)}
+          onChange={event => choose(event.currentTarget)}
+        >
+          {missionTopics.map(topic => (
+            <option key={topic.id} value={topic.id}>
+              {`${topicHeading(topic.id).name}: ${topicHeading(topic.id).question}`}
+            </option>
+          ))}
+        </select>
+      </div>
+    </div>
+  )
 }

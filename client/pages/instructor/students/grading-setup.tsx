@@ -4,7 +4,7 @@ import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { Button, Dialog, Notice } from '../../../components/index.ts'
 import { fetchClassWork } from '../../../link/api/work.ts'
 import type { InstructorSession } from '../state/session.ts'
-import { ClassListControls } from './class-list-controls.tsx'
+import { ClassListControls } from './class-list.tsx'
 import './students.css'
 
 const POLL_INTERVAL_MS = 30_000

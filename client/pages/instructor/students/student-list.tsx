@@ -1,29 +1,31 @@
 // The students on the left, and on the right what can be done: for the class, or for those who are ticked.
 
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import type { ComponentChildren } from 'preact'
 import { isListed } from '#shared/classroom/seats.ts'
-import { identityRankOf } from '#shared/classroom/tokens.ts'
+import { identityRankOf, hasPersonalLink } from '#shared/classroom/tokens.ts'
 import { findBulkNames } from '#shared/classroom/typed-names.ts'
 import { suggestMerges } from '#shared/lesson/term/gradebook/match.ts'
-import type { RosterEntry } from '#shared/wire/work.ts'
+import type { RosterEntry, ClassWork } from '#shared/wire/work.ts'
 import { language } from '#language'
 import { texts } from '#text/students'
+import { ADMISSION_POLICIES } from '#shared/classroom/class-record.ts'
+import type { AdmissionPolicy } from '#shared/classroom/class-record.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
-import { Button, Notice } from '../../../components/index.ts'
-import { MergeDialog } from '../../../components/roster/confirm-dialog.tsx'
+import { Button, Notice, SegmentedField, Checkbox } from '../../../components/index.ts'
+import { MergeDialog, ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
 import type { RosterDialogProps } from '../../../components/roster/confirm-dialog.tsx'
 import { describeOrigin, nameWithKey, StudentName } from '../../../components/roster/student-name.tsx'
 import { SuggestionTable } from '../../../components/roster/suggestion-table.tsx'
-import { fetchClassWork, mergeStudents } from '../../../link/api/work.ts'
+import { fetchClassWork, mergeStudents, setAdmission, removeStudents } from '../../../link/api/work.ts'
 import type { ClassWorkProps } from '../../../link/api/work.ts'
 import { countMixedRoster } from '../../../model/grading/roster-count.ts'
 import type { InstructorSession } from '../state/session.ts'
 import type { LobbyView } from '../../../link/room/lobby-view.ts'
-import { AdmissionControl } from './admission-control.tsx'
-import { ClassListControls } from './class-list-controls.tsx'
+import { ClassListControls } from './class-list.tsx'
 import { ClassControls, NoticeForm, RenameForm, SeatControls } from './live-controls.tsx'
 import { PersonalLinkDialog } from './personal-links.tsx'
-import { BulkRemovalDialog, countPieces, RemoveDialog } from './remove-dialogs.tsx'
 import { locateStudents, matchesQuery } from './whereabouts.ts'
 import type { Whereabouts } from './whereabouts.ts'
 import './students.css'
@@ -289,5 +291,140 @@ function MergeStudentsDialog({ access, proposed, ...props }: RosterDialogProps &
         </div>
       )}
     </MergeDialog>
+  )
+}
+
+/** Sets who may enter the class. It asks first if that signs anybody out. */
+function AdmissionControl({ access, work, refresh }: ClassWorkProps) {
+  const [errorText, setErrorText] = useState<string | null>(null)
+  const [isConfirming, setConfirming] = useState(false)
+  const withoutLinkCount = work.students.filter(student => !hasPersonalLink(student)).length
+  const choose = async (admission: AdmissionPolicy): Promise<void> => {
+    if (admission === work.admission) return
+    if (admission === 'links' && withoutLinkCount > 0) return setConfirming(true)
+    const response = await setAdmission(access, admission)
+    setErrorText(response.ok ? null : response.reason)
+    await refresh()
+  }
+  return (
+    <>
+      <SegmentedField
+        class="people-choice"
+        label={texts.admission.label}
+        description={texts.admission.effects[work.admission]}
+        value={work.admission}
+        onChange={admission => void choose(admission)}
+        options={ADMISSION_POLICIES.map(value => ({ value, label: texts.admission.policies[value] }))}
+      />
+      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+      {isConfirming && (
+        <ConfirmDialog
+          title={texts.admission.confirm.title}
+          confirmLabel={texts.admission.confirm.yes}
+          request={() => setAdmission(access, 'links')}
+          refresh={refresh}
+          onClose={() => setConfirming(false)}
+        >
+          <p>{texts.admission.confirm.effect({ count: withoutLinkCount })}</p>
+        </ConfirmDialog>
+      )}
+    </>
+  )
+}
+
+// The dialogs that remove students: those who are ticked, or the names that came in bulk.
+
+/** Counts what the students have handed in. */
+function countPieces({ pieces }: ClassWork, students: readonly RosterEntry[]): number {
+  const ids = new Set(students.map(({ id }) => id))
+  return pieces.filter(({ student }) => ids.has(student)).length
+}
+
+const NameList = ({ students, label }: { students: readonly RosterEntry[]; label: string }) => (
+  <p class="removed-names" role="group" tabIndex={0} aria-label={label}>
+    {students.map(({ name }) => name).join(', ')}
+  </p>
+)
+
+interface RemoveDialogProps extends RosterDialogProps {
+  students: readonly RosterEntry[]
+  alternative?: ComponentChildren
+  /** Replaces the list of names. */
+  children?: ComponentChildren
+}
+
+/** Confirms a removal, and offers to lock the class with it. */
+function RemoveDialog({ access, work, refresh, students, onClose, alternative, children }: RemoveDialogProps) {
+  const [shouldLock, setShouldLock] = useState(false)
+  const ids = students.map(({ id }) => id)
+  const isNoWorkLost = students.every(({ isProvisional }) => isProvisional === true)
+  // The lock comes first, or whoever is removed could join again in between.
+  const request = async () => {
+    const locking = shouldLock && work.admission === 'open' ? await setAdmission(access, 'locked') : null
+    return locking?.ok === false ? locking : removeStudents(access, ids, isNoWorkLost && ids.length > 1)
+  }
+  return (
+    <ConfirmDialog
+      title={texts.remove.title({ count: ids.length })}
+      confirmLabel={texts.remove.yes}
+      kind="halt"
+      disabledReason={ids.length === 0 ? texts.bulk.chooseFirst : null}
+      {...{ alternative, request, refresh, onClose }}
+    >
+      {children ?? <NameList students={students} label={texts.title({ count: ids.length })} />}
+      {!isNoWorkLost && <p>{texts.remove.effect({ pieces: countPieces(work, students) })}</p>}
+      {work.admission === 'open' && (
+        <Checkbox class="list-check" label={texts.remove.lock} checked={shouldLock} onChange={setShouldLock} />
+      )}
+    </ConfirmDialog>
+  )
+}
+
+const BULK_GROUPS = ['left', 'connected', 'established'] as const
+type BulkGroup = (typeof BULK_GROUPS)[number]
+
+interface BulkRemovalDialogProps extends RosterDialogProps {
+  names: readonly RosterEntry[]
+  whereabouts: ReadonlyMap<string, Whereabouts>
+  /** Ticks students in the list, where the instructor can then spare some. */
+  onTick: (students: readonly RosterEntry[]) => void
+}
+
+/** Removes names that came in bulk. Real students may be among them, so only those who left nothing are preselected. */
+function BulkRemovalDialog({ names, whereabouts, onTick, ...props }: BulkRemovalDialogProps) {
+  const [chosen, setChosen] = useState<readonly BulkGroup[]>(['left'])
+  const groups = groupBy(names, ({ id, isProvisional }): BulkGroup => {
+    if (isProvisional !== true) return 'established'
+    return (whereabouts.get(id)?.presence ?? 'away') === 'away' ? 'left' : 'connected'
+  })
+  const students = chosen.flatMap(group => groups.get(group) ?? [])
+  const toggle = (group: BulkGroup): void =>
+    setChosen(chosen.includes(group) ? chosen.filter(other => other !== group) : [...chosen, group])
+  const tickInList = (): void => {
+    onTick(students)
+    props.onClose()
+  }
+  return (
+    <RemoveDialog
+      {...props}
+      students={students}
+      alternative={students.length > 0 && <Button onClick={tickInList}>{texts.bulk.tick}</Button>}
+    >
+      {BULK_GROUPS.map(group => {
+        const members = groups.get(group) ?? []
+        const label = texts.bulk.groups[group]({ count: members.length })
+        return (
+          members.length > 0 && (
+            <div key={group}>
+              <label class="list-check">
+                <input type="checkbox" checked={chosen.includes(group)} onChange={() => toggle(group)} />
+                <b>{label}</b>
+              </label>
+              <NameList students={members} label={label} />
+            </div>
+          )
+        )
+      })}
+    </RemoveDialog>
   )
 }

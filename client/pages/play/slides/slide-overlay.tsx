@@ -7,6 +7,9 @@ import { texts } from '#text/slides'
 import type { SeatWork } from '../own-rounds.tsx'
 import type { SlideContentProps } from './slide-content.tsx'
 import './slide-overlay.css'
+import { createClassPublisher } from '../../../link/page/class-tab.ts'
+import type { ClassStatus } from '../../../link/page/class-tab.ts'
+import { guardedEffect } from '../../../link/page/report-errors.ts'
 
 interface SlideOverlayProps {
   game: StudentSession
@@ -86,4 +89,33 @@ function LazyPuzzle({ game, puzzle, attack }: { game: StudentSession } & Extract
   ) : (
     <module.ClassPuzzle game={game} puzzleId={puzzle} />
   )
+}
+
+/** Returns null if this tab is no longer in a class. */
+function computeClassStatus({ link, student }: StudentSession): ClassStatus | null {
+  const lobby = link.lobby.value
+  if (lobby === null || lobby.phase === 'closed' || link.state.value === 'refused') return null
+  const { shown: activeSlide } = lobby
+  const slide = activeSlide?.slide
+  const hasQuestion = student.question.value?.open === true
+  return {
+    attention: hasQuestion ? 'question' : lobby.phase === 'round' ? 'round' : null,
+    sheet: slide?.kind === 'sheet' ? slide.sheet : null,
+    deadlineMs: activeSlide?.slide.kind === 'sheet' ? activeSlide.sinceMs + activeSlide.slide.minutes * 60_000 : null,
+  }
+}
+
+/** Broadcasts the class's status to worksheet tabs, even while this tab is hidden. */
+export function useSheetNotifier(game: StudentSession): void {
+  useEffect(() => {
+    const broadcaster = createClassPublisher(game.code)
+    const dispose = guardedEffect(() => broadcaster.publish(computeClassStatus(game)))
+    const leave = (): void => broadcaster.publish(null)
+    addEventListener('pagehide', leave)
+    return () => {
+      removeEventListener('pagehide', leave)
+      dispose()
+      broadcaster.close()
+    }
+  }, [game])
 }

@@ -2,13 +2,18 @@
 // are the events.
 
 import { useSignal } from '@preact/signals'
-import { useMemo, useState } from 'preact/hooks'
+import { useMemo, useState, useEffect } from 'preact/hooks'
 import { describeFact } from '#shared/describe/facts.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts as all } from '#text/replay'
-import { SegmentedControl, Select } from '../../../components/index.ts'
+import { itemsOf } from '#shared/analysis/incidents/involvement.ts'
+import { arrowIdsOf, requestIdOf } from '#shared/review/story/diagram.ts'
+import type { Story } from '#shared/review/story/story.ts'
+import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
+import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
+import { SegmentedControl, Select, Stage, Button } from '../../../components/index.ts'
 import type { ReplayStart } from '../../../model/replay/replay-start.ts'
 import { factsAround } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
@@ -16,16 +21,24 @@ import '../../../screens/style/index.css'
 import { FigureMenu } from '../figure-menu.tsx'
 import type { StoryState } from '../story.tsx'
 import type { MomentsState } from '../use-moments.ts'
-import { ClusterStage } from './cluster-stage.tsx'
-import { PagedDiagram } from './diagram.tsx'
+import { ReplicaTable } from '../../../components/stage/replica-table.tsx'
+import { badgesOfSubject } from '../../../model/cluster/subject-badges.ts'
+import { KnownScene } from '../../../model/replay/known-scene.ts'
+import type { StageScene } from '../../../stage/scene.ts'
+import { SequenceFigure } from '../../../components/sequence/figure.tsx'
+import { drawPage, paginate, traceOf } from '../../../model/replay/diagram-pages.ts'
+import { useReplayKeys } from '../keys.ts'
 import { Playback } from './playback.tsx'
-import { StudentScreen } from './student-screen.tsx'
+import { replayStudentScreen } from '../../../model/replay/student-screen.ts'
+import { ScaledScreen } from '../../../screens/round/scaled-screen.tsx'
 import { usePageCursor } from './use-cursor.ts'
 import type { CursorViewProps } from './use-cursor.ts'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 import './all-messages.css'
 
 const texts = all.allMessages
+const eyesTexts = all.eyes
+
 const EVENTS_BEFORE = 4
 const EVENTS_AFTER = 5
 
@@ -133,5 +146,134 @@ function Views({ round, start, story: { story, linkedMs, decision }, moments, na
       </div>
       <Playback round={round} cursor={cursor} moments={moments} />
     </>
+  )
+}
+
+/** The page of the round's sequence diagram on which the cursor is, with the current event emphasized. */
+function PagedDiagram({
+  round,
+  cursor,
+  node,
+  story,
+  ...figure
+}: CursorViewProps & { story: Story | null; ownNode: NodeId | null; showsText: boolean }) {
+  const trace = useMemo(() => traceOf(round), [round])
+  const pages = useMemo(() => paginate(trace, node), [trace, node])
+  const index = pages.findLastIndex(({ from }) => from <= Math.max(0, cursor.index))
+  const page = pages[index]
+  const diagram = useMemo(() => page && drawPage(round, trace, page, story), [page, story])
+  const { messages, requests } = itemsOf(trace, trace.facts.slice(cursor.index, cursor.index + 1))
+  const focus = cursor.playing
+    ? []
+    : [...messages.flatMap(({ sent }) => arrowIdsOf(trace, sent)), ...requests.map(requestIdOf)]
+  const turn = (step: 1 | -1) => (): void => {
+    const next = pages[index + step]
+    if (next !== undefined) cursor.goTo(next.from)
+  }
+  useReplayKeys({ PageUp: turn(-1), PageDown: turn(1) })
+  return (
+    <div class="all-messages-diagram">
+      {diagram && (
+        <SequenceFigure
+          view={{ diagram, untilMs: cursor.playing ? cursor.nowMs : diagram.toMs, focus, covered: [] }}
+          {...figure}
+        />
+      )}
+      <div class="all-messages-pages">
+        <Button kind="quiet" icon="left" disabledReason={index === 0 ? texts.noPage : null} onClick={turn(-1)}>
+          {texts.earlier}
+        </Button>
+        <span class="quiet">
+          {texts.page({
+            n: index + 1,
+            count: pages.length,
+            fromMs: page?.subjects[0]?.atMs ?? 0,
+            toMs: page?.subjects.at(-1)?.atMs ?? round.endMs,
+          })}
+        </span>
+        <Button
+          kind="quiet"
+          iconAfter="right"
+          disabledReason={index === pages.length - 1 ? texts.noPage : null}
+          onClick={turn(1)}
+        >
+          {texts.later}
+        </Button>
+      </div>
+    </div>
+  )
+}
+
+interface ClusterStageProps extends CursorViewProps {
+  badges: readonly NodeBadge[]
+  /** The subject of the story's incident. */
+  subject: string | null
+  onPick: (node: NodeId) => void
+}
+
+/** Shows the true state of the cluster at the cursor, and greys out what the selected node could not know. */
+function ClusterStage({ round, cursor, node, badges, subject, onPick }: ClusterStageProps) {
+  const { nodes, cluster } = round.replayed.recording.header
+  const known = useMemo(() => new KnownScene(round, new CausalHistory(round.replayed.facts, nodes)), [round])
+  const scene = (): StageScene => {
+    const atMs = cursor.player.at(performance.now())
+    const state = round.cursor.at(atMs)
+    const disks = state.selves.map(({ disk }) => disk)
+    const truth = round.observer.sceneAt(atMs, badgesOfSubject(round.mission, state.badges, disks, subject), {
+      selected: node,
+      isPaused: !cursor.playing,
+      students: seat => state.students[seat] ?? false,
+    })
+    return node === null ? truth : known.at(truth, node, cursor.index)
+  }
+  return (
+    <div class="replay-stage">
+      <ReplicaTable mission={round.mission} nodes={nodes} badges={badges} />
+      <Stage
+        theme="dark"
+        label={all.truth({ cluster })}
+        scene={scene}
+        pickable={['node']}
+        onPick={target => target.kind === 'node' && onPick(target.node)}
+      />
+      {node !== null && <p class="replay-grey">{all.greyFor({ node })}</p>}
+    </div>
+  )
+}
+
+interface StudentScreenProps extends CursorViewProps {
+  node: NodeId
+  isStudent: boolean
+}
+
+/**
+ * Shows the screen that the node's student had at the cursor, scaled to fit. It is inert, and anonymous because replays
+ * are usually watched in a group.
+ */
+function StudentScreen({ round, node, isStudent, cursor: { player, playing, nowMs } }: StudentScreenProps) {
+  const screenReplay = useMemo(() => {
+    const created = replayStudentScreen(round, node)
+    created.seek(player.at(performance.now()))
+    return created
+  }, [round, node])
+  useEffect(() => () => screenReplay.game.close(), [screenReplay])
+  const version = player.version.value
+  useEffect(() => {
+    if (!playing) return screenReplay.seek(player.at(performance.now()))
+    let frame = 0
+    const follow = (): void => {
+      screenReplay.seek(player.at(performance.now()))
+      frame = requestAnimationFrame(follow)
+    }
+    follow()
+    return () => cancelAnimationFrame(frame)
+  }, [screenReplay, playing, version])
+  return (
+    <div class="eyes" role="group" aria-label={eyesTexts.label({ node, clock: formatClock(nowMs) })}>
+      <p class="eyes-words">
+        <b>{eyesTexts.head({ node })}</b> {isStudent ? eyesTexts.student : eyesTexts.bot}
+      </p>
+      <ScaledScreen game={screenReplay.game} lobby={screenReplay.lobby()} theme="dark" />
+    </div>
   )
 }

@@ -1,17 +1,20 @@
 import { useState } from 'preact/hooks'
 import { formatClock } from '#shared/i18n/format.ts'
 import { texts as all } from '#text/replay'
-import { Button, Icon } from '../../../components/index.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
+import { Button, Icon, Dialog, TallyChart } from '../../../components/index.ts'
 import type { IconName } from '../../../components/index.ts'
 import { PLAYBACK_SPEEDS } from '../../../model/replay/playback-clock.ts'
 import { useReplayKeys } from '../keys.ts'
 import { RoundTimeline } from '../timeline.tsx'
 import type { MomentsState } from '../use-moments.ts'
 import type { ButtonProps } from '../../../components/controls.tsx'
-import { MomentsDialog } from './moments-dialog.tsx'
+import { BOOKMARK_CHARS_MAX } from '../../../model/replay/bookmarks.ts'
+import { InstructorText } from '../../../components/slides/instructor-text.tsx'
 import type { CursorViewProps } from './use-cursor.ts'
 
 const texts = all.scrub
+const momentsTexts = all.moments
 
 const markersOf = ({ bookmarks, questions }: MomentsState) => [
   ...bookmarks.map(({ atMs, text }) => ({
@@ -97,5 +100,86 @@ export function Playback({ round, cursor, moments }: Omit<CursorViewProps, 'node
         />
       )}
     </div>
+  )
+}
+
+interface MomentsDialogProps {
+  moments: MomentsState
+  nowMs: SimMs
+  onToggle: () => void
+  onSeek: (ms: SimMs) => void
+  onClose: () => void
+}
+
+/** Lists the round's bookmarks and the questions put to the class. */
+function MomentsDialog({ moments, nowMs, onToggle, onSeek, onClose }: MomentsDialogProps) {
+  const { bookmarks, questions, errorText } = moments
+  return (
+    <Dialog name="moments" title={momentsTexts.title} onClose={onClose}>
+      <section class="moments" aria-label={momentsTexts.bookmarks}>
+        <h3>
+          {momentsTexts.bookmarks} <small>{momentsTexts.keys}</small>
+        </h3>
+        {bookmarks.length === 0 && <p class="quiet">{momentsTexts.noBookmarks}</p>}
+        <ul>
+          {bookmarks.map(bookmark => (
+            <li key={bookmark.atMs}>
+              <button type="button" class="moment-go" onClick={() => onSeek(bookmark.atMs)}>
+                <time class="mono">{formatClock(bookmark.atMs)}</time>
+              </button>
+              <input
+                class="field"
+                aria-label={momentsTexts.note({ clock: formatClock(bookmark.atMs) })}
+                placeholder={momentsTexts.noteShort}
+                maxLength={BOOKMARK_CHARS_MAX}
+                value={bookmark.text}
+                onInput={event => moments.setText(bookmark, event.currentTarget.value)}
+              />
+              {bookmark.isLocal ? (
+                <button
+                  type="button"
+                  class="chip-stop"
+                  aria-label={momentsTexts.remove({ clock: formatClock(bookmark.atMs) })}
+                  onClick={() => moments.remove(bookmark)}
+                >
+                  <Icon name="cross" sizePx={14} />
+                </button>
+              ) : (
+                <small>{momentsTexts.recorded}</small>
+              )}
+            </li>
+          ))}
+        </ul>
+        <Button icon="flag" onClick={onToggle}>
+          {momentsTexts.toggle({ clock: formatClock(nowMs) })}
+        </Button>
+        <p role="status">{errorText}</p>
+      </section>
+      <section class="moments" aria-label={momentsTexts.questionAsked}>
+        <h3>{momentsTexts.questionAsked}</h3>
+        {questions.length === 0 && <p class="quiet">{momentsTexts.noQuestions}</p>}
+        {questions.map(({ n, atMs, question, answers }) => (
+          <div key={n} class="moment-asked">
+            <p>
+              <button type="button" class="moment-go" onClick={() => onSeek(atMs)}>
+                <time class="mono">{formatClock(atMs)}</time>
+              </button>{' '}
+              <b>
+                <InstructorText text={question} />
+              </b>
+            </p>
+            <TallyChart
+              label={question}
+              options={answers.map(({ answer, count, confidencePercent }) => ({
+                label: <InstructorText text={answer} />,
+                count,
+                note: confidencePercent === null ? null : momentsTexts.sure({ percent: confidencePercent }),
+                own: false,
+              }))}
+            />
+          </div>
+        ))}
+      </section>
+    </Dialog>
   )
 }

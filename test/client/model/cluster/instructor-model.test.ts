@@ -1,11 +1,22 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
 import { createTargetContext, dependsOnLeader } from '#shared/chaos/selectors.ts'
-import { createInstructorModel, INCIDENT_HOLD_MS, PANEL_REFRESH_MS } from '#client/model/cluster/instructor-model.ts'
+import {
+  createInstructorModel,
+  INCIDENT_HOLD_MS,
+  PANEL_REFRESH_MS,
+  EXTRAPOLATION_MS_MAX,
+  createClusterClock,
+} from '#client/model/cluster/instructor-model.ts'
 import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
-import { formatInvariantStatus } from '#client/model/cluster/format-status.ts'
-import { EXTRAPOLATION_MS_MAX, createClusterClock } from '#client/model/cluster/cluster-clock.ts'
-import { allowedDurations, resolveFormValues, presetsFor, defaultFormValues } from '#client/model/faults/form.ts'
-import { disallowedReason, previewFault } from '#client/model/faults/preview.ts'
+import { formatInvariantStatus } from '#client/model/cluster/format-metric.ts'
+import {
+  allowedDurations,
+  resolveFormValues,
+  presetsFor,
+  defaultFormValues,
+  disallowedReason,
+  previewFault,
+} from '#client/model/faults/form.ts'
 import { parseInstructorHash } from '#client/link/room/instructor-connection.ts'
 import type { LabelledFault } from '#shared/describe/faults.ts'
 import { describeFault, labelFaults, labelledFaults } from '#shared/describe/faults.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createNodeClock } from '#client/model/student/node-clock.ts'
+import { createNodeClock } from '#client/model/student/student-round.ts'
 
 describe('NodeClock', () => {
   test("runs at the round's speed, can stop, and never runs backwards", () => {

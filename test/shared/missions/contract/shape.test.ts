@@ -13,7 +13,7 @@ import type { MissionTypes } from '#shared/sim/model/types.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { OPTIONS_MAX, OPTION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { labelledFaults } from '#shared/describe/faults.ts'
-import { disallowedReason } from '#client/model/faults/preview.ts'
+import { disallowedReason } from '#client/model/faults/form.ts'
 import { testPlanOf } from '../test-plans.ts'
 
 const countTokens = (text: string): number => text.split(/\s+/).filter(token => token !== '').length

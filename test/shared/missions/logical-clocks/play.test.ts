@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { missingFields } from '#client/model/student/missing-fields.ts'
+import { missingFields } from '#client/model/student/card-controller.ts'
 import { actionsOf, completeAction, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { missions } from '#shared/missions/index.ts'

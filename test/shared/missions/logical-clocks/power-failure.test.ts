@@ -1,7 +1,7 @@
 // A power failure can lose a timestamp and set a clock back, for which a correct node would be blamed.
 
 import { expect, test } from 'vitest'
-import { faultRefusalText } from '#client/model/faults/preview.ts'
+import { faultRefusalText } from '#client/model/faults/form.ts'
 import { labelledFaults } from '#shared/describe/faults.ts'
 import { faults } from '#shared/faults/index.ts'
 import { playHeadlessRound, recordHeadlessRound } from '#shared/recording/play-headless.ts'

@@ -6,10 +6,8 @@ import { Button } from '../../../../components/index.ts'
 import { InstructorText } from '../../../../components/slides/instructor-text.tsx'
 import { texts } from '#text/lesson-controls'
 import { CorrectAnswerField } from '../poll/correct-answer-field.tsx'
-import { PrivateNotes } from './private-notes.tsx'
-import { withoutEmptyOptions } from './question-draft.ts'
+import { PrivateNotes, withoutEmptyOptions, MarkupField } from './parts.tsx'
 import { UnusableList } from './unusable.tsx'
-import { MarkupField } from './markup-field.tsx'
 import './material.css'
 
 const t = texts.poll

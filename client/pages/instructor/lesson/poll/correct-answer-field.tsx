@@ -1,6 +1,6 @@
 import { EXPLANATION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { texts } from '#text/vote'
-import { MarkupField } from '../material/markup-field.tsx'
+import { MarkupField } from '../material/parts.tsx'
 import { SelectField } from '../../../../components/index.ts'
 
 /** The index of the correct option (null if there is none) and its explanation. */

@@ -31,10 +31,10 @@ import { texts } from '#text/session'
 import type { InstructorSession } from '../../state/session.ts'
 import { cueName, missionName, planName, stepName } from '../names.ts'
 import { useUnusable } from '../../lesson/material/unusable.tsx'
-import { canBeAsked } from '../../lesson/material/question-draft.ts'
+import { canBeAsked } from '../../lesson/material/parts.tsx'
 import { InstructorText } from '../../../../components/slides/instructor-text.tsx'
 import { saveLesson } from '../saved-lessons.ts'
-import { exportLesson } from '../export-lesson.tsx'
+import { exportLesson } from '../lesson-links.tsx'
 import {
   addCue,
   addStep,
@@ -49,9 +49,8 @@ import {
   withStartPosition,
   withSteps,
 } from './edits.ts'
-import { TextField, OrderControls } from './fields.tsx'
+import { TextField, OrderControls, CueFields, StepFields } from './step-fields.tsx'
 import { formatSessionPlanError } from './format-error.ts'
-import { CueFields, StepFields } from './step-fields.tsx'
 
 const t = texts.edit
 

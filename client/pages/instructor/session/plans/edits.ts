@@ -9,7 +9,7 @@ import { findTopic } from '#shared/lesson/topics.ts'
 import type { TextSlide } from '#shared/classroom/session/slides.ts'
 import { splitDeck } from '#shared/lesson/markup/deck.ts'
 import type { DraftCue, LessonDraft } from '../../../../link/storage/lesson-drafts.ts'
-import { EMPTY_QUESTION, withoutEmptyOptions } from '../../lesson/material/question-draft.ts'
+import { EMPTY_QUESTION, withoutEmptyOptions } from '../../lesson/material/parts.tsx'
 
 const PUZZLE_DEFAULT = 'stale-read'
 

@@ -1,9 +1,10 @@
+import { useState } from 'preact/hooks'
 import { EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
 import { ROUND_MINUTES_MAX } from '#shared/classroom/limits.ts'
 import { roundMinutesOf } from '#shared/classroom/round-length.ts'
 import { STEP_KINDS, STEP_MINUTES_MAX, STEP_TEXT_LENGTH_MAX } from '#shared/classroom/session/plan.ts'
 import type { Cue, SessionPlan, SessionStep } from '#shared/classroom/session/plan.ts'
-import { RESULT_PARTS } from '#shared/classroom/session/slides.ts'
+import { RESULT_PARTS, SLIDE_MARKDOWN_LENGTH_MAX, SLIDE_TITLE_LENGTH_MAX } from '#shared/classroom/session/slides.ts'
 import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { CONCEPT_CARD_IDS, isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { hasShortForm, isChallengeCue, stageOfCue } from '#shared/lesson/sessions/cues.ts'
@@ -17,11 +18,15 @@ import { texts } from '#text/session'
 import { builtInGuidance, conceptCardName, missionName, sheetName } from '../names.ts'
 import { QuestionEditor } from '../../lesson/material/question-editor.tsx'
 import { withStartPosition } from './edits.ts'
-import { TextField, MinutesField } from './fields.tsx'
-import { SlideFields } from './slide-fields.tsx'
+import { Button, Checkbox, SelectField } from '../../../../components/index.ts'
+import { SlideBox } from '../../../../components/slides/slide.tsx'
+import { FittedTextSlide } from '../../../../components/slides/text-slide.tsx'
+import { PrivateNotes, MarkupField } from '../../lesson/material/parts.tsx'
+import { UnusableList } from '../../lesson/material/unusable.tsx'
 import { STAGES } from '#shared/sim/model/types.ts'
 import { texts as stageTexts } from '#text/stages'
-import { Checkbox, SelectField } from '../../../../components/index.ts'
+import type { TextSlide } from '#shared/classroom/session/slides.ts'
+import { slideWithoutNotes, textsOf } from '#shared/lesson/markup/notes.ts'
 
 const t = texts.edit
 
@@ -210,5 +215,121 @@ function HomeworkSheetsField({ missionId, sheets, onChange }: HomeworkSheetsProp
         />
       ))}
     </div>
+  )
+}
+
+/** Below this scale, text is under 22 px on a projector that is 1,280 px wide. */
+const READABLE_SCALE_MIN = 0.6
+
+interface SlideFieldsProps {
+  slide: TextSlide
+  /** `maySplit` is true after a paste or a new line. Until then, three dashes may yet become the rule of a table. */
+  onChange(slide: TextSlide, maySplit?: boolean): void
+}
+
+const countLines = (text: string): number => text.split('\n').length
+
+/** Edits a slide beside its preview. */
+function SlideFields({ slide, onChange }: SlideFieldsProps) {
+  const [scale, setScale] = useState(1)
+  // The field has no `maxLength`, which would silently drop the end of a pasted text.
+  const isTooLong = slide.markdown.length > SLIDE_MARKDOWN_LENGTH_MAX
+  const previewed = { ...slide, markdown: slide.markdown.slice(0, SLIDE_MARKDOWN_LENGTH_MAX) }
+  return (
+    <div class="material">
+      <div>
+        <TextField
+          label={t.slideTitle}
+          value={slide.title}
+          max={SLIDE_TITLE_LENGTH_MAX}
+          onChange={title => onChange({ ...slide, title })}
+        />
+        <label>
+          <span>{t.markdown}</span>
+          <MarkupField
+            rows={10}
+            value={slide.markdown}
+            placeholder={t.markdownExample}
+            onInput={({ inputType, currentTarget: { value } }) =>
+              onChange(
+                { ...slide, markdown: value },
+                inputType === 'insertFromPaste' || countLines(value) > countLines(slide.markdown),
+              )
+            }
+          />
+        </label>
+        <small class="quiet">{t.markdownRules}</small>
+      </div>
+      <div>
+        <small class="quiet">{t.preview}</small>
+        <SlideBox>
+          <FittedTextSlide slide={slideWithoutNotes(previewed)} onFit={setScale} />
+        </SlideBox>
+        <b role="status">
+          {isTooLong ? t.slideTooLong({ max: SLIDE_MARKDOWN_LENGTH_MAX }) : scale < READABLE_SCALE_MIN && t.smallText}
+        </b>
+        <UnusableList sources={textsOf(previewed)} />
+        <PrivateNotes sources={textsOf(previewed)} />
+      </div>
+    </div>
+  )
+}
+
+// Form fields of the session plan editor.
+
+/** Number input that passes its value on unchecked. Plan validation reports any error. */
+function MinutesField({ value, max, onChange }: { value: number; max: number; onChange(minutes: number): void }) {
+  return (
+    <label class="plan-minutes">
+      <span>{texts.edit.minutes}</span>
+      <input
+        class="field"
+        type="number"
+        min={1}
+        max={max}
+        value={value === 0 ? '' : value}
+        onInput={event => onChange(Number(event.currentTarget.value))}
+      />
+    </label>
+  )
+}
+
+export function TextField(props: { label: string; value: string; max: number; onChange(text: string): void }) {
+  return (
+    <label class="plan-line">
+      <span>{props.label}</span>
+      <input
+        class="field"
+        maxLength={props.max}
+        value={props.value}
+        onInput={event => props.onChange(event.currentTarget.value)}
+      />
+    </label>
+  )
+}
+
+interface OrderControlsProps {
+  name: string
+  onMove(direction: 1 | -1): void
+  /** Null if the entry cannot be removed. */
+  onRemove: (() => void) | null
+}
+
+/** Buttons that move or remove a step or cue. */
+export function OrderControls({ name, onMove, onRemove }: OrderControlsProps) {
+  return (
+    <span class="plan-order">
+      <Button kind="quiet" icon="down" label={texts.edit.up({ what: name })} onClick={() => onMove(-1)}>
+        {texts.edit.upKey}
+      </Button>
+      <Button kind="quiet" icon="down" label={texts.edit.down({ what: name })} onClick={() => onMove(1)}>
+        {texts.edit.downKey}
+      </Button>
+      {onRemove !== null && (
+        <Button kind="quiet" label={texts.edit.remove({ what: name })} onClick={onRemove}>
+          {texts.edit.removeKey}
+        </Button>
+      )}
+    </span>
   )
 }

@@ -1,0 +1,272 @@
+import { useEffect } from 'preact/hooks'
+import { topicHeading } from '#shared/lesson/topic-heading.ts'
+import { getMissionIfLoaded } from '../../localized/missions.ts'
+import { FogPanel } from '../../components/stage/fog-panel.tsx'
+import { formatClassCode } from '../../components/class/code-boxes.tsx'
+import { NodeGlyph, PacketGlyph } from '../../components/stage/glyphs.tsx'
+import { Icon } from '../../components/icon.tsx'
+import { PartitionGlyph } from '../../components/stage/partition-glyph.tsx'
+import type { IconName } from '../../components/icon.tsx'
+import { texts } from '#text/play'
+import { missionForRole } from '#shared/describe/resolve-text.ts'
+import { initialTimings, nodeCountOf } from '#shared/sim/create-world.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { texts as common } from '#text/common'
+import { texts as stageTexts } from '#text/stages'
+import { isSliderChallenge } from '#shared/sim/model/stages.ts'
+import type { StudentSession } from '../../model/student/student-session.ts'
+import { ClusterRoster, TableForm, TableLink } from './cluster-roster.tsx'
+import { OwnRounds, OwnSheetLinks } from './own-rounds.tsx'
+import type { SeatWork } from './own-rounds.tsx'
+import { OpenHomeworkList } from '../../components/homework/open-homework.tsx'
+import { DisconnectedBanner, PlayTopBar } from '../../screens/round/top-bar.tsx'
+import { CoachButton } from '../../screens/coach/use-coach.tsx'
+import type { CoachControl } from '../../screens/coach/use-coach.tsx'
+import { preload } from '../../link/loader/lazy-import.ts'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
+import type { LobbyView } from '../../link/room/lobby-view.ts'
+import { GlossaryRegion, GlossaryText, GlossaryTooltip } from '../../screens/round/glossary-text.tsx'
+import { ScreenGuide, RuleList } from '../../screens/round/drawers.tsx'
+import { briefingOf, StageBriefing } from '../../components/mission-stage/stage-briefing.tsx'
+
+const STAGE_PRELOAD_DELAY_MS = 1_500
+
+/** Preloads the large stage bundle while the student reads. */
+export function usePreloadStage(): void {
+  useEffect(() => {
+    const timer = setTimeout(
+      () => void preload(() => import('../../stage/board/mount-board.ts')),
+      STAGE_PRELOAD_DELAY_MS,
+    )
+    return () => clearTimeout(timer)
+  }, [])
+}
+
+function NodeCallout({ name, icon, corner }: { name: keyof typeof texts.parts; icon: IconName; corner: string }) {
+  const [title, note] = texts.parts[name]
+  return (
+    <div class={`meet-part meet-${corner}`}>
+      <b>
+        <Icon name={icon} /> {title}
+      </b>
+      <span>{note}</span>
+    </div>
+  )
+}
+
+const lostMessageClearings = [{ x: 0.2, y: 0.5, radius: 1.1 }]
+const timeoutClearings = [{ x: 0.5, y: 0.45, radius: 0.75 }]
+const partitionClearings = [{ x: 0.5, y: 0.5, radius: 2.4 }]
+const ownNodeClearings = [{ x: 0.5, y: 0.54, radius: 0.98 }]
+
+const pictures = [
+  () => (
+    <FogPanel clearings={lostMessageClearings}>
+      <div class="three-row">
+        <NodeGlyph glyph="C" isOwn sizePx={76} />
+        <PacketGlyph family="ask" sizePx={24} />
+      </div>
+    </FogPanel>
+  ),
+  () => (
+    <FogPanel clearings={timeoutClearings}>
+      <div class="three-row">
+        <NodeGlyph glyph="A" ring={{ fraction: 0.3 }} sizePx={92} />
+      </div>
+    </FogPanel>
+  ),
+  () => (
+    <FogPanel clearings={partitionClearings}>
+      <div class="three-row">
+        <NodeGlyph glyph="A" fill="full" isLeader sizePx={76} />
+        <PartitionGlyph heightPx={110} />
+        <NodeGlyph glyph="D" fill="full" isLeader sizePx={76} />
+      </div>
+    </FogPanel>
+  ),
+]
+
+function KeyIdeas() {
+  return (
+    <>
+      <h2>{texts.threeTitle}</h2>
+      <p class="quiet">{texts.threeNote}</p>
+      {texts.three.map(([title, note], index) => (
+        <div class="three-frame">
+          <div class="three-picture" aria-hidden="true">
+            {pictures[index]?.()}
+          </div>
+          <div>
+            <h3>{title}</h3>
+            <p>{note}</p>
+          </div>
+        </div>
+      ))}
+    </>
+  )
+}
+
+interface LobbyProps {
+  game: StudentSession
+  lobby: LobbyView
+  coach: CoachControl
+  work: SeatWork | null
+}
+
+/**
+ * The waiting screen: the coach's button, an introduction to the student's node, and three key ideas or the rounds
+ * played so far.
+ */
+export function Lobby({ game, lobby, coach, work }: LobbyProps) {
+  usePreloadStage()
+  const place = game.seating.value
+  const mission = getMissionIfLoaded(lobby.missionId)
+  return (
+    <div class="play">
+      <PlayTopBar game={game}>
+        <span>
+          {texts.classCode} <b class="mono">{formatClassCode(lobby.code)}</b>
+        </span>
+        <span class="class-title">{lobby.title}</span>
+        <b>{texts.here({ count: lobby.here })}</b>
+      </PlayTopBar>
+      <main class="lobby">
+        <section class="meet">
+          <FogPanel clearings={ownNodeClearings}>
+            <div class="meet-head">
+              <h1>
+                <span>{texts[lobby.isBetweenLessons ? 'betweenLessons' : 'meet']({ name: game.name.value })}</span>
+                {place === null ? texts.noSeat : texts.youAre({ node: place.node })}
+              </h1>
+              <TableForm game={game} />
+            </div>
+            <div class="meet-node">
+              <NodeGlyph
+                glyph={place?.node ?? '?'}
+                isOwn
+                ring={{ fraction: 0.75 }}
+                sizePx={300}
+                label={place === null ? texts.noSeat : texts.youAre({ node: place.node })}
+              />
+            </div>
+            <NodeCallout name="memory" icon="memory" corner="nw" />
+            <NodeCallout name="clock" icon="clock" corner="ne" />
+            <NodeCallout name="disk" icon="disk" corner="sw" />
+            <NodeCallout name="inbox" icon="eye" corner="se" />
+          </FogPanel>
+        </section>
+        <section class="three">
+          <ErrorBoundary>{work && <OpenHomeworkList {...work} />}</ErrorBoundary>
+          <CoachButton coach={coach} />
+          {lobby.roundNumber === 0 ? (
+            <ErrorBoundary>
+              <KeyIdeas />
+            </ErrorBoundary>
+          ) : (
+            <ErrorBoundary>
+              <OwnRounds game={game}>
+                <KeyIdeas />
+              </OwnRounds>
+            </ErrorBoundary>
+          )}
+          {lobby.roundNumber > 0 && <OwnSheetLinks code={game.code} work={work} />}
+          {mission && !lobby.isBetweenLessons && (
+            <p class="three-mission">
+              {texts.nextMission}: <b>{topicHeading(mission.id).name}</b>
+            </p>
+          )}
+        </section>
+      </main>
+      <ClusterRoster game={game} note={place === null ? texts.formsClusters : texts.instructorStarts} />
+      <DisconnectedBanner game={game} />
+    </div>
+  )
+}
+
+/** Shows the round's prices, for a mission that is about choosing between answers that have a price. */
+function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: Mission; lobby: LobbyView }) {
+  const { parameters = {} } = mission.setup
+  if (!Object.hasOwn(parameters, 'refusalPrice')) return null
+  const round = initialTimings(mission, level, nodeCountOf(mission, clusterSize), chosen)
+  return <p class="quiet">{Object.entries(parameters).map(([name, { label }]) => `${label} ${round[name]}. `)}</p>
+}
+
+/**
+ * The screen before a round: the mission's goal and summary, its rules and how to use the controls. A student who is
+ * new to the mission and role gets the goal first, and the rules after finishing or skipping the coach.
+ */
+export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: LobbyView; coach: CoachControl }) {
+  usePreloadStage()
+  const place = game.seating.value
+  const roles = Object.fromEntries(place?.seats.map(({ node, role = '' }) => [node, role]) ?? [])
+  const ownNode = place?.node ?? ''
+  const fullMission = getMissionIfLoaded(lobby.missionId)
+  const mission = fullMission && missionForRole(fullMission, roles[ownNode])
+  const briefing = mission && briefingOf(mission, lobby)
+  const role = mission?.lesson.roles?.[roles[ownNode] ?? '']
+  const isCoachDue = !coach.isRepeat && !coach.hasFailed && !isSliderChallenge(lobby)
+  return (
+    <div class="play">
+      <PlayTopBar game={game}>
+        <b>{topicHeading(lobby.missionId).name}</b>
+        <span>{lobby.isPractice ? texts.practiceRound : texts.round({ n: lobby.roundNumber + 1 })}</span>
+      </PlayTopBar>
+      <main class={isCoachDue ? 'briefing is-before-coach' : 'briefing'}>
+        <section class="briefing-mission">
+          <p class="quiet">
+            {texts.briefing}
+            {lobby.stage !== undefined && ` · ${stageTexts.names[lobby.stage]}`}
+          </p>
+          <h1>{briefing?.title}</h1>
+          {isCoachDue && <p class="briefing-goal">{mission?.play.goal}</p>}
+          {mission && briefing && (
+            <GlossaryRegion label={texts.briefing}>
+              <p class="briefing-text" key={briefing.title} translate>
+                <GlossaryText text={briefing.brief} glossary={mission.lesson.glossary} />
+              </p>
+            </GlossaryRegion>
+          )}
+          {mission && !lobby.isPractice && (
+            <ErrorBoundary>
+              <StageBriefing mission={mission} round={lobby} />
+            </ErrorBoundary>
+          )}
+          {!isCoachDue && lobby.stage !== 'challenge' && <p class="quiet">{common.starRule}</p>}
+          {mission && !isCoachDue && <Prices mission={mission} lobby={lobby} />}
+          {place !== null && (
+            <div class="briefing-you">
+              <NodeGlyph glyph={place.node} isOwn sizePx={96} />
+              <p>
+                <b>{texts.youAre({ node: place.node })}</b>
+                {role && <strong translate>{role.description}</strong>}
+                <span>{texts.levels[lobby.level]}</span>
+              </p>
+            </div>
+          )}
+          {isCoachDue && <CoachButton coach={coach} canSkip />}
+        </section>
+        {!isCoachDue && (
+          <section class="briefing-rules">
+            <CoachButton coach={coach} />
+            <h2>{mission?.lesson.ruleCard.title}</h2>
+            {mission && (
+              <>
+                <GlossaryRegion label={mission.lesson.ruleCard.title}>
+                  <ErrorBoundary>
+                    <RuleList mission={mission} level={lobby.level} />
+                  </ErrorBoundary>
+                </GlossaryRegion>
+                <ScreenGuide level={lobby.level} />
+              </>
+            )}
+          </section>
+        )}
+      </main>
+      <ClusterRoster game={game} note={texts.instructorStarts}>
+        <TableLink game={game} />
+      </ClusterRoster>
+      <DisconnectedBanner game={game} />
+      <GlossaryTooltip />
+    </div>
+  )
+}

@@ -1,0 +1,199 @@
+import { useEffect, useRef, useState } from 'preact/hooks'
+import type { RecordingInfo } from '#shared/wire/recording-info.ts'
+import type { RecordingShare } from '#shared/wire/share.ts'
+import { Button, CopyableLink, Dialog, SegmentedField } from '../../components/index.ts'
+import { gzip } from '../../link/storage/gzip.ts'
+import { startPollingOrigins, getServerUrl } from '../../link/api/origins.ts'
+import { saveFile } from '../../link/storage/save-file.ts'
+import { listShares, createShare, revokeShare } from '../../link/api/shares.ts'
+import { language } from '#language'
+import { texts as all } from '#text/replay'
+import { exportFormats } from '#shared/export/index.ts'
+import type { ExportFormatName } from '#shared/export/index.ts'
+import { AddressNotice } from '../../components/class/address-notice.tsx'
+import type { ReplayRound } from '../../model/replay/replay.ts'
+import './dialogs/dialogs.css'
+
+const texts = all.links
+const saveTexts = all.save
+
+const EXPIRY_DAYS = [1, 7, 30] as const
+const dateFormat = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' })
+const describeShare = ({ names, untilMs }: RecordingShare): string =>
+  texts.until({ names, end: dateFormat.format(untilMs) })
+
+interface ShareRoundDialogProps {
+  /** The recording's id; null for a local file, which cannot be linked to. */
+  id: string | null
+  /** The server's information about the recording, or null. */
+  info: RecordingInfo | null
+  /** The fragment of a link, which names the story on show. */
+  fragment: string
+  /** The recording's text. `name` is its file name. */
+  text: string
+  name: string
+  onClose: () => void
+}
+
+/** Shares a round as a file or, for instructors, by an expiring link. */
+export function ShareRoundDialog({ id, info, fragment, text, name, onClose }: ShareRoundDialogProps) {
+  const stem = name.replace(/\.(jsonl|json|txt)$/, '')
+  const save = async (): Promise<void> => saveFile(`${stem}.jsonl.gz`, [await gzip(text)], 'application/gzip')
+  return (
+    <Dialog name="share-round" title={texts.title} onClose={onClose}>
+      {id !== null && (
+        <section class="share-part">
+          <h3>{texts.link}</h3>
+          {info?.viewer === 'instructor' ? <Links id={id} fragment={fragment} /> : <p class="quiet">{texts.only}</p>}
+        </section>
+      )}
+      <section class="share-part">
+        <h3>{texts.file}</h3>
+        <Button
+          icon="save"
+          onClick={() => {
+            void save()
+          }}
+        >
+          {texts.download}
+        </Button>
+        <p class="quiet">{texts.fileDescription}</p>
+      </section>
+    </Dialog>
+  )
+}
+
+/** Lists, creates and revokes a recording's share links. */
+function Links({ id, fragment }: { id: string; fragment: string }) {
+  const [names, setNames] = useState<'with' | 'without'>('without')
+  const [days, setDays] = useState<(typeof EXPIRY_DAYS)[number]>(7)
+  const [links, setLinks] = useState<readonly RecordingShare[]>([])
+  const [statusText, setStatusText] = useState('')
+  const [errorText, setErrorText] = useState('')
+  const status = useRef<HTMLParagraphElement>(null)
+  useEffect(() => {
+    startPollingOrigins()
+    void listShares(id).then(listed => {
+      if (listed.ok) setLinks(listed.value)
+      else setErrorText(listed.reason)
+    })
+  }, [id])
+  const showResult = (result: { ok: true } | { ok: false; reason: string }, successText: string): void => {
+    setStatusText(result.ok ? successText : '')
+    setErrorText(result.ok ? '' : result.reason)
+  }
+  const createLink = async (): Promise<void> => {
+    const created = await createShare(id, { names: names === 'with', days })
+    if (created.ok) setLinks(before => [created.value, ...before])
+    showResult(created, texts.created)
+  }
+  const revoke = async (link: RecordingShare): Promise<void> => {
+    const revoked = await revokeShare(id, link.id)
+    if (revoked.ok) setLinks(before => before.filter(other => other.id !== link.id))
+    showResult(revoked, texts.revoked)
+    // The pressed button is gone, so move focus to the status line.
+    if (revoked.ok) status.current?.focus()
+  }
+  return (
+    <>
+      <p class="quiet">{texts.linkDescription}</p>
+      <div class="share-wish">
+        <SegmentedField
+          label={texts.names}
+          value={names}
+          onChange={setNames}
+          options={[
+            { value: 'without', label: texts.without },
+            { value: 'with', label: texts.withNames },
+          ]}
+        />
+        <SegmentedField
+          label={texts.lasts}
+          value={days}
+          onChange={setDays}
+          options={EXPIRY_DAYS.map(value => ({ value, label: texts.days({ days: value }) }))}
+        />
+        <Button
+          kind="primary"
+          onClick={() => {
+            void createLink()
+          }}
+        >
+          {texts.make}
+        </Button>
+      </div>
+      <p role="status" tabIndex={-1} ref={status}>
+        {statusText}
+      </p>
+      <p role="alert">{errorText}</p>
+      {links.length > 0 && <AddressNotice use="later" />}
+      <ul class="share-links">
+        {links.map(link => (
+          <li key={link.id}>
+            <CopyableLink label={describeShare(link)} url={`${getServerUrl()}/replay/${link.id}${fragment}`}>
+              <Button
+                kind="quiet"
+                label={texts.revokeThis({ link: describeShare(link) })}
+                onClick={() => {
+                  void revoke(link)
+                }}
+              >
+                {texts.revoke}
+              </Button>
+            </CopyableLink>
+          </li>
+        ))}
+      </ul>
+    </>
+  )
+}
+
+/** Each format's file name suffix and media type. */
+const FILE_TYPES: { readonly [F in ExportFormatName]: [suffix: string, type: string] } = {
+  shiviz: ['-shiviz.log', 'text/plain'],
+  json: ['-operations.json', 'application/json'],
+  facts: ['-facts.json', 'application/json'],
+  jepsen: ['-jepsen.edn', 'application/edn'],
+  elle: ['-elle.edn', 'application/edn'],
+}
+
+/** Downloads the recording, or an export for other tools. `name` is the recording's file name. */
+function ExportRoundDialog({ round, text, name, onClose }: ShareRoundDialogProps & { round: ReplayRound }) {
+  const [errorText, setErrorText] = useState<string | null>(null)
+  const stem = name.replace(/\.(jsonl|json|txt)$/, '')
+  const { recording, mission, facts, endMs, damage } = round.replayed
+  const save = (format: ExportFormatName): void => {
+    const result = exportFormats[format].write(
+      { header: recording.header, mission, facts, endMs, damage },
+      { key: null },
+    )
+    const [suffix, type] = FILE_TYPES[format]
+    setErrorText(result.ok ? null : result.error)
+    if (result.ok) saveFile(`${stem}${suffix}`, [...result.chunks], type)
+  }
+  return (
+    <Dialog name="export" title={saveTexts.title} onClose={onClose}>
+      <ul class="export-list">
+        <li>
+          <Button kind="primary" icon="save" onClick={() => saveFile(name, [text], 'application/x-ndjson')}>
+            {saveTexts.recording}
+          </Button>
+          <span>{saveTexts.recordingNote}</span>
+        </li>
+        {(Object.keys(saveTexts.forms) as ExportFormatName[]).map(format => (
+          <li key={format}>
+            <Button icon="save" onClick={() => save(format)}>
+              {saveTexts.forms[format][0]}
+            </Button>
+            <span>{saveTexts.forms[format][1]}</span>
+          </li>
+        ))}
+      </ul>
+      <p role="alert">{errorText}</p>
+      <p class="quiet">{saveTexts.noNames}</p>
+    </Dialog>
+  )
+}
+
+/** The dialogs of the page's menu, which load together. */
+export const ROUND_DIALOGS = { share: ShareRoundDialog, export: ExportRoundDialog }
