@@ -2,19 +2,37 @@
 
 import type { ComponentChildren } from 'preact'
 
+type Cells = readonly ComponentChildren[]
+
 /** Renders one header cell for each column. */
-export function ColumnHeadings({ titles }: { titles: readonly ComponentChildren[] }) {
+export function ColumnHeadings({ titles }: { titles: Cells }) {
   return titles.map(title => <th scope="col">{title}</th>)
 }
 
 /** Renders a table's head with one row of headings. */
-export function TableHead({ titles }: { titles: readonly ComponentChildren[] }) {
+export function TableHead({ titles }: { titles: Cells }) {
   return (
     <thead>
       <tr>
         <ColumnHeadings titles={titles} />
       </tr>
     </thead>
+  )
+}
+
+/** Renders a table's rows. The first cell of each is its heading. */
+export function TableBody({ rows, cellClass }: { rows: readonly Cells[]; cellClass?: string }) {
+  return (
+    <tbody>
+      {rows.map(([heading, ...cells]) => (
+        <tr>
+          <th scope="row">{heading}</th>
+          {cells.map(cell => (
+            <td class={cellClass}>{cell}</td>
+          ))}
+        </tr>
+      ))}
+    </tbody>
   )
 }
 

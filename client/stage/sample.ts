@@ -1,6 +1,6 @@
 // A sample scene for the style guide and the preflight check.
 
-import type { StageNode, StageScene } from './scene.ts'
+import type { StageNode, StagePacket, StageScene } from './scene.ts'
 
 const node = (id: string, rest: Partial<StageNode>): StageNode => ({
   id,
@@ -13,6 +13,17 @@ const node = (id: string, rest: Partial<StageNode>): StageNode => ({
   ring: null,
   labelLines: [],
   ...rest,
+})
+const packet = (from: string, to: string, departMs: number, arriveMs: number): StagePacket => ({
+  key: from + to,
+  from,
+  to,
+  family: 'beat',
+  label: 'heartbeat',
+  hollow: false,
+  departMs,
+  arriveMs,
+  fate: 'delivered',
 })
 const loopMs = 3000
 
@@ -55,39 +66,9 @@ export function sampleScene(): StageScene {
       },
     ],
     packets: [
-      {
-        key: '1',
-        from: 'A',
-        to: 'B',
-        family: 'beat',
-        label: 'heartbeat',
-        hollow: false,
-        departMs: 0,
-        arriveMs: 2500,
-        fate: 'delivered',
-      },
-      {
-        key: '2',
-        from: 'D',
-        to: 'C',
-        family: 'answer',
-        label: 'vote denied',
-        hollow: true,
-        departMs: 400,
-        arriveMs: 2800,
-        fate: 'delivered',
-      },
-      {
-        key: '3',
-        from: 'A',
-        to: 'D',
-        family: 'beat',
-        label: 'heartbeat',
-        hollow: false,
-        departMs: 100,
-        arriveMs: 2700,
-        fate: 'lost',
-      },
+      packet('A', 'B', 0, 2500),
+      { ...packet('D', 'C', 400, 2800), family: 'answer', label: 'vote denied', hollow: true },
+      { ...packet('A', 'D', 100, 2700), fate: 'lost' },
     ],
   }
 }

@@ -64,7 +64,7 @@ async function join(signal: AbortSignal): Promise<void> {
 }
 
 /** Starts a test join. Returns a getter for the result so far, and a function that stops the test. */
-function probeJoin(): { measurement(): JoinMeasurement; stop(): void } {
+function probeJoin(signal: AbortSignal): () => JoinMeasurement {
   const controller = new AbortController()
   const timeoutTimer = setTimeout(() => controller.abort(), JOIN_TIMEOUT_MS)
   let measurement: JoinMeasurement = {
@@ -80,13 +80,11 @@ function probeJoin(): { measurement(): JoinMeasurement; stop(): void } {
       measurement = { ...measurement, state, errorText: error.message }
     },
   )
-  return {
-    measurement: () => measurement,
-    stop() {
-      clearTimeout(timeoutTimer)
-      controller.abort()
-    },
-  }
+  signal.addEventListener('abort', () => {
+    clearTimeout(timeoutTimer)
+    controller.abort()
+  })
+  return () => measurement
 }
 
 const POLL_INTERVAL_MS = 250
@@ -120,28 +118,19 @@ function PreflightRun({ durationMs, onRestart }: { durationMs: number; onRestart
   const [remainingMs, setRemainingMs] = useState(durationMs)
   useEffect(() => {
     if (stage.current === null) return
-    const line = probeConnection()
-    const join = probeJoin()
-    const routes = probeRoutes()
-    const clock = probeClock()
-    const picture = probeRendering(stage.current)
+    const probes = new AbortController()
+    const line = probeConnection(probes.signal)
+    const join = probeJoin(probes.signal)
+    const routes = probeRoutes(probes.signal)
+    const clock = probeClock(probes.signal)
+    const picture = probeRendering(stage.current, probes.signal)
     const startMs = performance.now()
     const stop = (): void => {
       clearInterval(timer)
-      line.stop()
-      join.stop()
-      routes.stop()
-      clock.stop()
-      picture.stop()
+      probes.abort()
     }
     const timer = setInterval(() => {
-      const latest = {
-        line: line.measurement(),
-        join: join.measurement(),
-        routes: routes.measurement(),
-        clock: clock.measurement(),
-        picture: picture.measurement(),
-      }
+      const latest = { line: line(), join: join(), routes: routes(), clock: clock(), picture: picture() }
       const isOpen = latest.line.state === 'open' || latest.line.state === 'opening'
       const nextRemainingMs = Math.max(
         0,

@@ -1,4 +1,5 @@
-// Measures the connection, the routes to a cluster's servers, the clock and the rendering.
+// Measures the connection, the routes to a cluster's servers, the clock and the rendering. Each probe runs until its
+// signal aborts, and returns a function that reads its measurement so far.
 
 import {
   CLOSE_CODE_BUSY,
@@ -62,7 +63,7 @@ async function measureClockOffset(): Promise<{ atMs: number; clockOffsetMs: numb
  * Opens a WebSocket as the game does and pings over it until stopped. A dropped connection is reopened once, because a
  * second drop points to the network. Returns a getter for the measurements so far, and a function that stops the test.
  */
-export function probeConnection(): { measurement(): ConnectionMeasurement; stop(): void } {
+export function probeConnection(signal: AbortSignal): () => ConnectionMeasurement {
   const roundTripsMs: number[] = []
   const pendingPings = new Map<number, number>()
   let state: ConnectionMeasurement['state'] = 'opening'
@@ -71,7 +72,6 @@ export function probeConnection(): { measurement(): ConnectionMeasurement; stop(
   let pingCount = 0
   let socket: WebSocket | null = null
   let droppedAfterMs: number | null = null
-  let stopped = false
   let pingTimer: ReturnType<typeof setInterval> | undefined
   let openTimer: ReturnType<typeof setTimeout> | undefined
   let reconnectTimer: ReturnType<typeof setTimeout> | undefined
@@ -121,7 +121,7 @@ export function probeConnection(): { measurement(): ConnectionMeasurement; stop(
     state = 'opening'
     const pollServer = (): void => {
       void measureClockOffset().then(response => {
-        if (stopped) return
+        if (signal.aborted) return
         if (response !== null) open()
         else if (performance.now() - droppedAtMs > RECONNECT_TIMEOUT_MS) end('silent')
         else reconnectTimer = setTimeout(pollServer, RECONNECT_INTERVAL_MS)
@@ -130,35 +130,32 @@ export function probeConnection(): { measurement(): ConnectionMeasurement; stop(
     reconnectTimer = setTimeout(pollServer, RECONNECT_INTERVAL_MS)
   }
   void measureClockOffset().then(response => {
-    if (!stopped) {
+    if (!signal.aborted) {
       if (response === null) end('silent')
       else open()
     }
   })
-  return {
-    measurement: () => {
-      const nowMs = endedMs === 0 ? performance.now() : endedMs
-      const [oldestMs = nowMs] = pendingPings.values()
-      return {
-        state,
-        roundTripsMs,
-        oldestPendingMs: nowMs - oldestMs,
-        openMs: openedMs === 0 ? 0 : nowMs - openedMs,
-        droppedAfterMs,
-      }
-    },
-    stop: () => {
-      stopped = true
-      clearInterval(pingTimer)
-      clearTimeout(openTimer)
-      clearTimeout(reconnectTimer)
-      // Freeze the measurements, so that this deliberate close does not count as a drop.
-      endedMs ||= performance.now()
-      if (socket !== null) {
-        socket.onclose = null
-        socket.close()
-      }
-    },
+  signal.addEventListener('abort', () => {
+    clearInterval(pingTimer)
+    clearTimeout(openTimer)
+    clearTimeout(reconnectTimer)
+    // Freeze the measurements, so that this deliberate close does not count as a drop.
+    endedMs ||= performance.now()
+    if (socket !== null) {
+      socket.onclose = null
+      socket.close()
+    }
+  })
+  return () => {
+    const nowMs = endedMs === 0 ? performance.now() : endedMs
+    const [oldestMs = nowMs] = pendingPings.values()
+    return {
+      state,
+      roundTripsMs,
+      oldestPendingMs: nowMs - oldestMs,
+      openMs: openedMs === 0 ? 0 : nowMs - openedMs,
+      droppedAfterMs,
+    }
   }
 }
 
@@ -185,20 +182,19 @@ async function checkRoute(name: string): Promise<RouteState> {
 }
 
 /** Tries the route of each running server. The measurement is null unless the server belongs to a cluster. */
-export function probeRoutes(): { measurement(): RoutesMeasurement | null; stop(): void } {
+export function probeRoutes(signal: AbortSignal): () => RoutesMeasurement | null {
   let routes: RoutesMeasurement | null = null
-  let isStopped = false
   void ping('').then(async ({ cluster }) => {
     if (cluster === null) return
     routes = cluster.servers.map(name => ({ name, state: 'waiting' }))
     // Browsers open one WebSocket per host at a time, so one that hangs would make the others time out.
     for (const name of cluster.servers) {
-      if (isStopped) return
+      if (signal.aborted) return
       const state = await checkRoute(name)
       routes = routes.map(route => (route.name === name ? { name, state } : route))
     }
   })
-  return { measurement: () => routes, stop: () => void (isStopped = true) }
+  return () => routes
 }
 
 const TICK_MS = 100
@@ -206,7 +202,7 @@ const TICK_MS = 100
 const SETTLE_MS = 4_000
 
 /** Measures clock offset, clock jumps and timer stalls until stopped. */
-export function probeClock(): { measurement(): ClockMeasurement; stop(): void } {
+export function probeClock(signal: AbortSignal): () => ClockMeasurement {
   const difference = (): number => Date.now() - performance.now()
   const initialDifference = difference()
   let clockOffsetMs: number | null = null
@@ -217,22 +213,14 @@ export function probeClock(): { measurement(): ClockMeasurement; stop(): void } 
   void measureClockOffset().then(answer => {
     clockOffsetMs = answer?.clockOffsetMs ?? null
   })
-  const onVisibilityChange = (): void => {
-    wasHidden ||= document.hidden
-  }
-  document.addEventListener('visibilitychange', onVisibilityChange)
+  document.addEventListener('visibilitychange', () => (wasHidden ||= document.hidden), { signal })
   const timer = setInterval(() => {
     longestStallMs = Math.max(longestStallMs, performance.now() - lastMs - TICK_MS)
     jumpedMs = Math.max(jumpedMs, Math.abs(difference() - initialDifference))
     lastMs = performance.now()
   }, TICK_MS)
-  return {
-    measurement: () => ({ clockOffsetMs, jumpedMs, longestStallMs, wasHidden }),
-    stop: () => {
-      clearInterval(timer)
-      document.removeEventListener('visibilitychange', onVisibilityChange)
-    },
-  }
+  signal.addEventListener('abort', () => clearInterval(timer))
+  return () => ({ clockOffsetMs, jumpedMs, longestStallMs, wasHidden })
 }
 
 /** Returns a sample scene without faults, so that the user does not mistake them for test results. */
@@ -255,10 +243,9 @@ function faultFreeScene(): StageScene {
 }
 
 /** Draws the game's stage into `container` and measures its frame rate while the page is visible. */
-export function probeRendering(container: HTMLElement): { measurement(): RenderingMeasurement; stop(): void } {
+export function probeRendering(container: HTMLElement, signal: AbortSignal): () => RenderingMeasurement {
   let stage: StageHandle | null = null
   let failed = false
-  let stopped = false
   let frames = 0
   let countedMs = 0
   let lastMs: number | null = null
@@ -273,13 +260,10 @@ export function probeRendering(container: HTMLElement): { measurement(): Renderi
     lastMs = document.hidden ? null : nowMs
     frameRequest = requestAnimationFrame(frame)
   }
-  const onVisibilityChange = (): void => {
-    lastMs = null
-  }
-  document.addEventListener('visibilitychange', onVisibilityChange)
+  document.addEventListener('visibilitychange', () => (lastMs = null), { signal })
   import('../../stage/mount.ts')
     .then(({ mountStage }) => {
-      if (stopped) return
+      if (signal.aborted) return
       stage = mountStage(container, { scene: faultFreeScene })
       startMs = performance.now()
       frameRequest = requestAnimationFrame(frame)
@@ -287,18 +271,13 @@ export function probeRendering(container: HTMLElement): { measurement(): Renderi
     .catch(() => {
       failed = true
     })
-  return {
-    measurement: () => ({
-      renderer: stage?.rendererName() ?? null,
-      framesPerSecond: countedMs < 1_000 ? null : frames / (countedMs / 1_000),
-      failed,
-    }),
-    stop: () => {
-      stopped = true
-      cancelAnimationFrame(frameRequest)
-      document.removeEventListener('visibilitychange', onVisibilityChange)
-      stage?.destroy()
-      stage = null
-    },
-  }
+  signal.addEventListener('abort', () => {
+    cancelAnimationFrame(frameRequest)
+    stage?.destroy()
+  })
+  return () => ({
+    renderer: stage?.rendererName() ?? null,
+    framesPerSecond: countedMs < 1_000 ? null : frames / (countedMs / 1_000),
+    failed,
+  })
 }

@@ -51,22 +51,11 @@ export function ProjectorNotice({ title, note = null }: { title: string; note?: 
 export function ProjectorPage({ link }: { link: ProjectorConnection }) {
   const view = link.view.value
   const state = link.state.value
+  const isGone = state === 'gone' || state === 'deleted'
   useWakeLock(view?.phase === 'round')
   if (state === 'wrong') return <ProjectorNotice title={texts.wrongKey} note={texts.noKeyNote} />
   if (view === null)
-    return (
-      <ProjectorNotice
-        title={
-          state === 'gone' || state === 'deleted'
-            ? texts.noClass
-            : state === 'tooMany'
-              ? texts.tooMany
-              : state === 'lost'
-                ? texts.lost
-                : texts.connecting
-        }
-      />
-    )
+    return <ProjectorNotice title={texts[state === 'live' ? 'connecting' : isGone ? 'noClass' : state]} />
   if (state === 'deleted') return <ProjectorNotice title={texts.over} note={common.rounds.deleted} />
   if (view.phase === 'closed' || state === 'gone') return <ProjectorNotice title={texts.over} note={texts.overNote} />
   return (

@@ -88,11 +88,9 @@ export function ClassReportView({ loaded, progress, failed }: ClassReports) {
   const clientMetrics = aggregateMetrics(reports).clients
   return (
     <>
-      <ReportHeading
-        title={reportOrigin(first)}
-        heading={texts.heading({ round: first.report.round })}
-        details={texts.facts({ clusters: loaded.length })}
-      />
+      <ReportHeading title={reportOrigin(first)} heading={texts.heading({ round: first.report.round })}>
+        {texts.facts({ clusters: loaded.length })}
+      </ReportHeading>
       {progress !== null && <Notice>{progress}</Notice>}
       {failed.map(errorText => (
         <div class="report-warnings" role="alert" key={errorText}>

@@ -1,4 +1,4 @@
-import type { ComponentChildren } from 'preact'
+import type { ComponentChildren, RenderableProps } from 'preact'
 import { formatMoves, formatSafety } from '#shared/describe/results.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { totalResult, formatMetricValue } from '#shared/review/report/metric-rows.ts'
@@ -32,8 +32,8 @@ export function ClusterReportView({ loaded, onSeat }: { loaded: LoadedReport; on
       <ReportHeading
         title={reportOrigin(loaded)}
         heading={texts.heading({ cluster: report.cluster, round: report.round })}
-        details={texts.facts({ nodes: nodes.length, minutes: endMs / 60_000 })}
       >
+        {texts.facts({ nodes: nodes.length, minutes: endMs / 60_000 })}{' '}
         {id !== null && (
           <NewTabLink class="no-print" href={pathTo(`/replay/${id}`)}>
             {texts.watch}
@@ -84,21 +84,13 @@ export function ClusterReportView({ loaded, onSeat }: { loaded: LoadedReport; on
 export function ReportHeading({
   title,
   heading,
-  details,
   children,
-}: {
-  title: string
-  heading: string
-  details: string
-  children?: ComponentChildren
-}) {
+}: RenderableProps<{ title: string; heading: ComponentChildren }>) {
   return (
     <header class="report-head">
       <p>{title}</p>
       <h1>{heading}</h1>
-      <p class="quiet">
-        {details} {children}
-      </p>
+      <p class="quiet">{children}</p>
     </header>
   )
 }

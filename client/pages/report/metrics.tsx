@@ -6,7 +6,7 @@ import { ObjectiveVerdict } from '../../components/verdict.tsx'
 import { formatMetric, formatObjective } from '../../model/cluster/format-metric.ts'
 import { texts } from '#text/report'
 import { PERCENTILES } from '#shared/analysis/load.ts'
-import { DescriptionList, TableHead } from '../../components/index.ts'
+import { DescriptionList, TableBody, TableHead } from '../../components/index.ts'
 
 /** Lists metrics with their values, or the reason why a value is missing. */
 export function MetricList({ rows }: { rows: readonly MetricRow[] }) {
@@ -36,21 +36,16 @@ export function MetricCards({ reports }: { reports: readonly Report[] }) {
 
 /** Shows the mission's metrics and whether they meet their objectives. */
 export function MissionMetrics({ metrics }: { metrics: readonly MissionMetric[] }) {
+  const rows = metrics.map(metric => [
+    metric.title,
+    metric.value === null ? <i class="quiet">{texts.none}</i> : <b>{formatMetric(metric, '')}</b>,
+    formatObjective(metric) ?? <span class="quiet">{texts.noObjective}</span>,
+    <ObjectiveVerdict objective={metric.objective} value={metric.value} showText />,
+  ])
   return (
     <table class="report-table">
       <TableHead titles={[texts.metric, texts.value, texts.objective, texts.result]} />
-      <tbody>
-        {metrics.map(metric => (
-          <tr key={metric.id}>
-            <th scope="row">{metric.title}</th>
-            <td>{metric.value === null ? <i class="quiet">{texts.none}</i> : <b>{formatMetric(metric, '')}</b>}</td>
-            <td>{formatObjective(metric) ?? <span class="quiet">{texts.noObjective}</span>}</td>
-            <td>
-              <ObjectiveVerdict objective={metric.objective} value={metric.value} showText />
-            </td>
-          </tr>
-        ))}
-      </tbody>
+      <TableBody rows={rows} />
     </table>
   )
 }

@@ -287,22 +287,18 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
           </div>
         </footer>
       </div>
-      {overlay === 'moves' && (
-        <Dialog name="round-details" title={texts.moves.title} onClose={() => setOverlay(null)}>
+      {(overlay === 'moves' || overlay === 'details') && (
+        <Dialog name="round-details" title={texts[overlay].title} onClose={() => setOverlay(null)}>
           <div class="debrief-details">
-            <MoveList
-              mission={mission}
-              decisions={debrief.decisions}
-              onReplay={id => props.onReplay(fragmentOf({ id }, debrief.node))}
-            />
-          </div>
-        </Dialog>
-      )}
-      {overlay === 'details' && (
-        <Dialog name="round-details" title={texts.details.title} onClose={() => setOverlay(null)}>
-          <div class="debrief-details">
-            <RoundDetails mission={mission} recordings={recordings} debrief={debrief} />
-            {props.extras}
+            {overlay === 'moves' && (
+              <MoveList
+                mission={mission}
+                decisions={debrief.decisions}
+                onReplay={id => props.onReplay(fragmentOf({ id }, debrief.node))}
+              />
+            )}
+            {overlay === 'details' && <RoundDetails mission={mission} recordings={recordings} debrief={debrief} />}
+            {overlay === 'details' && props.extras}
           </div>
         </Dialog>
       )}

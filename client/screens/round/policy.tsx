@@ -13,7 +13,7 @@ import { formatMetric, formatObjective } from '../../model/cluster/format-metric
 import type { SeatState } from '../../model/student/student-types.ts'
 import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
-import { TableHead } from '../../components/index.ts'
+import { TableBody, TableHead } from '../../components/index.ts'
 import { ChallengeGoal } from '../../components/mission-stage/challenge-goal.tsx'
 import { texts as stageTexts } from '#text/stages'
 import type { HistoryPanel } from '#shared/sim/model/view/chart.ts'
@@ -239,23 +239,7 @@ function HistoryTable({ panel: { title, head, rows, empty } }: { panel: HistoryP
       <table>
         <caption>{title}</caption>
         <TableHead titles={head} />
-        <tbody>
-          {rows.map(({ key, cells }) => (
-            <tr key={key}>
-              {cells.map((cell, index) =>
-                index === 0 ? (
-                  <th key={index} scope="row">
-                    {cell}
-                  </th>
-                ) : (
-                  <td key={index} class="mono">
-                    {cell}
-                  </td>
-                ),
-              )}
-            </tr>
-          ))}
-        </tbody>
+        <TableBody rows={rows.map(({ cells }) => cells)} cellClass="mono" />
       </table>
     </section>
   )

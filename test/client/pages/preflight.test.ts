@@ -124,15 +124,16 @@ describe('preflight findings', () => {
     })
 
     test('limits outstanding probes, and resumes when they are answered', async () => {
-      const connectionProbe = probeConnection()
+      const probe = new AbortController()
+      const measure = probeConnection(probe.signal)
       await vi.advanceTimersByTimeAsync(8_000)
       expect(sentProbes.length).toBe(10)
-      expect(assessConnection(connectionProbe.measurement(), 'h', true).summary).toMatch(/nothing comes back/)
+      expect(assessConnection(measure(), 'h', true).summary).toMatch(/nothing comes back/)
       for (const n of [...sentProbes]) opened[0]?.onmessage?.({ data: encodeProbe(n).buffer })
       await vi.advanceTimersByTimeAsync(1_000)
       expect(sentProbes.length).toBe(15)
-      expect(assessConnection(connectionProbe.measurement(), 'h', true).summary).toMatch(/stalled for up to 8 s/)
-      connectionProbe.stop()
+      expect(assessConnection(measure(), 'h', true).summary).toMatch(/stalled for up to 8 s/)
+      probe.abort()
     })
   })
 

@@ -6,7 +6,6 @@ import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts
 import { currentCue, plannedCues, questionTimeMs } from '../../../model/faults/runbook.ts'
 import type { PlayedFaults, Runbook } from '../../../model/faults/runbook.ts'
 import { texts } from '#text/lesson-controls'
-import type { SmallTable } from '#shared/sim/model/view/screen.ts'
 import { upcomingSteps } from '../faults/plan-draft.ts'
 import { describeCondition } from '../faults/timeline.tsx'
 import { shouldAutoRunPlan } from '../faults/plans.ts'
@@ -16,28 +15,9 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 import { missionStepsOf } from '../setup/round-setup.ts'
-import { TableHead } from '../../../components/index.ts'
+import { TableBody, TableHead } from '../../../components/index.ts'
 import type { LobbyView } from '../../../link/room/lobby-view.ts'
 import { elapsedMsAt } from '../../../link/room/lobby-view.ts'
-
-/** Renders the table that accompanies a cue. */
-function RunbookTable({ table: { head, rows } }: { table: SmallTable }) {
-  return (
-    <table class="runbook-table">
-      <TableHead titles={head} />
-      <tbody>
-        {rows.map(([rowTitle, ...cells]) => (
-          <tr key={rowTitle}>
-            <th scope="row">{rowTitle}</th>
-            {cells.map((cell, index) => (
-              <td key={index}>{cell}</td>
-            ))}
-          </tr>
-        ))}
-      </tbody>
-    </table>
-  )
-}
 
 /** Returns whether the next round has planned faults. A lesson's challenge always has. */
 function runsFaultPlan(session: InstructorSession, { stage }: LobbyView): boolean {
@@ -105,7 +85,12 @@ export function RunbookPanel({ session, lobby, cluster }: SessionProps & { clust
       <h2 class="frame-label">{texts.runbook}</h2>
       <p class="quiet">{cue?.text ?? texts.noCue}</p>
       {cue?.question !== undefined && <p class="runbook-ask">{cue.question}</p>}
-      {cue?.table !== undefined && <RunbookTable table={cue.table} />}
+      {cue?.table !== undefined && (
+        <table class="runbook-table">
+          <TableHead titles={cue.table.head} />
+          <TableBody rows={cue.table.rows} />
+        </table>
+      )}
       <PresetFaults title={texts.nextPresetFaults} steps={upcoming.slice(0, NEXT_STEPS_SHOWN)} />
     </div>
   )

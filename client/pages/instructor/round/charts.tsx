@@ -210,16 +210,12 @@ function ErrorsChart({ metrics: { errors, timesMs } }: { metrics: LoadTimeSeries
             })}
           </svg>
           <p class="chart-key" aria-hidden="true">
-            {ERROR_CAUSES.flatMap(cause =>
-              totals[cause] === 0
-                ? []
-                : [
-                    <span key={cause} class={`key-${cause}`}>
-                      <i />
-                      {texts.causes[cause]} {totals[cause]}
-                    </span>,
-                  ],
-            )}
+            {ERROR_CAUSES.filter(cause => totals[cause] > 0).map(cause => (
+              <span key={cause} class={`key-${cause}`}>
+                <i />
+                {texts.causes[cause]} {totals[cause]}
+              </span>
+            ))}
           </p>
         </>
       )}
