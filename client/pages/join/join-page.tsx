@@ -10,7 +10,7 @@ import { loadSavedClasses } from '../../link/storage/saved-classes.ts'
 import { texts } from '#text/join'
 import { StudentForm } from './student-form.tsx'
 import { SignOutStatus } from '../../components/identity/sign-out.tsx'
-import { LanguageButtons } from '../../components/index.ts'
+import { LanguageButtons } from '../../components/site-header.tsx'
 import { learnPath } from './learn-path.ts'
 
 /** A narrower window has no room for the picture, so a phone never downloads it. `join.css` repeats the width. */

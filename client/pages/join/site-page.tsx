@@ -10,7 +10,7 @@ import { getOfflineState } from '../../offline/registration.ts'
 import type { OfflineState } from '../../offline/registration.ts'
 import { texts } from '#text/site'
 import { SignOutStatus } from '../../components/identity/sign-out.tsx'
-import { LanguageButtons } from '../../components/index.ts'
+import { LanguageButtons } from '../../components/site-header.tsx'
 import { learnPath } from './learn-path.ts'
 import './site-page.css'
 
