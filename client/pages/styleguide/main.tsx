@@ -17,18 +17,18 @@ import {
   Slider,
   Stage,
   StatePanel,
-  Timeline,
   TopBar,
   InboxCard,
   FaultChip,
   Icon,
   Notice,
   PartitionGlyph,
-  TallyChart,
 } from '../../components/index.ts'
 import { mount } from '../../components/mount.ts'
 import { sampleScene } from '../../stage/sample.ts'
 import type { NodeGlyphProps } from '../../components/index.ts'
+import { TallyChart } from '../../components/tally.tsx'
+import { Timeline } from '../../components/timeline/timeline.tsx'
 
 /** Samples of inbox cards, faults and violations. */
 function CardSamples() {
