@@ -23,7 +23,7 @@ export interface NodeBadge<Summary = { code: string }> {
 export type TimedText<Timings = never> = string | ((timings: Timings) => string)
 
 /** A table whose rows have as many cells as `head`. The first cell of a row is its label. */
-export interface SmallTable {
+interface SmallTable {
   head: readonly string[]
   rows: readonly (readonly string[])[]
 }
