@@ -37,7 +37,7 @@ export function createReplayCursor(replayed: ReplayResult): ReplayCursor {
       const sim = seeker.seek(ms)
       const { world } = sim
       if (badgesOfWorld !== world || badgesFacts !== world.factCount) {
-        badges = world.nodes.map(({ self }) => mission.view.badge(self, self))
+        badges = world.nodes.map(({ self }) => mission.view.badge(self))
         badgesOfWorld = world
         badgesFacts = world.factCount
       }

@@ -9,6 +9,7 @@ import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts } from '#text/common'
 import { useRecordings } from '../hooks/use-recordings.ts'
 import { useTimeSliced } from '../hooks/use-time-sliced.ts'
+import { ColumnHeadings } from '../tables.tsx'
 import './closing.css'
 
 /** Replays the recordings and returns how each ended. Returns null until the replays finish. */
@@ -41,11 +42,7 @@ export function PositionPicture({
         <thead>
           <tr>
             <td />
-            {Array.from({ length: columns }, (_, index) => (
-              <th scope="col" key={index}>
-                {headings?.[index] ?? index + 1}
-              </th>
-            ))}
+            <ColumnHeadings titles={Array.from({ length: columns }, (_, index) => headings?.[index] ?? index + 1)} />
           </tr>
         </thead>
         <tbody>
@@ -74,18 +71,18 @@ export function PositionPicture({
   )
 }
 
-/** The summary of a student's own round. */
-export function OwnPositionSummary({
-  mission,
-  position: { title, closing },
-  recordings,
-  ownNode,
-}: {
+export interface PositionProps {
   mission: Mission
   position: StartPosition
+}
+
+interface OwnSummaryProps extends PositionProps {
   recordings: readonly Recording[]
   ownNode: NodeId | undefined
-}) {
+}
+
+/** The summary of a student's own round. */
+export function OwnPositionSummary({ mission, position: { title, closing }, recordings, ownNode }: OwnSummaryProps) {
   const ending = usePositionOutcomes(mission, closing, recordings)?.[0]
   return (
     <section class="closing closing-own" aria-label={title}>
@@ -123,15 +120,8 @@ export function VerdictCounts({ endings }: { endings: readonly StartPositionOutc
 }
 
 /** The instructor's summary of the recordings with these ids. */
-export function ClassPositionSummary({
-  mission,
-  position: { title, closing },
-  ids,
-}: {
-  mission: Mission
-  position: StartPosition
-  ids: readonly string[]
-}) {
+export function ClassPositionSummary({ mission, position, ids }: PositionProps & { ids: readonly string[] }) {
+  const { title, closing } = position
   const endings = usePositionOutcomes(mission, closing, useRecordings(mission, ids))
   return (
     <section class="closing" aria-label={title}>

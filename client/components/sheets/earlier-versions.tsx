@@ -2,16 +2,16 @@ import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
 import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { EarlierVersion, EarlierVersionWithContent, Submission } from '#shared/wire/work.ts'
-import type { ClassAccess } from '../../link/api/access.ts'
+import type { ClassAccess } from '../../link/api/http.ts'
 import { fetchEarlierVersion, fetchHistory } from '../../link/api/work.ts'
 import type { PieceAddress } from '../../link/api/work.ts'
 import { texts } from '#text/sheet'
-import { Dialog } from '../dialog.tsx'
+import { DialogButton } from '../dialog.tsx'
 import { formatDateTime } from '../homework/exercise-text.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 import { Notice } from '../notice.tsx'
 import { InstructorText } from '../slides/instructor-text.tsx'
-import { FilledSheet } from './filled-sheet.tsx'
+import { FilledSheet } from './views.tsx'
 
 interface EarlierVersionsProps {
   access: ClassAccess
@@ -24,22 +24,11 @@ interface EarlierVersionsProps {
 
 /** A button that opens the versions of a worksheet or homework round that later submissions replaced. */
 export function EarlierVersionsButton(props: EarlierVersionsProps) {
-  const [isOpen, setOpen] = useState(false)
   return (
     <div>
-      <button type="button" class="link" aria-haspopup="dialog" onClick={() => setOpen(true)}>
-        {texts.history.title}
-      </button>
-      {isOpen && (
-        <Dialog
-          name="earlier-versions"
-          title={texts.history.title}
-          closeLabel={texts.close}
-          onClose={() => setOpen(false)}
-        >
-          <EarlierVersions {...props} />
-        </Dialog>
-      )}
+      <DialogButton name="earlier-versions" title={texts.history.title}>
+        <EarlierVersions {...props} />
+      </DialogButton>
     </div>
   )
 }

@@ -1,32 +1,35 @@
 import { formatClock } from '#shared/i18n/format.ts'
-import type { TimelineBand } from './timeline-band.tsx'
+import type { TimeBand } from '../../model/timeline-layout.ts'
 import type { ComponentChildren } from 'preact'
 import { toRem } from '../../style/rem.ts'
-import { useRef } from 'preact/hooks'
+import { useRef, useState } from 'preact/hooks'
 import { assignBandRows, groupViolationMarkers } from '../../model/timeline-layout.ts'
 import { texts } from '#text/common'
 import { Icon } from '../icon.tsx'
 import type { IconName } from '../icon.tsx'
 import { useSize } from '../hooks/use-size.ts'
-import { FaultBand } from './timeline-band.tsx'
 import { readKey } from '../../model/read-key.ts'
+
+interface TimelineMark {
+  atMs: number
+  label: string
+}
 
 export interface TimelineProps {
   durationMs: number
   /** Bookmarked instants, each drawn as its icon. */
-  bookmarks?: readonly { key: string; atMs: number; label: string; icon: IconName }[]
+  bookmarks?: readonly (TimelineMark & { icon: IconName })[]
   bands: readonly TimelineBand[]
-  violations?: readonly { key: string; atMs: number; label: string }[]
+  violations?: readonly TimelineMark[]
   /** In time order. */
-  mistakes?: readonly { atMs: number; label: string }[]
+  mistakes?: readonly TimelineMark[]
   cursorMs?: number | null
-  ticks?: readonly { atMs: number; label: string }[]
+  ticks?: readonly TimelineMark[]
   /** Makes the cursor a slider. The arrow keys move it by 1 s, Page Up and Page Down by 10 s. */
   onSeek?: (atMs: number) => void
   label?: string
   /** The maximum number of rows of bands. Further overlapping bands share the last row. */
   rowsMax?: number
-  children?: ComponentChildren
 }
 
 /** The cracked ring that marks a violation. */
@@ -67,7 +70,6 @@ export function Timeline({
   onSeek,
   label = texts.timeline,
   rowsMax = Infinity,
-  children,
 }: TimelineProps) {
   const container = useRef<HTMLDivElement>(null)
   const { width } = useSize(container)
@@ -82,6 +84,14 @@ export function Timeline({
     if (!onSeek || !(event.currentTarget instanceof HTMLElement)) return
     const box = event.currentTarget.getBoundingClientRect()
     onSeek(Math.round(Math.max(0, Math.min(1, (event.clientX - box.left) / box.width)) * durationMs))
+  }
+  const renderMarker = (className: string, glyph: ComponentChildren, mark: TimelineMark, more = 0) => {
+    const text = more === 0 ? mark.label : texts.andMore({ label: mark.label, more })
+    return (
+      <span class={className} style={{ left: percent(mark.atMs) }} role="img" aria-label={text} title={text}>
+        {glyph}
+      </span>
+    )
   }
   const seekMsByKey: Record<string, number> = { ArrowLeft: -1000, ArrowRight: 1000, PageDown: -10_000, PageUp: 10_000 }
   return (
@@ -99,7 +109,6 @@ export function Timeline({
         if (event.currentTarget.hasPointerCapture(event.pointerId)) seek(event)
       }}
     >
-      {children}
       {bands.map((band, index) => (
         <FaultBand
           key={band.key}
@@ -143,47 +152,102 @@ export function Timeline({
           }}
         />
       )}
-      {groupViolationMarkers(violations, durationMs, width).map(({ first: violation, more }) => {
-        const description = more === 0 ? violation.label : texts.andMore({ label: violation.label, more })
-        return (
-          <span
-            key={violation.key}
-            class="violation-mark"
-            style={{ left: percent(violation.atMs) }}
-            role="img"
-            aria-label={description}
-            title={description}
-          >
-            <ViolationGlyph />
-          </span>
-        )
-      })}
-      {groupViolationMarkers(mistakes.filter(isVisible), durationMs, width).map(({ first, more }) => {
-        const description = more === 0 ? first.label : texts.andMore({ label: first.label, more })
-        return (
-          <span
-            class="timeline-mark is-mistake"
-            style={{ left: percent(first.atMs) }}
-            role="img"
-            aria-label={description}
-            title={description}
-          >
-            <Icon name="cross" sizePx={14} />
-          </span>
-        )
-      })}
-      {bookmarks.filter(isVisible).map(bookmark => (
-        <span
-          key={bookmark.key}
-          class="timeline-mark"
-          style={{ left: percent(bookmark.atMs) }}
-          role="img"
-          aria-label={bookmark.label}
-          title={bookmark.label}
-        >
-          <Icon name={bookmark.icon} sizePx={14} />
-        </span>
-      ))}
+      {groupViolationMarkers(violations, durationMs, width).map(({ first, more }) =>
+        renderMarker('violation-mark', <ViolationGlyph />, first, more),
+      )}
+      {groupViolationMarkers(mistakes.filter(isVisible), durationMs, width).map(({ first, more }) =>
+        renderMarker('timeline-mark is-mistake', <Icon name="cross" sizePx={14} />, first, more),
+      )}
+      {bookmarks
+        .filter(isVisible)
+        .map(mark => renderMarker('timeline-mark', <Icon name={mark.icon} sizePx={14} />, mark))}
     </div>
+  )
+}
+
+export interface TimelineBand extends TimeBand {
+  /** Identifies a band that is too short for its label. */
+  icon?: IconName
+  edit?: BandEditControls
+}
+
+/** The operations on an editable band. */
+export interface BandEditControls {
+  isSelected: boolean
+  select(): void
+  move(deltaMs: number): void
+  remove(): void
+}
+
+/** A shorter pointer movement counts as a click. */
+const DRAG_THRESHOLD_PX = 4
+
+/**
+ * One fault on the timeline. A planned fault can be dragged, moved with the arrow keys (1 s, or 10 s with Shift) and
+ * removed with Delete.
+ */
+function FaultBand({
+  band,
+  style,
+  msPerPx,
+}: {
+  band: TimelineBand
+  style: { [name: string]: string }
+  msPerPx: () => number
+}) {
+  const dragStartX = useRef(0)
+  const [offsetPx, setOffsetPx] = useState(0)
+  const { edit, icon, label } = band
+  const content = (
+    <>
+      {icon && <Icon name={icon} sizePx={13} />}
+      <i>{label}</i>
+    </>
+  )
+  if (edit === undefined)
+    return (
+      <span class={`band band-${band.kind}`} title={band.label} style={style}>
+        {content}
+      </span>
+    )
+  const onKeyDown = (event: KeyboardEvent): void => {
+    const key = readKey(event)
+    const stepMs = event.shiftKey ? 10_000 : 1_000
+    const deltaMs = key === 'ArrowLeft' ? -stepMs : key === 'ArrowRight' ? stepMs : 0
+    if (deltaMs !== 0) edit.move(deltaMs)
+    else if (key === 'Delete' || key === 'Backspace') edit.remove()
+    else return
+    event.preventDefault()
+    event.stopPropagation()
+  }
+  return (
+    <button
+      type="button"
+      class={`band band-${band.kind} band-edit`}
+      title={band.label}
+      aria-pressed={edit.isSelected}
+      data-band={band.key}
+      style={{ ...style, ...(offsetPx === 0 ? {} : { transform: `translateX(${offsetPx}px)` }) }}
+      onKeyDown={onKeyDown}
+      onPointerDown={event => {
+        event.stopPropagation()
+        event.currentTarget.setPointerCapture(event.pointerId)
+        dragStartX.current = event.clientX
+      }}
+      onPointerMove={event => {
+        if (event.currentTarget.hasPointerCapture(event.pointerId)) setOffsetPx(event.clientX - dragStartX.current)
+      }}
+      onPointerCancel={() => setOffsetPx(0)}
+      onPointerUp={event => {
+        const moved = event.clientX - dragStartX.current
+        setOffsetPx(0)
+        if (Math.abs(moved) >= DRAG_THRESHOLD_PX) edit.move(Math.round((moved * msPerPx()) / 1_000) * 1_000)
+      }}
+      onClick={event => {
+        if (event.detail === 0 || Math.abs(event.clientX - dragStartX.current) < DRAG_THRESHOLD_PX) edit.select()
+      }}
+    >
+      {content}
+    </button>
   )
 }

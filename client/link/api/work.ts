@@ -24,9 +24,8 @@ import type {
   PieceWrite,
   PieceWriteResult,
 } from '#shared/wire/work.ts'
-import { fetchClassJson } from './access.ts'
-import type { ClassAccess } from './access.ts'
-import type { ApiResult, RequestOptions } from './http.ts'
+import { fetchClassJson } from './http.ts'
+import type { ClassAccess, ApiResult, RequestOptions } from './http.ts'
 
 /** How long a write is retried. By then a crashed server has restarted, or another has taken over its classes. */
 const RETRY_WINDOW_MS = 60_000
@@ -141,6 +140,16 @@ export function createPieceWriter(access: ClassAccess, item: WorkItem, revision:
 
 const submissionPath = ({ student, item }: Pick<SubmittedPiece, 'student' | 'item'>): string =>
   `/handed/${itemKey(item)}/${encodeURIComponent(student)}`
+
+/** What a component needs to show and change the students of a class and their work. */
+export interface ClassWorkProps {
+  /** The class code and the instructor's secret. */
+  access: ClassAccess
+  /** Polled every few seconds. The object's identity changes only when its content does. */
+  work: ClassWork
+  /** Refetches `work` immediately. Call it after a change. */
+  refresh: () => Promise<void>
+}
 
 export const fetchClassWork = (access: ClassAccess): Promise<ApiResult<ClassWork>> => fetchWorkJson(access, '')
 

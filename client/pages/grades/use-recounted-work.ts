@@ -7,7 +7,7 @@ import type { VerifiedResult } from '#shared/lesson/homework/result.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type { ClassWork, SubmittedPiece } from '#shared/wire/work.ts'
-import type { ClassAccess } from '../../link/api/access.ts'
+import type { ClassAccess } from '../../link/api/http.ts'
 import { fetchSubmission, retryWithBackoff } from '../../link/api/work.ts'
 import { runInSlices } from '../../model/run-in-slices.ts'
 import { loadMission } from '../../localized/missions.ts'
@@ -30,7 +30,7 @@ async function recount(
   ])
   const code = response.ok ? response.value.content : null
   if (mission === null || typeof code !== 'string') return null
-  const checked = await runInSlices(verifyCodeInSteps(code, [{ exercise, mission }]), signal, () => undefined)
+  const checked = await runInSlices(verifyCodeInSteps(code, [{ exercise, mission }]), signal)
   return checked.ok ? verifiedResultOf(checked) : null
 }
 

@@ -14,8 +14,8 @@ import { saveFile } from '../../link/storage/save-file.ts'
 import { texts } from '#text/homework'
 import type { Homework } from './homework.ts'
 import type { HomeworkSheet } from './sheets.ts'
-import { isRoundChanged, isSheetChanged, submitHomework } from './submissions.ts'
-import { useAttemptScore } from './use-attempt-score.ts'
+import { isRoundChanged, isSheetChanged, submitHomework } from './sheets.ts'
+import { useAttemptScore } from './homework.ts'
 import { fileStem } from '../../link/storage/document-name.ts'
 
 /** Maximum message length of many chat apps, in characters. */
@@ -116,43 +116,33 @@ export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: Ho
         </Button>
       )}
       {submissionCode !== null && (
-        <CodeDialog
-          submissionCode={submissionCode}
-          classTitle={homework.title}
-          instructions={hasServer ? texts.code.send : texts.byCode.send}
-          mission={task.mission.id}
-          onClose={() => setSubmissionCode(null)}
-        />
+        <CodeDialog {...submissionCode} homework={homework} onClose={() => setSubmissionCode(null)} />
       )}
     </footer>
   )
 }
 
 function CodeDialog({
-  submissionCode,
-  classTitle,
-  instructions,
-  mission,
+  homework,
   onClose,
-}: {
-  submissionCode: SubmissionCode
-  classTitle: string
-  instructions: string
-  mission: string
-  onClose: () => void
-}) {
+  ...submissionCode
+}: SubmissionCode & { homework: Homework; onClose(): void }) {
   const { code, name, hasSheets, submitError } = submissionCode
   const t = texts.code
   const save = (): void =>
-    saveFile(`${fileStem(classTitle, ['homework', mission, name])}.txt`, [`${code}\n`], 'text/plain')
+    saveFile(
+      `${fileStem(homework.title, ['homework', homework.task.mission.id, name])}.txt`,
+      [`${code}\n`],
+      'text/plain',
+    )
   return (
-    <Dialog name="homework-code" title={t.title} closeLabel={t.close} onClose={onClose}>
+    <Dialog name="homework-code" title={t.title} onClose={onClose}>
       {submitError !== null && (
         <Notice kind="error">
           {t.notSent} {submitError}
         </Notice>
       )}
-      <p>{instructions}</p>
+      <p>{homework.hasServer ? t.send : texts.byCode.send}</p>
       <CopyableText label={t.label({ length: code.length })} text={code} buttonLabel={t.copy} rows={5}>
         <Button icon="save" onClick={save}>
           {t.save}

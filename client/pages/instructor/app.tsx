@@ -1,4 +1,4 @@
-import type { ComponentChildren, ComponentProps } from 'preact'
+import type { ComponentChildren } from 'preact'
 import { signal } from '@preact/signals'
 import { useEffect, useState } from 'preact/hooks'
 import { findTopic } from '#shared/lesson/topics.ts'
@@ -7,20 +7,17 @@ import { BlockedNotice, Button, ConnectionBadge, Notice, TopBar } from '../../co
 import { fetchClassRetention } from '../../link/api/retention.ts'
 import { takeLinkSecretFromUrl, watchPublicLink } from '../../link/api/public-link.ts'
 import { findSavedClass, loadSavedClasses } from '../../link/storage/saved-classes.ts'
-import type { LobbyView } from '../../link/room/connection.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/instructor'
-import { initialQuestion } from './lesson/poll/open-poll.ts'
 import { PollSheet } from './lesson/poll/poll-sheet.tsx'
 import { BetweenRoundsPage } from './between-rounds/page.tsx'
-import { CloseClassSheet, RetentionControls, RetentionSheet, classTitleOf } from './class/close-class.tsx'
+import { CloseClassSheet, RetentionControls, RetentionSheet, classTitleOf } from './class/class-actions.tsx'
 import { StudentsDialog, takeStudentsRequestFromUrl } from './students/students-dialog.tsx'
-import { currentRunbookState } from './lesson/runbook-panel.tsx'
-import { isOneScreenMode, toggleBlank, toggleOneScreenMode } from './frame/projector-menu.tsx'
+import { isOneScreenMode, toggleBlank, toggleOneScreenMode } from './frame/frame.tsx'
 import { handlerOf, useKeyActions } from '../../keys/bindings.ts'
 import { acceptRelayedPresses } from '../../keys/relay.ts'
 import { linkedSessionFragment, takeSessionFragmentFromUrl } from './session/session-link.ts'
-import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { lazyComponent, useLoaded } from '../../components/hooks/use-loaded.ts'
 import { ShareSheet } from './class/share.tsx'
 import './class/people.css'
 import './session/session.css'
@@ -29,10 +26,8 @@ import { MissingSecretPage, OpenClassPage } from './class/open-class.tsx'
 import { LinkDownNotice } from './public-link/link-button.tsx'
 import { RoundView } from './round/round.tsx'
 import { EndLessonDialog, useShowsHome } from './home/home-switch.tsx'
-import type { ClassHome } from './home/home.tsx'
 import { openInstructorSession } from './state/session.ts'
 import type { SessionProps, InstructorSession, SheetName } from './state/session.ts'
-import { theme } from './state/theme.ts'
 import { takePlanFromUrl } from './faults/plans.ts'
 import {
   enterClass,
@@ -41,9 +36,12 @@ import {
   takeClassFromUrl,
   currentClass,
 } from './state/class-secret.ts'
-import { LessonExports } from './session/export-lesson.tsx'
+import { LessonExports } from './session/lesson-links.tsx'
 import { setUrlCredential } from '../../link/page/url-credential.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
+import { theme } from '../../model/theme.ts'
+import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
+import type { LobbyView } from '../../link/room/lobby-view.ts'
 
 /** The dialogs that the next class shows, one after the other. */
 const dueSheets = signal<readonly SheetName[]>([])
@@ -69,15 +67,11 @@ function takeFragment(): void {
  * URL.
  */
 export function App() {
-  useEffect(() => {
-    const syncWithUrl = (): void => {
-      takeFragment()
-      currentClass.value = takeClassFromUrl()
-    }
+  useEffect(takeFragment, [])
+  useWindowEvent('hashchange', () => {
     takeFragment()
-    addEventListener('hashchange', syncWithUrl)
-    return () => removeEventListener('hashchange', syncWithUrl)
-  }, [])
+    currentClass.value = takeClassFromUrl()
+  })
   useEffect(() => {
     document.documentElement.dataset['theme'] = theme.value
   }, [theme.value])
@@ -115,7 +109,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   if (link.state.value === 'refused') return <ConnectionRefusedPage session={session} />
   if (lobby === null || isLoadingMission(session, lobby))
     return (
-      <Waiting state={link.blocked.value ? 'blocked' : link.state.value === 'lost' ? 'gone' : 'slow'}>
+      <StatusPage state={link.blocked.value ? 'blocked' : link.state.value === 'lost' ? 'gone' : 'slow'}>
         {link.blocked.value ? (
           <BlockedNotice audience="instructor" />
         ) : (
@@ -123,7 +117,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
             {link.state.value === 'lost' ? (link.proxyError.value ?? texts.link.lost) : texts.link.connecting}
           </p>
         )}
-      </Waiting>
+      </StatusPage>
     )
   if (lobby.phase === 'closed') return <ClassEndedPage session={session} />
   return (
@@ -171,20 +165,13 @@ function PhasePage(props: SessionProps) {
   )
 }
 
-function LazyHome(props: ComponentProps<typeof ClassHome>) {
-  const module = useLoaded(() => import('./home/home.tsx'), [])
-  return module && <module.ClassHome {...props} />
-}
+const LazyHome = lazyComponent(async () => (await import('./home/home.tsx')).ClassHome)
 
 /** Renders whichever modal dialog (`session.sheet`) is open, in any phase. */
-function Sheets({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
+function Sheets({ session, lobby }: SessionProps) {
   switch (session.sheet.value) {
     case 'ask':
-      return lobby.phase === 'round' ? (
-        <PollSheet session={session} initialText={currentRunbookState(session, lobby).cue?.question ?? ''} inRound />
-      ) : (
-        <PollSheet session={session} initialText={initialQuestion.value} inRound={false} />
-      )
+      return <PollSheet session={session} lobby={lobby} />
     case 'people':
       return <StudentsDialog session={session} lobby={lobby} />
     case 'session':
@@ -207,20 +194,11 @@ function Sheets({ session, lobby }: { session: InstructorSession; lobby: LobbyVi
 }
 
 /** Loads the session plans sheet on demand, to keep the plan parser and editor out of the initial bundle. */
-function LazyPlansSheet(props: SessionProps) {
-  const module = useLoaded(() => import('./session/plans/plans-sheet.tsx'), [])
-  return module && <module.PlansSheet {...props} />
-}
+const LazyPlansSheet = lazyComponent(async () => (await import('./session/plans/plans-sheet.tsx')).PlansSheet)
 
-function LazyGradingSetup(props: Pick<SessionProps, 'session'>) {
-  const module = useLoaded(() => import('./students/grading-setup.tsx'), [])
-  return module && <module.GradingSetupDialog {...props} />
-}
+const LazyGradingSetup = lazyComponent(async () => (await import('./students/grading-setup.tsx')).GradingSetupDialog)
 
-function LazyJoinHelp(props: SessionProps) {
-  const module = useLoaded(() => import('./public-link/join-help.tsx'), [])
-  return module && <module.JoinHelpDialog {...props} />
-}
+const LazyJoinHelp = lazyComponent(async () => (await import('./public-link/join-help.tsx')).JoinHelpDialog)
 
 function ConnectionRefusedPage({ session }: { session: InstructorSession }) {
   const refusalCode = session.link.refusedBy.value
@@ -245,34 +223,28 @@ function ConnectionRefusedPage({ session }: { session: InstructorSession }) {
   const isOpenElsewhere = refusalCode === 'replaced'
   if (refusalCode === 'ended') return <ClassEndedPage session={session} />
   return (
-    <div class="instructor-wait">
-      <TopBar />
-      <main>
-        <h1>{isOpenElsewhere ? texts.link.elsewhere : texts.link.refused}</h1>
-        <p>{isOpenElsewhere ? texts.link.elsewhereDescription : session.link.refusal.value}</p>
-        {refusalCode === 'noClass' && <p>{texts.link.unknownHere}</p>}
-        <div class="instructor-row">
-          <Button kind="primary" onClick={() => location.reload()}>
-            {isOpenElsewhere ? texts.link.bringBack : texts.link.again}
-          </Button>
-          <OpenAnotherClassButton />
-        </div>
-      </main>
-    </div>
+    <StatusPage>
+      <h1>{isOpenElsewhere ? texts.link.elsewhere : texts.link.refused}</h1>
+      <p>{isOpenElsewhere ? texts.link.elsewhereDescription : session.link.refusal.value}</p>
+      {refusalCode === 'noClass' && <p>{texts.link.unknownHere}</p>}
+      <div class="instructor-row">
+        <Button kind="primary" onClick={() => location.reload()}>
+          {isOpenElsewhere ? texts.link.bringBack : texts.link.again}
+        </Button>
+        <OpenAnotherClassButton />
+      </div>
+    </StatusPage>
   )
 }
 
 /** Page for a class that was deleted when its retention period ended. Its primary instructor can restore it here. */
 function ExpiredClass({ session }: { session: InstructorSession }) {
   return (
-    <div class="instructor-wait">
-      <TopBar />
-      <main>
-        <h1>{classTitleOf(session)}</h1>
-        <RetentionControls session={session} onRestored={() => location.reload()} />
-        <OpenAnotherClassButton />
-      </main>
-    </div>
+    <StatusPage>
+      <h1>{classTitleOf(session)}</h1>
+      <RetentionControls session={session} onRestored={() => location.reload()} />
+      <OpenAnotherClassButton />
+    </StatusPage>
   )
 }
 
@@ -280,13 +252,13 @@ function ExpiredClass({ session }: { session: InstructorSession }) {
  * Button that leaves this class and forgets nothing. The current entry stays in the history because it may hold the
  * only copy of the secret.
  */
-function OpenAnotherClassButton({ kind }: { kind?: 'primary' }) {
+function OpenAnotherClassButton({ kind = 'plain' }: { kind?: 'plain' | 'primary' }) {
   const leave = (): void => {
     history.pushState(null, '', location.pathname + location.search)
     currentClass.value = null
   }
   return (
-    <Button {...(kind === undefined ? {} : { kind })} onClick={leave}>
+    <Button kind={kind} onClick={leave}>
       {texts.link.another}
     </Button>
   )
@@ -313,10 +285,11 @@ function ClassEndedPage({ session }: { session: InstructorSession }) {
   )
 }
 
-function Waiting({ state, children }: { state: 'blocked' | 'gone' | 'slow'; children: ComponentChildren }) {
+/** The frame of the pages that appear in place of a class. */
+function StatusPage({ state, children }: { state?: 'blocked' | 'gone' | 'slow'; children: ComponentChildren }) {
   return (
     <div class="instructor-wait">
-      <TopBar right={<ConnectionBadge state={state} />} />
+      <TopBar right={state && <ConnectionBadge state={state} />} />
       <main>{children}</main>
     </div>
   )

@@ -3,7 +3,7 @@ import { cleanName, suggestName } from '#shared/classroom/names.ts'
 import { CODE_LENGTH } from '#shared/classroom/limits.ts'
 import type { ClassSummary } from '#shared/wire/messages.ts'
 import { ClassCodeInput } from '../../components/class/code-boxes.tsx'
-import { Button } from '../../components/controls.tsx'
+import { Button, LinkButton } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { fetchClassSummary } from '../../link/api/classes.ts'
 import { loadSeat, playUrl, saveSeat } from '../../link/storage/seats.ts'
@@ -14,6 +14,7 @@ import type { DroppedChars } from '#shared/classroom/class-code.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { replaceUrl } from '../../link/page/history-entry.ts'
 import { setTabItem } from '../../link/storage/tab-storage.ts'
+import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
 
 /** State of the lookup of the typed class code. */
 type ClassLookup =
@@ -135,15 +136,11 @@ export function StudentForm({ start: initialCode }: { start: string }) {
   const refusedBy = isOpen && heldSeat === null ? lookup.classInfo.admission : undefined
   // The back/forward cache may restore the page as it was before a seat was stored. Re-render, or joining again would
   // take a second seat.
-  useEffect(() => {
-    const onPageShow = (event: PageTransitionEvent): void => {
-      if (!event.persisted) return
-      setIsSomebodyElse(false)
-      forceRender({})
-    }
-    addEventListener('pageshow', onPageShow)
-    return () => removeEventListener('pageshow', onPageShow)
-  }, [])
+  useWindowEvent('pageshow', event => {
+    if (!event.persisted) return
+    setIsSomebodyElse(false)
+    forceRender({})
+  })
 
   // After typing the code, the student can type a name or press Enter. A code from the URL moves no focus.
   useLayoutEffect(() => {
@@ -238,9 +235,7 @@ export function StudentForm({ start: initialCode }: { start: string }) {
       {heldSeat !== null && (
         <p class="join-held">
           {texts.backNote({ name: heldSeat.name })}{' '}
-          <button type="button" class="link" onClick={() => setIsSomebodyElse(true)}>
-            {texts.somebodyElse}
-          </button>
+          <LinkButton onClick={() => setIsSomebodyElse(true)}>{texts.somebodyElse}</LinkButton>
         </p>
       )}
       <p class="join-error" role="alert">

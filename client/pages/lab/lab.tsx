@@ -1,18 +1,71 @@
 import { useMemo, useState } from 'preact/hooks'
-import { LESSON_LAB_SETTINGS } from '#shared/lesson/lab/heartbeat.ts'
-import type { TimeoutMeasurement, LabSettings } from '#shared/lesson/lab/heartbeat.ts'
-import { Wordmark } from '../../components/stage/brand.tsx'
+import {
+  LESSON_LAB_SETTINGS,
+  expectedSuspicionRate,
+  measureTimeouts,
+  heartbeatTimelines,
+} from '#shared/lesson/lab/heartbeat.ts'
+import type { TimeoutMeasurement, LabSettings, HeartbeatTimeline } from '#shared/lesson/lab/heartbeat.ts'
 import { Button, Slider } from '../../components/controls.tsx'
-import { runExperiment, RUN_DURATION_S, TIMELINE_DURATION_S } from './experiment.ts'
+import type { SliderProps } from '../../components/controls.tsx'
 import { language } from '#language'
 import { formattersFor } from '#shared/i18n/formatters.ts'
 import { texts } from '#text/lab'
 import { LineChart } from './line-chart.tsx'
 import { HeartbeatTimelineChart } from './heartbeat-timeline-chart.tsx'
-import { pathTo } from '../../link/page/paths.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import { topics } from '#shared/lesson/topics.ts'
+import type { Seed } from '#shared/sim/model/types.ts'
 import { CourseLink } from '../../components/course/course-link.tsx'
+import { SiteHeader } from '../../components/index.ts'
+
+/** Bounds on the number of simulated runs behind the charts. Small enough to recompute while a slider is dragged. */
+const RUNS_MAX = 200
+const RUNS_MIN = 30
+const RUN_DURATION_S = 30
+/** Duration covered by the heartbeat timeline chart, in seconds. */
+const TIMELINE_DURATION_S = 20
+/** Number of equal steps into which a chart's x axis (the timeout) is divided. */
+const TIMEOUT_STEPS = 40
+
+interface LabResults {
+  curve: TimeoutMeasurement[]
+  current: TimeoutMeasurement
+  expectedSuspectedShare: number
+  strips: HeartbeatTimeline[]
+  runs: number
+}
+
+/** Computes everything the lab page displays. `timeoutS` may lie outside the charts' range. */
+function runExperiment(settings: LabSettings, seed: Seed): LabResults {
+  const {
+    intervalS,
+    slowShare,
+    extraS: [min, max],
+    timeoutS,
+  } = settings
+  const meanS = intervalS + (slowShare * (min + max)) / 2
+  const lessonMeanS =
+    LESSON_LAB_SETTINGS.intervalS +
+    (LESSON_LAB_SETTINGS.slowShare * (LESSON_LAB_SETTINGS.extraS[0] + LESSON_LAB_SETTINGS.extraS[1])) / 2
+  // Shorter intervals cost more per run, so scale the runs to simulate about as many heartbeats as the lesson's
+  // settings do.
+  const runs = Math.max(RUNS_MIN, Math.min(RUNS_MAX, Math.round((RUNS_MAX * meanS) / lessonMeanS)))
+  const from = intervalS * 1.5
+  const to = Math.max(intervalS + max, intervalS * 2) + 0.1
+  const timeouts = Array.from(
+    { length: TIMEOUT_STEPS + 1 },
+    (_, index) => Math.round((from + ((to - from) * index) / TIMEOUT_STEPS) * 1_000) / 1_000,
+  )
+  const points = measureTimeouts(settings, [...timeouts, timeoutS], runs, RUN_DURATION_S, seed)
+  return {
+    curve: points.slice(0, -1),
+    current: points.at(-1) as TimeoutMeasurement,
+    expectedSuspectedShare: expectedSuspicionRate(settings),
+    strips: heartbeatTimelines(settings, seed, TIMELINE_DURATION_S),
+    runs,
+  }
+}
 
 const formatDecimal = (value: number, decimals: number): string =>
   value.toLocaleString(language, { minimumFractionDigits: decimals, maximumFractionDigits: decimals })
@@ -42,35 +95,25 @@ export function LabPage() {
   }
   return (
     <div class="lab">
-      <header class="topbar">
-        <a class="lab-home" href={pathTo('/')}>
-          <Wordmark sizePx={28} />
-        </a>
-        <div class="topbar-left">
-          <h1>{texts.title}</h1>
-        </div>
-        <div class="topbar-right">
-          <CourseLink topicId={topics.find(({ hasLab }) => hasLab)?.id} />
-        </div>
-      </header>
+      <SiteHeader
+        homeClass="lab-home"
+        left={<h1>{texts.title}</h1>}
+        right={<CourseLink topicId={topics.find(({ hasLab }) => hasLab)?.id} />}
+      />
       <section class="lab-dials" aria-label={texts.dials}>
         <p>{texts.lead}</p>
-        <Slider
+        <SecondsSlider
           label={texts.timeout}
           min={0.1}
           max={2}
-          step={0.01}
           value={settings.timeoutS}
-          text={secondsLabel(settings.timeoutS)}
           onInput={timeoutS => change({ timeoutS })}
         />
-        <Slider
+        <SecondsSlider
           label={texts.interval}
           min={0.05}
           max={1}
-          step={0.01}
           value={settings.intervalS}
-          text={secondsLabel(settings.intervalS)}
           onInput={intervalS => change({ intervalS })}
         />
         <Slider
@@ -82,22 +125,18 @@ export function LabPage() {
           text={percentLabel(settings.slowShare, 0)}
           onInput={slowShare => change({ slowShare })}
         />
-        <Slider
+        <SecondsSlider
           label={texts.min}
           min={0}
           max={2}
-          step={0.01}
           value={minExtraS}
-          text={secondsLabel(minExtraS)}
           onInput={value => change({ extraS: [value, Math.max(value, maxExtraS)] })}
         />
-        <Slider
+        <SecondsSlider
           label={texts.max}
           min={0}
           max={2}
-          step={0.01}
           value={maxExtraS}
-          text={secondsLabel(maxExtraS)}
           onInput={value => change({ extraS: [Math.min(value, minExtraS), value] })}
         />
         <div class="lab-buttons">
@@ -176,4 +215,8 @@ export function LabPage() {
       </main>
     </div>
   )
+}
+
+function SecondsSlider(props: Omit<SliderProps, 'step' | 'text'>) {
+  return <Slider {...props} step={0.01} text={secondsLabel(props.value)} />
 }

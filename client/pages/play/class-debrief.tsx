@@ -2,13 +2,12 @@ import { useState } from 'preact/hooks'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { MissionConceptCardLinks } from '../../components/cards/card-links.tsx'
-import { Button } from '../../components/controls.tsx'
+import { Button, NewTabLink } from '../../components/controls.tsx'
 import { OpenHomeworkList, WorkLinks } from '../../components/homework/open-homework.tsx'
 import { ClassSheetLinks } from '../../components/sheets/class-sheet-links.tsx'
 import { describeShortfall, Stars } from '../../components/stars.tsx'
 import { OWN_SEAT_HASH } from '../../link/api/recording-info.ts'
 import { pathTo } from '../../link/page/paths.ts'
-import type { LobbyView } from '../../link/room/connection.ts'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { describeLoadState } from '../../model/load-state.ts'
@@ -20,6 +19,7 @@ import { StandaloneQuestion } from './standalone-question.tsx'
 import { DisconnectedBanner, PlayTopBar } from '../../screens/round/top-bar.tsx'
 import { DebriefPlaceholder } from '../../screens/debrief/debrief-frame.tsx'
 import { useDebriefModule } from '../../screens/debrief/load.ts'
+import type { LobbyView } from '../../link/room/lobby-view.ts'
 
 const QUESTIONS_MAX = 3
 
@@ -76,9 +76,7 @@ export function ClassDebrief({ game, lobby, work }: { game: StudentSession; lobb
       {recording !== null && (
         <>
           <p>
-            <a href={pathTo(`/report/${recording.id}${OWN_SEAT_HASH}`)} target="_blank" rel="noopener">
-              {texts.inClass.report}
-            </a>
+            <NewTabLink href={pathTo(`/report/${recording.id}${OWN_SEAT_HASH}`)}>{texts.inClass.report}</NewTabLink>
           </p>
           <ClassSheetLinks code={game.code} mission={missionId} />
         </>

@@ -1,10 +1,9 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import { Wordmark } from '../../components/stage/brand.tsx'
 import { Button } from '../../components/controls.tsx'
 import { CopyableText } from '../../components/class/copy-link.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { InvariantStatusIcon } from '../../components/panels.tsx'
-import { probeConnection } from './connection-probe.ts'
+import { probeConnection, probeRoutes, probeClock, probeRendering } from './probes.ts'
 import {
   assessMeasurements,
   formatPreflightReport,
@@ -15,8 +14,6 @@ import {
 } from './findings.ts'
 import type { Finding, JoinMeasurement, Measurements } from './findings.ts'
 import { texts } from '#text/preflight'
-import { probeClock, probeRendering } from './device-probes.ts'
-import { probeRoutes } from './route-probe.ts'
 import { formatSeconds } from '#shared/i18n/format.ts'
 import { pathTo } from '../../link/page/paths.ts'
 import { texts as common } from '#text/common'
@@ -29,6 +26,7 @@ import { isStorageUnavailable } from '../../link/storage/safe-storage.ts'
 import { findMissingFeatures } from '../../boot/missing-features.ts'
 import { loadMission } from '../../localized/missions.ts'
 import { toLobbyView } from '../../link/room/lobby-view.ts'
+import { SiteHeader } from '../../components/index.ts'
 
 const JOIN_TIMEOUT_MS = 20_000
 
@@ -66,7 +64,7 @@ async function join(signal: AbortSignal): Promise<void> {
 }
 
 /** Starts a test join. Returns a getter for the result so far, and a function that stops the test. */
-function probeJoin(): { measurement(): JoinMeasurement; stop(): void } {
+function probeJoin(signal: AbortSignal): () => JoinMeasurement {
   const controller = new AbortController()
   const timeoutTimer = setTimeout(() => controller.abort(), JOIN_TIMEOUT_MS)
   let measurement: JoinMeasurement = {
@@ -82,13 +80,11 @@ function probeJoin(): { measurement(): JoinMeasurement; stop(): void } {
       measurement = { ...measurement, state, errorText: error.message }
     },
   )
-  return {
-    measurement: () => measurement,
-    stop() {
-      clearTimeout(timeoutTimer)
-      controller.abort()
-    },
-  }
+  signal.addEventListener('abort', () => {
+    clearTimeout(timeoutTimer)
+    controller.abort()
+  })
+  return () => measurement
 }
 
 const POLL_INTERVAL_MS = 250
@@ -122,28 +118,19 @@ function PreflightRun({ durationMs, onRestart }: { durationMs: number; onRestart
   const [remainingMs, setRemainingMs] = useState(durationMs)
   useEffect(() => {
     if (stage.current === null) return
-    const line = probeConnection()
-    const join = probeJoin()
-    const routes = probeRoutes()
-    const clock = probeClock()
-    const picture = probeRendering(stage.current)
+    const probes = new AbortController()
+    const line = probeConnection(probes.signal)
+    const join = probeJoin(probes.signal)
+    const routes = probeRoutes(probes.signal)
+    const clock = probeClock(probes.signal)
+    const picture = probeRendering(stage.current, probes.signal)
     const startMs = performance.now()
     const stop = (): void => {
       clearInterval(timer)
-      line.stop()
-      join.stop()
-      routes.stop()
-      clock.stop()
-      picture.stop()
+      probes.abort()
     }
     const timer = setInterval(() => {
-      const latest = {
-        line: line.measurement(),
-        join: join.measurement(),
-        routes: routes.measurement(),
-        clock: clock.measurement(),
-        picture: picture.measurement(),
-      }
+      const latest = { line: line(), join: join(), routes: routes(), clock: clock(), picture: picture() }
       const isOpen = latest.line.state === 'open' || latest.line.state === 'opening'
       const nextRemainingMs = Math.max(
         0,
@@ -214,11 +201,7 @@ export function PreflightPage({ durationMs }: { durationMs: number }) {
   const [runNumber, setRunNumber] = useState(1)
   return (
     <div class="preflight">
-      <header class="topbar">
-        <a class="preflight-home" href={pathTo('/')}>
-          <Wordmark sizePx={28} />
-        </a>
-      </header>
+      <SiteHeader homeClass="preflight-home" />
       <PreflightRun key={runNumber} durationMs={durationMs} onRestart={() => setRunNumber(runNumber + 1)} />
     </div>
   )

@@ -1,23 +1,31 @@
-import type { ComponentChildren } from 'preact'
+import type { ComponentChildren, RenderableProps } from 'preact'
 import { formatMoves, formatSafety } from '#shared/describe/results.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
-import { metricGroups, totalResult, formatMetricValue } from '#shared/review/report/metric-rows.ts'
+import { totalResult, formatMetricValue } from '#shared/review/report/metric-rows.ts'
 import { isStudentViewer, visibleSeats } from '#shared/review/report/names.ts'
-import type { Report } from '#shared/review/report/report.ts'
+import type { Report, ReportedIncident } from '#shared/review/report/report.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts as reportText } from '#text/report-metrics'
 import { texts as resultText } from '#text/results'
-import { InvariantStatus, StatePanel } from '../../components/index.ts'
+import {
+  InvariantStatus,
+  NewTabLink,
+  StatePanel,
+  ColumnHeadings,
+  LinkButton,
+  NodeGlyph,
+} from '../../components/index.ts'
 import { describeShortfall, Stars } from '../../components/stars.tsx'
-import { formatInvariantStatus } from '../../model/cluster/format-status.ts'
+import { formatInvariantStatus } from '../../model/cluster/format-metric.ts'
 import { describeVersions } from '../../model/replay/replay-text.ts'
 import { texts } from '#text/report'
-import { IncidentItem } from './incidents.tsx'
-import { MetricCards, MissionMetrics } from './metrics.tsx'
-import { MistakeList } from './mistakes.tsx'
+import { formatClock } from '#shared/i18n/format.ts'
+import { kindOfMistake } from '#shared/lesson/mistakes/kinds.ts'
+import { texts as mistakeNames } from '#text/lesson/mistakes'
+import type { VisibleSeat } from '#shared/review/report/names.ts'
+import { IncidentSummary } from '../../components/incident.tsx'
+import { MetricCards, MissionMetrics, metricRowsByKey, LatencyStrip } from './metrics.tsx'
 import type { LoadedReport } from './load-report.ts'
-import { SeatTable } from './seats.tsx'
-import { LatencyStrip } from './latency-strip.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 import { reportOrigin } from './load-report.ts'
 
@@ -31,12 +39,12 @@ export function ClusterReportView({ loaded, onSeat }: { loaded: LoadedReport; on
       <ReportHeading
         title={reportOrigin(loaded)}
         heading={texts.heading({ cluster: report.cluster, round: report.round })}
-        details={texts.facts({ nodes: nodes.length, minutes: endMs / 60_000 })}
       >
+        {texts.facts({ nodes: nodes.length, minutes: endMs / 60_000 })}{' '}
         {id !== null && (
-          <a class="no-print" href={pathTo(`/replay/${id}`)} target="_blank" rel="noreferrer">
+          <NewTabLink class="no-print" href={pathTo(`/replay/${id}`)}>
             {texts.watch}
-          </a>
+          </NewTabLink>
         )}
       </ReportHeading>
       <RecordingWarnings report={report} />
@@ -83,21 +91,13 @@ export function ClusterReportView({ loaded, onSeat }: { loaded: LoadedReport; on
 export function ReportHeading({
   title,
   heading,
-  details,
   children,
-}: {
-  title: string
-  heading: string
-  details: string
-  children?: ComponentChildren
-}) {
+}: RenderableProps<{ title: string; heading: ComponentChildren }>) {
   return (
     <header class="report-head">
       <p>{title}</p>
       <h1>{heading}</h1>
-      <p class="quiet">
-        {details} {children}
-      </p>
+      <p class="quiet">{children}</p>
     </header>
   )
 }
@@ -130,9 +130,7 @@ export function ClusterStars({ result }: { result: RoundResult | null }) {
 
 /** Shows the most important metrics. */
 export function KeyMetrics({ reports }: { reports: readonly Report[] }) {
-  const metricRows = new Map(
-    metricGroups(reports).flatMap(group => group.lines.map(metricRow => [metricRow.key, metricRow] as const)),
-  )
+  const metricRows = metricRowsByKey(reports)
   const total = totalResult(reports)
   const item = (
     label: string,
@@ -164,5 +162,155 @@ export function KeyMetrics({ reports }: { reports: readonly Report[] }) {
     <section class="report-glance" aria-label={texts.glance}>
       <StatePanel items={items} />
     </section>
+  )
+}
+
+/** Lists the wrong answers of the seats that the reader may see, by kind, with the most frequent kind first. */
+function MistakeList({ loaded }: { loaded: LoadedReport }) {
+  const { report, id } = loaded
+  const t = texts.mistakes
+  const mistakes = visibleSeats(loaded)
+    .flatMap(({ seat: { node, wrongAnswers }, name }) =>
+      wrongAnswers.map(answer => {
+        const kind = kindOfMistake(report.missionId, answer.code)
+        const who = name === null || answer.isByEarlierStudent ? node : t.who({ node, name })
+        return { ...answer, who, title: kind === undefined ? answer.code : mistakeNames[kind] }
+      }),
+    )
+    .toSorted((a, b) => a.fact - b.fact)
+  const groups = [...new Set(mistakes.map(({ title }) => title))]
+    .map(title => ({ title, answers: mistakes.filter(mistake => mistake.title === title) }))
+    .toSorted((a, b) => b.answers.length - a.answers.length)
+  if (groups.length === 0) return null
+  return (
+    <section class="report-mistakes">
+      <h2>{isStudentViewer(loaded) ? t.ownTitle : t.title}</h2>
+      {groups.map(({ title, answers }) => (
+        <details key={title}>
+          <summary>
+            <b>{title}</b>{' '}
+            {t.summary({ count: answers.length, who: [...new Set(answers.map(({ who }) => who))].toSorted() })}
+          </summary>
+          <ul>
+            {answers.map(({ fact, atMs, incident, sentence, wasWithdrawn }) => (
+              <li key={fact}>
+                <span class="mono">{formatClock(atMs)}</span> {wasWithdrawn ? t.withdrawn({ sentence }) : sentence}{' '}
+                {id !== null && (
+                  <NewTabLink
+                    class="no-print"
+                    href={pathTo(`/replay/${id}#${incident === null ? `move=${atMs}` : `incident=${incident}`}`)}
+                    aria-label={t.watch({ title, clock: formatClock(atMs) })}
+                  >
+                    {texts.watch}
+                  </NewTabLink>
+                )}
+              </li>
+            ))}
+          </ul>
+        </details>
+      ))}
+    </section>
+  )
+}
+
+/** Shows an incident and, unless the recording is a local file, links to its story. */
+export function IncidentItem({
+  loaded: { report, id },
+  incident,
+}: {
+  loaded: LoadedReport
+  incident: ReportedIncident
+}) {
+  // The replay may be able to trace a violation of another version, which the report does not judge.
+  const fragment = report.result === null ? `#violation=${incident.violation}` : `#incident=${incident.id}`
+  return (
+    <article class="report-incident">
+      <h3>{incident.title}</h3>
+      <IncidentSummary account={incident} />
+      {id !== null && (
+        <NewTabLink
+          class="no-print"
+          href={pathTo(`/replay/${id}${fragment}`)}
+          aria-label={`${texts.watch}: ${incident.title}`}
+        >
+          {texts.watch}
+        </NewTabLink>
+      )}
+    </article>
+  )
+}
+
+const columns = texts.seatColumns
+
+/** A table of seats, with names if the reader may see them. */
+export function SeatTable({
+  rows,
+  showsCluster = false,
+  onSeat,
+}: {
+  rows: readonly (VisibleSeat & { report: Report })[]
+  showsCluster?: boolean
+  onSeat?: (node: NodeId) => void
+}) {
+  const hasNames = rows.some(({ name }) => name !== null)
+  const hasClients = rows.some(({ report }) => report.metrics.clients !== null)
+  const headings = [
+    ...(showsCluster ? [texts.wholeClass.cluster] : []),
+    columns.node,
+    ...(hasNames ? [columns.name] : []),
+    columns.by,
+    columns.decided,
+    resultText.movesLabel,
+    columns.messages,
+    ...(hasClients ? [rows[0]?.report.labels?.['answered'] ?? columns.requests] : []),
+    columns.up,
+    columns.violations,
+  ]
+  return (
+    <>
+      <table class="report-table report-seats">
+        <thead>
+          <tr>
+            <ColumnHeadings titles={headings} />
+            {onSeat !== undefined && (
+              <th class="no-print">
+                <span class="sr-only">{texts.title}</span>
+              </th>
+            )}
+          </tr>
+        </thead>
+        <tbody>
+          {rows.map(({ seat, name, isOwn, report }) => (
+            <tr key={`${report.cluster} ${seat.node}`} class={isOwn ? 'is-own' : ''}>
+              {showsCluster && <td>{report.cluster}</td>}
+              <th scope="row">
+                <span class="report-node">
+                  <NodeGlyph glyph={seat.node} state="ok" sizePx={30} isOwn={isOwn} />
+                  {isOwn && <small>{texts.own}</small>}
+                </span>
+              </th>
+              {hasNames && <td class="report-name">{name ?? ''}</td>}
+              <td>{reportText.playedBy[seat.playedBy]}</td>
+              <td>{seat.manualActions}</td>
+              <td>
+                {seat.quality === null ? <span class="quiet">{texts.nothing}</span> : formatMoves(seat.quality.moves)}
+              </td>
+              <td>{texts.of({ part: seat.messages.handled, all: seat.messages.received })}</td>
+              {hasClients && <td>{texts.of({ part: seat.requests.answered, all: seat.requests.received })}</td>}
+              <td>{formatMetricValue({ value: seat.upShare * 100, unit: 'percent' })}</td>
+              <td>{seat.causedViolations ?? '–'}</td>
+              {onSeat !== undefined && (
+                <td class="no-print">
+                  <LinkButton onClick={() => onSeat(seat.node)}>
+                    {isOwn ? texts.mine : texts.reportOf({ node: seat.node })}
+                  </LinkButton>
+                </td>
+              )}
+            </tr>
+          ))}
+        </tbody>
+      </table>
+      {!hasNames && <p class="quiet no-print">{texts.noSeats}</p>}
+    </>
   )
 }

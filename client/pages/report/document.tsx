@@ -3,27 +3,19 @@ import { classReportJson, reportJson, visibleSeats } from '#shared/review/report
 import type { VisibleSeat } from '#shared/review/report/names.ts'
 import { OWN_SEAT_HASH } from '../../link/api/recording-info.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { Button, SegmentedControl, TopBar } from '../../components/index.ts'
+import { Button, Checkbox, SegmentedControl, TopBar } from '../../components/index.ts'
 import { saveFile } from '../../link/storage/save-file.ts'
 import { texts } from '#text/report'
 import { ClusterReportView } from './cluster.tsx'
 import { loadReport } from './load-report.ts'
 import type { LoadedReport } from './load-report.ts'
 import { ClassReportView } from './class.tsx'
+import type { ClassReports } from './class.tsx'
 import { SeatReportView } from './seat.tsx'
 import { pathTo } from '../../link/page/paths.ts'
 import { fileStem } from '../../link/storage/document-name.ts'
 import { usePrintTitle } from '../../components/hooks/use-print-title.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
-
-/**
- * The reports of a class loaded so far. `progress` is a status text, or null when done. `failed` has the error texts.
- */
-export interface ClassReports {
-  loaded: readonly LoadedReport[]
-  progress: string | null
-  failed: readonly string[]
-}
 
 /** Loads the round's other clusters one by one while `isEnabled`. Loaded reports are retained. */
 function useClassReports(first: LoadedReport, isEnabled: boolean): ClassReports {
@@ -61,10 +53,7 @@ function useClassReports(first: LoadedReport, isEnabled: boolean): ClassReports 
     return () => controller.abort()
   }, [isEnabled])
   return {
-    loaded: clusters.flatMap(({ id }) => {
-      const report = reports.get(id)
-      return report === undefined ? [] : [report]
-    }),
+    loaded: clusters.flatMap(({ id }) => reports.get(id) ?? []),
     progress,
     failed: [...failed.values()],
   }
@@ -119,14 +108,12 @@ export function ReportDocument({ loaded }: { loaded: LoadedReport }) {
         right={
           <>
             {students.length > 0 && typeof view === 'string' && (
-              <label class="report-each">
-                <input
-                  type="checkbox"
-                  checked={printsEachSeat}
-                  onChange={event => setPrintsEachSeat(event.currentTarget.checked)}
-                />
-                <span>{texts.each}</span>
-              </label>
+              <Checkbox
+                class="report-each"
+                label={<span>{texts.each}</span>}
+                checked={printsEachSeat}
+                onChange={setPrintsEachSeat}
+              />
             )}
             <Button onClick={() => print()}>{texts.print}</Button>
             <Button
@@ -173,11 +160,7 @@ export function ReportDocument({ loaded }: { loaded: LoadedReport }) {
       <main class="report-paper" ref={paper} tabIndex={-1}>
         <ErrorBoundary resetKey={viewKey}>
           {view === 'class' ? (
-            <ClassReportView
-              loaded={classReports.loaded}
-              progress={classReports.progress}
-              failed={classReports.failed}
-            />
+            <ClassReportView {...classReports} />
           ) : selectedSeat === undefined ? (
             <ClusterReportView loaded={loaded} onSeat={open} />
           ) : (

@@ -8,7 +8,7 @@ import { parseSiteUrl } from '#shared/lesson/homework/site-link.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { isSheetId, sheetsForMission, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { Button, SegmentedControl } from '../../../components/controls.tsx'
+import { Button } from '../../../components/controls.tsx'
 import { ChoiceField } from '../../../components/choice-field.tsx'
 import { Notice } from '../../../components/notice.tsx'
 import { createExercise } from '../../../link/api/homework.ts'
@@ -16,11 +16,12 @@ import { addressScopeOf, getServerUrl } from '../../../link/api/origins.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
 import { randomSeed } from '../../../solo/choice-url.ts'
 import { texts as tabTexts } from '#text/homework-tab'
-import type { GradesTabProps } from '../tab.ts'
-import { endOfDay, DueDateField } from './due-date.tsx'
 import { formatLocalDate } from '../../../link/storage/document-name.ts'
+import { Form, SegmentedField, SelectField } from '../../../components/index.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 
 const texts = tabTexts.form
+
 const WEEK_MS = 7 * 86_400_000
 
 /** Where students open the homework: on this server, or on a static site. */
@@ -55,16 +56,15 @@ function RoleField({ choice: { mission, role }, onChange }: { choice: Choice; on
   const { roles } = mission.lesson
   if (roles === undefined || role === undefined) return null
   return (
-    <div class="homework-field">
-      <span>{texts.role}</span>
-      <SegmentedControl
-        label={texts.role}
-        value={role}
-        onChange={onChange}
-        options={Object.entries(roles).map(([value, { name }]) => ({ value, label: name }))}
-      />
+    <SegmentedField
+      class="homework-field"
+      label={texts.role}
+      value={role}
+      onChange={onChange}
+      options={Object.entries(roles).map(([value, { name }]) => ({ value, label: name }))}
+    >
       <small>{roles[role]?.description}</small>
-    </div>
+    </SegmentedField>
   )
 }
 
@@ -74,7 +74,7 @@ export function AssignForm({
   work,
   refresh,
   onAssigned,
-}: GradesTabProps & { onAssigned: (id: string) => void }) {
+}: ClassWorkProps & { onAssigned: (id: string) => void }) {
   const submittedSheets = new Set(work.pieces.flatMap(({ item }) => (item.kind === 'sheet' ? [item.name] : [])))
   const suggested = work.suggestedHomework
   const [missionId, setMissionId] = useState(suggested?.mission ?? missionTopics[0]?.id ?? '')
@@ -128,35 +128,25 @@ export function AssignForm({
     else setErrorText(response.reason)
   }
   return (
-    <form
-      class="homework-form"
-      onSubmit={event => {
-        event.preventDefault()
-        void submit()
-      }}
-    >
+    <Form class="homework-form" onSubmit={() => void submit()}>
       <h2>{texts.title}</h2>
       <p class="quiet">{texts.lead}</p>
       <div class="homework-row">
-        <label class="homework-field">
-          <span>{texts.mission}</span>
-          <select class="field" value={missionId} onChange={event => selectMission(event.currentTarget.value)}>
-            {missionTopics.map(entry => (
-              <option value={entry.id}>
-                {topicHeading(entry.id).name}: {topicHeading(entry.id).question}
-              </option>
-            ))}
-          </select>
-        </label>
-        <div class="homework-field">
-          <span>{texts.length}</span>
-          <SegmentedControl
-            label={texts.length}
-            value={minutes}
-            onChange={setMinutes}
-            options={EXERCISE_MINUTES.map(value => ({ value, label: texts.minutes({ minutes: value }) }))}
-          />
-        </div>
+        <SelectField
+          label={texts.mission}
+          labelClass="homework-field"
+          value={missionId}
+          options={missionTopics.map(({ id }) => id)}
+          nameOf={id => `${topicHeading(id).name}: ${topicHeading(id).question}`}
+          onChange={selectMission}
+        />
+        <SegmentedField
+          class="homework-field"
+          label={texts.length}
+          value={minutes}
+          onChange={setMinutes}
+          options={EXERCISE_MINUTES.map(value => ({ value, label: texts.minutes({ minutes: value }) }))}
+        />
         <DueDateField day={day} min={formatLocalDate(Date.now())} onInput={setDay} />
       </div>
       <RoleField choice={choice} onChange={role => setChoice({ ...choice, role })} />
@@ -207,6 +197,27 @@ export function AssignForm({
           {texts.set}
         </Button>
       </div>
-    </form>
+    </Form>
+  )
+}
+
+/** Returns the last millisecond of a local date, or NaN if the date is invalid. */
+export const endOfDay = (day: string): number => new Date(`${day}T23:59:59.999`).getTime()
+
+/** Input for the due date. `min` is the earliest selectable date. */
+export function DueDateField({ day, min, onInput }: { day: string; min?: string; onInput: (day: string) => void }) {
+  return (
+    <label class="homework-field">
+      <span>{tabTexts.lastDay}</span>
+      <input
+        type="date"
+        class="field"
+        required
+        min={min}
+        max="2090-12-31"
+        value={day}
+        onInput={event => onInput(event.currentTarget.value)}
+      />
+    </label>
   )
 }

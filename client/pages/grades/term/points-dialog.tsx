@@ -1,15 +1,55 @@
-import { useState } from 'preact/hooks'
+import { useState, useEffect, useRef } from 'preact/hooks'
 import type { GradingScale } from '#shared/classroom/grading-scale.ts'
-import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
+import { DEFAULT_THRESHOLDS, DEFAULT_SCALE } from '#shared/lesson/term/homework-levels.ts'
 import { POINTS_MAX, parsePoints, DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import type { GradeLevel } from '#shared/wire/work.ts'
 import { texts as termText } from '#text/lesson/term'
-import { Button, Dialog } from '../../../components/index.ts'
+import { Button, Checkbox, Dialog } from '../../../components/index.ts'
 import { language } from '#language'
 import { texts as all } from '#text/term'
+import { saveGradingScale } from '../../../link/api/homework.ts'
+import { retryWithBackoff } from '../../../link/api/work.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
+import { loadCachedScale } from '../../../model/grading/term-cache.ts'
 
 const texts = all.points
+
+/**
+ * Returns the class's grading scale from the server. A change shows at once and is saved in the background. `errorText`
+ * says why the latest one was not saved.
+ */
+export function useGradingScale({ access, work, refresh }: ClassWorkProps): {
+  scale: GradingScale
+  errorText: string | null
+  setScale: (scale: GradingScale) => void
+} {
+  const [local] = useState(() => loadCachedScale(access.code))
+  const [pending, setPending] = useState<GradingScale | null>(null)
+  const [errorText, setErrorText] = useState<string | null>(null)
+  const latest = useRef({ scale: local, request: Promise.resolve() }).current
+  const send = async (scale: GradingScale): Promise<void> => {
+    if (scale !== latest.scale) return
+    const result = await retryWithBackoff(async () => {
+      const attempt = await saveGradingScale(access, scale)
+      setErrorText(attempt.ok ? null : attempt.reason)
+      return attempt
+    })
+    if (!result.ok) return
+    await refresh()
+    if (scale === latest.scale) setPending(null)
+  }
+  const setScale = (scale: GradingScale): void => {
+    setPending(scale)
+    latest.scale = scale
+    // One request at a time, so that an earlier number never overtakes a later one.
+    latest.request = latest.request.then(() => send(scale))
+  }
+  useEffect(() => {
+    if (work.scale === undefined && JSON.stringify(local) !== JSON.stringify(DEFAULT_SCALE)) setScale(local)
+  }, [])
+  return { scale: pending ?? work.scale ?? local, errorText, setScale }
+}
 
 interface LevelInputsProps<L extends GradeLevel> {
   values: { readonly [level in L]: number }
@@ -66,7 +106,7 @@ export function PointsDialog({ scale: { points, thresholds }, errorText, onChang
     onChange({ points: DEFAULT_POINTS, thresholds: DEFAULT_THRESHOLDS })
   }
   return (
-    <Dialog name="points" title={texts.title} closeLabel={all.close} onClose={onClose}>
+    <Dialog name="points" title={texts.title} onClose={onClose}>
       <p>
         {texts.text} {texts.rule}
       </p>
@@ -77,14 +117,12 @@ export function PointsDialog({ scale: { points, thresholds }, errorText, onChang
         labelOf={level => level}
         onChange={next => onChange({ points: next, thresholds })}
       />
-      <label class="term-line">
-        <input
-          type="checkbox"
-          checked={thresholds !== null}
-          onChange={event => onChange({ points, thresholds: event.currentTarget.checked ? DEFAULT_THRESHOLDS : null })}
-        />
-        {texts.byQuality}
-      </label>
+      <Checkbox
+        class="term-line"
+        label={texts.byQuality}
+        checked={thresholds !== null}
+        onChange={checked => onChange({ points, thresholds: checked ? DEFAULT_THRESHOLDS : null })}
+      />
       {thresholds !== null && (
         <>
           <LevelInputs

@@ -1,6 +1,5 @@
 // What the instructor reads beside the preview: the answer, the votes, and replies to what students may say.
 
-import type { Slide } from '#shared/classroom/session/slides.ts'
 import type { ClassStory } from '#shared/review/story/class-stories.ts'
 import type { Vote } from '#shared/review/story/vote.ts'
 import { getConceptCard } from '#shared/lesson/cards/card.ts'
@@ -14,10 +13,9 @@ import { ConceptCardSources } from '../../../components/cards/card-notes.tsx'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { IncidentSummary } from '../../../components/incident.tsx'
 import type { StoryFrame } from '../../../model/result-slides.ts'
-import { useLoaded } from '../../../components/hooks/use-loaded.ts'
-import { Button } from '../../../components/index.ts'
+import { lazyComponent } from '../../../components/hooks/use-loaded.ts'
+import { Button, DescriptionList, LinkButton } from '../../../components/index.ts'
 import { VoteResult } from '../../../components/class/vote-result.tsx'
-import type { LobbyView } from '../../../link/room/connection.ts'
 import { texts } from '#text/between-rounds'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts as directTexts } from '#text/lesson-controls'
@@ -26,20 +24,20 @@ import { texts as voteTexts } from '#text/vote'
 import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import { RunbookList } from '../lesson/runbook-panel.tsx'
 import { startConceptCardPoll, useConceptCardQuestion } from '../session/card-question.ts'
-import { EditLessonLink } from '../session/edit-link.tsx'
+import { EditLessonLink } from '../session/lesson-links.tsx'
 import { currentGuidance } from '../session/names.ts'
 import { currentResultPart, storyChoices } from '../session/navigation.ts'
 import type { Navigation } from '../session/navigation.ts'
-import { pausedVoteOf, wasPausedVoteAsked } from '../session/paused-vote.ts'
+import { pausedVoteOf, wasPausedVoteAsked } from '../session/votes.ts'
 import { useDescribedQuestion } from '../session/puzzle.ts'
 import { formatStepTimeLeft } from '../session/strip.tsx'
-import { OwnFaultsField } from '../setup/own-faults-field.tsx'
-import { describeFaultPlan } from '../setup/setup.tsx'
+import { OwnFaultsField, describeFaultPlan } from '../setup/setup.tsx'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
-import { PrivateNotes, QuestionNotes } from '../lesson/material/private-notes.tsx'
+import { PrivateNotes, QuestionNotes } from '../lesson/material/parts.tsx'
 import { InstructorText } from '../../../components/slides/instructor-text.tsx'
-import type { PlayedRound } from './played-round.ts'
+import type { PlayedProps, PlayedRound } from './played-round.ts'
 import { texts as stageTexts } from '#text/stages'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
 
 interface ProjectedProps {
   lobby: LobbyView
@@ -91,11 +89,7 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
   const cue = running && cueAt(running.plan, running.at)
   const isAnswerDue = currentResultPart(lobby) === 'answer' && wasPausedVoteAsked(lobby)
   const pausedVote = isAnswerDue && played && pausedVoteOf(played.mission)
-  const skipButton = skip !== null && (
-    <button type="button" class="link" onClick={skip.run}>
-      {skip.label}
-    </button>
-  )
+  const skipButton = skip !== null && <LinkButton onClick={skip.run}>{skip.label}</LinkButton>
   return (
     <>
       {question !== null && (
@@ -106,7 +100,7 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
       )}
       {question !== null && <QuestionNotes question={question} />}
       {slideKind === 'text' && cue?.kind === 'text' && <PrivateNotes sources={textsOf(cue)} />}
-      {played?.previewed && <StoryAccount session={session} story={played.previewed} played={played} />}
+      {played?.previewed && <StoryAccount session={session} lobby={lobby} story={played.previewed} played={played} />}
       {isStory && (
         <div class="story-notes">
           {played && <StoryNotes session={session} lobby={lobby} played={played} />}
@@ -123,7 +117,9 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
       {slideKind === 'puzzle' && running !== null && (
         <Note title={sessionTexts.steps.puzzle} text={formatStepTimeLeft(session, running)} />
       )}
-      {lobby.shown?.slide.kind === 'puzzle' && <LazySolution {...lobby.shown.slide} />}
+      {lobby.shown?.slide.kind === 'puzzle' && lobby.shown.slide.attack === undefined && (
+        <LazySolution puzzleId={lobby.shown.slide.puzzle} />
+      )}
       {slideKind === 'text' && running !== null && (
         <div>
           <EditLessonLink session={session} plan={running.plan} label={sessionTexts.edit.title} />
@@ -167,16 +163,10 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
 }
 
 /** Loads the worksheets only when one is shown. */
-function LazySheetNotes(slide: Extract<Slide, { kind: 'sheet' }>) {
-  const module = useLoaded(() => import('./sheet-notes.tsx'), [])
-  return module && <module.SheetNotes {...slide} />
-}
+const LazySheetNotes = lazyComponent(async () => (await import('./sheet-notes.tsx')).SheetNotes)
 
 /** Offers a solution until the class sees one. */
-function LazySolution({ puzzle, attack }: Extract<Slide, { kind: 'puzzle' }>) {
-  const module = useLoaded(() => import('./puzzle-solution.tsx'), [])
-  return module && attack === undefined ? <module.PuzzleSolution puzzleId={puzzle} /> : null
-}
+const LazySolution = lazyComponent(async () => (await import('./puzzle-solution.tsx')).PuzzleSolution)
 
 function Note({ title, text }: { title: string; text: string }) {
   return (
@@ -194,15 +184,7 @@ const describeSource = (session: InstructorSession, { cluster }: ClassStory): st
     ? texts.story.example
     : texts.story.from({ cluster: session.classView.value?.clusters[cluster]?.name ?? '' })
 
-function StoryAccount({
-  session,
-  story,
-  played,
-}: {
-  session: InstructorSession
-  story: ClassStory
-  played: PlayedRound
-}) {
+function StoryAccount({ session, story, played }: PlayedProps & { story: ClassStory }) {
   const isExampleFirst = played.discussion?.index === 0 && played.discussion.story.cluster === null
   const isViolated = session.classView.value?.clusters.some(({ result }) => result.safety.causes > 0)
   return (
@@ -222,7 +204,7 @@ function StoryAccount({
   )
 }
 
-function StoryNotes(props: SessionProps & { played: PlayedRound }) {
+function StoryNotes(props: PlayedProps) {
   const { frame, nextFrame, previewed } = props.played
   return (
     <>
@@ -236,9 +218,9 @@ function StoryNotes(props: SessionProps & { played: PlayedRound }) {
         </>
       )}
       {storyChoices(props).map(({ label, run }) => (
-        <button key={label} type="button" class="link" onClick={run}>
+        <LinkButton key={label} onClick={run}>
           {label}
-        </button>
+        </LinkButton>
       ))}
     </>
   )
@@ -283,16 +265,8 @@ function IfYouHear({ replies }: { replies: readonly Reply[] }) {
 }
 
 function Replies({ replies }: { replies: readonly Reply[] }) {
-  return (
-    <dl class="replies">
-      {replies.map(({ response, reply }) => (
-        <div key={response}>
-          <dt>{frameTexts.quote({ sentence: response })}</dt>
-          <dd>{reply}</dd>
-        </div>
-      ))}
-    </dl>
-  )
+  const items = replies.map(({ response, reply }) => [frameTexts.quote({ sentence: response }), reply] as const)
+  return <DescriptionList class="replies" items={items} />
 }
 
 /** For the Advanced drawer: the projected card's sources, and a button that puts its question to the vote. */

@@ -1,30 +1,25 @@
 import { useState } from 'preact/hooks'
-import { Button, CopyableLink, QrCode, SegmentedControl, Dialog } from '../../../components/index.ts'
+import { Button, CopyableLink, QrCode, Dialog, SegmentedField } from '../../../components/index.ts'
 import type { CopyableLinkProps } from '../../../components/class/copy-link.tsx'
-import { markLinkSaved } from '../../../components/class/instructor-link.tsx'
-import type { LobbyView } from '../../../link/room/connection.ts'
+import { markLinkSaved, SaveLinkReminder, useIsLinkSaved } from '../../../components/class/instructor-link.tsx'
 import { joinUrl, getServerUrl } from '../../../link/api/origins.ts'
 import { texts } from '#text/lesson-controls'
-import type { InstructorSession } from '../state/session.ts'
-import { ClassLinkReminder } from './link-reminder.tsx'
+import type { SessionProps, InstructorSession } from '../state/session.ts'
+import { usePolled } from '../../../components/hooks/use-polled.ts'
+import { fetchClassWork } from '../../../link/api/work.ts'
+import { classTitleOf } from './class-actions.tsx'
+import { findSavedClass } from '../../../link/storage/saved-classes.ts'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 
 const t = texts.share
 
 /** Shows the links of a class: for students, the projector, a co-instructor, and the instructor's own second device. */
-export function ShareSheet({ session, lobby }: { session: InstructorSession; lobby: LobbyView }) {
+export function ShareSheet({ session, lobby }: SessionProps) {
   const { code } = session
   const keys = session.links.value
   const origin = getServerUrl()
   return (
-    <Dialog
-      name="share-class"
-      title={t.title}
-      closeLabel={texts.close}
-      onClose={() => {
-        session.sheet.value = null
-      }}
-    >
+    <Dialog name="share-class" title={t.title} onClose={session.closeSheet}>
       <div class="share-row">
         <CopyableLink label={t.join} url={joinUrl(code)} />
         <QrCode text={joinUrl(code)} sizePx={92} label={t.join} />
@@ -49,22 +44,19 @@ export function ShareSheet({ session, lobby }: { session: InstructorSession; lob
           <ClassLinkReminder session={session} when="always" />
         </>
       )}
-      <div class="share-scores">
-        <span>
-          <b>{texts.scores.label}</b> <small>{texts.scores.description}</small>
-        </span>
-        <SegmentedControl
-          label={texts.scores.label}
-          value={lobby.scoresLive ? 'live' : 'after'}
-          onChange={when => {
-            void session.command({ kind: 'scores', live: when === 'live' })
-          }}
-          options={[
-            { value: 'after', label: texts.scores.after },
-            { value: 'live', label: texts.scores.live },
-          ]}
-        />
-      </div>
+      <SegmentedField
+        class="share-scores"
+        label={texts.scores.label}
+        description={texts.scores.description}
+        value={lobby.scoresLive ? 'live' : 'after'}
+        onChange={when => {
+          void session.command({ kind: 'scores', live: when === 'live' })
+        }}
+        options={[
+          { value: 'after', label: texts.scores.after },
+          { value: 'live', label: texts.scores.live },
+        ]}
+      />
       <p class="quiet" role="status">
         {t.pages({ pages: session.instructorCount.value })}
       </p>
@@ -90,4 +82,15 @@ function SecretLink({ note, ...link }: CopyableLinkProps & { note: string }) {
       </Button>
     </p>
   )
+}
+
+const POLL_INTERVAL_MS = 10_000
+
+/** Asks the instructor to save their link: at once, or when there is work or the key could not be stored. */
+export function ClassLinkReminder({ session, when }: { session: InstructorSession; when: 'always' | 'has-work' }) {
+  const { code, secret } = session
+  const key = useIsLinkSaved(code, secret) ? '' : secret
+  const hasWork = (usePolled(fetchClassWork, { code, key }, POLL_INTERVAL_MS).value?.pieces.length ?? 0) > 0
+  if (!hasWork && when === 'has-work' && findSavedClass(code) !== undefined) return null
+  return <SaveLinkReminder code={code} secret={secret} title={classTitleOf(session)} hasWork={hasWork} />
 }

@@ -5,7 +5,6 @@ import type { IdleSeat } from '#shared/wire/messages.ts'
 import { useSize } from '../../../components/hooks/use-size.ts'
 import { Button, Stage } from '../../../components/index.ts'
 import { ReplicaTable } from '../../../components/stage/replica-table.tsx'
-import type { LobbyView } from '../../../link/room/connection.ts'
 import { formatOffset } from '../../../model/cluster/format-metric.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import type { SceneOptions } from '../../../model/cluster/observer.ts'
@@ -20,13 +19,17 @@ import {
   partitionOf,
   stageHighlight,
   startFault,
+  useStageHighlight,
 } from '../faults/fault-commands.ts'
 import type { FaultRequest } from '../faults/fault-commands.ts'
-import { PartitionBar } from '../faults/partition-bar.tsx'
+import { previewPartition } from '../../../model/faults/form.ts'
+import { useTemporaryFocus } from '../../../components/hooks/use-temporary-focus.ts'
+import { NodeChips } from '../../../components/fault-fields.tsx'
 import { isAdvanced } from '../state/advanced.ts'
 import { subscribeToClusters } from '../state/session.ts'
-import type { InstructorSession, SessionProps } from '../state/session.ts'
-import { theme } from '../state/theme.ts'
+import type { ClusterProps, InstructorSession } from '../state/session.ts'
+import { theme } from '../../../model/theme.ts'
+import type { LobbyView } from '../../../link/room/lobby-view.ts'
 import { describeIdleSeat } from './headline.tsx'
 import { StageMenu } from './stage-menu.tsx'
 import type { MenuAnchor } from './stage-menu.tsx'
@@ -40,9 +43,8 @@ const SMOOTH_CLUSTERS_MAX = 20
 /** What the instructor is doing on the stage: choosing the sides of a partition, or using a menu. */
 export type StageTool = { kind: 'partition' } | ({ kind: 'menu' } & MenuAnchor)
 
-interface ClusterStageProps extends SessionProps {
+interface ClusterStageProps extends ClusterProps {
   mission: Mission
-  cluster: ObservedCluster
   /** Whether a panel lies on top of the stage. */
   isCovered: boolean
   tool: StageTool | null
@@ -134,7 +136,7 @@ const highlightLink = (one: string, other: string): FaultPreview => ({
 })
 
 /** Names the cluster and its time, and says why it is paused. */
-function StageStatus({ session, lobby, cluster }: SessionProps & { cluster: ObservedCluster }) {
+function StageStatus({ session, lobby, cluster }: ClusterProps) {
   subscribeToClusters(session)
   const nowMs = cluster.clock.at(performance.now())
   return (
@@ -189,4 +191,33 @@ function describeSeats(
       return texts.stage.clock({ offset: formatOffset(cluster.observer.offsetMs(node, nowMs)) })
     },
   }
+}
+
+interface PartitionBarProps {
+  cluster: ObservedCluster
+  /** Names the clusters that will be partitioned. */
+  where: string
+  onPartition: (side: readonly string[]) => void
+  onCancel: () => void
+}
+
+/** Lets the keyboard choose the nodes of one side of a partition. The stage previews the result. */
+function PartitionBar({ cluster, where, onPartition, onCancel }: PartitionBarProps) {
+  const [side, setSide] = useState<readonly string[]>([])
+  const barRef = useRef<HTMLDivElement>(null)
+  useTemporaryFocus(() => barRef.current?.querySelector('button')?.focus())
+  const isValid = side.length > 0 && side.length < cluster.nodes.length
+  useStageHighlight(isValid ? previewPartition(side, cluster.nodes) : null)
+  return (
+    <div class="cut-bar" ref={barRef}>
+      <p role="status">{texts.cut.description({ where })}</p>
+      <div class="cut-side">
+        <NodeChips label={texts.cut.byKey} nodes={cluster.nodes} selected={side} onChange={setSide} />
+        <Button icon="cut" disabledReason={isValid ? null : texts.cut.needs} onClick={() => onPartition(side)}>
+          {texts.cut.do({ side: side.join(' ') })}
+        </Button>
+        <Button kind="quiet" icon="cross" label={texts.close} onClick={onCancel} />
+      </div>
+    </div>
+  )
 }

@@ -9,14 +9,15 @@ import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { Button, CopyableLink, Dialog, Notice, QrCode } from '../../../components/index.ts'
 import { getPermanentLinkUrl, getServerUrl } from '../../../link/api/origins.ts'
 import { fetchPersonalLinks, renewSeatToken, renewPersonalLinks } from '../../../link/api/work.ts'
+import type { ClassWorkProps } from '../../../link/api/work.ts'
 import { basePath } from '../../../link/page/paths.ts'
 import { personalUrl } from '../../../link/page/personal-link.ts'
 import { saveFile } from '../../../link/storage/save-file.ts'
 import { spreadsheetLocale } from '../../../localized/spreadsheet-locale.ts'
 import { texts as all } from '#text/students'
-import type { RosterProps } from './roster-props.ts'
 import { nameWithKey } from '../../../components/roster/student-name.tsx'
 import { ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
+import type { RosterDialogProps } from '../../../components/roster/confirm-dialog.tsx'
 
 const texts = all.links
 
@@ -31,10 +32,7 @@ export function PersonalLinkDialog({
   refresh,
   student,
   onClose,
-}: RosterProps & {
-  student: RosterEntry
-  onClose: () => void
-}) {
+}: RosterDialogProps & { student: RosterEntry }) {
   const [credentials, setCredentials] = useState<StudentCredentials | null>(null)
   const [errorText, setErrorText] = useState<string | null>(null)
   const [isBusy, setBusy] = useState(hasPersonalLink(student))
@@ -57,7 +55,7 @@ export function PersonalLinkDialog({
   }
   const link = credentials && linkOf(access.code, credentials)
   return (
-    <Dialog name="personal-links" title={texts.of({ name: student.name })} closeLabel={all.close} onClose={onClose}>
+    <Dialog name="personal-links" title={texts.of({ name: student.name })} onClose={onClose}>
       {link !== null && (
         <>
           <p>{texts.private}</p>
@@ -88,7 +86,7 @@ export function LinkButtons({
   work,
   refresh,
   onError,
-}: RosterProps & { onError: (errorText: string | null) => void }) {
+}: ClassWorkProps & { onError: (errorText: string | null) => void }) {
   const [printedRows, setPrintedRows] = useState<readonly LinkRow[] | null>(null)
   const [isConfirming, setConfirming] = useState(false)
   const [isRenewed, setRenewed] = useState(false)

@@ -21,7 +21,7 @@ import type { Deck } from '#shared/lesson/markup/deck.ts'
 import { textsOf } from '#shared/lesson/markup/notes.ts'
 import type { TextSlide } from '#shared/classroom/session/slides.ts'
 import { StoredLevelNotice } from '../../../../components/class/stored-level-notice.tsx'
-import { Button } from '../../../../components/index.ts'
+import { Button, SelectField } from '../../../../components/index.ts'
 import { Icon } from '../../../../components/icon.tsx'
 import { Menu } from '../../../../components/menu.tsx'
 import { discardDraft, findDraft, storeDraft } from '../../../../link/storage/lesson-drafts.ts'
@@ -31,10 +31,10 @@ import { texts } from '#text/session'
 import type { InstructorSession } from '../../state/session.ts'
 import { cueName, missionName, planName, stepName } from '../names.ts'
 import { useUnusable } from '../../lesson/material/unusable.tsx'
-import { canBeAsked } from '../../lesson/material/question-draft.ts'
+import { canBeAsked } from '../../lesson/material/parts.tsx'
 import { InstructorText } from '../../../../components/slides/instructor-text.tsx'
 import { saveLesson } from '../saved-lessons.ts'
-import { exportLesson } from '../export-lesson.tsx'
+import { exportLesson } from '../lesson-links.tsx'
 import {
   addCue,
   addStep,
@@ -49,9 +49,8 @@ import {
   withStartPosition,
   withSteps,
 } from './edits.ts'
-import { TextField, OrderControls, SelectField } from './fields.tsx'
+import { TextField, OrderControls, CueFields, StepFields } from './step-fields.tsx'
 import { formatSessionPlanError } from './format-error.ts'
-import { CueFields, StepFields } from './step-fields.tsx'
 
 const t = texts.edit
 

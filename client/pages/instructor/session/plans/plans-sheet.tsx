@@ -6,11 +6,10 @@ import { topics } from '#shared/lesson/topics.ts'
 import { Button, FilePicker, Notice, Dialog } from '../../../../components/index.ts'
 import { readSessionFile, decodeSessionFragment } from '../../../../link/storage/session-plans.ts'
 import { lessonDrafts } from '../../../../link/storage/lesson-drafts.ts'
-import { texts as directTexts } from '#text/lesson-controls'
 import { texts } from '#text/session'
 import type { SessionProps } from '../../state/session.ts'
 import { clearLinkedSessionFragment, linkedSessionFragment } from '../session-link.ts'
-import { editedLesson } from '../edit-link.tsx'
+import { editedLesson } from '../lesson-links.tsx'
 import { planName, planNameAndLength } from '../names.ts'
 import { removeLesson, savedLessons, savedLessonsError, saveLesson, useSavedLessons } from '../saved-lessons.ts'
 import { SessionPlanEditor } from './editor.tsx'
@@ -28,7 +27,7 @@ export function PlansSheet({ session }: SessionProps) {
   const [deleted, setDeleted] = useState<SessionPlan | null>(null)
   const running = session.runningPlan.value
   const close = (): void => {
-    session.sheet.value = null
+    session.closeSheet()
     setEdited(null)
   }
   // Closes even on failure: the dialog would cover the error notice.
@@ -63,13 +62,7 @@ export function PlansSheet({ session }: SessionProps) {
     <PlanRow key={planName(plan)} plan={plan} onStart={start} onChange={setEdited} onRemove={onRemove} />
   )
   return (
-    <Dialog
-      name="plans"
-      key={edited === null}
-      title={edited === null ? texts.label : texts.edit.title}
-      closeLabel={directTexts.close}
-      onClose={close}
-    >
+    <Dialog name="plans" key={edited === null} title={edited === null ? texts.label : texts.edit.title} onClose={close}>
       {edited !== null ? (
         <SessionPlanEditor session={session} initialPlan={edited} onDone={close} onBack={() => setEdited(null)} />
       ) : (
