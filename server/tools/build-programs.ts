@@ -1,5 +1,5 @@
-// The last step of `npm run build`. It adds to lib/ what `netsplit run` hands out: the starters, and the template of the
-// report, which is one HTML file with its script, styles and fonts.
+// The last step of `npm run build`. It adds to lib/ what `netsplit run` hands out: the starters, and the template of
+// the report, which is one HTML file with its script, styles and fonts.
 
 import { createHash } from 'node:crypto'
 import { cpSync, writeFileSync } from 'node:fs'

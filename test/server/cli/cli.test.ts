@@ -361,7 +361,7 @@ describe('netsplit', () => {
     const { status, err } = await netsplit(['fly'])
     expect(status).toBe(2)
     expect(err).toBe(
-      'netsplit: There is no command "fly"; the commands are serve, backup, restore, classes, sim, plan, replay, report, check, lab, export, strip.\n',
+      'netsplit: There is no command "fly"; the commands are serve, backup, restore, classes, run, sim, plan, replay, report, check, lab, export, strip.\n',
     )
   })
 
