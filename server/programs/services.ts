@@ -3,6 +3,7 @@
 
 import { formatJson, jsonKey } from '#shared/consistency/json.ts'
 import type { Rng } from '#shared/sim/model/types.ts'
+import { getOrInsert } from '#shared/util/collections.ts'
 import { sameJson } from '#shared/util/json.ts'
 import type { Json } from '#shared/util/json.ts'
 import { KEY_MISSING, NOT_SUPPORTED, PRECONDITION_FAILED } from './protocol.ts'
@@ -41,9 +42,7 @@ function createStore(chooseVersion: (seen: number, latest: number) => number): S
     { id, from: sender },
     { type, key, value = null, from = null, to = null, create_if_not_exists: mayCreate },
   ) => {
-    const register: Register = registers.get(jsonKey(key)) ?? { updates: [], accessedAt: new Map() }
-    registers.set(jsonKey(key), register)
-    const { updates, accessedAt } = register
+    const { updates, accessedAt } = getOrInsert(registers, jsonKey(key), () => ({ updates: [], accessedAt: new Map() }))
     const version = type === 'read' ? chooseVersion(seenBySender.get(sender) ?? 0, latest) : latest
     seenBySender.set(sender, version)
     if (type === 'read') accessedAt.set(sender, version)

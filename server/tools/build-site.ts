@@ -4,13 +4,13 @@
 import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { fileURLToPath } from 'node:url'
 import { build } from 'vite'
 import type { Rolldown } from 'vite'
 import { listAssets } from '../http/site/assets.ts'
+import { packagePath } from '../infra/invocation.ts'
 import { formatLicenses, LICENSE_FILE, packagesIn } from './vite/license-plugin.ts'
 
-const top = fileURLToPath(new URL('../..', import.meta.url))
+const top = packagePath('./')
 
 /** The pages that work without a server. */
 const STANDALONE_PAGES = [

@@ -5,7 +5,7 @@ import type { JsonObject } from '#shared/consistency/json.ts'
 import type { Json } from '#shared/util/json.ts'
 import type { ClientRequest } from '../client.ts'
 import { quoteValue } from '../protocol.ts'
-import { traceValue } from './trace.ts'
+import { findCarriers, traceValue } from './trace.ts'
 import { FIRST_VALUE, READ_EVERY_NODE, responderOf } from './workload.ts'
 import type { RunHistory, Violation, Workload } from './workload.ts'
 
@@ -52,9 +52,10 @@ function defineSet(addType: string, valueField: string, listField: string): Work
     for (const add of adds.filter(({ status }) => status === 'ok')) {
       const value = valueOf(add)
       const reads = finalSets.filter(({ values }) => !values.has(value)).map(({ read }) => read)
-      const traces = reads.map(read => ({ read, ...traceValue(history, value, add, read) }))
-      const trace = traces.find(({ isDirect }) => isDirect) ?? traces[0]
-      if (trace === undefined) continue
+      if (reads.length === 0) continue
+      const carriers = findCarriers(history, value, add)
+      const traces = reads.map(read => ({ read, ...traceValue(history, value, add, read, carriers) }))
+      const trace = traces.find(({ isDirect }) => isDirect) ?? traces[0]!
       const { read } = trace
       return {
         ...trace,

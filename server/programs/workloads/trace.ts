@@ -37,18 +37,29 @@ function describeLosses(losses: readonly Message[], read: ClientRequest): string
   return `A partition dropped every ${all}${hasEnded ? ', and none was sent after the partition healed' : ''}.`
 }
 
-/** Returns what became of `value`, from the request `write` until the request `read` failed to return it. */
-export function traceValue(history: RunHistory, value: number, write: ClientRequest, read: ClientRequest): Trace {
-  const reader = responderOf(read)
+/** Lists the messages that carried `value` from the request `write` on. This searches the text of the whole run. */
+export function findCarriers(history: RunHistory, value: number, write: ClientRequest): Message[] {
   // A compare-and-set that expects the value contains it too. Each one is recognised by its own new value.
   const successors = history.requests.filter(({ body }) => body['from'] === value).map(({ body }) => body['to'])
   const carries = (message: Message): boolean => {
     const numbers = numbersIn(message)
     return numbers.filter(one => one === value).length > numbers.filter(one => successors.includes(one)).length
   }
-  const allCarriers = history.messages
-    .filter(({ from, to, sentMs }) => from !== to && sentMs >= write.fromMs)
-    .filter(carries)
+  return history.messages.filter(({ from, to, sentMs }) => from !== to && sentMs >= write.fromMs).filter(carries)
+}
+
+/**
+ * Returns what became of `value`, from the request `write` until the request `read` failed to return it. To trace one
+ * value to several reads, find `allCarriers` once and pass them.
+ */
+export function traceValue(
+  history: RunHistory,
+  value: number,
+  write: ClientRequest,
+  read: ClientRequest,
+  allCarriers = findCarriers(history, value, write),
+): Trace {
+  const reader = responderOf(read)
   const carriers = allCarriers.filter(({ sentMs }) => sentMs <= read.toMs)
   const late = allCarriers.find(({ to, fate, endMs }) => to === reader && fate === 'delivered' && endMs >= read.toMs)
   const crashes = crashesBetween(history, write.fromMs, read.toMs)

@@ -319,7 +319,7 @@ function drawSuspicion(peer: NodeId, layout: Layout, { size, focus }: StripOptio
   )
 }
 
-/** Draws the clients at each node. A job without a worker stays with us. Clients that do not fit are counted. */
+/** Draws the clients at each node. An unassigned job is at the student's node. Those without room are counted. */
 function drawClients(self: Self, layout: Layout, options: StripOptions, t: PlayText): BoardMark[] {
   const { clientPx, labelPx } = layout
   const width = widthOf(layout)
