@@ -171,6 +171,8 @@ function startGame(
         hasStarted = true
         benchmark.fromMs = performance.now()
         poll()
+        // Hit areas take no input before their first frame, and Phaser can draw one only after this callback.
+        queueMicrotask(drawFrame)
       },
     },
   })

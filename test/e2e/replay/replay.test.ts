@@ -142,6 +142,24 @@ describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
     await expect.poll(() => page.locator('.fault-label:not(.is-quiet)').count()).toBe(0)
   })
 
+  test('takes a click on a node as soon as the stage has loaded', async () => {
+    const page = await open(careless)
+    // A real mouse could not be relied on to come before the next animation frame.
+    await page.evaluate(() => {
+      new MutationObserver((_, observer) => {
+        const label = document.querySelector('.stage[aria-busy="false"] .stage-label.is-below')
+        if (label === null) return
+        observer.disconnect()
+        const { x, y, width } = label.getBoundingClientRect()
+        const onNode = { clientX: x + width / 2, clientY: y - 30 }
+        for (const type of ['pointerover', 'mousedown', 'mouseup'])
+          document.querySelector('.stage canvas')?.dispatchEvent(new MouseEvent(type, onNode))
+      }).observe(document.body, { subtree: true, attributeFilter: ['aria-busy'] })
+    })
+    await showAllMessages(page, 'cluster')
+    await expect.poll(() => page.locator('.replay-grey').count()).toBe(1)
+  })
+
   test("scales a node's screen to its place, and gives it no focus", async () => {
     const page = await open(playAnnotatedRound(), '#t=41500')
     await showAllMessages(page, 'screen')
