@@ -32,7 +32,9 @@ export function BuildIt({ topicId }: { topicId: string }) {
             <li>
               {text}
               {commands.map(command => (
-                <code translate={false}>{command}</code>
+                <code translate={false}>
+                  {command.split(' ').map((word, index) => [index > 0 && ' ', <span>{word}</span>])}
+                </code>
               ))}
             </li>
           ))}
