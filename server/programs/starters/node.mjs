@@ -44,12 +44,12 @@ function on(type, handler) {
 
 function receive(message) {
   const { body } = message
-  if ('in_reply_to' in body) {
-    callbacks.get(body.in_reply_to)?.(message)
+  if (callbacks.has(body.in_reply_to)) {
+    callbacks.get(body.in_reply_to)(message)
     callbacks.delete(body.in_reply_to)
   } else if (handlers.has(body.type)) {
     handlers.get(body.type)(message)
-  } else {
+  } else if (!('in_reply_to' in body)) {
     log(`No handler for this message. Add one with on('${body.type}', ...): ${JSON.stringify(message)}`)
     process.exit(1)
   }

@@ -68,12 +68,11 @@ def on(message_type):
 
 def receive(message):
     body = message["body"]
-    if "in_reply_to" in body:
-        if body["in_reply_to"] in callbacks:
-            callbacks.pop(body["in_reply_to"])(message)
+    if body.get("in_reply_to") in callbacks:
+        callbacks.pop(body["in_reply_to"])(message)
     elif body["type"] in handlers:
         handlers[body["type"]](message)
-    else:
+    elif "in_reply_to" not in body:
         sys.exit(f'No handler for this message. Add one with @on("{body["type"]}"): {json.dumps(message)}')
 
 

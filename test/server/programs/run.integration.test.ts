@@ -40,6 +40,16 @@ every(0.01, serve)`
   })
 })
 
+test.skipIf(isMissing('python3')).each([
+  ['javascript', `on('ts_ok', () => log('handled')); every(0.02, () => send('lin-tso', { type: 'ts', msg_id: 0 }))`],
+  [
+    'python',
+    `on("ts_ok")(lambda _: log("handled")); every(0.02, lambda: send("lin-tso", {"type": "ts", "msg_id": 0}))`,
+  ],
+] as const)('the %s starter gives a reply without a callback to the handler of its type', async (language, code) =>
+  expect((await runBriefly('echo', starterWith(code, language), { gapMs: 500 })).read('n0.log')).toContain('handled'),
+)
+
 describe('a program may', () => {
   test.each([
     [
