@@ -134,7 +134,9 @@ async function runWorkload(name: string, program: string[], options: RunOptions)
   const seeds = `${runs.filter(run => run.verdict === verdict).length} of ${formatCount(runs.length, 'seed')}`
   const setup = `${formatCount(nodeCount, 'node')}, with ${faults.length === 0 ? 'no faults' : formatList(faults)}`
   const summary = `${verdict === 'fine' ? 'No violation found' : capitalize(verdict)} in ${seeds}, on ${setup}.`
-  return { lines: [...distinct.flatMap(formatRun), '', summary, files], notes, status }
+  const advice =
+    verdict === 'fine' && runs.length === 1 ? ['One run can miss a bug. For more, put --seeds 5 before the --.'] : []
+  return { lines: [...distinct.flatMap(formatRun), '', summary, ...advice, files], notes, status }
 }
 
 /** Points out likely slips in the program's arguments. They are allowed, because a program can take any. */

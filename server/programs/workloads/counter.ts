@@ -8,6 +8,7 @@ import { formatCount } from '../../cli/print.ts'
 import type { ClientRequest } from '../client.ts'
 import { isDuplicate } from '../network.ts'
 import type { Message } from '../network.ts'
+import { parseBody } from '../protocol.ts'
 import { numbersIn } from './trace.ts'
 import { crashesBetween, READ_EVERY_NODE, responderOf } from './workload.ts'
 import type { Evidence, RunHistory, Violation, Workload } from './workload.ts'
@@ -99,9 +100,30 @@ function matchStore({ messages }: RunHistory, read: ClientRequest, isSumIntact: 
   return {
     sentence: write
       ? `A write of ${write.from} to ${write.to} replaced a value from ${missed.from} that ${write.from} had not read.`
-      : `${request.to} answered its read with an old value, which sequential consistency allows.`,
+      : `${request.to} answered its read with an old value. That service does not promise the latest one.`,
     adds: [],
     messages: [request, missed, ...(lastRead?.handled ? [lastRead, lastRead.handled.reply] : [])].filter(isInternal),
+  }
+}
+
+/** For nodes that use compare-and-set: looks for an add for whose delta every cas was refused. */
+function matchRefusedCas({ messages }: RunHistory, acknowledged: readonly ClientRequest[]): Finding | null {
+  const attempts = messages.filter(({ type, handled }) => type === 'cas' && handled)
+  const byDelta = groupBy(attempts, message => {
+    const { from, to } = parseBody(message.from, message.line)
+    return typeof from === 'number' && typeof to === 'number' ? to - from : null
+  })
+  const isRefused = ({ handled }: Message): boolean => handled?.reply.type === 'error'
+  // A node that retries several deltas in one cas may have stored them all.
+  const deltas = new Set<number | null>([0, ...acknowledged.map(deltaOf)])
+  if ([...byDelta].some(([delta, ofDelta]) => !deltas.has(delta) && !ofDelta.every(isRefused))) return null
+  const add = acknowledged.find(one => byDelta.get(deltaOf(one))?.every(isRefused))
+  if (add === undefined) return null
+  const last = byDelta.get(deltaOf(add))!.at(-1)!
+  return {
+    sentence: `For example, ${responderOf(add)} acknowledged the delta ${deltaOf(add)}, but ${last.to} refused every cas that added it.`,
+    adds: [add],
+    messages: messages.filter(message => message === last || message === last.handled?.reply),
   }
 }
 
@@ -141,6 +163,7 @@ function check(history: RunHistory): Violation | null {
   const incoming = history.messages.filter(({ from, to, endMs }) => to === reader && from !== to && endMs <= read.toMs)
   const finding =
     matchCrashes(history, acknowledged, expected - value) ??
+    matchRefusedCas(history, acknowledged) ??
     matchStore(history, read, wrongReads.length < history.finalReads.length) ??
     matchDelta(incoming, acknowledged, value - expected) ??
     describeTraffic(incoming, reader)

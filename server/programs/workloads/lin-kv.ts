@@ -41,10 +41,14 @@ function toOperation({ id, client, body, status, reply }: ClientRequest): Operat
 const checkOperations = (operations: readonly Operation[]): Verdict =>
   linearizable.run({ model: MODEL, operations }, { steps: CHECK_STEPS_MAX })
 
+/** The checker sees such a read as one that returned null. */
+const isKeyMissing = ({ body, reply }: ClientRequest): boolean => body.type === 'read' && reply?.body.type === 'error'
+
 function labelled(request: ClientRequest): LabelledRequest {
   const { type, value, from, to } = request.body
   const { key, result } = toOperation(request)
-  if (type === 'read') return { request, label: `read ${key}`, result: quoteValue(result) }
+  if (type === 'read')
+    return { request, label: `read ${key}`, result: isKeyMissing(request) ? 'no such key' : quoteValue(result) }
   if (type === 'write') return { request, label: `write ${key} ${value}` }
   return { request, label: `cas ${key} ${from} to ${to}`, result: result === true ? 'ok' : 'refused' }
 }
@@ -79,14 +83,18 @@ function explain(history: RunHistory, { operations, sentence }: Witness): Violat
   const concurrentFaults = history.faults.filter(({ fromMs, toMs }) =>
     requests.some(request => request.fromMs <= toMs && request.toMs >= fromMs),
   )
-  const sentences = [excerpt(sentence, SENTENCE_LENGTH_MAX)]
+  const sentences = [
+    missed && isKeyMissing(read)
+      ? `${reader} answered a read of key ${read.body['key']} with error ${KEY_MISSING} (no such key), but that key had been written by then.`
+      : excerpt(sentence, SENTENCE_LENGTH_MAX),
+  ]
   if (missed && trace)
     sentences.push(`The value ${writtenValue(missed)} was sent to ${requestOf(missed).node}.`, trace.sentence)
   if (duringRead.length === 0) sentences.push(`${reader} sent and received no other message during the ${wrong.f}.`)
   return {
     ...trace,
     code: 'not-linearizable',
-    invariant: 'linearizability',
+    invariant: 'each request must take effect at one instant before its reply (linearizability)',
     sentence: sentences.join(' '),
     requests: [labelled(read), ...requests.slice(1).map(labelled)],
     messages: [...(trace?.messages ?? []), ...duringRead.slice(0, READ_MESSAGES_MAX)],

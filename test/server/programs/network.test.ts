@@ -2,6 +2,7 @@
 
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { Client } from '#server/programs/client.ts'
+import type { ClientRequest } from '#server/programs/client.ts'
 import { RunClock } from '#server/programs/clock.ts'
 import { DEFAULT_TIMING, LINES_MAX } from '#server/programs/limits.ts'
 import { Network } from '#server/programs/network.ts'
@@ -249,9 +250,9 @@ describe('a service', () => {
     expect(values.at(-1)).toBe(30)
   })
 
-  function explainWrongSum(): string | undefined {
+  function explainWrongSum(...adds: ClientRequest[]): string | undefined {
     const read = served(clock.nowMs + FINAL_MS, 'n1', { type: 'read' }, { value: 1 })
-    return workloads['g-counter'].check(historyOf([read], network.messages))?.sentence
+    return workloads['g-counter'].check(historyOf([...adds, read], network.messages))?.sentence
   }
 
   test('lets a wrong sum be explained by a stale read', () => {
@@ -266,6 +267,17 @@ describe('a service', () => {
   ])('lets a wrong sum be explained by a lost update, if there is one: %s', (steps, sentence) => {
     for (const [node = '', type = ''] of steps.split(', ').map(step => step.split(' '))) call(node, 'lin-kv', { type })
     expect(explainWrongSum()).toContain(sentence)
+  })
+
+  test.each([
+    ['is not retried', 0, 'n0 acknowledged the delta 50, but lin-kv refused every cas that added it.'],
+    ['is retried', 50, 'No node or service sent n1 a message.'],
+    ['is retried together with another', 70, 'No node or service sent n1 a message.'],
+  ])('lets a wrong sum be explained by a refused cas only if its delta is lost: it %s', (_, delta, sentence) => {
+    call('n2', 'lin-kv', { type: 'write', value: 1 })
+    call('n0', 'lin-kv', { type: 'cas', from: 0, to: 50 })
+    call('n0', 'lin-kv', { type: 'cas', from: 1, to: 1 + delta })
+    expect(explainWrongSum(served(0, 'n0', { type: 'add', delta: 50 }))).toContain(sentence)
   })
 
   test('lin-tso counts upwards across nodes', () =>

@@ -191,9 +191,9 @@ describe('lin-kv', () => {
       check(historyOf([timedOut(0, 'n0', write), keyMissing, served(950, 'n2', read, { value: VALUE })])),
     ).toBeNull())
 
-  test('reads a missing key as null, and traces the write that was missed', () =>
+  test('reports a missing key as the error that was sent, and traces the write that was missed', () =>
     expect(check(historyOf([served(0, 'n0', write), keyMissing], [gossip(5, 'n0', 'n2', write)]))?.sentence).toMatch(
-      /^Client 3 read null from k0.* n2 had received it from n0\. n2 sent and received no other message during the read\.$/,
+      /^n2 answered a read of key 0 with error 20 .* n2 had received it from n0\. n2 sent and received no other message during the read\.$/,
     ))
 
   test('does not take a cas that expects a value for a delivery of that value', () => {
