@@ -4,7 +4,7 @@
 import type { PlayText } from '#text/missions/byzantine'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Point } from '../../../sim/model/view/board.ts'
-import { arrow, line, mark, nodeRadius, rect, strong, tag, text } from '../../../sim/model/view/shapes.ts'
+import { arrow, line, mark, nodeRadius, rect, strong, tag, text, textMark } from '../../../sim/model/view/shapes.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { clockAtStep, commanderOf, movesOf, ORDERS, recipientsOf, usesSignatures } from '../state.ts'
 import type { Order, Self } from '../state.ts'
@@ -110,11 +110,7 @@ function drawSuspect(self: Self, suspect: NodeId, layout: Layout, size: BoardSiz
   return [
     maskMark('suspect', at, size, true),
     control.mark,
-    mark(
-      'verdict',
-      [control.right + 10, layout.footerY],
-      [text([0, 0], verdict, { sizePx: size.fontPxMin, anchor: 'start' })],
-    ),
+    textMark('verdict', [control.right + 10, layout.footerY], verdict, { sizePx: size.fontPxMin, anchor: 'start' }),
   ]
 }
 

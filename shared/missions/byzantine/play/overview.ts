@@ -15,6 +15,7 @@ import {
   rect,
   strong,
   text,
+  textMark,
 } from '../../../sim/model/view/shapes.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { commanderOf, lieutenantsOf, opposite, ORDERS, usesSignatures } from '../state.ts'
@@ -176,11 +177,10 @@ function drawHeadings(overview: Overview, { top, footerY }: Layout, size: BoardS
       [0, y],
       [text([left + width / 2, 0], t.theirVotes, font), text([armyX, 0], t.army, { ...font, ...atRight })],
     ),
-    mark(
-      'outcome',
-      [armyX, footerY],
-      [text([0, 0], t.outcomes[outcome], { ...strong(size.isCompact ? 13 : 22, color), ...atRight })],
-    ),
+    textMark('outcome', [armyX, footerY], t.outcomes[outcome], {
+      ...strong(size.isCompact ? 13 : 22, color),
+      ...atRight,
+    }),
   ]
 }
 

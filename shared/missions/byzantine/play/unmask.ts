@@ -6,7 +6,7 @@ import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardMark, BoardSize } from '../../../sim/model/view/board.ts'
 import type { Illustration, IllustrationContext } from '../../../sim/model/view/play.ts'
-import { mark, nodeMark, rect, shortenName, strong, text } from '../../../sim/model/view/shapes.ts'
+import { mark, nodeMark, rect, shortenName, strong, text, textMark } from '../../../sim/model/view/shapes.ts'
 import { NOBODY } from '../state.ts'
 import type { ByzantineTypes, Order } from '../state.ts'
 import { drawIcon, drawMask } from './icons.ts'
@@ -102,9 +102,7 @@ function drawTable(battles: readonly Battle[], ranking: readonly NodeId[], conte
         nameSide: 'left',
         label: isOwn ? t.you : undefined,
       }),
-      ...(hasWinner
-        ? [mark(`score ${node}`, [scoreX, y], [text([0, 0], score, strong(size.isCompact ? 18 : 28))])]
-        : []),
+      ...(hasWinner ? [textMark(`score ${node}`, [scoreX, y], score, strong(size.isCompact ? 18 : 28))] : []),
     ]
   })
   return [

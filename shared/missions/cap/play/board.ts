@@ -16,6 +16,8 @@ import type {
 import {
   arcPoints,
   arrow,
+  bracket,
+  centredRect,
   circle,
   client,
   ellipse,
@@ -28,6 +30,7 @@ import {
   rect,
   strong,
   text,
+  textMark,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
@@ -152,13 +155,7 @@ function silentZoneMarks(frame: Frame, { shares, assumesSpent }: Picture): Board
   const [labelWidth, labelHeight] = size.isCompact ? [46, 22] : [108, 34]
   const isTouchable = assumesSpent !== undefined
   const label = [
-    rect(
-      [-labelWidth / 2, -labelHeight / 2],
-      labelWidth,
-      labelHeight,
-      { fill: 'ground', stroke: isTouchable ? 'accent' : 'ink-3' },
-      labelHeight / 2,
-    ),
+    centredRect(labelWidth, labelHeight, { fill: 'ground', stroke: isTouchable ? 'accent' : 'ink-3' }, labelHeight / 2),
     text([0, 0], assumesSpent === true ? t.spent : t.silent, strong(size.fontPxMin)),
   ]
   const handle: Handle = {
@@ -199,24 +196,12 @@ function balanceMarks(frame: Frame, { shares, balance, subject, isFault }: Pictu
   const { left, right, bracketY, signRadius } = frame
   const isInFocus = subject === 'balance'
   const color: BoardColor = isInFocus ? 'ink' : 'ink-3'
-  const bracket = polyline(
-    [
-      [left + 4, signRadius],
-      [left + 4, 0],
-      [right - 4, 0],
-      [right - 4, signRadius],
-    ],
-    { stroke: color, strokeWidth: isInFocus ? 3 : 2 },
-  )
+  const span = bracket(left + 4, right - 4, signRadius, { stroke: color, strokeWidth: isInFocus ? 3 : 2 })
   const labelColor: BoardColor = isInFocus ? 'ink' : 'ink-2'
-  const label = text(
-    [0, 0],
-    balance,
-    strong(frame.largePx, isFault === true && subject !== 'read' ? 'fault' : labelColor),
-  )
+  const font = strong(frame.largePx, isFault === true && subject !== 'read' ? 'fault' : labelColor)
   return [
-    mark('bracket', [0, bracketY], [bracket]),
-    mark('balance', [(left + right) / 2, frame.balanceY], [label]),
+    mark('bracket', [0, bracketY], [span]),
+    textMark('balance', [(left + right) / 2, frame.balanceY], balance, font),
     ...shares.flatMap(({ id, confirmation }, column) =>
       confirmation === undefined
         ? []
@@ -298,11 +283,7 @@ function chatMarks(frame: Frame, picture: Picture): BoardMark[] {
   const readerAt = size.isCompact
     ? ([frame.clientX, chat.y + chat.rowHeight / 2] as const)
     : ([chat.x + 32, frame.balanceY] as const)
-  const title = mark(
-    'chat',
-    [chat.x + chat.width / 2, frame.balanceY],
-    [text([0, 0], t.chat, strong(frame.largePx, 'ink-2'))],
-  )
+  const title = textMark('chat', [chat.x + chat.width / 2, frame.balanceY], t.chat, strong(frame.largePx, 'ink-2'))
   const reader = picture.subject === 'read' ? [mark('client', readerAt, client(frame.clientPx))] : []
   return [...(size.isCompact || rows.length === 0 ? [] : [title]), ...rows, ...reader]
 }
@@ -367,9 +348,7 @@ export function drawPicture(picture: Picture, context: PictureContext, { board: 
       ...(showsBank ? bankMarks(frame, picture) : []),
       ...(showsChat ? chatMarks(frame, picture) : []),
       ...nodes,
-      ...(note === undefined
-        ? []
-        : [mark('note', [size.isCompact ? 8 : 56, layout.noteY], [text([0, 0], note, noteFont)])]),
+      ...(note === undefined ? [] : [textMark('note', [size.isCompact ? 8 : 56, layout.noteY], note, noteFont)]),
     ],
   }
 }

@@ -6,7 +6,17 @@ import { capitalize } from '../../../i18n/format.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { line, mark, nodeMark, packet, partitionLine, strong, text } from '../../../sim/model/view/shapes.ts'
+import {
+  cross,
+  line,
+  mark,
+  nodeMark,
+  packet,
+  partitionLine,
+  strong,
+  text,
+  textMark,
+} from '../../../sim/model/view/shapes.ts'
 import { requestOnCard } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { includesTag, isSameTag, latestAdds, maxVector, tagName } from '../or-set.ts'
@@ -128,10 +138,11 @@ export function drawMerge(
     title: t.board.replicaOf({ node: from }),
   }
   const signAfter = (picture: StatePicture, sign: string): BoardMark =>
-    mark(
+    textMark(
       `sign ${sign}`,
       [(picture.left + grid.width + picture.left + lefts[1] - lefts[0]) / 2, middleY(size)],
-      [text([0, 0], sign, strong(size.isCompact ? 20 : 40, 'ink-2'))],
+      sign,
+      strong(size.isCompact ? 20 : 40, 'ink-2'),
     )
   const merged = size.isCompact ? [] : [signAfter(right, '='), ...drawState(grid, mergedPicture(self, received, t))]
   return {
@@ -215,7 +226,7 @@ export function drawList(self: Self, focus: Focus | undefined, context: Context,
     })
   }
   const heading = (at: Point): BoardMark =>
-    mark('heading', at, [text([0, 0], t.board.own, { ...strong(size.fontPxMin, 'ink-2'), anchor: 'start' })])
+    textMark('heading', at, t.board.own, { ...strong(size.fontPxMin, 'ink-2'), anchor: 'start' })
   const pictures = size.isCompact
     ? [
         heading([12, 78]),
@@ -285,7 +296,7 @@ export function drawReplicas(picture: ReplicaPicture, context: Context, t: PlayT
   return {
     summary: replicas.map(({ id, tags }) => t.summary.replica({ node: id, ...holdingOf(item, tags, t) })).join(' '),
     marks: [
-      mark('title', [size.width / 2, 34 * scale], [text([0, 0], title, titleFont)]),
+      textMark('title', [size.width / 2, 34 * scale], title, titleFont),
       ...(partitionAfter === undefined
         ? []
         : [mark('partition', [xOf(partitionAfter), 180 * scale], partitionLine(230 * scale))]),
@@ -303,10 +314,9 @@ const PEER_X = 1_268
 function linkShapes([x0, y0]: Point, [x1, y1]: Point, isSilent: boolean): Shape[] {
   const along = (share: number): Point => [x0 + share * (x1 - x0), y0 + share * (y1 - y0)]
   if (!isSilent) return [line(along(0.22), along(0.78), { stroke: 'ink-3' })]
-  const [x, y] = along(0.5)
   return [
     line(along(0.22), along(0.78), { stroke: 'ink-3', dash: 'dotted' }),
-    ...[-9, 9].map(dx => line([x + dx, y - 9], [x - dx, y + 9], { stroke: 'ink', strokeWidth: 4 })),
+    ...cross(along(0.5), 9, { stroke: 'ink', strokeWidth: 4 }),
   ]
 }
 
@@ -350,7 +360,7 @@ function drawLegend({ isCompact, fontPxMin }: BoardSize, hasCover: boolean, { bo
     entry('message', OWN_X, packet(protocol.messages.state.family, '', icon.width, fontPxMin), t.message),
   ]
   return [
-    mark('legend vector', [isCompact ? 14 : 84, y], [text([0, 0], isCompact ? t.shortVector : t.vector, vectorFont)]),
+    textMark('legend vector', [isCompact ? 14 : 84, y], isCompact ? t.shortVector : t.vector, vectorFont),
     entry('removed', isCompact ? 172 : 720, removedTag(icon, ''), t.removedTag),
     entry(
       'unseen',

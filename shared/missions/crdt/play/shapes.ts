@@ -1,7 +1,17 @@
 // The icons of the items and of a tag. Each is centred on the origin.
 
 import type { BoardColor, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
-import { arcPoints, circle, line, polygon, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import {
+  arcPoints,
+  centredRect,
+  circle,
+  cross,
+  polygon,
+  polyline,
+  scalePoints,
+  strong,
+  text,
+} from '../../../sim/model/view/shapes.ts'
 import type { Item } from '../state.ts'
 
 /** Turns a flat list of coordinates into points. */
@@ -36,14 +46,13 @@ const ICONS: { readonly [I in Item]: { outlines: Point[][]; lines: Point[][] } }
 
 /** Returns an item's icon: filled if it is present, crossed out if it is absent, and dotted while that is undecided. */
 export function itemIcon(item: Item, status: 'present' | 'absent' | 'open', color: BoardColor, scale: number): Shape[] {
-  const scaled = (path: readonly Point[]): Point[] => path.map(([x, y]) => [x * scale, y * scale])
   const { outlines, lines } = ICONS[item]
-  const outlined = (paint: Paint): Shape[] => outlines.map(path => polygon(scaled(path), paint))
+  const outlined = (paint: Paint): Shape[] => outlines.map(path => polygon(scalePoints(path, scale), paint))
   if (status === 'present')
-    return [...outlined({ fill: color }), ...lines.map(path => polyline(scaled(path), { stroke: 'stage' }))]
+    return [...outlined({ fill: color }), ...lines.map(path => polyline(scalePoints(path, scale), { stroke: 'stage' }))]
   if (status === 'open') return outlined({ stroke: color, strokeWidth: 2.5, dash: 'dotted' })
   const paint = { stroke: color, strokeWidth: 1 + 1.5 * scale }
-  return [...outlined(paint), polyline(scaled(points(-29, 30, 29, -26)), paint)]
+  return [...outlined(paint), polyline(scalePoints(points(-29, 30, 29, -26), scale), paint)]
 }
 
 export interface TagSize {
@@ -54,10 +63,7 @@ export interface TagSize {
 
 export const tagOutline = ({ width, height }: TagSize, paint: Paint): Shape =>
   polygon(
-    points(-0.5, 0.5, -0.5, -0.24, -0.22, -0.5, 0.22, -0.5, 0.5, -0.24, 0.5, 0.5).map(([x, y]) => [
-      x * width,
-      y * height,
-    ]),
+    scalePoints(points(-0.5, 0.5, -0.5, -0.24, -0.22, -0.5, 0.22, -0.5, 0.5, -0.24, 0.5, 0.5), width, height),
     paint,
   )
 
@@ -73,11 +79,9 @@ export const liveTag = (size: TagSize, name: string, color: BoardColor): Shape[]
 
 /** Returns a tag that a replica has seen and no longer holds. */
 export function removedTag(size: TagSize, name: string): Shape[] {
-  const radius = 0.09 * size.height
-  const y = -0.22 * size.height
   return [
     tagOutline(size, { fill: 'raised', stroke: 'edge', strokeWidth: 1 }),
-    ...[-radius, radius].map(x => line([x, y - radius], [-x, y + radius], { stroke: 'ink-3' })),
+    ...cross([0, -0.22 * size.height], 0.09 * size.height, { stroke: 'ink-3' }),
     ...tagLabel(size, name, 'ink-3'),
   ]
 }
@@ -95,6 +99,6 @@ export const outlinedTag = (size: TagSize, name: string, dash: 'dashed' | 'dotte
 
 /** Returns the button that shows whether a replica has seen a tag. */
 export const checkButton = ({ width, height, fontPx }: TagSize): Shape[] => [
-  rect([-width / 2, -height / 2], width, height, { fill: 'stage', stroke: 'accent-ink', strokeWidth: 2 }),
+  centredRect(width, height, { fill: 'stage', stroke: 'accent-ink', strokeWidth: 2 }),
   text([0, 0], '?', strong(Math.max(fontPx, 0.55 * height), 'accent-ink')),
 ]

@@ -4,7 +4,17 @@
 
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardColor, BoardMark, BoardSize, Handle, Point, Shape } from '../../../sim/model/view/board.ts'
-import { arcPoints, arrow, mark, polygon, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import {
+  arcPoints,
+  arrow,
+  mark,
+  polygon,
+  polyline,
+  rect,
+  strong,
+  text,
+  textMark,
+} from '../../../sim/model/view/shapes.ts'
 import { covers, includesTag, isSameTag, tagName } from '../or-set.ts'
 import type { ItemState, Tag } from '../or-set.ts'
 import type { Item } from '../state.ts'
@@ -185,7 +195,7 @@ function drawCover(grid: Grid, { key, left }: StatePicture, probe: Tag, handle: 
 function drawNote({ size, width }: Grid, { key, left, note }: StatePicture): BoardMark[] {
   if (note === undefined) return []
   const at: Point = [left + width / 2, layoutOf(size).top + 0.7 * size.fontPxMin]
-  return [mark(`${key} note`, at, [text([0, 0], note, strong(size.fontPxMin, 'accent-ink'))])]
+  return [textMark(`${key} note`, at, note, strong(size.fontPxMin, 'accent-ink'))]
 }
 
 export function drawState(grid: Grid, picture: StatePicture): BoardMark[] {

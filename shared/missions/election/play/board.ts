@@ -16,6 +16,7 @@ import {
   rect,
   strong,
   text,
+  textMark,
   wedge,
 } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
@@ -279,7 +280,7 @@ export function drawBoard(self: Self, context: Context, { board: t }: PlayText):
       ...termMarks(self, size, t),
       ...seatMarks(self, context, t),
       candidateMark(self, size),
-      mark('caption', caption.at, [text(ORIGIN, captionOf(self, context, t), caption.font)]),
+      textMark('caption', caption.at, captionOf(self, context, t), caption.font),
       ...timeline.marks,
       ...clientMarks(self, context, t),
     ],
@@ -306,7 +307,7 @@ function drawSilences(self: Self, { size }: Pick<BoardContext, 'size'>, t: PlayT
   return {
     summary: [headline, ...rows.map(({ label }) => label)].map(sentence => `${sentence}.`).join(' '),
     marks: [
-      mark('headline', [left + width, headlineY], [text([0, 0], headline, headlineFont)]),
+      textMark('headline', [left + width, headlineY], headline, headlineFont),
       ...rows.map(({ ms, label }, row) =>
         mark(
           `silence ${row}`,

@@ -6,13 +6,13 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, BoardSize, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import {
+  bracket,
   line,
   mark,
   nodeMark,
   nodeRadius,
   partitionLine,
   polygon,
-  polyline,
   rect,
   strong,
   text,
@@ -118,15 +118,7 @@ export function drawCluster(
       `group ${index}`,
       [0, baseY + 2.3 * fontPx + index * groupPitch],
       [
-        polyline(
-          [
-            [left, -8],
-            [left, 0],
-            [right, 0],
-            [right, -8],
-          ],
-          { stroke: color, strokeWidth: 3 },
-        ),
+        bracket(left, right, -8, { stroke: color, strokeWidth: 3 }),
         text([x, 0.9 * fontPx], label, strong(fontPx, color)),
       ],
     )

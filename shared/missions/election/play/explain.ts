@@ -5,7 +5,7 @@ import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import { boundsOf, COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { arrow, line, mark, nodeRadius, rect, sidesOf, strong, text } from '../../../sim/model/view/shapes.ts'
+import { arrow, line, mark, nodeRadius, rect, sidesOf, strong, text, textMark } from '../../../sim/model/view/shapes.ts'
 import { cloneJson } from '../../../util/json.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf, nodesInOrder, subjectOfDecision } from '../../kit/play.ts'
@@ -352,7 +352,7 @@ function bannerMarks({ isMistake, label, term }: Annotation, color: BoardColor):
   const { left, top, width, height, fontPx } = BANNER
   const y = top + height / 2
   return [
-    mark('term', [6, y], [text(ORIGIN, term, { ...strong(fontPx, 'accent-ink'), anchor: 'start' })]),
+    textMark('term', [6, y], term, { ...strong(fontPx, 'accent-ink'), anchor: 'start' }),
     mark(
       'move',
       [left + 16, y],

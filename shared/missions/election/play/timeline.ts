@@ -17,6 +17,7 @@ import {
   strong,
   tag,
   text,
+  textMark,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
@@ -140,11 +141,7 @@ function rowMarks(
     marks.push(mark(`bar ${id}`, [xOf(bar.fromMs), y], [rect([0, -height / 2], width, height, { fill: bar.color })]))
   if (bar?.label !== undefined)
     marks.push(
-      mark(
-        'vote delay',
-        [right - 6, y],
-        [text([0, 0], bar.label, { sizePx: size.fontPxMin, color: 'ink', anchor: 'end' })],
-      ),
+      textMark('vote delay', [right - 6, y], bar.label, { sizePx: size.fontPxMin, color: 'ink', anchor: 'end' }),
     )
   return marks
 }
@@ -278,7 +275,7 @@ export function drawTimeline(self: Self, context: Context, t: BoardText): Board 
   return {
     summary: [headline, ...details].map(sentence => `${sentence}.`).join(' '),
     marks: [
-      mark('headline', [right, layout.headlineY], [text([0, 0], headline, { ...headlineFont, anchor: 'end' })]),
+      textMark('headline', [right, layout.headlineY], headline, { ...headlineFont, anchor: 'end' }),
       ...rows.flatMap((row, index) => rowMarks(self, row, yOf(index), layout, context, t)),
       mark('past', [nowX, 0], [past]),
       ...(isLeader(self) ? leaseMarks(self, layout, context, t) : []),

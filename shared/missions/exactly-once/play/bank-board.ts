@@ -16,6 +16,7 @@ import {
   strong,
   tag,
   text,
+  textMark,
 } from '../../../sim/model/view/shapes.ts'
 import { messageOfAction, messageOnCard } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
@@ -116,7 +117,7 @@ function queueMarks(
         ]
       : []
   return [
-    mark('queue', [queue.firstX - queue.width / 2, queue.titleY], [text([0, 0], title, titleFont)]),
+    textMark('queue', [queue.firstX - queue.width / 2, queue.titleY], title, titleFont),
     ...Array.from({ length: QUEUE_CAPACITY }, (_, index) => mark(`slot ${index}`, slotAt(index + 1), [slot])).slice(
       waiting.length,
     ),

@@ -7,6 +7,8 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardColor, BoardMark, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import {
   arrow,
+  cross,
+  line,
   mark,
   nodeMark,
   packet,
@@ -16,6 +18,8 @@ import {
   rect,
   strong,
   text,
+  textMark,
+  translate,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import type { PictureContext } from '../../kit/play.ts'
@@ -100,35 +104,22 @@ const TRIPS: { readonly [Kind in StoryKind]: { charge?: Trip; response?: Trip } 
   firstCharge: { charge: ARRIVES },
 }
 
-function cross([x, y]: Point, radius: number): Shape[] {
-  const stroke = (dy: number): Point[] => [
-    [x - radius, y - dy],
-    [x + radius, y + dy],
-  ]
-  return [radius, -radius].map(dy => polyline(stroke(dy), { stroke: 'ink', strokeWidth: radius / 2.5 }))
-}
-
 /** Draws one message on its way from `fromX` to `toX`. */
 function tripShapes({ reach, end }: Trip, [fromX, toX]: Point, y: number, icon: Shape[], sizePx: number): Shape[] {
   const at = (fraction: number): Point => [fromX + (toX - fromX) * fraction, y]
   const iconAt = (fraction: number, opacity = 1): Shape[] =>
-    icon.flatMap(shape => (shape.kind === 'path' ? moved(shape, at(fraction), opacity) : []))
-  const line = { stroke: 'ink-2', strokeWidth: sizePx / 10 } as const
+    translate(icon, at(fraction)).flatMap(shape => (shape.kind === 'path' ? { ...shape, opacity } : []))
+  const paint = { stroke: 'ink-2', strokeWidth: sizePx / 10 } as const
+  const crossPaint = { stroke: 'ink', strokeWidth: sizePx * 0.16 } as const
   switch (end) {
     case 'arrow':
-      return [...arrow(at(0), at(reach), line, sizePx / 2), ...iconAt(reach / 2)]
+      return [...arrow(at(0), at(reach), paint, sizePx / 2), ...iconAt(reach / 2)]
     case 'cross':
-      return [polyline([at(0), at(reach - 0.07)], line), ...iconAt(reach / 2), ...cross(at(reach), sizePx * 0.4)]
+      return [line(at(0), at(reach - 0.07), paint), ...iconAt(reach / 2), ...cross(at(reach), sizePx * 0.4, crossPaint)]
     case 'queue':
-      return [polyline([at(0), at(reach)], line), ...iconAt(reach), ...iconAt(0.77, 0.4), ...iconAt(0.94, 0.4)]
+      return [line(at(0), at(reach), paint), ...iconAt(reach), ...iconAt(0.77, 0.4), ...iconAt(0.94, 0.4)]
   }
 }
-
-const moved = (shape: Extract<Shape, { kind: 'path' }>, [dx, dy]: Point, opacity: number): Shape => ({
-  ...shape,
-  opacity,
-  points: shape.points.map(([x, y]) => [x + dx, y + dy]),
-})
 
 function linkShapes(kind: StoryKind, rowHeight: number, { rows, link }: Layout, { board: t }: PlayText): Shape[] {
   const { charge, response } = TRIPS[kind]
@@ -137,13 +128,7 @@ function linkShapes(kind: StoryKind, rowHeight: number, { rows, link }: Layout, 
   const isOnlyStory = rowHeight === rows.rowHeightMax
   const sizePx = link.packetPx * (isOnlyStory ? 1.25 : 1)
   const offset = response === undefined ? 0 : Math.max(sizePx * 0.52, rowHeight * 0.14)
-  if (charge === undefined) {
-    const ends: Point[] = [
-      [left, y],
-      [right, y],
-    ]
-    return [polyline(ends, { stroke: 'ink-3', dash: 'dotted', strokeWidth: 3 })]
-  }
+  if (charge === undefined) return [line([left, y], [right, y], { stroke: 'ink-3', dash: 'dotted', strokeWidth: 3 })]
   // A response points to the left, and a rejection is hollow, as they are in flight.
   const responseIcon = packet('answer', '', -sizePx, 0).map(shape =>
     kind === 'busy' ? { ...shape, fill: 'stage' as const, stroke: 'answer' as const } : shape,
@@ -304,7 +289,7 @@ export function drawStories(picture: StoryPicture, frame: PictureContext, t: Pla
   return {
     summary: [picture.headline, ...stories.map(describe)].join(' '),
     marks: [
-      mark('headline', [headlineX, headline.y], [text([0, 0], picture.headline, headlineFont)]),
+      textMark('headline', [headlineX, headline.y], picture.headline, headlineFont),
       ...rowMarks,
       ...(isLedgerNamed
         ? [mark('ledger name', [rows.left + ledger.left + ledger.width / 2, nameY], [ledgerName])]

@@ -5,7 +5,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardMark, BoardSize, Handle, PartialAction, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { centredRect, grip, mark, polyline, strong, text } from '../../../sim/model/view/shapes.ts'
+import { centredRect, grip, mark, polyline, strong, text, textMark } from '../../../sim/model/view/shapes.ts'
 import {
   longestWaitMs,
   MANUAL_TIMEOUT_MS_MAX,
@@ -111,8 +111,8 @@ function drawCaptions(self: Self, layout: Layout, size: BoardSize, t: PlayText):
   const font = { sizePx: labelPx, anchor: 'start' } as const
   const interval = t.board.interval({ seconds: wholeSeconds(self.disk.heartbeatIntervalMs) })
   return [
-    ...(hasRoom ? [mark('title', [left, top - labelPx / 1.8], [text([0, 0], title, font)])] : []),
-    ...(size.isCompact ? [] : [mark('interval', [nodeX + 28, ownY + 28], [text([0, 0], interval, font)])]),
+    ...(hasRoom ? [textMark('title', [left, top - labelPx / 1.8], title, font)] : []),
+    ...(size.isCompact ? [] : [textMark('interval', [nodeX + 28, ownY + 28], interval, font)]),
   ]
 }
 
@@ -187,7 +187,7 @@ function drawCosts(self: Self, layout: Layout, size: BoardSize, { board: t }: Pl
     summary: t.describeCosts({ gaps: self.peers.map(gapLabelOf), count, redoneS, stalledS, timeoutS }),
     marks: [
       drawAxis(self, layout, t),
-      mark('longest gaps', [left, gapsY], [text([0, 0], t.longestGap, font)]),
+      textMark('longest gaps', [left, gapsY], t.longestGap, font),
       ...gaps,
       readout('false suspicions', left, 0, String(count), t.falseSuspicions({ count })),
       readout('redone time', left, 1, t.duration({ seconds: redoneS }), t.redone),

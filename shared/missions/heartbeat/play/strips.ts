@@ -8,6 +8,7 @@ import type { Board, BoardColor, BoardMark, Point, Shape } from '../../../sim/mo
 import {
   centredRect,
   client,
+  cross,
   line,
   mark,
   nodeMark,
@@ -18,6 +19,7 @@ import {
   strong,
   tag,
   text,
+  textMark,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { assignmentOf } from '../jobs.ts'
@@ -45,11 +47,6 @@ function arrivalTimesOf(self: Self, peer: NodeId): ClockMs[] {
   return [...new Set([lastHeardAtMs, ...gapsMs.toReversed().map(gapMs => (atMs -= gapMs))])].toReversed()
 }
 
-const horizontal = (from: number, to: number): Point[] => [
-  [from, 0],
-  [to, 0],
-]
-
 function pill(content: string, sizePx: number, fill: BoardColor, ink: BoardColor, stroke?: BoardColor): Shape[] {
   const width = estimateTextWidth(content, sizePx) + sizePx
   const paint = { fill, ...(stroke && { stroke, strokeWidth: 1.5 }) }
@@ -76,17 +73,13 @@ function drawHeartbeats(
     const content = gap === restartGap ? t.board.restarted : t.board.duration({ seconds: Math.ceil(gapMs / 1_000) })
     const length = Math.min(gapMs, 1_000 * wholeSeconds(spanMs - (self.clockMs - atMs))) * pxPerMs
     const [x, y] = placeOf(atMs)
-    const line = mark(
-      `gap ${peer} ${atMs}`,
-      [x, y],
-      [polyline(horizontal(-length, 0), { stroke: color, strokeWidth: 3 })],
-    )
+    const span = mark(`gap ${peer} ${atMs}`, [x, y], [line([-length, 0], [0, 0], { stroke: color, strokeWidth: 3 })])
     const label = pill(content, labelPx, 'ground', color, color)
     const hasRoom =
       length >= estimateTextWidth(content, labelPx) + 2 * labelPx &&
       causes?.[peer] === undefined &&
       heartbeatNumbersOf(self, peer) === null
-    return hasRoom ? [line, mark(`gap length ${peer} ${atMs}`, [x - length / 2, y], label)] : [line]
+    return hasRoom ? [span, mark(`gap length ${peer} ${atMs}`, [x - length / 2, y], label)] : [span]
   })
   const shapes = size.isCompact
     ? [centredRect(7, Math.min(20, stripHeight / 2 - 2), { fill: 'beat' }, 4)]
@@ -108,7 +101,7 @@ function drawBackground(self: Self, peer: NodeId, layout: Layout, cause: Cause |
     mark(`strip ${peer}`, at, [
       band(layout.spanMs, 0, { fill: 'ground', opacity: 0.55 }),
       band(timeoutMsFor(self, peer), 0, { fill: 'beat', opacity: 0.18 }),
-      polyline(horizontal(left - now, 0), { stroke: 'line' }),
+      line([left - now, 0], [0, 0], { stroke: 'line' }),
     ]),
     ...(silentMs > self.timings.heartbeatIntervalMs ? [mark(`silence ${peer}`, at, [silence])] : []),
   ]
@@ -229,10 +222,6 @@ export function drawStrips(
       silenceS: wholeSeconds(silenceMs(self, peer)),
       timeoutS: wholeSeconds(timeoutMsFor(self, peer)),
     }) + (causes?.[peer] === undefined ? '' : ` ${peer}: ${t.causes[causes[peer]]}.`)
-  const nowLine: Point[] = [
-    [0, 0],
-    [0, bottom - top],
-  ]
   return {
     summary: [
       ...self.peers.map(describe),
@@ -244,7 +233,7 @@ export function drawStrips(
         'now',
         [now, top],
         [
-          polyline(nowLine, { stroke: 'ink', strokeWidth: 2.5 }),
+          line([0, 0], [0, bottom - top], { stroke: 'ink', strokeWidth: 2.5 }),
           text([0, -labelPx / 1.6], t.board.now, strong(labelPx)),
         ],
       ),
@@ -272,13 +261,13 @@ export function timeoutLabelOf(self: Self, t: PlayText): string {
 /** Draws the strips alone and without handles, for the coach and the debrief. */
 export function drawStill(self: Self, options: StripOptions, t: PlayText): Board {
   const layout = layoutOf(self, options, options.size.height - 24)
-  const line = timeoutLineOf(self, layout)
+  const steps = timeoutLineOf(self, layout)
   const label = timeoutLabelOf(self, t)
   const font = strong(layout.labelPx + 2, 'accent-ink')
   const x = layout.xOf(timeoutMsFor(self, self.peers[0] ?? ''))
   const labelAt: Point = [Math.max(x, estimateTextWidth(label, font.sizePx) / 2 + 8), layout.top - 2.4 * layout.labelPx]
   const timeoutMarks = [
-    mark('timeout line', [0, 0], [polyline([[x, labelAt[1]], ...line], { stroke: 'accent-ink', strokeWidth: 3 })]),
+    mark('timeout line', [0, 0], [polyline([[x, labelAt[1]], ...steps], { stroke: 'accent-ink', strokeWidth: 3 })]),
     mark('timeout', labelAt, tag(label, font)),
   ]
   return drawStrips(self, layout, options, timeoutMarks, t)
@@ -304,15 +293,13 @@ function clientShapes(layout: Layout, progress: number): Shape[] {
 /** Draws a crossed-out place for a client, because a suspect gets none. */
 function drawSuspicion(peer: NodeId, layout: Layout, { size, focus }: StripOptions, t: PlayText): BoardMark {
   const width = widthOf(layout)
-  const arm = layout.clientPx / 4
-  const cross = [-arm, arm].map(y => line([-arm, -y], [arm, y], { stroke: 'ink-2', strokeWidth: 2.5 }))
   const label = text([width / 2 + 10, 0], t.board.suspected, { sizePx: layout.labelPx, anchor: 'start' })
   return mark(
     `suspected ${peer}`,
     [layout.clientsXOf(peer) + width / 2, layout.yOf(peer)],
     [
       centredRect(width, layout.clientPx, { stroke: 'ink-2', dash: 'dashed', strokeWidth: 1.5 }),
-      ...cross,
+      ...cross([0, 0], layout.clientPx / 4, { stroke: 'ink-2', strokeWidth: 2.5 }),
       // The label is omitted while the card is about another peer, to keep the screen within its word limit.
       ...(!size.isCompact && (focus === null || focus === peer) ? [label] : []),
     ],
@@ -344,9 +331,6 @@ function drawClients(self: Self, layout: Layout, options: StripOptions, t: PlayT
     if (queue.length <= places) return visible
     const more = `+${queue.length - places}`
     const x = Math.min(left + places * spacing, options.size.width - estimateTextWidth(more, labelPx))
-    return [
-      ...visible,
-      mark(`more clients ${node}`, [x, y], [text([0, 0], more, { ...strong(labelPx), anchor: 'start' })]),
-    ]
+    return [...visible, textMark(`more clients ${node}`, [x, y], more, { ...strong(labelPx), anchor: 'start' })]
   })
 }

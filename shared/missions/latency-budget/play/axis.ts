@@ -3,7 +3,7 @@
 import type { PlayText } from '#text/missions/latency-budget'
 import { formatSeconds } from '../../../i18n/format.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
-import type { BoardMark, BoardSize, Font, Paint, Shape } from '../../../sim/model/view/board.ts'
+import type { BoardMark, BoardSize, Font, Shape } from '../../../sim/model/view/board.ts'
 import { line, mark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
 import { CLIENT_DEADLINE_MS, LATENCY_BUDGET_MS } from '../state.ts'
@@ -21,9 +21,6 @@ const TICKS_MS = [0, 10_000, 20_000, 40_000, 50_000]
 /** Maps a latency to its position in a plot. */
 export const xOf = ({ left, right }: Plot, ms: number): number =>
   left + ((right - left) * clamp(ms, 0, CLIENT_DEADLINE_MS)) / CLIENT_DEADLINE_MS
-
-export const verticalLine = (x: number, top: number, bottom: number, paint: Paint): Shape =>
-  line([x, top], [x, bottom], paint)
 
 /** Returns a label for a mark at `x`. It is centred, unless it would then cross the left or right edge of `plot`. */
 export function labelWithin({ left, right }: Plot, x: number, y: number, content: string, font: Font): Shape {
@@ -47,7 +44,7 @@ export function drawAxis(plot: Plot, { isCompact, fontPxMin }: BoardSize, t: Pla
       [budgetX, top],
       [
         rect([0, 0], right - budgetX, bottom - top, { fill: 'ground', opacity: 0.5 }, 0),
-        verticalLine(0, 0, bottom - top + 4, { stroke: 'ink-2', strokeWidth: isCompact ? 1.5 : 2 }),
+        line([0, 0], [0, bottom - top + 4], { stroke: 'ink-2', strokeWidth: isCompact ? 1.5 : 2 }),
       ],
     ),
     mark(

@@ -5,7 +5,7 @@ import type { PlayText } from '#text/missions/latency-budget'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext, Situation } from '../../../sim/model/view/play.ts'
-import { mark, nodeMark, packet, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import { line, mark, nodeMark, packet, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { messageOnCard } from '../../kit/play.ts'
 import { findRequest, isStalled, needsFanOut, outstandingGets, queueLimit } from '../protocol.ts'
 import { hasSliders } from '../state.ts'
@@ -52,11 +52,7 @@ function drawLinks(self: Self, size: BoardSize): BoardMark[] {
   return self.peers.map(peer => {
     const [x, y] = positionOf(self, peer, size)
     const paint: Paint = awaited.includes(peer) ? { stroke: 'ask-line', strokeWidth: 4 } : { stroke: 'line' }
-    const points: Point[] = [
-      [0, 0],
-      [x - ownX, y - ownY],
-    ]
-    return mark(`link ${peer}`, WIDE_FAN.own, [polyline(points, paint)])
+    return mark(`link ${peer}`, WIDE_FAN.own, [line([0, 0], [x - ownX, y - ownY], paint)])
   })
 }
 

@@ -5,12 +5,24 @@ import type { PlayText } from '#text/missions/latency-budget'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardMark, BoardSize, Handle, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { circle, grip, mark, polyline, rect, strong, text, wedge } from '../../../sim/model/view/shapes.ts'
+import {
+  circle,
+  grip,
+  line,
+  mark,
+  polyline,
+  rect,
+  scalePoints,
+  strong,
+  text,
+  textMark,
+  wedge,
+} from '../../../sim/model/view/shapes.ts'
 import { DELAY_RANGES, DELAY_STEP_MS, LATENCY_BUDGET_MS } from '../state.ts'
 import type { ClusterPolicy } from '../state.ts'
 import { goalStatusOf, HISTOGRAM_COLUMN_COUNT, HISTOGRAM_COLUMN_MS, P99_SAMPLES_MIN } from '../tracking.ts'
 import type { LatencyDistribution, LatencySummary } from '../tracking.ts'
-import { drawAxis, labelWithin, verticalLine, xOf } from './axis.ts'
+import { drawAxis, labelWithin, xOf } from './axis.ts'
 import type { Plot } from './axis.ts'
 
 const WIDE = { plot: { left: 110, right: 950, top: 104, bottom: 380 }, titleY: 54, titlePx: 30, labelPx: 24 }
@@ -97,7 +109,7 @@ function drawFlag(key: (typeof FLAGS)[number], ms: number, label: string, size: 
     key,
     [x, y],
     [
-      verticalLine(0, -labelPx / 2, plot.bottom - y, key === 'previous p99' ? { ...pole, dash: 'dashed' } : pole),
+      line([0, -labelPx / 2], [0, plot.bottom - y], key === 'previous p99' ? { ...pole, dash: 'dashed' } : pole),
       rect([isLeft ? -width : 0, -0.65 * labelPx], width, 1.3 * labelPx, { fill: isMain ? 'ink' : 'raised' }),
       text([isLeft ? -width / 2 : width / 2, 0], label, font),
     ],
@@ -142,10 +154,7 @@ function describeResults(summary: LatencySummary, { board: t }: PlayText): { tit
 function drawStatusIcon(summary: LatencySummary, radius: number): Shape[] {
   const status = goalStatusOf(summary)
   const stroke = (points: readonly Point[], color: 'on-accent' | 'ink'): Shape =>
-    polyline(
-      points.map(([x, y]) => [x * radius, y * radius]),
-      { stroke: color, strokeWidth: radius / 4.5 },
-    )
+    polyline(scalePoints(points, radius), { stroke: color, strokeWidth: radius / 4.5 })
   if (status === 'met') return [circle([0, 0], radius, { fill: 'accent' }), stroke(TICK, 'on-accent')]
   if (status !== 'measuring') return [circle([0, 0], radius, { stroke: 'ink' }), stroke(CLOCK_HANDS, 'ink')]
   const share = (summary.current?.pageCount ?? 0) / P99_SAMPLES_MIN
@@ -170,7 +179,7 @@ function drawDelay(
     `${name} pointer`,
     [x, plot.bottom],
     [
-      verticalLine(0, plot.top - plot.bottom, 0, { stroke: 'accent-ink', dash: 'dotted' }),
+      line([0, plot.top - plot.bottom], [0, 0], { stroke: 'accent-ink', dash: 'dotted' }),
       circle([0, 1], size.isCompact ? 4 : 6, { fill: 'accent-ink' }),
     ],
   )
@@ -219,16 +228,11 @@ export function drawHistogram(
       ...(previous === null ? [] : [drawOutline(outline, plot, scale)]),
       ...drawFlags(summary, size, t),
       mark('status', [plot.left + radius, titleY], drawStatusIcon(summary, radius)),
-      mark(
-        'title',
-        [plot.left + textX, titleY],
-        [text([0, 0], title, { ...strong(titlePx, titleColor), anchor: 'start' })],
-      ),
-      mark(
-        'detail',
-        [plot.left + textX, titleY + titlePx + 2],
-        [text([0, 0], detail, { sizePx: size.fontPxMin, anchor: 'start' })],
-      ),
+      textMark('title', [plot.left + textX, titleY], title, { ...strong(titlePx, titleColor), anchor: 'start' }),
+      textMark('detail', [plot.left + textX, titleY + titlePx + 2], detail, {
+        sizePx: size.fontPxMin,
+        anchor: 'start',
+      }),
     ],
   }
 }

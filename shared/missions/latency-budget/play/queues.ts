@@ -3,7 +3,7 @@
 import type { PlayText } from '#text/missions/latency-budget'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Paint, Shape } from '../../../sim/model/view/board.ts'
-import { arrow, mark, nodeMark, partitionLine, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import { arrow, line, mark, nodeMark, partitionLine, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import type { Self } from '../state.ts'
 import { labelWithin } from './axis.ts'
@@ -106,10 +106,7 @@ export function drawQueues(picture: QueuesPicture, context: PictureContext, t: P
           ]),
     ]
   })
-  const limitLine = polyline(
-    [plot.left, plot.right].map(x => [x, 0]),
-    { stroke: 'ink-2', dash: 'dashed', strokeWidth: 1.5 },
-  )
+  const limitLine = line([plot.left, 0], [plot.right, 0], { stroke: 'ink-2', dash: 'dashed', strokeWidth: 1.5 })
   const title = text([0, 0], t.board.queues({ limit }), strong(size.isCompact ? 15 : 26))
   const marks = [
     mark('queues title', [size.width / 2, size.isCompact ? 16 : 52], [title]),

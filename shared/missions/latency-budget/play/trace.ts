@@ -14,11 +14,11 @@ import type {
   Point,
   Shape,
 } from '../../../sim/model/view/board.ts'
-import { centredRect, circle, mark, polygon, polyline, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import { centredRect, circle, line, mark, polygon, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { dueHedges, issuedAtMs, possibleHedges, replicasOf, requestAgeMs } from '../protocol.ts'
 import { PAGE_PARTS, fanOutOf } from '../state.ts'
 import type { PagePart, PageRequest, PartFetch, Reply, Self } from '../state.ts'
-import { drawAxis, labelWithin, verticalLine, xOf } from './axis.ts'
+import { drawAxis, labelWithin, xOf } from './axis.ts'
 import type { Plot } from './axis.ts'
 
 /** The GETs for one part at one replica. Times count from the client's request. */
@@ -163,7 +163,7 @@ const rowHeightOf = ({ top, bottom }: Plot): number => (bottom - top) / PAGE_PAR
 function drawContent(part: PagePart, width: number, height: number): Shape[] {
   const at = (x: number, y: number): Point => [x * width, y * height]
   const ink: Paint = { fill: 'on-packet' }
-  const line = (y: number, share: number): Shape => rect(at(-0.38, y), share * width, 0.09 * height, ink)
+  const textLine = (y: number, share: number): Shape => rect(at(-0.38, y), share * width, 0.09 * height, ink)
   switch (part) {
     case 'picture':
       return [
@@ -171,7 +171,7 @@ function drawContent(part: PagePart, width: number, height: number): Shape[] {
         circle(at(0.28, -0.24), 0.1 * height, ink),
       ]
     case 'text':
-      return [line(-0.26, 0.76), line(-0.045, 0.76), line(0.17, 0.48)]
+      return [textLine(-0.26, 0.76), textLine(-0.045, 0.76), textLine(0.17, 0.48)]
     case 'prices':
       return [text([0, 0], '$19.90', strong(Math.round(0.4 * height), 'on-packet'))]
   }
@@ -327,16 +327,16 @@ export function drawTrace(trace: Trace, size: BoardSize, t: PlayText): Board {
       'marker',
       [x, plot.top],
       [
-        verticalLine(0, -2, plot.bottom - plot.top, { stroke: color, strokeWidth: 2.5, dash: 'dashed' }),
+        line([0, -2], [0, plot.bottom - plot.top], { stroke: color, strokeWidth: 2.5, dash: 'dashed' }),
         labelWithin(plot, x, -size.fontPxMin, label, strong(size.isCompact ? size.fontPxMin : 22, color)),
       ],
     )
   })
   const dividers = PAGE_PARTS.map((_, row) =>
-    polyline(
-      [plot.left, plot.right].map(x => [x, row * rowHeightOf(plot)]),
-      { stroke: 'line', strokeWidth: 1 },
-    ),
+    line([plot.left, row * rowHeightOf(plot)], [plot.right, row * rowHeightOf(plot)], {
+      stroke: 'line',
+      strokeWidth: 1,
+    }),
   )
   return {
     summary: describeTrace(trace, t),

@@ -17,6 +17,7 @@ import {
   rect,
   strong,
   text,
+  textMark,
   wedge,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
@@ -120,11 +121,7 @@ function drawServers(self: Self, view: LockView, context: Context, t: BoardText)
   const { width, isCompact } = context.size
   const { lease, lastSeenCount } = self.memory
   const column = (role: 'lock' | 'file', id: NodeId, x: number): BoardMark[] => [
-    mark(
-      `${role} title`,
-      [x, server.titleY],
-      [text([0, 0], (isCompact ? t.shortRoles : t.roles)[role], strong(fontPx))],
-    ),
+    textMark(`${role} title`, [x, server.titleY], (isCompact ? t.shortRoles : t.roles)[role], strong(fontPx)),
     nodeMark(id, [x, server.nodeY], context, styleOf(self, id, t)),
   ]
   const acquire: Handle | undefined = canAcquire(self)
@@ -198,7 +195,7 @@ function drawClients({ requests, memory }: Self, context: Context): BoardMark[] 
   )
   const moreCount = requests.length - shown.length
   if (moreCount === 0) return icons
-  return [...icons, mark('more clients', pointOf(shown.length), [text([0, 0], `+${moreCount}`, strong(fontPx))])]
+  return [...icons, textMark('more clients', pointOf(shown.length), `+${moreCount}`, strong(fontPx))]
 }
 
 const WORK_STEPS = 8
@@ -301,7 +298,7 @@ export function drawBoard(self: Self, context: Context, t: BoardText): Board {
       ...drawBatch(self, context, t),
       // A worker's margin is a part of its lease, and means nothing without one.
       ...(isLockService || ring !== null ? [drawSetting(self, context, t)] : []),
-      ...(evidence === null ? [] : [mark('evidence', note, [text([0, 0], evidence, strong(fontPx))])]),
+      ...(evidence === null ? [] : [textMark('evidence', note, evidence, strong(fontPx))]),
     ],
   }
 }

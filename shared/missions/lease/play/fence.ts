@@ -8,6 +8,7 @@ import type { Board, BoardMark, Handle, Point } from '../../../sim/model/view/bo
 import type { Situation } from '../../../sim/model/view/play.ts'
 import {
   circle,
+  cross,
   line,
   mark,
   nodeMark,
@@ -22,7 +23,7 @@ import type { PictureContext } from '../../kit/play.ts'
 import { countToWrite, undecidedAccesses } from '../queries.ts'
 import type { AccessRecord, FileAccess, LeaseTypes, Self } from '../state.ts'
 import { acceptActionOf } from './cards.ts'
-import { cross, file, pill } from './icons.ts'
+import { file, pill } from './icons.ts'
 
 type BoardText = PlayText['board']
 
@@ -108,11 +109,12 @@ const rowTokens = (columns: readonly Column[], fence: number): number[] =>
 function drawColumn(column: Column, at: Point, context: PictureContext, t: BoardText): BoardMark {
   const { seq, from, count, isAccepted, access } = column
   const { packetPx, fontPx } = layoutOf(context)
+  const crossPx = 0.62 * packetPx
   const isPending = isAccepted === null
   const label = count === null ? t.read : String(count)
   const shapes = [
     ...(isPending ? [circle([0, 0], 0.78 * packetPx, { fill: 'ground', stroke: 'accent-ink', strokeWidth: 4 })] : []),
-    ...(isAccepted === false ? cross(0.62 * packetPx, 'ink') : []),
+    ...(isAccepted === false ? cross([0, 0], crossPx, { stroke: 'ink', strokeWidth: crossPx / 6 }) : []),
     ...packet(count === null ? 'ask' : 'order', from, packetPx, fontPx),
     text([0, -0.8 * packetPx - 0.7 * fontPx], label, isPending ? strong(fontPx) : { sizePx: fontPx }),
   ]

@@ -6,7 +6,6 @@ import {
   arcPoints,
   centredRect,
   circle,
-  line,
   polygon,
   polyline,
   rect,
@@ -66,7 +65,3 @@ export const pill = (content: string, fontPx: number, stroke: BoardColor): Shape
   centredRect(estimateTextWidth(content, fontPx) + fontPx, 1.6 * fontPx, { fill: 'ground', stroke }, fontPx),
   text([0, 0], content, strong(fontPx)),
 ]
-
-/** Returns the cross that marks a rejected message. */
-export const cross = (radius: number, stroke: BoardColor): Shape[] =>
-  [-1, 1].map(side => line([-radius, side * radius], [radius, -side * radius], { stroke, strokeWidth: radius / 6 }))

@@ -2,7 +2,17 @@
 
 import type { PlayText } from '#text/missions/lease'
 import type { BoardMark, BoardSize, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
-import { arcPoints, line, mark, pointAt, polyline, strong, text, wedge } from '../../../sim/model/view/shapes.ts'
+import {
+  arcPoints,
+  line,
+  mark,
+  pointAt,
+  polyline,
+  strong,
+  text,
+  textMark,
+  wedge,
+} from '../../../sim/model/view/shapes.ts'
 import { pill } from './icons.ts'
 
 type BoardText = PlayText['board']
@@ -32,6 +42,7 @@ const SEGMENTS_PER_LEASE = 36
 /** Half the gap between two segments, in turns. */
 const SEGMENT_GAP = 0.002
 const ELAPSED: Paint = { fill: 'line' }
+const EMPTY: Paint = { ...ELAPSED, opacity: 0.5 }
 
 const layoutOf = ({ isCompact }: BoardSize) => LAYOUTS[isCompact ? 'compact' : 'wide']
 
@@ -48,15 +59,12 @@ function segmentPaint({ durationMs, elapsedMs, pause }: Ring, atMs: number): Pai
   return atMs > durationMs ? { stroke: 'ink', strokeWidth: 2 } : { fill: 'accent' }
 }
 
-function drawSegments(ring: Ring | null, size: BoardSize): BoardMark[] {
+function drawSegments(count: number, paintOf: (segment: number) => Paint, size: BoardSize): BoardMark {
   const { centre, inner, outer } = layoutOf(size)
-  const segmentMs = (ring?.durationMs ?? 1) / SEGMENTS_PER_LEASE
-  const count = SEGMENTS_PER_LEASE + Math.round((ring?.driftMarginMs ?? 0) / segmentMs)
-  const shapes = Array.from({ length: count }, (_, n) => {
-    const paint = ring === null ? { ...ELAPSED, opacity: 0.5 } : segmentPaint(ring, (n + 1) * segmentMs)
-    return wedge(n / count + SEGMENT_GAP, (n + 1) / count - SEGMENT_GAP, inner, outer, paint)
-  })
-  return [mark('ring', centre, shapes)]
+  const shapes = Array.from({ length: count }, (_, n) =>
+    wedge(n / count + SEGMENT_GAP, (n + 1) / count - SEGMENT_GAP, inner, outer, paintOf(n)),
+  )
+  return mark('ring', centre, shapes)
 }
 
 /** Draws the worker's margin and the time since expiry outside the ring. */
@@ -87,14 +95,10 @@ export function countdownOf({ durationMs, elapsedMs, driftMarginMs, showsAge }: 
 
 /** Draws how long a worker has waited for the lock. The ring gains one outlined segment a second. */
 export function drawWait(waitedMs: number, label: string, size: BoardSize, t: BoardText): BoardMark[] {
-  const { centre, inner, outer, number, numberPx, caption } = layoutOf(size)
+  const { centre, number, numberPx, caption } = layoutOf(size)
   const filled = Math.floor(waitedMs / 1_000) % SEGMENTS_PER_LEASE
-  const segments = Array.from({ length: SEGMENTS_PER_LEASE }, (_, n) => {
-    const paint: Paint = n < filled ? { stroke: 'ink-2', strokeWidth: 2 } : { ...ELAPSED, opacity: 0.5 }
-    return wedge(n / SEGMENTS_PER_LEASE + SEGMENT_GAP, (n + 1) / SEGMENTS_PER_LEASE - SEGMENT_GAP, inner, outer, paint)
-  })
   return [
-    mark('ring', centre, segments),
+    drawSegments(SEGMENTS_PER_LEASE, n => (n < filled ? { stroke: 'ink-2', strokeWidth: 2 } : EMPTY), size),
     mark('countdown', centre, [
       text([0, number], t.duration({ ms: waitedMs }), strong(numberPx, 'ink-2')),
       text([0, caption], label, { sizePx: size.isCompact ? 13 : 24 }),
@@ -106,12 +110,16 @@ export function drawWait(waitedMs: number, label: string, size: BoardSize, t: Bo
 export function drawRing(ring: Ring | null, emptyLabel: string, size: BoardSize, t: BoardText): BoardMark[] {
   const { centre, number, numberPx, caption, token } = layoutOf(size)
   const fontPx = size.isCompact ? 13 : 24
-  const segments = drawSegments(ring, size)
   if (ring === null)
-    return [...segments, mark('countdown', centre, [text([0, 0], emptyLabel, strong(1.25 * fontPx, 'ink-2'))])]
+    return [
+      drawSegments(SEGMENTS_PER_LEASE, () => EMPTY, size),
+      textMark('countdown', centre, emptyLabel, strong(1.25 * fontPx, 'ink-2')),
+    ]
+  const segmentMs = ring.durationMs / SEGMENTS_PER_LEASE
+  const count = SEGMENTS_PER_LEASE + Math.round(ring.driftMarginMs / segmentMs)
   const [time, label] = countdownOf(ring, t)
   return [
-    ...segments,
+    drawSegments(count, n => segmentPaint(ring, (n + 1) * segmentMs), size),
     mark('outer track', centre, drawOuterTrack(ring, size)),
     mark('countdown', centre, [
       text([0, number], time, strong(numberPx)),

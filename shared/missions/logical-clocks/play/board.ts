@@ -6,7 +6,17 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardMark, Handle, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { arcPoints, arrow, centredRect, line, mark, polyline, strong, text } from '../../../sim/model/view/shapes.ts'
+import {
+  arcPoints,
+  arrow,
+  centredRect,
+  line,
+  mark,
+  polyline,
+  strong,
+  text,
+  textMark,
+} from '../../../sim/model/view/shapes.ts'
 import { messageOnCard, requestOnCard } from '../../kit/play.ts'
 import { appliedCounts, findEntry, heldMessage, missingCount, pairToCompare, seatOf } from '../protocol.ts'
 import { lamportClock, vectorClock } from '../state.ts'
@@ -115,7 +125,7 @@ export function drawClocks(picture: ClockPicture, context: Pick<Context, 'size' 
   const { size, names } = context
   const { vectors, caption, held, clock, lanes, ownId } = picture
   const layout = layoutOf(size, lanes.length, Object.keys(names).length > 0)
-  const captionMark = mark('caption', [WIDE_PANEL_X, WIDE_FOOTER_Y], [text([0, 0], caption, strong(18, 'ink-2'))])
+  const captionMark = textMark('caption', [WIDE_PANEL_X, WIDE_FOOTER_Y], caption, strong(18, 'ink-2'))
   return {
     summary: [
       t.board.clockSummary({ clock }),
@@ -260,9 +270,7 @@ export function drawBoard(self: Self, context: Context, t: PlayText): Board {
   const footnote =
     context.size.isCompact || context.situation !== null || isExploring ? null : footnoteOf(self, current, t)
   const footnoteMarks =
-    footnote === null
-      ? []
-      : [mark('footnote', [140, WIDE_FOOTER_Y], [text([0, 0], footnote, { sizePx: 18, anchor: 'start' })])]
+    footnote === null ? [] : [textMark('footnote', [140, WIDE_FOOTER_Y], footnote, { sizePx: 18, anchor: 'start' })]
   return {
     summary,
     marks: [...marks, isExploring ? backMark(context, t) : intervalMark(self, context, t), ...footnoteMarks],

@@ -17,6 +17,8 @@ import {
   strong,
   tag,
   text,
+  textMark,
+  translate,
 } from '../../../sim/model/view/shapes.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { compareVectors } from '../protocol.ts'
@@ -123,19 +125,13 @@ interface Scene {
 function axisMarks({ diagram, layout, columns }: Scene, t: PlayText): BoardMark[] {
   const { size, axisY, xOf, yOf, eventPx } = layout
   const font = { sizePx: size.fontPxMin, color: 'ink-3' } as const
-  const line: Point[] = [
-    [0, size.fontPxMin - 2],
-    [0, yOf(diagram.lanes.length - 1) - axisY + eventPx * 0.6],
-  ]
-  const title = mark('axis', [xOf(0) - 30, axisY], [text([0, 0], t.board.lamportTime, { ...font, anchor: 'end' })])
+  const bottom = yOf(diagram.lanes.length - 1) - axisY + eventPx * 0.6
+  const gridLine = line([0, size.fontPxMin - 2], [0, bottom], { stroke: 'line', strokeWidth: 1 })
+  const title = textMark('axis', [xOf(0) - 30, axisY], t.board.lamportTime, { ...font, anchor: 'end' })
   return [
     ...(size.isCompact ? [] : [title]),
     ...columns.map((time, column) =>
-      mark(
-        `time ${time}`,
-        [xOf(column), axisY],
-        [polyline(line, { stroke: 'line', strokeWidth: 1 }), text([0, 0], String(time), font)],
-      ),
+      mark(`time ${time}`, [xOf(column), axisY], [gridLine, text([0, 0], String(time), font)]),
     ),
   ]
 }
@@ -361,9 +357,7 @@ function answerMarks(scene: Scene, t: PlayText): BoardMark[] {
   const labelY = Math.round((2 * dy) / layout.lanePitch) % 2 === 0 ? layout.lanePitch / 2 : 0
   const shapes = [
     line([-dx, -dy], [dx, dy], { stroke: answer.color, dash: 'dashed' }),
-    ...tag(t.cards.concurrent, strong(size.fontPxMin, answer.color)).map(shape =>
-      'y' in shape ? { ...shape, x: shape.x + labelX, y: shape.y + labelY } : shape,
-    ),
+    ...translate(tag(t.cards.concurrent, strong(size.fontPxMin, answer.color)), [labelX, labelY]),
   ]
   return [mark('answer', [first[0] + dx, first[1] + dy], shapes)]
 }

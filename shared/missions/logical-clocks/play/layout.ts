@@ -2,7 +2,7 @@
 
 import type { BoardSize, Paint, Shape } from '../../../sim/model/view/board.ts'
 import { PACKET_OUTLINES } from '../../../sim/model/view/packet-outlines.ts'
-import { polygon, strong, text } from '../../../sim/model/view/shapes.ts'
+import { polygon, scalePoints, strong, text } from '../../../sim/model/view/shapes.ts'
 
 /** `hasNames` reserves room for the players' names to the left of the lanes. */
 export function layoutOf(size: BoardSize, laneCount: number, hasNames: boolean) {
@@ -39,11 +39,7 @@ const EVENT_PAINT = {
 
 const RING_SCALE = 1.26
 
-const hexagon = (sizePx: number, paint: Paint): Shape =>
-  polygon(
-    PACKET_OUTLINES.order.map(([x, y]) => [x * sizePx, y * sizePx]),
-    paint,
-  )
+const hexagon = (sizePx: number, paint: Paint): Shape => polygon(scalePoints(PACKET_OUTLINES.order, sizePx), paint)
 
 /** Returns the symbol of an operation. A ring marks one that the vector panel shows. */
 export function eventShapes({ eventPx, size }: Layout, label: string, style: EventStyle, hasRing = false): Shape[] {

@@ -9,6 +9,7 @@ import type { Board, BoardColor, BoardMark, Handle, Paint, Point, Shape } from '
 import {
   arrow,
   centredRect,
+  cross,
   line,
   mark,
   nodeMark,
@@ -19,6 +20,7 @@ import {
   strong,
   tag,
   text,
+  textMark,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
@@ -106,15 +108,14 @@ function layoutOf(table: BallotTable, { size }: PictureContext) {
 
 type Layout = ReturnType<typeof layoutOf>
 
-const cross = (radius: number, stroke: BoardColor): Shape[] =>
-  [1, -1].map(side => line([-radius, -side * radius], [radius, side * radius], { stroke, strokeWidth: radius / 2.5 }))
+const rejectionSign = (radius: number): Shape[] => cross([0, 0], radius, { stroke: 'ink', strokeWidth: radius / 2.5 })
 
 function axisMarks({ ballots, left, right, rowY, isCompact, signHeight, fontPxMin }: Layout, t: PlayText): BoardMark[] {
   const font = strong(Math.max(fontPxMin, Math.min(isCompact ? 16 : 34, 0.6 * signHeight)))
   const x = isCompact ? 16 : 98
   const rule = line([left - x, 0], [right - x, 0], { stroke: 'line', strokeWidth: 1.5 })
   return [
-    mark('axis', isCompact ? [26, 14] : [x, 44], [text([0, 0], t.board.ballot, { sizePx: isCompact ? 13 : 20 })]),
+    textMark('axis', isCompact ? [26, 14] : [x, 44], t.board.ballot, { sizePx: isCompact ? 13 : 20 }),
     ...ballots.map(ballot => mark(`ballot ${ballot}`, [x, rowY(ballot)], [rule, text([0, 0], String(ballot), font)])),
   ]
 }
@@ -155,10 +156,10 @@ function cellMarks(column: Column, table: BallotTable, layout: Layout, t: PlayTe
   const isRowTaken = rejectedBallot === promisedBallot || accepted.some(({ ballot }) => ballot === promisedBallot)
   if (promisedBallot !== null && promisedBallot > 0 && !isRowTaken) {
     const font = strong(Math.max(fontPxMin, 0.4 * signHeight), id === table.ownId ? 'accent-ink' : 'ink-2')
-    marks.push(mark(`promised ${id}`, cell(id, promisedBallot), [text([0, 0], String(promisedBallot), font)]))
+    marks.push(textMark(`promised ${id}`, cell(id, promisedBallot), String(promisedBallot), font))
   }
   if (rejectedBallot !== undefined)
-    marks.push(mark(`rejection ${id}`, cell(id, rejectedBallot), cross(signHeight / 5, 'ink')))
+    marks.push(mark(`rejection ${id}`, cell(id, rejectedBallot), rejectionSign(signHeight / 5)))
   return marks
 }
 
@@ -184,7 +185,7 @@ function requestMarks({ request, ownId, earlierBallots = [] }: BallotTable, layo
       ? packet('ask', String(body.ballot), packetPx, Math.max(fontPxMin, 0.45 * packetPx))
       : namedSign(body.value, layout, t)
   const ending = isRejected
-    ? [line([x - tipX, 0], [0, 0], { ...paint, dash: 'dashed' }), ...cross(isCompact ? 8 : 18, 'ink')]
+    ? [line([x - tipX, 0], [0, 0], { ...paint, dash: 'dashed' }), ...rejectionSign(isCompact ? 8 : 18)]
     : arrow([x - tipX, 0], [0, 0], paint, isCompact ? 11 : 24)
   return [...earlier, mark('request path', [tipX, y], ending), mark('request', [x, y], shapes, handle)]
 }

@@ -4,7 +4,7 @@
 import type { PlayText } from '#text/missions/paxos'
 import type { Board, BoardMark, BoardSize, Handle } from '../../../sim/model/view/board.ts'
 import type { BoardContext, Situation } from '../../../sim/model/view/play.ts'
-import { centredRect, client, mark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import { centredRect, client, mark, rect, strong, text, textMark } from '../../../sim/model/view/shapes.ts'
 import { majority } from '../../kit/protocol.ts'
 import { acceptorState, ballotOf, instanceOf, isProposerRequest, pendingAttempts, preemptedBy } from '../protocol.ts'
 import type { BallotAttempt, Gate, PaxosTypes, Self } from '../state.ts'
@@ -227,7 +227,7 @@ function flightListMarks(self: Self, shownFlight: number, context: Context, t: P
       const sign = value === undefined ? [text([0, 0], '?', strong(22, 'ink-3'))] : gateSign(value, 64, 30)
       return [mark(`flight ${flight}`, [SIDE_X, y], shapes, handle), mark(`chosen ${flight}`, [SIDE_X + 54, y], sign)]
     })
-  const heading = mark('flights', [SIDE_X, 268], [text([0, 0], t.board.chosenHeading, { sizePx: 20 })])
+  const heading = textMark('flights', [SIDE_X, 268], t.board.chosenHeading, { sizePx: 20 })
   return rows.length === 0 ? [] : [heading, ...rows]
 }
 

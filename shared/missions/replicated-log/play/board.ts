@@ -5,7 +5,7 @@ import type { PlayText } from '#text/missions/replicated-log'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Handle } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { centredRect, mark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import { centredRect, mark, rect, strong, text, textMark } from '../../../sim/model/view/shapes.ts'
 import { messageOnCard } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import { findConflict, hasEntry, lastNewIndex, termAt } from '../log.ts'
@@ -216,9 +216,9 @@ function captionMarks(self: Self, note: string | null, size: BoardSize, t: PlayT
   const newestTerm = self.disk.log.at(-1)?.term
   const at = [size.width / 2, 34] as const
   if (size.isCompact) return []
-  if (note !== null) return [mark('leadership', at, [text([0, 0], note, strong(22, 'accent-ink'))])]
+  if (note !== null) return [textMark('leadership', at, note, strong(22, 'accent-ink'))]
   if (newestTerm === undefined) return []
-  return [mark('legend', at, [text([0, 0], t.board.legend({ term: newestTerm }), { sizePx: size.fontPxMin })])]
+  return [textMark('legend', at, t.board.legend({ term: newestTerm }), { sizePx: size.fontPxMin })]
 }
 
 export function drawBoard(self: Self, context: BoardContext<ReplicatedLogTypes>, t: PlayText): Board {

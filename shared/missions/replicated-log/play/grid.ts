@@ -18,9 +18,11 @@ import {
   polygon,
   polyline,
   rect,
+  scalePoints,
   strong,
   tag,
   text,
+  textMark,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import type { PictureContext } from '../../kit/play.ts'
@@ -154,10 +156,7 @@ const CROWN: readonly Point[] = [
 
 /** Returns the sign of a leader, for a node of this radius. */
 const crown = (radius: number): Shape =>
-  polygon(
-    CROWN.map(([x, y]) => [x * radius, y * radius]),
-    { fill: 'ink', stroke: 'stage', strokeWidth: 1 },
-  )
+  polygon(scalePoints(CROWN, radius), { fill: 'ink', stroke: 'stage', strokeWidth: 1 })
 
 /** Returns the sign of a vote: a tick in a circle. */
 const ballot = (radius: number): Shape[] => [
@@ -225,7 +224,7 @@ function columnMarks({ footerAt }: LogGrid, layout: Layout, t: PlayText): BoardM
     }
     return mark(`index ${index}`, [xOf(index), y], shapes)
   })
-  return [mark('index label', [nodeX - (size.isCompact ? 8 : 0), y], [text([0, 0], t.board.index, font)]), ...columns]
+  return [textMark('index label', [nodeX - (size.isCompact ? 8 : 0), y], t.board.index, font), ...columns]
 }
 
 /** Returns the line after the commit index, and its label below the committed columns. */
@@ -302,11 +301,10 @@ export function drawGrid(grid: LogGrid, context: PictureContext, t: PlayText): B
       t.summary.commitIndex({ index: grid.commitIndex }),
     ].join(' '),
     marks: [
-      mark(
-        'title',
-        [ownLeft + pad, size.isCompact ? 16 : 34],
-        [text([0, 0], grid.title, { ...strong(size.isCompact ? 15 : 26), anchor: 'start' })],
-      ),
+      textMark('title', [ownLeft + pad, size.isCompact ? 16 : 34], grid.title, {
+        ...strong(size.isCompact ? 15 : 26),
+        anchor: 'start',
+      }),
       mark(OWN_LOG_KEY, [middle, layout.yOf(0)], [background]),
       ...columnMarks(grid, layout, t),
       ...commitMarks(grid, layout, t),

@@ -18,6 +18,8 @@ import {
   rect,
   strong,
   text,
+  textMark,
+  translate,
 } from '../../../sim/model/view/shapes.ts'
 import { messageOnCard } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
@@ -115,17 +117,12 @@ function peerShardMarks(scene: Scene, { id, shardIds }: PeerPicture, boxWidth: n
 function statusShapes({ fontPx, t }: Scene, { status, queueLength }: PeerPicture): Shape[] {
   if (status === 'crashed' || status === 'paused') return [text([0, 0], t.status[status], strong(fontPx, 'fault'))]
   if (queueLength !== undefined) {
-    const icon = client(fontPx).map(shape => shiftedLeft(shape, 0.6 * fontPx))
+    const icon = translate(client(fontPx), [-0.6 * fontPx, 0])
     return [...icon, text([0.4 * fontPx, 0], String(queueLength), { ...strong(fontPx), anchor: 'start' })]
   }
   if (status === null) return []
   return [text([0, 0], t.status[status], strong(fontPx, status === 'offered' ? 'accent-ink' : 'ink'))]
 }
-
-const shiftedLeft = (shape: Shape, px: number): Shape =>
-  shape.kind === 'path'
-    ? { ...shape, points: shape.points.map(([x, y]): Point => [x - px, y]) }
-    : { ...shape, x: shape.x - px }
 
 const BOX_OUTLINES: { readonly [Status in NonNullable<PeerPicture['status']>]: Paint } = {
   acked: { stroke: 'ink', strokeWidth: 3 },
@@ -137,16 +134,10 @@ const BOX_OUTLINES: { readonly [Status in NonNullable<PeerPicture['status']>]: P
   crashed: { stroke: 'fault' },
   paused: { stroke: 'fault' },
 }
-const NODE_STATES = {
-  acked: 'known',
-  unacked: 'known',
-  idle: 'known',
-  offered: 'known',
-  unanswered: 'known',
-  silent: 'suspected',
-  crashed: 'faulty',
-  paused: 'faulty',
-} as const
+function nodeStateOf({ status }: PeerPicture) {
+  if (status === 'crashed' || status === 'paused') return 'faulty'
+  return status === 'silent' ? 'suspected' : 'known'
+}
 
 function peerMarks(scene: Scene, peer: PeerPicture): BoardMark[] {
   const { nodeY, y, height, boxWidthMax, gap, statusY } = scene.layout.peers
@@ -161,10 +152,7 @@ function peerMarks(scene: Scene, peer: PeerPicture): BoardMark[] {
       [x, y],
       [centredRect(boxWidth, height, { fill: 'ground', ...outline, ...highlight }, height / 6)],
     ),
-    nodeMark(id, [x, nodeY], scene.context, {
-      state: status === null ? 'known' : NODE_STATES[status],
-      nameSide: 'above',
-    }),
+    nodeMark(id, [x, nodeY], scene.context, { state: nodeStateOf(peer), nameSide: 'above' }),
     mark(`status of ${id}`, [x, statusY], statusShapes(scene, peer)),
   ].concat(peerShardMarks(scene, peer, boxWidth))
 }
@@ -346,13 +334,7 @@ function queueMarks(scene: Scene): BoardMark[] {
         ),
       ),
     ...(hiddenCount > 0
-      ? [
-          mark(
-            'more clients',
-            [xAt(OVERLOAD_THRESHOLD_MAX - 0.1), y],
-            [text([0, 0], `+${hiddenCount}`, strong(fontPx))],
-          ),
-        ]
+      ? [textMark('more clients', [xAt(OVERLOAD_THRESHOLD_MAX - 0.1), y], `+${hiddenCount}`, strong(fontPx))]
       : []),
     mark('limit', [left + overloadThreshold * pitch, y], limit, {
       kind: 'slide',

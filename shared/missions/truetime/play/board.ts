@@ -15,6 +15,7 @@ import {
   polyline,
   strong,
   text,
+  textMark,
 } from '../../../sim/model/view/shapes.ts'
 import { advance, toInterval, uncertaintyOf, wideningMs, widthMs } from '../clock.ts'
 import { boundsNow, findTaskFor, readableVersion, uncommittedWrites, versionsOf } from '../queries.ts'
@@ -134,7 +135,7 @@ function drawPollButton(self: Self, size: BoardSize, t: BoardText): BoardMark[] 
   const last = memory.polls.at(-1)
   if (last !== undefined && clockMs - last.sentAtMs < replyWithinMs(self)) {
     const state = last.result === null ? t.polling : t.pollAnswered
-    return [mark('poll state', at, [text([0, 0], state, strong(size.fontPxMin, 'beat'))])]
+    return [textMark('poll state', at, state, strong(size.fontPxMin, 'beat'))]
   }
   const shapes = [
     centredRect(width, height, { fill: 'ground', stroke: 'accent', strokeWidth: 2.5 }, height / 2),

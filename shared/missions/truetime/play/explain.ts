@@ -7,7 +7,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import { COMPACT_BOARD, estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { BoardColor, BoardMark } from '../../../sim/model/view/board.ts'
 import type { DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { circle, line, mark, nodeMark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import { circle, line, mark, nodeMark, rect, strong, text, textMark } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import type { Interval, Timestamp } from '../clock.ts'
 import type { Mistake } from '../protocol.ts'
@@ -225,7 +225,7 @@ function intervalsPanel(
       [xOf(trueTime), 0],
       [line([0, PANEL.top - 8], [0, PANEL.axisY], { stroke: 'ink', strokeWidth: 3 })],
     ),
-    mark('true time label', [nameX, PANEL.boundsY], [text([0, 0], name, strong(15))]),
+    textMark('true time label', [nameX, PANEL.boundsY], name, strong(15)),
   ]
   return { board: { summary: caption.replaceAll('**', ''), marks }, caption }
 }
@@ -264,11 +264,11 @@ function drawReversal(own: Timestamp, node: NodeId, lower: Timestamp, { pictures
       ],
     )
   return [
-    mark('title', [CENTRE_X, PANEL.boundsY], [text([0, 0], risk.title, strong(FONT_PX))]),
+    textMark('title', [CENTRE_X, PANEL.boundsY], risk.title, strong(FONT_PX)),
     mark('axis', [0, AXIS_Y], [line([PANEL.left, 0], [PANEL.right, 0], { stroke: 'edge' })]),
     drawWrite(risk.first, own, LEFT_X, RIGHT_X, 'accent'),
     drawWrite(risk.second({ node }), lower, RIGHT_X, LEFT_X, 'fault'),
-    mark('outcome', [CENTRE_X, OUTCOME_Y], [text([0, 0], risk.outcome({ node }), strong(FONT_PX, 'fault'))]),
+    textMark('outcome', [CENTRE_X, OUTCOME_Y], risk.outcome({ node }), strong(FONT_PX, 'fault')),
   ]
 }
 

@@ -15,6 +15,8 @@ import {
   rect,
   strong,
   text,
+  textMark,
+  translate,
 } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
 import type { Interval, Timestamp } from '../clock.ts'
@@ -124,7 +126,7 @@ export function drawAxis(
     ...ticks,
     ...(label === undefined
       ? []
-      : [mark('axis label', [labelX, y + labelY], [text([0, 0], label.content, strong(fontPxMin, 'accent-ink'))])]),
+      : [textMark('axis label', [labelX, y + labelY], label.content, strong(fontPxMin, 'accent-ink'))]),
   ]
 }
 
@@ -138,9 +140,9 @@ interface Canvas extends TimelineLayout, TimeWindow {
 }
 
 /** Returns the first of the captions that fits between two positions, centred there. */
-function captionBetween(left: number, right: number, y: number, captions: readonly string[], font: Font): Shape[] {
+function captionBetween(left: number, right: number, captions: readonly string[], font: Font): Shape[] {
   const fitting = captions.find(caption => estimateTextWidth(caption, font.sizePx) + 4 <= right - left)
-  return fitting === undefined ? [] : [text([(left + right) / 2, y], fitting, font)]
+  return fitting === undefined ? [] : [text([(left + right) / 2, 0], fitting, font)]
 }
 
 /**
@@ -152,7 +154,7 @@ function drawZones({ earliest, latest }: Interval, isAtArrival: boolean, canvas:
   const [start, end] = [xOf(earliest), xOf(latest)]
   const caption = (key: string, from: number, to: number, captions: readonly string[], color: BoardColor) => {
     const half = (to - from) / 2
-    const shapes = captionBetween(-half, half, 0, captions, strong(size.fontPxMin, color))
+    const shapes = captionBetween(-half, half, captions, strong(size.fontPxMin, color))
     return shapes.length === 0 ? [] : [mark(key, [from + half, captionY], shapes)]
   }
   const zones = mark(
@@ -196,8 +198,8 @@ function drawBounds({ earliest, latest }: Interval, isAtArrival: boolean, canvas
   return [
     mark('earliest', [xOf(earliest), 0], [bar]),
     mark('latest', [xOf(latest), 0], [bar]),
-    mark('earliest label', [centre - distance / 2, boundsY], [text([0, 0], labels[0], strong(largePx, 'beat'))]),
-    mark('latest label', [centre + distance / 2, boundsY], [text([0, 0], labels[1], strong(largePx, 'beat'))]),
+    textMark('earliest label', [centre - distance / 2, boundsY], labels[0], strong(largePx, 'beat')),
+    textMark('latest label', [centre + distance / 2, boundsY], labels[1], strong(largePx, 'beat')),
   ]
 }
 
@@ -232,11 +234,11 @@ function drawVersions({ key, versions, marker, justCommitted }: Timeline, canvas
     const nameEnd = nameX + nameWidth
     if (nameEnd > width)
       return [
-        mark(`version ${value}`, [start, versionY], [bar, ...captionBetween(0, width + 3, 0, [String(value)], font)]),
+        mark(`version ${value}`, [start, versionY], [bar, ...captionBetween(0, width + 3, [String(value)], font)]),
       ]
     const isNoted = !isCommitted && index === versions.length - 1
     const noteStart = Math.max(nameEnd, width - estimateTextWidth(t.uncommitted, size.fontPxMin) - 2 * padding)
-    const note = isNoted ? captionBetween(noteStart, width, 0, [t.uncommitted], { sizePx: size.fontPxMin }) : []
+    const note = isNoted ? captionBetween(noteStart, width, [t.uncommitted], { sizePx: size.fontPxMin }) : []
     return [
       mark(`version ${value}`, [start, versionY], [bar, text([nameX, 0], name, { ...font, anchor: 'start' }), ...note]),
     ]
@@ -288,16 +290,11 @@ function drawCommitted(timestamp: Timestamp, tookMs: number, canvas: Canvas): Bo
     [clamp(xOf(timestamp), left + width / 2, right - width / 2), waitY],
     [
       centredRect(width, height, { fill: 'ground', stroke: 'accent', strokeWidth: 3 }),
-      ...client(largePx, 'accent').map(shape => shiftRight(shape, (iconWidth - width) / 2 + 6)),
+      ...translate(client(largePx, 'accent'), [(iconWidth - width) / 2 + 6, 0]),
       text([iconWidth / 2, 0], label, strong(largePx, 'accent-ink')),
     ],
   )
 }
-
-const shiftRight = (shape: Shape, dx: number): Shape =>
-  shape.kind === 'path'
-    ? { ...shape, points: shape.points.map(([x, y]) => [x + dx, y]) }
-    : { ...shape, x: shape.x + dx }
 
 function drawMarker({ timestamp, label, color, movedTo, isElsewhere }: Marker, canvas: Canvas): BoardMark[] {
   const { from, to, xOf, versionY, markerY, axisY, size } = canvas
@@ -317,7 +314,7 @@ function drawMarker({ timestamp, label, color, movedTo, isElsewhere }: Marker, c
   if (movedTo === undefined) {
     const width = estimateTextWidth(content, size.fontPxMin) + 16
     const height = size.fontPxMin + 12
-    const box = rect([-width / 2, -height / 2], width, height, { fill: 'ground', stroke: color })
+    const box = centredRect(width, height, { fill: 'ground', stroke: color })
     const tipLength = value < from ? height / 2 : 0
     const tip = [
       [-width / 2, -height / 2],

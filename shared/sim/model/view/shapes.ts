@@ -67,6 +67,37 @@ export const text = ([x, y]: Point, content: string, font: Font): Shape => ({
   ...font,
 })
 
+/** Returns a mark that consists of one line of text. */
+export const textMark = (key: string, at: Point, content: string, font: Font): BoardMark =>
+  mark(key, at, [text(ORIGIN, content, font)])
+
+/** Returns a diagonal cross, the sign for something lost, rejected or removed. */
+export const cross = ([x, y]: Point, radius: number, paint: Paint): Shape[] =>
+  [radius, -radius].map(dy => line([x - radius, y - dy], [x + radius, y + dy], paint))
+
+/** Returns a horizontal bracket whose ends point down by `depth`, or up if that is negative. */
+export const bracket = (left: number, right: number, depth: number, paint: Paint): Shape =>
+  polyline(
+    [
+      [left, depth],
+      [left, 0],
+      [right, 0],
+      [right, depth],
+    ],
+    paint,
+  )
+
+export const scalePoints = (points: readonly Point[], scaleX: number, scaleY = scaleX): Point[] =>
+  points.map(([x, y]) => [x * scaleX, y * scaleY])
+
+/** Returns the shapes, moved within their mark. */
+export const translate = (shapes: readonly Shape[], [dx, dy]: Point): Shape[] =>
+  shapes.map(shape =>
+    shape.kind === 'path'
+      ? { ...shape, points: shape.points.map(([x, y]) => [x + dx, y + dy]) }
+      : { ...shape, x: shape.x + dx, y: shape.y + dy },
+  )
+
 /** Returns the font for emphasised text. */
 export const strong = (sizePx: number, color: BoardColor = 'ink'): Font => ({ sizePx, color, isBold: true })
 
@@ -99,16 +130,7 @@ export function arrow([x0, y0]: Point, [x1, y1]: Point, paint: Paint & { stroke:
     [x - dy / 2, y + dx / 2],
     [x + dy / 2, y - dx / 2],
   ]
-  return [
-    polyline(
-      [
-        [x0, y0],
-        [x, y],
-      ],
-      paint,
-    ),
-    polygon(head, { fill: paint.stroke }),
-  ]
+  return [line([x0, y0], [x, y], paint), polygon(head, { fill: paint.stroke })]
 }
 
 /** Returns centred text on a patch of the board's background, for a label that interrupts a line. */
@@ -117,9 +139,6 @@ export const tag = (content: string, font: Font): Shape[] => [
   text(ORIGIN, content, font),
 ]
 
-const scaleOutline = (family: keyof typeof PACKET_OUTLINES, sizePx: number): Point[] =>
-  PACKET_OUTLINES[family].map(([x, y]) => [x * sizePx, y * sizePx])
-
 /** Returns the icon of a message, with `content` on it. */
 export const packet = (
   family: MessageSpec<never>['family'],
@@ -127,13 +146,13 @@ export const packet = (
   sizePx: number,
   fontPx: number,
 ): Shape[] => [
-  polygon(scaleOutline(family, sizePx), { fill: family }),
+  polygon(scalePoints(PACKET_OUTLINES[family], sizePx), { fill: family }),
   text(ORIGIN, content, strong(fontPx, family === 'ask' ? 'on-ask' : 'on-packet')),
 ]
 
 /** Returns the icon of a client: a ticket with a person on it. It is 1.44 times as wide as `sizePx`. */
 export const client = (sizePx: number, color: BoardColor = 'ink'): Shape[] => [
-  polygon(scaleOutline('client', sizePx), { fill: color }),
+  polygon(scalePoints(PACKET_OUTLINES.client, sizePx), { fill: color }),
   circle([0, -0.13 * sizePx], 0.14 * sizePx, { fill: 'stage' }),
   polygon(arcPoints([0, 0.32 * sizePx], -0.25, 0.25, 0.25 * sizePx), { fill: 'stage' }),
 ]
