@@ -22,7 +22,7 @@ import type { Mistake } from '../../sim/model/mistake.ts'
 import type { ChallengeText, StagesDefinition } from '../../sim/model/stages.ts'
 import type { InboxMessage, MissionTypes, NodeEvent, PendingRequest, Self, TimingsOf } from '../../sim/model/types.ts'
 import type { MissionPlay } from '../../sim/model/view/play.ts'
-import type { Cue, Lesson, TimedText } from '../../sim/model/view/screen.ts'
+import type { Cue, Lesson, NodeBadge, TimedText } from '../../sim/model/view/screen.ts'
 import { mapValues } from '../../util/map-values.ts'
 import type { MetricDefinition } from './checks.ts'
 import { defaultSpeed } from './defaults.ts'
@@ -94,8 +94,9 @@ export type ProtocolDefinition<S extends MissionTypes, M extends Mistake = Mista
 /** A mission's views, with typed facts. */
 export interface ViewDefinition<S extends MissionTypes> extends Pick<
   MissionView<S>,
-  'chart' | 'describeMessage' | 'describeReply' | 'describeOperation' | 'badge' | 'badgeOfSubject'
+  'chart' | 'describeMessage' | 'describeReply' | 'describeOperation' | 'badgeOfSubject'
 > {
+  badge(self: Self<S>): Omit<NodeBadge, 'isLeader'> & { isLeader?: boolean }
   /** Default: `describeOperation`. */
   describeRequest?: MissionView<S>['describeRequest']
   /** The text of each invariant, by id. Pass the catalogue's entries, unless a sentence needs computed arguments. */
@@ -142,6 +143,7 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
     view: {
       describeRequest: (_self, { operation }) => view.describeOperation(operation),
       ...view,
+      badge: self => ({ isLeader: false, ...view.badge(self) }),
       describeMistake,
       describeComplaint: ({ code, values }) => toFormatter(textOf(text.complaints, code))(values),
       describeHarm: ({ code, values }) => toFormatter(textOf(text.harms ?? {}, code))(values),

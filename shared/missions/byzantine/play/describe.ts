@@ -1,18 +1,17 @@
 // Puts a node's badge, its messages, the facts and the violations into words.
 
 import type { BadgesText, ByzantineText, FactsText } from '#text/missions/byzantine'
-import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import { nodeAtSeat } from '../../kit/play.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind, describeTimer, withArguments } from '../../kit/view.ts'
+import { describeFactByKind, withArguments } from '../../kit/view.ts'
+import type { Badge } from '../../kit/view.ts'
 import { isCommander, movesOf } from '../state.ts'
 import type { ByzantineFactTypes, ByzantineTypes, Self } from '../state.ts'
 
 /** Shows only who commands and what the army does, because students may see the instructor's screen. */
-function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+function badge(self: Self): Badge<BadgesText> {
   const { battle, decision } = movesOf(self)
   return {
     fill: decision === null ? 'empty' : 'full',
@@ -33,7 +32,6 @@ function describeFact(fact: Fact<ByzantineFactTypes>, t: FactsText): string | nu
   if (fact.kind === 'unreachable') return t.unreachable({ general: nodeAtSeat(fact.client), to: fact.to })
   if (fact.kind === 'expired') return t.unanswered({ general: nodeAtSeat(fact.client) })
   if (fact.kind === 'complained') return t.complains({ general: nodeAtSeat(fact.client) })
-  if (fact.kind === 'timer') return describeTimer(t.timerFired, fact)
   return describeFactByKind(t, fact, {
     action: (action: ByzantineFactTypes['action']) =>
       action.kind === 'betray'

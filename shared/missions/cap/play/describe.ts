@@ -1,29 +1,24 @@
 // What the screens show of a node: its badge, its messages and requests, and the facts.
 
 import type { BadgesText, CapText, FactsText, InvariantsText } from '#text/missions/cap'
-import { formatByKind, messageOrOther } from '../../../i18n/message.ts'
-import type { Coded } from '../../../i18n/message.ts'
+import { formatByKind } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
-import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
+import type { Badge } from '../../kit/view.ts'
 import { containsOrphan, CONVERGE_WITHIN_MS, POST_WITHIN_MS } from '../invariants.ts'
 import { ledgerOf, localShare, shareOf } from '../state.ts'
 import type { CapTypes, Self } from '../state.ts'
 
-function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+function badge(self: Self): Badge<BadgesText> {
   const share = localShare(self)
-  return { fill: 'empty', isLeader: false, label: String(share), summary: { code: 'share', share } }
+  return { fill: 'empty', label: String(share), summary: { code: 'share', share } }
 }
 
-const badgeOfSubject = (
-  { posts = [] }: Partial<Self['disk']>,
-  subject: string,
-): Partial<NodeBadge<Coded<BadgesText>>> =>
+const badgeOfSubject = ({ posts = [] }: Partial<Self['disk']>, subject: string): Partial<Badge<BadgesText>> =>
   subject === 'chat' ? { label: String(posts.length), summary: { code: 'posts', count: posts.length } } : {}
 
 function describeFact(fact: Fact<CapTypes>, t: FactsText): string | null {
-  if (fact.kind === 'timer') return messageOrOther(t.timerFired, fact.name)(fact)
   if (fact.kind !== 'stored') return describeFactByKind(t, fact)
   const { node, disk } = fact
   return t.stored({ ...ledgerOf(disk.ledgers, node), node, share: shareOf(disk.ledgers, node) })

@@ -4,9 +4,9 @@ import type { BadgesText, CrdtText, PlayText } from '#text/missions/crdt'
 import { formatText } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
+import type { Badge } from '../../kit/view.ts'
 import { tagName } from '../or-set.ts'
 import type { Tag } from '../or-set.ts'
 import { itemsOf, stateOf } from '../state.ts'
@@ -26,11 +26,10 @@ function summarizeList([first, second, third]: readonly Item[]): Coded<BadgesTex
 }
 
 /** Shows the node's list, so that a class can compare the replicas. A crashed node's memory is an empty object. */
-function badge({ disk, memory }: { disk: Disk; memory: Partial<Self['memory']> }): NodeBadge<Coded<BadgesText>> {
+function badge({ disk, memory }: { disk: Disk; memory: Partial<Self['memory']> }): Badge<BadgesText> {
   const queued = memory.queue?.length ?? 0
   return {
     fill: queued === 0 ? 'empty' : 'third',
-    isLeader: false,
     label: queued === 0 ? '' : String(queued),
     summary: summarizeList(itemsOf(disk).filter(item => stateOf(disk, item).tags.length > 0)),
   }
@@ -38,20 +37,15 @@ function badge({ disk, memory }: { disk: Disk; memory: Partial<Self['memory']> }
 
 /** In a witness, a disk write names the item of the violation. */
 function describeFact(fact: Fact<CrdtTypes>, violation: FactOf<'violated'> | undefined, t: CrdtText): string | null {
-  switch (fact.kind) {
-    case 'timer':
-      return t.facts.timerFired({ node: fact.node, timer: fact.name })
-    case 'stored': {
-      const { node, disk } = fact
-      const item = itemsOf(disk).find(candidate => candidate === violation?.values['item'])
-      return item === undefined ? null : t.facts.stored({ node, ...holdingOf(item, stateOf(disk, item).tags, t.play) })
-    }
-    default:
-      return describeFactByKind(t.facts, fact, {
-        action: (action: Action) => (action.kind === 'decide' ? { ...action, tag: tagName(action) } : action),
-        message: ({ kind, item, state }: Message) => ({ kind, ...holdingOf(item, state.tags, t.play) }),
-      })
+  if (fact.kind === 'stored') {
+    const { node, disk } = fact
+    const item = itemsOf(disk).find(candidate => candidate === violation?.values['item'])
+    return item === undefined ? null : t.facts.stored({ node, ...holdingOf(item, stateOf(disk, item).tags, t.play) })
   }
+  return describeFactByKind(t.facts, fact, {
+    action: (action: Action) => (action.kind === 'decide' ? { ...action, tag: tagName(action) } : action),
+    message: ({ kind, item, state }: Message) => ({ kind, ...holdingOf(item, state.tags, t.play) }),
+  })
 }
 
 function describeOperation(operation: Operation, { view, play }: CrdtText): string {

@@ -5,11 +5,11 @@ import type { KitText } from '#text/missions/kit'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { InboxMessage } from '../../../sim/model/types.ts'
-import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { majority } from '../../kit/protocol.ts'
 import { ROLE_FILL } from '../../kit/raft.ts'
-import { describeFactByKind, describeTimer } from '../../kit/view.ts'
+import { describeFactByKind } from '../../kit/view.ts'
+import type { Badge } from '../../kit/view.ts'
 import type { ElectionTypes, Message, Self } from '../state.ts'
 
 function describeMessage({ from, body }: InboxMessage<Message>, t: ViewText): string {
@@ -26,7 +26,7 @@ function describeMessage({ from, body }: InboxMessage<Message>, t: ViewText): st
 }
 
 /** Summarises a node's true state for the instructor view. A crashed node's memory is empty. */
-function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+function badge(self: Self): Badge<BadgesText> {
   const { term, votedFor } = self.disk
   const memory: Partial<Self['memory']> = self.memory
   const { role = 'follower' } = memory
@@ -42,8 +42,7 @@ function badge(self: Self): NodeBadge<Coded<BadgesText>> {
 
 function describeFact(fact: Fact<ElectionTypes>, t: FactsText): string | null {
   if (fact.kind === 'chosen') return t.clusterTimeoutSet({ node: fact.by, ms: fact.values['clusterTimeoutMs'] ?? 0 })
-  if (fact.kind !== 'timer') return describeFactByKind(t, fact)
-  return describeTimer(t.timerFired, fact)
+  return describeFactByKind(t, fact)
 }
 
 export const createView = (

@@ -1,13 +1,11 @@
 // Puts a node's badge, its messages and the facts into words.
 
-import type { BadgesText, ExactlyOnceText, FactsText, ViewText } from '#text/missions/exactly-once'
-import { messageOrOther } from '../../../i18n/message.ts'
-import type { Coded } from '../../../i18n/message.ts'
+import type { BadgesText, ExactlyOnceText, ViewText } from '#text/missions/exactly-once'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
-import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
+import type { Badge } from '../../kit/view.ts'
 import { confirmedKeys, isBank, pendingPayments, purchaseId } from '../protocol.ts'
 import { ITEM_PRICES } from '../state.ts'
 import type { ExactlyOnceTypes, Message, Operation, Self } from '../state.ts'
@@ -34,11 +32,11 @@ function describeMessage(self: Self, message: InboxMessage<Message>, t: ViewText
 }
 
 /** Summarises a node for the instructor view. `memory` is empty while the node is crashed. */
-function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+function badge(self: Self): Badge<BadgesText> {
   const memory: Partial<Self['memory']> = self.memory
-  if (!isBank(self)) return { fill: 'empty', isLeader: false, label: '', summary: { code: 'till' } }
+  if (!isBank(self)) return { fill: 'empty', label: '', summary: { code: 'till' } }
   const queueLength = memory.queue?.length ?? 0
-  return { fill: 'full', isLeader: false, label: String(queueLength), summary: { code: 'bank', queueLength } }
+  return { fill: 'full', label: String(queueLength), summary: { code: 'bank', queueLength } }
 }
 
 /** Describes a fact together with what the bank's ledger held, or returns null if the ledger is irrelevant to it. */
@@ -63,9 +61,6 @@ function describeEvidence(
     : null
 }
 
-const describeFact = (fact: Fact<ExactlyOnceTypes>, t: FactsText): string | null =>
-  fact.kind === 'timer' ? messageOrOther(t.timerFired, fact.name)(fact) : describeFactByKind(t, fact)
-
 const blameArguments = ({ till, atFault }: { till: NodeId; atFault: NodeId }) => ({ isBankAtFault: atFault !== till })
 
 export function createView({
@@ -81,7 +76,7 @@ export function createView({
     describeRequest: (_self, request) => command(request.operation),
     describeReply: reply => t.replies[reply.kind]({ purchase: purchaseId(reply) }),
     describeOperation: operation => `${command(operation)} (${purchaseId(operation)})`,
-    describeFact: (fact, violation) => describeEvidence(fact, violation, evidence) ?? describeFact(fact, facts),
+    describeFact: (fact, violation) => describeEvidence(fact, violation, evidence) ?? describeFactByKind(facts, fact),
     badge,
     invariants: { ...invariants, 'no-lost-payment': withArguments(invariants['no-lost-payment'], blameArguments) },
   }

@@ -1,12 +1,11 @@
 // What the screens show of a node: its badge, its inbox and its clients' jobs.
 
 import type { BadgesText, FactsText, HeartbeatText, ViewText } from '#text/missions/heartbeat'
-import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { InboxMessage } from '../../../sim/model/types.ts'
-import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind } from '../../kit/view.ts'
+import type { Badge } from '../../kit/view.ts'
 import { peerOfTimer, refutesSuspicion } from '../protocol.ts'
 import type { HeartbeatTypes, Message, Self } from '../state.ts'
 
@@ -19,20 +18,19 @@ function describeMessage(self: Self, message: InboxMessage<Message>, t: ViewText
 }
 
 function describeFact(fact: Fact<HeartbeatTypes>, t: FactsText): string | null {
-  if (fact.kind !== 'timer') return describeFactByKind(t, fact)
-  const peer = peerOfTimer(fact.name)
-  if (peer !== null) return t.timerFired.timeout({ node: fact.node, peer })
-  return fact.name === 'job' ? t.timerFired.job(fact) : t.timerFired.heartbeat(fact)
+  const { timeout, ...timerFired } = t.timerFired
+  const peer = fact.kind === 'timer' ? peerOfTimer(fact.name) : null
+  if (fact.kind === 'timer' && peer !== null) return timeout({ node: fact.node, peer })
+  return describeFactByKind({ ...t, timerFired }, fact)
 }
 
 /** Lists the node's suspects for the instructor view. `memory` is empty while the node is crashed. */
-function badge({ memory }: { memory: Partial<Self['memory']> }): NodeBadge<Coded<BadgesText>> {
+function badge({ memory }: { memory: Partial<Self['memory']> }): Badge<BadgesText> {
   const suspected = Object.entries(memory.peers ?? {}).flatMap(([peer, { belief }]) =>
     belief === 'suspected' ? [peer] : [],
   )
   return {
     fill: suspected.length === 0 ? 'empty' : 'third',
-    isLeader: false,
     label: suspected.length === 0 ? '' : `?${suspected.join('')}`,
     summary: suspected.length === 0 ? { code: 'trustsAll' } : { code: 'suspects', peers: suspected.join(' ') },
   }

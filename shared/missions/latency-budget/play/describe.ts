@@ -2,12 +2,11 @@
 
 import type { BadgesText, ChartText, LatencyBudgetText } from '#text/missions/latency-budget'
 import { formatSeconds } from '../../../i18n/format.ts'
-import { messageOrOther } from '../../../i18n/message.ts'
-import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import type { Chart, NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind } from '../../kit/view.ts'
+import type { Badge } from '../../kit/view.ts'
 import { isStalled, queueLimit } from '../protocol.ts'
 import { GETS_PER_PAGE_MAX, LATENCY_BUDGET_MS, PAGE_PARTS } from '../state.ts'
 import type { LatencyBudgetFactTypes, LatencyBudgetTypes, Message, Reply, Self } from '../state.ts'
@@ -34,7 +33,6 @@ function actionArguments(action: LatencyBudgetFactTypes['action']) {
 
 function describeFact(fact: Fact<LatencyBudgetFactTypes>, t: LatencyBudgetText): string | null {
   if (fact.kind === 'chosen') return t.facts.policyAdopted(fact)
-  if (fact.kind === 'timer') return messageOrOther(t.facts.timerFired, fact.name)(fact)
   return describeFactByKind(t.facts, fact, {
     action: actionArguments,
     message: (message: Message) => messageArguments(message, t),
@@ -47,12 +45,11 @@ const describeReply = (reply: Reply, { view, play }: LatencyBudgetText): string 
     : view.reply.partial({ page: reply.page, missing: reply.missing.map(part => play.board.parts[part]) })
 
 /** Summarises a node for the instructor view. `memory` is empty while the node is crashed. */
-function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+function badge(self: Self): Badge<BadgesText> {
   const memory: Partial<Self['memory']> = self.memory
   const length = memory.queue?.length ?? 0
   return {
     fill: queueFill(length, queueLimit(self)),
-    isLeader: false,
     label: length === 0 ? '' : String(length),
     summary: { code: 'queue', count: length, limit: queueLimit(self), isStalled: isStalled(self) },
   }

@@ -2,13 +2,12 @@
 
 import type { BadgesText, EventsText, EvidenceText, LogicalClocksText, ViewText } from '#text/missions/logical-clocks'
 import { formatByKind } from '../../../i18n/message.ts'
-import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
 import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
+import type { Badge } from '../../kit/view.ts'
 import { pairToCompare } from '../protocol.ts'
 import { lamportClock } from '../state.ts'
 import type { Entry, LogicalClocksTypes, Message, Operation, Reply, Self } from '../state.ts'
@@ -56,18 +55,16 @@ function describeEvidence(fact: Fact<LogicalClocksTypes>, t: EvidenceText): stri
 }
 
 function describeFact(fact: Fact<LogicalClocksTypes>, t: LogicalClocksText): string | null {
-  if (fact.kind === 'timer') return t.facts.timerFired({ node: fact.node, timer: fact.name })
   return (
     describeEvidence(fact, t.evidence) ??
     describeFactByKind(t.facts, fact, { message: (message: Message) => argumentsOf(message, t.view) })
   )
 }
 
-function badge({ disk: { timestamp, log } }: Self): NodeBadge<Coded<BadgesText>> {
+function badge({ disk: { timestamp, log } }: Self): Badge<BadgesText> {
   const clock = lamportClock(timestamp)
   return {
     fill: 'empty',
-    isLeader: false,
     label: clock === 0 ? '' : `L${clock}`,
     summary: { code: 'logLength', count: log.length },
   }

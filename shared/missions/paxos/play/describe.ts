@@ -5,24 +5,23 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { majority } from '../../kit/protocol.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
+import type { Badge } from '../../kit/view.ts'
 import { acceptorState, ballotOf, knownChosen } from '../protocol.ts'
 import type { AcceptorState, Action, Gate, Message, PaxosTypes, Self } from '../state.ts'
 
 const summaryOf = ({ flight, promisedBallot, accepted }: AcceptorState): Coded<BadgesText> =>
   accepted === null ? { code: 'promised', flight, ballot: promisedBallot } : { code: 'accepted', flight, ...accepted }
 
-const badgeOfFlight = (state: AcceptorState | undefined): NodeBadge<Coded<BadgesText>> => ({
+const badgeOfFlight = (state: AcceptorState | undefined): Badge<BadgesText> => ({
   fill: state === undefined ? 'empty' : state.accepted === null ? 'third' : 'full',
-  isLeader: false,
   label: state === undefined ? '' : String(state.promisedBallot),
   summary: state === undefined ? { code: 'noPromise' } : summaryOf(state),
 })
 
-function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+function badge(self: Self): Badge<BadgesText> {
   const { acceptorStates } = self.disk
   // The memory of a crashed node is an empty object.
   const hasMemory = 'instances' in self.memory
@@ -56,7 +55,6 @@ function describeDiskWrite(node: NodeId, { flight, promisedBallot, accepted }: A
 
 function describeFact(fact: Fact<PaxosTypes>, violation: FactOf<'violated'> | undefined, t: PaxosText): string | null {
   const { gates } = t.play
-  if (fact.kind === 'timer') return t.facts.timerFired(fact)
   // A `stored` fact contains the state of all flights. As evidence for a violation, only that violation's flight is of
   // interest.
   if (fact.kind === 'stored' && violation !== undefined)

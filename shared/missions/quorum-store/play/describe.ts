@@ -5,10 +5,10 @@ import type { BadgesText, InvariantsText, QuorumStoreText } from '#text/missions
 import { formatByKind } from '../../../i18n/message.ts'
 import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { InvariantEntry, ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
 import { describeFactByKind } from '../../kit/view.ts'
+import type { Badge } from '../../kit/view.ts'
 import { activeRequests } from '../protocol.ts'
 import { currentEpoch, keysInEpoch, quorumSizes, UNWRITTEN } from '../state.ts'
 import type { Message, QuorumStoreTypes, Self } from '../state.ts'
@@ -26,7 +26,7 @@ function badgeOfSubject({ registers }: Partial<Self['disk']>, key: string): { su
 }
 
 /** Shows the node's version of the key that clients use most, so that a class can compare the replicas. */
-function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+function badge(self: Self): Badge<BadgesText> {
   const memory: Partial<Self['memory']> = self.memory
   // A crashed node's memory is an empty object.
   const count = Object.keys(memory.coordinations ?? {}).length === 0 ? 0 : activeRequests(self).length
@@ -34,7 +34,6 @@ function badge(self: Self): NodeBadge<Coded<BadgesText>> {
   const { readQuorum, writeQuorum } = quorumSizes(self.timings)
   return {
     fill: count === 0 ? 'empty' : 'third',
-    isLeader: false,
     label: count === 0 ? '' : String(count),
     ...badgeOfSubject(self.disk, key),
     quorumSize: Math.max(readQuorum, writeQuorum),
@@ -48,8 +47,6 @@ function describeFact(
   { facts, evidence }: QuorumStoreText,
 ): string | null {
   switch (fact.kind) {
-    case 'timer':
-      return facts.timerFired(fact)
     case 'stored': {
       const registers = Object.entries(fact.disk.registers)
         .filter(([key]) => key === (violation?.values['key'] ?? key))

@@ -3,15 +3,14 @@
 import type { KitText } from '#text/missions/kit'
 import type { BadgesText, ReplicatedLogText, ViewText } from '#text/missions/replicated-log'
 import { formatByKind } from '../../../i18n/message.ts'
-import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
-import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
 import { majority } from '../../kit/protocol.ts'
 import { ROLE_FILL } from '../../kit/raft.ts'
-import { describeFactByKind, describeTimer, withArguments } from '../../kit/view.ts'
+import { describeFactByKind, withArguments } from '../../kit/view.ts'
+import type { Badge } from '../../kit/view.ts'
 import { entryIdAt, lastEntryId, termAt } from '../log.ts'
 import type {
   ActionInFact,
@@ -63,7 +62,7 @@ function describeMessage({ from, body }: InboxMessage<Message>, t: ViewText): st
 }
 
 /** Summarises a node for the instructor view. The memory of a crashed node is empty. */
-function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+function badge(self: Self): Badge<BadgesText> {
   const { disk } = self
   const memory: Partial<Memory> = self.memory
   const { role = 'follower', commitIndex = 0 } = memory
@@ -125,7 +124,6 @@ function describeFact(
     const command = fact.action.commands[index - fact.action.lastApplied - 1]
     if (command !== undefined) return t.appliedEntry({ node: fact.node, index, command: quote(command, view) })
   }
-  if (fact.kind === 'timer') return describeTimer(t.timerFired, fact)
   return describeFactByKind(t, fact, {
     action: actionArguments,
     message: (message: Message) => messageArguments(message, view),

@@ -3,12 +3,11 @@
 import type { KitText } from '#text/missions/kit'
 import type { BadgesText, ShardingText } from '#text/missions/sharding'
 import { formatByKind } from '../../../i18n/message.ts'
-import type { Coded } from '../../../i18n/message.ts'
 import type { Fact, FactOf } from '../../../sim/model/facts.ts'
-import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { linearizabilityText } from '../../kit/linearizability.ts'
-import { describeFactByKind, describeTimer, withArguments } from '../../kit/view.ts'
+import { describeFactByKind, withArguments } from '../../kit/view.ts'
+import type { Badge } from '../../kit/view.ts'
 import { LOST_SHARD_GRACE_MS, violatedShardId } from '../invariants.ts'
 import { storesShard } from '../protocol.ts'
 import { heldShard } from '../state.ts'
@@ -44,19 +43,12 @@ function describeEvidence(
 }
 
 function describeFact(fact: Fact<ShardingFactTypes>, { facts, evidence, badges }: ShardingText): string | null {
-  switch (fact.kind) {
-    case 'stored':
-      return evidence.stored({ node: fact.node, shardList: badges.shards(shardList(ownedShardIds(fact.disk))) })
-    case 'timer':
-      return describeTimer(facts.timerFired, fact)
-    default:
-      return describeFactByKind(facts, fact, { message: argumentsOf })
-  }
+  if (fact.kind !== 'stored') return describeFactByKind(facts, fact, { message: argumentsOf })
+  return evidence.stored({ node: fact.node, shardList: badges.shards(shardList(ownedShardIds(fact.disk))) })
 }
 
-const badge = ({ disk }: { disk: Disk }): NodeBadge<Coded<BadgesText>> => ({
+const badge = ({ disk }: { disk: Disk }): Badge<BadgesText> => ({
   fill: disk.shards.length === 0 ? 'empty' : 'third',
-  isLeader: false,
   label: disk.shards.length === 0 ? '' : String(disk.shards.length),
   summary: { code: 'shards', ...shardList(ownedShardIds(disk)) },
 })

@@ -1,12 +1,11 @@
 // Puts a node's badge, its messages, the facts and the violations into words, for the instructor and the replay.
 
-import type { BadgesText, FactsText, TruetimeText } from '#text/missions/truetime'
+import type { BadgesText, TruetimeText } from '#text/missions/truetime'
 import { formatByKind } from '../../../i18n/message.ts'
-import type { Coded } from '../../../i18n/message.ts'
 import type { Fact } from '../../../sim/model/facts.ts'
-import type { NodeBadge } from '../../../sim/model/view/screen.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
-import { describeFactByKind, describeTimer, withArguments } from '../../kit/view.ts'
+import { describeFactByKind, withArguments } from '../../kit/view.ts'
+import type { Badge } from '../../kit/view.ts'
 import { uncertaintyOf } from '../clock.ts'
 import { intervalNow, uncommittedWrites } from '../queries.ts'
 import { isMaster } from '../state.ts'
@@ -19,22 +18,16 @@ function argumentsOf(message: Message) {
 }
 
 /** Shows the node's uncertainty, so that a class can watch it grow. */
-function badge(self: Self): NodeBadge<Coded<BadgesText>> {
+function badge(self: Self): Badge<BadgesText> {
   const memory: Partial<Self['memory']> = self.memory
-  if (isMaster(self)) return { fill: 'full', isLeader: false, label: '', summary: { code: 'master' } }
+  if (isMaster(self)) return { fill: 'full', label: '', summary: { code: 'master' } }
   // A crashed node's memory is an empty object.
   const interval = memory.bounds === undefined ? null : intervalNow(self)
   return {
     fill: interval === null || uncommittedWrites(self).length === 0 ? 'empty' : 'third',
-    isLeader: false,
     label: '',
     summary: interval === null ? { code: 'unknown' } : { code: 'uncertainty', seconds: uncertaintyOf(interval) },
   }
-}
-
-function describeFact(fact: Fact<TrueTimeFactTypes>, t: FactsText): string | null {
-  if (fact.kind !== 'timer') return describeFactByKind(t, fact, { message: argumentsOf })
-  return describeTimer(t.timerFired, fact)
 }
 
 /** A violation of real-time order has `badClock` only if there was one. */
@@ -47,7 +40,7 @@ export const createView = (t: TruetimeText): ViewDefinition<TrueTimeTypes> => ({
   // A read's own timestamp replaces that of its version.
   describeReply: reply => formatByKind(t.view.reply, { ...reply.version, ...reply }),
   describeOperation: operation => formatByKind(t.view.operation, operation),
-  describeFact: (fact: Fact<TrueTimeFactTypes>) => describeFact(fact, t.facts),
+  describeFact: (fact: Fact<TrueTimeFactTypes>) => describeFactByKind(t.facts, fact, { message: argumentsOf }),
   badge,
   invariants: {
     'external-consistency': withArguments(t.invariants['external-consistency'], clockArguments),
