@@ -106,7 +106,7 @@ export const createMission = (t: ByzantineText, kit: KitText): Mission<Byzantine
       tallyLabels: t.play.tally,
       resultLabels: t.play.result,
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
       reviewsBrokenAssumptions: true,
       illustrate: (facts, context) => [
         unmask(facts, context, t.play.unmask),

@@ -91,7 +91,7 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
       idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
       bets: createBets(t.debrief),
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory(t.story),
   })

@@ -64,7 +64,7 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
       bets: createBets(t.debrief),
       idleStatus: self => describeIdleStatus(self, t.play),
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
       reviewsBrokenAssumptions: true,
     },
     story: createStory(t),

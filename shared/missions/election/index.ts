@@ -68,7 +68,7 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
       idleStatus: self => describeIdle(self, t.play),
       tallyLabels: { declined: t.play.redirected },
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory({ ...t.story, raft: kit.raft.story }),
   })

@@ -67,7 +67,7 @@ export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<Exactly
       idleStatus: (self, situation = null) => describeIdle(self, situation, t.play),
       bets: createBets(t.debrief),
       coach: role => (role === 'bank' ? createBankLessons(t.play) : createTillLessons(t.play)),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory(t.story),
   })

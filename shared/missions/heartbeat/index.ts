@@ -78,7 +78,7 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
       idleStatus: self => describeIdle(self, t.play),
       bets: createBets(t.debrief),
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play, t.debrief.actual),
+      explain: (decision, context) => explainDecision(decision, context, t.play, t.debrief.actual),
       costOf,
     },
     story: createStory(t.story),

@@ -8,6 +8,7 @@ import { fail } from '../../sim/model/assert.ts'
 import type { Mission, MissionView } from '../../sim/model/mission.ts'
 import type { Mistake, MistakeDescription } from '../../sim/model/mistake.ts'
 import type { MissionTypes, NodeId } from '../../sim/model/types.ts'
+import { COMPACT_BOARD } from '../../sim/model/view/board.ts'
 import type { BoardContext, DebriefPanel, DecisionExplanation, ReviewedDecision } from '../../sim/model/view/play.ts'
 
 type Entry<Values> = { readonly [Part in keyof MistakeDescription]: TextMessage<Values & { node: NodeId }> }
@@ -28,7 +29,8 @@ export interface DecisionPictures extends Omit<DecisionExplanation, 'consequence
 
 /** A mission's screens, without the text of its mistakes `M`. `MissionPlay` documents the members. */
 export interface PlayDefinition<S extends MissionTypes, M extends Mistake> extends Omit<Mission<S>['play'], 'explain'> {
-  explain(decision: ReviewedDecision<S, M>, names: BoardContext['names']): DecisionPictures
+  /** `context` is that of the debrief's pictures: the compact size, without a card. */
+  explain(decision: ReviewedDecision<S, M>, context: BoardContext<S>): DecisionPictures
 }
 
 type DescribeMistake = MissionView['describeMistake']
@@ -59,7 +61,8 @@ export function withMistakeText<S extends MissionTypes>(
     ...play,
     explain(decision, names) {
       const { self, mistake } = decision
-      const { ifSound = consequences.sound, advice, ...pictures } = play.explain(decision, names)
+      const context = { size: COMPACT_BOARD, names, situation: null, explored: {} }
+      const { ifSound = consequences.sound, advice, ...pictures } = play.explain(decision, context)
       const text = mistake && describeMistake(self.id, mistake)
       return {
         ...pictures,

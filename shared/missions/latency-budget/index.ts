@@ -82,7 +82,7 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
       idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
       bets: createBets(t.debrief),
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory(t),
   })

@@ -130,7 +130,7 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
       bets: createBets(t.debrief),
       idleStatus: self => describeIdle(self, t.play.idle),
       coach: role => createLessons(parseRole(role), t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
       costOf,
     },
     story: createStory(t.story),

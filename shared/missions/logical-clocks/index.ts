@@ -67,7 +67,7 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
       idleStatus: self => describeIdle(self, t.play),
       bets: createBets(t.debrief),
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory(t.story),
   })

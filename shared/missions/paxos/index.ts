@@ -65,7 +65,7 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
       idleStatus: (self, situation = null) => describeIdle(self, situation, t.play),
       bets: createBets(t.debrief),
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory({ ...t.story, gates: t.play.gates }),
   })

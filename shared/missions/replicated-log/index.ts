@@ -67,7 +67,7 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
       idleStatus: self => describeIdle(self, t.play.idle),
       bets: createBets(t.debrief),
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory({ ...t.story, command: t.view.command, raft: kit.raft.story }),
   })

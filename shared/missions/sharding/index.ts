@@ -61,7 +61,7 @@ export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTy
       idleStatus: self => describeIdle(self, t.play),
       bets: createBets(t.debrief),
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
       counterfactual: {
         question: t.counterfactual.question,
         answer: (round, fork) => t.counterfactual.answer({ ...round, forkRight: fork.right, forkWrong: fork.wrong }),

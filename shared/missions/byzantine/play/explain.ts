@@ -7,7 +7,6 @@ import { formatText } from '../../../i18n/message.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import { brokenAssumptionOf } from '../../../sim/model/results.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { mark, shortenName, strong, text } from '../../../sim/model/view/shapes.ts'
@@ -122,15 +121,18 @@ function describeExcused(violation: FactOf<'violated'>, t: Text) {
   return { decision: t.violations[violated], remedy }
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
+export function explainDecision(
+  decision: Decision,
+  context: BoardContext<ByzantineTypes>,
+  t: PlayText,
+): DecisionPictures {
   const { self, action, mistake, violation } = decision
   const risk = mistake === null || violation !== null || action === 'nothing' ? null : riskOf(self, action, mistake)
-  const context = { size: COMPACT_BOARD, names, situation: null, explored: {} }
   const { correct, chosen } = playBothWays(decision)
   const captions = captionsOf(decision, t.debrief)
   const isLoyalLieutenant = !isCommander(self) && !isTraitor(self)
   const traitors = correct.traitors.map(id =>
-    t.debrief.general({ node: id, name: shortenName(names[id], Infinity) || null }),
+    t.debrief.general({ node: id, name: shortenName(context.names[id], Infinity) || null }),
   )
   const excused = mistake === null && violation !== null ? describeExcused(violation, t.debrief) : null
   return {

@@ -2,11 +2,11 @@
 
 import type { PlayText } from '#text/missions/cap'
 import type { NodeId } from '../../../sim/model/types.ts'
-import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { messageOnCard, requestOfAction, requestOnCard } from '../../kit/play.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import {
   balanceToReport,
   candidateLenders,
@@ -252,13 +252,13 @@ function advicePicture(advice: Advice, decision: Decision, known: Picture, { boa
 
 export function explainDecision(
   reviewed: ReviewedDecision<CapTypes, Mistake>,
-  names: BoardContext['names'],
+  context: PictureContext,
   t: PlayText,
 ): DecisionPictures {
   const { self, action, situation } = reviewed
   const request = action !== 'nothing' && 'request' in action ? requestOfAction(self, action) : requestOnCard(situation)
   const decision = { ...reviewed, request }
-  const draw = (picture: Picture) => drawPicture(picture, { size: COMPACT_BOARD, names }, t)
+  const draw = (picture: Picture) => drawPicture(picture, context, t)
   const known = knownPicture(self, request, t)
   const advice = adviceFor(decision)
   return {

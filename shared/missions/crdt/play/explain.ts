@@ -4,9 +4,8 @@
 import type { PlayText } from '#text/missions/crdt'
 import { capitalize } from '../../../i18n/format.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
-import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf, subjectOfDecision } from '../../kit/play.ts'
@@ -170,10 +169,10 @@ function explainRoutine(review: Review, item: Item): DecisionPictures {
 
 export function explainDecision(
   decision: ReviewedDecision<CrdtTypes, Mistake>,
-  names: BoardContext['names'],
+  { size, names }: PictureContext,
   t: PlayText,
 ): DecisionPictures {
-  const review: Review = { ...decision, context: { size: COMPACT_BOARD, names }, t }
+  const review: Review = { ...decision, context: { size, names }, t }
   const { self, action, mistake, violation } = decision
   if (mistake === null && violation?.invariant === 'one-booking') return explainDoubleSale(review, violation)
   const operation = subjectOfDecision(review).request?.operation

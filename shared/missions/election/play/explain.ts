@@ -305,9 +305,9 @@ function describeDecision(decision: Decision, { decision: t }: DebriefText): str
   }
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
+export function explainDecision(decision: Decision, frame: Context, t: PlayText): DecisionPictures {
   const { situation } = decision
-  const context = { size: COMPACT_BOARD, situation, explored: {}, names }
+  const context = { ...frame, situation }
   const advice = adviceFor(decision)
   const picture = truePicture(decision, t)
   return {

@@ -3,8 +3,7 @@
 import type { PlayText } from '#text/missions/exactly-once'
 import { formatByKind, formatText } from '../../../i18n/message.ts'
 import type { InboxMessage, NodeId, PendingRequest } from '../../../sim/model/types.ts'
-import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf, subjectOfDecision } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
@@ -218,11 +217,10 @@ function subjectOf(decision: Decision) {
   return { message, request: request ?? (decision.action === 'nothing' ? decision.self.requests[0] : undefined) }
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
+export function explainDecision(decision: Decision, frame: PictureContext, t: PlayText): DecisionPictures {
   const { self, action } = decision
   const { decisions, consequences } = t.debrief
   const benefit = benefitOf(decision)
-  const frame: PictureContext = { size: COMPACT_BOARD, names }
   const { request, message } = subjectOf(decision)
   const [head] = self.memory.queue
   const explain = (key: string, panels: Panels): DecisionPictures => ({

@@ -3,10 +3,10 @@
 import type { DebriefText, PlayText } from '#text/missions/heartbeat'
 import { cloneJson } from '../../../util/json.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { ReviewedDecision } from '../../../sim/model/view/play.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { messageOfAction } from '../../kit/play.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { assignmentOf, runningAt } from '../jobs.ts'
 import type { Sender } from '../jobs.ts'
 import {
@@ -190,7 +190,7 @@ function describeKnowledge(self: Self, peer: NodeId, { saw }: Text): string {
 /** Explains a decision by the silence of the peer that it was about. `actual` describes the causes of a silence. */
 export function explainDecision(
   reviewed: Decision,
-  names: BoardContext['names'],
+  context: PictureContext,
   t: PlayText,
   actual: DebriefText['actual'],
 ): DecisionPictures {
@@ -202,7 +202,7 @@ export function explainDecision(
       .map(id => [id, silenceCause(truth, id, self.id)] as const)
       .filter(([id, other]) => id === peer || other !== 'open'),
   )
-  const options: StripOptions = { size: COMPACT_BOARD, names, focus: peer }
+  const options: StripOptions = { ...context, focus: peer }
   const { decision, ifSound, saw, advice, advised, waitS, ...account } = accountOf(reviewed, peer, cause, t.debrief)
   const focusLabel = waitS === undefined ? undefined : t.board.waitFor({ seconds: waitS })
   return {

@@ -3,7 +3,6 @@
 import type { PlayText } from '#text/missions/latency-budget'
 import { formatText, messageOrOther } from '../../../i18n/message.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { BoardContext, DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
@@ -46,8 +45,7 @@ type Setting = Extract<Action, { kind: `set-${string}` }>
 const ADVISED_SPAN_MS = 6_000
 
 /** Returns functions that draw the pictures of a decision. */
-function createPanels({ self, truth }: Decision, names: BoardContext['names'], t: PlayText) {
-  const context = { size: COMPACT_BOARD, names, situation: null, explored: {} }
+function createPanels({ self, truth }: Decision, context: BoardContext<LatencyBudgetTypes>, t: PlayText) {
   const queues = (picture: Omit<QueuesPicture, 'ownId'>, caption: string): DebriefPanel => ({
     board: drawQueues({ ownId: self.id, ...picture }, context, t),
     caption,
@@ -244,9 +242,13 @@ function explainRoutine(decision: Decision, panels: Panels, t: PlayText): Decisi
 const isSetting = (action: Action): action is Setting => action.kind.startsWith('set-')
 
 /** Explains a decision by its page, its GET or its setting. */
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
+export function explainDecision(
+  decision: Decision,
+  context: BoardContext<LatencyBudgetTypes>,
+  t: PlayText,
+): DecisionPictures {
   const { action } = decision
-  const panels = createPanels(decision, names, t)
+  const panels = createPanels(decision, context, t)
   if (action !== 'nothing' && isSetting(action)) return explainSetting(decision, action, panels, t)
   const { message, request } = subjectOfDecision(decision)
   if (request !== undefined) return explainPage(decision, request, panels, t)

@@ -3,7 +3,6 @@
 import type { PlayText } from '#text/missions/lease'
 import { fail } from '../../../sim/model/assert.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
@@ -343,9 +342,9 @@ function situationOf(decision: Decision): Context['situation'] {
 
 const REVIEWERS = { worker: reviewWorker, lock: reviewLockService, file: reviewFileServer }
 
-export function explainDecision(decision: Decision, names: Context['names'], t: PlayText): DecisionPictures {
+export function explainDecision(decision: Decision, frame: Context, t: PlayText): DecisionPictures {
   const { self } = decision
-  const context: Context = { size: COMPACT_BOARD, situation: situationOf(decision), explored: {}, names }
+  const context: Context = { ...frame, situation: situationOf(decision) }
   const { headline, saw, advice, adviceBoard } = REVIEWERS[parseRole(self.role)](decision, context, t)
   return {
     ...(headline ?? t.debrief.routine),

@@ -4,11 +4,11 @@ import type { PlayText } from '#text/missions/logical-clocks'
 import { formatText, messageOrOther } from '../../../i18n/message.ts'
 import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
 import { cloneJson } from '../../../util/json.ts'
-import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf, messageOfAction, requestOfAction, requestOnCard } from '../../kit/play.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import {
   applyEntry,
   compareEntries,
@@ -182,10 +182,10 @@ function draftOf(decision: Decision, t: PlayText): Draft {
   return explainOtherStep(decision, t)
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
+export function explainDecision(decision: Decision, context: PictureContext, t: PlayText): DecisionPictures {
   const { saw, truth, advice, ...sentences } = draftOf(decision, t)
   const draw = ([picture, caption]: Panel) => ({
-    board: drawClocks(picture, { size: COMPACT_BOARD, names }, t),
+    board: drawClocks(picture, context, t),
     caption,
   })
   const seen: Panel = decision.isUnguided ? [withoutConclusions(saw[0]), saw[1]] : saw

@@ -1,11 +1,11 @@
 // The debrief of one decision in `paxos`: what the node knew about the flight, what the acceptors held, and what to do.
 
 import type { PlayText } from '#text/missions/paxos'
-import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf, nodesInOrder, subjectOfDecision } from '../../kit/play.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import {
   acceptorState,
@@ -225,12 +225,12 @@ function proposerAdvice({ self, action }: Decision, { flight, requestedValue }: 
     : show(attempt.ballot, attempt.value, advice.awaitAcceptances({ majority: majority(self) }))
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
+export function explainDecision(decision: Decision, context: PictureContext, t: PlayText): DecisionPictures {
   const { self } = decision
   const subject = subjectOf(decision)
   const { flight, request } = subject
   const draw = ({ table, caption }: Panel) => ({
-    board: drawBallotTable(table, { size: COMPACT_BOARD, names }, t),
+    board: drawBallotTable(table, context, t),
     caption,
   })
   return {

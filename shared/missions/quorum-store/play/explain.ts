@@ -3,11 +3,11 @@
 import type { PlayText } from '#text/missions/quorum-store'
 import { formatText, messageOrOther } from '../../../i18n/message.ts'
 import { compareVersions } from '../../../invariants/replication/session-step.ts'
-import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf } from '../../kit/play.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import {
   knownHolders,
   findActiveRequest,
@@ -192,13 +192,13 @@ function advicePanel(review: Review, t: PlayText): Panel {
   }
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
+export function explainDecision(decision: Decision, context: PictureContext, t: PlayText): DecisionPictures {
   const review = reviewOf(decision)
   const { self, action, active, sizes } = review
   const result = active === undefined ? localValue(self, keyInFocus(self, active)) : resultOf(active.coordination)
   const draw = ({ caption, isHypothetical, ...picture }: Panel): DebriefPanel => ({
     ...(isHypothetical && { isHypothetical }),
-    board: drawQuorums({ ownId: self.id, ...picture }, { size: COMPACT_BOARD, names }, t),
+    board: drawQuorums({ ownId: self.id, ...picture }, context, t),
     caption,
   })
   return {

@@ -4,12 +4,12 @@
 import type { PlayText } from '#text/missions/replicated-log'
 import { messageOrOther } from '../../../i18n/message.ts'
 import type { InboxMessage, PendingRequest } from '../../../sim/model/types.ts'
-import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf, nodesInOrder, subjectOfDecision } from '../../kit/play.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { isMessage, majority } from '../../kit/protocol.ts'
 import { conflictingVote } from '../../kit/raft.ts'
 import {
@@ -219,7 +219,7 @@ function trueLogs({ self, truth, violation }: Decision, index: number, t: PlayTe
   }
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
+export function explainDecision(decision: Decision, context: PictureContext, t: PlayText): DecisionPictures {
   const { self, truth } = decision
   const review = reviewOf(decision, t)
   const { message } = subjectOfDecision(decision)
@@ -232,7 +232,7 @@ export function explainDecision(decision: Decision, names: BoardContext['names']
     pinned: [...new Set(grids.flatMap(({ pinned }) => pinned))],
     lastIndex: Math.max(...grids.map(({ lastIndex }) => lastIndex)),
   }
-  const draw = (grid: LogGrid) => drawGrid({ ...grid, ...columns }, { size: COMPACT_BOARD, names }, t)
+  const draw = (grid: LogGrid) => drawGrid({ ...grid, ...columns }, context, t)
   const leader = latestLeader(truth)
   const leadership =
     leader === undefined

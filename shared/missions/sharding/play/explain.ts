@@ -4,10 +4,10 @@
 import type { PlayText } from '#text/missions/sharding'
 import { fail } from '../../../sim/model/assert.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { ReviewedDecision } from '../../../sim/model/view/play.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { subjectOfDecision } from '../../kit/play.ts'
+import type { PictureContext } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import type { MessageOf } from '../../kit/protocol.ts'
 import {
@@ -222,12 +222,12 @@ function accountOf(decision: Decision, t: DebriefText): Account {
   return kind === 'send-offer' ? explainOffer(decision, t) : explainRoutine(decision, t)
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
+export function explainDecision(decision: Decision, context: PictureContext, t: PlayText): DecisionPictures {
   const { self, truth, violation } = decision
   const account = accountOf(decision, t.debrief)
   const { shardId } = account
   const panel = (picture: ShardPicture, caption: string) => ({
-    board: drawPicture(picture, { size: COMPACT_BOARD, names }, t.board),
+    board: drawPicture(picture, context, t.board),
     caption,
   })
   const isViolated = violation !== null && shardId !== undefined
