@@ -1,9 +1,9 @@
-// Helpers for a mission's decision cards, its pictures, the debrief of a decision, its bets and its story.
+// Helpers for a mission's decision cards, pictures, debriefs, bets, coach and story.
 
 import { NODE_IDS } from '../../sim/model/types.ts'
-import type { InboxMessage, MissionTypes, NodeId, PendingRequest, Self } from '../../sim/model/types.ts'
+import type { ClockMs, InboxMessage, MissionTypes, NodeId, PendingRequest, Self } from '../../sim/model/types.ts'
 import type { BoardContext, ReviewedDecision, Situation } from '../../sim/model/view/play.ts'
-import type { GlobalNodeState, GlobalState } from '../../sim/model/view/screen.ts'
+import type { Bet, GlobalNodeState, GlobalState } from '../../sim/model/view/screen.ts'
 import type { LaneState } from '../../sim/model/view/sequence.ts'
 import type { Safeguard } from '../../sim/model/view/story.ts'
 
@@ -24,13 +24,22 @@ export const waitOption = (label: string) => ({ id: 'wait', label, choice: 'wait
 export const requestOption = <Kind extends string>(label: string, kind: Kind, { n }: PendingRequest) =>
   actionOption(label, { kind, request: n })
 
-/** Returns the event and the times of a card about a request. It is due when the client would give up. */
+/** Returns the key, the event and the times of a card about a request. It is due when the client would give up. */
 export const aboutRequest = <Request extends PendingRequest>(request: Request) =>
-  ({ event: { on: 'request', request }, sinceMs: request.atMs, deadlineMs: request.deadlineAtMs }) as const
+  ({
+    key: `request ${request.n}`,
+    event: { on: 'request', request },
+    sinceMs: request.atMs,
+    deadlineMs: request.deadlineAtMs,
+  }) as const
 
 /** Returns the event and the times of a card about a message, which has no deadline. */
 export const aboutMessage = <Message extends InboxMessage>(message: Message) =>
   ({ event: { on: 'message', message }, sinceMs: message.atMs, deadlineMs: null }) as const
+
+/** Returns the event and the times of a card about a timer, which has no deadline. */
+export const aboutTimer = (name: string, dueMs: ClockMs, sinceMs = dueMs) =>
+  ({ event: { on: 'timer', name, dueMs }, sinceMs, deadlineMs: null }) as const
 
 /** Returns the kind of a reviewed action, or `nothing` if the student took none. */
 export const kindOf = <Kind extends string>(action: { kind: Kind } | 'nothing'): Kind | 'nothing' =>
@@ -76,6 +85,9 @@ export const nodesWhere = <S extends MissionTypes>(
   predicate: (node: GlobalNodeState<S>) => boolean,
 ): NodeId[] => nodes.filter(predicate).map(({ self }) => self.id)
 
+export const findNode = <S extends MissionTypes>({ nodes }: GlobalState<S>, id: NodeId) =>
+  nodes.find(({ self }) => self.id === id)
+
 /** Returns the true state of the given nodes, in the order of `ids`. */
 export const nodesInOrder = <S extends MissionTypes>(
   { nodes }: GlobalState<S>,
@@ -90,6 +102,11 @@ export const reachableNodes = <S extends MissionTypes>(global: GlobalState<S>, f
       id === from || (state === 'ok' && global.link(from, id) === 'open' && global.link(id, from) === 'open'),
   )
 
+/** A mission's bets, by id. By default a bet always applies, has no values, and offers "No" and "Yes". */
+export interface BetDefinitions<S extends MissionTypes> {
+  readonly [id: string]: Omit<Bet<S>, 'values' | 'answers'> & Partial<Bet<S>>
+}
+
 /** Settles a bet whose answers are "No" and "Yes", in that order. `actual` describes the true state. */
 export const settleYesNoBet = (condition: boolean, actual: string): { answerIndex: number; actual: string } => ({
   answerIndex: condition ? 1 : 0,
@@ -98,6 +115,14 @@ export const settleYesNoBet = (condition: boolean, actual: string): { answerInde
 
 /** Returns the name of the node at a seat. The seat comes from a browser, so it may be missing or out of range. */
 export const nodeAtSeat = (seat = 0): NodeId => NODE_IDS[seat] ?? '?'
+
+// Helpers for a mission's `play/coach.ts`.
+
+/** A step of a script that lets the student see the effect of the previous one. */
+export const PAUSE = { afterMs: 1_000 } as const
+
+/** Returns the steps of a script in which a message arrives after a pause. */
+export const receiveAfterPause = <const Message>(from: NodeId, message: Message) => [PAUSE, { from, message }]
 
 // Helpers for a mission's `play/story.ts`.
 

@@ -2,18 +2,17 @@
 
 import type { DebriefText } from '#text/missions/byzantine'
 import { NODE_IDS } from '../../../sim/model/types.ts'
-import type { Bet } from '../../../sim/model/view/screen.ts'
 import { nodeAtSeat, nodesWhere, settleYesNoBet } from '../../kit/play.ts'
+import type { BetDefinitions } from '../../kit/play.ts'
 import { battleOf, commanderOf, isCommander, isTraitor, movesOf } from '../state.ts'
 import type { ByzantineTypes } from '../state.ts'
 
-export const createBets = (t: DebriefText): { readonly [id: string]: Bet<ByzantineTypes> } => ({
+export const createBets = (t: DebriefText): BetDefinitions<ByzantineTypes> => ({
   commander: {
     values: self =>
       isCommander(self) || isTraitor(self) ? null : [NODE_IDS.indexOf(commanderOf(self)), battleOf(self)],
     isAboutPeer: true,
     question: ([seat]) => t.isCommanderTraitor({ node: nodeAtSeat(seat) }),
-    answers: t.noYes,
     settle(global, _self, [seat]) {
       const traitors = nodesWhere(global, ({ self }) => isTraitor(self))
       return settleYesNoBet(
@@ -25,7 +24,6 @@ export const createBets = (t: DebriefText): { readonly [id: string]: Bet<Byzanti
   attack: {
     values: self => [battleOf(self)],
     question: () => t.hasAnyAttacked,
-    answers: t.noYes,
     settle(global, { id }) {
       const attackers = nodesWhere(global, ({ self }) => self.id !== id && movesOf(self).decision === 'attack')
       return settleYesNoBet(attackers.length > 0, t.attackers({ count: attackers.length }))

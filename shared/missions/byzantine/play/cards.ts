@@ -98,13 +98,13 @@ function decideCard(self: Self, request: Self['requests'][number], t: Text): Car
   const isCounting = !isCommander(self) && !isTraitor(self)
   const options = orderOptions(ORDERS, t.decide, { kind: 'decide', request: request.n })
   return {
+    ...aboutRequest(request),
     key: `decide ${request.n}`,
     revision: isCounting
       ? `${tally.attacks} ${votesOf(self)
           .map(({ status }) => status)
           .join()}`
       : '',
-    ...aboutRequest(request),
     facts: t.armyAsks({ due: isCounting ? tally.due : 0 }),
     subject: t.armyAsks({ due: 0 }),
     rule: isTraitor(self) ? t.traitorDecideRule : formatText(t.decideRules[basisOf(self)], tally),

@@ -5,6 +5,7 @@ import type { PlayText } from '#text/missions/byzantine'
 import { CLOCK_START_MS } from '../../../sim/model/limits.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
+import { PAUSE, receiveAfterPause } from '../../kit/play.ts'
 import { opposite, SCHEDULE, TRAITOR } from '../state.ts'
 import type { ByzantineTypes, Order, Self } from '../state.ts'
 import { expectedByTraitor } from './board.ts'
@@ -14,12 +15,8 @@ import type { Messages, Overview } from './overview.ts'
 type Step = ScriptStep<ByzantineTypes>
 type Lesson = CoachLesson<ByzantineTypes>
 
-const PAUSE: Step = { afterMs: 1_000 }
-
-const receives = (kind: 'order' | 'relay', from: NodeId, order: Order): Step[] => [
-  PAUSE,
-  { from, message: { kind, battle: 1, order, isSigned: false } },
-]
+const receives = (kind: 'order' | 'relay', from: NodeId, order: Order): Step[] =>
+  receiveAfterPause(from, { kind, battle: 1, order, isSigned: false })
 
 /** B commands the first battle. */
 const orderedToAttack: Step[] = [

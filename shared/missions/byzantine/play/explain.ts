@@ -11,7 +11,7 @@ import type { Board } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { mark, shortenName, strong, text } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { nodesWhere } from '../../kit/play.ts'
+import { findNode, nodesWhere } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { liesOf } from '../lies.ts'
 import { correctDecisionOf, mustRelay } from '../protocol.ts'
@@ -63,7 +63,7 @@ function trueScenario({ self, action, truth }: Decision): Scenario {
 function playBothWays(decision: Decision): { correct: Overview; chosen: Overview } {
   const { self, action, mistake, truth } = decision
   const scenario = trueScenario(decision)
-  const actualVotesOf = (id: NodeId) => votesOf(truth.nodes.find(node => node.self.id === id)?.self ?? self)
+  const actualVotesOf = (id: NodeId) => votesOf(findNode(truth, id)?.self ?? self)
   const correct = playOut(self, scenario, actualVotesOf)
   if (mistake === null || action === 'nothing') return { correct, chosen: correct }
   if (action.kind === 'decide') return { correct, chosen: withWrongDecision(correct, self.id, action.order) }

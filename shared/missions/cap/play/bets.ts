@@ -2,8 +2,9 @@
 
 import type { DebriefText } from '#text/missions/cap'
 import { NODE_IDS } from '../../../sim/model/types.ts'
-import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
+import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { nodeAtSeat, reachableNodes, settleYesNoBet } from '../../kit/play.ts'
+import type { BetDefinitions } from '../../kit/play.ts'
 import { isSilent } from '../protocol.ts'
 import { balanceOf, ledgerOf, shareOf } from '../state.ts'
 import type { CapTypes, Ledgers, Self } from '../state.ts'
@@ -23,7 +24,7 @@ const missingPostCount = ({ nodes }: GlobalState<CapTypes>, { disk }: Self): num
 const comparisonIndex = (actual: number, believed: number): number => Math.sign(actual - believed) + 1
 
 /** A bet's values must not be negative, so a negative share or balance offers no bet. */
-export const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<CapTypes> } => ({
+export const createBets = ({ bets, actual }: DebriefText): BetDefinitions<CapTypes> => ({
   part: {
     values(self) {
       const peer = self.peers.find(id => isSilent(self, id) && shareOf(self.disk.ledgers, id) >= 0)
@@ -47,18 +48,14 @@ export const createBets = ({ bets, actual }: DebriefText): { readonly [id: strin
     }),
   },
   posts: {
-    values: () => [],
     question: () => bets.posts,
-    answers: bets.noYes,
     settle(global, self) {
       const count = missingPostCount(global, self)
       return settleYesNoBet(count > 0, actual.missingPosts({ count }))
     },
   },
   reach: {
-    values: () => [],
     question: () => bets.reach,
-    answers: bets.noYes,
     settle(global, { id }) {
       const count = reachableNodes(global, id).length
       return settleYesNoBet(count === global.nodes.length, actual.reachable({ count, nodes: global.nodes.length }))

@@ -131,7 +131,7 @@ const requestSituations = (self: Self, t: CardText): Situation<CapTypes>[] =>
   self.requests.flatMap(request => {
     const card = cardFor(self, request, t)
     if (card === null) return []
-    return { key: `request ${request.n}`, ...aboutRequest(request), ...card }
+    return { ...aboutRequest(request), ...card }
   })
 
 /** From help level L2 on, a node handles loan requests as they arrive, so this list is empty. */

@@ -1,13 +1,13 @@
 // Compares what a node knew with the true state of the cluster, as bets.
 
 import type { DebriefText } from '#text/missions/crdt'
-import type { Bet } from '../../../sim/model/view/screen.ts'
 import { nodesWhere, settleYesNoBet } from '../../kit/play.ts'
+import type { BetDefinitions } from '../../kit/play.ts'
 import { contentOf } from '../metrics.ts'
 import { itemsOf, stateOf } from '../state.ts'
 import type { CrdtTypes } from '../state.ts'
 
-export const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<CrdtTypes> } => ({
+export const createBets = ({ bets, actual }: DebriefText): BetDefinitions<CrdtTypes> => ({
   milk: {
     values: ({ disk }) => (itemsOf(disk).includes('milk') ? [] : null),
     question: () => bets.whoHasMilk,
@@ -19,9 +19,7 @@ export const createBets = ({ bets, actual }: DebriefText): { readonly [id: strin
     },
   },
   same: {
-    values: () => [],
     question: () => bets.allSame,
-    answers: bets.noYes,
     settle(global, { disk }) {
       const count = nodesWhere(global, ({ self }) => contentOf(self.disk) === contentOf(disk)).length
       return settleYesNoBet(count === global.nodes.length, actual.same({ count, total: global.nodes.length }))

@@ -46,12 +46,8 @@ function mergeCards(self: Self, { cards: t, items }: PlayText): Situation<CrdtTy
 }
 
 function requestCards(self: Self, request: Request, { cards: t, items }: PlayText): Situation<CrdtTypes>[] {
-  const { n, operation } = request
-  const common = {
-    key: `request ${n}`,
-    revision: String(isReadable(self, request)),
-    ...aboutRequest(request),
-  } as const
+  const { operation } = request
+  const common = { ...aboutRequest(request), revision: String(isReadable(self, request)) }
   if (operation.kind === 'book') {
     const options = [requestOption(t.sell, 'sell', request), requestOption(t.refuseSale, 'refuse-sale', request)]
     return [{ ...common, facts: t.booking, subject: t.booking, rule: t.bookingRule, options }]

@@ -3,8 +3,9 @@
 import type { DebriefText } from '#text/missions/election'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
+import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { nodeAtSeat, reachableNodes, settleYesNoBet } from '../../kit/play.ts'
+import type { BetDefinitions } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import { isVoteDelayed, knowsLeader } from '../protocol.ts'
 import type { ElectionTypes, Self } from '../state.ts'
@@ -31,7 +32,7 @@ function describeLeader(t: DebriefText, global: GlobalState<ElectionTypes>, exce
 }
 
 /** Returns the predictions that a student can make while there is nothing to handle. */
-export const createBets = (t: DebriefText): { readonly [id: string]: Bet<ElectionTypes> } => ({
+export const createBets = (t: DebriefText): BetDefinitions<ElectionTypes> => ({
   follows: {
     isAboutPeer: true,
     values: self => (knowsLeader(self) ? [NODE_IDS.indexOf(self.memory.leader?.id ?? '')] : null),
@@ -49,26 +50,22 @@ export const createBets = (t: DebriefText): { readonly [id: string]: Bet<Electio
   leaderless: {
     values: self => (self.memory.role === 'follower' && !knowsLeader(self) && !isVoteDelayed(self) ? [] : null),
     question: () => t.bets.anyLeader,
-    answers: t.bets.noYes,
     settle: global => settleYesNoBet(newestLeader(global) !== undefined, describeLeader(t, global)),
   },
   stands: {
     values: self => (self.memory.role === 'candidate' ? [] : null),
     question: () => t.bets.willWin,
-    answers: t.bets.noYes,
     offsetMs: () => 15_000,
     settle: (global, { id }) => settleYesNoBet(newestLeader(global)?.id === id, describeLeader(t, global)),
   },
   leads: {
     values: self => (self.memory.role === 'leader' ? [] : null),
     question: () => t.bets.otherLeader,
-    answers: t.bets.noYes,
     settle: (global, { id }) => settleYesNoBet(newestLeader(global, id) !== undefined, describeLeader(t, global, id)),
   },
   term: {
     values: self => [self.disk.term],
     question: ([term = 0]) => t.bets.higherTerm({ term }),
-    answers: t.bets.noYes,
     settle({ nodes }, _self, [term = 0]) {
       const highest = Math.max(...nodes.map(({ self }) => self.disk.term))
       return settleYesNoBet(highest > term, t.actual.highestTerm({ term: highest }))

@@ -4,7 +4,7 @@ import type { ButtonsText, PlayText } from '#text/missions/election'
 import type { KitText } from '#text/missions/kit'
 import type { InboxMessage, NodeId, PendingRequest } from '../../../sim/model/types.ts'
 import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { aboutMessage, aboutRequest, actionOption, waitOption } from '../../kit/play.ts'
+import { aboutMessage, aboutRequest, aboutTimer, actionOption, waitOption } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -49,7 +49,6 @@ function requestCard(self: Self, request: PendingRequest<ElectionTypes['operatio
     choice: { kind: 'redirect', request: request.n, to },
   }))
   return {
-    key: `request ${request.n}`,
     revision: `${role} ${holdsLease(self)} ${knowsLeader(self) ? leader?.id : ''}${waitingCount}`,
     ...aboutRequest(request),
     facts,
@@ -102,9 +101,7 @@ function candidacyCards(self: Self, t: CardText, kit: KitText): Card[] {
     {
       key: `candidacy ${disk.term}`,
       revision: `${memory.votes.length} ${hasTimedOut}`,
-      event: { on: 'timer', name: hasWonElection(self) ? 'vote-retry' : 'election', dueMs },
-      sinceMs: memory.electionTimerStartedAtMs,
-      deadlineMs: null,
+      ...aboutTimer(hasWonElection(self) ? 'vote-retry' : 'election', dueMs, memory.electionTimerStartedAtMs),
       facts: t.candidacy({ count: memory.votes.length, total: self.peers.length + 1 }),
       subject: t.candidacySubject({ term: disk.term }),
       unblocks: true,
@@ -131,9 +128,7 @@ function silenceCards(self: Self, t: CardText): Card[] {
     {
       key: `silence ${memory.electionTimerStartedAtMs}`,
       revision: String(clockMs >= dueMs),
-      event: { on: 'timer', name: 'election', dueMs },
-      sinceMs,
-      deadlineMs: null,
+      ...aboutTimer('election', dueMs, sinceMs),
       facts: t.silence(readTimer(self, dueMs)),
       subject: t.silenceSubject,
       unblocks: true,

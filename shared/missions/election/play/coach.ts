@@ -3,6 +3,7 @@
 import type { PlayText } from '#text/missions/election'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
+import { PAUSE, receiveAfterPause } from '../../kit/play.ts'
 import type { ElectionTypes } from '../state.ts'
 import { drawCluster } from './cluster.ts'
 import type { ClusterPicture, Member } from './cluster.ts'
@@ -10,19 +11,13 @@ import type { ClusterPicture, Member } from './cluster.ts'
 type Step = ScriptStep<ElectionTypes>
 type Lesson = CoachLesson<ElectionTypes>
 
-const PAUSE: Step = { afterMs: 1_000 }
 const REQUEST: Step = { request: { kind: 'request', id: 1 } }
 
-const grants = (from: NodeId): Step[] => [PAUSE, { from, message: { kind: 'vote', term: 1, granted: true } }]
-const acknowledges = (from: NodeId, seq: number): Step[] => [
-  PAUSE,
-  { from, message: { kind: 'heartbeat-ack', term: 1, seq } },
-]
-const requestsVote = (from: NodeId): Step[] => [PAUSE, { from, message: { kind: 'request-vote', term: 1 } }]
-const heartbeatOf = (from: NodeId, term: number): Step[] => [
-  PAUSE,
-  { from, message: { kind: 'heartbeat', term, seq: 1 } },
-]
+const grants = (from: NodeId): Step[] => receiveAfterPause(from, { kind: 'vote', term: 1, granted: true })
+const acknowledges = (from: NodeId, seq: number): Step[] =>
+  receiveAfterPause(from, { kind: 'heartbeat-ack', term: 1, seq })
+const requestsVote = (from: NodeId): Step[] => receiveAfterPause(from, { kind: 'request-vote', term: 1 })
+const heartbeatOf = (from: NodeId, term: number): Step[] => receiveAfterPause(from, { kind: 'heartbeat', term, seq: 1 })
 
 const twoVotes: Step[] = [{ act: { kind: 'start-election' } }, ...grants('B')]
 const winElection: Step[] = [

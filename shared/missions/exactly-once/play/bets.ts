@@ -3,8 +3,9 @@
 import type { DebriefText } from '#text/missions/exactly-once'
 import { fail } from '../../../sim/model/assert.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
+import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { settleYesNoBet } from '../../kit/play.ts'
+import type { BetDefinitions } from '../../kit/play.ts'
 import { isBank, purchaseId, unconfirmedPayments } from '../protocol.ts'
 import type { Charge, ExactlyOnceTypes } from '../state.ts'
 
@@ -57,7 +58,7 @@ const purchaseFromValues = ([client = 0, purchaseNumber = 0]: readonly number[])
 const answerForCount = (count: number): number => (count === 0 ? 0 : count <= 2 ? 1 : 2)
 
 /** The first two bets are for a till, and the other two for the bank. */
-export const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<ExactlyOnceTypes> } => ({
+export const createBets = ({ bets, actual }: DebriefText): BetDefinitions<ExactlyOnceTypes> => ({
   story: {
     values(self) {
       const operation = unconfirmedPayments(self)[0]?.request.operation
@@ -82,7 +83,6 @@ export const createBets = ({ bets, actual }: DebriefText): { readonly [id: strin
   unheard: {
     values: self => (isBank(self) && self.disk.ledger.length > 0 ? [] : null),
     question: () => bets.tillWaiting,
-    answers: bets.noYes,
     settle(global) {
       const [first] = unconfirmedBookings(global)
       return settleYesNoBet(first !== undefined, first === undefined ? actual.noTillWaiting : actual.tillWaiting(first))

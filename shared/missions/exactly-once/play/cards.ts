@@ -4,7 +4,7 @@
 import type { ExactlyOnceText, PlayText } from '#text/missions/exactly-once'
 import type { InboxMessage, PendingRequest } from '../../../sim/model/types.ts'
 import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { aboutMessage, aboutRequest, actionOption, requestOnCard, waitOption } from '../../kit/play.ts'
+import { aboutMessage, aboutRequest, aboutTimer, actionOption, requestOnCard, waitOption } from '../../kit/play.ts'
 import { slider } from '../../kit/view.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -73,7 +73,6 @@ function paymentCard(self: Self, payment: Payment, t: CardText): Card {
   const isAboutRetry = !isConfirmed && (hasTimedOut || isLeaving || keys.length > 1)
   const retryRule = isLeaving ? t.lastChanceRule : t.retryRule
   return {
-    key: `request ${request.n}`,
     revision: isConfirmed
       ? `confirmed ${keys.length}`
       : `${keys.length} ${timerStartedAtMs} ${hasTimedOut} ${isLeaving}`,
@@ -97,9 +96,7 @@ function headCard({ memory }: Self, { key, client, amount }: Charge, t: PlayText
   return {
     key: `head ${dueMs}`,
     revision: '',
-    event: { on: 'timer', name: 'service', dueMs },
-    sinceMs: dueMs,
-    deadlineMs: null,
+    ...aboutTimer('service', dueMs),
     facts: t.cards.charge({ client, amount: t.money({ amount }), key }),
     subject: t.cards.head({ client, amount: t.money({ amount }) }),
     rule: t.cards.bookRule,

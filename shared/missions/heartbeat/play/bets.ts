@@ -3,8 +3,9 @@
 import type { DebriefText } from '#text/missions/heartbeat'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
-import { nodeAtSeat, nodesWhere, settleYesNoBet } from '../../kit/play.ts'
+import type { GlobalState } from '../../../sim/model/view/screen.ts'
+import { findNode, nodeAtSeat, nodesWhere, settleYesNoBet } from '../../kit/play.ts'
+import type { BetDefinitions } from '../../kit/play.ts'
 import { silenceMs, suspects } from '../protocol.ts'
 import type { HeartbeatTypes } from '../state.ts'
 
@@ -17,14 +18,14 @@ export function silenceCause(
   peer: NodeId,
   observer: NodeId,
 ): 'crashed' | 'paused' | 'cut' | 'held' | 'open' {
-  const state = global.nodes.find(({ self }) => self.id === peer)?.state ?? 'crashed'
+  const state = findNode(global, peer)?.state ?? 'crashed'
   return state === 'ok' ? global.link(peer, observer) : state
 }
 
 const nodesSuspecting = (global: GlobalState<HeartbeatTypes>, node: NodeId): NodeId[] =>
   nodesWhere(global, ({ self, state }) => state !== 'crashed' && suspects(self, node))
 
-export const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<HeartbeatTypes> } => ({
+export const createBets = ({ bets, actual }: DebriefText): BetDefinitions<HeartbeatTypes> => ({
   silence: {
     isAboutPeer: true,
     values(self) {
@@ -47,18 +48,14 @@ export const createBets = ({ bets, actual }: DebriefText): { readonly [id: strin
     },
   },
   suspected: {
-    values: () => [],
     question: () => bets.suspected,
-    answers: bets.noYes,
     settle(global, { id }) {
       const observers = nodesSuspecting(global, id)
       return settleYesNoBet(observers.length > 0, actual.suspectedBy({ peerCount: observers.length, peers: observers }))
     },
   },
   agreed: {
-    values: () => [],
     question: () => bets.agreed,
-    answers: bets.noYes,
     settle(global, { id }) {
       const observerLists = global.nodes.map(({ self }) => nodesSuspecting(global, self.id))
       const disagreeing = nodesWhere(

@@ -3,8 +3,9 @@
 import type { DebriefText } from '#text/missions/latency-budget'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { ClockMs, NodeId } from '../../../sim/model/types.ts'
-import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
+import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { nodeAtSeat, settleYesNoBet } from '../../kit/play.ts'
+import type { BetDefinitions } from '../../kit/play.ts'
 import { isStalled, outstandingGets } from '../protocol.ts'
 import type { LatencyBudgetTypes, Self } from '../state.ts'
 
@@ -17,7 +18,7 @@ const runningNodes = ({ nodes }: Cluster): Self[] => nodes.flatMap(({ self, stat
 const findRunningNode = (cluster: Cluster, id: NodeId): Self | undefined =>
   runningNodes(cluster).find(node => node.id === id)
 
-export const createBets = (t: DebriefText): { readonly [id: string]: Bet<LatencyBudgetTypes> } => ({
+export const createBets = (t: DebriefText): BetDefinitions<LatencyBudgetTypes> => ({
   closed: {
     isAboutPeer: true,
     // Picks a peer that the oldest request is waiting for, or else the peer that has been silent longest.
@@ -27,7 +28,6 @@ export const createBets = (t: DebriefText): { readonly [id: string]: Bet<Latency
       return peer === undefined ? null : [NODE_IDS.indexOf(peer)]
     },
     question: ([seat]) => t.bets.isStalled({ peer: nodeAtSeat(seat) }),
-    answers: t.bets.noYes,
     settle(cluster, _self, [seat]) {
       const id = nodeAtSeat(seat)
       const peer = findRunningNode(cluster, id)
@@ -41,9 +41,7 @@ export const createBets = (t: DebriefText): { readonly [id: string]: Bet<Latency
     },
   },
   line: {
-    values: () => [],
     question: () => t.bets.hasLongQueue({ count: LONG_QUEUE_LENGTH }),
-    answers: t.bets.noYes,
     settle(cluster, { id }) {
       const longest = Math.max(0, ...runningNodes(cluster).map(node => (node.id === id ? 0 : node.memory.queue.length)))
       return settleYesNoBet(longest >= LONG_QUEUE_LENGTH, t.actual.longestQueue({ count: longest }))

@@ -41,11 +41,7 @@ function needsDecision(self: Self, request: PageRequest): boolean {
 
 function pageCard(self: Self, request: PageRequest, t: CardText): Card {
   const { page, hedgeDelayMs, giveUpDelayMs } = request.operation
-  const common = {
-    key: `request ${request.n}`,
-    subject: t.pageSubject({ page }),
-    ...aboutRequest(request),
-  } as const
+  const common = { ...aboutRequest(request), subject: t.pageSubject({ page }) }
   if (needsFanOut(self, request) && !shouldDegrade(self, request))
     return {
       ...common,

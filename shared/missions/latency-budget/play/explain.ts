@@ -6,7 +6,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardContext, DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { kindOf, subjectOfDecision } from '../../kit/play.ts'
+import { findNode, kindOf, subjectOfDecision } from '../../kit/play.ts'
 import {
   dueHedges,
   hasAllParts,
@@ -63,7 +63,7 @@ function createPanels({ self, truth }: Decision, context: BoardContext<LatencyBu
     allQueues(caption: string, request?: PageRequest): DebriefPanel {
       const { near, far } = sidesOf(truth, self.id)
       const queueOf = (id: NodeId): NodeQueue => {
-        const node = truth.nodes.find(other => other.self.id === id)
+        const node = findNode(truth, id)
         if (node === undefined || node.state === 'crashed') return { id, gets: [], trouble: 'crashed' }
         const gets = node.self.memory.queue.map(get =>
           get.from === self.id && get.request === request?.n ? 'own' : 'other',
@@ -91,7 +91,7 @@ function describeDelay(decision: Decision, request: PageRequest, t: DebriefText[
   const causes = outstandingGets(self)
     .filter(get => get.request.n === request.n)
     .map(({ peer, part }) => {
-      const replica = truth.nodes.find(node => node.self.id === peer)
+      const replica = findNode(truth, peer)
       if (replica?.state !== 'ok') return { isLasting: true, text: t.notRunning({ node: peer }) }
       if (far.includes(peer)) return { isLasting: true, text: t.partitioned({ node: peer }) }
       const index = replica.self.memory.queue.findIndex(

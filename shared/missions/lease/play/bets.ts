@@ -4,8 +4,9 @@ import type { DebriefText } from '#text/missions/lease'
 import { fail } from '../../../sim/model/assert.ts'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { Bet, GlobalNodeState, GlobalState } from '../../../sim/model/view/screen.ts'
+import type { GlobalNodeState, GlobalState } from '../../../sim/model/view/screen.ts'
 import { nodeAtSeat, settleYesNoBet } from '../../kit/play.ts'
+import type { BetDefinitions } from '../../kit/play.ts'
 import { activeGrant } from '../queries.ts'
 import type { LeaseTypes, Self } from '../state.ts'
 
@@ -21,7 +22,7 @@ const actualHolder = (global: Global): NodeId | null => activeGrant(serverOf(glo
 const selfDeclaredHolders = ({ nodes }: Global): GlobalNodeState<LeaseTypes>[] =>
   nodes.filter(({ self, state }) => state !== 'crashed' && self.memory.lease !== null)
 
-export const createBets = ({ bets: t, actual }: DebriefText): { readonly [id: string]: Bet<LeaseTypes> } => ({
+export const createBets = ({ bets: t, actual }: DebriefText): BetDefinitions<LeaseTypes> => ({
   awake: {
     values(self) {
       const grant = activeGrant(self)
@@ -29,7 +30,6 @@ export const createBets = ({ bets: t, actual }: DebriefText): { readonly [id: st
     },
     isAboutPeer: true,
     question: ([seat]) => t.holderRunning({ node: nodeAtSeat(seat) }),
-    answers: t.noYes,
     settle({ nodes }, _self, [seat = 0]) {
       const state = nodes[seat]?.state ?? 'crashed'
       return settleYesNoBet(state === 'ok', actual.state[state]({ node: nodeAtSeat(seat) }))
@@ -38,7 +38,6 @@ export const createBets = ({ bets: t, actual }: DebriefText): { readonly [id: st
   newer: {
     values: self => (self.role === 'file' ? [self.disk.fence] : null),
     question: ([token = 0]) => t.newerToken({ token }),
-    answers: t.noYes,
     settle(global, _self, [token = 0]) {
       const latestToken = serverOf(global, 'lock').disk.grant?.token ?? 0
       return settleYesNoBet(latestToken > token, actual.latestToken({ token: latestToken }))
@@ -47,11 +46,9 @@ export const createBets = ({ bets: t, actual }: DebriefText): { readonly [id: st
   taken: {
     values: self => (self.role === 'worker' && self.memory.lease === null ? [] : null),
     question: () => t.lockHeld,
-    answers: t.noYes,
     settle: global => settleYesNoBet(actualHolder(global) !== null, actual.holder({ node: actualHolder(global) })),
   },
   believers: {
-    values: () => [],
     question: () => t.holderCount,
     answers: t.holderCounts,
     settle(global) {

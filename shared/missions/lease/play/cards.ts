@@ -5,7 +5,7 @@ import type { LeaseText, PlayText } from '#text/missions/lease'
 import type { ClockMs } from '../../../sim/model/types.ts'
 import type { PartialAction } from '../../../sim/model/view/board.ts'
 import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { aboutMessage, aboutRequest, actionOption, waitOption } from '../../kit/play.ts'
+import { aboutMessage, aboutRequest, aboutTimer, actionOption, waitOption } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import { slider } from '../../kit/view.ts'
 import type { ActionButtons } from '../../kit/view.ts'
@@ -57,8 +57,7 @@ type CardText = PlayText['cards']
 /** The lock service is asked again whether to pass the lock on once its holder has had it for this long. */
 const LONG_HOLD_MS = 26_000
 
-const onTimer = (name: string, dueMs: ClockMs) =>
-  ({ event: { on: 'timer', name, dueMs }, sinceMs: dueMs, deadlineMs: null, revision: '' }) as const
+const onTimer = (name: string, dueMs: ClockMs) => ({ ...aboutTimer(name, dueMs), revision: '' })
 const onMessage = (message: ReceivedMessage) =>
   ({
     key: `${message.body.kind} ${message.from} ${subject(message.body)}`,
@@ -158,7 +157,6 @@ function cardsWithLease(self: Self, { token, batch, expiresAtMs }: HeldLease, t:
 }
 
 const readCard = (self: Self, request: Request, t: CardText): Card => ({
-  key: `request ${request.n}`,
   ...aboutRequest(request),
   deadlineMs: null,
   revision: String(isCacheValid(self)),

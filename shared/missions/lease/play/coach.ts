@@ -6,6 +6,7 @@
 import type { PlayText } from '#text/missions/lease'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
+import { PAUSE } from '../../kit/play.ts'
 import { currentBatch } from '../queries.ts'
 import { fileServerId, lockServiceId, nodesWithRole } from '../state.ts'
 import type { LeaseTypes, Message, Role, Self } from '../state.ts'
@@ -19,7 +20,6 @@ type Lesson = CoachLesson<LeaseTypes>
 const LEASE_MS = 36_000
 const TOKEN = 7
 const COUNT = 141
-const SECOND: Step = { afterMs: 1_000 }
 
 const leaseFrom = (fromMs: number, token: number, isFaulty = false): Bar => ({
   fromMs,
@@ -35,7 +35,7 @@ const riskOf =
 
 // Worker. With A as a worker, B is the lock service and D the file server.
 
-const fromFile = (message: Message): Step[] => [SECOND, { from: 'D', message }]
+const fromFile = (message: Message): Step[] => [PAUSE, { from: 'D', message }]
 
 /** The id of an ACQUIRE is a time on the node's clock, which a script does not know. So the lease is set directly. */
 const holdLease = (token: number): Step => ({
@@ -54,7 +54,7 @@ const holdLease = (token: number): Step => ({
 const readFile = (token: number, count: number): Step[] => [
   holdLease(token),
   ...fromFile({ kind: 'read-reply', token, count, lastWrite: null }),
-  SECOND,
+  PAUSE,
 ]
 const request: Step = { request: { kind: 'increment', dependencies: [] } }
 const beginWork: Step[] = [request, ...readFile(TOKEN, COUNT), { act: { kind: 'begin-batch' } }]
@@ -71,7 +71,7 @@ const workerLessons = (t: PlayText): Lesson[] => [
   {
     script: [request, ...readFile(TOKEN, COUNT), { afterMs: 29_000 }],
     rightOption: 'acquire',
-    sequel: [SECOND, ...readFile(TOKEN + 2, COUNT + 1)],
+    sequel: [PAUSE, ...readFile(TOKEN + 2, COUNT + 1)],
     ...t.coach.shortLease,
     drawRisk: riskOf(t, self => ({
       lanes: [
@@ -83,7 +83,7 @@ const workerLessons = (t: PlayText): Lesson[] => [
   {
     script: [...beginWork, pause],
     rightOption: 'acquire',
-    sequel: [SECOND, ...readFile(TOKEN + 2, COUNT + 3)],
+    sequel: [PAUSE, ...readFile(TOKEN + 2, COUNT + 3)],
     ...t.coach.afterPause,
     drawRisk: riskOf(t, self => ({
       lanes: [
@@ -99,7 +99,7 @@ const workerLessons = (t: PlayText): Lesson[] => [
     rightOption: 'write',
     sequel: [
       pause,
-      SECOND,
+      PAUSE,
       { act: { kind: 'send-write' } },
       ...fromFile({ kind: 'stale-token', token: TOKEN, fence: TOKEN + 1 }),
     ],
@@ -131,7 +131,7 @@ const lockLessons = (t: PlayText): Lesson[] => [
   {
     script: grantedToB,
     rightOption: 'wait',
-    sequel: [{ afterMs: 2_000 }, { from: 'B', message: { kind: 'release', token: 1 } }, SECOND],
+    sequel: [{ afterMs: 2_000 }, { from: 'B', message: { kind: 'release', token: 1 } }, PAUSE],
     ...t.coach.validLease,
     drawRisk: riskOf(t, () => ({
       lanes: [
@@ -143,7 +143,7 @@ const lockLessons = (t: PlayText): Lesson[] => [
   {
     script: inDriftMargin,
     rightOption: 'wait',
-    sequel: [SECOND, SECOND, SECOND],
+    sequel: [PAUSE, PAUSE, PAUSE],
     ...t.coach.driftMargin,
     drawRisk: riskOf(t, () => ({
       lanes: [
@@ -155,7 +155,7 @@ const lockLessons = (t: PlayText): Lesson[] => [
   {
     script: [...inDriftMargin, { afterMs: 5_000 }],
     rightOption: 'grant-next',
-    sequel: [SECOND],
+    sequel: [PAUSE],
     ...t.coach.regrant,
     drawRisk: riskOf(t, self => ({
       lanes: [
@@ -185,18 +185,18 @@ function fileLessons(t: PlayText): Lesson[] {
   const drawRisk: Lesson['drawRisk'] = (self, context, option) =>
     drawFence(withDecision(fencePictureOf(self, context.situation), option !== 'reject'), context, t.board)
   return [
-    { script: secondWriter, rightOption: 'accept-write', sequel: [SECOND], ...t.coach.equalToken, drawRisk },
+    { script: secondWriter, rightOption: 'accept-write', sequel: [PAUSE], ...t.coach.equalToken, drawRisk },
     {
       script: [...secondWriter, { act: { kind: 'accept-write', message: 3 } }, writes('B', TOKEN, COUNT + 1)],
       rightOption: 'reject',
-      sequel: [SECOND],
+      sequel: [PAUSE],
       ...t.coach.staleToken,
       drawRisk,
     },
     {
       script: [...secondReader, writes('B', TOKEN, COUNT + 1)],
       rightOption: 'reject',
-      sequel: [SECOND],
+      sequel: [PAUSE],
       ...t.coach.newerRead,
       drawRisk,
     },

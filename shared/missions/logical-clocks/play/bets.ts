@@ -1,7 +1,7 @@
 import type { DebriefText } from '#text/missions/logical-clocks'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { Bet } from '../../../sim/model/view/screen.ts'
 import { nodeAtSeat, settleYesNoBet } from '../../kit/play.ts'
+import type { BetDefinitions } from '../../kit/play.ts'
 import { appliedCounts, findEntry, isDeliverable, isNewOperation, seatOf } from '../protocol.ts'
 import type { LogicalClocksTypes, Self } from '../state.ts'
 
@@ -9,7 +9,7 @@ import type { LogicalClocksTypes, Self } from '../state.ts'
 const hasOperation = ({ disk }: Self, origin: NodeId, seq = 0): boolean =>
   disk.log.some(entry => entry.origin === origin && entry.seq === seq)
 
-export const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<LogicalClocksTypes> } => ({
+export const createBets = ({ bets, actual }: DebriefText): BetDefinitions<LogicalClocksTypes> => ({
   held: {
     isAboutPeer: true,
     values(self) {
@@ -19,7 +19,6 @@ export const createBets = ({ bets, actual }: DebriefText): { readonly [id: strin
       return heldBack === undefined ? null : [seatOf(heldBack.origin), heldBack.seq]
     },
     question: ([seat]) => bets.held({ node: nodeAtSeat(seat) }),
-    answers: bets.noYes,
     offsetMs: () => 10_000,
     settle(_global, self, [seat, seq]) {
       const isApplied = hasOperation(self, nodeAtSeat(seat), seq)
@@ -32,7 +31,6 @@ export const createBets = ({ bets, actual }: DebriefText): { readonly [id: strin
       return latest !== undefined && latest.seq === appliedCounts(self)[seatOf(self.id)] ? [latest.seq] : null
     },
     question: () => bets.spread,
-    answers: bets.noYes,
     settle({ nodes }, { id }, [seq]) {
       const count = nodes.filter(({ self }) => hasOperation(self, id, seq)).length
       return settleYesNoBet(count === nodes.length, actual.replicas({ count, nodes: nodes.length }))
@@ -41,7 +39,6 @@ export const createBets = ({ bets, actual }: DebriefText): { readonly [id: strin
   more: {
     values: self => [self.disk.log.length],
     question: ([count = 0]) => bets.more({ count }),
-    answers: bets.noYes,
     settle({ nodes }, _self, [count = 0]) {
       const longest = Math.max(...nodes.map(({ self }) => self.disk.log.length))
       return settleYesNoBet(longest > count, actual.longestLog({ count: longest }))

@@ -96,20 +96,18 @@ function questionAbout(self: Self, left: Entry, right: Entry, t: PlayText['cards
 
 function requestCards(self: Self, request: PendingRequest<Operation>, level: Level, { cards: t }: PlayText): Card[] {
   const { n, operation } = request
-  const common = {
-    key: `request ${n}`,
-    ...aboutRequest(request),
-  } as const
   if (operation.kind === 'read') {
     const options = [actionOption(t.showLog, { kind: 'show-log', request: n })]
-    return level === 'L0' ? [{ ...common, revision: '', facts: t.reading, rule: t.readRule, options }] : []
+    return level === 'L0'
+      ? [{ ...aboutRequest(request), revision: '', facts: t.reading, rule: t.readRule, options }]
+      : []
   }
   if (operation.kind === 'place') {
     if (!handlesMessagesManually(level) || isBlocked(self, operation)) return []
     const options = [{ id: 'create', label: t.timestamp, choice: { kind: 'create-operation', request: n } } as const]
     return [
       {
-        ...common,
+        ...aboutRequest(request),
         revision: '',
         facts: t.placing({ verb: operation.verb, order: operation.order }),
         rule: t.tickRule,
@@ -128,7 +126,7 @@ function requestCards(self: Self, request: PendingRequest<Operation>, level: Lev
   })
   return [
     {
-      ...common,
+      ...aboutRequest(request),
       revision: `${left.id} ${right.id}`,
       facts: question,
       subject: question,

@@ -2,6 +2,7 @@
 
 import type { PlayText } from '#text/missions/logical-clocks'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
+import { PAUSE } from '../../kit/play.ts'
 import { pairToCompare } from '../protocol.ts'
 import type { CausalRelation, Entry, LogicalClocksTypes } from '../state.ts'
 import { comparisonPicture, deliveryPicture, drawClocks, ownClockPicture } from './board.ts'
@@ -25,7 +26,6 @@ const C2 = operation('C2', { verb: 'pay', order: 3, timestamp: [4, 1, 0, 3, 0, 0
 const D1 = operation('D1', { verb: 'create', order: 2, timestamp: [3, 1, 0, 0, 2, 0], dependencies: [1, 0, 0, 0, 0] })
 const E1 = operation('E1', { verb: 'pay', order: 2, timestamp: [5, 1, 0, 0, 2, 3], dependencies: [1, 0, 0, 1, 0] })
 
-const PAUSE: Step = { afterMs: 1_000 }
 const CREATE_A1: Step = { request: { kind: 'place', verb: 'create', order: 1, session: null } }
 const COMPARE: Step = { request: { kind: 'compare' } }
 const arrives = (entry: Entry): Step => ({ from: entry.origin, message: { kind: 'operation', entry } })

@@ -2,8 +2,9 @@
 
 import type { DebriefText } from '#text/missions/paxos'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
+import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { nodesWhere, settleYesNoBet } from '../../kit/play.ts'
+import type { BetDefinitions } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import { acceptorState, instanceOf } from '../protocol.ts'
 import type { Gate, PaxosTypes } from '../state.ts'
@@ -37,7 +38,7 @@ const highestPromise = ({ nodes }: Cluster, flight: number): number =>
 
 // Bets
 
-export const createBets = (t: DebriefText): { readonly [id: string]: Bet<PaxosTypes> } => ({
+export const createBets = (t: DebriefText): BetDefinitions<PaxosTypes> => ({
   accepted: {
     values: ({ disk: { acceptorStates } }) =>
       acceptorStates.length === 0 ? null : acceptorStates.slice(-1).map(({ flight }) => flight),
@@ -57,16 +58,13 @@ export const createBets = (t: DebriefText): { readonly [id: string]: Bet<PaxosTy
       return latest === undefined ? null : [latest.flight, latest.promisedBallot]
     },
     question: ([flight = 0, promisedBallot = 0]) => t.bets.higher({ flight, promisedBallot }),
-    answers: t.bets.noYes,
     settle(global, _self, [flight = 0, promisedBallot = 0]) {
       const highest = highestPromise(global, flight)
       return settleYesNoBet(highest > promisedBallot, t.actual.highestPromise({ ballot: highest }))
     },
   },
   clients: {
-    values: () => [],
     question: () => t.bets.clients,
-    answers: t.bets.noYes,
     settle(global, { id }) {
       const nodes = nodesWhere(
         global,

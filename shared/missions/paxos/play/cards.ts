@@ -149,7 +149,7 @@ export function listSituations(self: Self, { cards, gates }: PlayText): Situatio
     const decision = proposerCard(self, request, t)
     if (decision === null) return []
     const card = aboutFlight(request.operation.flight, decision, t)
-    return [{ key: `request ${request.n}`, ...aboutRequest(request), ...card }]
+    return [{ ...aboutRequest(request), ...card }]
   })
   return [...asAcceptor, ...asProposer]
 }

@@ -4,6 +4,7 @@ import type { PlayText } from '#text/missions/paxos'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board } from '../../../sim/model/view/board.ts'
 import type { BoardContext, CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
+import { PAUSE, receiveAfterPause } from '../../kit/play.ts'
 import { parseGate } from '../state.ts'
 import type { PaxosTypes, PromiseReport, Proposal, Self } from '../state.ts'
 import { drawBallotTable } from './ballot-table.ts'
@@ -14,7 +15,6 @@ type Step = ScriptStep<PaxosTypes>
 type Lesson = CoachLesson<PaxosTypes>
 
 const flight = 1
-const PAUSE: Step = { afterMs: 1_000 }
 const CLIENT_WANTS_NORTH: Step = { request: { kind: 'assign-gate', flight, requestedValue: 'north' } }
 
 const FIRST_BALLOT = 11
@@ -23,14 +23,12 @@ const SOUTH_12: Proposal = { ballot: 12, value: 'south' }
 const NORTH_14: Proposal = { ballot: 14, value: 'north' }
 const WEST_15: Proposal = { ballot: 15, value: 'west' }
 
-const promises = (from: NodeId, ballot: number, accepted: PromiseReport): Step[] => [
-  PAUSE,
-  { from, message: { kind: 'promise', flight, ballot, accepted } },
-]
+const promises = (from: NodeId, ballot: number, accepted: PromiseReport): Step[] =>
+  receiveAfterPause(from, { kind: 'promise', flight, ballot, accepted })
 
 /** Returns the steps in which B and C accept the student's proposal, and the student replies to the client. */
 const isChosen = (proposal: Proposal): Step[] => [
-  ...['B', 'C'].flatMap((from): Step[] => [PAUSE, { from, message: { kind: 'accepted', flight, ...proposal } }]),
+  ...['B', 'C'].flatMap((from): Step[] => receiveAfterPause(from, { kind: 'accepted', flight, ...proposal })),
   PAUSE,
   { act: { kind: 'reply', request: 1 } },
 ]

@@ -1,8 +1,8 @@
 // The questions about the true state of the cluster on which an idle student can bet.
 
 import type { DebriefText } from '#text/missions/quorum-store'
-import type { Bet } from '../../../sim/model/view/screen.ts'
 import { nodesWhere, reachableNodes, settleYesNoBet } from '../../kit/play.ts'
+import type { BetDefinitions } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import { activeRequests, localValue } from '../protocol.ts'
 import { currentEpoch, keysInEpoch } from '../state.ts'
@@ -22,7 +22,7 @@ function hotKeyVersion(self: Self): [epoch: number, counter: number] {
   return [epoch, counterOf(self, hotKey(epoch))]
 }
 
-export const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<QuorumStoreTypes> } => ({
+export const createBets = ({ bets, actual }: DebriefText): BetDefinitions<QuorumStoreTypes> => ({
   reach: {
     values(self) {
       const [oldest] = activeRequests(self)
@@ -31,7 +31,6 @@ export const createBets = ({ bets, actual }: DebriefText): { readonly [id: strin
       return [oldest.coordination.phase === 'query' ? readQuorum : writeQuorum]
     },
     question: ([quorumSize = 0]) => bets.canReachQuorum({ needed: quorumSize }),
-    answers: bets.noYes,
     settle(global, { id }, [quorumSize = 0]) {
       const count = reachableNodes(global, id).length
       return settleYesNoBet(count >= quorumSize, actual.reachable({ count, nodes: global.nodes.length }))
@@ -40,7 +39,6 @@ export const createBets = ({ bets, actual }: DebriefText): { readonly [id: strin
   newer: {
     values: hotKeyVersion,
     question: ([epoch, counter = 0]) => bets.newerExists({ key: hotKey(epoch), version: counter }),
-    answers: bets.noYes,
     settle({ nodes }, _self, [epoch, counter = 0]) {
       const highest = Math.max(...nodes.map(({ self }) => counterOf(self, hotKey(epoch))))
       return settleYesNoBet(highest > counter, actual.highestVersion({ version: highest }))

@@ -65,7 +65,6 @@ export const listSituations = (self: Self, t: PlayText): Situation<QuorumStoreTy
     const card = cardFor(active, t)
     const isOverdue = isPastHalfOfTimeout(self, request)
     return {
-      key: `request ${request.n}`,
       revision: [coordination.phase, responseCount(coordination), upToDateCount(coordination), isOverdue].join(' '),
       ...aboutRequest(request),
       ...card,

@@ -3,6 +3,7 @@
 import type { PlayText } from '#text/missions/quorum-store'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
+import { receiveAfterPause } from '../../kit/play.ts'
 import type { QuorumStoreTypes, VersionedValue } from '../state.ts'
 import { drawQuorums } from './quorum-picture.ts'
 import type { Quorum } from './quorum-picture.ts'
@@ -13,17 +14,12 @@ type Lesson = CoachLesson<QuorumStoreTypes>
 const OLD: VersionedValue = { value: '103', version: [3, 'B1'] }
 const NEW: VersionedValue = { value: '205', version: [4, 'A1'] }
 const SIZES = { readQuorum: 3, writeQuorum: 3 }
-const PAUSE: Step = { afterMs: 1_000 }
 
 const holdOld: Step = { set: ({ disk }) => void (disk.registers['x'] = OLD) }
-const responds = (from: NodeId, versionedValue: VersionedValue): Step[] => [
-  PAUSE,
-  { from, message: { kind: 'query-response', operationId: 'A1', key: 'x', versionedValue } },
-]
-const acknowledges = (from: NodeId): Step[] => [
-  PAUSE,
-  { from, message: { kind: 'store-ack', operationId: 'A1', key: 'x', version: NEW.version } },
-]
+const responds = (from: NodeId, versionedValue: VersionedValue): Step[] =>
+  receiveAfterPause(from, { kind: 'query-response', operationId: 'A1', key: 'x', versionedValue })
+const acknowledges = (from: NodeId): Step[] =>
+  receiveAfterPause(from, { kind: 'store-ack', operationId: 'A1', key: 'x', version: NEW.version })
 
 const readWithTwoResponses: Step[] = [holdOld, { request: { kind: 'read', key: 'x', ...SIZES } }, ...responds('B', OLD)]
 

@@ -1,8 +1,9 @@
 // Compares what a node knew with the true state of the cluster, to settle the bets.
 
 import type { DebriefText } from '#text/missions/replicated-log'
-import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
+import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { nodesWhere, settleYesNoBet } from '../../kit/play.ts'
+import type { BetDefinitions } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import { entryIdAt, hasEntry, lastEntryId } from '../log.ts'
 import { isLeader } from '../protocol.ts'
@@ -42,11 +43,10 @@ const describeLeader = (leader: Self | undefined, t: DebriefText): string =>
 const lastUncommittedEntry = ({ disk: { log }, memory }: Self): number[] | null =>
   log.length > memory.commitIndex ? [log.length, lastEntryId(log).term] : null
 
-export const createBets = (t: DebriefText): { readonly [id: string]: Bet<ReplicatedLogTypes> } => ({
+export const createBets = (t: DebriefText): BetDefinitions<ReplicatedLogTypes> => ({
   copies: {
     values: lastUncommittedEntry,
     question: ([index = 0]) => t.bets.onMajority({ index }),
-    answers: t.bets.noYes,
     settle(cluster, self, [index = 0, term = 0]) {
       const replicas = actualReplicaCount(cluster, { index, term })
       return settleYesNoBet(
@@ -58,7 +58,6 @@ export const createBets = (t: DebriefText): { readonly [id: string]: Bet<Replica
   fate: {
     values: lastUncommittedEntry,
     question: ([index = 0]) => t.bets.survives({ index, ms: SURVIVAL_BET_MS }),
-    answers: t.bets.noYes,
     offsetMs: () => SURVIVAL_BET_MS,
     settle(_cluster, self, [index = 0, term = 0]) {
       const hasSurvived = hasEntry(self.disk.log, { index, term })
@@ -68,7 +67,6 @@ export const createBets = (t: DebriefText): { readonly [id: string]: Bet<Replica
   longer: {
     values: ({ disk }) => [disk.log.length],
     question: ([length = 0]) => t.bets.longerLog({ length }),
-    answers: t.bets.noYes,
     settle({ nodes }, _self, [length = 0]) {
       const lengthMax = Math.max(...nodes.map(({ self }) => self.disk.log.length))
       return settleYesNoBet(lengthMax > length, t.actual.longestLog({ length: lengthMax }))
@@ -77,7 +75,6 @@ export const createBets = (t: DebriefText): { readonly [id: string]: Bet<Replica
   leader: {
     values: ({ memory }) => (memory.leader === null ? [] : null),
     question: () => t.bets.leader,
-    answers: t.bets.noYes,
     settle(cluster) {
       const leader = latestLeader(cluster)
       return settleYesNoBet(leader !== undefined, describeLeader(leader, t))

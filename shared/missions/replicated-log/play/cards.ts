@@ -6,7 +6,7 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { InboxMessage, Level, PendingRequest } from '../../../sim/model/types.ts'
 import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { handlesMessagesManually } from '../../kit/defaults.ts'
-import { aboutRequest, actionOption, waitOption } from '../../kit/play.ts'
+import { aboutRequest, aboutTimer, actionOption, waitOption } from '../../kit/play.ts'
 import { isMessage, majority } from '../../kit/protocol.ts'
 import { conflictingVote } from '../../kit/raft.ts'
 import type { ActionButtons } from '../../kit/view.ts'
@@ -174,9 +174,7 @@ function electionSituation(self: Self, t: CardText): LogSituation[] {
     {
       key: `election ${electionTimerStartedAtMs}`,
       revision: String(isExpired),
-      event: { on: 'timer', name: 'election', dueMs },
-      sinceMs,
-      deadlineMs: null,
+      ...aboutTimer('election', dueMs, sinceMs),
       facts: `${state} ${t.timer(electionTimerSeconds(self))}`,
       subject: silence,
       rule: t.electionRule,
@@ -205,7 +203,7 @@ const requestSituations = (self: Self, t: CardText): LogSituation[] =>
   self.requests.flatMap(request => {
     const card = requestCard(self, request, t)
     if (card === null) return []
-    return [{ key: `request ${request.n}`, revision: '', ...aboutRequest(request), ...card }]
+    return [{ revision: '', ...aboutRequest(request), ...card }]
   })
 
 export const listSituations = (self: Self, level: Level, { cards: t }: PlayText): LogSituation[] => [

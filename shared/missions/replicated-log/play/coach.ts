@@ -2,6 +2,7 @@
 
 import type { PlayText } from '#text/missions/replicated-log'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
+import { PAUSE, receiveAfterPause } from '../../kit/play.ts'
 import { createDisk } from '../positions/logs.ts'
 import type { EntryId, ReplicatedLogTypes } from '../state.ts'
 import { cellsOf, drawGrid } from './grid.ts'
@@ -10,7 +11,6 @@ import type { Row } from './grid.ts'
 type Step = ScriptStep<ReplicatedLogTypes>
 type Lesson = CoachLesson<ReplicatedLogTypes>
 
-const PAUSE: Step = { afterMs: 1_000 }
 /** Every lesson starts with this many committed entries of term 1. */
 const COMMITTED = 2
 
@@ -36,10 +36,8 @@ const leaderSends = (term: number, prevLog: EntryId, entriesTerm: number, value:
   },
 })
 
-const acknowledges = (from: string): Step[] => [
-  PAUSE,
-  { from, message: { kind: 'append-accepted', term: 2, matchIndex: 3 } },
-]
+const acknowledges = (from: string): Step[] =>
+  receiveAfterPause(from, { kind: 'append-accepted', term: 2, matchIndex: 3 })
 
 /** What could follow a wrong option: the terms of each log, in seat order, and the index at which they go wrong. */
 interface Risk {

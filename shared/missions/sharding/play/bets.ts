@@ -3,17 +3,15 @@
 import type { DebriefText } from '#text/missions/sharding'
 import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import type { Bet, GlobalNodeState, GlobalState } from '../../../sim/model/view/screen.ts'
-import { nodeAtSeat, nodesWhere, settleYesNoBet } from '../../kit/play.ts'
+import type { GlobalNodeState, GlobalState } from '../../../sim/model/view/screen.ts'
+import { findNode, nodeAtSeat, nodesWhere, settleYesNoBet } from '../../kit/play.ts'
+import type { BetDefinitions } from '../../kit/play.ts'
 import { queueOf, rankOfferRecipients } from '../protocol.ts'
 import { SHARD_IDS, heldShard, highestEpochOwned, ownerOnMap } from '../state.ts'
 import type { Self, ShardId, ShardingTypes } from '../state.ts'
 
 const queueLengthAt = ({ self, state }: GlobalNodeState<ShardingTypes>): number =>
   state === 'crashed' ? 0 : queueOf(self).length
-
-const findNode = ({ nodes }: GlobalState<ShardingTypes>, id: NodeId): GlobalNodeState<ShardingTypes> | undefined =>
-  nodes.find(({ self }) => self.id === id)
 
 /** Returns the shards for which the node's map is wrong, with their true owners. Omits shards that have no owner. */
 const staleMapEntries = (self: Self, global: GlobalState<ShardingTypes>): { shardId: ShardId; owner: NodeId }[] =>
@@ -22,7 +20,7 @@ const staleMapEntries = (self: Self, global: GlobalState<ShardingTypes>): { shar
     return owners[0] === undefined || owners.includes(ownerOnMap(self, shardId)) ? [] : { shardId, owner: owners[0] }
   })
 
-export const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<ShardingTypes> } => ({
+export const createBets = ({ bets, actual }: DebriefText): BetDefinitions<ShardingTypes> => ({
   arrived: {
     values: ({ disk: { outgoingMove }, memory }) =>
       outgoingMove === null || memory.moveAckedAtMs !== null
@@ -30,7 +28,6 @@ export const createBets = ({ bets, actual }: DebriefText): { readonly [id: strin
         : [NODE_IDS.indexOf(outgoingMove.to), outgoingMove.shard.shardId, outgoingMove.shard.epoch],
     isAboutPeer: true,
     question: ([seat, shardId = 0]) => bets.arrived({ peer: nodeAtSeat(seat), shard: shardId }),
-    answers: bets.noYes,
     settle(global, _self, [seat, shardId = 0, oldEpoch = 0]) {
       const id = nodeAtSeat(seat)
       const recipient = findNode(global, id)
@@ -53,9 +50,7 @@ export const createBets = ({ bets, actual }: DebriefText): { readonly [id: strin
     },
   },
   map: {
-    values: () => [],
     question: () => bets.map,
-    answers: bets.noYes,
     settle(global, self) {
       const [stale] = staleMapEntries(self, global)
       return stale === undefined

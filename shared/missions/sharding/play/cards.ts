@@ -3,7 +3,7 @@
 import type { ButtonsText, PlayText } from '#text/missions/sharding'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { aboutMessage, actionOption, waitOption } from '../../kit/play.ts'
+import { aboutMessage, aboutTimer, actionOption, waitOption } from '../../kit/play.ts'
 import { slider } from '../../kit/view.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -147,9 +147,7 @@ function rebalanceCards(self: Self, t: CardText): Card[] {
     {
       key: 'rebalance',
       revision: `${memory.overloadedAtMs !== null} ${disk.shards.length} ${Math.floor(clockMs / REVIEW_INTERVAL_MS)}`,
-      event: { on: 'timer', name: 'rebalance', dueMs: memory.rebalanceTriggeredAtMs },
-      sinceMs: memory.rebalanceTriggeredAtMs,
-      deadlineMs: null,
+      ...aboutTimer('rebalance', memory.rebalanceTriggeredAtMs),
       ...describeImbalance(self, t),
       subject: t.rebalanceSubject,
       options: [...moves, { ...waitOption(t.wait), note: t.shedsNothing }],

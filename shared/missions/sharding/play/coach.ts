@@ -2,6 +2,7 @@
 
 import type { PlayText } from '#text/missions/sharding'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
+import { PAUSE } from '../../kit/play.ts'
 import { SHARD_IDS } from '../state.ts'
 import type { ShardId, ShardingTypes } from '../state.ts'
 import { drawPicture } from './board.ts'
@@ -16,7 +17,6 @@ const COLD_SHARD = 3
 const INCOMING_SHARD = 6
 /** The owner of each shard. Every peer has one, so the hot shard has nowhere to be alone. */
 const OWNERS = ['A', 'A', 'A', 'A', 'B', 'B', 'B', 'C', 'D', 'E']
-const PAUSE: Step = { afterMs: 1_000 }
 const ONE_REQUEST: Step = { afterMs: 3_000 }
 
 /** Gives the node four shards, and the recent requests for them. */

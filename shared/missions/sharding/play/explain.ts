@@ -6,7 +6,7 @@ import { fail } from '../../../sim/model/assert.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { ReviewedDecision } from '../../../sim/model/view/play.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { subjectOfDecision } from '../../kit/play.ts'
+import { findNode, subjectOfDecision } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import type { MessageOf } from '../../kit/protocol.ts'
@@ -56,7 +56,7 @@ const revealPeer = (decision: Decision, peer: NodeId, t: DebriefText): Pick<Acco
 })
 
 function describePeer({ truth }: Decision, id: NodeId, t: DebriefText): string {
-  const { self, state } = truth.nodes.find(node => node.self.id === id) ?? fail(`there is no node ${id}`)
+  const { self, state } = findNode(truth, id) ?? fail(`there is no node ${id}`)
   if (state === 'crashed' || state === 'paused') return t.truth[state]({ peer: id })
   return t.truth.load({ peer: id, shards: self.disk.shards.length, queue: queueOf(self).length })
 }

@@ -1,8 +1,9 @@
 // Compares what a node knew with the true state of the cluster, as bets.
 
 import type { DebriefText } from '#text/missions/truetime'
-import type { Bet, GlobalState } from '../../../sim/model/view/screen.ts'
+import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { reachableNodes, settleYesNoBet } from '../../kit/play.ts'
+import type { BetDefinitions } from '../../kit/play.ts'
 import { masterTimestamp, middleOf, uncertaintyOf } from '../clock.ts'
 import type { Interval, Timestamp } from '../clock.ts'
 import { intervalNow } from '../queries.ts'
@@ -26,11 +27,10 @@ const fromInterval = (valueOf: (interval: Interval) => number) => (self: Self) =
   return interval && [valueOf(interval)]
 }
 
-export const createBets = ({ bets, actual }: DebriefText): { readonly [id: string]: Bet<TrueTimeTypes> } => ({
+export const createBets = ({ bets, actual }: DebriefText): BetDefinitions<TrueTimeTypes> => ({
   widest: {
     values: fromInterval(uncertaintyOf),
     question: ([uncertainty = 0]) => bets.isAnyLessCertain({ seconds: uncertainty }),
-    answers: bets.noYes,
     settle(truth, _self, [uncertainty = 0]) {
       const highest = Math.max(0, ...intervalsOf(truth).map(({ interval }) => (interval ? uncertaintyOf(interval) : 0)))
       return settleYesNoBet(highest > uncertainty, actual.highestUncertainty({ seconds: highest }))
@@ -39,14 +39,11 @@ export const createBets = ({ bets, actual }: DebriefText): { readonly [id: strin
   middle: {
     values: fromInterval(middleOf),
     question: ([middle = 0]) => bets.hasReached({ middle }),
-    answers: bets.noYes,
     settle: (truth, _self, [middle = 0]) =>
       settleYesNoBet(trueTimeOf(truth) >= middle, actual.trueTime({ timestamp: trueTimeOf(truth) })),
   },
   masters: {
-    values: () => [],
     question: () => bets.canReachMaster,
-    answers: bets.noYes,
     settle(truth, self) {
       const reachable = reachableNodes(truth, self.id)
       const count = mastersAmong(nodesOf(self)).filter(master => reachable.includes(master)).length
