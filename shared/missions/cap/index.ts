@@ -48,7 +48,6 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
     id: 'cap',
     version: 5,
     setup: {
-      nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
       latency,
       parameters: {

@@ -30,11 +30,7 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
   defineMission<CrdtTypes, Mistake>(t, kit, {
     id: 'crdt',
     version: 4,
-    setup: {
-      nodes: { min: 3, defaultCount: 5, max: 7 },
-      timings,
-      positions: createPositions(t.positions),
-    },
+    setup: { timings, positions: createPositions(t.positions) },
     protocol,
     workload,
     stages,

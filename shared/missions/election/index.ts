@@ -29,7 +29,7 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
   defineMission<ElectionTypes, Mistake>(t, kit, {
     id: 'election',
     version: 9,
-    setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings, giveHeadStart },
+    setup: { timings, giveHeadStart },
     protocol,
     workload,
     stages,

@@ -31,7 +31,6 @@ export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<Exactly
     id: 'exactly-once',
     version: 5,
     setup: {
-      nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
       assignRoles: (nodes, turn) => Object.fromEntries(nodes.map((id, seat) => [id, seat === turn ? 'bank' : 'till'])),
     },

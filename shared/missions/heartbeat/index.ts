@@ -47,7 +47,7 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
   defineMission<HeartbeatTypes, Mistake>(t, kit, {
     id: 'heartbeat',
     version: 11,
-    setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
+    setup: { timings },
     protocol,
     workload,
     stages,

@@ -1,4 +1,4 @@
-// The speed, latency and fault limits that most missions use.
+// The speed, cluster sizes, latency and fault limits that most missions use.
 
 import type { RandomFaultLimits } from '../../sim/model/mission-model.ts'
 import type { MissionStep, PlannedFault } from '../../sim/model/plan.ts'
@@ -9,6 +9,8 @@ import type { LatencyDistribution, Level } from '../../sim/model/types.ts'
  * L3, where they only tune parameters, and normal speed otherwise.
  */
 export const defaultSpeed = (level: Level): number => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1)
+
+export const DEFAULT_CLUSTER_SIZES = { min: 3, defaultCount: 5, max: 7 }
 
 /** Messages take seconds, so that a person can follow them. */
 export const DEFAULT_LATENCY: LatencyDistribution = {

@@ -112,7 +112,7 @@ interface MissionDefinition<S extends MissionTypes, M extends Mistake> extends P
 > {
   lesson: LessonPlan
   stages: StagesDefinition<S>
-  setup: Omit<MissionSetup<S>, 'speed' | 'latency'> & Partial<MissionSetup<S>>
+  setup: Omit<MissionSetup<S>, 'speed' | 'nodes' | 'latency'> & Partial<MissionSetup<S>>
   protocol: ProtocolDefinition<S, M>
   play: Omit<PlayDefinition<S, M>, 'goal' | 'closing' | 'bets'> & { bets: BetDefinitions<S> }
   scoring: Omit<Scoring<S>, 'invariants' | 'metrics' | 'assumptions' | 'centralMistakes'> & {
@@ -153,7 +153,7 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
       describeBadge: summary => (summary === null ? '' : toFormatter(textOf(text.badges, summary.code))(summary)),
     },
     play: withMistakeText<S>({ ...play, bets, goal: text.play.goal, closing: text.play.closing }, describeMistake, kit),
-    setup: { speed: defaultSpeed, ...setup, latency: model.setup.latency },
+    setup: { speed: defaultSpeed, ...setup, nodes: model.setup.nodes, latency: model.setup.latency },
     protocol: {
       ...protocol,
       messages: mapValues(protocol.messages as ById<MessageModel<never>>, (message, kind) => ({

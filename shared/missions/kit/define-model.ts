@@ -4,7 +4,7 @@
 import type { ActionModel, MissionModel, ProtocolModel, RuleModel, SetupModel } from '../../sim/model/mission-model.ts'
 import type { Level, MissionTypes, Self } from '../../sim/model/types.ts'
 import { mapValues } from '../../util/map-values.ts'
-import { DEFAULT_LATENCY } from './defaults.ts'
+import { DEFAULT_CLUSTER_SIZES, DEFAULT_LATENCY } from './defaults.ts'
 import { messageOf, requestOf } from './protocol.ts'
 import type { ActionDefinition, ActionDefinitions } from './protocol.ts'
 
@@ -13,7 +13,7 @@ type AnyAction = MissionTypes['action']
 
 /** The parts of a model. `MissionModel` documents the members. */
 export interface ModelDefinition<S extends MissionTypes> extends Omit<MissionModel<S>, 'setup' | 'protocol'> {
-  setup: Omit<SetupModel<S>, 'latency'> & Partial<SetupModel<S>>
+  setup: Omit<SetupModel<S>, 'nodes' | 'latency'> & Partial<SetupModel<S>>
   protocol: Omit<ProtocolModel<S>, 'actions' | 'levels'> & { actions: ActionDefinitions<S> }
 }
 
@@ -27,7 +27,7 @@ export function defineModel<S extends MissionTypes>({
   const actions = mapValues(protocol.actions as ById<ActionDefinition<MissionTypes, never>>, createAction)
   return {
     ...parts,
-    setup: { latency: DEFAULT_LATENCY, ...setup },
+    setup: { nodes: DEFAULT_CLUSTER_SIZES, latency: DEFAULT_LATENCY, ...setup },
     protocol: {
       ...protocol,
       actions: actions as unknown as ProtocolModel<S>['actions'],

@@ -48,7 +48,7 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
   defineMission<LatencyBudgetTypes, Mistake>(t, kit, {
     id: 'latency-budget',
     version: 4,
-    setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
+    setup: { timings },
     protocol,
     workload,
     stages,

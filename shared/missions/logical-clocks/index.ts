@@ -34,7 +34,7 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
   defineMission<LogicalClocksTypes, Mistake>(t, kit, {
     id: 'logical-clocks',
     version: 11,
-    setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
+    setup: { timings },
     protocol,
     workload,
     stages,

@@ -30,11 +30,7 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
   defineMission<PaxosTypes, Mistake>(t, kit, {
     id: 'paxos',
     version: 6,
-    setup: {
-      nodes: { min: 3, defaultCount: 5, max: 7 },
-      timings,
-      positions: createPositions(t),
-    },
+    setup: { timings, positions: createPositions(t) },
     protocol,
     workload,
     stages,

@@ -47,7 +47,6 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
     id: 'quorum-store',
     version: 11,
     setup: {
-      nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
       parameters: {
         readQuorum: { label: t.buttons.readQuorumField, ...quorumSizeRange },

@@ -30,12 +30,7 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
   defineMission<ReplicatedLogTypes, Mistake>(t, kit, {
     id: 'replicated-log',
     version: 5,
-    setup: {
-      nodes: { min: 3, defaultCount: 5, max: 7 },
-      timings,
-      giveHeadStart,
-      positions: createPositions(t.positions),
-    },
+    setup: { timings, giveHeadStart, positions: createPositions(t.positions) },
     protocol,
     workload,
     stages,

@@ -29,10 +29,7 @@ export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTy
   const mission: Mission<ShardingTypes> = defineMission<ShardingTypes, Mistake>(t, kit, {
     id: 'sharding',
     version: 7,
-    setup: {
-      nodes: { min: 3, defaultCount: 5, max: 7 },
-      timings,
-    },
+    setup: { timings },
     protocol,
     workload,
     stages,

@@ -54,15 +54,14 @@ const retryTimer = (item: Item): PuzzleTimer<ExactlyOnceTypes> => ({
   },
 })
 
-const rule = ruleBuilder<ExactlyOnceTypes>()
+const bankRule = ruleBuilder<ExactlyOnceTypes>('bank')
 
 /** Returns the rules of a bank that compares one field of a charge with its last ledger entry, and with no other. */
 const comparingWithLast = (field: keyof Charge) => () => ({
   'book-distinct': null,
   'ack-duplicate': null,
-  book: rule({
+  book: bankRule({
     on: ['timer service'],
-    role: 'bank',
     category: 'decision',
     when: ({ memory }) => memory.queue.length > 0,
     act: ({ disk, memory }) => [
