@@ -191,7 +191,7 @@ interface SeriesEntry<S extends MissionTypes> {
   model?: MissionModel<S>
   setup: Omit<PuzzleSetup<S>, Defaulted> & Partial<Pick<PuzzleSetup<S>, Defaulted>>
   puzzles: readonly PuzzleEntry<S>[]
-  /** The changes that make every puzzle of the series unbreakable. Null if no setting is safe. */
+  /** What makes every puzzle unbreakable, besides removing its misconceptions. Null if no setting is safe. */
   fix: Partial<PuzzleSetup<S>> | null
   ending: Ending
   /** `isRelated` marks a failure with another mechanism than the puzzle's. */
@@ -262,7 +262,10 @@ export function defineSeries<S extends MissionTypes>({
   return {
     ...series,
     puzzles: puzzles.map(entry => build(entry, null)),
-    fixed: fix === null ? [] : puzzles.map(entry => ({ ...build(entry, fix), unfixed: build(entry, null) })),
+    fixed:
+      fix === null
+        ? []
+        : puzzles.map(entry => ({ ...build(entry, { misconceptions: [], ...fix }), unfixed: build(entry, null) })),
   }
 }
 

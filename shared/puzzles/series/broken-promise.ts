@@ -121,7 +121,6 @@ export const brokenPromise = defineSeries<PaxosTypes>({
     },
   ],
   fix: {
-    misconceptions: [],
     replaces: () => NO_ANNOUNCEMENT,
     rules: [t.rules.prepareUnique, t.rules.promise, t.rules.propose, t.rules.accept],
     labels: labelsWith(formatUnique),

@@ -168,7 +168,6 @@ export const causalOrder = defineSeries<LogicalClocksTypes>({
     },
   ],
   fix: {
-    misconceptions: [],
     replaces: () => ({}),
     rules: [...commonRules, t.rules.vector, t.rules.holdByVector],
     legend: t.legends.vector,

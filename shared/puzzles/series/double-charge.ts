@@ -219,7 +219,6 @@ export const doubleCharge = defineSeries<ExactlyOnceTypes>({
     },
   ],
   fix: {
-    misconceptions: [],
     replaces: () => ({}),
     rules: rulesWith(rules.sameKey, rules.keysOnDisk),
     labels: labelsFor(({ disk }) => listKeys(disk.ledger)),

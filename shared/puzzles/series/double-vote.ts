@@ -105,7 +105,7 @@ export const doubleVote = defineSeries<ElectionTypes>({
       text: t.forgottenVote,
     },
   ],
-  fix: { ...withVoting(t.rules.voteOnDisk, t.storedVote), misconceptions: [] },
+  fix: withVoting(t.rules.voteOnDisk, t.storedVote),
   ending: t.ending,
   source: {
     title: 'Zeebe issue 5356: Raft elects two leaders at the same term',

@@ -74,7 +74,7 @@ export const earlyAck = defineSeries<ReplicatedLogTypes>({
       text: t.uncleanElection,
     },
   ],
-  fix: { misconceptions: [], rules: [t.rules.commit, send, follow, elect] },
+  fix: { rules: [t.rules.commit, send, follow, elect] },
   ending: t.ending,
   source: {
     title: 'Apache Kafka: KIP-106, on unclean leader election',

@@ -117,7 +117,6 @@ export const fanOut = defineSeries<LatencyBudgetTypes>({
     },
   ],
   fix: {
-    misconceptions: [],
     requests: [loadPage(GIVE_UP_DELAY_MS)],
     rules: [t.rules.fanOut, t.rules.serve, t.rules.hedge, t.rules.degrade],
     timers: [timerOf(t.timers.giveUp, GIVE_UP_DELAY_MS)],

@@ -60,7 +60,7 @@ export const figure8 = defineSeries<ReplicatedLogTypes>({
       text: t.figure8,
     },
   ],
-  fix: { misconceptions: [], rules: [t.rules.commitOwnTerm, ...otherRules] },
+  fix: { rules: [t.rules.commitOwnTerm, ...otherRules] },
   ending: t.ending,
   source: {
     title: 'Ongaro and Ousterhout: In Search of an Understandable Consensus Algorithm',

@@ -163,7 +163,6 @@ export const futureWrite = defineSeries<TrueTimeTypes>({
   ],
   fix: {
     durationMs: 30_000,
-    misconceptions: [],
     replaces: () => ({}),
     onDelivery() {},
     rules: [t.rules.addRoundTrip, t.rules.wait, t.rules.readAfterWait],

@@ -165,7 +165,7 @@ export const gcPause = defineSeries<LeaseTypes>({
     },
   ],
   // Each puzzle keeps its own time for the check of the lease, because the fence makes either safe.
-  fix: { ...withStorage(t.rules.fenceAll, 'fence'), misconceptions: [] },
+  fix: withStorage(t.rules.fenceAll, 'fence'),
   ending: t.ending,
   source: {
     title: 'etcd issue 11457: Document that locks aren’t really locks',

@@ -94,7 +94,6 @@ export const lastWriteWins = defineSeries<QuorumStoreTypes>({
     },
   ],
   fix: {
-    misconceptions: [],
     rules: [t.rules.version, t.rules.storeByVersion, t.rules.reply],
     legend: t.versionLegend,
     labels: labelsWith(({ value, version: [version] }) => t.withVersion({ value, version })),

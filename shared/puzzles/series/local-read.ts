@@ -106,7 +106,6 @@ export const localRead = defineSeries<ReplicatedLogTypes>({
     },
   ],
   fix: {
-    misconceptions: [],
     replaces: () => NO_VOTE_RETRY,
     rules: [t.rules.readLogged, t.rules.send, follow, elect],
     timers,

@@ -147,7 +147,6 @@ export const movingShard = defineSeries<ShardingTypes>({
     },
   ],
   fix: {
-    misconceptions: [],
     replaces: () => scriptedMoves(),
     rules: [t.rules.move, t.rules.stopServing, t.rules.installNewer],
     legend: t.epochLegend,

@@ -45,7 +45,7 @@ export const noForgiveness = defineSeries<HeartbeatTypes>({
     legend: t.legend,
   },
   puzzles: [{ id: 'no-forgiveness', attack: ['partition B 6400'], explain, text: t.noForgiveness }],
-  fix: { misconceptions: [], rules: [...commonRules, texts.rules.trust] },
+  fix: { rules: [...commonRules, texts.rules.trust] },
   ending: t.ending,
   source: {
     title: 'RisingWave, issue 10336: Potential bug: node may fail to join cluster when meta marks the node as expired',

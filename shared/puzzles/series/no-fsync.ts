@@ -73,7 +73,7 @@ export const noFsync = defineSeries<QuorumStoreTypes>({
       text: t.unsavedCopy,
     },
   ],
-  fix: { misconceptions: [], replaces: () => ({}), rules: rulesWith(t.rules.onDisk) },
+  fix: { replaces: () => ({}), rules: rulesWith(t.rules.onDisk) },
   ending: t.ending,
   source: { title: 'Jepsen: NATS 2.12.1 (2025)', url: 'https://jepsen.io/analyses/nats-2.12.1' },
 })

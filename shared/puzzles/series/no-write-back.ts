@@ -90,7 +90,7 @@ export const noWriteBack = defineSeries<QuorumStoreTypes>({
       text: t.unfinishedWrite,
     },
   ],
-  fix: { ...resending, misconceptions: [], rules: [...resending.rules, t.rules.writeBack] },
+  fix: { ...resending, rules: [...resending.rules, t.rules.writeBack] },
   ending: t.ending,
   source: {
     title: 'Apache Cassandra: Read repair',

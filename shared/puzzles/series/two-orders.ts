@@ -130,7 +130,6 @@ export const twoOrders = defineSeries<ByzantineTypes>({
     },
   ],
   fix: {
-    misconceptions: [],
     rules: [...SENDING_RULES, t.rules.majority, t.rules.ignoreLate],
     labels: labelsWith(({ status, order }) => (status === 'missing' ? 'retreat' : order)),
   },
