@@ -21,7 +21,7 @@ import { DELAY, NEEDLESS, unsafe } from '../../sim/model/mistake.ts'
 import type { MistakeOf } from '../../sim/model/mistake.ts'
 import type { ClockMs, NodeEvent } from '../../sim/model/types.ts'
 import type { ProtocolDefinition } from '../kit/define-mission.ts'
-import { appendRecent, field, isMessage, ruleBuilder } from '../kit/protocol.ts'
+import { appendRecent, earliestOf, field, isMessage, ruleBuilder } from '../kit/protocol.ts'
 import type { ActionDefinitions } from '../kit/protocol.ts'
 import { advance, boundsFromReply, clockWhenEarliestIs, intersect, masterTimeMs, widthMs } from './clock.ts'
 import type { Bounds, Timestamp } from './clock.ts'
@@ -280,8 +280,6 @@ const actions: ActionDefinitions<TrueTimeTypes> = {
  * timer this long before the end of commit wait corrects the page, so that it does not show the end too soon.
  */
 const PAGE_CORRECTION_LEAD_MS = 4_000
-
-const earliestOf = (timesMs: readonly ClockMs[]): ClockMs | null => (timesMs.length === 0 ? null : Math.min(...timesMs))
 
 function timers(self: Self) {
   const { bounds, nextPollAtMs, committedAtMs } = self.memory
