@@ -1,5 +1,6 @@
-// Helpers for a mission's decision cards, pictures, debriefs, bets, coach and story.
+// Helpers for a mission's decision cards, pictures, debriefs, bets, coach, story and start positions.
 
+import type { ClosingQuestion, PositionModel, StartPosition } from '../../sim/model/start-position.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
 import type { ClockMs, InboxMessage, MissionTypes, NodeId, PendingRequest, Self } from '../../sim/model/types.ts'
 import type { BoardContext, ReviewedDecision, Situation } from '../../sim/model/view/play.ts'
@@ -135,3 +136,19 @@ export const safeguard = <Values>(
   values: NoInfer<Values> & { readonly [name: string]: unknown },
   priority = 0,
 ): Safeguard => ({ ...entry, sentence: entry.sentence(values), priority })
+
+// Helpers for a mission's `play/positions.ts`.
+
+interface PositionText {
+  intro: Pick<StartPosition, 'title' | 'brief' | 'cues'>
+  closing: Pick<ClosingQuestion, 'question' | 'answer'>
+  picture: { legend: string; lost?: string }
+}
+
+/** Adds its text and its closing question to a start position. `ClosingQuestion` documents `rows` and `watch`. */
+export const withClosing = <S extends MissionTypes>(
+  model: PositionModel<S>,
+  { intro, closing, picture }: PositionText,
+  rows: ClosingQuestion['picture']['rows'],
+  watch: ClosingQuestion['watch'],
+): StartPosition<S> => ({ ...model, ...intro, closing: { ...closing, picture: { lost: '', ...picture, rows }, watch } })

@@ -4,6 +4,7 @@
 import type { PositionsText } from '#text/missions/byzantine'
 import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
+import { withClosing } from '../../kit/play.ts'
 import { SETUPS } from '../positions.ts'
 import type { PositionId } from '../positions.ts'
 import type { ByzantineTypes } from '../state.ts'
@@ -35,16 +36,8 @@ function watchOutcome(t: PositionsText['outcome']): ReturnType<ClosingQuestion['
 function createPosition(id: PositionId, t: PositionsText): StartPosition<ByzantineTypes> {
   const { question, answer, legend, ...intro } = t.positions[id]
   const rows = Object.fromEntries(Object.entries(VOTES[id]).map(([node, row]) => [node, row.split('')]))
-  return {
-    ...SETUPS[id],
-    ...intro,
-    closing: {
-      question,
-      answer,
-      picture: { legend: `${legend} ${t.symbols}`, lost: '', rows },
-      watch: () => watchOutcome(t.outcome),
-    },
-  }
+  const picture = { legend: `${legend} ${t.symbols}` }
+  return withClosing(SETUPS[id], { intro, closing: { question, answer }, picture }, rows, () => watchOutcome(t.outcome))
 }
 
 export const createPositions = (t: PositionsText): { [Id in PositionId]: StartPosition<ByzantineTypes> } => ({

@@ -2,8 +2,9 @@
 
 import type { PositionsText } from '#text/missions/crdt'
 import type { Fact } from '../../../sim/model/facts.ts'
-import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
+import type { ClosingQuestion } from '../../../sim/model/start-position.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
+import { withClosing } from '../../kit/play.ts'
 import { contentOf } from '../metrics.ts'
 import { tagName } from '../or-set.ts'
 import { diskAfterOutage, diskOf, fiveLists, heal, lastSeat, NODES } from '../positions.ts'
@@ -43,16 +44,6 @@ function watchHeal(t: PositionsText['heal']): ReturnType<ClosingQuestion['watch'
 
 const rowOf = (disk: Disk): string[] => PICTURED_ITEMS.map(item => stateOf(disk, item).tags.map(tagName).join() || '–')
 
-const createHeal = (t: PositionsText['heal']): StartPosition<CrdtTypes> => ({
-  ...heal,
-  ...t.intro,
-  closing: {
-    ...t.closing,
-    picture: { ...t.picture, rows: Object.fromEntries(NODES.map(id => [id, rowOf(diskOf(id))])) },
-    watch: () => watchHeal(t),
-  },
-})
-
 function watchLastSeat(t: PositionsText['lastSeat']): ReturnType<ClosingQuestion['watch']> {
   const sellers: NodeId[] = []
   const bookingCounts = new Map<NodeId, number>()
@@ -78,16 +69,6 @@ function watchLastSeat(t: PositionsText['lastSeat']): ReturnType<ClosingQuestion
   }
 }
 
-const createLastSeat = (t: PositionsText['lastSeat']): StartPosition<CrdtTypes> => ({
-  ...lastSeat,
-  ...t.intro,
-  closing: {
-    ...t.closing,
-    picture: { ...t.picture, lost: '', rows: Object.fromEntries(lastSeat.seats.toSorted().map(id => [id, [t.free]])) },
-    watch: () => watchLastSeat(t),
-  },
-})
-
 function watchFiveLists(t: PositionsText['fiveLists']): ReturnType<ClosingQuestion['watch']> {
   const disks = new Map(fiveLists.seats.map(id => [id, diskAfterOutage(id)]))
   return {
@@ -106,24 +87,19 @@ function watchFiveLists(t: PositionsText['fiveLists']): ReturnType<ClosingQuesti
   }
 }
 
-const createFiveLists = ({ fiveLists: t, heal: { picture } }: PositionsText): StartPosition<CrdtTypes> => ({
-  ...fiveLists,
-  title: t.title,
-  brief: t.brief,
-  cues: { opening: { text: t.cue } },
-  closing: {
-    ...t.closing,
-    picture: {
-      ...picture,
-      lost: '',
-      rows: Object.fromEntries(fiveLists.seats.map(id => [id, rowOf(diskAfterOutage(id))])),
-    },
-    watch: () => watchFiveLists(t),
-  },
-})
-
-export const createPositions = (t: PositionsText) => ({
-  heal: createHeal(t.heal),
-  'last-seat': createLastSeat(t.lastSeat),
-  'five-lists': createFiveLists(t),
-})
+export function createPositions(t: PositionsText) {
+  const healRows = Object.fromEntries(NODES.map(id => [id, rowOf(diskOf(id))]))
+  const seatRows = Object.fromEntries(lastSeat.seats.toSorted().map(id => [id, [t.lastSeat.free]]))
+  const listRows = Object.fromEntries(fiveLists.seats.map(id => [id, rowOf(diskAfterOutage(id))]))
+  const { title, brief, cue, closing } = t.fiveLists
+  const listText = {
+    intro: { title, brief, cues: { opening: { text: cue } } },
+    closing,
+    picture: { ...t.heal.picture, lost: '' },
+  }
+  return {
+    heal: withClosing(heal, t.heal, healRows, () => watchHeal(t.heal)),
+    'last-seat': withClosing(lastSeat, t.lastSeat, seatRows, () => watchLastSeat(t.lastSeat)),
+    'five-lists': withClosing(fiveLists, listText, listRows, () => watchFiveLists(t.fiveLists)),
+  }
+}

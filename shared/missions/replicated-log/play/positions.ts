@@ -3,6 +3,7 @@
 import type { PositionsText } from '#text/missions/replicated-log'
 import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
 import type { SimMs } from '../../../sim/model/types.ts'
+import { withClosing } from '../../kit/play.ts'
 import { FIGURE_7_LOGS, figure7, watchFigure7 } from '../positions/figure-7.ts'
 import { FIGURE_8_LOGS, figure8, figure8e, watchFigure8 } from '../positions/figure-8.ts'
 import type { ReplicatedLogTypes } from '../state.ts'
@@ -48,31 +49,12 @@ function narrateFigure8(t: PositionsText['figure8']): Watcher {
 }
 
 export function createPositions(t: PositionsText): { [id: string]: StartPosition<ReplicatedLogTypes> } {
-  const figure8Closing: ClosingQuestion = {
-    ...t.figure8.closing,
-    picture: { ...t.picture, rows: FIGURE_8_LOGS },
-    watch: () => narrateFigure8(t.figure8),
-  }
-  const { answer, ...figure8eIntro } = t.figure8e
+  const { picture } = t
+  const { answer, ...intro } = t.figure8e
+  const figure8eText = { intro, closing: { ...t.figure8.closing, answer }, picture }
   return {
-    'figure-7': {
-      ...figure7,
-      ...t.figure7.intro,
-      closing: {
-        ...t.figure7.closing,
-        picture: { ...t.picture, rows: FIGURE_7_LOGS },
-        watch: () => narrateFigure7(t.figure7),
-      },
-    },
-    'figure-8': {
-      ...figure8,
-      ...t.figure8.intro,
-      closing: figure8Closing,
-    },
-    'figure-8e': {
-      ...figure8e,
-      ...figure8eIntro,
-      closing: { ...figure8Closing, answer },
-    },
+    'figure-7': withClosing(figure7, { ...t.figure7, picture }, FIGURE_7_LOGS, () => narrateFigure7(t.figure7)),
+    'figure-8': withClosing(figure8, { ...t.figure8, picture }, FIGURE_8_LOGS, () => narrateFigure8(t.figure8)),
+    'figure-8e': withClosing(figure8e, figure8eText, FIGURE_8_LOGS, () => narrateFigure8(t.figure8)),
   }
 }

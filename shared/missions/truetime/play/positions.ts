@@ -4,8 +4,9 @@ import type { PositionsText } from '#text/missions/truetime'
 import type { Fact } from '../../../sim/model/facts.ts'
 import { CLOCK_START_MS } from '../../../sim/model/limits.ts'
 import { brokenAssumptionOf } from '../../../sim/model/results.ts'
-import type { ClosingQuestion, StartPosition } from '../../../sim/model/start-position.ts'
+import type { ClosingQuestion } from '../../../sim/model/start-position.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
+import { withClosing } from '../../kit/play.ts'
 import { initialBounds, toInterval } from '../clock.ts'
 import { afterOutage, BAD_DRIFT_PERCENT, badClock, outage, OUTAGE_WIDENING_MS, OWNERS } from '../positions.ts'
 import type { TrueTimeTypes } from '../state.ts'
@@ -50,31 +51,11 @@ function intervalRow(id: NodeId): number[] {
   return [earliest, latest]
 }
 
-const createOutage = (t: PositionsText['outage']): StartPosition<TrueTimeTypes> => ({
-  ...outage,
-  ...t.intro,
-  closing: {
-    ...t.closing,
-    picture: { ...t.picture, lost: '', rows: Object.fromEntries(OWNERS.map(id => [id, intervalRow(id)])) },
-    watch: () => watchOutage(t),
-  },
-})
-
-const createBadClock = (t: PositionsText['badClock']): StartPosition<TrueTimeTypes> => ({
-  ...badClock,
-  ...t.intro,
-  closing: {
-    ...t.closing,
-    picture: {
-      ...t.picture,
-      lost: '',
-      rows: Object.fromEntries(OWNERS.map(id => [id, [`${id === 'B' ? BAD_DRIFT_PERCENT : 0}%`]])),
-    },
-    watch: () => watchBadClock(t),
-  },
-})
-
-export const createPositions = (t: PositionsText) => ({
-  outage: createOutage(t.outage),
-  'bad-clock': createBadClock(t.badClock),
-})
+export function createPositions(t: PositionsText) {
+  const intervals = Object.fromEntries(OWNERS.map(id => [id, intervalRow(id)]))
+  const drifts = Object.fromEntries(OWNERS.map(id => [id, [`${id === 'B' ? BAD_DRIFT_PERCENT : 0}%`]]))
+  return {
+    outage: withClosing(outage, t.outage, intervals, () => watchOutage(t.outage)),
+    'bad-clock': withClosing(badClock, t.badClock, drifts, () => watchBadClock(t.badClock)),
+  }
+}
