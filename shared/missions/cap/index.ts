@@ -48,7 +48,6 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
     id: 'cap',
     version: 5,
     setup: {
-      nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
       latency,
       parameters: {
@@ -91,7 +90,7 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
       idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
       bets: createBets(t.debrief),
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory(t.story),
   })

@@ -29,7 +29,7 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
   defineMission<ElectionTypes, Mistake>(t, kit, {
     id: 'election',
     version: 9,
-    setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings, giveHeadStart },
+    setup: { timings, giveHeadStart },
     protocol,
     workload,
     stages,
@@ -68,7 +68,7 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
       idleStatus: self => describeIdle(self, t.play),
       tallyLabels: { declined: t.play.redirected },
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory({ ...t.story, raft: kit.raft.story }),
   })

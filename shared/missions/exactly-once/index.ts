@@ -31,7 +31,6 @@ export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<Exactly
     id: 'exactly-once',
     version: 5,
     setup: {
-      nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
       assignRoles: (nodes, turn) => Object.fromEntries(nodes.map((id, seat) => [id, seat === turn ? 'bank' : 'till'])),
     },
@@ -67,7 +66,7 @@ export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<Exactly
       idleStatus: (self, situation = null) => describeIdle(self, situation, t.play),
       bets: createBets(t.debrief),
       coach: role => (role === 'bank' ? createBankLessons(t.play) : createTillLessons(t.play)),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory(t.story),
   })

@@ -47,7 +47,7 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
   defineMission<HeartbeatTypes, Mistake>(t, kit, {
     id: 'heartbeat',
     version: 11,
-    setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
+    setup: { timings },
     protocol,
     workload,
     stages,
@@ -78,7 +78,7 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
       idleStatus: self => describeIdle(self, t.play),
       bets: createBets(t.debrief),
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play, t.debrief.actual),
+      explain: (decision, context) => explainDecision(decision, context, t.play, t.debrief.actual),
       costOf,
     },
     story: createStory(t.story),

@@ -22,7 +22,7 @@ import type { Mistake } from '../../sim/model/mistake.ts'
 import type { ChallengeText, StagesDefinition } from '../../sim/model/stages.ts'
 import type { InboxMessage, MissionTypes, NodeEvent, PendingRequest, Self, TimingsOf } from '../../sim/model/types.ts'
 import type { MissionPlay } from '../../sim/model/view/play.ts'
-import type { Cue, Lesson, TimedText } from '../../sim/model/view/screen.ts'
+import type { Cue, Lesson, NodeBadge, TimedText } from '../../sim/model/view/screen.ts'
 import { mapValues } from '../../util/map-values.ts'
 import type { MetricDefinition } from './checks.ts'
 import { defaultSpeed } from './defaults.ts'
@@ -30,6 +30,7 @@ import { defineModel } from './define-model.ts'
 import type { ModelDefinition } from './define-model.ts'
 import { createMistakeDescriber, withMistakeText } from './mistakes.ts'
 import type { MistakeTable, PlayDefinition } from './mistakes.ts'
+import type { BetDefinitions } from './play.ts'
 import { isMessage } from './protocol.ts'
 import type { ActionButton, ActionButtons, FieldText } from './view.ts'
 
@@ -94,8 +95,9 @@ export type ProtocolDefinition<S extends MissionTypes, M extends Mistake = Mista
 /** A mission's views, with typed facts. */
 export interface ViewDefinition<S extends MissionTypes> extends Pick<
   MissionView<S>,
-  'chart' | 'describeMessage' | 'describeReply' | 'describeOperation' | 'badge' | 'badgeOfSubject'
+  'chart' | 'describeMessage' | 'describeReply' | 'describeOperation' | 'badgeOfSubject'
 > {
+  badge(self: Self<S>): Omit<NodeBadge, 'isLeader'> & { isLeader?: boolean }
   /** Default: `describeOperation`. */
   describeRequest?: MissionView<S>['describeRequest']
   /** The text of each invariant, by id. Pass the catalogue's entries, unless a sentence needs computed arguments. */
@@ -110,9 +112,9 @@ interface MissionDefinition<S extends MissionTypes, M extends Mistake> extends P
 > {
   lesson: LessonPlan
   stages: StagesDefinition<S>
-  setup: Omit<MissionSetup<S>, 'speed' | 'latency'> & Partial<MissionSetup<S>>
+  setup: Omit<MissionSetup<S>, 'speed' | 'nodes' | 'latency'> & Partial<MissionSetup<S>>
   protocol: ProtocolDefinition<S, M>
-  play: Omit<PlayDefinition<S, M>, 'goal' | 'closing'>
+  play: Omit<PlayDefinition<S, M>, 'goal' | 'closing' | 'bets'> & { bets: BetDefinitions<S> }
   scoring: Omit<Scoring<S>, 'invariants' | 'metrics' | 'assumptions' | 'centralMistakes'> & {
     centralMistakes: readonly M['code'][]
     invariants: ById<InvariantCheck>
@@ -133,6 +135,7 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
 ): Mission<S> {
   const model = defineModel<S>({ ...parts, setup, protocol, scoring })
   const describeMistake = createMistakeDescriber(text.mistakes, kit)
+  const bets = mapValues(play.bets, bet => ({ values: () => [], answers: kit.noYes, ...bet }))
   const textOf = <T>(table: ById<T>, id: string): T => table[id] ?? fail(`mission ${parts.id} has no text for "${id}"`)
   return {
     ...parts,
@@ -142,14 +145,15 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
     view: {
       describeRequest: (_self, { operation }) => view.describeOperation(operation),
       ...view,
+      badge: self => ({ isLeader: false, ...view.badge(self) }),
       describeMistake,
       describeComplaint: ({ code, values }) => toFormatter(textOf(text.complaints, code))(values),
       describeHarm: ({ code, values }) => toFormatter(textOf(text.harms ?? {}, code))(values),
       symptoms: text.symptoms ?? {},
       describeBadge: summary => (summary === null ? '' : toFormatter(textOf(text.badges, summary.code))(summary)),
     },
-    play: withMistakeText<S>({ ...play, goal: text.play.goal, closing: text.play.closing }, describeMistake, kit),
-    setup: { speed: defaultSpeed, ...setup, latency: model.setup.latency },
+    play: withMistakeText<S>({ ...play, bets, goal: text.play.goal, closing: text.play.closing }, describeMistake, kit),
+    setup: { speed: defaultSpeed, ...setup, nodes: model.setup.nodes, latency: model.setup.latency },
     protocol: {
       ...protocol,
       messages: mapValues(protocol.messages as ById<MessageModel<never>>, (message, kind) => ({

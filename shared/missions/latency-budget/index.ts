@@ -48,7 +48,7 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
   defineMission<LatencyBudgetTypes, Mistake>(t, kit, {
     id: 'latency-budget',
     version: 4,
-    setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
+    setup: { timings },
     protocol,
     workload,
     stages,
@@ -82,7 +82,7 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
       idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
       bets: createBets(t.debrief),
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory(t),
   })

@@ -34,7 +34,7 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
   defineMission<LogicalClocksTypes, Mistake>(t, kit, {
     id: 'logical-clocks',
     version: 11,
-    setup: { nodes: { min: 3, defaultCount: 5, max: 7 }, timings },
+    setup: { timings },
     protocol,
     workload,
     stages,
@@ -67,7 +67,7 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
       idleStatus: self => describeIdle(self, t.play),
       bets: createBets(t.debrief),
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory(t.story),
   })

@@ -30,11 +30,7 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
   defineMission<PaxosTypes, Mistake>(t, kit, {
     id: 'paxos',
     version: 6,
-    setup: {
-      nodes: { min: 3, defaultCount: 5, max: 7 },
-      timings,
-      positions: createPositions(t),
-    },
+    setup: { timings, positions: createPositions(t) },
     protocol,
     workload,
     stages,
@@ -65,7 +61,7 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
       idleStatus: (self, situation = null) => describeIdle(self, situation, t.play),
       bets: createBets(t.debrief),
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory({ ...t.story, gates: t.play.gates }),
   })

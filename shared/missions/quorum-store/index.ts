@@ -47,7 +47,6 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
     id: 'quorum-store',
     version: 11,
     setup: {
-      nodes: { min: 3, defaultCount: 5, max: 7 },
       timings,
       parameters: {
         readQuorum: { label: t.buttons.readQuorumField, ...quorumSizeRange },
@@ -97,7 +96,7 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
       idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
       bets: createBets(t.debrief),
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory(t.story),
   })

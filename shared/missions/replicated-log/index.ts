@@ -30,12 +30,7 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
   defineMission<ReplicatedLogTypes, Mistake>(t, kit, {
     id: 'replicated-log',
     version: 5,
-    setup: {
-      nodes: { min: 3, defaultCount: 5, max: 7 },
-      timings,
-      giveHeadStart,
-      positions: createPositions(t.positions),
-    },
+    setup: { timings, giveHeadStart, positions: createPositions(t.positions) },
     protocol,
     workload,
     stages,
@@ -67,7 +62,7 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
       idleStatus: self => describeIdle(self, t.play.idle),
       bets: createBets(t.debrief),
       coach: () => createLessons(t.play),
-      explain: (decision, names) => explainDecision(decision, names, t.play),
+      explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory({ ...t.story, command: t.view.command, raft: kit.raft.story }),
   })

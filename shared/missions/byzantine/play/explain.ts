@@ -7,12 +7,11 @@ import { formatText } from '../../../i18n/message.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import { brokenAssumptionOf } from '../../../sim/model/results.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import { COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { mark, shortenName, strong, text } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { nodesWhere } from '../../kit/play.ts'
+import { findNode, nodesWhere } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { liesOf } from '../lies.ts'
 import { correctDecisionOf, mustRelay } from '../protocol.ts'
@@ -64,7 +63,7 @@ function trueScenario({ self, action, truth }: Decision): Scenario {
 function playBothWays(decision: Decision): { correct: Overview; chosen: Overview } {
   const { self, action, mistake, truth } = decision
   const scenario = trueScenario(decision)
-  const actualVotesOf = (id: NodeId) => votesOf(truth.nodes.find(node => node.self.id === id)?.self ?? self)
+  const actualVotesOf = (id: NodeId) => votesOf(findNode(truth, id)?.self ?? self)
   const correct = playOut(self, scenario, actualVotesOf)
   if (mistake === null || action === 'nothing') return { correct, chosen: correct }
   if (action.kind === 'decide') return { correct, chosen: withWrongDecision(correct, self.id, action.order) }
@@ -122,15 +121,18 @@ function describeExcused(violation: FactOf<'violated'>, t: Text) {
   return { decision: t.violations[violated], remedy }
 }
 
-export function explainDecision(decision: Decision, names: BoardContext['names'], t: PlayText): DecisionPictures {
+export function explainDecision(
+  decision: Decision,
+  context: BoardContext<ByzantineTypes>,
+  t: PlayText,
+): DecisionPictures {
   const { self, action, mistake, violation } = decision
   const risk = mistake === null || violation !== null || action === 'nothing' ? null : riskOf(self, action, mistake)
-  const context = { size: COMPACT_BOARD, names, situation: null, explored: {} }
   const { correct, chosen } = playBothWays(decision)
   const captions = captionsOf(decision, t.debrief)
   const isLoyalLieutenant = !isCommander(self) && !isTraitor(self)
   const traitors = correct.traitors.map(id =>
-    t.debrief.general({ node: id, name: shortenName(names[id], Infinity) || null }),
+    t.debrief.general({ node: id, name: shortenName(context.names[id], Infinity) || null }),
   )
   const excused = mistake === null && violation !== null ? describeExcused(violation, t.debrief) : null
   return {
