@@ -1,30 +1,20 @@
 import type { Operation } from '#shared/consistency/history.ts'
 import {
   describeOperation,
-  formatKey,
-  defaultNaming,
+  describeWithoutClient,
+  formatClient,
   formatValue,
 } from '#shared/consistency/linearizable/explain/format.ts'
 import { valueOf } from './registers.ts'
 
 const LISTED_MAX = 8
 
-/** Describes an operation with its client, such as `client 3 read 4 from x`. */
-export const describeWithClient = (operation: Operation): string => describeOperation(operation, defaultNaming)
-
-/** Describes an operation without its client, such as `read 4 from x`. */
-export const describeWithoutClient = (operation: Operation): string =>
-  describeOperation(operation, { client: () => '' }).slice(1)
-
 /** Formats the value written or read. */
 export const formatAccessValue = (operation: Operation): string => formatValue(valueOf(operation))
 
 /** Describes a write as a noun phrase, such as `the 4 of client 3`. */
 export const describeWrite = (operation: Operation): string =>
-  `the ${formatAccessValue(operation)} of ${defaultNaming.client(operation.client)}`
-
-/** Formats the operation's key after a preposition such as `of`. Returns an empty string in a single-object history. */
-export const formatKeyPhrase = (operation: Operation, preposition: string): string => formatKey(preposition, operation)
+  `the ${formatAccessValue(operation)} of ${formatClient(operation)}`
 
 /**
  * Describes a sequence of operations, joining consecutive ones of the same client: `client 1 wrote 2 to x and then
@@ -35,10 +25,10 @@ export function describeSequence(operations: readonly Operation[]): string {
     .map((op, index) => {
       const previous = operations[index - 1]
       return previous === undefined
-        ? describeWithClient(op)
+        ? describeOperation(op)
         : previous.client === op.client
           ? ` and then ${describeWithoutClient(op)}`
-          : `; ${describeWithClient(op)}`
+          : `; ${describeOperation(op)}`
     })
     .join('')
 }

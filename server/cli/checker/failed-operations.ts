@@ -1,14 +1,13 @@
+import { describeOperation, formatCallTime } from '#shared/consistency/linearizable/explain/format.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { sameJson } from '#shared/util/json.ts'
 import { decidePartition } from './linearizable/decide/index.ts'
-import { formatCallTime } from '#shared/consistency/linearizable/explain/format.ts'
 import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
 import { toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
 import { observedValue, writtenValue, relaxationRulesFor } from '#shared/consistency/linearizable/relaxation-rules.ts'
 import { models } from '#shared/consistency/models/index.ts'
-import { describeWithClient } from './describe.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import type { Witness } from '#shared/consistency/verdict.ts'
 
@@ -87,7 +86,7 @@ export function withFailedOperations(witness: Witness, history: History): Witnes
   const failuresText = [
     ...failed
       .slice(0, LISTED_MAX)
-      .map(op => `${describeWithClient(op)}${formatCallTime(op)}, and was told that it failed`),
+      .map(op => `${describeOperation(op)}${formatCallTime(op)}, and was told that it failed`),
     ...(failed.length > LISTED_MAX ? [`and ${failed.length - LISTED_MAX} more`] : []),
   ].join('; ')
   if (!THIN_AIR_ANOMALIES.includes(witness.anomaly))
@@ -102,7 +101,7 @@ export function withFailedOperations(witness: Witness, history: History): Witnes
     operations,
     anomaly: 'aborted-read',
     sentence: capitalize(
-      `${describeWithClient(read)}${formatCallTime(read)}, but only a failed operation can explain that: ${failuresText}.`,
+      `${describeOperation(read)}${formatCallTime(read)}, but only a failed operation can explain that: ${failuresText}.`,
     ),
   }
 }

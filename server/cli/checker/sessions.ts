@@ -1,3 +1,4 @@
+import { describeOperation, describeWithoutClient, formatKey } from '#shared/consistency/linearizable/explain/format.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { minimiseRegisterWitness } from './register-witness.ts'
@@ -11,13 +12,7 @@ import type { SessionGuarantee, VersionEdge } from './sessions/edges.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import type { SearchBudget, ConsistencyCheck, WitnessEdge, Verdict, Witness } from '#shared/consistency/verdict.ts'
 import { capitalize } from '#shared/i18n/format.ts'
-import {
-  formatKeyPhrase,
-  describeWithClient,
-  describeByClient,
-  describeWithoutClient,
-  formatAccessValue,
-} from './describe.ts'
+import { describeByClient, formatAccessValue } from './describe.ts'
 
 /**
  * Returns the operations involved in a violation, including the writes that were read. Returns all operations if the
@@ -77,20 +72,20 @@ function describeSessionViolation(
     edge[end] === INITIAL ? 'the initial value' : value(edge[end])
   switch (violation.kind) {
     case 'thin-air':
-      return `${capitalize(describeWithClient(operationAt(violation.read)))}, which nobody wrote and which is not the initial value.`
+      return `${capitalize(describeOperation(operationAt(violation.read)))}, which nobody wrote and which is not the initial value.`
     case 'circle': {
       const [only] = violation.edges
       if (only !== undefined && violation.edges.length === 1) {
         const { first, second, from } = only
         if (from === only.to)
-          return `${capitalize(describeWithClient(operationAt(first)))} before it wrote that itself, and no other write produced it (${guaranteeName(only.guarantee)}).`
-        return `${capitalize(describeWithClient(operationAt(first)))} and then read ${value(second)}, which was there only before the first write (${guaranteeName(only.guarantee)}).`
+          return `${capitalize(describeOperation(operationAt(first)))} before it wrote that itself, and no other write produced it (${guaranteeName(only.guarantee)}).`
+        return `${capitalize(describeOperation(operationAt(first)))} and then read ${value(second)}, which was there only before the first write (${guaranteeName(only.guarantee)}).`
       }
       const parts = violation.edges.map(edge => {
         const second = `${isRead(operationAt(edge.first)) === isRead(operationAt(edge.second)) ? '' : `${describeWithoutClient(operationAt(edge.second)).split(' ')[0]} `}${value(edge.second)}`
-        return `${describeWithClient(operationAt(edge.first))} and then ${second}, so ${version(edge, 'from')} comes before ${version(edge, 'to')} (${guaranteeName(edge.guarantee)})`
+        return `${describeOperation(operationAt(edge.first))} and then ${second}, so ${version(edge, 'from')} comes before ${version(edge, 'to')} (${guaranteeName(edge.guarantee)})`
       })
-      return `${capitalize(parts.join('; '))}. No order of the writes${formatKeyPhrase(operationAt(violation.edges[0]!.first), 'to')} fits all of that.`
+      return `${capitalize(parts.join('; '))}. No order of the writes${formatKey('to', operationAt(violation.edges[0]!.first))} fits all of that.`
     }
     case 'no-assignment':
       return `Whichever of the equal values each read saw, no order of the writes satisfies ${propertyName}: ${describeByClient(operations)}.`

@@ -39,6 +39,10 @@ export function writtenValue({ f, arg, result }: Operation): Json | undefined {
   return sameJson(from, to) ? undefined : to
 }
 
+/** Returns the values that the updates among `operations` leave in the register. */
+export const writtenValues = (operations: readonly Operation[]): Json[] =>
+  operations.map(writtenValue).filter(value => value !== undefined)
+
 /** Returns the value that the operation observed in the register, or undefined if its result does not reveal one. */
 export function observedValue({ f, arg, result }: Operation): Json | undefined {
   if (f === 'read' || f === 'get' || mayReturnPrevious({ f })) return result

@@ -8,7 +8,7 @@ import { sameJson } from '../../util/json.ts'
 import type { ViolationOutcome, RelaxationRules } from './relax.ts'
 import { relaxSelected } from './relax.ts'
 import { buildablePrefixes } from './explain/string-prefixes.ts'
-import { writtenValue, counterDelta } from './relaxation-rules.ts'
+import { counterDelta, writtenValues } from './relaxation-rules.ts'
 
 /** The maximum number of initial states in a witness. More would not help a reader. */
 const STATES_MAX = 64
@@ -28,15 +28,7 @@ const returnedBefore = ({ status, ret }: Operation, splitAt: number): boolean =>
  * compare-and-set after the update whose value it found.
  */
 const registerStates: StatesAtCut = (operations, from, splitAt) =>
-  distinct([
-    ...from,
-    ...operations
-      .filter(op => returnedBefore(op, splitAt))
-      .flatMap(op => {
-        const written = writtenValue(op)
-        return written === undefined ? [] : [written]
-      }),
-  ])
+  distinct([...from, ...writtenValues(operations.filter(op => returnedBefore(op, splitAt)))])
 
 /**
  * Returns the initial states plus all updates that returned before the cut. Additions commute, so updates that span the

@@ -1,13 +1,7 @@
+import { describeOperation, formatKey } from '#shared/consistency/linearizable/explain/format.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import type { RegisterHistory } from '../registers.ts'
-import {
-  formatKeyPhrase,
-  describeWithClient,
-  describeByClient,
-  describeSequence,
-  formatAccessValue,
-  describeWrite,
-} from '../describe.ts'
+import { describeByClient, describeSequence, formatAccessValue, describeWrite } from '../describe.ts'
 import type { CausalViolation } from './decide.ts'
 import type { BadPattern } from './bad-pattern.ts'
 import { justifyingPath, patternPath } from './path.ts'
@@ -27,9 +21,9 @@ function describePath(registers: RegisterHistory, path: readonly PathEdge[]): st
     else {
       flush()
       const reader = operations[inferred.reader]!
-      const read = describeWithClient(reader)
+      const read = describeOperation(reader)
       const write = (access: number): string =>
-        `${operations[access]!.client === reader.client ? `its own ${formatAccessValue(operations[access]!)}` : describeWrite(operations[access]!)}${formatKeyPhrase(operations[access]!, 'in')}`
+        `${operations[access]!.client === reader.client ? `its own ${formatAccessValue(operations[access]!)}` : describeWrite(operations[access]!)}${formatKey('in', operations[access]!)}`
       parts.push(
         inferred.reason === 'overwritten'
           ? `${read} and knew of ${write(from)}, so that came before ${write(to)}`
@@ -60,7 +54,7 @@ export function describeCausalViolation(
   propertyName: string,
 ): string {
   const { operations } = registers
-  const read = (access: number): string => capitalize(describeWithClient(operations[access]!))
+  const read = (access: number): string => capitalize(describeOperation(operations[access]!))
   switch (violation.kind) {
     case 'thin-air-read':
       return `${read(violation.read)}, which nobody wrote and which is not the initial value.`

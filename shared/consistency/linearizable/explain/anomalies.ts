@@ -3,6 +3,7 @@ import { groupBy } from '../../../util/group-by.ts'
 import type { Operation } from '../../history.ts'
 import { completedOperations, firstNonNull } from './detector.ts'
 import type { Subhistory, AnomalyDetector, AnomalyExplanation } from './detector.ts'
+import { describeOperation, formatReturnTime, formatValue } from './format.ts'
 import {
   countJump,
   countTooHigh,
@@ -50,8 +51,6 @@ import {
   textsDisagree,
   skipIfAppends,
 } from './text.ts'
-import { describeOperation, formatReturnTime, defaultNaming, formatValue } from './format.ts'
-import type { ClientNaming } from './format.ts'
 
 const registerDetectors = {
   'thin-air': thinAirRead,
@@ -134,9 +133,9 @@ const detectorsFor = (type: string): { readonly [name: string]: AnomalyDetector 
 export function findAnomaly(anomaly: string, type: string, history: Subhistory): AnomalyExplanation | null {
   const detectors = detectorsFor(type)
   if (!Object.hasOwn(detectors, anomaly)) return null
-  const found = firstNonNull(splitByKey(history), part => detectors[anomaly]!.find(part))
+  const found = firstNonNull(splitByKey(history), part => detectors[anomaly]!(part))
   if (found === null || found.startsWithValue) return found
-  return { ...found, sentence: naming => capitalize(found.sentence(naming)) }
+  return { ...found, sentence: capitalize(found.sentence) }
 }
 
 /**
@@ -180,23 +179,18 @@ function describeStartStates({ from }: Subhistory): string {
 
 /**
  * Classifies a violation and returns an explanation that follows from the witness alone. The operations must violate
- * the check. `type` is the model's registry name, and `naming` names the clients. A large witness is classified as
- * `no-order` without a search, because detection takes cubic time.
+ * the check. `type` is the model's registry name. A large witness is classified as `no-order` without a search,
+ * because detection takes cubic time.
  */
-export function explainViolation(
-  type: string,
-  history: Subhistory,
-  naming: ClientNaming = defaultNaming,
-): AnomalyClassification {
+export function explainViolation(type: string, history: Subhistory): AnomalyClassification {
   for (const anomaly of anomaliesToTry(type, history)) {
     const explanation = findAnomaly(anomaly, type, history)
-    if (explanation !== null)
-      return { anomaly, sentence: explanation.sentence(naming), mentioned: explanation.mentioned }
+    if (explanation !== null) return { anomaly, sentence: explanation.sentence, mentioned: explanation.mentioned }
   }
   const { operations } = history
   const listed = operations.slice(0, LISTED_MAX)
   const more = operations.length - listed.length
-  const list = listed.map(op => `${describeOperation(op, naming)}${formatReturnTime(op)}`).join('; ')
+  const list = listed.map(op => `${describeOperation(op)}${formatReturnTime(op)}`).join('; ')
   return {
     anomaly: 'no-order',
     mentioned: operations,

@@ -1,7 +1,6 @@
 import type { Json } from '../../../util/json.ts'
 import type { Operation } from '../../history.ts'
 import type { Precedes } from '../order.ts'
-import type { ClientNaming } from './format.ts'
 
 /** Everything that an explanation may rely on: a witness's operations in call order, initial states and ordering. */
 export interface Subhistory {
@@ -16,16 +15,14 @@ export interface AnomalyExplanation {
   mentioned: readonly Operation[]
   /** Keeps `findAnomaly` from capitalising the sentence, which would change the value. */
   startsWithValue?: true
-  sentence(naming: ClientNaming): string
+  sentence: string
 }
 
 /**
  * A detector for one kind of anomaly. A match must follow from the subhistory's operations, results and ordering alone,
  * and must imply that no order explains the subhistory.
  */
-export interface AnomalyDetector {
-  find(history: Subhistory): AnomalyExplanation | null
-}
+export type AnomalyDetector = (history: Subhistory) => AnomalyExplanation | null
 
 export const completedOperations = ({ operations }: Subhistory): readonly Operation[] =>
   operations.filter(({ status }) => status === 'ok')

@@ -5,12 +5,6 @@ import { formatJson } from '../../json.ts'
 import { returnsPrevious } from '../../models/previous-value.ts'
 import { writtenValue, counterDelta } from '../relaxation-rules.ts'
 
-/** The naming of clients in explanations. The default is `client 3`. */
-export interface ClientNaming {
-  client(client: number): string
-}
-export const defaultNaming: ClientNaming = { client: client => `client ${client}` }
-
 const VALUE_CHARS_MAX = 40
 
 /**
@@ -34,9 +28,12 @@ export const formatReturnTime = ({ atMs }: Operation): string =>
 /** Formats a count as `once`, `twice` or `3 times`. */
 export const formatTimes = (count: number): string => (count === 1 ? 'once' : count === 2 ? 'twice' : `${count} times`)
 
+/** Names an operation's client, such as `client 3`. */
+export const formatClient = ({ client }: Operation): string => `client ${client}`
+
 /** Lists the distinct clients, such as `client 1, client 2 and client 3`. */
-export function formatClients(operations: readonly Operation[], naming: ClientNaming): string {
-  return formatList([...new Set(operations.map(({ client }) => naming.client(client)))])
+export function formatClients(operations: readonly Operation[]): string {
+  return formatList([...new Set(operations.map(formatClient))])
 }
 
 /** Formats the key after a preposition, such as ` from x`. Returns an empty string in a single-object history. */
@@ -50,8 +47,12 @@ export const formatLock = (op: Operation): string => `the lock${formatKey('of', 
 const formatOwner = ({ arg, client }: Operation): string =>
   arg === null || arg === client ? '' : ` for ${formatValue(arg)}`
 
+type VerbPhrases = readonly [did: string, toDo: string]
+
+const withObject = (did: string, toDo: string, object: string): VerbPhrases => [`${did} ${object}`, `${toDo} ${object}`]
+
 /** Verb phrases for each operation name: the past tense for a completed operation, and the infinitive for a request. */
-const verbPhrases: { readonly [f: string]: (operation: Operation) => readonly [did: string, toDo: string] } = {
+const verbPhrases: { readonly [f: string]: (operation: Operation) => VerbPhrases } = {
   read: op => [
     op.result === undefined ? `read${formatKey('from', op)}` : `read ${formatValue(op.result)}${formatKey('from', op)}`,
     `read${formatKey('from', op)}`,
@@ -62,15 +63,9 @@ const verbPhrases: { readonly [f: string]: (operation: Operation) => readonly [d
       : `got ${formatValue(op.result)}${formatKey('from', op)}`,
     `get${formatKey('what is at', op)}`,
   ],
-  write: op => [
-    `wrote ${formatValue(op.arg)}${formatKey('to', op)}`,
-    `write ${formatValue(op.arg)}${formatKey('to', op)}`,
-  ],
-  put: op => [`put ${formatValue(op.arg)}${formatKey('at', op)}`, `put ${formatValue(op.arg)}${formatKey('at', op)}`],
-  append: op => [
-    `appended ${formatValue(op.arg)}${formatKey('to', op)}`,
-    `append ${formatValue(op.arg)}${formatKey('to', op)}`,
-  ],
+  write: op => withObject('wrote', 'write', `${formatValue(op.arg)}${formatKey('to', op)}`),
+  put: op => withObject('put', 'put', `${formatValue(op.arg)}${formatKey('at', op)}`),
+  append: op => withObject('appended', 'append', `${formatValue(op.arg)}${formatKey('to', op)}`),
   cas(op) {
     const [from, to] = op.arg as readonly [Json, Json]
     const change = `${formatKey('of', op)} from ${formatValue(from)} to ${formatValue(to)}`
@@ -83,18 +78,12 @@ const verbPhrases: { readonly [f: string]: (operation: Operation) => readonly [d
     `proposed ${formatValue(op.arg)}${formatKey('for', op)}${op.result === undefined ? '' : ` and got ${formatValue(op.result)}`}`,
     `propose ${formatValue(op.arg)}${formatKey('for', op)}`,
   ],
-  acquire: op => [`acquired ${formatLock(op)}${formatOwner(op)}`, `acquire ${formatLock(op)}${formatOwner(op)}`],
-  release: op => [`released ${formatLock(op)}${formatOwner(op)}`, `release ${formatLock(op)}${formatOwner(op)}`],
-  add: op => [`added ${formatValue(op.arg)}${formatKey('to', op)}`, `add ${formatValue(op.arg)}${formatKey('to', op)}`],
-  increment: op => [`added ${counterDelta(op)}${formatKey('to', op)}`, `add ${counterDelta(op)}${formatKey('to', op)}`],
-  decrement: op => [
-    `took ${-counterDelta(op)}${formatKey('from', op)}`,
-    `take ${-counterDelta(op)}${formatKey('from', op)}`,
-  ],
-  enqueue: op => [
-    `enqueued ${formatValue(op.arg)}${formatKey('in', op)}`,
-    `enqueue ${formatValue(op.arg)}${formatKey('in', op)}`,
-  ],
+  acquire: op => withObject('acquired', 'acquire', `${formatLock(op)}${formatOwner(op)}`),
+  release: op => withObject('released', 'release', `${formatLock(op)}${formatOwner(op)}`),
+  add: op => withObject('added', 'add', `${formatValue(op.arg)}${formatKey('to', op)}`),
+  increment: op => withObject('added', 'add', `${counterDelta(op)}${formatKey('to', op)}`),
+  decrement: op => withObject('took', 'take', `${-counterDelta(op)}${formatKey('from', op)}`),
+  enqueue: op => withObject('enqueued', 'enqueue', `${formatValue(op.arg)}${formatKey('in', op)}`),
   dequeue: op => [
     op.result === null
       ? `found the queue empty${formatKey('at', op)}`
@@ -105,22 +94,25 @@ const verbPhrases: { readonly [f: string]: (operation: Operation) => readonly [d
   ],
 }
 
+const verbPhrasesOf = (op: Operation): VerbPhrases =>
+  verbPhrases[op.f]?.(op) ?? withObject('did', 'do', `${op.f} ${formatValue(op.arg)}`)
+
 /** Describes an operation, such as `client 3 read 4`, or `client 3 asked to write 4` if it did not complete. */
-export function describeOperation(operation: Operation, naming: ClientNaming): string {
-  const phrases = verbPhrases[operation.f]?.(operation) ?? [
-    `did ${operation.f} ${formatValue(operation.arg)}`,
-    `do ${operation.f} ${formatValue(operation.arg)}`,
-  ]
+export const describeOperation = (operation: Operation): string =>
+  `${formatClient(operation)} ${describeWithoutClient(operation)}`
+
+/** Describes an operation without its client, such as `read 4 from x`. */
+export function describeWithoutClient(operation: Operation): string {
+  const [did, toDo] = verbPhrasesOf(operation)
   const { f, result } = operation
   const newValueText =
     (f === 'increment' || f === 'decrement') && typeof result === 'number' ? ` and got ${result}` : ''
   const resultText = returnsPrevious(operation) ? ` where it found ${formatValue(result)}` : newValueText
-  return `${naming.client(operation.client)} ${operation.status === 'ok' ? phrases[0] + resultText : `asked to ${phrases[1]}`}`
+  return operation.status === 'ok' ? did + resultText : `asked to ${toDo}`
 }
 
 /** Describes the request as an infinitive, such as `write 4`. */
-export const describeRequest = (operation: Operation): string =>
-  verbPhrases[operation.f]?.(operation)[1] ?? `do ${operation.f} ${formatValue(operation.arg)}`
+export const describeRequest = (operation: Operation): string => verbPhrasesOf(operation)[1]
 
 const nouns: { readonly [f: string]: string } = {
   read: 'read',
@@ -135,9 +127,9 @@ const nouns: { readonly [f: string]: string } = {
 }
 
 /** Describes an operation as a noun phrase, such as `client 3's write of 4`. */
-export function describeAsNoun(operation: Operation, naming: ClientNaming): string {
+export function describeAsNoun(operation: Operation): string {
   const noun = nouns[operation.f] ?? operation.f
   const what =
     operation.f === 'cas' ? (writtenValue(operation) ?? (operation.arg as readonly [Json, Json])[1]) : operation.arg
-  return `${naming.client(operation.client)}'s ${noun}${noun.endsWith(' of') || noun.endsWith(' to') ? ` ${formatValue(what)}` : ''}`
+  return `${formatClient(operation)}'s ${noun}${noun.endsWith(' of') || noun.endsWith(' to') ? ` ${formatValue(what)}` : ''}`
 }

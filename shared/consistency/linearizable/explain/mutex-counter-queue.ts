@@ -9,41 +9,37 @@ import { completedOperations, firstNonNull } from './detector.ts'
 import type { Subhistory, AnomalyDetector } from './detector.ts'
 import { counterBounds } from '../relaxation-rules.ts'
 import {
-  formatCallTime,
-  formatClients,
-  describeOperation,
-  formatLock,
   describeAsNoun,
+  describeOperation,
+  formatCallTime,
+  formatClient,
+  formatClients,
+  formatLock,
   formatReturnTime,
   formatTimes,
   formatValue,
 } from './format.ts'
-import type { ClientNaming } from './format.ts'
 
 /** Creates a detector for two acquires, or two releases, between which the opposite operation cannot lie. */
 function createDoubleDetector(f: 'acquire' | 'release', verb: string, oppositeVerb: string): AnomalyDetector {
-  return {
-    find(history) {
-      const same = completedOperations(history).filter(op => op.f === f)
-      const others = history.operations.filter(op => op.f !== f)
-      return firstNonNull(same, op =>
-        firstNonNull(same, other => {
-          if (op.call >= other.call) return null
-          const isOutside = (between: Operation): boolean =>
-            (history.before(between, op) && history.before(between, other)) ||
-            (history.before(op, between) && history.before(other, between))
-          return !others.every(isOutside)
-            ? null
-            : {
-                mentioned: [op, other],
-                sentence: naming =>
-                  history.before(op, other)
-                    ? `${describeOperation(op, naming)}${formatReturnTime(op)}, and after that ${naming.client(other.client)} ${verb} it${formatReturnTime(other)} ${op.client === other.client ? 'again' : 'too'}, but nobody can have ${oppositeVerb} it in between.`
-                    : `${formatClients([op, other], naming)} ${op.client === other.client ? 'twice' : 'both'} ${verb} ${formatLock(op)}, but nobody can have ${oppositeVerb} it in between.`,
-              }
-        }),
-      )
-    },
+  return history => {
+    const same = completedOperations(history).filter(op => op.f === f)
+    const others = history.operations.filter(op => op.f !== f)
+    return firstNonNull(same, op =>
+      firstNonNull(same, other => {
+        if (op.call >= other.call) return null
+        const isOutside = (between: Operation): boolean =>
+          (history.before(between, op) && history.before(between, other)) ||
+          (history.before(op, between) && history.before(other, between))
+        if (!others.every(isOutside)) return null
+        return {
+          mentioned: [op, other],
+          sentence: history.before(op, other)
+            ? `${describeOperation(op)}${formatReturnTime(op)}, and after that ${formatClient(other)} ${verb} it${formatReturnTime(other)} ${op.client === other.client ? 'again' : 'too'}, but nobody can have ${oppositeVerb} it in between.`
+            : `${formatClients([op, other])} ${op.client === other.client ? 'twice' : 'both'} ${verb} ${formatLock(op)}, but nobody can have ${oppositeVerb} it in between.`,
+        }
+      }),
+    )
   }
 }
 
@@ -54,22 +50,19 @@ export const doubleRelease = createDoubleDetector('release', 'released', 'acquir
  * Detects an acquire of an initially held lock that no release can precede, or a release of an initially free lock that
  * no acquire can precede.
  */
-export const lockStateFromStart: AnomalyDetector = {
-  find(history) {
-    return firstNonNull(completedOperations(history), op => {
-      const locked = op.f === 'acquire'
-      if (
-        !history.from.every(state => state === locked) ||
-        !history.operations.every(other => other.f === op.f || history.before(op, other))
-      )
-        return null
-      return {
-        mentioned: [op],
-        sentence: naming =>
-          `${describeOperation(op, naming)}${formatReturnTime(op)}, but it was ${locked ? 'locked' : 'free'} at the start and nobody had ${locked ? 'released' : 'acquired'} it yet.`,
-      }
-    })
-  },
+export const lockStateFromStart: AnomalyDetector = history => {
+  return firstNonNull(completedOperations(history), op => {
+    const locked = op.f === 'acquire'
+    if (
+      !history.from.every(state => state === locked) ||
+      !history.operations.every(other => other.f === op.f || history.before(op, other))
+    )
+      return null
+    return {
+      mentioned: [op],
+      sentence: `${describeOperation(op)}${formatReturnTime(op)}, but it was ${locked ? 'locked' : 'free'} at the start and nobody had ${locked ? 'released' : 'acquired'} it yet.`,
+    }
+  })
 }
 
 /**
@@ -111,8 +104,9 @@ function findSmallestExcess(history: Subhistory, f: 'acquire' | 'release'): Exce
 }
 
 /** Creates a detector for more acquires, or releases, in some interval than strict alternation allows. */
-export const createExcessDetector = (...operationNames: readonly ('acquire' | 'release')[]): AnomalyDetector => ({
-  find(history) {
+export const createExcessDetector =
+  (...operationNames: readonly ('acquire' | 'release')[]): AnomalyDetector =>
+  history => {
     return firstNonNull(operationNames, f => {
       const group = findSmallestExcess(history, f)
       if (group === null) return null
@@ -120,74 +114,60 @@ export const createExcessDetector = (...operationNames: readonly ('acquire' | 'r
       const other = f === 'acquire' ? 'released' : 'acquired'
       return {
         mentioned: [...excess, ...opposites],
-        sentence: naming =>
-          `${formatLock(excess[0]!)} was ${fromStart ? `${f === 'acquire' ? 'locked' : 'free'} at the start and ` : ''}${f}d ${formatTimes(excess.length)}, by ${formatClients(excess, naming)}, but ${
-            opposites.length === 0
-              ? `nobody can have ${other} it`
-              : `can have been ${other} only ${formatTimes(opposites.length)}`
-          } ${fromStart ? 'by then' : 'in between'}.`,
+        sentence: `${formatLock(excess[0]!)} was ${fromStart ? `${f === 'acquire' ? 'locked' : 'free'} at the start and ` : ''}${f}d ${formatTimes(excess.length)}, by ${formatClients(excess)}, but ${
+          opposites.length === 0
+            ? `nobody can have ${other} it`
+            : `can have been ${other} only ${formatTimes(opposites.length)}`
+        } ${fromStart ? 'by then' : 'in between'}.`,
       }
     })
-  },
-})
+  }
 
 const reads = (history: Subhistory): readonly Operation[] =>
   completedOperations(history).filter(({ f, result }) => f === 'read' && typeof result === 'number')
 
-export const countTooLow: AnomalyDetector = {
-  find(history) {
-    return firstNonNull(reads(history), read => {
-      const { min } = counterBounds(read, history.operations, history.before, history.from)
-      return Number(read.result) >= min
-        ? null
-        : {
-            mentioned: [read],
-            sentence: naming =>
-              `${describeOperation(read, naming)}${formatCallTime(read)}, but given the operations completed by then, the value was at least ${min}.`,
-          }
-    })
-  },
+export const countTooLow: AnomalyDetector = history => {
+  return firstNonNull(reads(history), read => {
+    const { min } = counterBounds(read, history.operations, history.before, history.from)
+    if (Number(read.result) >= min) return null
+    return {
+      mentioned: [read],
+      sentence: `${describeOperation(read)}${formatCallTime(read)}, but given the operations completed by then, the value was at least ${min}.`,
+    }
+  })
 }
 
-export const countTooHigh: AnomalyDetector = {
-  find(history) {
-    return firstNonNull(reads(history), read => {
-      const { max } = counterBounds(read, history.operations, history.before, history.from)
-      return Number(read.result) <= max
-        ? null
-        : {
-            mentioned: [read],
-            sentence: naming =>
-              `${describeOperation(read, naming)}${formatCallTime(read)}, but given the operations begun by then, the value was at most ${max}.`,
-          }
-    })
-  },
+export const countTooHigh: AnomalyDetector = history => {
+  return firstNonNull(reads(history), read => {
+    const { max } = counterBounds(read, history.operations, history.before, history.from)
+    if (Number(read.result) <= max) return null
+    return {
+      mentioned: [read],
+      sentence: `${describeOperation(read)}${formatCallTime(read)}, but given the operations begun by then, the value was at most ${max}.`,
+    }
+  })
 }
 
 /** Two reads differ by an amount that the updates between them cannot explain. */
-export const countJump: AnomalyDetector = {
-  find(history) {
-    return firstNonNull(reads(history), earlier =>
-      firstNonNull(reads(history), later => {
-        if (!history.before(earlier, later)) return null
-        const between = history.operations.filter(op => !history.before(op, earlier) && !history.before(later, op))
-        const { min, max } = counterBounds(
-          later,
-          between.map(op => (history.before(earlier, op) ? op : { ...op, status: 'info' as const })),
-          history.before,
-          [Number(earlier.result)],
-        )
-        const count = Number(later.result)
-        return count >= min && count <= max
-          ? null
-          : {
-              mentioned: [earlier, later],
-              sentence: naming =>
-                `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(later, naming)}${formatCallTime(later)}, but given the operations in between, the value was ${count < min ? `at least ${min}` : `at most ${max}`}.`,
-            }
-      }),
-    )
-  },
+export const countJump: AnomalyDetector = history => {
+  return firstNonNull(reads(history), earlier =>
+    firstNonNull(reads(history), later => {
+      if (!history.before(earlier, later)) return null
+      const between = history.operations.filter(op => !history.before(op, earlier) && !history.before(later, op))
+      const { min, max } = counterBounds(
+        later,
+        between.map(op => (history.before(earlier, op) ? op : { ...op, status: 'info' as const })),
+        history.before,
+        [Number(earlier.result)],
+      )
+      const count = Number(later.result)
+      if (count >= min && count <= max) return null
+      return {
+        mentioned: [earlier, later],
+        sentence: `${describeOperation(earlier)}${formatReturnTime(earlier)}, and after that ${describeOperation(later)}${formatCallTime(later)}, but given the operations in between, the value was ${count < min ? `at least ${min}` : `at most ${max}`}.`,
+      }
+    }),
+  )
 }
 
 const dequeues = (history: Subhistory): readonly Operation[] =>
@@ -238,8 +218,8 @@ const describeRemovals = ({ removers }: Surplus, what: string): string =>
 const LISTED_MAX = 4
 
 /** Formats a subject and verb, such as `client 1's enqueue of 5 and client 2's enqueue of 6 were`. */
-const describeEnqueues = ({ remaining }: Surplus, naming: ClientNaming): string => {
-  const names = remaining.map(op => describeAsNoun(op, naming))
+const describeEnqueues = ({ remaining }: Surplus): string => {
+  const names = remaining.map(op => describeAsNoun(op))
   return names.length === 1
     ? `${names[0]} was`
     : names.length > LISTED_MAX
@@ -247,107 +227,89 @@ const describeEnqueues = ({ remaining }: Surplus, naming: ClientNaming): string 
       : `${formatList(names)} were`
 }
 
-export const itemFromThinAir: AnomalyDetector = {
-  find(history) {
-    return firstNonNull(dequeues(history), op => {
-      const value = op.result!
-      return value === null || initialCount(history, value) > 0 || enqueues(history, value).length > 0
-        ? null
-        : {
-            mentioned: [op],
-            sentence: naming =>
-              `${describeOperation(op, naming)}${formatCallTime(op)}, but nobody had enqueued ${formatValue(value)}.`,
-          }
-    })
-  },
+export const itemFromThinAir: AnomalyDetector = history => {
+  return firstNonNull(dequeues(history), op => {
+    const value = op.result!
+    if (value === null || initialCount(history, value) > 0 || enqueues(history, value).length > 0) return null
+    return {
+      mentioned: [op],
+      sentence: `${describeOperation(op)}${formatCallTime(op)}, but nobody had enqueued ${formatValue(value)}.`,
+    }
+  })
 }
 
-export const itemBeforeEnqueue: AnomalyDetector = {
-  find(history) {
-    return firstNonNull(dequeues(history), op => {
-      const value = op.result!
-      const all = value === null ? [] : enqueues(history, value)
-      const first = all[0]
-      return first === undefined || initialCount(history, value) > 0 || !all.every(other => history.before(op, other))
-        ? null
-        : {
-            mentioned: [op, first],
-            sentence: naming =>
-              `${describeOperation(op, naming)}${formatReturnTime(op)} before anybody began to enqueue it: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
-          }
-    })
-  },
+export const itemBeforeEnqueue: AnomalyDetector = history => {
+  return firstNonNull(dequeues(history), op => {
+    const value = op.result!
+    const all = value === null ? [] : enqueues(history, value)
+    const first = all[0]
+    if (first === undefined || initialCount(history, value) > 0 || !all.every(other => history.before(op, other)))
+      return null
+    return {
+      mentioned: [op, first],
+      sentence: `${describeOperation(op)}${formatReturnTime(op)} before anybody began to enqueue it: the first to do so was ${formatClient(first)}${formatCallTime(first)}.`,
+    }
+  })
 }
 
-export const doubleDequeue: AnomalyDetector = {
-  find(history) {
-    return firstNonNull(dequeues(history), ({ result }) => {
-      const value = result!
-      if (value === null) return null
-      const dequeuesOfValue = dequeues(history).filter(op => sameJson(op.result, value))
-      const enqueueCount = enqueues(history, value).length + initialCount(history, value)
-      return dequeuesOfValue.length <= enqueueCount
-        ? null
-        : {
-            mentioned: [...dequeuesOfValue, ...enqueues(history, value)],
-            startsWithValue: true,
-            sentence: naming =>
-              `${formatValue(value)} was dequeued ${formatTimes(dequeuesOfValue.length)}, by ${formatClients(dequeuesOfValue, naming)}, but was in the queue only ${formatTimes(enqueueCount)} by then.`,
-          }
-    })
-  },
+export const doubleDequeue: AnomalyDetector = history => {
+  return firstNonNull(dequeues(history), ({ result }) => {
+    const value = result!
+    if (value === null) return null
+    const dequeuesOfValue = dequeues(history).filter(op => sameJson(op.result, value))
+    const enqueueCount = enqueues(history, value).length + initialCount(history, value)
+    if (dequeuesOfValue.length <= enqueueCount) return null
+    return {
+      mentioned: [...dequeuesOfValue, ...enqueues(history, value)],
+      startsWithValue: true,
+      sentence: `${formatValue(value)} was dequeued ${formatTimes(dequeuesOfValue.length)}, by ${formatClients(dequeuesOfValue)}, but was in the queue only ${formatTimes(enqueueCount)} by then.`,
+    }
+  })
 }
 
 /** An item was dequeued ahead of items that were enqueued before it. */
-export const outOfOrder: AnomalyDetector = {
-  find(history) {
-    return firstNonNull(dequeues(history), dequeue => {
-      const value = dequeue.result!
-      if (value === null || initialCount(history, value) > 0) return null
-      const all = enqueues(history, value)
-      const surplus = findSurplus(
-        history,
-        dequeue,
-        completedOperations(history).filter(
-          op => op.f === 'enqueue' && !sameJson(op.arg, value) && all.every(later => history.before(op, later)),
-        ),
-      )
-      if (surplus === null) return null
-      return {
-        mentioned: [...surplus.remaining, ...surplus.removers, dequeue],
-        sentence: naming =>
-          `${describeOperation(dequeue, naming)}${formatCallTime(dequeue)}, but ${describeEnqueues(surplus, naming)} over before anybody began to enqueue ${formatValue(value)}, and ${describeRemovals(surplus, formatValue(surplus.remaining[0]!.arg))}.`,
-      }
-    })
-  },
+export const outOfOrder: AnomalyDetector = history => {
+  return firstNonNull(dequeues(history), dequeue => {
+    const value = dequeue.result!
+    if (value === null || initialCount(history, value) > 0) return null
+    const all = enqueues(history, value)
+    const surplus = findSurplus(
+      history,
+      dequeue,
+      completedOperations(history).filter(
+        op => op.f === 'enqueue' && !sameJson(op.arg, value) && all.every(later => history.before(op, later)),
+      ),
+    )
+    if (surplus === null) return null
+    return {
+      mentioned: [...surplus.remaining, ...surplus.removers, dequeue],
+      sentence: `${describeOperation(dequeue)}${formatCallTime(dequeue)}, but ${describeEnqueues(surplus)} over before anybody began to enqueue ${formatValue(value)}, and ${describeRemovals(surplus, formatValue(surplus.remaining[0]!.arg))}.`,
+    }
+  })
 }
 
 /** A dequeue found the queue empty although an item was certainly in it. */
-export const lostItem: AnomalyDetector = {
-  find(history) {
-    return firstNonNull(
-      dequeues(history).filter(({ result }) => result === null),
-      empty => {
-        const surplus = findSurplus(
-          history,
-          empty,
-          completedOperations(history).filter(op => op.f === 'enqueue' && history.before(op, empty)),
-        )
-        if (surplus === null) return null
-        return {
-          mentioned: [...surplus.remaining, ...surplus.removers, empty],
-          sentence: naming =>
-            `${describeOperation(empty, naming)}${formatCallTime(empty)}, but ${describeEnqueues(surplus, naming)} over by then${surplus.remaining.length === 1 ? formatReturnTime(surplus.remaining[0]!) : ''}, and ${describeRemovals(surplus, 'it')}.`,
-        }
-      },
-    )
-  },
+export const lostItem: AnomalyDetector = history => {
+  return firstNonNull(
+    dequeues(history).filter(({ result }) => result === null),
+    empty => {
+      const surplus = findSurplus(
+        history,
+        empty,
+        completedOperations(history).filter(op => op.f === 'enqueue' && history.before(op, empty)),
+      )
+      if (surplus === null) return null
+      return {
+        mentioned: [...surplus.remaining, ...surplus.removers, empty],
+        sentence: `${describeOperation(empty)}${formatCallTime(empty)}, but ${describeEnqueues(surplus)} over by then${surplus.remaining.length === 1 ? formatReturnTime(surplus.remaining[0]!) : ''}, and ${describeRemovals(surplus, 'it')}.`,
+      }
+    },
+  )
 }
 
 // Anomalies of a lock that only its holder can release.
 
-const ownerName = ({ arg, client }: Operation, naming: ClientNaming): string =>
-  arg === client ? naming.client(client) : formatValue(arg)
+const ownerName = (op: Operation): string => (op.arg === op.client ? formatClient(op) : formatValue(op.arg))
 
 /**
  * Returns whether an operation that reverses `first` (a release for an acquire, or vice versa, for the same owner) can
@@ -365,21 +327,18 @@ function createUnreversedDetector(
   ending: string,
   needsUndoing: (first: Operation, last: Operation) => boolean,
 ): AnomalyDetector {
-  return {
-    find(history) {
-      const all = completedOperations(history)
-      return firstNonNull(all, last =>
-        firstNonNull(all, first =>
-          first.f !== f || !history.before(first, last) || !needsUndoing(first, last) || canUndo(history, first, last)
-            ? null
-            : {
-                mentioned: [first, last],
-                sentence: naming =>
-                  `${describeOperation(first, naming)}${formatReturnTime(first)}, and after that ${describeOperation(last, naming)}${formatReturnTime(last)}, but ${ownerName(first, naming)} ${ending}.`,
-              },
-        ),
-      )
-    },
+  return history => {
+    const all = completedOperations(history)
+    return firstNonNull(all, last =>
+      firstNonNull(all, first =>
+        first.f !== f || !history.before(first, last) || !needsUndoing(first, last) || canUndo(history, first, last)
+          ? null
+          : {
+              mentioned: [first, last],
+              sentence: `${describeOperation(first)}${formatReturnTime(first)}, and after that ${describeOperation(last)}${formatReturnTime(last)}, but ${ownerName(first)} ${ending}.`,
+            },
+      ),
+    )
   }
 }
 
@@ -395,17 +354,14 @@ export const lockNoLongerHeld = createUnreversedDetector(
   (first, last) => last.f === 'release' && last.arg === first.arg,
 )
 
-export const lockNotHeld: AnomalyDetector = {
-  find: history =>
-    firstNonNull(completedOperations(history), release =>
-      release.f !== 'release' ||
-      history.from.includes(release.arg) ||
-      history.operations.some(op => op.f === 'acquire' && op.arg === release.arg && !history.before(release, op))
-        ? null
-        : {
-            mentioned: [release],
-            sentence: naming =>
-              `${describeOperation(release, naming)}${formatReturnTime(release)}, but ${ownerName(release, naming)} did not hold it.`,
-          },
-    ),
-}
+export const lockNotHeld: AnomalyDetector = history =>
+  firstNonNull(completedOperations(history), release =>
+    release.f !== 'release' ||
+    history.from.includes(release.arg) ||
+    history.operations.some(op => op.f === 'acquire' && op.arg === release.arg && !history.before(release, op))
+      ? null
+      : {
+          mentioned: [release],
+          sentence: `${describeOperation(release)}${formatReturnTime(release)}, but ${ownerName(release)} did not hold it.`,
+        },
+  )

@@ -5,19 +5,19 @@ import type { Json } from '../../../util/json.ts'
 import type { Operation } from '../../history.ts'
 import { sameJson } from '../../../util/json.ts'
 import { ValueNumbering } from '../numbering.ts'
+import { observedValue, writtenValue, writtenValues } from '../relaxation-rules.ts'
 import { completedOperations, firstNonNull } from './detector.ts'
 import type { Subhistory, AnomalyDetector } from './detector.ts'
-import { observedValue, writtenValue } from '../relaxation-rules.ts'
 import {
-  formatCallTime,
-  formatClients,
-  describeOperation,
   describeAsNoun,
+  describeOperation,
+  formatCallTime,
+  formatClient,
+  formatClients,
   formatReturnTime,
   formatTimes,
   formatValue,
 } from './format.ts'
-import type { ClientNaming } from './format.ts'
 
 /** Returns the completed operations that observed a value, each with that value. */
 const observations = (history: Subhistory): { op: Operation; value: Json }[] =>
@@ -89,38 +89,35 @@ function canHoldValue(
   return false
 }
 
+const rejections = (history: Subhistory): Operation[] =>
+  completedOperations(history).filter(({ f, result }) => f === 'cas' && result === false)
+
 /** Returns the completed operations that certainly wrote a value. */
 const certainWrites = (history: Subhistory): readonly Operation[] =>
   completedOperations(history).filter(op => writtenValue(op) !== undefined && (op.f !== 'cas' || op.result === true))
 
-export const thinAirRead: AnomalyDetector = {
-  find(history) {
-    return firstNonNull(observations(history), ({ op, value }) =>
-      isInitialValue(history, value) || writersOf(history, value).length > 0
-        ? null
-        : {
-            mentioned: [op],
-            sentence: naming =>
-              `${describeOperation(op, naming)}${formatCallTime(op)}, but nobody had written ${formatValue(value)}.`,
-          },
-    )
-  },
+export const thinAirRead: AnomalyDetector = history => {
+  return firstNonNull(observations(history), ({ op, value }) =>
+    isInitialValue(history, value) || writersOf(history, value).length > 0
+      ? null
+      : {
+          mentioned: [op],
+          sentence: `${describeOperation(op)}${formatCallTime(op)}, but nobody had written ${formatValue(value)}.`,
+        },
+  )
 }
 
-export const readBeforeWrite: AnomalyDetector = {
-  find(history) {
-    return firstNonNull(observations(history), ({ op, value }) => {
-      const all = writersOf(history, value)
-      const first = all[0]
-      if (first === undefined || isInitialValue(history, value) || !all.every(writer => history.before(op, writer)))
-        return null
-      return {
-        mentioned: [op, first],
-        sentence: naming =>
-          `${describeOperation(op, naming)}${formatReturnTime(op)} before anybody began to write ${formatValue(value)}: the first to do so was ${naming.client(first.client)}${formatCallTime(first)}.`,
-      }
-    })
-  },
+export const readBeforeWrite: AnomalyDetector = history => {
+  return firstNonNull(observations(history), ({ op, value }) => {
+    const all = writersOf(history, value)
+    const first = all[0]
+    if (first === undefined || isInitialValue(history, value) || !all.every(writer => history.before(op, writer)))
+      return null
+    return {
+      mentioned: [op, first],
+      sentence: `${describeOperation(op)}${formatReturnTime(op)} before anybody began to write ${formatValue(value)}: the first to do so was ${formatClient(first)}${formatCallTime(first)}.`,
+    }
+  })
 }
 
 /**
@@ -135,135 +132,114 @@ function lastWriter(history: Subhistory, value: Json, ...later: readonly Operati
 }
 
 /** A value was observed after a completed write of another value, and cannot have been rewritten in between. */
-export const staleRead: AnomalyDetector = {
-  find(history) {
-    return firstNonNull(observations(history), ({ op, value }) =>
-      firstNonNull(certainWrites(history), newer => {
-        if (
-          !history.before(newer, op) ||
-          canHoldValue(
-            history,
-            value,
-            [writtenValue(newer)!],
-            writer => writer === newer || history.before(writer, newer),
-            op,
-          )
+export const staleRead: AnomalyDetector = history => {
+  return firstNonNull(observations(history), ({ op, value }) =>
+    firstNonNull(certainWrites(history), newer => {
+      if (
+        !history.before(newer, op) ||
+        canHoldValue(
+          history,
+          value,
+          [writtenValue(newer)!],
+          writer => writer === newer || history.before(writer, newer),
+          op,
         )
-          return null
-        const older = lastWriter(history, value, newer)
-        return {
-          mentioned: older === null ? [newer, op] : [older, newer, op],
-          sentence: naming =>
-            `${describeOperation(op, naming)}${formatCallTime(op)}, but ${describeAsNoun(newer, naming)} had completed by then${formatReturnTime(newer)}, and ${
-              older === null
-                ? `nobody can have written ${formatValue(value)} after it`
-                : `${formatValue(value)} had last been written before it, by ${naming.client(older.client)}`
-            }.`,
-        }
-      }),
-    )
-  },
+      )
+        return null
+      const older = lastWriter(history, value, newer)
+      return {
+        mentioned: older === null ? [newer, op] : [older, newer, op],
+        sentence: `${describeOperation(op)}${formatCallTime(op)}, but ${describeAsNoun(newer)} had completed by then${formatReturnTime(newer)}, and ${
+          older === null
+            ? `nobody can have written ${formatValue(value)} after it`
+            : `${formatValue(value)} had last been written before it, by ${formatClient(older)}`
+        }.`,
+      }
+    }),
+  )
 }
 
 /** A value was observed after another value had been observed, and cannot have been rewritten in between. */
-export const newOldInversion: AnomalyDetector = {
-  find(history) {
-    const all = observations(history)
-    return firstNonNull(all, ({ op, value }) =>
-      firstNonNull(all, ({ op: earlier, value: newer }) => {
-        if (sameJson(newer, value) || !history.before(earlier, op)) return null
-        // An operation that precedes all writers of the newer value also precedes its observation.
-        const newerWriters = isInitialValue(history, newer) ? [] : writersOf(history, newer)
-        const isPast = (writer: Operation): boolean =>
-          writer === earlier ||
-          history.before(writer, earlier) ||
-          (newerWriters.length > 0 && newerWriters.every(other => history.before(writer, other)))
-        if (canHoldValue(history, value, [valueAfter(earlier)!], isPast, op)) return null
-        const older = lastWriter(history, value, earlier)
-        const olderStill =
-          older !== null || newerWriters.length === 0 ? null : lastWriter(history, value, ...newerWriters)
-        const ending = (naming: ClientNaming): string =>
-          older !== null
-            ? `${formatValue(value)} had last been written before ${naming.client(earlier.client)} asked, by ${naming.client(older.client)}`
-            : olderStill !== null
-              ? `${formatValue(value)} had last been written before anybody began to write ${formatValue(newer)}, by ${naming.client(olderStill.client)}`
-              : `nobody can have written ${formatValue(value)} in between`
-        return {
-          mentioned: [
-            ...(older !== null ? [older] : olderStill !== null ? [olderStill, ...newerWriters] : []),
-            earlier,
-            op,
-          ],
-          sentence: naming =>
-            `${describeOperation(earlier, naming)}${formatReturnTime(earlier)}, and after that ${describeOperation(op, naming)}${formatCallTime(op)}, but ${ending(naming)}.`,
-        }
-      }),
-    )
-  },
+export const newOldInversion: AnomalyDetector = history => {
+  const all = observations(history)
+  return firstNonNull(all, ({ op, value }) =>
+    firstNonNull(all, ({ op: earlier, value: newer }) => {
+      if (sameJson(newer, value) || !history.before(earlier, op)) return null
+      // An operation that precedes all writers of the newer value also precedes its observation.
+      const newerWriters = isInitialValue(history, newer) ? [] : writersOf(history, newer)
+      const isPast = (writer: Operation): boolean =>
+        writer === earlier ||
+        history.before(writer, earlier) ||
+        (newerWriters.length > 0 && newerWriters.every(other => history.before(writer, other)))
+      if (canHoldValue(history, value, [valueAfter(earlier)!], isPast, op)) return null
+      const older = lastWriter(history, value, earlier)
+      const olderStill =
+        older !== null || newerWriters.length === 0 ? null : lastWriter(history, value, ...newerWriters)
+      const ending =
+        older !== null
+          ? `${formatValue(value)} had last been written before ${formatClient(earlier)} asked, by ${formatClient(older)}`
+          : olderStill !== null
+            ? `${formatValue(value)} had last been written before anybody began to write ${formatValue(newer)}, by ${formatClient(olderStill)}`
+            : `nobody can have written ${formatValue(value)} in between`
+      return {
+        mentioned: [
+          ...(older !== null ? [older] : olderStill !== null ? [olderStill, ...newerWriters] : []),
+          earlier,
+          op,
+        ],
+        sentence: `${describeOperation(earlier)}${formatReturnTime(earlier)}, and after that ${describeOperation(op)}${formatCallTime(op)}, but ${ending}.`,
+      }
+    }),
+  )
 }
 
 /** Two operations observed different values, and in neither order can the second value have been written in between. */
-export const readsDisagree: AnomalyDetector = {
-  find(history) {
-    const all = observations(history)
-    return firstNonNull(all, ({ op, value }) =>
-      firstNonNull(all, ({ op: other, value: otherValue }) => {
-        const after = (first: Operation, until: Operation, wanted: Json): boolean =>
-          !history.before(until, first) &&
-          canHoldValue(
-            history,
-            wanted,
-            [valueAfter(first)!],
-            writer => writer === first || history.before(writer, first),
-            until,
-          )
-        if (
-          op.call >= other.call ||
-          sameJson(value, otherValue) ||
-          after(op, other, otherValue) ||
-          after(other, op, value)
+export const readsDisagree: AnomalyDetector = history => {
+  const all = observations(history)
+  return firstNonNull(all, ({ op, value }) =>
+    firstNonNull(all, ({ op: other, value: otherValue }) => {
+      const after = (first: Operation, until: Operation, wanted: Json): boolean =>
+        !history.before(until, first) &&
+        canHoldValue(
+          history,
+          wanted,
+          [valueAfter(first)!],
+          writer => writer === first || history.before(writer, first),
+          until,
         )
-          return null
-        return {
-          mentioned: [op, other],
-          sentence: naming =>
-            `${describeOperation(op, naming)}${formatCallTime(op)} and ${describeOperation(other, naming)}${formatCallTime(other)}, but no write can have changed the value between the two.`,
-        }
-      }),
-    )
-  },
+      if (
+        op.call >= other.call ||
+        sameJson(value, otherValue) ||
+        after(op, other, otherValue) ||
+        after(other, op, value)
+      )
+        return null
+      return {
+        mentioned: [op, other],
+        sentence: `${describeOperation(op)}${formatCallTime(op)} and ${describeOperation(other)}${formatCallTime(other)}, but no write can have changed the value between the two.`,
+      }
+    }),
+  )
 }
 
 /**
  * A compare-and-set was rejected, but its expected value was observed afterwards and cannot have been written in
  * between.
  */
-export const rejectedThenObserved: AnomalyDetector = {
-  find(history) {
-    const rejections = completedOperations(history).filter(({ f, result }) => f === 'cas' && result === false)
-    return firstNonNull(rejections, rejected =>
-      firstNonNull(observations(history), ({ op, value }) => {
-        if (!sameJson((rejected.arg as readonly [Json, Json])[0], value) || !history.before(rejected, op)) return null
-        // The values that the register may have held at the rejection.
-        const others = [
-          ...history.from,
-          ...history.operations
-            .filter(other => !history.before(rejected, other))
-            .flatMap(other => {
-              const written = writtenValue(other)
-              return written === undefined ? [] : [written]
-            }),
-        ].filter(other => !sameJson(other, value))
-        return canHoldValue(history, value, others, writer => history.before(writer, rejected), op)
-          ? null
-          : {
-              mentioned: [rejected, op],
-              sentence: naming =>
-                `${describeOperation(rejected, naming)}${formatReturnTime(rejected)}, so it did not hold ${formatValue(value)}; and after that ${describeOperation(op, naming)}${formatCallTime(op)}, but nobody can have written ${formatValue(value)} in between.`,
-            }
-      }),
-    )
-  },
+export const rejectedThenObserved: AnomalyDetector = history => {
+  return firstNonNull(rejections(history), rejected =>
+    firstNonNull(observations(history), ({ op, value }) => {
+      if (!sameJson((rejected.arg as readonly [Json, Json])[0], value) || !history.before(rejected, op)) return null
+      // The values that the register may have held at the rejection.
+      const earlier = history.operations.filter(other => !history.before(rejected, other))
+      const others = [...history.from, ...writtenValues(earlier)].filter(other => !sameJson(other, value))
+      if (canHoldValue(history, value, others, writer => history.before(writer, rejected), op)) return null
+      return {
+        mentioned: [rejected, op],
+        sentence: `${describeOperation(rejected)}${formatReturnTime(rejected)}, so it did not hold ${formatValue(value)}; and after that ${describeOperation(op)}${formatCallTime(op)}, but nobody can have written ${formatValue(value)} in between.`,
+      }
+    }),
+  )
 }
 
 /**
@@ -317,116 +293,83 @@ function longestAlternation(history: Subhistory, value: Json): Alternation | nul
 }
 
 /** A value disappeared and reappeared more often than it can have been written. */
-export const valueReappeared: AnomalyDetector = {
-  find(history) {
-    return firstNonNull(observedValues(history), value => {
-      const alternation = longestAlternation(history, value)
-      if (alternation === null) return null
-      const { writeCount, chain } = alternation
-      const first = chain[0]!
-      const last = chain.at(-1)!
-      const fromStart = sameJson(observedValue(first), value) || sameJson(valueAfter(first), value)
-      // A value held at the start of the chain may have been written before it. All other writes lie within it.
-      const includesEarlierWrites = fromStart && !isInitialValue(history, value)
-      const candidates = writersOf(history, value)
-        .filter(op => op === last || !history.before(last, op))
-        .filter(op => includesEarlierWrites || op === first || !history.before(op, first))
-      return writeCount <= candidates.length
-        ? null
-        : {
-            mentioned: [...chain, ...candidates],
-            sentence: naming =>
-              `${chain.map(op => describeOperation(op, naming)).join(', then ')}${formatCallTime(last)}, but ${
-                candidates.length === 0
-                  ? `nobody can have written ${formatValue(value)} in that time`
-                  : `${formatValue(value)} can have been written only ${formatTimes(candidates.length)} ${includesEarlierWrites ? 'by then' : 'in that time'}`
-              }.`,
-          }
-    })
-  },
+export const valueReappeared: AnomalyDetector = history => {
+  return firstNonNull(observedValues(history), value => {
+    const alternation = longestAlternation(history, value)
+    if (alternation === null) return null
+    const { writeCount, chain } = alternation
+    const first = chain[0]!
+    const last = chain.at(-1)!
+    const fromStart = sameJson(observedValue(first), value) || sameJson(valueAfter(first), value)
+    // A value held at the start of the chain may have been written before it. All other writes lie within it.
+    const includesEarlierWrites = fromStart && !isInitialValue(history, value)
+    const candidates = writersOf(history, value)
+      .filter(op => op === last || !history.before(last, op))
+      .filter(op => includesEarlierWrites || op === first || !history.before(op, first))
+    if (writeCount <= candidates.length) return null
+    return {
+      mentioned: [...chain, ...candidates],
+      sentence: `${chain.map(op => describeOperation(op)).join(', then ')}${formatCallTime(last)}, but ${
+        candidates.length === 0
+          ? `nobody can have written ${formatValue(value)} in that time`
+          : `${formatValue(value)} can have been written only ${formatTimes(candidates.length)} ${includesEarlierWrites ? 'by then' : 'in that time'}`
+      }.`,
+    }
+  })
 }
 
 /** More compare-and-sets from a value succeeded than the writes of that value allow. */
-export const casTwice: AnomalyDetector = {
-  find(history) {
-    return firstNonNull(observedValues(history), value => {
-      const successes = certainWrites(history).filter(op => op.f === 'cas' && sameJson(observedValue(op), value))
-      // The first compare-and-set may find the initial value.
-      const start = isInitialValue(history, value)
-      const writes = writersOf(history, value).filter(
-        op => !start || !successes.every(other => history.before(op, other)),
-      )
-      return successes.length <= writes.length + (start ? 1 : 0)
-        ? null
-        : {
-            mentioned: [...successes, ...writes],
-            sentence: naming =>
-              `${successes.length} compare-and-sets from ${formatValue(value)}${successes[0]!.key === null ? '' : ` of ${successes[0]!.key}`} were done, by ${formatClients(successes, naming)}, but ${
-                start && writes.length === 0
-                  ? `nobody can have written ${formatValue(value)} in between`
-                  : `${formatValue(value)} was written only ${formatTimes(writes.length)} ${start ? 'in between' : 'by then'}`
-              }.`,
-          }
-    })
-  },
+export const casTwice: AnomalyDetector = history => {
+  return firstNonNull(observedValues(history), value => {
+    const successes = certainWrites(history).filter(op => op.f === 'cas' && sameJson(observedValue(op), value))
+    // The first compare-and-set may find the initial value.
+    const start = isInitialValue(history, value)
+    const writes = writersOf(history, value).filter(
+      op => !start || !successes.every(other => history.before(op, other)),
+    )
+    if (successes.length <= writes.length + (start ? 1 : 0)) return null
+    return {
+      mentioned: [...successes, ...writes],
+      sentence: `${successes.length} compare-and-sets from ${formatValue(value)}${successes[0]!.key === null ? '' : ` of ${successes[0]!.key}`} were done, by ${formatClients(successes)}, but ${
+        start && writes.length === 0
+          ? `nobody can have written ${formatValue(value)} in between`
+          : `${formatValue(value)} was written only ${formatTimes(writes.length)} ${start ? 'in between' : 'by then'}`
+      }.`,
+    }
+  })
 }
 
 /** A compare-and-set was rejected although the register held its expected value throughout. */
-export const casRejected: AnomalyDetector = {
-  find(history) {
-    return firstNonNull(
-      completedOperations(history).filter(({ f, result }) => f === 'cas' && result === false),
-      rejected => {
-        const value = (rejected.arg as readonly [Json, Json])[0]
-        const others = history.operations.filter(op => {
-          const written = writtenValue(op)
-          return written !== undefined && !sameJson(written, value)
-        })
-        const ending = (naming: string): string => `, though it held ${naming} all the time`
-        if (
-          history.from.every(state => sameJson(state, value)) &&
-          others.every(other => history.before(rejected, other))
-        ) {
-          return {
-            mentioned: [rejected],
-            sentence: naming =>
-              `${describeOperation(rejected, naming)}${formatCallTime(rejected)}${ending(`${formatValue(value)}, the initial value,`)}.`,
-          }
-        }
-        return firstNonNull(completedOperations(history), evidence => {
-          const after = writtenValue(evidence)
-          const written = after === undefined ? observedValue(evidence) : after
-          if (
-            written === undefined ||
-            !sameJson(written, value) ||
-            (evidence.f === 'cas' && evidence.result !== true) ||
-            !history.before(evidence, rejected)
-          )
-            return null
-          if (!others.every(other => history.before(other, evidence) || history.before(rejected, other))) return null
-          return {
-            mentioned: [evidence, rejected],
-            sentence: naming =>
-              `${describeOperation(evidence, naming)}${formatReturnTime(evidence)}, and after that ${describeOperation(rejected, naming)}${formatCallTime(rejected)}${ending(formatValue(value))}: nobody can have changed it in between.`,
-          }
-        })
-      },
-    )
-  },
+export const casRejected: AnomalyDetector = history => {
+  return firstNonNull(rejections(history), rejected => {
+    const value = (rejected.arg as readonly [Json, Json])[0]
+    const others = history.operations.filter(op => {
+      const written = writtenValue(op)
+      return written !== undefined && !sameJson(written, value)
+    })
+    const ending = (held: string): string => `, though it held ${held} all the time`
+    if (history.from.every(state => sameJson(state, value)) && others.every(other => history.before(rejected, other))) {
+      return {
+        mentioned: [rejected],
+        sentence: `${describeOperation(rejected)}${formatCallTime(rejected)}${ending(`${formatValue(value)}, the initial value,`)}.`,
+      }
+    }
+    return firstNonNull(completedOperations(history), evidence => {
+      if (!sameJson(valueAfter(evidence), value) || !history.before(evidence, rejected)) return null
+      if (!others.every(other => history.before(other, evidence) || history.before(rejected, other))) return null
+      return {
+        mentioned: [evidence, rejected],
+        sentence: `${describeOperation(evidence)}${formatReturnTime(evidence)}, and after that ${describeOperation(rejected)}${formatCallTime(rejected)}${ending(formatValue(value))}: nobody can have changed it in between.`,
+      }
+    })
+  })
 }
 
 /** Two operations on a write-once register returned different values. No order can explain that. */
-export const twoValues: AnomalyDetector = {
-  find(history) {
-    const [first, ...others] = completedOperations(history).filter(({ result = null }) => result !== null)
-    const second = others.find(({ result }) => !sameJson(result, first?.result))
-    if (first === undefined || second === undefined) return null
-    return {
-      mentioned: [first, second],
-      sentence(naming) {
-        const [a, b] = [first, second].map(op => `${describeOperation(op, naming)}${formatReturnTime(op)}`)
-        return `${a}, but ${b}. The value can be set only once.`
-      },
-    }
-  },
+export const twoValues: AnomalyDetector = history => {
+  const [first, ...others] = completedOperations(history).filter(({ result = null }) => result !== null)
+  const second = others.find(({ result }) => !sameJson(result, first?.result))
+  if (first === undefined || second === undefined) return null
+  const [a, b] = [first, second].map(op => `${describeOperation(op)}${formatReturnTime(op)}`)
+  return { mentioned: [first, second], sentence: `${a}, but ${b}. The value can be set only once.` }
 }

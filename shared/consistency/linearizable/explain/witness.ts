@@ -12,8 +12,6 @@ import type { Subhistory } from './detector.ts'
 import { explainViolation, findAnomaly } from './anomalies.ts'
 import type { AnomalyClassification } from './anomalies.ts'
 import { relaxationRulesFor } from '../relaxation-rules.ts'
-import { defaultNaming } from './format.ts'
-import type { ClientNaming } from './format.ts'
 
 /** The violation for which a witness is wanted. */
 export interface WitnessRequest {
@@ -35,7 +33,6 @@ export interface WitnessRequest {
   violates: ViolatesFrom
   /** Requires the witness to start from the history's initial state, however long that makes it. */
   fromStart?: boolean
-  naming?: ClientNaming
 }
 
 /**
@@ -61,7 +58,7 @@ const SHORT_HISTORY_MAX = 100
  * operations, or O(log n) for a named anomaly.
  */
 export function findWitness(request: WitnessRequest): Witness {
-  const { type, model, from, before, violates, operations, naming = defaultNaming } = request
+  const { type, model, from, before, violates, operations } = request
   const rules = relaxationRulesFor(type, model, before)
   const toSubhistory = (subset: readonly Operation[], states: readonly Json[]): Subhistory => ({
     operations: sortByCall(subset),
@@ -74,9 +71,9 @@ export function findWitness(request: WitnessRequest): Witness {
       ? buildExplainedWitness(request, history, classification)
       : buildExplainedWitness(request, extended)
   }
-  const toWitness = (history: Subhistory): Witness => toWitnessAs(history, explainViolation(type, history, naming))
+  const toWitness = (history: Subhistory): Witness => toWitnessAs(history, explainViolation(type, history))
   const toNamedWitness = (history: Subhistory): Witness | null => {
-    const classification = explainViolation(type, history, naming)
+    const classification = explainViolation(type, history)
     return classification.anomaly === 'no-order' ? null : toWitnessAs(history, classification)
   }
 
@@ -166,9 +163,9 @@ function withLaterWrite({ type, model, operations, violates }: WitnessRequest, h
  * explains the subhistory would also explain the witness.
  */
 export function buildExplainedWitness(
-  { type, model, partition, naming = defaultNaming }: Pick<WitnessRequest, 'type' | 'model' | 'partition' | 'naming'>,
+  { type, model, partition }: Pick<WitnessRequest, 'type' | 'model' | 'partition'>,
   history: Subhistory,
-  classification: AnomalyClassification = explainViolation(type, history, naming),
+  classification: AnomalyClassification = explainViolation(type, history),
 ): Witness {
   const { anomaly, sentence, mentioned } = classification
   const { isReadOnly, dropUseless } = relaxationRulesFor(type, model, history.before)
@@ -183,7 +180,7 @@ export function buildExplainedWitness(
     },
   }
   const hasSameSentence = (subset: readonly Operation[]): boolean =>
-    findAnomaly(anomaly, type, { ...history, operations: subset })?.sentence(naming) === sentence
+    findAnomaly(anomaly, type, { ...history, operations: subset })?.sentence === sentence
   const mentionedSet = new Set(mentioned)
   const selectors = [
     (op: Operation): boolean => !mentionedSet.has(op),

@@ -103,8 +103,8 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
     [
       {
         file: text,
-        from: 'return putCanIntervene(history, op, other, otherText) || putCanIntervene(history, other, op, text) ? null :',
-        to: 'return putCanIntervene(history, op, other, otherText) ? null :',
+        from: 'if (putCanIntervene(history, op, other, otherText) || putCanIntervene(history, other, op, text)) return null',
+        to: 'if (putCanIntervene(history, op, other, otherText)) return null',
       },
     ],
   ],

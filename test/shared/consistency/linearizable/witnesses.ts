@@ -6,7 +6,6 @@ import { toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
 import { findAnomaly, showsAnomaly } from '#shared/consistency/linearizable/explain/anomalies.ts'
 import type { anomalyDetectors } from '#shared/consistency/linearizable/explain/anomalies.ts'
 import { relaxationRulesFor } from '#shared/consistency/linearizable/relaxation-rules.ts'
-import { defaultNaming } from '#shared/consistency/linearizable/explain/format.ts'
 import { findWitness } from '#shared/consistency/linearizable/explain/witness.ts'
 import type { Model } from '#shared/consistency/model.ts'
 import type { Witness } from '#shared/consistency/verdict.ts'
@@ -120,7 +119,7 @@ export function compareDetectors(
     ]
     const history = { operations: relaxRandomly(operations, random, () => false, random(4)), from, before }
     let fine: boolean | null = null
-    for (const [name, { find }] of Object.entries(all[type]!)) {
+    for (const [name, find] of Object.entries(all[type]!)) {
       if (find(history) === null) continue
       fine ??= hasOrder(model, history.operations, from, before)
       if (fine) return { fault: `${name} of seed ${seed}`, matchCounts }
@@ -226,7 +225,7 @@ export function validateWitness(
       op.status === 'ok' &&
       !hasOrder(model, reduced, from, before) &&
       (anomaly === 'no-order' ||
-        findAnomaly(anomaly, type, { operations: reduced, from, before })?.sentence(defaultNaming) === sentence)
+        findAnomaly(anomaly, type, { operations: reduced, from, before })?.sentence === sentence)
     )
       return `${op.id} could be relaxed`
   }
