@@ -1,3 +1,4 @@
+import { getOrInsert } from '../../util/collections.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
 import { returnsPrevious } from '../models/previous-value.ts'
@@ -115,15 +116,10 @@ export class Lookahead {
   }
 
   private groupsOf(kind: number): readonly number[] {
-    let groups = this.groupsFor.get(kind)
-    if (groups === undefined) {
-      const { indeterminate } = this.problem
-      groups = [...indeterminate.kind.keys()].filter(group =>
-        this.setterIndex.maySatisfy(indeterminate.kind[group] as number, kind),
-      )
-      this.groupsFor.set(kind, groups)
-    }
-    return groups
+    const groupKinds = this.problem.indeterminate.kind
+    return getOrInsert(this.groupsFor, kind, () =>
+      [...groupKinds.keys()].filter(group => this.setterIndex.maySatisfy(groupKinds[group] as number, kind)),
+    )
   }
 
   /** Returns whether any read is unreachable from the outset, such as a read of a value that was never written. */

@@ -82,22 +82,14 @@ class Kinds {
     let nameIndex = this.names.indexOf(f)
     if (nameIndex === -1) nameIndex = this.names.push(f) - 1
     const key = (nameIndex * this.base + this.valueNumber(arg)) * this.base + this.valueNumber(result)
-    const known = this.numbers.get(key)
-    if (known !== undefined) return known
-    this.numbers.set(key, this.all.length)
-    return this.all.push(operation) - 1
+    return getOrInsert(this.numbers, key, () => this.all.push(operation) - 1)
   }
 
   private valueNumber(value: Json | undefined): number {
-    if (typeof value === 'object' && value !== null) {
-      const text = JSON.stringify(value)
-      const known = this.texts.get(text)
-      if (known === undefined) this.texts.set(text, this.valueCount)
-      return known ?? this.valueCount++
-    }
-    const known = this.primitives.get(value)
-    if (known === undefined) this.primitives.set(value, this.valueCount)
-    return known ?? this.valueCount++
+    const next = (): number => this.valueCount++
+    return typeof value === 'object' && value !== null
+      ? getOrInsert(this.texts, JSON.stringify(value), next)
+      : getOrInsert(this.primitives, value, next)
   }
 }
 

@@ -1,14 +1,10 @@
 import type { Json } from '../../util/json.ts'
 
-/** Formats names for an error message: `"read", "write" or "cas"`. */
-const formatAlternatives = (names: readonly string[]): string =>
-  `${names
-    .slice(0, -1)
-    .map(name => `"${name}"`)
-    .join(', ')} or "${names.at(-1) ?? ''}"`
-
 /** Returns the error message for an `f` that is not one of `names`. */
-export const unknownOperationError = (...names: readonly string[]): string => `f must be ${formatAlternatives(names)}`
+export function unknownOperationError(...names: readonly string[]): string {
+  const quoted = names.map(name => `"${name}"`)
+  return `f must be ${quoted.slice(0, -1).join(', ')} or ${quoted.at(-1)}`
+}
 
 /**
  * Returns an error message if an operation without a return value has a result. Accepts null, which some files use for

@@ -30,7 +30,7 @@ import type { ObjectState, OnlineLimits, OnlineCheckerState, WaitingOperation } 
 export type EventOutcome =
   | { verdict: 'fine' }
   | { verdict: 'violated'; evidence: ViolationEvidence; synthetic: Operation | null }
-  | { verdict: 'unknown'; partition: string; why: string }
+  | { verdict: 'unknown' }
 
 export type { ViolationEvidence }
 
@@ -60,7 +60,7 @@ export function recordCall(state: OnlineCheckerState, model: Model, operation: O
   const name = `=${partition}`
   const object = (state.objects[name] ??= createObjectState(partition, model.init, model.hash(model.init)))
   state.pending.push({ id: operation.id, name })
-  if (object.stopReason !== null) return { verdict: 'unknown', partition, why: object.stopReason }
+  if (object.stopReason !== null) return { verdict: 'unknown' }
   addWaiting(object, model, { ...operation, status: 'info', ret: null, result: undefined }, true)
   if (object.waiting.length <= state.limits.waiting) return FINE
   return giveUp(
@@ -96,7 +96,7 @@ export function recordResponse(
   if (index < 0) fail(`operation ${id} is not open`)
   const object = state.objects[(state.pending[index] as { name: string }).name] as ObjectState
   state.pending.splice(index, 1)
-  if (object.stopReason !== null) return { verdict: 'unknown', partition: object.partition, why: object.stopReason }
+  if (object.stopReason !== null) return { verdict: 'unknown' }
   const waiting = object.waiting.find(item => item.operation.id === id) as WaitingOperation
   if (waiting.overwrites && result !== undefined) fail(`operation ${id} overwrites, and may answer nothing`)
   const outcome = checkResponse(state, object, model, waiting, status, result, ret, atMs ?? null)
@@ -242,5 +242,5 @@ function giveUp(object: ObjectState, reason: string): EventOutcome {
     verdict: verdict === 'violated' ? verdict : 'unknown',
     stopReason: reason,
   })
-  return { verdict: 'unknown', partition, why: reason }
+  return { verdict: 'unknown' }
 }

@@ -2,6 +2,7 @@ import { getOrInsert } from '../../util/collections.ts'
 import type { Json } from '../../util/json.ts'
 import type { Operation } from '../history.ts'
 import { findLinearization } from '../linearizable/search.ts'
+import type { SearchOutcome } from '../linearizable/search.ts'
 import type { Model } from '../model.ts'
 import { StepMeter } from '../verdict.ts'
 import { retainedHistory, isRetentionExact } from './retention.ts'
@@ -24,12 +25,7 @@ const FULL_SEARCH_DIVISOR = 2
  * memoisation from each configuration (Lowe, "Testing for linearizability", 2017). If the retained history is not
  * exact, the offline search runs last instead, and can only prove a violation.
  */
-export function relinearize(
-  object: ObjectState,
-  model: Model,
-  operation: Operation,
-  stepsMax: number,
-): 'fine' | 'violated' | 'unknown' {
+export function relinearize(object: ObjectState, model: Model, operation: Operation, stepsMax: number): SearchOutcome {
   if (repairOrder(object, model, operation, { steps: Math.ceil(stepsMax / REPAIR_DIVISOR) })) return 'fine'
   const steps = Math.ceil(stepsMax / FULL_SEARCH_DIVISOR)
   const isExact = isRetentionExact(object)
@@ -43,7 +39,7 @@ export function relinearize(
  * Runs the offline search on the retained operations. A `fine` outcome is conclusive, and replaces the current order,
  * only if the retained history is exact (`isRetentionExact`).
  */
-function searchRetained(object: ObjectState, model: Model, steps: number): 'fine' | 'violated' | 'unknown' {
+function searchRetained(object: ObjectState, model: Model, steps: number): SearchOutcome {
   const { outcome, linearization } = findLinearization(
     model,
     retainedHistory(object, model),
@@ -60,11 +56,7 @@ function searchRetained(object: ObjectState, model: Model, steps: number): 'fine
 }
 
 /** Searches for a linearization from each configuration in turn. */
-function searchFromConfigurations(
-  object: ObjectState,
-  model: Model,
-  budget: { steps: number },
-): 'fine' | 'violated' | 'unknown' {
+function searchFromConfigurations(object: ObjectState, model: Model, budget: { steps: number }): SearchOutcome {
   for (const configuration of object.configurations) {
     const search = new Search(entriesFrom(object, configuration), model, budget)
     if (search.searchFrom(configuration.state, undefined)) {
