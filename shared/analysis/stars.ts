@@ -9,6 +9,7 @@ import type { Mission } from '../sim/model/mission.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
 import type { RoundStart, SimMs } from '../sim/model/types.ts'
 import type { Simulation } from '../sim/simulation.ts'
+import { sum } from '../util/arithmetic.ts'
 import { watchChallenge, createMetricFold, foldMissionMetrics, measureFolds } from './mission-metrics.ts'
 import { countMoves, watchDecisionQuality } from './decisions/decision-quality.ts'
 import type { DecisionQualityWatcher } from './decisions/decision-quality.ts'
@@ -121,7 +122,7 @@ export function resultOf(inputs: ResultInputs): RoundResult {
     availability: { ...availability },
     safety: {
       causes: unsafeCounts.length,
-      violations: unsafeCounts.reduce((sum, count) => sum + count, 0),
+      violations: sum(unsafeCounts),
       isExercised,
       ...(brokenAssumption !== undefined && { brokenAssumption }),
       ...(isLucky && { isLucky }),

@@ -1,5 +1,4 @@
 import { assert } from '../sim/model/assert.ts'
-import { isDeepEqual } from '../sim/engine/disk.ts'
 import { drawBetween } from '../sim/engine/random.ts'
 import type { Seed, NodeId, Roles, SimMs } from '../sim/model/types.ts'
 import { hashText } from '../sim/engine/hash.ts'
@@ -8,6 +7,7 @@ import { TURN_MS } from '../sim/model/plan.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '../sim/model/plan.ts'
 import type { World } from '../sim/model/world.ts'
 import { faultRegistry } from '../faults/index.ts'
+import { sameJson } from '../util/json.ts'
 import type { LockHolder } from './leaders.ts'
 import { resolveSelectors } from './selectors.ts'
 
@@ -89,7 +89,7 @@ export function toFaultInput(
 
 /** Returns whether two steps wait for the same state, however long each needs it to have lasted. */
 const haveSameCondition = (a: PlanStep, b: PlanStep): boolean =>
-  isDeepEqual({ ...a.when, forMs: 0 }, { ...b.when, forMs: 0 })
+  sameJson({ ...a.when, forMs: 0 }, { ...b.when, forMs: 0 })
 
 /** A pending step. `dueMs` is its start time, or its earliest start time if it has a condition. */
 interface PendingStep {

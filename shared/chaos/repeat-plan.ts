@@ -1,8 +1,8 @@
-import { isDeepEqual } from '../sim/engine/disk.ts'
 import type { MissionModel } from '../sim/model/mission-model.ts'
 import { LAP_MS } from '../sim/model/plan.ts'
 import type { MissionStep, PlanStep } from '../sim/model/plan.ts'
 import type { Seed, SimMs } from '../sim/model/types.ts'
+import { sameJson } from '../util/json.ts'
 import { randomStepsForRound } from './random-plan.ts'
 import { stepId } from './plan-runner.ts'
 
@@ -43,6 +43,6 @@ export function expandChosenPlan(
   nodes: number,
   durationMs: SimMs,
 ): readonly PlanStep[] {
-  if (seed === null || !isDeepEqual(steps, randomStepsForLap(mission, seed, nodes))) return steps
+  if (seed === null || !sameJson(steps, randomStepsForLap(mission, seed, nodes))) return steps
   return repeatPerLap(durationMs, lap => randomStepsForLap(mission, seed + lap, nodes))
 }

@@ -3,6 +3,7 @@
 // `seek.ts` uses for random access.
 
 import { faults } from '../faults/index.ts'
+import { sumBy } from '../util/arithmetic.ts'
 import {
   decodeRecording,
   recordingEndMs,
@@ -194,10 +195,7 @@ export function* replayIncrementally(
   const saveCheckpoint = (): void => {
     checkpointFacts = facts.length
     checkpoints.push({ atMs: sim.world.nowMs, inputs, world: JSON.stringify(sim.world) })
-    while (
-      checkpoints.length > 2 &&
-      checkpoints.reduce((sum, { world }) => sum + world.length, 0) > CHECKPOINTS_CHARS_MAX
-    ) {
+    while (checkpoints.length > 2 && sumBy(checkpoints, ({ world }) => world.length) > CHECKPOINTS_CHARS_MAX) {
       checkpoints = checkpoints.filter((_, index) => index % 2 === 0)
       checkpointInterval *= 2
     }

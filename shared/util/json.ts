@@ -66,18 +66,23 @@ function cloneChangedFields(object: JsonObject, earlier: JsonObject): JsonObject
   return copy ?? earlier
 }
 
-/** Returns whether two JSON values are deeply equal, ignoring the order of object keys. */
-export function sameJson(a: Json | undefined, b: Json | undefined): boolean {
-  if (a === b) return true
-  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false
-  if (Array.isArray(a))
-    return Array.isArray(b) && a.length === b.length && a.every((item: Json, index) => sameJson(item, b[index] as Json))
-  if (Array.isArray(b)) return false
-  const left = a as JsonObject
-  const right = b as JsonObject
-  const keys = Object.keys(left)
-  return (
-    keys.length === Object.keys(right).length &&
-    keys.every(key => Object.hasOwn(right, key) && sameJson(left[key], right[key]))
-  )
+/** Returns whether two values are deeply equal as JSON, ignoring the order of object keys and undefined fields. */
+export function sameJson(left: unknown, right: unknown): boolean {
+  if (left === right) return true
+  if (typeof left !== 'object' || typeof right !== 'object' || left === null || right === null) return false
+  if (Array.isArray(left) || Array.isArray(right)) {
+    if (!Array.isArray(left) || !Array.isArray(right) || left.length !== right.length) return false
+    for (let index = 0; index < left.length; index++) if (!sameJson(left[index], right[index])) return false
+    return true
+  }
+  // Counting the keys of `right` is faster than looking each one up in `left`.
+  let surplus = 0
+  for (const key in left) {
+    const value = (left as JsonObject)[key]
+    if (value === undefined) continue
+    if (!Object.hasOwn(right, key) || !sameJson(value, (right as JsonObject)[key])) return false
+    surplus++
+  }
+  for (const key in right) if ((right as JsonObject)[key] !== undefined) surplus--
+  return surplus === 0
 }

@@ -2,8 +2,8 @@
 
 import { signal } from '@preact/signals'
 import type { Cue, SessionPlan } from '#shared/classroom/session/plan.ts'
-import { isDeepEqual } from '#shared/sim/engine/disk.ts'
 import { upgradeLessonDraft } from '#shared/sim/model/stored-names.ts'
+import { sameJson } from '#shared/util/json.ts'
 import { tryOr, writeItem } from './safe-storage.ts'
 
 /** A cue in a draft. `origin` is its index among all cues of the draft's base, and absent if it is new. */
@@ -30,11 +30,11 @@ const load = (fallback: readonly LessonDraft[]): readonly LessonDraft[] =>
 export const lessonDrafts = signal(load([]))
 
 export const findDraft = (base: SessionPlan): LessonDraft | undefined =>
-  lessonDrafts.value.find(draft => isDeepEqual(draft.base, base))
+  lessonDrafts.value.find(draft => sameJson(draft.base, base))
 
 function replaceDraft(base: SessionPlan, ...added: LessonDraft[]): boolean {
   // Another tab may have stored the draft of another lesson.
-  lessonDrafts.value = [...added, ...load(lessonDrafts.peek()).filter(draft => !isDeepEqual(draft.base, base))]
+  lessonDrafts.value = [...added, ...load(lessonDrafts.peek()).filter(draft => !sameJson(draft.base, base))]
   return writeItem(STORAGE_KEY, JSON.stringify(lessonDrafts.peek()))
 }
 

@@ -2,10 +2,10 @@
 // when the cluster's facts show that its step's fault has started or ended, and never by the clock.
 
 import { stepId } from '#shared/chaos/plan-runner.ts'
-import { isDeepEqual } from '#shared/sim/engine/disk.ts'
 import type { MissionStep, PlannedFault } from '#shared/sim/model/plan.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { Cue, Lesson } from '#shared/sim/model/view/screen.ts'
+import { sameJson } from '#shared/util/json.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { ObservedFault } from '../cluster/fault-effects.ts'
 
@@ -44,7 +44,7 @@ const playsOwnPlan = (plans: readonly ActivePlan[]): boolean => plans.some(({ na
 /** Returns the plans that hold a copy of a step. Editing the timeline copies the pending steps to a new plan. */
 const plansWithCopy = (plans: readonly ActivePlan[], id: string, { type, params }: PlannedFault): ActivePlan[] =>
   plans.filter(({ steps }) =>
-    steps.some(copy => copy.do === 'fault' && copy.id === id && copy.type === type && isDeepEqual(copy.params, params)),
+    steps.some(copy => copy.do === 'fault' && copy.id === id && copy.type === type && sameJson(copy.params, params)),
   )
 
 function faultOfStep({ plans, faults }: PlayedFaults, id: string, step: PlannedFault) {

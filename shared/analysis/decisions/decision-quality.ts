@@ -9,6 +9,7 @@ import { triggerOf } from '../../sim/model/types.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
 import type { Simulation } from '../../sim/simulation.ts'
+import { sumBy } from '../../util/arithmetic.ts'
 import { MISTAKES_LISTED_MAX } from '../public-results.ts'
 import type { QualitySummary } from '../public-results.ts'
 import type { Attendance } from './attendance.ts'
@@ -98,7 +99,7 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
     decisions: () => everyone.flatMap(({ decisions }) => decisions),
     attendance() {
       const all = everyone.map(({ attendance }) => attendance.result())
-      const total = (field: keyof Attendance): number => all.reduce((sum, one) => sum + one[field], 0)
+      const total = (field: keyof Attendance): number => sumBy(all, one => one[field])
       const hadStudent = total('seatedMs') > 0 || everyone.some(seat => seat.hadStudent)
       return hadStudent ? { seatedMs: total('seatedMs'), awayMs: total('awayMs'), tunedMs: total('tunedMs') } : null
     },
@@ -129,9 +130,9 @@ export const countMoves = (decisions: readonly NodeDecision[]): MoveCounts => ({
 
 /** Adds up counts of moves. */
 export const sumMoves = (counts: readonly MoveCounts[]): MoveCounts => ({
-  right: counts.reduce((sum, { right }) => sum + right, 0),
-  wrong: counts.reduce((sum, { wrong }) => sum + wrong, 0),
-  late: counts.reduce((sum, { late }) => sum + late, 0),
+  right: sumBy(counts, ({ right }) => right),
+  wrong: sumBy(counts, ({ wrong }) => wrong),
+  late: sumBy(counts, ({ late }) => late),
 })
 
 /** Returns a seat's counts and its first few unsound decisions. */

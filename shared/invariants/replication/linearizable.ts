@@ -212,8 +212,7 @@ function reproducibleWitness(
       const rechecked = recheck(model, operations, limits)
       if (rechecked === null) return null
       const next = reduce(rechecked.operations)
-      if (sameJson(next as unknown as Json, operations as unknown as Json))
-        return holdsForRun(operations) ? { operations, from } : null
+      if (sameJson(next, operations)) return holdsForRun(operations) ? { operations, from } : null
       operations = next
     }
     return null

@@ -1,6 +1,7 @@
 // Timekeeping for a session. `nowMs` is always Unix ms on the server's clock.
 
 import type { RunningSession, SessionPlan, SessionStep } from '../../classroom/session/plan.ts'
+import { sum, sumBy } from '../../util/arithmetic.ts'
 import { canShorten, shortenedCueMinutes } from './cues.ts'
 import type { PlanWithShortenedSteps } from './cues.ts'
 
@@ -10,10 +11,7 @@ export const LATE_THRESHOLD_MS = 60_000
 /** A lesson ends by itself this long after the last command of an instructor. It is twice the longest step. */
 export const ABANDONED_AFTER_MS = 4 * 3_600_000
 
-const sum = (numbers: readonly number[]): number => numbers.reduce((total, value) => total + value, 0)
-
-export const plannedMinutes = ({ steps }: Pick<SessionPlan, 'steps'>): number =>
-  sum(steps.map(({ minutes }) => minutes))
+export const plannedMinutes = ({ steps }: Pick<SessionPlan, 'steps'>): number => sumBy(steps, ({ minutes }) => minutes)
 
 /**
  * Returns the length of a shortened step in whole minutes. The cues (items of the step) for rounds and worksheets have

@@ -1,6 +1,7 @@
 // The term table: each student's results over all rounds, worksheets and homework of the school term. Missing data is
 // never shown as zero.
 
+import { sum, sumBy } from '../../util/arithmetic.ts'
 import type { CountedAnswers, GradedMoves } from '../homework/result.ts'
 import { groupByEach } from '../../util/group-by.ts'
 import type { RoundResult } from '../../sim/model/results.ts'
@@ -123,13 +124,11 @@ function participationOf(student: string, { clusters, stage = 'guided' }: Seated
   }
 }
 
-const sum = (values: readonly number[]): number => values.reduce((total, item) => total + item, 0)
-
 /** Adds up the moves of several seats or rounds, and weights their percentages by their numbers of answers. */
 function sumAnswers(parts: readonly CountedAnswers[]): CountedAnswers {
   const all = parts.flatMap(({ moves }) => moves ?? [])
   if (all.length === 0) return { moves: null }
-  const total = (kind: keyof GradedMoves): number => sum(all.map(moves => moves[kind] ?? 0))
+  const total = (kind: keyof GradedMoves): number => sumBy(all, moves => moves[kind] ?? 0)
   const moves = { right: total('right'), wrong: total('wrong'), late: total('late') }
   if (parts.every(({ percent }) => percent === undefined)) return { moves: { ...moves, missed: total('missed') } }
   const rated = parts.flatMap(part => {
@@ -137,8 +136,8 @@ function sumAnswers(parts: readonly CountedAnswers[]): CountedAnswers {
     const percent = qualityPercentOf(part)
     return percent === null ? [] : { percent, weight: Math.max(1, right + wrong + missed) }
   })
-  const weights = sum(rated.map(({ weight }) => weight))
-  const weighted = sum(rated.map(({ percent, weight }) => percent * weight))
+  const weights = sumBy(rated, ({ weight }) => weight)
+  const weighted = sumBy(rated, ({ percent, weight }) => percent * weight)
   return { moves, percent: weights === 0 ? null : Math.floor(weighted / weights) }
 }
 

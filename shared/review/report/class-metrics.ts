@@ -1,8 +1,8 @@
 import { byErrorCause } from '../../analysis/load.ts'
+import { sumBy } from '../../util/arithmetic.ts'
 import type { ClusterMetrics, Report, RequestMetrics, MaxAndMean } from './report.ts'
 import { latenciesOf } from './watch.ts'
 
-const sum = (values: readonly number[]): number => values.reduce((total, item) => total + item, 0)
 const nonNull = <T>(values: readonly (T | null)[]): T[] => values.filter((item): item is T => item !== null)
 
 /**
@@ -11,9 +11,9 @@ const nonNull = <T>(values: readonly (T | null)[]): T[] => values.filter((item):
  */
 export function aggregateMetrics(reports: readonly Report[]): ClusterMetrics {
   const weighted = reports.map(({ metrics, nodes, endMs }) => ({ metrics, weight: nodes.length * endMs, endMs }))
-  const allMs = sum(weighted.map(({ weight }) => weight))
+  const allMs = sumBy(weighted, ({ weight }) => weight)
   const mean = (select: (metrics: ClusterMetrics) => number): number =>
-    allMs === 0 ? 0 : sum(weighted.map(({ metrics, weight }) => select(metrics) * weight)) / allMs
+    allMs === 0 ? 0 : sumBy(weighted, ({ metrics, weight }) => select(metrics) * weight) / allMs
   const spread = (select: (metrics: ClusterMetrics) => MaxAndMean | null): MaxAndMean => ({
     max: Math.max(0, ...weighted.map(({ metrics }) => select(metrics)?.max ?? 0)),
     mean: mean(metrics => select(metrics)?.mean ?? 0),
@@ -21,11 +21,11 @@ export function aggregateMetrics(reports: readonly Report[]): ClusterMetrics {
   const missedHeartbeatCounts = nonNull(reports.map(({ metrics }) => metrics.missedHeartbeats))
   const behind = reports.find(({ metrics }) => metrics.replicationLag !== null)?.metrics.replicationLag ?? null
   const withLeaders = weighted.filter(({ metrics }) => metrics.leaderless !== null)
-  const totalMs = sum(withLeaders.map(({ endMs }) => endMs))
-  const leaderlessMs = sum(withLeaders.map(({ metrics }) => metrics.leaderless?.ms ?? 0))
+  const totalMs = sumBy(withLeaders, ({ endMs }) => endMs)
+  const leaderlessMs = sumBy(withLeaders, ({ metrics }) => metrics.leaderless?.ms ?? 0)
   return {
     clients: mergeRequestMetrics(nonNull(reports.map(({ metrics }) => metrics.clients))),
-    errors: byErrorCause(cause => sum(reports.map(({ metrics }) => metrics.errors[cause]))),
+    errors: byErrorCause(cause => sumBy(reports, ({ metrics }) => metrics.errors[cause])),
     upShare: mean(({ upShare }) => upShare),
     runningShare: mean(({ runningShare }) => runningShare),
     leaderless:
@@ -41,7 +41,7 @@ function mergeRequestMetrics(all: readonly RequestMetrics[]): RequestMetrics | n
   if (all.length === 0) return null
   const sortedLatenciesMs = all.flatMap(item => item.sortedLatenciesMs).toSorted((a, b) => a - b)
   const answered = sortedLatenciesMs.length
-  const total = (key: 'asked' | 'refused' | 'ended' | 'open'): number => sum(all.map(item => item[key]))
+  const total = (key: 'asked' | 'refused' | 'ended' | 'open'): number => sumBy(all, item => item[key])
   return {
     asked: total('asked'),
     answered,

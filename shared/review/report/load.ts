@@ -1,6 +1,7 @@
 import { usesHeartbeats, replicationLag, foldLoad, createLoadState, byErrorCause } from '../../analysis/load.ts'
 import type { MeasuredMission } from '../../analysis/load.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
+import { sumBy } from '../../util/arithmetic.ts'
 import type { ClusterMetrics, SeatReport, MaxAndMean } from './report.ts'
 import { TimeWeightedGauge } from './watch.ts'
 import type { ReportPartWatcher } from './watch.ts'
@@ -28,7 +29,7 @@ export function watchLoad(nodes: readonly NodeId[], mission: MeasuredMission): R
   /** Returns the overall maximum and mean of several gauges. */
   function combine(name: 'queue' | 'lag', endMs: SimMs): MaxAndMean {
     const gauges = trackers.map(tracker => tracker[name])
-    const area = gauges.reduce((sum, gauge) => sum + gauge.areaUntil(endMs), 0)
+    const area = sumBy(gauges, gauge => gauge.areaUntil(endMs))
     return { max: Math.max(...gauges.map(({ max }) => max)), mean: endMs === 0 ? 0 : area / (gauges.length * endMs) }
   }
   return {

@@ -4,6 +4,7 @@ import { ERROR_CAUSES } from '../../analysis/load.ts'
 import { sumMoves } from '../../analysis/decisions/decision-quality.ts'
 import type { RoundResult } from '../../sim/model/results.ts'
 import type { Severity } from '../../sim/model/facts.ts'
+import { sumBy } from '../../util/arithmetic.ts'
 import { aggregateMetrics } from './class-metrics.ts'
 import type { Report, SeatReport, MaxAndMean } from './report.ts'
 import { formattersFor } from '../../i18n/formatters.ts'
@@ -58,20 +59,18 @@ export type TotalResult = Omit<RoundResult, 'stars' | 'shortfall'>
 export function totalResult(reports: readonly Report[]): TotalResult | null {
   const results = reports.flatMap(({ result }) => result ?? [])
   if (results.length < reports.length) return null
-  const sum = (select: (result: RoundResult) => number): number =>
-    results.reduce((total, result) => total + select(result), 0)
+  const violations = sumBy(results, ({ safety }) => safety.violations)
   return {
     availability: {
-      served: sum(({ availability }) => availability.served),
-      ended: sum(({ availability }) => availability.ended),
+      served: sumBy(results, ({ availability }) => availability.served),
+      ended: sumBy(results, ({ availability }) => availability.ended),
     },
     safety: {
-      causes: sum(({ safety }) => safety.causes),
-      violations: sum(({ safety }) => safety.violations),
+      causes: sumBy(results, ({ safety }) => safety.causes),
+      violations,
       isExercised: results.some(({ safety }) => safety.isExercised),
       ...(results.some(({ safety }) => safety.isTooShort) && { isTooShort: true }),
-      ...(results.some(({ safety }) => safety.isLucky) &&
-        sum(({ safety }) => safety.violations) === 0 && { isLucky: true }),
+      ...(results.some(({ safety }) => safety.isLucky) && violations === 0 && { isLucky: true }),
     },
     moves: sumMoves(results.map(({ moves }) => moves)),
   }

@@ -1,4 +1,4 @@
-import { cloneChanges, cloneJson } from '../../util/json.ts'
+import { cloneChanges, cloneJson, sameJson } from '../../util/json.ts'
 import type { Json } from '../model/types.ts'
 
 /** The contents of a node's disk: a few named parts. */
@@ -14,34 +14,13 @@ export interface DiskChange {
   readonly lists: { readonly [part: string]: { start: number; deleteCount: number; items: readonly Json[] } }
 }
 
-/** Returns whether two values are deeply equal as JSON. */
-export function isDeepEqual(left: unknown, right: unknown): boolean {
-  if (left === right) return true
-  if (typeof left !== 'object' || typeof right !== 'object' || left === null || right === null) return false
-  if (Array.isArray(left) || Array.isArray(right)) {
-    if (!Array.isArray(left) || !Array.isArray(right) || left.length !== right.length) return false
-    for (let index = 0; index < left.length; index++) if (!isDeepEqual(left[index], right[index])) return false
-    return true
-  }
-  // Counting the keys of `right` is faster than looking each one up in `left`.
-  let surplus = 0
-  for (const key in left) {
-    const value = (left as Disk)[key]
-    if (value === undefined) continue
-    if (!isDeepEqual(value, (right as Disk)[key])) return false
-    surplus++
-  }
-  for (const key in right) if ((right as Disk)[key] !== undefined) surplus--
-  return surplus === 0
-}
-
 /** Returns the lengths of the common prefix and the common suffix of two lists. The two never overlap. */
 function commonEnds(before: readonly unknown[], after: readonly unknown[]): { head: number; tail: number } {
   const min = Math.min(before.length, after.length)
   let head = 0
   let tail = 0
-  while (head < min && isDeepEqual(before[head], after[head])) head++
-  while (tail < min - head && isDeepEqual(before[before.length - 1 - tail], after[after.length - 1 - tail])) tail++
+  while (head < min && sameJson(before[head], after[head])) head++
+  while (tail < min - head && sameJson(before[before.length - 1 - tail], after[after.length - 1 - tail])) tail++
   return { head, tail }
 }
 
@@ -64,7 +43,7 @@ export function snapshotDisk(disk: Disk, earlier: Disk, immutableLists: readonly
     const before = earlier[part]
     if (Array.isArray(value) && immutableLists.includes(part))
       copy[part] = copyListIfChanged(value as Json[], Array.isArray(before) ? (before as Json[]) : undefined)
-    else if (isDeepEqual(before, value)) copy[part] = before
+    else if (sameJson(before, value)) copy[part] = before
     else if (Array.isArray(before) && Array.isArray(value)) {
       const { head, tail } = commonEnds(before, value)
       copy[part] = before.toSpliced(
@@ -84,7 +63,7 @@ export function diffDisk(before: Disk, now: Disk): DiskChange {
   for (const part in now) {
     const oldValue = before[part]
     const newValue = now[part]
-    if (newValue === undefined || isDeepEqual(oldValue, newValue)) continue
+    if (newValue === undefined || sameJson(oldValue, newValue)) continue
     if (!Array.isArray(oldValue) || !Array.isArray(newValue)) {
       set[part] = newValue
       continue

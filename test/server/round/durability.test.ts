@@ -8,9 +8,9 @@ import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
 import { FactPacker } from '#shared/recording/packed-facts.ts'
 import type { PackedFact } from '#shared/recording/packed-facts.ts'
-import { isDeepEqual } from '#shared/sim/engine/disk.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Json } from '#shared/sim/model/types.ts'
+import { sameJson } from '#shared/util/json.ts'
 import { memoryStore } from '../store/memory.ts'
 import { seedsUpTo } from '../../sample-sizes.ts'
 import { systemClock } from '#server/infra/clock.ts'
@@ -237,7 +237,7 @@ function findLostState({ displayed, acknowledged, durable }: KilledRun, seed: nu
   const facts = restored.clusters[0]!.facts
   const problems: string[] = []
   if (restored.running) problems.push('it runs')
-  const differs = displayed.findIndex((fact, n) => !isDeepEqual(fact, facts[n]))
+  const differs = displayed.findIndex((fact, n) => !sameJson(fact, facts[n]))
   if (differs >= 0)
     problems.push(`fact ${differs} was ${displayed[differs]!.kind}, is ${facts[differs]?.kind ?? 'not there'}`)
   const logged = new Set(durable.filter(item => item.author === 'somebody').map(item => item.clientSeq))

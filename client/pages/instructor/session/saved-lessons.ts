@@ -4,7 +4,7 @@ import { signal } from '@preact/signals'
 import { useLayoutEffect } from 'preact/hooks'
 import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import type { SessionPlan } from '#shared/classroom/session/plan.ts'
-import { isDeepEqual } from '#shared/sim/engine/disk.ts'
+import { sameJson } from '#shared/util/json.ts'
 import type { ClassAccess, ApiResult } from '../../../link/api/http.ts'
 import { deleteLesson, fetchLessons, postLesson } from '../../../link/api/lessons.ts'
 import { findBrowserLessons, markImported, parseSessionPlans } from '../../../link/storage/session-plans.ts'
@@ -55,7 +55,7 @@ async function add(
 ): Promise<ApiResult<SessionPlan>> {
   const wanted = planName(plan).slice(0, TITLE_LENGTH_MAX)
   const isTaken = (title: string): boolean =>
-    lessons.some(saved => saved.title === title && !isDeepEqual(saved, base) && !isDeepEqual(saved, { ...plan, title }))
+    lessons.some(saved => saved.title === title && !sameJson(saved, base) && !sameJson(saved, { ...plan, title }))
   let title = wanted
   for (let n = 2; isTaken(title); n++) title = `${wanted.slice(0, TITLE_LENGTH_MAX - ` ${n}`.length)} ${n}`
   const titled = { ...plan, title }

@@ -1,3 +1,4 @@
+import { sum, sumBy } from '../../../util/arithmetic.ts'
 import { hasContent } from '../prose.ts'
 import type { BudgetStep } from './schema.ts'
 
@@ -29,13 +30,13 @@ export function budgetTotalsOf(steps: readonly BudgetStep[]): BudgetTotals {
   const used = steps.filter(isStepUsed)
   const isMissing = (field: 'limitMs' | 'lateOneIn'): boolean =>
     used.length === 0 || used.some(step => step[field] === null)
-  const limitMs = isMissing('limitMs') ? null : used.reduce((sum, step) => sum + (step.limitMs ?? 0), 0)
+  const limitMs = isMissing('limitMs') ? null : sumBy(used, step => step.limitMs ?? 0)
   if (isMissing('lateOneIn')) return { limitMs, lateShare: null, worst: [] }
   const shares = steps.map(lateShareOf)
   const max = Math.max(...shares)
   return {
     limitMs,
-    lateShare: shares.reduce((sum, share) => sum + share, 0),
+    lateShare: sum(shares),
     worst: shares.flatMap((share, index) => (max - share < EPSILON ? [index] : [])),
   }
 }
@@ -53,5 +54,5 @@ export const toPerMille = (share: number): number => Math.ceil((share - EPSILON)
 export function requiredLateOneIn(steps: readonly BudgetStep[]): number | null {
   const { lateShare } = budgetTotalsOf(steps)
   if (lateShare === null || isRareEnough(lateShare)) return null
-  return LATE_ONE_IN * steps.filter(isStepUsed).reduce((sum, { calls }) => sum + (calls ?? 1), 0)
+  return LATE_ONE_IN * sumBy(steps.filter(isStepUsed), ({ calls }) => calls ?? 1)
 }

@@ -1,8 +1,8 @@
 import fc from 'fast-check'
 import { expect, test } from 'vitest'
-import { applyDiskChange, snapshotDisk, diffDisk, isDeepEqual } from '#shared/sim/engine/disk.ts'
+import { applyDiskChange, snapshotDisk, diffDisk } from '#shared/sim/engine/disk.ts'
 import type { Disk } from '#shared/sim/engine/disk.ts'
-import { cloneJson } from '#shared/util/json.ts'
+import { cloneJson, sameJson } from '#shared/util/json.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { sampleSize } from '../../../sample-sizes.ts'
 
@@ -106,19 +106,19 @@ test('a snapshot shares the entries of an immutable list, and reuses an unchange
   )
 })
 
-test('isDeepEqual agrees with comparing canonical JSON', () => {
+test('sameJson agrees with comparing canonical JSON', () => {
   fc.assert(
     fc.property(json, json, (one, other) => {
-      expect(isDeepEqual(one, other)).toBe(JSON.stringify(one, sortKeys) === JSON.stringify(other, sortKeys))
+      expect(sameJson(one, other)).toBe(JSON.stringify(one, sortKeys) === JSON.stringify(other, sortKeys))
     }),
     { seed: 3, numRuns: RUNS },
   )
   expect([
-    isDeepEqual({ a: 1, b: undefined }, { a: 1 }),
-    isDeepEqual({ a: 1 }, { a: 1, b: undefined }),
-    isDeepEqual([], {}),
-    isDeepEqual(null, {}),
-    isDeepEqual({ a: null }, {}),
+    sameJson({ a: 1, b: undefined }, { a: 1 }),
+    sameJson({ a: 1 }, { a: 1, b: undefined }),
+    sameJson([], {}),
+    sameJson(null, {}),
+    sameJson({ a: null }, {}),
   ]).toEqual([true, true, false, false, false])
 })
 const sortKeys = (_key: string, value: unknown): unknown =>

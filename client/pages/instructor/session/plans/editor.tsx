@@ -15,11 +15,11 @@ import { cueAt, cuePositionsOf, isOwnMaterial } from '#shared/lesson/sessions/cu
 import { parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
 import type { SessionPlanError } from '#shared/lesson/sessions/plan-file.ts'
 import { lacksMission, missionTopics } from '#shared/lesson/topics.ts'
-import { isDeepEqual } from '#shared/sim/engine/disk.ts'
 import { splitDeck } from '#shared/lesson/markup/deck.ts'
 import type { Deck } from '#shared/lesson/markup/deck.ts'
 import { textsOf } from '#shared/lesson/markup/notes.ts'
 import type { TextSlide } from '#shared/classroom/session/slides.ts'
+import { sameJson } from '#shared/util/json.ts'
 import { StoredLevelNotice } from '../../../../components/class/stored-level-notice.tsx'
 import { Button, SelectField } from '../../../../components/index.ts'
 import { Icon } from '../../../../components/icon.tsx'
@@ -68,7 +68,7 @@ interface SessionPlanEditorProps {
  */
 export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: SessionPlanEditorProps) {
   const running = session.runningPlan.value
-  const isRunning = (plan: SessionPlan): boolean => running !== null && isDeepEqual(running.plan, plan)
+  const isRunning = (plan: SessionPlan): boolean => running !== null && sameJson(running.plan, plan)
   const draftOf = (plan: SessionPlan): LessonDraft =>
     createDraft(
       plan,
@@ -120,7 +120,7 @@ export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: Sess
     const latest = findDraft(base)?.plan ?? plan
     discardDraft(base)
     // What was typed while the server answered is a draft of the saved lesson.
-    if (!isDeepEqual(latest, storedBefore)) return change({ ...draft, base: saved.value, plan: latest })
+    if (!sameJson(latest, storedBefore)) return change({ ...draft, base: saved.value, plan: latest })
     setDraft({ ...draftOf(saved.value), selected: draft.selected })
     setUndoDraft(null)
     setFeedback(t.saved)
