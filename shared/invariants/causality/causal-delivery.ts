@@ -6,15 +6,14 @@ import { getOrCreate, getEntry, setEntry } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
 
 /**
- * The creation of an operation at its origin node, or its application at a node. Repeated applications are ignored.
- *
- * - `after`: causal dependencies that the origin may not know, such as an operation whose reply the client has seen.
- *   Names of operations that were never created are ignored.
- * - `held`: true if the origin has not applied the operation yet either.
+ * The creation of an operation at its origin node, which also applies it, or its application at another node. Repeated
+ * applications are ignored.
  */
-export type DeliveryEvent =
-  | { change: 'made'; operation: string; node: NodeId; after: readonly string[]; held: boolean }
-  | { change: 'applied'; operation: string; node: NodeId }
+export interface DeliveryEvent {
+  change: 'made' | 'applied'
+  operation: string
+  node: NodeId
+}
 
 interface LogEntry {
   operation: string
@@ -24,7 +23,6 @@ interface LogEntry {
 interface Creation {
   node: NodeId
   logLength: number
-  after: readonly string[]
   fact: FactNo
   atMs: SimMs
 }
@@ -43,7 +41,8 @@ const newState = (): State => ({ logs: {}, applied: {}, creations: {}, covered: 
 /**
  * Returns the first operation that precedes `creation` in its origin's log and that `node` has not applied, or null.
  */
-function firstUnapplied(state: State, node: NodeId, applied: JsonMap<true>, creation: Creation): LogEntry | null {
+function firstUnapplied(state: State, node: NodeId, creation: Creation): LogEntry | null {
+  const applied = getOrCreate(state.applied, node, () => ({}))
   const log = state.logs[creation.node] ?? []
   const covered = getOrCreate(state.covered, node, () => ({}))
   let index = getEntry(covered, creation.node) ?? 0
@@ -58,42 +57,22 @@ const createFactHandlers = (deliveries: Extractor<DeliveryEvent>): FactHandlers<
     const log = getOrCreate(state.logs, node, () => [])
     const applied = getOrCreate(state.applied, node, () => ({}))
     const isNew = event.change === 'made' && !Object.hasOwn(state.creations, operation)
-    if (isNew)
-      setEntry(state.creations, operation, {
-        node,
-        logLength: log.length,
-        after: event.after,
-        fact: fact.n,
-        atMs: fact.atMs,
-      })
+    if (isNew) setEntry(state.creations, operation, { node, logLength: log.length, fact: fact.n, atMs: fact.atMs })
+    if (Object.hasOwn(applied, operation)) return
     const creation = getEntry(state.creations, operation)
-    const applies = !(event.change === 'made' && event.held) && !Object.hasOwn(applied, operation)
-    if (applies) {
-      if (creation !== undefined) {
-        const lacks = (item: { fact: FactNo; atMs: SimMs }, name: string): void =>
-          checker.reportViolation(
-            `${node} without ${name}`,
-            creation.fact === fact.n ? [item.fact, fact.n] : [item.fact, creation.fact, fact.n],
-            {
-              node,
-              operation,
-              atMs: fact.atMs,
-              lacks: name,
-              knownMs: item.atMs,
-              maker: creation.node,
-              madeMs: creation.atMs,
-            },
-          )
-        const first = firstUnapplied(state, node, applied, creation)
-        if (first !== null) lacks(first, first.operation)
-        for (const name of creation.after) {
-          const cause = getEntry(state.creations, name)
-          if (cause !== undefined && cause.fact < creation.fact && !Object.hasOwn(applied, name)) lacks(cause, name)
-        }
-      }
-      setEntry(applied, operation, true)
-    }
-    if (isNew || applies) log.push({ operation, fact: fact.n, atMs: fact.atMs })
+    const missing = creation && firstUnapplied(state, node, creation)
+    if (missing)
+      checker.reportViolation(`${node} without ${missing.operation}`, [missing.fact, creation.fact, fact.n], {
+        node,
+        operation,
+        atMs: fact.atMs,
+        lacks: missing.operation,
+        knownMs: missing.atMs,
+        maker: creation.node,
+        madeMs: creation.atMs,
+      })
+    setEntry(applied, operation, true)
+    log.push({ operation, fact: fact.n, atMs: fact.atMs })
   })
 
 /** `early` lists, for each operation, the nodes where applying it immediately would violate the invariant. */
@@ -106,55 +85,33 @@ interface CoverageData extends State {
  * Counts the invariant as exercised when a node applies an operation whose causal past it had not fully applied when
  * the operation was created. These are the cases in which applying operations in arrival order can go wrong.
  */
-const reorderingCoverage = (deliveries: Extractor<DeliveryEvent>): InvariantCoverage => {
-  const lacks = (state: CoverageData, node: NodeId, creation: Creation): boolean => {
-    const applied = getOrCreate(state.applied, node, () => ({}))
-    return (
-      firstUnapplied(state, node, applied, creation) !== null ||
-      creation.after.some(name => Object.hasOwn(state.creations, name) && !Object.hasOwn(applied, name))
-    )
-  }
-  return defineCoverage<Omit<CoverageData, 'exercisedCount'>>({
+const reorderingCoverage = (deliveries: Extractor<DeliveryEvent>): InvariantCoverage =>
+  defineCoverage<Omit<CoverageData, 'exercisedCount'>>({
     init: () => ({ ...newState(), early: {} }),
     folds: combineFactHandlers<CoverageData>(
       createFactHandlers(deliveries),
-      createEventHandlers(deliveries, (state, event, fact, _checker, cluster) => {
-        const { operation, node } = event
+      createEventHandlers(deliveries, (state, { operation, node }, fact, _checker, cluster) => {
         const creation = getEntry(state.creations, operation)
         if (creation === undefined) return
-        if (creation.fact === fact.n) {
-          const others = cluster.nodes.filter(item => item !== node || (event.change === 'made' && event.held))
-          setEntry(
-            state.early,
-            operation,
-            others.filter(item => lacks(state, item, creation)),
-          )
-          // The origin applies the operation immediately. That counts if it has explicit or unmet dependencies.
-          if (others.length < cluster.nodes.length && (creation.after.length > 0 || lacks(state, node, creation)))
-            state.exercisedCount++
-          return
-        }
-        const early = getEntry(state.early, operation) ?? []
-        if (!early.includes(node) || (event.change === 'made' && event.held)) return
-        state.exercisedCount++
-        setEntry(
-          state.early,
-          operation,
-          early.filter(item => item !== node),
-        )
+        const early =
+          creation.fact === fact.n
+            ? cluster.nodes.filter(other => firstUnapplied(state, other, creation) !== null)
+            : (getEntry(state.early, operation) ?? [])
+        if (early.includes(node)) state.exercisedCount++
+        const remaining = early.filter(other => other !== node)
+        setEntry(state.early, operation, remaining)
       }),
     ),
   })
-}
 
 /**
  * Checks causal delivery: no node applies an operation before one in its causal past (Birman, Schiper and Stephenson,
  * "Lightweight causal and atomic group multicast", 1991). An operation's direct predecessors are those that its origin
- * had created or applied by then, and those in `after`. Only direct predecessors are checked; the rest of the causal
- * past follows by induction.
+ * had created or applied by then. Only direct predecessors are checked; the rest of the causal past follows by
+ * induction.
  *
  * The predecessors at the origin are a prefix of the origin's log. The length of the applied prefix is stored per pair
- * of nodes and only grows, so for a fixed cluster size the check takes amortized O(1) per fact and per name in `after`.
+ * of nodes and only grows, so for a fixed cluster size the check takes amortized O(1) per fact.
  * An applied operation stays applied, even after a crash. Only the first operation that a node lacks from an origin's
  * log is reported, and only once; the next can be reported after the node has applied it.
  */

@@ -75,7 +75,7 @@ const createFactHandlers = (updates: Extractor<DeliveryEvent>, withinMs: number)
         item = setEntry(state.pending, operation, { operation, node, fact: fact.n, atMs: fact.atMs, appliedAt: [] })
         checker.checkAt(fact.atMs + withinMs, `made ${operation}`)
       }
-      if (!(event.change === 'made' && event.held) && !item.appliedAt.includes(node)) item.appliedAt.push(node)
+      if (!item.appliedAt.includes(node)) item.appliedAt.push(node)
       if (item.appliedAt.length < cluster.nodes.length) return
       delete state.pending[operation]
       setEntry(state.done, operation, true)

@@ -55,7 +55,5 @@ export const vectorEvents = mapEvents<VectorEvent>(({ name, node, applies, times
 }))
 
 export const deliveryEvents = mapEvents<DeliveryEvent>(({ name, node, applies }) =>
-  applies === null
-    ? { change: 'made', operation: name, node, after: [], held: false }
-    : { change: 'applied', operation: applies, node },
+  applies === null ? { change: 'made', operation: name, node } : { change: 'applied', operation: applies, node },
 )

@@ -203,20 +203,15 @@ export const comparisons: readonly Comparison[] = [
     id: 'causal-delivery',
     create: causalDelivery,
     isViolated: appliedTooEarly,
-    mutations: [
-      event => (event.operation === 'o1' ? null : event),
-      event => (event.change === 'made' ? { ...event, after: [] } : event),
-      event => (event.change === 'made' ? { ...event, held: false } : event),
-    ],
+    mutations: [event => (event.operation === 'o1' ? null : event)],
     events: rng => {
       const created: string[] = []
       return generateEvents<DeliveryEvent>(rng, 12, index => {
         const node = nodeOf(rng)
         if (created.length > 0 && rng(0, 2) > 0)
           return { node, event: { change: 'applied', operation: pick(rng, created), node } }
-        const after = created.length > 0 && rng(0, 2) === 0 ? [pick(rng, created)] : []
         created.push(`o${index}`)
-        return { node, event: { change: 'made', operation: `o${index}`, node, after, held: rng(0, 2) === 0 } }
+        return { node, event: { change: 'made', operation: `o${index}`, node } }
       })
     },
   }),

@@ -260,13 +260,7 @@ describe('vector-exactness', () => {
 
 describe('causal-delivery', () => {
   const invariant = { id: 'causal-delivery', check: causalDelivery(syntheticExtractor<DeliveryEvent>()) }
-  const created = (node: string, operation: string, after: string[] = [], held = false): DeliveryEvent => ({
-    change: 'made',
-    node,
-    operation,
-    after,
-    held,
-  })
+  const created = (node: string, operation: string): DeliveryEvent => ({ change: 'made', node, operation })
   const applied = (node: string, operation: string): DeliveryEvent => ({ change: 'applied', node, operation })
   test('ignores unknown operations and repeated applications, and lets the origin apply implicitly', () => {
     expect(
@@ -302,23 +296,6 @@ describe('causal-delivery', () => {
       { node: 'C', operation: 'y', atMs: 7_000, lacks: 'x', knownMs: 1_000, maker: 'A', madeMs: 2_000 },
     ])
   })
-  test('checks operations that the origin held back, and explicit dependencies that exist', () => {
-    expect(reportedValues(invariant, [created('A', 'x', ['nobody'], true), created('A', 'y')])).toEqual([
-      { node: 'A', operation: 'y', atMs: 2_000, lacks: 'x', knownMs: 1_000, maker: 'A', madeMs: 2_000 },
-    ])
-    expect(
-      reportedValues(invariant, [
-        created('A', 'x'),
-        created('B', 'y', ['x'], true),
-        applied('C', 'y'),
-        applied('A', 'y'),
-      ]),
-    ).toEqual([{ node: 'C', operation: 'y', atMs: 3_000, lacks: 'x', knownMs: 1_000, maker: 'B', madeMs: 2_000 }])
-  })
-  test('ignores a dependency that is created later', () =>
-    expect(
-      reportedValues(invariant, [created('B', 'y', ['x']), created('A', 'x'), applied('C', 'y'), applied('C', 'x')]),
-    ).toEqual([]))
   test("excludes from an operation's past what its origin applies afterwards", () =>
     expect(
       reportedValues(invariant, [
@@ -412,7 +389,7 @@ describe('applied-everywhere', () => {
   test("holds for a single node, and does not confuse an update's name with a heal", () => {
     const invariant = { id: 'applied-everywhere', check: appliedEverywhere(syntheticExtractor<DeliveryEvent>(), 1_000) }
     expect(
-      reportedValues(invariant, [{ change: 'made', node: 'A', operation: 'x', after: [], held: false }], {
+      reportedValues(invariant, [{ change: 'made', node: 'A', operation: 'x' }], {
         nodes: 1,
       }),
     ).toEqual([])
@@ -420,7 +397,7 @@ describe('applied-everywhere', () => {
       reportedValues(
         invariant,
         [
-          { change: 'made', node: 'A', operation: 'healed null', after: [], held: false },
+          { change: 'made', node: 'A', operation: 'healed null' },
           { change: 'applied', node: 'C', operation: 'healed null' },
         ],
         { timesMs: [500, 600] },
@@ -456,8 +433,8 @@ describe.each(['constructor', '__proto__'])('treats %s as an ordinary name', nam
     ]))
   test('an operation', () => {
     const events = (operation: string): DeliveryEvent[] => [
-      { change: 'made', operation, node: 'A', after: [], held: false },
-      { change: 'made', operation: 'y', node: 'A', after: [], held: false },
+      { change: 'made', operation, node: 'A' },
+      { change: 'made', operation: 'y', node: 'A' },
       { change: 'applied', operation: 'y', node: 'B' },
     ]
     expectSameCount({ id: 'causal-delivery', check: causalDelivery(syntheticExtractor<DeliveryEvent>()) }, events)

@@ -76,22 +76,20 @@ export function violatesVectorOrder(events: Timed<VectorEvent>): boolean {
 
 /**
  * Returns whether a node applied an operation before one in its causal past: what its origin had created or applied,
- * its explicit dependencies, and their pasts.
+ * and their pasts.
  */
 export function appliedTooEarly(events: Timed<DeliveryEvent>): boolean {
-  const isApplied = (event: DeliveryEvent): boolean => event.change === 'applied' || !event.held
   const isAppliedBy = (node: string, operation: string, until: number): boolean =>
-    events.slice(0, until).some(({ event }) => event.node === node && event.operation === operation && isApplied(event))
+    events.slice(0, until).some(({ event }) => event.node === node && event.operation === operation)
   const creationIndex = (operation: string): number =>
     events.findIndex(({ event }) => event.change === 'made' && event.operation === operation)
   const pastOf = (operation: string, visited = new Set<string>()): Set<string> => {
     const index = creationIndex(operation)
     const creation = events[index]?.event
     if (creation === undefined || creation.change === 'applied') return visited
-    const direct = [
-      ...events.slice(0, index).flatMap(({ event }) => (event.node === creation.node ? [event.operation] : [])),
-      ...creation.after.filter(name => creationIndex(name) >= 0 && creationIndex(name) < index),
-    ]
+    const direct = events
+      .slice(0, index)
+      .flatMap(({ event }) => (event.node === creation.node ? [event.operation] : []))
     for (const item of direct) {
       if (item === operation || visited.has(item)) continue
       visited.add(item)
@@ -101,7 +99,6 @@ export function appliedTooEarly(events: Timed<DeliveryEvent>): boolean {
   }
   return events.some(
     ({ event }, index) =>
-      isApplied(event) &&
       !isAppliedBy(event.node, event.operation, index) &&
       creationIndex(event.operation) >= 0 &&
       creationIndex(event.operation) <= index &&

@@ -3,14 +3,7 @@ import { example, replaceStep } from '../example.ts'
 import { noteExtractor } from '../scripted-run.ts'
 import type { Step } from '../scripted-run.ts'
 
-const created = (node: string, operation: string, after: string[] = [], held = false) => ({
-  shows: 'delivery',
-  change: 'made',
-  node,
-  operation,
-  after,
-  held,
-})
+const created = (node: string, operation: string) => ({ shows: 'delivery', change: 'made', node, operation })
 const applied = (node: string, operation: string) => ({ shows: 'delivery', change: 'applied', node, operation })
 /** The cancellation overtakes the order that it cancels. */
 const overtakes: Step[] = [
@@ -29,13 +22,6 @@ const inOrder: Step[] = [
   { atMs: 5_000, node: 'B', note: applied('B', 'create 1') },
   { atMs: 6_000, node: 'B', note: applied('B', 'create 2') },
 ]
-/** A client creates an order at A and cancels it at B, which has not received it yet. B holds the cancellation back. */
-const session: Step[] = [
-  { atMs: 1_000, node: 'A', note: created('A', 'create') },
-  { atMs: 2_000, node: 'B', note: created('B', 'cancel', ['create'], true) },
-  { atMs: 3_000, node: 'B', note: applied('B', 'create') },
-  { atMs: 4_000, node: 'B', note: applied('B', 'cancel') },
-]
 
 export const causal = [
   example(
@@ -44,13 +30,6 @@ export const causal = [
     causalDelivery(noteExtractor('delivery')),
     overtakes,
     replaceStep(overtakes, 1, null),
-  ),
-  example(
-    'causal-delivery',
-    'a node applies its own operation before the one that its client knew',
-    causalDelivery(noteExtractor('delivery')),
-    replaceStep(session, 1, { atMs: 2_000, node: 'B', note: created('B', 'cancel', ['create'], false) }),
-    session,
   ),
   example(
     'causal-delivery',

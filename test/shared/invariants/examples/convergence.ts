@@ -26,7 +26,6 @@ const delivery = (change: 'made' | 'applied', node: string, operation: string) =
   change,
   node,
   operation,
-  ...(change === 'made' ? { after: [], held: false } : {}),
 })
 /** B is partitioned while x is created, and applies it after the heal. */
 const partitioned: Step[] = [

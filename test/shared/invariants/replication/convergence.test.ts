@@ -29,7 +29,7 @@ function generateEvents(rng: RandomInt): SyntheticEvent<DeliveryEvent>[] {
       events.push({
         atMs,
         node,
-        event: { change: 'made', operation: `u${createdCount++}`, node, after: [], held: rng(0, 3) === 0 },
+        event: { change: 'made', operation: `u${createdCount++}`, node },
       })
     else events.push({ atMs, node, event: { change: 'applied', operation: `u${rng(0, createdCount - 1)}`, node } })
   }
@@ -59,11 +59,7 @@ function expectedLateNodes(events: readonly SyntheticEvent<DeliveryEvent>[]): st
           change === 'made' &&
           dueMs <= toMs &&
           !deliveries.some(
-            ({ event, atMs: appliedMs }) =>
-              event.operation === operation &&
-              event.node === node &&
-              appliedMs < dueMs &&
-              (event.change === 'applied' || !event.held),
+            ({ event, atMs: appliedMs }) => event.operation === operation && event.node === node && appliedMs < dueMs,
           )
         )
       }),
@@ -103,7 +99,7 @@ describe('applied-everywhere', () => {
     const createdCount: SyntheticEvent<DeliveryEvent> = {
       atMs: 1_000,
       node: 'A',
-      event: { change: 'made', operation: 'x', node: 'A', after: [], held: false },
+      event: { change: 'made', operation: 'x', node: 'A' },
     }
     const nodesAt = (faultMs: SimMs): SimMs[] =>
       violationsOf(
