@@ -3,9 +3,9 @@
 // `:info`, so its client continues with the process number increased by the number of clients, as Jepsen's threads do.
 // Each nemesis operation is logged twice, as its invocation and its completion.
 
+import { trackCall } from '../invariants/replication/calls.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { InvocationFact, PendingCalls } from '../invariants/replication/calls.ts'
-import { callEventOf } from './history.ts'
 import { toEdn, ednFields, ednMap, ednKeyword } from './edn.ts'
 import { faultEventOf, NS_PER_MS } from './format.ts'
 import type { RoundToExport } from './format.ts'
@@ -67,7 +67,7 @@ export function* ednLines(round: RoundToExport, mapping: JepsenMapping): Generat
   const open: PendingCalls = {}
   for (const fact of round.facts) {
     for (const nemesisCall of nemesisCalls(fact)) yield line('info', ':nemesis', nemesisCall, fact.atMs)
-    const event = callEventOf(open, fact)
+    const event = trackCall(open, fact)
     const call = event === null ? null : mapping.call(event.invocation)
     if (event === null || call === null) continue
     switch (event.kind) {

@@ -1,32 +1,15 @@
 import type { History, Operation } from '../consistency/history.ts'
-import { completionOf, trackCall } from '../invariants/replication/calls.ts'
-import type { PendingCalls, InvocationFact, CallEvent } from '../invariants/replication/calls.ts'
+import { completionOf, pendingOperationOf, trackCall } from '../invariants/replication/calls.ts'
+import type { PendingCalls, InvocationFact } from '../invariants/replication/calls.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { MissionTypes, RequestId } from '../sim/model/types.ts'
 import type { HistorySpec } from '../sim/model/workload.ts'
-
-/**
- * Returns the start or end of a client operation that `fact` represents, or null. Also updates `open`, the operations
- * that have started but not yet ended.
- */
-export function callEventOf(open: PendingCalls, fact: Fact): CallEvent | null {
-  switch (fact.kind) {
-    case 'asked':
-    case 'requested':
-    case 'replied':
-    case 'expired':
-    case 'unreachable':
-      return trackCall(open, fact)
-    default:
-      return null
-  }
-}
 
 /** Yields the fact that began each client operation, in order. */
 export function* invocationsIn(facts: Iterable<Fact>): Generator<InvocationFact, void, void> {
   const open: PendingCalls = {}
   for (const fact of facts) {
-    const event = callEventOf(open, fact)
+    const event = trackCall(open, fact)
     if (event?.kind === 'called') yield event.invocation
   }
 }
@@ -41,24 +24,12 @@ export function historyOf(facts: Iterable<Fact>, spec: HistorySpec<MissionTypes>
   const indexByRequest = new Map<RequestId, number>()
   const open: PendingCalls = {}
   for (const fact of facts) {
-    const event = callEventOf(open, fact)
+    const event = trackCall(open, fact)
     if (event === null || spec.includes?.(event.invocation.operation) === false) continue
     if (event.kind === 'called') {
       const { invocation } = event
-      const { f, key, arg } = spec.call(invocation.operation)
       indexByRequest.set(invocation.request, operations.length)
-      operations.push({
-        id: operations.length,
-        client: invocation.client,
-        f,
-        key,
-        arg,
-        status: 'info',
-        call: invocation.n,
-        ret: null,
-        result: undefined,
-        atMs: [invocation.atMs, null],
-      })
+      operations.push({ ...pendingOperationOf(spec, invocation), id: operations.length })
     } else {
       const { invocation, fact } = event
       const index = indexByRequest.get(invocation.request) ?? -1

@@ -64,11 +64,8 @@ export const logMatching = (disks: Extractor<DiskLog>): InvariantCheck<MatchingS
   coverage: defineCoverage<Pick<MatchingState, 'lastWriteNumbers'> & { observed: { [indexAndTerm: string]: true } }>({
     init: () => ({ lastWriteNumbers: {}, observed: {} }),
     folds: createEventHandlers(disks, (state, { node, entries }) => {
-      for (
-        let position = unchangedPrefixLength(entries, state.lastWriteNumbers[node] ?? 0);
-        position < entries.length;
-        position++
-      ) {
+      const seen = state.lastWriteNumbers[node] ?? 0
+      for (let position = unchangedPrefixLength(entries, seen); position < entries.length; position++) {
         const name = `${position + 1} ${(entries[position] as LogEntry).term}`
         if (state.observed[name] === true) state.exercisedCount++
         state.observed[name] = true

@@ -132,19 +132,10 @@ export const appliedEverywhere = (updates: Extractor<DeliveryEvent>, withinMs: n
   onCheckDue(state, key, checker, cluster) {
     if (state.active.length > 0) return
     const { healed } = state
-    if (key === `healed ${healed}`) {
-      reportMissing(
-        state,
-        Object.values(state.pending).filter(item => healed !== null && item.fact < healed),
-        withinMs,
-        checker,
-        cluster,
-      )
-      return
-    }
-    const update = key.startsWith('made ') ? getEntry(state.pending, key.slice('made '.length)) : undefined
     // An update created before the last heal is checked at that heal's deadline instead.
-    if (update !== undefined && (healed === null || update.fact > healed))
-      reportMissing(state, [update], withinMs, checker, cluster)
+    const checkKeyOf = ({ operation, fact }: PendingUpdate): string =>
+      healed !== null && fact < healed ? `healed ${healed}` : `made ${operation}`
+    const due = Object.values(state.pending).filter(update => checkKeyOf(update) === key)
+    reportMissing(state, due, withinMs, checker, cluster)
   },
 })

@@ -1,5 +1,5 @@
-import type { OperationStatus } from '../../consistency/history.ts'
-import type { FactOf } from '../../sim/model/facts.ts'
+import type { Operation, OperationStatus } from '../../consistency/history.ts'
+import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { InvariantContext } from '../../sim/model/invariant.ts'
 import type { Json, MissionTypes, RequestId } from '../../sim/model/types.ts'
 import type { HistorySpec } from '../../sim/model/workload.ts'
@@ -33,7 +33,8 @@ export interface PendingCalls {
  * Updates `pending` with `fact` and returns the resulting invocation or completion, or null if there is none. O(1). A
  * request that reached no node produces no event: no fact records its operation, and it cannot have had any effect.
  */
-export function trackCall(pending: PendingCalls, fact: CallFact): CallEvent | null {
+export function trackCall(pending: PendingCalls, fact: Fact): CallEvent | null {
+  if (!('client' in fact)) return null
   const call = pending[fact.request]
   switch (fact.kind) {
     case 'asked':
@@ -55,7 +56,19 @@ export function trackCall(pending: PendingCalls, fact: CallFact): CallEvent | nu
         ? { kind: 'answered', invocation, fact }
         : { kind: 'given-up', invocation, fact, accepted }
     }
+    default:
+      return null
   }
+}
+
+/** Returns a pending operation in the format of a history. Its id is the number of its invocation. */
+export function pendingOperationOf<S extends MissionTypes>(
+  spec: HistorySpec<S>,
+  invocation: InvocationFact,
+): Operation {
+  const { n, client, atMs, operation } = invocation
+  const { f, key, arg } = spec.call(operation as S['operation'])
+  return { id: n, client, f, key, arg, status: 'info', call: n, ret: null, result: undefined, atMs: [atMs, null] }
 }
 
 /** Returns an operation's status and result in the format of a history. */

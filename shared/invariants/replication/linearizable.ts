@@ -26,7 +26,7 @@ import { cloneJson, sameJson } from '../../util/json.ts'
 import { defineCoverage } from '../common/extractors.ts'
 import { getOrCreate } from '../common/json-map.ts'
 import type { JsonMap } from '../common/json-map.ts'
-import { completionOf, onCallFacts, trackCall } from './calls.ts'
+import { completionOf, onCallFacts, pendingOperationOf, trackCall } from './calls.ts'
 import type { CallFact, PendingCalls } from './calls.ts'
 
 /** Plain JSON. If an object is no longer checked, `online.objects[...].stopReason` holds the reason. */
@@ -91,22 +91,12 @@ export function linearizable<S extends MissionTypes>(
   const onCallFact = (state: LinearizableState, fact: CallFact, checker: InvariantContext): void => {
     const event = trackCall(state.pending, fact)
     if (event === null || spec.includes?.(event.invocation.operation) === false) return
-    const { n: id, client, atMs, operation } = event.invocation
     if (event.kind === 'called') {
-      recordCall(state.online, model, {
-        id,
-        client,
-        ...spec.call(operation as S['operation']),
-        status: 'info',
-        call: id,
-        ret: null,
-        result: undefined,
-        atMs: [atMs, null],
-      })
+      recordCall(state.online, model, pendingOperationOf(spec, event.invocation))
       return
     }
     const { status, result } = completionOf(spec, event)
-    const outcome: EventOutcome = recordResponse(state.online, model, id, status, result, fact.n, fact.atMs)
+    const outcome = recordResponse(state.online, model, event.invocation.n, status, result, fact.n, fact.atMs)
     if (outcome.verdict === 'violated') report(checker, spec.model, model, outcome.evidence, limits)
   }
 
@@ -145,14 +135,9 @@ function report(
   const violates = createViolationTest(model)
   const hasWitness = violates(evidence.operations, evidence.from) === true
   const minimise = (): SmallWitness => {
-    const latest = {
-      ...evidence,
-      operations: [
-        ...narrowToRecent(evidence.operations, relaxationRulesFor(type, model, realTimeOrder), subset =>
-          violates(subset, evidence.from),
-        ),
-      ],
-    }
+    const rules = relaxationRulesFor(type, model, realTimeOrder)
+    const recent = narrowToRecent(evidence.operations, rules, subset => violates(subset, evidence.from))
+    const latest = { ...evidence, operations: [...recent] }
     return (
       reproducibleWitness(type, model, latest, limits) ??
       smallestWitness(type, model, latest, createViolationTest(model))
@@ -200,12 +185,8 @@ function reproducibleWitness(
   const rules = relaxationRulesFor(type, model, realTimeOrder)
   const holdsForRun = (candidate: readonly Operation[]): boolean => {
     const completedIds = new Set(candidate.filter(({ status }) => status === 'ok').map(({ id }) => id))
-    return (
-      createViolationTest(model)(
-        relaxSelected(all, ({ id }) => !completedIds.has(id), rules),
-        from,
-      ) === true
-    )
+    const relaxed = relaxSelected(all, ({ id }) => !completedIds.has(id), rules)
+    return createViolationTest(model)(relaxed, from) === true
   }
   const candidate = (reduce: (operations: readonly Operation[]) => readonly Operation[]): SmallWitness | null => {
     for (let operations = reduce(all), attempts = 0; attempts < RECHECKS_MAX; attempts++) {
@@ -291,14 +272,8 @@ function smallestWitness(
   const start = [model.init]
   const small = findWitness({ type, model, partition, operations, from, before: realTimeOrder, violates })
   const last = lastToReturn(small.operations)
-  if (
-    violates(small.operations, start) === true &&
-    violates(
-      small.operations.filter(op => op !== last),
-      start,
-    ) === false
-  )
-    return small
+  const earlier = small.operations.filter(op => op !== last)
+  if (violates(small.operations, start) === true && violates(earlier, start) === false) return small
   // The discarded history may have left any state in `from`, so the violation must hold from those states too.
   const startStates = from.some(state => model.equal(state, model.init)) ? from : [...start, ...from]
   if (violates(operations, startStates) !== true) return small
@@ -330,17 +305,8 @@ function linearizabilityCoverage<S extends MissionTypes>(spec: HistorySpec<S>, m
     const event = trackCall(state.pending, fact)
     if (event === null || spec.includes?.(event.invocation.operation) === false) return
     const { invocation } = event
-    const call = spec.call(invocation.operation as S['operation'])
     const end = event.kind === 'called' ? null : completionOf(spec, event)
-    const operation = {
-      id: invocation.n,
-      client: invocation.client,
-      ...call,
-      status: end?.status ?? 'info',
-      call: invocation.n,
-      ret: end === null ? null : fact.n,
-      result: end?.result,
-    }
+    const operation = pendingOperationOf(spec, invocation)
     const object = getOrCreate(state.objects, model.partition(operation), () => ({
       changed: false,
       firstSuccess: null,
