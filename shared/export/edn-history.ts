@@ -52,8 +52,6 @@ export function* ednLines(round: RoundToExport, mapping: JepsenMapping): Generat
       time: String(atMs * NS_PER_MS),
       ...extraFields,
     })
-  const errorKeyword = (fact: FactOf<'expired' | 'unreachable'>): string =>
-    fact.kind === 'expired' ? ':timeout' : ':unreached'
   const indeterminateLine = (invocation: InvocationFact, call: EdnCall, atMs: number, error: string): string => {
     const written = line('info', processOf(invocation.client), call, atMs, { error })
     processes[invocation.client] = (processes[invocation.client] ?? invocation.client) + clientCount
@@ -70,32 +68,23 @@ export function* ednLines(round: RoundToExport, mapping: JepsenMapping): Generat
     const event = trackCall(open, fact)
     const call = event === null ? null : mapping.call(event.invocation)
     if (event === null || call === null) continue
-    switch (event.kind) {
-      case 'called':
-        yield line('invoke', processOf(event.invocation.client), call, fact.atMs, {
-          node: toEdn(event.invocation.kind === 'asked' ? event.invocation.to : event.invocation.node),
-        })
-        break
-      case 'given-up':
-        yield event.accepted
-          ? indeterminateLine(event.invocation, call, fact.atMs, errorKeyword(event.fact))
-          : line('fail', processOf(event.invocation.client), call, fact.atMs, { error: errorKeyword(event.fact) })
-        break
-      case 'answered': {
-        const completion = mapping.completion(event.invocation, event.fact)
-        if (completion.type === 'info') {
-          yield indeterminateLine(event.invocation, call, fact.atMs, ':unknown')
-          break
-        }
-        yield line(
-          completion.type,
-          processOf(event.invocation.client),
-          { f: call.f, value: completion.type === 'ok' ? completion.value : call.value },
-          fact.atMs,
-          { node: toEdn(event.fact.node), ...(completion.type === 'ok' ? completion.extraFields : {}) },
-        )
-        break
-      }
+    const { invocation } = event
+    const process = processOf(invocation.client)
+    if (event.kind === 'called') {
+      const node = toEdn(invocation.kind === 'asked' ? invocation.to : invocation.node)
+      yield line('invoke', process, call, fact.atMs, { node })
+    } else if (event.kind === 'given-up') {
+      const error = fact.kind === 'expired' ? ':timeout' : ':unreached'
+      yield event.accepted
+        ? indeterminateLine(invocation, call, fact.atMs, error)
+        : line('fail', process, call, fact.atMs, { error })
+    } else {
+      const end = mapping.completion(invocation, event.fact)
+      const node = toEdn(fact.node)
+      if (end.type === 'ok')
+        yield line('ok', process, { f: call.f, value: end.value }, fact.atMs, { node, ...end.extraFields })
+      else if (end.type === 'fail') yield line('fail', process, call, fact.atMs, { node })
+      else yield indeterminateLine(invocation, call, fact.atMs, ':unknown')
     }
   }
   for (const { invocation } of Object.values(open)) {

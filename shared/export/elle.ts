@@ -42,10 +42,8 @@ interface Transaction {
 function transactionOf(f: string, arg: Json): Transaction | null {
   switch (f) {
     case 'read':
-    case 'get':
       return { reads: true, writes: undefined }
     case 'write':
-    case 'put':
       return { reads: false, writes: arg }
     case 'cas':
       return Array.isArray(arg) ? { reads: true, writes: arg[1] as Json } : null

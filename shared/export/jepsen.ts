@@ -1,6 +1,4 @@
 import { texts } from '#text/export-errors'
-import { sameJson } from '../util/json.ts'
-import { models } from '../consistency/models/index.ts'
 import type { Json, MissionTypes } from '../sim/model/types.ts'
 import type { HistorySpec, Workload } from '../sim/model/workload.ts'
 import { invocationsIn } from './history.ts'
@@ -62,10 +60,7 @@ const rawMapping = (workload: Workload<MissionTypes>): JepsenMapping => ({
   },
 })
 
-/**
- * Returns the mapping for a mission with a history model, or null if no Jepsen operations can establish its initial
- * state.
- */
+/** Returns the mapping for a mission with a history model, or null if the export does not support it. */
 function modelMapping(
   spec: HistorySpec<MissionTypes>,
   keys: readonly (string | null)[],
@@ -110,8 +105,6 @@ function modelMapping(
 function toJepsenOp(f: string, arg: Json): { f: string; value: string; returnsValue: boolean } {
   switch (f) {
     case 'read':
-    case 'get':
-    case 'dequeue':
       return { f, value: UNKNOWN, returnsValue: true }
     case 'propose':
       return { f, value: formatValue(arg), returnsValue: true }
@@ -119,9 +112,6 @@ function toJepsenOp(f: string, arg: Json): { f: string; value: string; returnsVa
       return { f: 'add', value: toEdn(arg ?? 1), returnsValue: false }
     case 'decrement':
       return { f: 'add', value: toEdn(-Number(arg ?? 1)), returnsValue: false }
-    case 'acquire':
-    case 'release':
-      return { f, value: UNKNOWN, returnsValue: false }
     case 'cas':
       return { f, value: `[${(arg as readonly Json[]).map(formatValue).join(' ')}]`, returnsValue: false }
     default:
@@ -137,34 +127,21 @@ const formatValue = (value: Json): string => (value === null ? ':null' : toEdn(v
 
 /**
  * Returns the completion type of an operation that received a response. In Jepsen, `:ok` means that the operation took
- * effect, so a compare-and-set that did not match and a dequeue from an empty queue are `fail`. If their result is
- * unspecified, they are `info`.
+ * effect, so a compare-and-set that did not match is `fail`. If its result is unspecified, it is `info`.
  */
 function completionType(f: string, result: Json | undefined): EdnCompletion['type'] {
   if (f === 'cas') return result === true ? 'ok' : result === false ? 'fail' : 'info'
-  if (f === 'dequeue') return result === undefined ? 'info' : result === null ? 'fail' : 'ok'
   return 'ok'
 }
 
 /**
  * Returns the operations that establish the initial state, because Jepsen's checkers assume the model's default. Values
- * are EDN text. Returns null if there are no such operations for this model.
+ * are EDN text. Returns null for a model that the export does not support.
  */
 function setupOperations({ model, init }: HistorySpec<MissionTypes>): { f: string; value: string }[] | null {
   if (model === 'register' || model === 'cas-register') return [{ f: 'write', value: formatValue(init) }]
-  if (sameJson(init, models[model]?.defaultInit)) return []
-  switch (model) {
-    case 'kv':
-      return [{ f: 'put', value: toEdn(init) }]
-    case 'counter':
-      return [{ f: 'add', value: toEdn(init) }]
-    case 'mutex':
-      return [{ f: 'acquire', value: UNKNOWN }]
-    case 'queue':
-      return (init as readonly Json[]).map(value => ({ f: 'enqueue', value: toEdn(value) }))
-    default:
-      return null
-  }
+  if (model === 'counter') return init === 0 ? [] : [{ f: 'add', value: toEdn(init) }]
+  return model === 'write-once' && init === null ? [] : null
 }
 
 /** Returns the keys of all objects that clients accessed. An unnamed object has the key null. */

@@ -196,7 +196,7 @@ describe('Jepsen export contents', () => {
     )
     expect(jepsen.write(randomRound(shopWith({ init: 5, model: 'abacus' }), 2), all)).toEqual({
       ok: false,
-      error: "Jepsen's checkers support no abacus with the initial value 5.",
+      error: 'The export for Jepsen supports no abacus with the initial value 5.',
     })
   })
 
@@ -267,67 +267,6 @@ describe('Jepsen export contents', () => {
   }
   test.each<[string, string, Json, PlainOperation, string[]]>([
     [
-      'an acquire',
-      'mutex',
-      false,
-      { f: 'acquire', arg: null, status: 'ok' },
-      ['invoke :f :acquire, :value nil', 'ok :f :acquire, :value nil'],
-    ],
-    [
-      'a lock that is held at the start',
-      'mutex',
-      true,
-      { f: 'release', arg: null, status: 'ok' },
-      [
-        'invoke :f :acquire, :value nil',
-        'ok :f :acquire, :value nil',
-        'invoke :f :release, :value nil',
-        'ok :f :release, :value nil',
-      ],
-    ],
-    [
-      'an acquire that was refused',
-      'mutex',
-      false,
-      { f: 'acquire', arg: null, status: 'fail' },
-      ['invoke :f :acquire, :value nil', 'fail :f :acquire, :value nil'],
-    ],
-    [
-      'what waits at the start',
-      'queue',
-      [1, 2],
-      { f: 'dequeue', arg: null, status: 'ok', result: 1 },
-      [
-        'invoke :f :enqueue, :value 1',
-        'ok :f :enqueue, :value 1',
-        'invoke :f :enqueue, :value 2',
-        'ok :f :enqueue, :value 2',
-        'invoke :f :dequeue, :value nil',
-        'ok :f :dequeue, :value 1',
-      ],
-    ],
-    [
-      'an empty queue',
-      'queue',
-      [],
-      { f: 'dequeue', arg: null, status: 'ok', result: null },
-      ['invoke :f :dequeue, :value nil', 'fail :f :dequeue, :value nil'],
-    ],
-    [
-      'a dequeue that took who knows what',
-      'queue',
-      [],
-      { f: 'dequeue', arg: null, status: 'ok' },
-      ['invoke :f :dequeue, :value nil', 'info :f :dequeue, :value nil'],
-    ],
-    [
-      'an enqueue',
-      'queue',
-      [],
-      { f: 'enqueue', arg: 'a', status: 'ok' },
-      ['invoke :f :enqueue, :value "a"', 'ok :f :enqueue, :value "a"'],
-    ],
-    [
       'one more',
       'counter',
       0,
@@ -347,20 +286,6 @@ describe('Jepsen export contents', () => {
       7,
       { f: 'read', arg: null, status: 'ok', result: 7 },
       ['invoke :f :add, :value 7', 'ok :f :add, :value 7', 'invoke :f :read, :value nil', 'ok :f :read, :value 7'],
-    ],
-    [
-      'a text',
-      'kv',
-      '',
-      { f: 'append', arg: 'x y', status: 'ok' },
-      ['invoke :f :append, :value "x y"', 'ok :f :append, :value "x y"'],
-    ],
-    [
-      'an empty text',
-      'kv',
-      '',
-      { f: 'get', arg: null, status: 'ok', result: '' },
-      ['invoke :f :get, :value nil', 'ok :f :get, :value ""'],
     ],
     [
       'a read of any value',
