@@ -3,7 +3,7 @@
 
 import { assert } from './model/assert.ts'
 import { applyClockFaults, revertClockFaults } from './node/clock-faults.ts'
-import { phaseMsOf, computeFaultScope, validateFaultInput } from './validate-fault.ts'
+import { computeFaultScope, phaseMsOf, validateFaultStart } from './validate-fault.ts'
 import type { Fault, FaultParams, NodeEffect } from './model/fault.ts'
 import { NAME_LENGTH_MAX } from './model/fields.ts'
 import type { FaultRefusal } from './model/refusals.ts'
@@ -81,7 +81,10 @@ function checkStartable(
   if (run.world.faults.some(activeFault => activeFault.id === id))
     return { code: 'fault-active', id: id.slice(0, NAME_LENGTH_MAX) }
   if (run.world.faults.length >= FAULTS_MAX) return { code: 'too-many-faults', max: FAULTS_MAX }
-  return validateFaultInput(fault, params, durationMs, run.ids, run.mission) ?? fault
+  const refusal = validateFaultStart(fault, params, durationMs, run.ids, run.mission)
+  // Lost writes are always permitted here, because older recordings contain them in any mission and must replay
+  // unchanged.
+  return refusal === null || refusal.code === 'lost-writes' ? fault : refusal
 }
 
 /** Starts a fault, or emits `fault-refused`. */

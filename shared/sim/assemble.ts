@@ -58,7 +58,7 @@ export function assembleRun(deps: SimulationDeps, world: World): Run {
   reseed(run)
   for (const [id, invariant] of Object.entries(deps.mission.scoring.invariants)) {
     const checker = createChecker(run, id, invariant)
-    invariants.set(id, { id, invariant, checker })
+    invariants.set(id, { invariant, checker })
     // The invariant's fact handlers mutate this object in place, so a clone of the world includes its current state.
     const state = (world.invariants[id] ??= invariant.init(run.cluster, checker) as never)
     for (const [kind, fold] of Object.entries(invariant.folds))

@@ -1,3 +1,4 @@
+import { schedule } from './engine/context.ts'
 import { assert } from './model/assert.ts'
 import { createAttemptCounters } from './network/send.ts'
 import { clockAt, createClock } from './engine/clock.ts'
@@ -6,7 +7,6 @@ import { createRng } from './engine/rng.ts'
 import type { Level, NodeId, RoundStart, Seed, Settings, Timings } from './model/types.ts'
 import { cloneJson } from '../util/json.ts'
 import { CLOCK_OFFSET_MS_MAX, DURATION_MS_MIN, NODES_MAX, TIME_MS_MAX } from './model/limits.ts'
-import { heapPush } from './engine/event-queue.ts'
 import type { MissionModel } from './model/mission-model.ts'
 import { majorityOf, LEVELS, NODE_IDS } from './model/types.ts'
 import type { NodeWorld, World } from './model/world.ts'
@@ -122,20 +122,12 @@ export function validateSettings(mission: MissionModel, seed: Seed, settings: Se
     return `There is no seat ${settings.turn}.`
   for (const [seat, misconception] of Object.entries(settings.beliefs)) {
     if (!isInRange(Number(seat), 0, nodes - 1)) return `There is no seat ${seat}.`
-    const error = validateMisconception(mission, misconception)
-    if (error !== null) return error
+    const known = Object.keys(mission.protocol.misconceptions)
+    if (!known.includes(misconception))
+      return `The misconceptions of ${mission.id} are ${known.join(', ')}; not ${misconception}.`
   }
   return null
 }
-
-/** Returns an error message if `misconception` is not one of the mission's, otherwise null. */
-const validateMisconception = (
-  { protocol: { misconceptions }, id }: Pick<MissionModel, 'id' | 'protocol'>,
-  misconception: string,
-): string | null =>
-  Object.hasOwn(misconceptions, misconception)
-    ? null
-    : `The misconceptions of ${id} are ${Object.keys(misconceptions).join(', ')}; not ${misconception}.`
 
 /**
  * Creates the world at time 0. Throws `AssertionFailed` if the settings are invalid, so validate external input with
@@ -218,10 +210,8 @@ export function createWorld(mission: MissionModel, seed: Seed, settings: Setting
     violations: {},
     ended: false,
   }
-  if (mission.setup.secretRoles !== undefined)
-    heapPush(world.queue, { atMs: 0, sequence: world.nextSequence++, event: { kind: 'secret-roles', period: 1 } })
-  for (let seat = 0; seat < settings.nodes; seat++)
-    heapPush(world.queue, { atMs: 0, sequence: world.nextSequence++, event: { kind: 'start', seat } })
+  if (mission.setup.secretRoles !== undefined) schedule({ world }, 0, { kind: 'secret-roles', period: 1 })
+  for (let seat = 0; seat < settings.nodes; seat++) schedule({ world }, 0, { kind: 'start', seat })
   const workload = clientsOfStage(mission, settings)
   const clientCount = settings.hasClients ? workload.clientCount(settings.nodes, settings.level) : 0
   const firstSeat = drawBetween(seed, 'first seat', 0, 0, 0, settings.nodes - 1)
@@ -230,7 +220,7 @@ export function createWorld(mission: MissionModel, seed: Seed, settings: Setting
     const roundRobinIndex = firstSeat + Math.floor((client * settings.nodes) / clientCount)
     world.clients.push({ n: 0, lastFact: -1, preferredSeat: null, roundRobinIndex, history: [], pending: null })
     if (workload.script !== undefined) {
-      heapPush(world.queue, { atMs: 0, sequence: world.nextSequence++, event: { kind: 'run-script', client } })
+      schedule({ world }, 0, { kind: 'run-script', client })
       continue
     }
     const [fromMs, byMs] = workload.firstRequestMs?.(client) ?? [1_000, workload.thinkTimeMs(settings.level)[1]]
@@ -238,7 +228,7 @@ export function createWorld(mission: MissionModel, seed: Seed, settings: Setting
       position?.firstRequests?.[client]?.atMs ??
       workload.schedule?.(client, settings.nodes, settings.level)?.firstAtMs ??
       drawBetween(seed, 'first request', client, 0, fromMs, byMs)
-    heapPush(world.queue, { atMs, sequence: world.nextSequence++, event: { kind: 'ask', client } })
+    schedule({ world }, atMs, { kind: 'ask', client })
   }
   return world
 }

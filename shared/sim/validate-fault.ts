@@ -28,16 +28,15 @@ function validateField(field: FaultField, value: Json | undefined, ids: readonly
 
 /** Returns the first error in a fault's parameters for a cluster of these nodes, or null if they are valid. */
 export function validateFaultParams(fault: Fault, params: Json, ids: readonly NodeId[]): FaultRefusal | null {
-  if (params === null || typeof params !== 'object' || Array.isArray(params)) return { code: 'no-parameters' }
-  const values = params as { readonly [name: string]: Json | undefined }
-  for (const name of Object.keys(values)) {
+  if (!isFaultParams(params)) return { code: 'no-parameters' }
+  for (const name of Object.keys(params)) {
     if (!Object.hasOwn(fault.fields, name)) return { code: 'unknown-parameter', name: name.slice(0, NAME_LENGTH_MAX) }
   }
   for (const name in fault.fields) {
-    const expected = validateField(fault.fields[name] as FaultField, values[name], ids)
+    const expected = validateField(fault.fields[name] as FaultField, params[name], ids)
     if (expected !== null) return { code: 'must-be', name, expected }
   }
-  const reason = fault.validate?.(values as FaultParams, ids) ?? null
+  const reason = fault.validate?.(params, ids) ?? null
   return reason === null ? null : { code: 'invalid', why: reason }
 }
 
@@ -79,28 +78,9 @@ export function validateFaultStart(
   mission: FaultPermissions,
 ): FaultRefusal | null {
   return (
-    validateFaultInput(fault, params, durationMs, ids, mission) ??
+    validateFaultParams(fault, params, ids) ??
+    validateFaultDuration(fault, durationMs) ??
     checkFaultAllowed(fault, params as FaultParams, mission)
-  )
-}
-
-/**
- * Like `validateFaultStart`, for an input that was already accepted. It always permits lost writes, because older
- * recordings contain them in any mission and must replay unchanged.
- */
-export function validateFaultInput(
-  fault: Fault,
-  params: Json,
-  durationMs: number | null,
-  ids: readonly NodeId[],
-  mission: FaultPermissions,
-): FaultRefusal | null {
-  const refusal = validateFaultParams(fault, params, ids) ?? validateFaultDuration(fault, durationMs)
-  return (
-    refusal ??
-    (fault.needs?.(params as FaultParams) === 'lost-writes'
-      ? null
-      : checkFaultAllowed(fault, params as FaultParams, mission))
   )
 }
 
@@ -114,27 +94,15 @@ export function computeFaultScope(
   ids: readonly NodeId[],
   phases: readonly number[] = phaseMsOf(fault, params) === null ? [0] : [0, 1],
 ): { nodes: NodeId[]; links: [NodeId, NodeId][] } {
-  // Plain loops for speed: this runs for every fault in each of a hundred forks.
-  const nodes: NodeId[] = []
-  const links: [NodeId, NodeId][] = []
   const contexts = phases.map(phase => ({ ids, phase }))
-  for (const id of ids) {
-    for (const context of contexts) {
-      if ((fault.node?.(params, id, context) ?? fault.clock?.(params, id, context) ?? null) === null) continue
-      nodes.push(id)
-      break
-    }
+  const affectsNode = (id: NodeId): boolean =>
+    contexts.some(context => fault.node?.(params, id, context) ?? fault.clock?.(params, id, context))
+  const affectsLink = (from: NodeId, to: NodeId): boolean =>
+    from !== to && contexts.some(context => fault.link?.(params, from, to, context))
+  return {
+    nodes: ids.filter(affectsNode),
+    links: ids.flatMap(from => ids.filter(to => affectsLink(from, to)).map((to): [NodeId, NodeId] => [from, to])),
   }
-  for (const from of ids) {
-    for (const to of ids) {
-      for (const context of to === from ? [] : contexts) {
-        if ((fault.link?.(params, from, to, context) ?? null) === null) continue
-        links.push([from, to])
-        break
-      }
-    }
-  }
-  return { nodes, links }
 }
 
 /** Returns the interval at which a fault toggles, or null if it is not intermittent. */

@@ -67,17 +67,12 @@ export function emitLocal(
 
 /** Returns the happened-before predecessors of a node's next fact: its latest fact and, if given, `also`. */
 export function predecessorsOf(node: NodeWorld, also = -1): FactNo[] {
-  return also < 0 || also === node.lastFact
-    ? node.lastFact < 0
-      ? []
-      : [node.lastFact]
-    : node.lastFact < 0
-      ? [also]
-      : [node.lastFact, also]
+  if (node.lastFact < 0) return also < 0 ? [] : [also]
+  return also < 0 || also === node.lastFact ? [node.lastFact] : [node.lastFact, also]
 }
 
-export function schedule(run: Run, atMs: SimMs, event: ScheduledEvent): void {
-  heapPush(run.world.queue, { atMs, sequence: run.world.nextSequence++, event })
+export function schedule({ world }: Pick<Run, 'world'>, atMs: SimMs, event: ScheduledEvent): void {
+  heapPush(world.queue, { atMs, sequence: world.nextSequence++, event })
 }
 
 /** Returns the node at `seat`. Throws if there is none. */

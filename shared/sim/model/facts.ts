@@ -38,34 +38,49 @@ interface FactBase {
  */
 type LossReason = 'loss' | 'cut' | 'crashed' | 'corrupted' | 'rate' | 'overflow' | 'caught' | 'adversary'
 
+/** A fact about a client's request. */
+interface RequestFact extends FactBase {
+  request: RequestId
+  client: number
+}
+
+/** A fact about one copy of a message on its link, where no node observes it. */
+interface LinkFact extends FactBase {
+  node: null
+  message: MessageId
+  from: NodeId
+  to: NodeId
+  copy: number
+}
+
+/** A fact that states a fault's parameters, and the nodes and links that it affects. */
+interface FaultScopeFact extends FactBase {
+  node: null
+  fault: string
+  type: string
+  params: Json
+  nodes: readonly NodeId[]
+  links: readonly (readonly [NodeId, NodeId])[]
+}
+
 /** A fact. With a mission's types as `S`, its messages, actions, operations, replies and disk are typed. */
 export type Fact<S extends MissionTypes = MissionTypes> =
   /**
    * A client sent a request to a paused or slow node. The node accepts it later (`requested`), but for the client the
    * operation starts here.
    */
-  | (FactBase & {
-      kind: 'asked'
-      node: null
-      request: RequestId
-      client: number
-      to: NodeId
-      operation: S['operation']
-      deadlineAtMs: SimMs
-    })
+  | (RequestFact & { kind: 'asked'; node: null; to: NodeId; operation: S['operation']; deadlineAtMs: SimMs })
   /** A client's request reached a node. `local` is its number at that node, `hop` the number of redirects so far. */
-  | (FactBase & {
+  | (RequestFact & {
       kind: 'requested'
       node: NodeId
-      request: RequestId
-      client: number
       local: number
       hop: number
       operation: S['operation']
       deadlineAtMs: SimMs
     })
   /** A request failed because the node was down or full, or because it was redirected too often. */
-  | (FactBase & { kind: 'unreachable'; node: null; request: RequestId; client: number; to: NodeId })
+  | (RequestFact & { kind: 'unreachable'; node: null; to: NodeId })
   /**
    * `arrivals` holds the planned latency of each copy in ms, or is empty if the message is lost at once. Hidden from
    * nodes.
@@ -88,46 +103,13 @@ export type Fact<S extends MissionTypes = MissionTypes> =
       inboxNumber: number
       copy: number
     })
-  | (FactBase & {
-      kind: 'lost'
-      node: null
-      message: MessageId
-      from: NodeId
-      to: NodeId
-      copy: number
-      reason: LossReason
-    })
+  | (LinkFact & { kind: 'lost'; reason: LossReason })
   /** A message is held on its link by a hold fault, the adversary, a rate limit or reordering. */
-  | (FactBase & {
-      kind: 'held'
-      node: null
-      message: MessageId
-      from: NodeId
-      to: NodeId
-      copy: number
-      why: HoldReason
-    })
+  | (LinkFact & { kind: 'held'; why: HoldReason })
   /** A held message is released and is due to arrive in `inMs`. */
-  | (FactBase & {
-      kind: 'released'
-      node: null
-      message: MessageId
-      from: NodeId
-      to: NodeId
-      copy: number
-      inMs: number
-    })
+  | (LinkFact & { kind: 'released'; inMs: number })
   /** A message was intercepted manually. It, or its new duplicate, is due to arrive in `inMs`. */
-  | (FactBase & {
-      kind: 'caught'
-      node: null
-      message: MessageId
-      from: NodeId
-      to: NodeId
-      copy: number
-      how: InterceptMode
-      inMs: number
-    })
+  | (LinkFact & { kind: 'caught'; how: InterceptMode; inMs: number })
   /** `message` and `request` identify what the action responds to. `rule` is the deciding rule, null for a student. */
   | (FactBase & {
       kind: 'acted'
@@ -145,27 +127,17 @@ export type Fact<S extends MissionTypes = MissionTypes> =
   /** An fsync completed, and `disk` is now durable. */
   | (FactBase & { kind: 'stored'; node: NodeId; disk: S['disk'] })
   | (FactBase & { kind: 'timer'; node: NodeId; name: string; dueMs: number })
-  | (FactBase & {
-      kind: 'replied'
-      node: NodeId
-      request: RequestId
-      client: number
-      local: number
-      reply: S['reply']
-      tookMs: number
-    })
-  | (FactBase & { kind: 'redirected'; node: NodeId; request: RequestId; client: number; local: number; to: NodeId })
+  | (RequestFact & { kind: 'replied'; node: NodeId; local: number; reply: S['reply']; tookMs: number })
+  | (RequestFact & { kind: 'redirected'; node: NodeId; local: number; to: NodeId })
   /** A request timed out. `node` is the running node at which it was pending, or null. */
-  | (FactBase & { kind: 'expired'; request: RequestId; client: number; local: number | null })
+  | (RequestFact & { kind: 'expired'; local: number | null })
   /**
    * A client found an anomaly in its own history, and complains to `nodes`. `request` is the one that went
    * wrong. If it `wasServed`, it no longer counts as served. `invariant` is as in `Anomaly`.
    */
-  | (FactBase & {
+  | (RequestFact & {
       kind: 'complained'
       node: null
-      request: RequestId
-      client: number
       complaint: Complaint
       invariant: string | null
       nodes: readonly NodeId[]
@@ -180,28 +152,10 @@ export type Fact<S extends MissionTypes = MissionTypes> =
   | (FactBase & { kind: 'resumed'; node: NodeId; heldCount: number; pausedMs: number })
   /** The node's clock jumped by `byMs` or changed its drift. `offsetMs` is its new offset from true time. */
   | (FactBase & { kind: 'clock-changed'; node: NodeId; byMs: number; offsetMs: number; driftPpm: number })
-  | (FactBase & {
-      kind: 'fault-started'
-      node: null
-      fault: string
-      type: string
-      params: Json
-      endsAtMs: SimMs | null
-      nodes: readonly NodeId[]
-      links: readonly (readonly [NodeId, NodeId])[]
-    })
+  | (FaultScopeFact & { kind: 'fault-started'; endsAtMs: SimMs | null })
   | (FactBase & { kind: 'fault-ended'; node: null; fault: string; type: string; healed: boolean })
   /** An intermittent fault toggled for the `phase`-th time. The fault is off in odd phases. */
-  | (FactBase & {
-      kind: 'fault-toggled'
-      node: null
-      fault: string
-      type: string
-      params: Json
-      phase: number
-      nodes: readonly NodeId[]
-      links: readonly (readonly [NodeId, NodeId])[]
-    })
+  | (FaultScopeFact & { kind: 'fault-toggled'; phase: number })
   /** A fault could not be started, e.g. because it is unknown, out of bounds or already active. */
   | (FactBase & { kind: 'fault-refused'; node: null; fault: string; reason: FaultRefusal })
   | (FactBase & { kind: 'seat-changed'; node: NodeId; playedBy: PlayedBy; reason?: SeatReason })

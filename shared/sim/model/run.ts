@@ -52,9 +52,8 @@ export interface MessageIdPrefix {
 /** A cache of message id prefixes by message kind, for each link at `from * nodes + to`. Not part of the state. */
 export type MessageIdPrefixCache = Map<string, MessageIdPrefix>[]
 
-/** An invariant with its id and the interface through which it reports violations. */
+/** An invariant with the interface through which it reports violations. */
 export interface BoundInvariant {
-  id: string
   invariant: InvariantCheck
   checker: InvariantContext
 }

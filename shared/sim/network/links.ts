@@ -70,8 +70,6 @@ function lastRedrawSecond(channel: Channel, correlationPpm: number, atMs: SimMs)
   return second
 }
 
-const MILLION = 1_000_000
-
 function addEffect(
   link: LinkFaultEffects,
   effect: LinkEffect,
@@ -101,7 +99,7 @@ function addEffect(
   if (effect.latency !== undefined) {
     link.latencies.push({
       shape: effect.latency,
-      ppm: effect.latencyPpm ?? MILLION,
+      ppm: effect.latencyPpm ?? PPM_SCALE,
       purpose: purpose('late'),
       selectionPurpose: purpose('gate'),
       correlationPpm: effect.correlationPpm ?? 0,
@@ -190,15 +188,11 @@ function drawExtraLatencyMs(world: LinkContext, link: LinkFaultEffects, key: num
   let ms = 0
   for (const latency of link.latencies) {
     if (!isBelowPpm(drawHashed(world.seed, latency.selectionPurpose, key, copy), latency.ppm)) continue
+    const { purpose, channel, correlationPpm } = latency
     const bits =
-      latency.correlationPpm === 0
-        ? drawHashed(world.seed, latency.purpose, key, copy)
-        : drawHashed(
-            world.seed,
-            latency.purpose,
-            latency.channel.link,
-            lastRedrawSecond(latency.channel, latency.correlationPpm, world.nowMs),
-          )
+      correlationPpm === 0
+        ? drawHashed(world.seed, purpose, key, copy)
+        : drawHashed(world.seed, purpose, channel.link, lastRedrawSecond(channel, correlationPpm, world.nowMs))
     ms += sampleLatencyMs(latency.shape, bits)
   }
   return ms
