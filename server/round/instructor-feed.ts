@@ -3,7 +3,6 @@ import type { PackedFact } from '#shared/recording/packed-facts.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
-import { visibleTo } from '#shared/seat/visibility.ts'
 import type { InstructorCluster, ActivePlan, ClusterSummary, MessagesToClient } from '#shared/wire/messages.ts'
 import type { LoopShare } from '../infra/loop-share.ts'
 import type { Cluster } from './cluster/cluster.ts'
@@ -64,8 +63,7 @@ interface Cursor {
   readonly flush: () => void
 }
 
-const packFacts = (facts: readonly Fact[], packer: FactPacker): PackedFact[] =>
-  facts.map(fact => packer.pack(visibleTo(fact, { kind: 'all' })))
+const packFacts = (facts: readonly Fact[], packer: FactPacker): PackedFact[] => facts.map(fact => packer.pack(fact))
 
 /**
  * Streams a round to the instructor views: every fact of every cluster in order, the running fault plans and

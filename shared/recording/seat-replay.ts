@@ -166,12 +166,8 @@ export class SeatReplay {
         clockMinMs = Math.max(clockMinMs, displayedMs)
         adjustClock(clock, fact.atMs, fact.byMs, fact.driftPpm)
       }
-      const visible = visibleTo(fact, {
-        kind: 'student',
-        node: this.#node,
-        clock,
-        hiddenFields: this.#replayed.mission.protocol.hiddenFields,
-      })
+      const { hiddenFields } = this.#replayed.mission.protocol
+      const visible = visibleTo(fact, { node: this.#node, clock, hiddenFields })
       if (visible === null) continue
       tally = addToTally(this.#replayed.mission, tally, visible)
       past.push({ fact: visible, atMs: fact.atMs })

@@ -71,7 +71,7 @@ export class SeatView {
     if (fact.node !== node.self.id) return
     this.#stepped = true
     const { hiddenFields } = this.#cluster.mission.protocol
-    const visibleFacts = visibleTo(fact, { kind: 'student', node: node.self.id, clock: node.clock, hiddenFields })
+    const visibleFacts = visibleTo(fact, { node: node.self.id, clock: node.clock, hiddenFields })
     if (visibleFacts === null) return
     this.#tally = addToTally(this.#cluster.mission, this.#tally, visibleFacts)
     this.#unsent.push(visibleFacts)

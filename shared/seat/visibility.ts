@@ -28,17 +28,16 @@ export type VisibleFact = { atMs: ClockMs } & (
   | { kind: 'resumed'; pausedMs: number; heldCount: number }
 )
 
-/** The reader of a fact: a student, or someone who may see everything (the instructor, or a replay). */
-export type Viewer =
-  | { kind: 'student'; node: NodeId; clock: Clock; hiddenFields?: readonly HiddenField[] | undefined }
-  | { kind: 'all' }
+/** The student who reads a fact. */
+interface Viewer {
+  node: NodeId
+  clock: Clock
+  hiddenFields?: readonly HiddenField[] | undefined
+}
 
 /** Returns the part of `fact` that the student's node could know, or null if the node knows nothing of it. */
-export function visibleTo(fact: Fact, viewer: Extract<Viewer, { kind: 'student' }>): VisibleFact | null
-/** Returns `fact` unchanged. */
-export function visibleTo(fact: Fact, viewer: Extract<Viewer, { kind: 'all' }>): Fact
-export function visibleTo(fact: Fact, viewer: Viewer): VisibleFact | Fact | null {
-  return viewer.kind === 'all' ? fact : withoutHiddenFields(localFactOf(fact, viewer), viewer.hiddenFields)
+export function visibleTo(fact: Fact, viewer: Viewer): VisibleFact | null {
+  return withoutHiddenFields(localFactOf(fact, viewer), viewer.hiddenFields)
 }
 
 /** A running fault as the whole room may see it. Its id would tell who started it, and its end lies in the future. */
@@ -111,7 +110,7 @@ export function withoutHiddenFields<T extends VisibleFact | Self | null>(
   return filter(value) as T
 }
 
-function localFactOf(fact: Fact, viewer: Extract<Viewer, { kind: 'student' }>): VisibleFact | null {
+function localFactOf(fact: Fact, viewer: Viewer): VisibleFact | null {
   // Message losses, faults, secret roles and violations belong to no node, so no student observes them.
   if (fact.node === null || fact.node !== viewer.node) return null
   const atMs = clockAt(viewer.clock, fact.atMs)

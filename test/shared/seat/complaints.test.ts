@@ -28,7 +28,7 @@ const startCluster = (): Harness =>
 function seenAt(node: string) {
   const { sim, facts } = startCluster()
   sim.runUntil(30_000)
-  return facts.flatMap(fact => visibleTo(fact, { kind: 'student', node, clock }) ?? [])
+  return facts.flatMap(fact => visibleTo(fact, { node, clock }) ?? [])
 }
 
 const complaintsAt = (node: string) => seenAt(node).filter(({ kind }) => kind.startsWith('complain'))

@@ -34,7 +34,7 @@ function observeRound(mission: Mission, rules: string, player: PlayedBy = 'bot')
     if (full && received) observations.push({ full, received })
   }
   const sink = (fact: Fact): void => {
-    const viewer = { kind: 'student', node: fact.node ?? '', clock: played.world.nodes[0]!.clock } as const
+    const viewer = { node: fact.node ?? '', clock: played.world.nodes[0]!.clock } as const
     observe(({ protocol: { hiddenFields } }) => visibleTo(fact, { ...viewer, hiddenFields }))
   }
   const settings = { ...played.world.settings, playedBy: played.ids.map(() => player) }

@@ -56,7 +56,7 @@ const allowed: { readonly [K in FactKind]: readonly string[] | null } = {
 }
 
 const clock = createClock(1_234)
-const visibleAt = (fact: Fact, node: NodeId): VisibleFact | null => visibleTo(fact, { kind: 'student', node, clock })
+const visibleAt = (fact: Fact, node: NodeId): VisibleFact | null => visibleTo(fact, { node, clock })
 
 const SEEDS = sampleSize({ test: 30, soak: 300 })
 
@@ -112,8 +112,6 @@ describe.each(sampleMissions('election', 'lease', 'byzantine'))('$id', mission =
             const error = visibilityError(fact, node, visibleAt(fact, node))
             if (error !== null) errors.push(error)
           }
-          if (visibleTo(fact, { kind: 'all' }) !== fact)
-            errors.push(`who sees all does not see ${JSON.stringify(fact)}`)
         }
       }
       expect(errors.slice(0, 5)).toEqual([])
@@ -309,7 +307,7 @@ test('a clock offset shifts all times that a student sees, so true time stays hi
         mission,
         faults,
         sink(fact) {
-          const visible = visibleTo(fact, { kind: 'student', node: 'A', clock: createClock(offsetMs) })
+          const visible = visibleTo(fact, { node: 'A', clock: createClock(offsetMs) })
           if (visible !== null) all.push({ ...visible, atMs: visible.atMs - offsetMs })
         },
       },
