@@ -76,23 +76,12 @@ export function headlessRoundSettings(mission: MissionModel, options: HeadlessOp
   const { seed, nodes, position, parameters } = options
   const misconception = mission.protocol.misconceptions[options.rules]
   const holder = drawBetween(seed, 'who believes it', 0, 0, 0, seatCountOf(mission, nodes) - 1)
-  const seats =
-    misconception === undefined
-      ? []
-      : misconception.heldBy === 'all'
-        ? Array.from({ length: nodes }, (_, seat) => seat)
-        : [holder]
-  const settings = createSettings(
-    mission,
-    seed,
-    nodes,
-    options.durationMs,
-    options.level ?? 'L2',
-    Array.from({ length: nodes }, () => 'bot' as const),
-    Object.fromEntries(seats.map(seat => [String(seat), options.rules])),
-  )
+  const seats = Array.from({ length: nodes }, (_, seat) => seat)
+  const believers = misconception === undefined ? [] : misconception.heldBy === 'all' ? seats : [holder]
+  const beliefs = Object.fromEntries(believers.map(seat => [String(seat), options.rules]))
+  const playedBy = seats.map(() => 'bot' as const)
   return {
-    ...settings,
+    ...createSettings(mission, seed, nodes, options.durationMs, options.level ?? 'L2', playedBy, beliefs),
     ...(options.stage && { stage: options.stage }),
     ...(position === undefined ? {} : { position }),
     ...(parameters === undefined ? {} : { chosen: parameters }),

@@ -169,7 +169,6 @@ export function* replayIncrementally(
   const { header, entries } = recording
   assert(mission.id === header.missionId, `${mission.id} cannot replay a recording of ${header.missionId}`)
   const facts: Fact[] = []
-  const violations: FactOf<'violated'>[] = []
   let checkpoints: Checkpoint[] = []
   const digests = new DigestVerifier(entries)
   const recordedMs = recordingEndMs(recording)
@@ -181,7 +180,6 @@ export function* replayIncrementally(
         // Checked for each fact and not for each slice, because any number of facts can occur at one instant.
         if (facts.length >= REPLAY_FACTS_MAX) throw new AssertionFailed(`it has more than ${REPLAY_FACTS_MAX} facts`)
         facts.push(fact)
-        if (fact.kind === 'violated') violations.push(fact)
         digests.check(fact.n, () => sim.digest())
       },
     },
@@ -212,22 +210,15 @@ export function* replayIncrementally(
 
   try {
     for (const entry of entries) {
-      switch (entry.t) {
-        case 'input':
-          yield* runTo(entry.input.atMs)
-          sim.submit(entry.input)
-          inputs++
-          break
-        case 'watermark':
-          break
-        case 'digest':
-          break
-        case 'closed':
-          yield* runTo(entry.atMs)
-          sim.runUntil(Math.max(entry.atMs, sim.world.nowMs))
-          digests.compare(entry.facts, entry.digest === sim.digest() && entry.facts === facts.length)
-          closed = true
-          break
+      if (entry.t === 'input') {
+        yield* runTo(entry.input.atMs)
+        sim.submit(entry.input)
+        inputs++
+      } else if (entry.t === 'closed') {
+        yield* runTo(entry.atMs)
+        sim.runUntil(Math.max(entry.atMs, sim.world.nowMs))
+        digests.compare(entry.facts, entry.digest === sim.digest() && entry.facts === facts.length)
+        closed = true
       }
     }
     yield* runTo(recordedMs)
@@ -252,7 +243,7 @@ export function* replayIncrementally(
     mission,
     recording,
     facts,
-    violations,
+    violations: facts.filter(fact => fact.kind === 'violated'),
     checkpoints,
     damage,
     closed,

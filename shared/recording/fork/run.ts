@@ -5,16 +5,13 @@
 // allows them.
 
 import { faults } from '../../faults/index.ts'
+import { startSimulation } from '../../sim/simulation.ts'
 import type { RecordingHeader, Recording } from '../format.ts'
-import { createWorld } from '../../sim/create-world.ts'
 import type { SimMs, NodeId } from '../../sim/model/types.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Input } from '../../sim/model/inputs.ts'
 import type { MissionModel } from '../../sim/model/mission-model.ts'
-import { cloneJson } from '../../util/json.ts'
-import { resumeSimulation } from '../../sim/simulation.ts'
 import type { Simulation } from '../../sim/simulation.ts'
-import type { World } from '../../sim/model/world.ts'
 
 /** A 0-based index into the inputs of a recording. */
 type InputIndex = number
@@ -65,14 +62,6 @@ const SLICE_MS = 1_000
 /** Returns the number of inputs before `atMs`. Inputs at exactly the fork time are not part of the shared history. */
 const countInputsBefore = (inputs: readonly Input[], atMs: SimMs): number =>
   inputs.findLastIndex(input => input.atMs < atMs) + 1
-
-/** Returns the world at the fork time, after the inputs of the shared history. */
-function worldAt({ mission, header }: ForkOrigin, history: readonly Input[], atMs: SimMs): World {
-  const sim = resumeSimulation({ mission, faults }, cloneJson(createWorld(mission, header.seed, header.settings)))
-  for (const input of history) sim.submit(input)
-  sim.runUntil(Math.max(atMs, sim.world.nowMs))
-  return sim.world
-}
 
 /**
  * Detects when a node's history in a fork diverges from the original. After that, the recording no longer shows what
@@ -125,23 +114,15 @@ class ForkRun {
   readonly #detectors = new Map<number, DivergenceDetector>()
 
   constructor(origin: ForkOrigin, { atMs, changes }: ForkPlan) {
-    const { mission, inputs, endMs, facts } = origin
+    const { mission, header, inputs, endMs, facts } = origin
     const from = countInputsBefore(inputs, atMs)
     this.#recorded = inputs
     this.#endMs = endMs
     this.inputs = inputs.slice(0, from)
-    const sim = (this.#sim = resumeSimulation(
-      {
-        mission,
-        faults,
-        skipDigest: true,
-        sink: fact => {
-          const seat = fact.node === null ? -1 : sim.ids.indexOf(fact.node)
-          this.#detectors.get(seat)?.observe(fact)
-        },
-      },
-      worldAt(origin, this.inputs, atMs),
-    ))
+    const sink = (fact: Fact): void => this.#detectors.get(header.nodes.indexOf(fact.node ?? ''))?.observe(fact)
+    this.#sim = startSimulation({ mission, faults, sink, skipDigest: true }, header.seed, header.settings)
+    for (const input of this.inputs) this.#sim.submit(input)
+    this.#sim.runUntil(atMs)
     this.#pending = pendingInputsOf(inputs, from, changes)
     this.#begin(changes, atMs, facts)
   }

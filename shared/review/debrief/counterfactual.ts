@@ -3,7 +3,7 @@
 // to the other design.
 
 import { isServed } from '../../analysis/served.ts'
-import { inputsOf } from '../../recording/format.ts'
+import { recordingEndMs } from '../../recording/format.ts'
 import type { Recording } from '../../recording/format.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { ReplyCounts } from '../../sim/model/view/screen.ts'
@@ -14,12 +14,15 @@ import { replayWithObservers } from './observed-replay.ts'
 
 const isEnvironmentInput = ({ kind }: Input): boolean => kind !== 'act' && kind !== 'seat' && kind !== 'level'
 
-function* countServed(
-  mission: Mission,
-  recording: Recording,
-  settings: Settings,
-  inputs: readonly Input[],
-): Generator<void, ReplyCounts, void> {
+/** Returns a recording of the same length and with the same faults, which only correct bots play. */
+function withBotsOnly({ header, entries }: Recording): Recording {
+  const settings: Settings = { ...header.settings, playedBy: header.nodes.map(() => 'bot'), beliefs: {} }
+  const environment = entries.filter(entry => entry.t === 'input' && isEnvironmentInput(entry.input))
+  const end = { t: 'watermark', toMs: recordingEndMs({ entries }) } as const
+  return { header: { ...header, settings }, entries: [...environment, end] }
+}
+
+function* countServed(mission: Mission, recording: Recording): Generator<void, ReplyCounts, void> {
   const served = new Map<FactNo, RequestId>()
   const wrong = new Set<RequestId>()
   const onFact = (fact: Fact): void => {
@@ -31,7 +34,7 @@ function* countServed(
     const request = served.get(Math.max(...cited))
     if (request !== undefined) wrong.add(request)
   }
-  yield* replayWithObservers(mission, recording, [{ onFact }], { settings, inputs })
+  yield* replayWithObservers(mission, recording, [{ onFact }])
   return { right: served.size - wrong.size, wrong: wrong.size }
 }
 
@@ -49,14 +52,8 @@ export function* compareDesignsInSteps(
   let round: ReplyCounts = { right: 0, wrong: 0 }
   let fork = round
   for (const recording of recordings) {
-    const { settings } = recording.header
-    const inputs = inputsOf(recording)
-    const allBotsRoundSettings: Settings = { ...settings, playedBy: settings.playedBy.map(() => 'bot'), beliefs: {} }
-    round = sum(round, yield* countServed(mission, recording, settings, inputs))
-    fork = sum(
-      fork,
-      yield* countServed(alternative, recording, allBotsRoundSettings, inputs.filter(isEnvironmentInput)),
-    )
+    round = sum(round, yield* countServed(mission, recording))
+    fork = sum(fork, yield* countServed(alternative, withBotsOnly(recording)))
   }
   return { round, fork }
 }

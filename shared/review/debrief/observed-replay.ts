@@ -2,10 +2,9 @@ import { faultRegistry as faults } from '../../faults/index.ts'
 import { startSimulation } from '../../sim/simulation.ts'
 import { recordingEndMs, inputsOf } from '../../recording/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'
-import type { Input } from '../../sim/model/inputs.ts'
 import type { Recording } from '../../recording/format.ts'
 import type { MissionModel } from '../../sim/model/mission-model.ts'
-import type { Settings, SimMs } from '../../sim/model/types.ts'
+import type { SimMs } from '../../sim/model/types.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 
 /** Maximum number of regular samples in a round. They are at least a second apart. */
@@ -18,20 +17,14 @@ export interface ReplayObserver {
   extraSampleTimesMs?: readonly SimMs[]
 }
 
-/**
- * Replays a recording made by this version, with a final sample at its end. Each `next()` runs to the next sample. The
- * last argument overrides the recording's settings and inputs.
- */
+/** Replays a recording made by this version, with a final sample at its end. Each `next()` runs to the next sample. */
 export function* replayWithObservers(
   mission: MissionModel,
   recording: Recording,
   observers: readonly ReplayObserver[],
-  { settings, inputs }: { settings: Settings; inputs: readonly Input[] } = {
-    settings: recording.header.settings,
-    inputs: inputsOf(recording),
-  },
 ): Generator<void, void, void> {
-  const { seed } = recording.header
+  const { seed, settings } = recording.header
+  const inputs = inputsOf(recording)
   const endMs = recordingEndMs(recording)
   const intervalMs = Math.max(1_000, Math.ceil(endMs / SAMPLES_MAX))
   const times = new Set([
