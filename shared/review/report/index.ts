@@ -8,11 +8,13 @@ import type { ReplayResult } from '../../recording/replay.ts'
 import { computeResultInSteps } from '../../analysis/stars.ts'
 import type { ResultWatcher } from '../../analysis/stars.ts'
 import { isListed, watchCoverage } from '../../analysis/invariant-coverage.ts'
+import { fail } from '../../sim/model/assert.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import { runToCompletion } from '../../recording/run-to-completion.ts'
 import { incidentIdOf } from '../../analysis/incidents/builder.ts'
 import { isHarmful } from '../../analysis/incidents/ranking.ts'
 import { untracedIncidents } from '../../analysis/incidents/untraced.ts'
+import type { NodeId } from '../../sim/model/types.ts'
 import { reportIncidentsInSteps, toReportedIncident } from './incidents.ts'
 import { watchLoad } from './load.ts'
 import { watchUptime } from './uptime.ts'
@@ -63,8 +65,7 @@ export function* buildReportInSteps(
   const coverage = watchCoverage(mission, recording.header)
   const folds = createMetricFolds(mission, recording.header)
   for (const [at, fact] of facts.entries()) {
-    for (const watch of [requests, loadWatcher, uptime, skew, seats]) watch.onFact(fact)
-    coverage.onFact(fact)
+    for (const watch of [requests, loadWatcher, uptime, skew, seats, coverage]) watch.onFact(fact)
     foldMissionMetrics(folds, fact)
     if (at % FACTS_PER_SLICE === 0) yield
   }
@@ -88,7 +89,8 @@ export function* buildReportInSteps(
     return { id, title, unit, value, objective, met }
   })
   const leaderlessFold = folds.find(({ id }) => id === mission.faults.leaderTracker?.leaderlessMetric)
-  const leaderlessMs = leaderlessFold?.metric.totals?.at(leaderlessFold.state, endMs)['withoutMs'] ?? null
+  const leaderlessMs =
+    leaderlessFold?.metric.totals?.at(leaderlessFold.state, endMs)['withoutMs'] ?? uptimeMetrics.leaderlessMs
   return {
     format: REPORT_FORMAT,
     missionId: header.missionId,
@@ -113,9 +115,7 @@ export function* buildReportInSteps(
           : null,
       ...loadMetrics.cluster,
       ...uptimeMetrics.cluster,
-      ...(leaderlessMs === null
-        ? {}
-        : { leaderless: { ms: leaderlessMs, share: endMs === 0 ? 0 : leaderlessMs / endMs } }),
+      leaderless: leaderlessMs === null ? null : { ms: leaderlessMs, share: endMs === 0 ? 0 : leaderlessMs / endMs },
       skewMs: clocks.skewMs,
     },
     missionMetrics,
@@ -136,31 +136,24 @@ export function* buildReportInSteps(
       sentence: describeViolation(violation, mission),
       prevention: mission.scoring.invariants[violation.invariant]?.prevention ?? '',
     })),
-    seats: nodes.flatMap((node, seat): SeatReport[] => {
-      const seatActivity = activity[node]
-      const at = requestMetrics.byNode[node]
-      const load = loadMetrics.byNode[node]
-      const nodeUptime = uptimeMetrics.byNode[node]
+    seats: nodes.map((node, seat): SeatReport => {
+      const ofNode = <T>(byNode: { readonly [node: NodeId]: T }): T => byNode[node] ?? fail(`${node} was not measured`)
       const own = quality.find(candidate => candidate.seat === seat)
       const decisions = watcher?.quality.decisions().filter(decision => decision.node === node) ?? []
       const incident = watcher?.incidents.best(outline => outline.node === node && isHarmful(mission, outline)) ?? null
-      return seatActivity === undefined || at === undefined || load === undefined || nodeUptime === undefined
-        ? []
-        : [
-            {
-              node,
-              seat,
-              ...seatActivity,
-              quality: own === undefined ? null : summarizeQuality(own),
-              wrongAnswers: wrongAnswersOf(mission, decisions, own?.decisions ?? []),
-              incident: incident && toReportedIncident(incident, mission),
-              causedViolations: watcher?.occurrences().filter(({ blamed }) => blamed?.node === node).length ?? null,
-              ...at,
-              ...nodeUptime,
-              ...load,
-              offsetMs: clocks.offsets[node] ?? 0,
-            },
-          ]
+      return {
+        node,
+        seat,
+        ...ofNode(activity),
+        quality: own === undefined ? null : summarizeQuality(own),
+        wrongAnswers: wrongAnswersOf(mission, decisions, own?.decisions ?? []),
+        incident: incident && toReportedIncident(incident, mission),
+        causedViolations: watcher?.occurrences().filter(({ blamed }) => blamed?.node === node).length ?? null,
+        ...ofNode(requestMetrics.byNode),
+        ...ofNode(uptimeMetrics.byNode),
+        ...ofNode(loadMetrics.byNode),
+        offsetMs: ofNode(clocks.offsets),
+      }
     }),
   }
 }

@@ -18,7 +18,6 @@ export type SeatActivity = Pick<
   | 'messages'
   | 'violations'
 >
-type Span = SeatReport['spans'][number]
 
 /** Returns true if a fact records something that a node did, as opposed to something that happened to it. */
 const isNodeAction = (fact: Fact): boolean =>
@@ -43,7 +42,7 @@ export function watchSeats(
   const seats = nodes.map((node, seat) => ({
     node,
     inbox: new Set<number>(),
-    spans: [{ playedBy: settings.playedBy[seat] ?? 'bot', fromMs: 0, toMs: 0 }] as Span[],
+    turns: [{ playedBy: settings.playedBy[seat] ?? 'bot', fromMs: 0 }],
     level: settings.level,
     misconception: misconceptionAt(seat),
     manualActions: 0,
@@ -85,20 +84,17 @@ export function watchSeats(
         case 'level-changed':
           seatState.level = fact.level
           return
-        case 'seat-changed': {
-          const last = seatState.spans.at(-1)
-          if (last === undefined || last.playedBy === fact.playedBy) return
-          seatState.spans[seatState.spans.length - 1] = { ...last, toMs: fact.atMs }
-          seatState.spans.push({ playedBy: fact.playedBy, fromMs: fact.atMs, toMs: fact.atMs })
+        case 'seat-changed':
+          if (seatState.turns.at(-1)?.playedBy !== fact.playedBy)
+            seatState.turns.push({ playedBy: fact.playedBy, fromMs: fact.atMs })
           return
-        }
         default:
       }
     },
     result: endMs =>
       Object.fromEntries(
-        seats.map(({ node, inbox: _inbox, spans, ...activity }) => {
-          const closedSpans = spans.map((span, at) => (at === spans.length - 1 ? { ...span, toMs: endMs } : span))
+        seats.map(({ node, inbox: _inbox, turns, ...activity }) => {
+          const closedSpans = turns.map((turn, index) => ({ ...turn, toMs: turns[index + 1]?.fromMs ?? endMs }))
           const nonEmptySpans = closedSpans.filter(({ fromMs, toMs }) => toMs > fromMs)
           const reportedSpans = nonEmptySpans.length === 0 ? closedSpans.slice(-1) : nonEmptySpans
           const players = new Set(reportedSpans.map(({ playedBy }) => playedBy))

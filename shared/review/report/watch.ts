@@ -17,6 +17,10 @@ export class TimeWeightedGauge {
   /** Its integral over time. */
   #area = 0
 
+  constructor(initialValue = 0) {
+    this.set(initialValue, 0)
+  }
+
   set(value: number, atMs: SimMs): void {
     if (value === this.#value) return
     this.#area += this.#value * (atMs - this.#sinceMs)
