@@ -19,7 +19,7 @@ export type CallFact = InvocationFact | FactOf<'replied' | 'expired' | 'unreacha
  * - `given-up`: the deadline passed, or the target of a redirect was unreachable. If `accepted` is true, a node had
  *   accepted the request and its outcome is unknown. Otherwise it cannot have had any effect.
  */
-export type CallEvent = { kind: 'called'; invocation: InvocationFact } | CallEnd
+type CallEvent = { kind: 'called'; invocation: InvocationFact } | CallEnd
 export type CallEnd =
   | { kind: 'answered'; invocation: InvocationFact; fact: FactOf<'replied'> }
   | { kind: 'given-up'; invocation: InvocationFact; fact: FactOf<'expired' | 'unreachable'>; accepted: boolean }

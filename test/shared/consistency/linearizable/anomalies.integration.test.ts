@@ -469,7 +469,7 @@ describe('violation explanations', () => {
     expect(all.filter(name => !covered.has(name) && !covered.has(baseName(name)))).toEqual([])
   })
 
-  test('include keys, times and custom client names', () => {
+  test('include keys and times', () => {
     const withTimes = (operation: Operation, ...atMs: readonly [number, number]): Operation => ({
       ...operation,
       key: 'x',
@@ -480,14 +480,8 @@ describe('violation explanations', () => {
       withTimes(write(2, 2, [2, 3]), 62_500, 63_000),
       withTimes(read(3, 1, [4, 5]), 134_999, 136_000),
     ]
-    expect(
-      explainViolation(
-        'register',
-        { operations, from: [null], before: realTimeOrder },
-        { client: client => `client c${client}` },
-      ).sentence,
-    ).toBe(
-      "Client c3 read 1 from x (at 2:14), but client c2's write of 2 had completed by then (at 1:03), and 1 had last been written before it, by client c1.",
+    expect(explainViolation('register', { operations, from: [null], before: realTimeOrder }).sentence).toBe(
+      "Client 3 read 1 from x (at 2:14), but client 2's write of 2 had completed by then (at 1:03), and 1 had last been written before it, by client 1.",
     )
   })
 
