@@ -152,8 +152,8 @@ describe('a suffix is a violation only if the whole history is', () => {
       [
         {
           file,
-          from: 'const written = writtenValue(op)',
-          to: `const written = op.f === 'cas' ? undefined : writtenValue(op)`,
+          from: 'writtenValues(operations',
+          to: `writtenValues(operations.filter(op => op.f !== 'cas')`,
         },
       ],
     ],
