@@ -1,10 +1,5 @@
 import type { Operation } from '#shared/consistency/history.ts'
-import {
-  describeOperation,
-  formatKey,
-  defaultNaming,
-  formatValue,
-} from '#shared/consistency/linearizable/explain/format.ts'
+import { describeOperation, defaultNaming, formatValue } from '#shared/consistency/linearizable/explain/format.ts'
 import { valueOf } from './registers.ts'
 
 const LISTED_MAX = 8
@@ -22,9 +17,6 @@ export const formatAccessValue = (operation: Operation): string => formatValue(v
 /** Describes a write as a noun phrase, such as `the 4 of client 3`. */
 export const describeWrite = (operation: Operation): string =>
   `the ${formatAccessValue(operation)} of ${defaultNaming.client(operation.client)}`
-
-/** Formats the operation's key after a preposition such as `of`. Returns an empty string in a single-object history. */
-export const formatKeyPhrase = (operation: Operation, preposition: string): string => formatKey(preposition, operation)
 
 /**
  * Describes a sequence of operations, joining consecutive ones of the same client: `client 1 wrote 2 to x and then

@@ -3,6 +3,7 @@ import { groupBy } from '#shared/util/group-by.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { ValueNumbering } from '#shared/consistency/linearizable/numbering.ts'
 import { returnsPrevious } from '#shared/consistency/models/previous-value.ts'
+import { getOrInsert } from '#shared/util/collections.ts'
 
 /** The reads-from source of a read that returned the initial value. */
 export const INITIAL = -1
@@ -85,11 +86,7 @@ export function buildRegisterHistory(history: Pick<History, 'operations' | 'mode
   const operations = effective.filter(op => op.status === 'ok' || valuesRead.has(valueKey(op)))
 
   const keyNumbers = new Map<string, number>()
-  const keys = operations.map(op => {
-    const key = keyNumbers.get(keyOf(op)) ?? keyNumbers.size
-    keyNumbers.set(keyOf(op), key)
-    return key
-  })
+  const keys = operations.map(op => getOrInsert(keyNumbers, keyOf(op), () => keyNumbers.size))
   const writers = groupBy(
     [...operations.keys()].filter(index => !isRead(operations[index]!)),
     index => valueKey(operations[index]!),

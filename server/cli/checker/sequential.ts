@@ -35,17 +35,6 @@ interface CheckContext {
   model: Model
   rules: RelaxationRules
   budget: SearchBudget
-  spend: RunMetered
-}
-function createViolationTest({
-  model,
-  budget,
-}: CheckContext): (operations: readonly Operation[]) => boolean | 'unknown' {
-  const runMetered = createSharedBudget({ ...budget, steps: MINIMISE_STEPS_MAX })
-  return operations => {
-    const outcome = runMetered(CANDIDATE_STEPS_MAX, meter => checkSequentialConsistency(model, operations, meter))
-    return outcome === 'unknown' ? 'unknown' : outcome === 'violated'
-  }
 }
 
 /**
@@ -53,9 +42,13 @@ function createViolationTest({
  * cause. If the minimised operations are all in one partition, they are explained as a single-object anomaly.
  */
 function buildWitness(context: CheckContext, operations: readonly Operation[]): Witness {
-  const { history, model, rules } = context
+  const { history, model, rules, budget } = context
   const { type, init } = history.model
-  const violates = createViolationTest(context)
+  const runMetered = createSharedBudget({ ...budget, steps: MINIMISE_STEPS_MAX })
+  const violates = (subset: readonly Operation[]): boolean | 'unknown' => {
+    const outcome = runMetered(CANDIDATE_STEPS_MAX, meter => checkSequentialConsistency(model, subset, meter))
+    return outcome === 'unknown' ? 'unknown' : outcome === 'violated'
+  }
   let minimal = relax(operations, violates, rules)
   // An operation may become useless only after others are removed, and dropping it can allow further relaxation.
   for (let next = rules.dropUseless(minimal); next.length < minimal.length; next = rules.dropUseless(minimal))
@@ -67,11 +60,10 @@ function buildWitness(context: CheckContext, operations: readonly Operation[]): 
     return { operations: minimal, partition, from: [init], edges: [], anomaly, sentence }
   }
   const base = { operations: minimal, partition: null, from: [init] }
-  const causal = findCausalViolation({
-    ...context,
-    history: { ...context.history, operations: minimal },
-    spend: createSharedBudget({ steps: QUICK_CHECK_STEPS }),
-  })
+  const causal = findCausalViolation(
+    { ...history, operations: minimal },
+    createSharedBudget({ steps: QUICK_CHECK_STEPS }),
+  )
   if (causal === null || causal.violation.kind === 'no-assignment')
     return {
       ...base,
@@ -92,7 +84,7 @@ function buildWitness(context: CheckContext, operations: readonly Operation[]): 
  * nothing, or if this is not a register history. A violation of causal convergence also violates sequential
  * consistency, and is returned instead if it involves fewer operations.
  */
-function findCausalViolation({ history, spend: runMetered }: CheckContext): Violated<CausalViolation> | null {
+function findCausalViolation(history: History, runMetered: RunMetered): Violated<CausalViolation> | null {
   if (registerUnsupportedReason(history, 'Causality') !== null) return null
   const decideAt = (level: CausalLevel): CausalVerdict =>
     runMetered(CONSTRAINT_STEPS, meter => decideCausal(history.operations, history.model.init, level, meter))
@@ -125,20 +117,14 @@ function run(history: History, budget: SearchBudget): Verdict {
   const rules = relaxationRulesFor(type, model, programOrder)
   const runMetered = createSharedBudget(budget)
   const relevant = rules.dropUseless(history.operations.filter(({ status }) => status !== 'fail'))
-  const context: CheckContext = {
-    history: { ...history, operations: relevant },
-    model,
-    rules,
-    budget,
-    spend: runMetered,
-  }
+  const context: CheckContext = { history, model, rules, budget }
   // If every key is linearizable, so is the history (Herlihy and Wing, theorem 1), which makes it sequential.
   const suspects = [...groupBy(relevant, op => model.partition(op)).values()].filter(
     partitionOps =>
       runMetered(QUICK_CHECK_STEPS, meter => decidePartition(type, model, partitionOps, meter).outcome) !== 'fine',
   )
   if (suspects.length === 0 && realTimeImpliesProgramOrder(relevant)) return { verdict: 'fine' }
-  const causal = findCausalViolation(context)
+  const causal = findCausalViolation({ ...history, operations: relevant }, runMetered)
   if (causal !== null)
     return {
       verdict: 'violated',

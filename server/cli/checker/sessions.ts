@@ -1,5 +1,6 @@
 import { groupBy } from '#shared/util/group-by.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
+import { formatKey } from '#shared/consistency/linearizable/explain/format.ts'
 import { minimiseRegisterWitness } from './register-witness.ts'
 import type { Violated } from './register-witness.ts'
 import { INITIAL, keyOf, registerUnsupportedReason, isRead } from './registers.ts'
@@ -11,13 +12,7 @@ import type { SessionGuarantee, VersionEdge } from './sessions/edges.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import type { SearchBudget, ConsistencyCheck, WitnessEdge, Verdict, Witness } from '#shared/consistency/verdict.ts'
 import { capitalize } from '#shared/i18n/format.ts'
-import {
-  formatKeyPhrase,
-  describeWithClient,
-  describeByClient,
-  describeWithoutClient,
-  formatAccessValue,
-} from './describe.ts'
+import { describeWithClient, describeByClient, describeWithoutClient, formatAccessValue } from './describe.ts'
 
 /**
  * Returns the operations involved in a violation, including the writes that were read. Returns all operations if the
@@ -60,8 +55,6 @@ function toWitnessEdges({ operations }: RegisterHistory, violation: SessionViola
   return violation.edges.map(edge => ({ from: id(edge.from), to: id(edge.to), why: labelOf(edge) }))
 }
 
-const guaranteeName = (guarantee: VersionEdge['guarantee']): string => guarantee.replaceAll('-', ' ')
-
 /**
  * Describes a violation in a sentence that depends only on the given accesses. `propertyName` is the name of the
  * violated guarantee, as it appears in the sentence.
@@ -83,14 +76,14 @@ function describeSessionViolation(
       if (only !== undefined && violation.edges.length === 1) {
         const { first, second, from } = only
         if (from === only.to)
-          return `${capitalize(describeWithClient(operationAt(first)))} before it wrote that itself, and no other write produced it (${guaranteeName(only.guarantee)}).`
-        return `${capitalize(describeWithClient(operationAt(first)))} and then read ${value(second)}, which was there only before the first write (${guaranteeName(only.guarantee)}).`
+          return `${capitalize(describeWithClient(operationAt(first)))} before it wrote that itself, and no other write produced it (${labelOf(only)}).`
+        return `${capitalize(describeWithClient(operationAt(first)))} and then read ${value(second)}, which was there only before the first write (${labelOf(only)}).`
       }
       const parts = violation.edges.map(edge => {
         const second = `${isRead(operationAt(edge.first)) === isRead(operationAt(edge.second)) ? '' : `${describeWithoutClient(operationAt(edge.second)).split(' ')[0]} `}${value(edge.second)}`
-        return `${describeWithClient(operationAt(edge.first))} and then ${second}, so ${version(edge, 'from')} comes before ${version(edge, 'to')} (${guaranteeName(edge.guarantee)})`
+        return `${describeWithClient(operationAt(edge.first))} and then ${second}, so ${version(edge, 'from')} comes before ${version(edge, 'to')} (${labelOf(edge)})`
       })
-      return `${capitalize(parts.join('; '))}. No order of the writes${formatKeyPhrase(operationAt(violation.edges[0]!.first), 'to')} fits all of that.`
+      return `${capitalize(parts.join('; '))}. No order of the writes${formatKey('to', operationAt(violation.edges[0]!.first))} fits all of that.`
     }
     case 'no-assignment':
       return `Whichever of the equal values each read saw, no order of the writes satisfies ${propertyName}: ${describeByClient(operations)}.`

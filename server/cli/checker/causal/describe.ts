@@ -1,7 +1,7 @@
+import { formatKey } from '#shared/consistency/linearizable/explain/format.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import type { RegisterHistory } from '../registers.ts'
 import {
-  formatKeyPhrase,
   describeWithClient,
   describeByClient,
   describeSequence,
@@ -29,7 +29,7 @@ function describePath(registers: RegisterHistory, path: readonly PathEdge[]): st
       const reader = operations[inferred.reader]!
       const read = describeWithClient(reader)
       const write = (access: number): string =>
-        `${operations[access]!.client === reader.client ? `its own ${formatAccessValue(operations[access]!)}` : describeWrite(operations[access]!)}${formatKeyPhrase(operations[access]!, 'in')}`
+        `${operations[access]!.client === reader.client ? `its own ${formatAccessValue(operations[access]!)}` : describeWrite(operations[access]!)}${formatKey('in', operations[access]!)}`
       parts.push(
         inferred.reason === 'overwritten'
           ? `${read} and knew of ${write(from)}, so that came before ${write(to)}`

@@ -3,6 +3,8 @@
 // lane is either the completed accesses of one client in program order, or a single indeterminate (`info`) write.
 
 import { partitionPoint, getOrInsert } from '#shared/util/collections.ts'
+import { groupBy } from '#shared/util/group-by.ts'
+import { sortTopologically } from '../digraph.ts'
 import { INITIAL, UNASSIGNED, isRead } from '../registers.ts'
 import type { RegisterHistory } from '../registers.ts'
 import type { ReadsFrom } from '../reads-from.ts'
@@ -28,9 +30,7 @@ export function buildAccessIndex(registers: RegisterHistory): AccessIndex {
   const branches = new Map<number, number[]>()
   for (const [lane, accesses] of lanes.entries()) {
     const from = lanePredecessors[lane]!
-    const others = branches.get(from)
-    if (others !== undefined) others.push(lane)
-    else if (from >= 0) branches.set(from, [lane])
+    if (from >= 0) getOrInsert(branches, from, () => []).push(lane)
     for (const [position, access] of accesses.entries()) {
       laneOf[access] = lane
       positionOf[access] = position
@@ -53,12 +53,6 @@ export function buildAccessIndex(registers: RegisterHistory): AccessIndex {
 /** Returns how many steps of the search budget (see `StepMeter`) it costs to process one vector clock. */
 export const clockStepCost = ({ registers: { lanes } }: AccessIndex): number => 1 + (lanes.length >> 2)
 
-/** Returns the last of the ascending `positions` that is less than `end`, or -1. */
-function lastBefore(positions: readonly number[], end: number): number {
-  const count = partitionPoint(positions, position => position < end)
-  return count === 0 ? -1 : positions[count - 1]!
-}
-
 /**
  * A partial order of accesses: program order, reads-from edges and any inferred edges. The vector clock of an access
  * counts its predecessors in each lane, so an ordering query is a single comparison.
@@ -77,7 +71,7 @@ export interface CausalOrder {
  * branch off after it, and its readers. `isReadsFrom` is true for a reads-from edge.
  */
 export function forEachSuccessor(
-  { accessIndex, readers }: Pick<CausalOrder, 'accessIndex' | 'readers'>,
+  { accessIndex, readers }: CausalOrder,
   access: number,
   visit: (next: number, isReadsFrom: boolean) => void,
 ): void {
@@ -89,11 +83,7 @@ export function forEachSuccessor(
 }
 
 /** Merges `from` and its vector clock into the clock of `to`. Returns true if that clock changed. */
-export function mergeClock(
-  { accessIndex, clocks }: Pick<CausalOrder, 'accessIndex' | 'clocks'>,
-  from: number,
-  to: number,
-): boolean {
+export function mergeClock({ accessIndex, clocks }: CausalOrder, from: number, to: number): boolean {
   const width = accessIndex.registers.lanes.length
   let changed = false
   for (let lane = 0, a = from * width, b = to * width; lane < width; lane++, a++, b++) {
@@ -110,24 +100,19 @@ export function mergeClock(
   return changed
 }
 
-export const comesBefore = (
-  { accessIndex, clocks }: Pick<CausalOrder, 'accessIndex' | 'clocks'>,
-  a: number,
-  b: number,
-): boolean => clocks[b * accessIndex.registers.lanes.length + accessIndex.laneOf[a]!]! > accessIndex.positionOf[a]!
+export const comesBefore = ({ accessIndex, clocks }: CausalOrder, a: number, b: number): boolean =>
+  clocks[b * accessIndex.registers.lanes.length + accessIndex.laneOf[a]!]! > accessIndex.positionOf[a]!
 
 /**
  * Returns, for each lane, the last write that precedes `read` and is to the same object. Earlier writes in the lane
  * precede that one by transitivity. Despite its name, `read` may also be a write.
  */
-export function latestPrecedingWrites(
-  { accessIndex, clocks }: Pick<CausalOrder, 'accessIndex' | 'clocks'>,
-  read: number,
-): number[] {
+export function latestPrecedingWrites({ accessIndex, clocks }: CausalOrder, read: number): number[] {
   const { lanes, keys } = accessIndex.registers
   return (accessIndex.writesTo[keys[read]!] ?? []).flatMap(({ lane, positions }) => {
-    const position = lastBefore(positions, clocks[read * lanes.length + lane]!)
-    return position < 0 ? [] : [lanes[lane]![position]!]
+    const seenCount = clocks[read * lanes.length + lane]!
+    const position = positions[partitionPoint(positions, other => other < seenCount) - 1]
+    return position === undefined ? [] : [lanes[lane]![position]!]
   })
 }
 
@@ -140,31 +125,16 @@ export function computeCausalOrder(
   readsFrom: ReadsFrom,
 ): { order: CausalOrder; blocked: number[] } {
   const { operations, lanes } = accessIndex.registers
-  const readers = new Map<number, number[]>()
-  const inDegree = new Int32Array(operations.length)
-  for (const read of accessIndex.reads) {
-    const write = readsFrom[read]!
-    if (write === INITIAL || write === UNASSIGNED) continue
-    getOrInsert(readers, write, () => []).push(read)
-  }
+  const readsOfWrites = accessIndex.reads.filter(read => readsFrom[read] !== INITIAL && readsFrom[read] !== UNASSIGNED)
   const order: CausalOrder = {
     accessIndex,
     readsFrom,
     clocks: new Int32Array(operations.length * lanes.length),
-    readers,
+    readers: groupBy(readsOfWrites, read => readsFrom[read]!),
   }
-  for (let access = 0; access < operations.length; access++)
-    forEachSuccessor(order, access, next => {
-      inDegree[next]!++
-    })
-  const ready = [...operations.keys()].filter(access => inDegree[access] === 0)
-  for (let access = ready.pop(); access !== undefined; access = ready.pop()) {
-    const from = access
-    forEachSuccessor(order, from, next => {
-      mergeClock(order, from, next)
-      inDegree[next]!--
-      if (inDegree[next] === 0) ready.push(next)
-    })
-  }
-  return { order, blocked: [...operations.keys()].filter(access => inDegree[access]! > 0) }
+  const { sorted, blocked } = sortTopologically(operations.length, (from, visit) =>
+    forEachSuccessor(order, from, visit),
+  )
+  for (const from of sorted) forEachSuccessor(order, from, next => mergeClock(order, from, next))
+  return { order, blocked }
 }

@@ -2,6 +2,7 @@
 // the path is recovered afterwards by breadth-first search over program order, reads-from edges and inferred edges.
 
 import { groupBy } from '#shared/util/group-by.ts'
+import { shortestPath } from '../digraph.ts'
 import { forEachSuccessor } from './graph.ts'
 import type { CausalOrder } from './graph.ts'
 import { INITIAL } from '../registers.ts'
@@ -21,33 +22,21 @@ export interface PathEdge {
  */
 type FindPath = (from: number, to: number, maxLength?: number) => PathEdge[] | null
 
-/** Returns a path finder over the causal edges and the first `count` inferred edges. */
-function createPathFinder(order: CausalOrder, inferred: readonly InferredEdge[], count: number): FindPath {
-  const inferredByStart = groupBy(inferred.slice(0, count), inferredEdge => inferredEdge.from)
+const toPathEdge = (inferred: InferredEdge): PathEdge => ({ ...inferred, inferred })
+
+/** Returns a path finder over the causal edges and the given inferred edges. */
+function createPathFinder(order: CausalOrder, inferred: readonly InferredEdge[]): FindPath {
+  const inferredByStart = groupBy(inferred.map(toPathEdge), ({ from }) => from)
+  const edgesFrom = (from: number): PathEdge[] => {
+    const edges: PathEdge[] = []
+    forEachSuccessor(order, from, (to, isReadsFrom) =>
+      edges.push({ from, to, reason: isReadsFrom ? 'reads-from' : 'session', inferred: null }),
+    )
+    return [...edges, ...(inferredByStart.get(from) ?? [])]
+  }
   return (from, to, maxLength = Infinity) => {
-    const reachedBy = new Map<number, PathEdge>()
-    let frontier = [from]
-    for (let length = 0; length < maxLength && frontier.length > 0 && !reachedBy.has(to); length++) {
-      const next: number[] = []
-      const visit = (step: PathEdge): void => {
-        if (reachedBy.has(step.to)) return
-        reachedBy.set(step.to, step)
-        next.push(step.to)
-      }
-      for (const access of frontier) {
-        forEachSuccessor(order, access, (successor, isReadsFrom) =>
-          visit({ from: access, to: successor, reason: isReadsFrom ? 'reads-from' : 'session', inferred: null }),
-        )
-        for (const inferredEdge of inferredByStart.get(access) ?? [])
-          visit({ from: access, to: inferredEdge.to, reason: inferredEdge.reason, inferred: inferredEdge })
-      }
-      frontier = next
-    }
-    const last = reachedBy.get(to)
-    if (last === undefined) return null
-    const path = [last]
-    for (let access = last.from; access !== from; access = path[0]!.from) path.unshift(reachedBy.get(access)!)
-    return mergeSessionEdges(path)
+    const path = shortestPath(edgesFrom, from, to, maxLength)
+    return path && mergeSessionEdges(path)
   }
 }
 
@@ -70,13 +59,7 @@ function mergeSessionEdges(path: readonly PathEdge[]): PathEdge[] {
 export function patternPath(pattern: BadPattern): PathEdge[] {
   const { order } = pattern
   const inferred = 'inferred' in pattern ? pattern.inferred : []
-  const closing = pattern.kind === 'cyclic-hb' || pattern.kind === 'cyclic-view' ? inferred.at(-1)! : null
-  const find = createPathFinder(order, inferred, closing === null ? inferred.length : inferred.length - 1)
-  if (closing !== null)
-    return [
-      { from: closing.from, to: closing.to, reason: closing.reason, inferred: closing },
-      ...(find(closing.to, closing.from) ?? []),
-    ]
+  const find = createPathFinder(order, inferred)
   switch (pattern.kind) {
     case 'cyclic-co':
       return shortestCycle(find, pattern.blocked)
@@ -94,8 +77,10 @@ export function patternPath(pattern: BadPattern): PathEdge[] {
         ...(find(pattern.newer, pattern.read) ?? []),
       ]
     case 'cyclic-hb':
-    case 'cyclic-view':
-      return []
+    case 'cyclic-view': {
+      const closing = inferred.at(-1)!
+      return [toPathEdge(closing), ...(createPathFinder(order, inferred.slice(0, -1))(closing.to, closing.from) ?? [])]
+    }
   }
 }
 
@@ -123,21 +108,18 @@ export function justifyingPath(pattern: BadPattern, inferredEdge: InferredEdge):
   const { from, to, reader, reason } = inferredEdge
   const start = reason === 'overwritten' ? from : pattern.order.readsFrom[reader]!
   if (start === INITIAL) return []
-  return (
-    createPathFinder(
-      pattern.order,
-      'inferred' in pattern ? pattern.inferred : [],
-      countPriorInferences(pattern, inferredEdge),
-    )(start, reason === 'overwritten' ? reader : to) ?? []
-  )
+  const find = createPathFinder(pattern.order, priorInferences(pattern, inferredEdge))
+  return find(start, reason === 'overwritten' ? reader : to) ?? []
 }
 
 /**
- * Returns how many inferred edges `inferredEdge` may depend on. Conflict edges (`cyclic-cf`) depend only on the causal
+ * Returns the inferred edges that `inferredEdge` may depend on. Conflict edges (`cyclic-cf`) depend only on the causal
  * order.
  */
-const countPriorInferences = (pattern: BadPattern, inferredEdge: InferredEdge): number =>
-  pattern.kind === 'cyclic-cf' || !('inferred' in pattern) ? 0 : pattern.inferred.indexOf(inferredEdge)
+function priorInferences(pattern: BadPattern, inferredEdge: InferredEdge): InferredEdge[] {
+  if (pattern.kind === 'cyclic-cf' || !('inferred' in pattern)) return []
+  return pattern.inferred.slice(0, pattern.inferred.indexOf(inferredEdge))
+}
 
 /**
  * Returns all accesses that a pattern depends on: those on its path and, recursively for each inferred edge, the

@@ -3,6 +3,7 @@ import { INITIAL, UNASSIGNED } from '../registers.ts'
 import type { ReadsFrom } from '../reads-from.ts'
 import type { StepMeter } from '#shared/consistency/verdict.ts'
 import { getOrInsert } from '#shared/util/collections.ts'
+import { sortTopologically } from '../digraph.ts'
 import { computeCausalOrder, comesBefore, forEachSuccessor, clockStepCost, latestPrecedingWrites } from './graph.ts'
 import type { AccessIndex, CausalOrder } from './graph.ts'
 import { checkClientViews, checkSingleView } from './views.ts'
@@ -43,23 +44,12 @@ function findConflictCycle(order: CausalOrder): BadPattern | null {
       getOrInsert(conflictEdges, from, () => []).push(to)
     }
   }
-  const inDegree = new Int32Array(accessIndex.laneOf.length)
   const forEachEdge = (access: number, visit: (next: number) => void): void => {
     forEachSuccessor(order, access, visit)
     for (const next of conflictEdges.get(access) ?? []) visit(next)
   }
-  for (let access = 0; access < inDegree.length; access++)
-    forEachEdge(access, next => {
-      inDegree[next]!++
-    })
-  const ready = [...inDegree.keys()].filter(access => inDegree[access] === 0)
-  for (let access = ready.pop(); access !== undefined; access = ready.pop()) {
-    forEachEdge(access, next => {
-      inDegree[next]!--
-      if (inDegree[next] === 0) ready.push(next)
-    })
-  }
-  const cycleEdges = inferred.filter(({ from, to }) => inDegree[from]! > 0 && inDegree[to]! > 0)
+  const blocked = new Set(sortTopologically(accessIndex.laneOf.length, forEachEdge).blocked)
+  const cycleEdges = inferred.filter(({ from, to }) => blocked.has(from) && blocked.has(to))
   return cycleEdges.length === 0 ? null : { kind: 'cyclic-cf', order, inferred: cycleEdges }
 }
 

@@ -34,14 +34,9 @@ export function checkClientViews(order: CausalOrder, meter: StepMeter): BadPatte
  * The causal order must be acyclic. Returns null if there is no bad pattern or the budget runs out.
  */
 export function checkSingleView(order: CausalOrder, meter: StepMeter): BadPattern | null {
-  const {
-    accessIndex: {
-      reads,
-      writesTo,
-      registers: { keys, lanes, operations },
-    },
-    readsFrom,
-  } = order
+  const { accessIndex, readsFrom } = order
+  const { reads, writesTo, registers } = accessIndex
+  const { keys, lanes, operations } = registers
   const view = new View(order, meter, () => true)
   for (const read of reads) {
     if (readsFrom[read] !== INITIAL) continue
@@ -60,10 +55,11 @@ export function checkSingleView(order: CausalOrder, meter: StepMeter): BadPatter
 }
 
 /** The causal order extended with inferred edges, which a worklist computes up to a fixed point. */
-class View implements Pick<CausalOrder, 'accessIndex' | 'clocks' | 'readers'> {
+class View implements CausalOrder {
   readonly accessIndex: CausalOrder['accessIndex']
   /** The vector clocks. Shared with the causal order until the first new edge is inferred, which is rare. */
   clocks: Int32Array
+  readonly readsFrom: CausalOrder['readsFrom']
   readonly readers: CausalOrder['readers']
   private readonly order: CausalOrder
   private readonly meter: StepMeter
@@ -79,6 +75,7 @@ class View implements Pick<CausalOrder, 'accessIndex' | 'clocks' | 'readers'> {
   constructor(order: CausalOrder, meter: StepMeter, includes: (access: number) => boolean) {
     this.order = order
     this.accessIndex = order.accessIndex
+    this.readsFrom = order.readsFrom
     this.readers = order.readers
     this.clocks = order.clocks
     this.meter = meter

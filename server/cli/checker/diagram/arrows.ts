@@ -3,6 +3,7 @@ import type { OperationBar, DiagramLayout } from './layout.ts'
 import { COLOURS as colour } from './theme.ts'
 import { ArrowRouter } from './routes.ts'
 import type { Point } from './routes.ts'
+import { formatCoordinate } from './text.ts'
 
 /** Arrows are labelled with letters, so that their explanations can go below the diagram. */
 const GLYPHS = 'abcdefghijklmnopqrstuvwxyz'
@@ -90,9 +91,8 @@ export function drawArrows(
 
 /** Draws a circled letter. */
 export function drawCircledLetter(glyph: string, x: number, y: number): string {
-  const round = (value: number): string => String(Math.round(value * 10) / 10)
   return (
-    `<circle cx="${round(x)}" cy="${round(y)}" r="9" fill="${colour.paper}" stroke="${colour.order}" stroke-width="1.5"/>` +
-    `<text x="${round(x)}" y="${round(y + 4)}" font-size="12" font-weight="700" fill="${colour.order}" text-anchor="middle">${glyph}</text>`
+    `<circle cx="${formatCoordinate(x)}" cy="${formatCoordinate(y)}" r="9" fill="${colour.paper}" stroke="${colour.order}" stroke-width="1.5"/>` +
+    `<text x="${formatCoordinate(x)}" y="${formatCoordinate(y + 4)}" font-size="12" font-weight="700" fill="${colour.order}" text-anchor="middle">${glyph}</text>`
   )
 }

@@ -10,7 +10,7 @@ import { drawArrows, drawCircledLetter } from './arrows.ts'
 import { LABEL_PADDING, computeLayout, NUMBER_WIDTH } from './layout.ts'
 import type { OperationBar, DiagramLayout } from './layout.ts'
 import { COLOURS as colour, SANS_FONT_FAMILY, MONO_FONT_FAMILY } from './theme.ts'
-import { truncateToWidth, escapeXml, estimateTextWidth, wrapText } from './text.ts'
+import { escapeXml, estimateTextWidth, formatCoordinate, truncateToWidth, wrapText } from './text.ts'
 
 /** The captions of a diagram. */
 export interface DiagramCaptions {
@@ -48,7 +48,6 @@ export function drawWitness(witness: Witness, history: History, captions: Diagra
   const model = models[history.model.type]?.create(history.model.init)
   assert(model !== undefined, `a parsed history has an unknown model: ${history.model.type}`)
   const layout = computeLayout(witness, history, model, PLOT_FROM, PLOT_TO)
-  const clientName = (client: number): string => `client ${client}`
   const parts: string[] = []
   const text = (x: number, y: number, size: number, fill: string, value: string, more = ''): void => {
     parts.push(
@@ -90,7 +89,7 @@ export function drawWitness(witness: Witness, history: History, captions: Diagra
     for (const bar of row.bars) {
       const middle = y + ROW_GAP / 2 + bar.lane * laneHeight + laneHeight / 2
       centreYs.set(bar, middle)
-      barElements.push(barMarkup(bar, middle, barHeight, clientName(row.client), layout.spacing))
+      barElements.push(barMarkup(bar, middle, barHeight, layout.spacing))
     }
     y += height
   })
@@ -125,7 +124,7 @@ export function drawWitness(witness: Witness, history: History, captions: Diagra
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${WIDTH} ${formatCoordinate(height)}" width="${WIDTH}" height="${formatCoordinate(height)}" role="img" aria-labelledby="netsplit-title netsplit-words" font-family="${SANS_FONT_FAMILY}">`,
     `<title id="netsplit-title">${escapeXml(`${captions.title}. ${witness.sentence}`)}</title>`,
-    `<desc id="netsplit-words">${escapeXml(describeBars(layout, clientName))}</desc>`,
+    `<desc id="netsplit-words">${escapeXml(describeBars(layout))}</desc>`,
     `<defs><linearGradient id="netsplit-open"><stop offset="0.6" stop-color="${colour.wash}"/><stop offset="1" stop-color="${colour.paper}"/></linearGradient>`,
     `<linearGradient id="netsplit-open-quiet"><stop offset="0.6" stop-color="${colour.raised}"/><stop offset="1" stop-color="${colour.paper}"/></linearGradient>`,
     `<marker id="netsplit-arrow" viewBox="0 0 10 10" refX="9" refY="5" markerWidth="7" markerHeight="7" orient="auto"><path d="M0 0 10 5 0 10z" fill="${colour.order}"/></marker></defs>`,
@@ -136,8 +135,7 @@ export function drawWitness(witness: Witness, history: History, captions: Diagra
   ].join('\n')
 }
 
-/** Formats a coordinate with at most one decimal. */
-const formatCoordinate = (value: number): string => String(Math.round(value * 10) / 10)
+const clientName = (client: number): string => `client ${client}`
 
 /** Returns the caption that names the object and its possible states before the witness. */
 function stateCaption({ partition, from }: Witness, { model }: History): string {
@@ -154,13 +152,7 @@ function stateCaption({ partition, from }: Witness, { model }: History): string 
 export const isInitialState = (from: readonly Json[], init: Json): boolean =>
   from.length === 1 && sameJson(from[0] as Json, init)
 
-function barMarkup(
-  bar: OperationBar,
-  middle: number,
-  height: number,
-  client: string,
-  spacing: DiagramLayout['spacing'],
-): string {
+function barMarkup(bar: OperationBar, middle: number, height: number, spacing: DiagramLayout['spacing']): string {
   const { fromX, toX, number, relaxed } = bar
   const isIndeterminate = bar.ret === null
   const inWitness = number !== null
@@ -185,7 +177,7 @@ function barMarkup(
   const line = (text: string, lineY: number, fill: string, weight = ''): string =>
     `<text x="${formatCoordinate(labelX)}" y="${formatCoordinate(lineY)}" font-size="${size}" font-family="${MONO_FONT_FAMILY}" fill="${fill}"${weight}>${escapeXml(truncateToWidth(text, toX - labelX - (isIndeterminate ? 12 : 4), size, true))}</text>`
   return [
-    `<g><title>${escapeXml(describeBar(bar, client))}</title>`,
+    `<g><title>${escapeXml(describeBar(bar))}</title>`,
     shape,
     ...(inWitness
       ? [
@@ -214,15 +206,15 @@ const jaggedEdge = (height: number): string =>
   Array.from({ length: TEETH }, (_, n) => `l${n % 2 === 0 ? -7 : 7} ${formatCoordinate(-height / TEETH)}`).join('')
 
 /** Describes an operation for tooltips and screen readers. */
-function describeBar({ number, key, label, ret, relaxed, operation }: OperationBar, client: string): string {
+function describeBar({ number, key, label, ret, relaxed, operation }: OperationBar): string {
   const end = ret === null ? 'never answered' : `to ${ret}${relaxed ? ', and could also take effect later' : ''}`
-  return `${number === null ? '' : `${number}: `}${client}, ${key === null ? '' : `${key}: `}${label}, from ${operation.call} ${end}`
+  return `${number === null ? '' : `${number}: `}${clientName(operation.client)}, ${key === null ? '' : `${key}: `}${label}, from ${operation.call} ${end}`
 }
 
-const describeBars = ({ bars }: DiagramLayout, client: (n: number) => string): string =>
+const describeBars = ({ bars }: DiagramLayout): string =>
   bars
     .filter(({ number }) => number !== null)
-    .map(bar => `${describeBar(bar, client(bar.operation.client))}.`)
+    .map(bar => `${describeBar(bar)}.`)
     .join(' ')
 
 /** Draws vertical guides at the start and end of each witness operation, to show which operations overlap. */

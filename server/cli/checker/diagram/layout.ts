@@ -3,6 +3,7 @@ import type { History, Operation } from '#shared/consistency/history.ts'
 import type { Model } from '#shared/consistency/model.ts'
 import { selectForDisplay } from '#shared/consistency/verdict.ts'
 import type { Witness } from '#shared/consistency/verdict.ts'
+import { groupBy } from '#shared/util/group-by.ts'
 import { estimateTextWidth } from './text.ts'
 
 /** Maximum number of witness operations drawn. A diagram with more is unreadable. */
@@ -85,30 +86,21 @@ export function computeLayout(
   const retOf = (operation: Operation): number | null => (originals.get(operation.id) ?? operation).ret
   const numbered = selectForDisplay(witness.operations, WITNESS_BARS_MAX)
   const drawn = numbered.map(({ operation }) => operation)
-  const labelsOf = (operation: Operation): Pick<OperationBar, 'key' | 'label'> => ({
-    key: keyLabel(operation, witness, model),
-    label: `${operation.status === 'fail' ? 'failed: ' : ''}${model.describe(operation)}`,
-  })
-  const place = { fromX: 0, toX: 0, lane: 0 }
-  const witnessBars = numbered.map(({ operation, number }): OperationBar => ({
+  const toBar = (operation: Operation, number: number | null): OperationBar => ({
     operation,
     number,
-    ...labelsOf(operation),
+    key: keyLabel(operation, witness, model),
+    label: `${operation.status === 'fail' ? 'failed: ' : ''}${model.describe(operation)}`,
     ret: retOf(operation),
     relaxed: operation.ret === null && retOf(operation) !== null,
-    ...place,
-  }))
+    fromX: 0,
+    toX: 0,
+    lane: 0,
+  })
   const { chosen, omitted } = selectNeighbours(witness, drawn, retOf, history, model)
   const bars = [
-    ...witnessBars,
-    ...chosen.map((operation): OperationBar => ({
-      operation,
-      number: null,
-      ...labelsOf(operation),
-      ret: operation.ret,
-      relaxed: false,
-      ...place,
-    })),
+    ...numbered.map(({ operation, number }) => toBar(operation, number)),
+    ...chosen.map(operation => toBar(operation, null)),
   ].sort((a, b) => a.operation.call - b.operation.call)
   const spacing = placeEvents(bars, fromX, toX)
   return {
@@ -214,18 +206,14 @@ function placeEvents(bars: readonly OperationBar[], fromX: number, toX: number):
 
 /** Groups the bars into rows sorted by client, and assigns overlapping bars of one client to separate lanes. */
 function rowsOf(bars: readonly OperationBar[]): Row[] {
-  const rows = new Map<number, Row>()
-  for (const bar of bars) {
-    const { client } = bar.operation
-    const row = rows.get(client) ?? { client, bars: [], lanes: 0 }
-    rows.set(client, row)
-    const laneEnds = Array.from({ length: row.lanes }, (_, lane) =>
-      Math.max(...row.bars.filter(item => item.lane === lane).map(item => item.toX)),
-    )
-    const free = laneEnds.findIndex(x => x <= bar.fromX)
-    bar.lane = free < 0 ? row.lanes : free
-    row.lanes = Math.max(row.lanes, bar.lane + 1)
-    row.bars.push(bar)
-  }
-  return [...rows.values()].sort((a, b) => a.client - b.client)
+  const rows = [...groupBy(bars, bar => bar.operation.client)].map(([client, ownBars]) => {
+    const laneEnds: number[] = []
+    for (const bar of ownBars) {
+      const free = laneEnds.findIndex(x => x <= bar.fromX)
+      bar.lane = free < 0 ? laneEnds.length : free
+      laneEnds[bar.lane] = bar.toX
+    }
+    return { client, bars: ownBars, lanes: laneEnds.length }
+  })
+  return rows.sort((a, b) => a.client - b.client)
 }

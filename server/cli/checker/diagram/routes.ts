@@ -1,4 +1,6 @@
+import { clamp } from '#shared/util/arithmetic.ts'
 import type { OperationBar } from './layout.ts'
+import { formatCoordinate } from './text.ts'
 
 export interface Point {
   x: number
@@ -68,41 +70,18 @@ export class ArrowRouter {
     const slot = between.length === 0 ? null : this.reserveSlot(between, a, b)
     const xa = this.reserveAnchor(a, sideA, slot ?? preferredAnchorX(a, b, nth, total, down === 0))
     const xb = this.reserveAnchor(b, sideB, slot ?? preferredAnchorX(b, a, nth, total, down === 0))
-    const y1 = ya + sideA * this.halfBar
-    const y2 = yb + sideB * this.halfBar
+    const start = { x: xa, y: ya + sideA * this.halfBar }
+    const end = { x: xb, y: yb + sideB * this.halfBar }
     const dip = Math.min(DIP_MAX, DIP + nth * DIP_STEP)
-    const bend = down * Math.max(16, Math.abs(y2 - y1) / 2)
-    if (slot === null)
-      return bezierRoute(
-        [
-          { x: xa, y: y1 },
-          { x: xb, y: y2 },
-        ],
-        down === 0 ? dip : bend,
-        down === 0 ? dip : -bend,
-      )
+    const bend = down * Math.max(16, Math.abs(end.y - start.y) / 2)
+    if (slot === null) return down === 0 ? bezierRoute(start, end, dip, dip) : bezierRoute(start, end, bend)
     const heights = between.map(bar => this.middleOf(bar))
-    const [first, last] =
-      down > 0 ? [Math.min(...heights), Math.max(...heights)] : [Math.max(...heights), Math.min(...heights)]
-    const past = [first - down * this.halfBar, last + down * this.halfBar] as const
+    const top = { x: slot, y: Math.min(...heights) - this.halfBar }
+    const bottom = { x: slot, y: Math.max(...heights) + this.halfBar }
+    const [entry, exit] = down > 0 ? [top, bottom] : [bottom, top]
     return joinRoutes(
-      bezierRoute(
-        [
-          { x: xa, y: y1 },
-          { x: slot, y: past[0] },
-        ],
-        (past[0] - y1) * 0.7,
-        (y1 - past[0]) * 0.7,
-      ),
-      [{ x: slot, y: past[1] }],
-      bezierRoute(
-        [
-          { x: slot, y: past[1] },
-          { x: xb, y: y2 },
-        ],
-        (y2 - past[1]) * 0.7,
-        (past[1] - y2) * 0.7,
-      ),
+      bezierRoute(start, entry, (entry.y - start.y) * 0.7),
+      bezierRoute(exit, end, (end.y - exit.y) * 0.7),
     )
   }
 
@@ -116,7 +95,7 @@ export class ArrowRouter {
       from: bar.fromX - CLEARANCE,
       to: (bar.ret === null ? bar.toX + OPEN_END_WIDTH : bar.toX) + CLEARANCE,
     }))
-    const near = (bar: OperationBar, x: number): number => Math.min(bar.toX - INSET, Math.max(bar.fromX + INSET, x))
+    const near = (bar: OperationBar, x: number): number => clamp(x, bar.fromX + INSET, bar.toX - INSET)
     const heights = [this.middleOf(a), this.middleOf(b)]
     const from = Math.min(...heights)
     const to = Math.max(...heights)
@@ -140,7 +119,7 @@ export class ArrowRouter {
   private reserveAnchor(bar: OperationBar, side: number, wanted: number): number {
     const min = bar.fromX + INSET
     const max = Math.max(min, bar.toX - INSET)
-    const clamped = Math.min(max, Math.max(min, wanted))
+    const clamped = clamp(wanted, min, max)
     const isFree = (x: number): boolean =>
       this.anchors.every(item => item.bar !== bar || item.side !== side || Math.abs(item.x - x) >= ANCHOR_GAP)
     let x = clamped
@@ -164,23 +143,20 @@ function preferredAnchorX(bar: OperationBar, other: OperationBar, nth: number, t
   const from = Math.max(bar.fromX, other.fromX)
   const to = Math.min(bar.toX, other.toX)
   const narrow = Math.min(bar.toX - bar.fromX, other.toX - other.fromX) - 2 * INSET
-  const side = Math.min(
-    Math.max(SPACING_MIN, Math.min(SPACING_MAX, sameRow ? 0 : (from - to) / 3)),
-    narrow / Math.max(1, total - 1),
-  )
+  const side = Math.min(clamp(sameRow ? 0 : (from - to) / 3, SPACING_MIN, SPACING_MAX), narrow / Math.max(1, total - 1))
   if (from < to) return (from + to) / 2 + ((total - 1) / 2 - nth) * side
   return bar.toX <= other.fromX
     ? bar.toX - INSET - nth * side
     : bar.fromX + INSET + (sameRow ? nth : total - 1 - nth) * side
 }
 
-const round = (value: number): number => Math.round(value * 10) / 10
+const formatPoint = (x: number, y: number): string => `${formatCoordinate(x)} ${formatCoordinate(y)}`
 
 /**
  * Returns a cubic Bézier curve that is vertical at both ends. `startOffset` and `endOffset` are the vertical offsets of
  * its control points.
  */
-function bezierRoute([a, b]: readonly [Point, Point], startOffset: number, endOffset: number): ArrowRoute {
+function bezierRoute(a: Point, b: Point, startOffset: number, endOffset = -startOffset): ArrowRoute {
   const c1 = a.y + startOffset
   const c2 = b.y + endOffset
   const points = Array.from({ length: CURVE_SAMPLES + 1 }, (_, n): Point => ({
@@ -188,17 +164,14 @@ function bezierRoute([a, b]: readonly [Point, Point], startOffset: number, endOf
     y: bezier(n / CURVE_SAMPLES, a.y, c1, c2, b.y),
   }))
   return {
-    path: `M${round(a.x)} ${round(a.y)}C${round(a.x)} ${round(c1)} ${round(b.x)} ${round(c2)} ${round(b.x)} ${round(b.y)}`,
+    path: `M${formatPoint(a.x, a.y)}C${formatPoint(a.x, c1)} ${formatPoint(b.x, c2)} ${formatPoint(b.x, b.y)}`,
     points,
   }
 }
 
-/** Joins two curves with straight segments through the given points. */
-function joinRoutes(first: ArrowRoute, through: readonly Point[], last: ArrowRoute): ArrowRoute {
-  return {
-    path: `${first.path}${through.map(({ x, y }) => `L${round(x)} ${round(y)}`).join('')}${last.path.replace(/^M[^C]*/, '')}`,
-    points: [...first.points, ...last.points],
-  }
+/** Joins two curves with a straight segment. */
+function joinRoutes(first: ArrowRoute, last: ArrowRoute): ArrowRoute {
+  return { path: first.path + last.path.replace(/^M/, 'L'), points: [...first.points, ...last.points] }
 }
 
 const bezier = (t: number, a: number, b: number, c: number, d: number): number =>

@@ -48,3 +48,6 @@ export function wrapText(text: string, width: number, size: number, linesMax: nu
     truncateToWidth(`${visible.at(-1) ?? ''} ${lines[linesMax] ?? ''} more`, width, size),
   ]
 }
+
+/** Formats a coordinate with at most one decimal. */
+export const formatCoordinate = (value: number): string => String(Math.round(value * 10) / 10)

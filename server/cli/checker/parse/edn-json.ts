@@ -1,6 +1,7 @@
 import type { Json } from '#shared/util/json.ts'
 import { EDN_KEY, isObject, ednLiteral } from '#shared/consistency/json.ts'
 import { sameJson } from '#shared/util/json.ts'
+import { quoteInput } from './scanner.ts'
 
 /**
  * A value in EDN, Clojure's data notation (github.com/edn-format/edn). Strings and safe integers are JavaScript
@@ -42,6 +43,10 @@ export function formatEdn(value: Edn): string {
       return `#${value.tag} ${formatEdn(value.value)}`
   }
 }
+
+/** Formats a value for an error message. */
+export const quoteEdn = (value: Edn | undefined): string =>
+  value === undefined ? 'nothing' : quoteInput(formatEdn(value))
 
 /** Strips a value's outer tags. Jepsen prints its records as tagged values. */
 export const stripTags = (value: Edn): Edn =>

@@ -1,19 +1,11 @@
 // This EDN parser is hand-written because the npm packages that were tried accept a truncated file as complete. A
 // checker that silently reads only part of a history can report a wrong verdict.
 
+import { getOrInsert } from '#shared/util/collections.ts'
 import type { Edn } from './edn-json.ts'
-import { formatEdn } from './edn-json.ts'
-import { NESTING_MAX, quoteInput, Scanner, HistoryParseError } from './scanner.ts'
+import { quoteEdn } from './edn-json.ts'
+import { quoteInput, Scanner, HistoryParseError } from './scanner.ts'
 
-const ESCAPES: { readonly [character: string]: string } = {
-  '"': '"',
-  '\\': '\\',
-  b: '\b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-}
 const CHARACTERS: ReadonlyMap<string, string> = new Map([
   ['newline', '\n'],
   ['return', '\r'],
@@ -42,8 +34,7 @@ export function parseEdn(text: string, countMax = Infinity): { value: Edn; offse
 
   /** Skips whitespace, comments and discarded values. */
   const skipToValue = (depth: number): void => {
-    if (depth > NESTING_MAX)
-      throw new HistoryParseError(`expected at most ${NESTING_MAX} levels of nesting`, scanner.offset)
+    scanner.checkDepth(depth)
     for (skipBlanks(); scanner.text.startsWith('#_', scanner.offset); skipBlanks()) {
       const from = scanner.offset
       scanner.offset += 2
@@ -81,8 +72,7 @@ export function parseEdn(text: string, countMax = Infinity): { value: Edn; offse
     const keys = new Set<Edn>()
     for (let n = 0; n < elements.length; n += 2) {
       const key = elements[n] as Edn
-      if (keys.has(key))
-        throw new HistoryParseError(`the key ${quoteInput(formatEdn(key))} appears twice in this map`, offset)
+      if (keys.has(key)) throw new HistoryParseError(`the key ${quoteEdn(key)} appears twice in this map`, offset)
       keys.add(key)
       entries.push([key, elements[n + 1] as Edn])
     }
@@ -134,11 +124,7 @@ export function parseEdn(text: string, countMax = Infinity): { value: Edn; offse
     }
     if (token.startsWith(':')) {
       if (token.length === 1) scanner.failExpected('a name after the colon', offset)
-      const cached = keywords.get(token)
-      if (cached !== undefined) return cached
-      const keyword: Edn = { kind: 'keyword', text: token.slice(1) }
-      keywords.set(token, keyword)
-      return keyword
+      return getOrInsert(keywords, token, (): Edn => ({ kind: 'keyword', text: token.slice(1) }))
     }
     if (token === '' || /^[@^`~'#]/.test(token)) scanner.failExpected('an EDN value', offset)
     return { kind: 'symbol', text: token }
@@ -155,15 +141,7 @@ export function parseEdn(text: string, countMax = Infinity): { value: Edn; offse
       case '{':
         return parseMap(depth)
       case '"':
-        return scanner.string(() => {
-          if (scanner.skip('u')) return scanner.codeUnit()
-          const octal = scanner.take(/[0-3]?[0-7]{1,2}/y)
-          if (octal !== '') return String.fromCharCode(Number.parseInt(octal, 8))
-          const char = ESCAPES[scanner.peek()]
-          if (char === undefined) scanner.failExpected('one of " \\ b f n r t u after a backslash')
-          scanner.offset++
-          return char
-        })
+        return scanner.string('edn')
       case '\\':
         return parseCharacter()
       case '#':

@@ -4,9 +4,7 @@ import type { Edn } from './edn-json.ts'
 import { parseEdn } from './edn.ts'
 import { parseJsonStrict } from './json-text.ts'
 import { tryParse, quoteInput, HistoryParseError } from './scanner.ts'
-
-/** The notation of a file's values. It matters because 42.0 equals 42 in JSON but not in EDN. */
-export type Notation = 'json' | 'edn'
+import type { Notation } from './scanner.ts'
 
 /** Rewrites JSON text as EDN text, leaving the spelling of numbers unchanged. */
 const jsonToEdnText = (json: string): string =>

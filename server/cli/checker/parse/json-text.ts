@@ -1,17 +1,6 @@
 import type { Json } from '#shared/util/json.ts'
 import { ednLiteral, ednLiteralText } from '#shared/consistency/json.ts'
-import { CONTROL_CHARS, NESTING_MAX, quoteInput, Scanner, HistoryParseError } from './scanner.ts'
-
-const ESCAPES: { readonly [character: string]: string } = {
-  '"': '"',
-  '\\': '\\',
-  '/': '/',
-  b: '\b',
-  f: '\f',
-  n: '\n',
-  r: '\r',
-  t: '\t',
-}
+import { CONTROL_CHARS, quoteInput, Scanner, HistoryParseError } from './scanner.ts'
 
 /** The most significant digits that a program needs to print a double exactly. */
 const DIGITS_MAX = 17
@@ -45,13 +34,7 @@ export function parseJsonStrict(
 
   const string = (): string => {
     const from = scanner.offset
-    const value = scanner.string(() => {
-      if (scanner.skip('u')) return scanner.codeUnit()
-      const char = ESCAPES[scanner.peek()]
-      if (char === undefined) scanner.failExpected('one of " \\ / b f n r t u after a backslash')
-      scanner.offset++
-      return char
-    })
+    const value = scanner.string('json')
     const raw = text.slice(from, scanner.offset)
     if (CONTROL_CHARS.test(raw) || /[\t\n\r\f\v]/.test(raw))
       throw new HistoryParseError(
@@ -81,8 +64,7 @@ export function parseJsonStrict(
   }
 
   const value = (depth: number, mayBeLong: boolean): Json => {
-    if (depth > NESTING_MAX)
-      throw new HistoryParseError(`expected at most ${NESTING_MAX} levels of nesting`, scanner.offset)
+    scanner.checkDepth(depth)
     skipBlanks()
     const from = scanner.offset
     switch (scanner.peek()) {

@@ -24,7 +24,7 @@ export function tryParse<T>(read: () => T): T | HistoryParseError {
 }
 
 /** Maximum nesting depth, so that hostile input cannot overflow the stack. A history needs five levels. */
-export const NESTING_MAX = 100
+const NESTING_MAX = 100
 /** Maximum number of input characters quoted in an error message. */
 const QUOTED_MAX = 40
 
@@ -41,6 +41,19 @@ export function quoteInput(text: string): string {
  * Control characters below U+0020, except whitespace. They indicate a binary file, and JSON forbids them in strings.
  */
 export const CONTROL_CHARS = /(?![\u007f-\u009f\t\n\r\f\v])\p{Cc}/u
+
+/** The notation of a file's values. It matters because 42.0 equals 42 in JSON but not in EDN. */
+export type Notation = 'json' | 'edn'
+
+const ESCAPES: { readonly [character: string]: string } = {
+  '"': '"',
+  '\\': '\\',
+  b: '\b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+}
 
 /** A cursor over the input, shared by the JSON and EDN parsers. */
 export class Scanner {
@@ -75,6 +88,11 @@ export class Scanner {
     return true
   }
 
+  checkDepth(depth: number): void {
+    if (depth > NESTING_MAX)
+      throw new HistoryParseError(`expected at most ${NESTING_MAX} levels of nesting`, this.offset)
+  }
+
   /** Throws `HistoryParseError`, naming what was expected and the token found at `offset`. */
   failExpected(what: string, offset = this.offset): never {
     this.offset = offset
@@ -83,22 +101,35 @@ export class Scanner {
   }
 
   /**
-   * Parses a double-quoted string. The cursor must be on the opening quote. `escape` parses what follows a backslash.
-   * Runs without escapes are consumed in one step, because untrusted input may contain megabytes of them.
+   * Parses a double-quoted string. The cursor must be on the opening quote. Runs without escapes are consumed in one
+   * step, because untrusted input may contain megabytes of them.
    */
-  string(escape: () => string): string {
+  string(notation: Notation): string {
     const from = this.offset++
     let value = ''
     for (;;) {
       value += this.take(/[^"\\]+/y)
       if (this.skip('"')) return value
-      if (this.skip('\\')) value += escape()
+      if (this.skip('\\')) value += this.#escape(notation)
       else throw new HistoryParseError('expected the closing quote of this string, found the end', from)
     }
   }
 
+  /** Parses what follows a backslash. Only JSON has `\/`, and only EDN has octal escapes. */
+  #escape(notation: Notation): string {
+    if (this.skip('u')) return this.#codeUnit()
+    if (notation === 'json' && this.skip('/')) return '/'
+    const octal = notation === 'edn' ? this.take(/[0-3]?[0-7]{1,2}/y) : ''
+    if (octal !== '') return String.fromCharCode(Number.parseInt(octal, 8))
+    const char = ESCAPES[this.peek()]
+    if (char === undefined)
+      this.failExpected(`one of " \\ ${notation === 'json' ? '/ ' : ''}b f n r t u after a backslash`)
+    this.offset++
+    return char
+  }
+
   /** Parses the four hexadecimal digits after `\u`. */
-  codeUnit(): string {
+  #codeUnit(): string {
     const digits = this.take(/[0-9a-fA-F]{4}/y)
     if (digits === '') this.failExpected('four hexadecimal digits after \\u')
     return String.fromCharCode(Number.parseInt(digits, 16))

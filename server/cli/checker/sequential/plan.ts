@@ -1,5 +1,6 @@
 import type { Operation } from '#shared/consistency/history.ts'
 import type { Model } from '#shared/consistency/model.ts'
+import { getOrInsert } from '#shared/util/collections.ts'
 
 /**
  * A history prepared for the sequential consistency search. Clients, partitions (independent objects) and kinds of
@@ -34,7 +35,7 @@ export interface PlannedOperation {
 interface Group {
   kind: number
   partition: number
-  after: readonly { client: number; completedCount: number }[]
+  after: { client: number; completedCount: number }[]
 }
 
 /** Builds the search plan from operations in any order. Omits failed operations and indeterminate read-only ones. */
@@ -43,11 +44,7 @@ export function buildSearchPlan(model: Model, operations: readonly Operation[]):
   const kindNumbers = new Map<string, number>()
   const partitionNumbers = new Map<string, number>()
   const clientNumbers = new Map<number, number>()
-  const numberIn = <K>(numbers: Map<K, number>, key: K): number => {
-    const number = numbers.get(key) ?? numbers.size
-    numbers.set(key, number)
-    return number
-  }
+  const numberIn = <K>(numbers: Map<K, number>, key: K): number => getOrInsert(numbers, key, () => numbers.size)
   const kindOf = (operation: Operation): number => {
     const kind = numberIn(
       kindNumbers,
@@ -57,10 +54,7 @@ export function buildSearchPlan(model: Model, operations: readonly Operation[]):
     return kind
   }
   const clients: PlannedOperation[][] = []
-  const groups = new Map<
-    string,
-    { kind: number; partition: number; after: { client: number; completedCount: number }[] }
-  >()
+  const groups = new Map<string, Group>()
   for (const operation of operations.toSorted((a, b) => a.call - b.call)) {
     const readOnly = model.isReadOnly(operation)
     if (operation.status === 'fail' || (operation.status === 'info' && readOnly)) continue
@@ -70,11 +64,8 @@ export function buildSearchPlan(model: Model, operations: readonly Operation[]):
     const clientOps = (clients[client] ??= [])
     if (operation.status === 'ok') clientOps.push({ kind, partition, readOnly, ret: operation.ret!, operation })
     else {
-      const name = `${kind} ${partition}`
-      const group = groups.get(name)
-      const origin = { client, completedCount: clientOps.length }
-      if (group === undefined) groups.set(name, { kind, partition, after: [origin] })
-      else group.after.push(origin)
+      const group = getOrInsert(groups, `${kind} ${partition}`, () => ({ kind, partition, after: [] }))
+      group.after.push({ client, completedCount: clientOps.length })
     }
   }
   return { kinds, partitions: partitionNumbers.size, clients, groups: [...groups.values()] }

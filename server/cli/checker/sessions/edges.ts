@@ -2,11 +2,14 @@
 // that created it, or `INITIAL`. Two operations in the same session add an edge between their versions if a chosen
 // guarantee applies to them. The guarantees hold if the graph is acyclic and no edge leads to the initial version.
 
+import type { Operation } from '#shared/consistency/history.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { INITIAL, UNASSIGNED, isRead } from '../registers.ts'
 import type { RegisterHistory } from '../registers.ts'
 import type { ReadsFrom } from '../reads-from.ts'
 import type { StepMeter } from '#shared/consistency/verdict.ts'
+import { getOrInsert } from '#shared/util/collections.ts'
+import { shortestPath } from '../digraph.ts'
 
 /** The four guarantees of Terry et al., "Session guarantees for weakly consistent replicated data" (1994). */
 export const SESSION_GUARANTEES = [
@@ -29,8 +32,11 @@ export interface VersionEdge {
   second: number
 }
 
-const guaranteeOf = (first: boolean, second: boolean): SessionGuarantee =>
-  first ? (second ? 'monotonic-reads' : 'writes-follow-reads') : second ? 'read-your-writes' : 'monotonic-writes'
+/** Returns the guarantee that orders two operations of one session. */
+function guaranteeOf(first: Operation, second: Operation): SessionGuarantee {
+  if (isRead(first)) return isRead(second) ? 'monotonic-reads' : 'writes-follow-reads'
+  return isRead(second) ? 'read-your-writes' : 'monotonic-writes'
+}
 
 /**
  * The accesses to one object. `perClient` lists every client's accesses in program order. It includes indeterminate
@@ -60,13 +66,12 @@ export function allEdges(
       for (const first of session.slice(0, position)) {
         if (!meter.step()) return
         const from = versionOf(operations, readsFrom, first)
-        const guarantee = guaranteeOf(isRead(operations[first]!), isRead(operations[second]!))
+        const guarantee = guaranteeOf(operations[first]!, operations[second]!)
         if (from === UNASSIGNED || !chosen.has(guarantee) || operations[first]!.status !== 'ok') continue
         // Rereading a version adds no constraint. A write cannot precede itself, though: a client that reads a value
         // before writing it produces a self-loop.
         if ((from === to && isRead(operations[second]!)) || added.get(from)?.has(to) === true) continue
-        if (!added.has(from)) added.set(from, new Set())
-        added.get(from)!.add(to)
+        getOrInsert(added, from, () => new Set()).add(to)
         edges.push({ from, to, guarantee, first, second })
       }
     })
@@ -94,13 +99,7 @@ export function sparseEdges(
   const edges: VersionEdge[] = []
   let gates = operations.length
   const add = (from: number, to: number, first: number, second: number): void => {
-    edges.push({
-      from,
-      to,
-      guarantee: guaranteeOf(isRead(operations[first]!), isRead(operations[second]!)),
-      first,
-      second,
-    })
+    edges.push({ from, to, guarantee: guaranteeOf(operations[first]!, operations[second]!), first, second })
   }
   for (const session of perClient) {
     let readGate = UNASSIGNED
@@ -176,7 +175,7 @@ export function withoutGates(
         ...last,
         to,
         second,
-        guarantee: guaranteeOf(isRead(operations[last.first]!), isRead(operations[second]!)),
+        guarantee: guaranteeOf(operations[last.first]!, operations[second]!),
       }
   }
   return edges
@@ -247,37 +246,8 @@ export function shortestCycle(edges: readonly VersionEdge[], meter: StepMeter): 
   }
   let best = path.slice(positionOf.get(version))
   for (const start of out.keys()) {
-    best = cycleThrough(start, out, best.length - 1, meter) ?? best
+    best = shortestPath(from => out.get(from) ?? [], start, start, best.length - 1, meter) ?? best
     if (best.length === 2 || !meter.step()) break
   }
   return best
-}
-
-/** Returns the shortest cycle through `start` with at most `maxLength` edges, or null. */
-function cycleThrough(
-  start: number,
-  out: ReadonlyMap<number, readonly VersionEdge[]>,
-  maxLength: number,
-  meter: StepMeter,
-): VersionEdge[] | null {
-  const reachedBy = new Map<number, VersionEdge>()
-  let frontier = [start]
-  for (let length = 1; length <= maxLength && frontier.length > 0; length++) {
-    const next: number[] = []
-    for (const version of frontier) {
-      for (const edge of out.get(version) ?? []) {
-        if (reachedBy.has(edge.to) || !meter.step()) continue
-        reachedBy.set(edge.to, edge)
-        if (edge.to === start) {
-          const cycle = [edge]
-          for (let access = edge.from; access !== start; access = reachedBy.get(access)!.from)
-            cycle.unshift(reachedBy.get(access)!)
-          return cycle
-        }
-        next.push(edge.to)
-      }
-    }
-    frontier = next
-  }
-  return null
 }

@@ -1,14 +1,14 @@
 import type { Json } from '#shared/util/json.ts'
 import { isObject } from '#shared/consistency/json.ts'
-import { formatEdn, jsonToEdn, keywordOf, stripTags } from '../edn-json.ts'
+import { jsonToEdn, keywordOf, quoteEdn, stripTags } from '../edn-json.ts'
 import type { Edn } from '../edn-json.ts'
 import { parseEdn } from '../edn.ts'
 import { quoteValue } from '../validate.ts'
 import type { ParseNote } from '../validate.ts'
-import type { Notation } from '../initial-state.ts'
 import { digitsOf } from '../json-text.ts'
 import type { ParsedJson } from '../json-text.ts'
 import { tryParse, quoteInput, HistoryParseError } from '../scanner.ts'
+import type { Notation } from '../scanner.ts'
 
 /** An unvalidated Jepsen event: its fields by name, and its character offset. */
 export interface RawEvent {
@@ -41,7 +41,7 @@ export function parseEdnEvents(text: string): RawEvents {
     const map = stripTags(value)
     if (typeof map !== 'object' || map?.kind !== 'map')
       throw new HistoryParseError(
-        `expected an operation, a map such as {:type :invoke, :process 0, :f :read, :value nil}; found ${quoteInput(formatEdn(value))}`,
+        `expected an operation, a map such as {:type :invoke, :process 0, :f :read, :value nil}; found ${quoteEdn(value)}`,
         offset,
       )
     return { fields: new Map(map.entries.map(([key, item]) => [keywordOf(key) ?? '', item])), offset }

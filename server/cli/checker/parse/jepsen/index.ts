@@ -5,12 +5,12 @@
 import type { Operation } from '#shared/consistency/history.ts'
 import { isRead } from '../../registers.ts'
 import type { Edn } from '../edn-json.ts'
-import { ednToJson, formatEdn, keywordOf } from '../edn-json.ts'
+import { ednToJson, keywordOf, quoteEdn } from '../edn-json.ts'
 import { validateHistory, defaultInitNote } from '../validate.ts'
 import type { ParseNote, ParsedHistory, LocatedOperation, HistoryParseOptions } from '../validate.ts'
 import { parseInit } from '../initial-state.ts'
-import type { Notation } from '../initial-state.ts'
 import { tryParse, quoteInput, HistoryParseError } from '../scanner.ts'
+import type { Notation } from '../scanner.ts'
 import { assertNotTransaction } from '../transactions.ts'
 import { matchingDialects } from './dialects.ts'
 import type { Dialect } from './dialects.ts'
@@ -20,8 +20,6 @@ import type { JepsenEvent, EventPair, RewriteResult } from './pair.ts'
 import { translatePairs } from './values.ts'
 import { normalizeVersions } from './versions.ts'
 import { responseValue } from './pair.ts'
-
-const quoteEdn = (value: Edn | undefined): string => (value === undefined ? 'nothing' : quoteInput(formatEdn(value)))
 
 /** Validates an entry and converts it to an event. Returns null for the nemesis, which is not a client. */
 function parseEvent({ fields, offset }: RawEvent): JepsenEvent | null {
@@ -129,7 +127,7 @@ function itemsOf(drain: EventPair): readonly Edn[] {
   const response = responseValue(drain)
   if (typeof response === 'object' && (response?.kind === 'vector' || response?.kind === 'list')) return response.items
   throw new HistoryParseError(
-    `expected a :drain to return a vector of all dequeued items, found ${drain.ret === null ? 'no answer' : quoteInput(formatEdn(response))}. Log each :dequeue instead`,
+    `expected a :drain to return a vector of all dequeued items, found ${drain.ret === null ? 'no answer' : quoteEdn(response)}. Log each :dequeue instead`,
     (drain.end ?? drain.invoke).at,
   )
 }

@@ -1,7 +1,7 @@
-import { formatEdn } from '../edn-json.ts'
+import { formatEdn, quoteEdn } from '../edn-json.ts'
 import type { Edn } from '../edn-json.ts'
 import type { ParseNote } from '../validate.ts'
-import { quoteInput, HistoryParseError } from '../scanner.ts'
+import { HistoryParseError } from '../scanner.ts'
 import { isAcknowledgement } from './responses.ts'
 import { mappingFor } from './dialects.ts'
 import type { Dialect, OperationMapping } from './dialects.ts'
@@ -69,10 +69,7 @@ function splitKey(event: JepsenEvent, fallback: JepsenEvent | null): JepsenEvent
   const tuple = asTuple(event.value)
   if (tuple !== null) return { ...event, key: tuple[0], value: tuple[1] }
   if (fallback !== null) return fallback
-  throw new HistoryParseError(
-    `expected a value [key value], found ${event.value === undefined ? 'nothing' : quoteInput(formatEdn(event.value))}`,
-    event.at,
-  )
+  throw new HistoryParseError(`expected a value [key value], found ${quoteEdn(event.value)}`, event.at)
 }
 
 function splitEnd(end: JepsenEvent, kind: OperationMapping['kind']): JepsenEvent {

@@ -1,6 +1,6 @@
 import type { Operation } from '#shared/consistency/history.ts'
 import type { Edn } from '../edn-json.ts'
-import { ednToCollection, ednToJson, formatEdn } from '../edn-json.ts'
+import { ednToCollection, ednToJson, formatEdn, quoteEdn } from '../edn-json.ts'
 import type { ParseNote, HistoryParseOptions } from '../validate.ts'
 import { quoteInput, HistoryParseError } from '../scanner.ts'
 import { interpretUpdate } from './responses.ts'
@@ -30,7 +30,7 @@ export function translatePairs(
     const key = invoke.key === undefined ? null : keyName(invoke.key, names, invoke)
     if (end?.key !== undefined && invoke.key !== undefined && formatEdn(end.key) !== formatEdn(invoke.key)) {
       throw new HistoryParseError(
-        `expected the key ${quoteInput(formatEdn(invoke.key))} that was invoked, found ${quoteInput(formatEdn(end.key))}`,
+        `expected the key ${quoteEdn(invoke.key)} that was invoked, found ${quoteEdn(end.key)}`,
         end.at,
       )
     }
@@ -43,10 +43,7 @@ export function translatePairs(
       case 'plain':
         // The value of a delete is ambiguous: it could be a key or an element.
         if (invoke.f === 'delete' && invoked !== null)
-          throw new HistoryParseError(
-            `expected a :delete with nil or [key nil], found ${quoteInput(formatEdn(invoked))}`,
-            invoke.at,
-          )
+          throw new HistoryParseError(`expected a :delete with nil or [key nil], found ${quoteEdn(invoked)}`, invoke.at)
         if (f === 'acquire' && response === false && invoked !== false) {
           assume('An :acquire answered false was taken as failed.', pair)
           return { f, key, status: 'fail', arg: emptyValue, result: undefined }

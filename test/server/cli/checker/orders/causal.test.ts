@@ -69,8 +69,8 @@ describe('the comparison detects mutations', { tags: 'slow' }, () => {
       'weak-causal',
       {
         file: 'causal/graph.ts',
-        from: 'if (from >= 0) branches.set',
-        to: 'if (from >= operations.length) branches.set',
+        from: 'if (from >= 0) getOrInsert',
+        to: 'if (from >= operations.length) getOrInsert',
       },
     ],
     [
