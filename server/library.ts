@@ -199,8 +199,7 @@ export function checkHistory(text: string, options: CheckOptions = {}): HistoryR
   const initError = init === undefined ? null : validateInitText(init)
   if (initError !== null) throw new InputError(`init: expected JSON or EDN: ${initError}`)
   const source = parseHistory(text, { model: model ?? null, init, nil, keyed })
-  const now = (): number => performance.now()
-  const { file: _, ...report } = checkFile('', source, check, checks[check] as ConsistencyCheck, budgetMs, now).report
+  const { file: _, ...report } = checkFile('', source, check, checks[check] as ConsistencyCheck, budgetMs).report
   if (report.verdict !== 'unreadable') return report
   throw new InputError(report.line === null ? report.error : `Line ${report.line}: ${report.error}`)
 }

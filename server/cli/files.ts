@@ -11,9 +11,14 @@ import { UsageError } from './usage.ts'
  */
 export const resolveUserPath = (file: string): string => resolve(isClone ? (process.env['INIT_CWD'] ?? '') : '', file)
 
+/** Returns whether writing to `output`, if there is one, would overwrite `input`. */
+export const wouldOverwrite = (output: string | undefined, input: string): boolean =>
+  output !== undefined && resolveUserPath(output) === resolveUserPath(input)
+
+const codeOf = (error: unknown): string => (error instanceof Error && 'code' in error ? String(error.code) : '')
+
 /** Describes a file system error for the user. */
 export function describeFileError(error: unknown): string {
-  const code = error instanceof Error && 'code' in error ? String(error.code) : ''
   const descriptions: { readonly [code: string]: string } = {
     ENOENT: 'there is no such file or folder',
     EACCES: 'permission was denied',
@@ -28,7 +33,7 @@ export function describeFileError(error: unknown): string {
     EMFILE: 'too many files are open',
     EIO: 'there was an I/O error',
   }
-  return descriptions[code] ?? (error instanceof Error ? error.message : 'unknown reason')
+  return descriptions[codeOf(error)] ?? (error instanceof Error ? error.message : 'unknown reason')
 }
 
 const tooLarge = `it is too large: more than ${RECORDING_CHARS_MAX / 1_000_000} million bytes`
@@ -48,13 +53,7 @@ function readBytes(bytes: Uint8Array): ReadResult {
   try {
     return { ok: true, text: decodeText(decompress(bytes)) }
   } catch (error) {
-    return {
-      ok: false,
-      why:
-        error instanceof Error && 'code' in error && error.code === 'ERR_BUFFER_TOO_LARGE'
-          ? tooLarge
-          : 'it is a damaged gzip file',
-    }
+    return { ok: false, why: codeOf(error) === 'ERR_BUFFER_TOO_LARGE' ? tooLarge : 'it is a damaged gzip file' }
   }
 }
 

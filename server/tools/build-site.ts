@@ -4,11 +4,10 @@
 import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { build } from 'vite'
-import type { Rolldown } from 'vite'
 import { listAssets } from '../http/site/assets.ts'
 import { packagePath } from '../infra/invocation.ts'
 import { formatLicenses, LICENSE_FILE, packagesIn } from './vite/license-plugin.ts'
+import { bundleScript } from './vite/loader-plugin.ts'
 
 const top = packagePath('./')
 
@@ -30,24 +29,8 @@ const STANDALONE_PAGES = [
 const CLASS_PAGES = ['instructor', 'projector', 'play', 'grades', 'report', 'preflight', 'privacy']
 
 /** Bundles a file of `client/offline` as a classic script. `constants` replace global names. */
-async function bundle(name: string, constants: Record<string, unknown> = {}): Promise<Rolldown.OutputChunk> {
-  const { output } = (await build({
-    configFile: false,
-    logLevel: 'warn',
-    root: top,
-    define: { ...constants, 'process.env.NODE_ENV': '"production"' },
-    build: {
-      write: false,
-      target: 'es2020',
-      rolldownOptions: {
-        input: join(top, 'client', 'offline', name),
-        output: { format: 'iife' },
-        checks: { bundlerTimings: false },
-      },
-    },
-  })) as Rolldown.RolldownOutput
-  return output[0]
-}
+const bundle = (name: string, constants = {}) =>
+  bundleScript(`offline/${name}`, 'es2020', { ...constants, 'process.env.NODE_ENV': '"production"' })
 
 /**
  * Replaces `folder` with the site, made from the pages in `dist`. `projectUrl` is where visitors can get Netsplit, or

@@ -10,7 +10,7 @@ import type { ConsistencyCheck } from '#shared/consistency/verdict.ts'
 import { BUDGET_MS_MAX, checkFile, DEFAULT_BUDGET_MS, formatFileReport } from './check/report.ts'
 import type { FileReport, CheckedFile } from './check/report.ts'
 import { readHistorySource } from './check/source.ts'
-import { resolveUserPath, writeText } from '../files.ts'
+import { wouldOverwrite, writeText } from '../files.ts'
 import { formatTable, indented } from '../print.ts'
 import type { CommandDefinition, CommandResult } from '../definition.ts'
 import { integerOption } from '../options.ts'
@@ -136,55 +136,39 @@ async function runCheck(files: readonly string[], options: OptionsOf<typeof decl
   const initError = init === undefined ? null : validateInitText(init)
   if (initError !== null) throw new UsageError(`--init must be JSON or EDN, e.g. 0, null or :empty: ${initError}`)
   const historyOptions: HistoryParseOptions = { model, init, nil, keyed }
-  const overwrittenFile =
-    options.svg === undefined
-      ? undefined
-      : files.find(file => file !== '-' && resolveUserPath(file) === resolveUserPath(options.svg as string))
+  const overwrittenFile = files.find(file => file !== '-' && wouldOverwrite(options.svg, file))
   if (overwrittenFile !== undefined)
     throw new UsageError(`--svg names ${overwrittenFile}, an input file, which would be overwritten.`)
 
   const results: CheckedFile[] = []
   for (const file of files)
-    results.push(
-      checkFile(file, await readHistorySource(file, historyOptions), name, check, budgetMs, () => performance.now()),
-    )
+    results.push(checkFile(file, await readHistorySource(file, historyOptions), name, check, budgetMs))
 
   const reports = results.map(({ report }) => report)
   const first = results.find(({ violation }) => violation !== null)
   let svg: CheckReport['svg'] = null
   const notes = reports.flatMap(errorLines)
-  if (options.svg !== undefined && first !== undefined && first.violation !== null) {
+  const lines = reports.flatMap(report => formatFileReport(report, check.title))
+  let status = statusOf(reports)
+  if (options.svg !== undefined && first?.violation) {
+    const { witness, history } = first.violation
+    const { file } = first.report
     try {
       writeText(
         options.svg,
-        drawWitness(first.violation.witness, first.violation.history, {
-          title: `${check.title}: violated`,
-          source: basename(first.report.file),
-        }),
+        drawWitness(witness, history, { title: `${check.title}: violated`, source: basename(file) }),
       )
-      svg = { file: options.svg, of: first.report.file }
+      svg = { file: options.svg, of: file }
+      lines.push(`The diagram in ${options.svg} shows ${file}.`)
     } catch (error) {
       // The checks may have taken a long time, so print the verdicts even if the drawing cannot be written.
       if (!(error instanceof UsageError)) throw error
       notes.push(error.message)
+      status = 2
     }
-  }
-  const lines =
-    options.json === true
-      ? [JSON.stringify({ check: name, files: reports, svg } satisfies CheckReport)]
-      : [
-          ...reports.flatMap(report => formatFileReport(report, check.title)),
-          ...(svg !== null
-            ? [`The diagram in ${svg.file} shows ${svg.of}.`]
-            : options.svg !== undefined && first === undefined
-              ? ['No violation was found, so no diagram was written.']
-              : []),
-        ]
-  return {
-    lines,
-    notes,
-    status: options.svg !== undefined && first !== undefined && svg === null ? 2 : statusOf(reports),
-  }
+  } else if (options.svg !== undefined) lines.push('No violation was found, so no diagram was written.')
+  const output: CheckReport = { check: name, files: reports, svg }
+  return { lines: options.json === true ? [JSON.stringify(output)] : lines, notes, status }
 }
 
 const errorLines = (report: FileReport): string[] =>

@@ -6,7 +6,7 @@ import type { ExportFormat } from '#shared/export/format.ts'
 import { SHIVIZ_PARSER } from '#shared/export/shiviz.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { readRecording } from '../parse-recording.ts'
-import { resolveUserPath, writeChunks } from '../files.ts'
+import { wouldOverwrite, writeChunks } from '../files.ts'
 import { replayWarnings } from '../replay-output.ts'
 import { formatCount, indented, formatTable } from '../print.ts'
 import type { CommandDefinition, CommandResult } from '../definition.ts'
@@ -62,7 +62,7 @@ function runExport(file: string, options: OptionsOf<typeof declareExport>): Comm
   const format: ExportFormat = exportFormats[options.format]
   if (options.key !== undefined && !format.supportsKey)
     throw new UsageError(`--key is for ${names.filter(name => exportFormats[name].supportsKey).join(', ')}.`)
-  if (options.out !== undefined && resolveUserPath(options.out) === resolveUserPath(file))
+  if (wouldOverwrite(options.out, file))
     throw new UsageError('--out names the recording itself, which would be overwritten.')
   const { mission, recording, damage } = readRecording(file)
   const replayed = replay(mission, recording, damage)

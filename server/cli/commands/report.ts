@@ -9,7 +9,7 @@ import { reportJson } from '#shared/review/report/names.ts'
 import type { MissionMetric, Report } from '#shared/review/report/report.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as t } from '#text/report-metrics'
-import { resolveUserPath, writeChunks } from '../files.ts'
+import { wouldOverwrite, writeChunks } from '../files.ts'
 import { formatIncidents, formatObjective, formatResult, replayWarnings } from '../replay-output.ts'
 import { formatCount, formatMetric, indented, formatTable } from '../print.ts'
 import type { CommandDefinition, CommandResult } from '../definition.ts'
@@ -52,29 +52,21 @@ export const defineReport: CommandDefinition = (command, finish) =>
   declareReport(command).action((file, options) => finish(runReport(file, options)))
 
 function runReport(file: string, options: OptionsOf<typeof declareReport>): CommandResult {
-  const { format: outputFormat } = options
+  const { format } = options
   const outputFile = options.output ?? options.out
-  if (outputFile !== undefined && resolveUserPath(outputFile) === resolveUserPath(file))
+  if (wouldOverwrite(outputFile, file))
     throw new UsageError('--output names the recording itself, which would be overwritten.')
   const { mission, recording, damage } = readRecording(file)
   const replayed = replay(mission, recording, damage)
   const report = buildReport(replayed, mission)
   const status = report.isVerified ? 0 : 1
   const notes = replayWarnings(replayed)
-  const named = { report, recordingInfo: null }
-  const parts =
-    outputFormat === 'json' ? [`${reportJson(named)}\n`] : formatReport(report, mission).map(line => `${line}\n`)
-  if (outputFile !== undefined) {
-    writeChunks(outputFile, parts)
-    return {
-      lines: [
-        `Report on ${formatCount(report.nodes.length, 'node')} and ${formatCount(report.violations.length, 'violation', 'violations')}, as ${outputFormat}, to ${outputFile}`,
-      ],
-      notes,
-      status,
-    }
-  }
-  return outputFormat === 'text' ? { lines: formatReport(report, mission), notes, status } : { parts, notes, status }
+  const lines = format === 'json' ? [reportJson({ report, recordingInfo: null })] : formatReport(report, mission)
+  const parts = lines.map(line => `${line}\n`)
+  if (outputFile === undefined) return format === 'text' ? { lines, notes, status } : { parts, notes, status }
+  writeChunks(outputFile, parts)
+  const subject = `${formatCount(report.nodes.length, 'node')} and ${formatCount(report.violations.length, 'violation')}`
+  return { lines: [`Report on ${subject}, as ${format}, to ${outputFile}`], notes, status }
 }
 
 const formatValue = (line: MetricRow): string => formatMetricValue(line) ?? `- (${line.missingReason ?? ''})`
@@ -87,9 +79,8 @@ const metricRow = (metric: MissionMetric): string[] => [
 
 /** Formats a report as text tables. */
 function formatReport(report: Report, mission: Mission): string[] {
-  const [first] = report.seats
-  const columns = first === undefined ? [] : seatMetricRows(first, report)
   const seats = report.seats.map(seat => seatMetricRows(seat, report))
+  const [columns = []] = seats
   return [
     `${topicHeading(mission.id).name} (${mission.id}), cluster ${report.cluster}, round ${report.round}: ${formatCount(report.nodes.length, 'node')}, seed ${report.seed}, level ${report.level}, ${formatClock(report.endMs)}`,
     ...(report.closed ? [] : ['The round was not finished.']),

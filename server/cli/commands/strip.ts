@@ -2,7 +2,7 @@ import type { Command } from '@commander-js/extra-typings'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { createAnonymiser } from '#shared/recording/anonymise.ts'
 import { readRecording } from '../parse-recording.ts'
-import { resolveUserPath, writeText } from '../files.ts'
+import { wouldOverwrite, writeText } from '../files.ts'
 import { formatCount } from '../print.ts'
 import type { CommandDefinition, CommandResult } from '../definition.ts'
 import { RECORDING_DESCRIPTION } from '../options.ts'
@@ -33,7 +33,7 @@ export const defineStrip: CommandDefinition = (command, finish) =>
 
 /** Returns the recording for stdout or, with `--out`, a summary line. */
 function runStrip(file: string, options: OptionsOf<typeof declareStrip>): CommandResult {
-  if (options.out !== undefined && resolveUserPath(options.out) === resolveUserPath(file))
+  if (wouldOverwrite(options.out, file))
     throw new UsageError(
       '--out names the recording itself. Choose another name, and delete the old file once you have checked the new one.',
     )

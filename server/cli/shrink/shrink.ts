@@ -60,10 +60,14 @@ export function shrink(
   options: ShrinkOptions,
 ): ShrinkResult | null {
   const before = sizeOf(recordInputs(mission, round.seed, round.settings, round.inputs))
-  const search = new Search(mission, failure, before, options)
-  if (!search.begin(round)) return null
-  do search.changed = false
-  while (reduceOnce(search) && search.changed)
+  const search = new Search(mission, round, failure, before, options)
+  if (!search.begin()) return null
+  do {
+    search.changed = false
+    removeInputs(search)
+    removeNodes(search)
+    simplifyFaults(search)
+  } while (search.changed && !search.isExhausted)
   const recording = recordInputs(mission, round.seed, search.round.settings, search.round.inputs)
   const text = encodeRecording(recording)
   const error = validateReproduction(mission, text, failure)
@@ -114,27 +118,24 @@ class Search {
   readonly #maxSize: RunSize
   readonly #options: ShrinkOptions
   readonly #rejected = new Set<string>()
-  #round: RunSpec | null = null
+  round: RunSpec
   runs = 0
   changed = false
   isExhausted = false
 
-  constructor(mission: Mission, failure: Failure, maxSize: RunSize, options: ShrinkOptions) {
+  constructor(mission: Mission, round: RunSpec, failure: Failure, maxSize: RunSize, options: ShrinkOptions) {
     this.mission = mission
+    this.round = round
     this.#failure = failure
     this.#maxSize = maxSize
     this.#options = options
   }
 
-  get round(): RunSpec {
-    assert(this.#round !== null, 'shrinking must start from a failing round')
-    return this.#round
-  }
-
-  /** Starts from `round`, truncated after its failure. Returns false if it does not fail. */
-  begin(round: RunSpec): boolean {
-    this.#round = this.#runCandidate(round)
-    return this.#round !== null
+  /** Truncates the round after its failure. Returns false if it does not fail. */
+  begin(): boolean {
+    const truncated = this.#runCandidate(this.round)
+    if (truncated !== null) this.round = truncated
+    return truncated !== null
   }
 
   /** Adopts `candidate` if it is smaller and shows the same failure. Returns whether it was adopted. */
@@ -154,7 +155,7 @@ class Search {
       this.#rejected.add(key)
       return false
     }
-    this.#round = truncated
+    this.round = truncated
     this.changed = true
     return true
   }
@@ -264,14 +265,6 @@ function weightOf({ settings, inputs }: RunSpec): number[] {
 function isLexicographicallyLess(item: readonly number[], other: readonly number[]): boolean {
   const index = item.findIndex((value, position) => value !== other[position])
   return index >= 0 && (item[index] ?? 0) < (other[index] ?? 0)
-}
-
-/** Tries each kind of reduction once. Returns false if the budget is exhausted. */
-function reduceOnce(search: Search): boolean {
-  removeInputs(search)
-  removeNodes(search)
-  simplifyFaults(search)
-  return !search.isExhausted
 }
 
 const withoutEnd = (inputs: readonly Input[]): Input[] => inputs.filter(input => input.kind !== 'end')

@@ -8,6 +8,7 @@ import type { SimRequest } from '../sim-request.ts'
 import type { SwarmTotals } from './tally.ts'
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { nearestRank } from '#shared/review/report/watch.ts'
+import { mapValues } from '#shared/util/map-values.ts'
 
 /** The result of running many seeds with one rule set. */
 export interface SwarmResult {
@@ -39,8 +40,13 @@ function evaluateShareObjectives({ mission, metrics, seeds }: SwarmTotals): Shar
   )
 }
 
-const stopText = ({ seeds }: SimRequest, totals: SwarmTotals): string =>
-  totals.seeds < seeds ? `Stopped after ${formatInteger(totals.seeds)} of ${formatCount(seeds, 'seed')}.` : ''
+const stopLines = ({ seeds }: SimRequest, totals: SwarmTotals): string[] =>
+  totals.seeds < seeds ? [`Stopped after ${formatInteger(totals.seeds)} of ${formatCount(seeds, 'seed')}.`] : []
+
+function percentilesOf(values: readonly number[]) {
+  const sorted = values.toSorted((a, b) => a - b)
+  return mapValues({ median: 50, p90: 90, p99: 99, max: 100 }, percent => nearestRank(sorted, percent))
+}
 
 /** Formats the throughput, e.g. `10,000 seeds in 61.2 s on 2 threads: 163 seeds a second, ...`. */
 function speedText({ minutes, jobs }: SimRequest, results: readonly SwarmResult[]): string {
@@ -71,20 +77,8 @@ function reportOf(request: SimRequest, { totals, failureReport, elapsedMs }: Swa
     ),
     metrics: Object.fromEntries(
       [...totals.metrics].map(([id, { values, met, evaluated }]) => {
-        const sorted = values.toSorted((a, b) => a - b)
-        return [
-          id,
-          {
-            seeds: values.length,
-            median: nearestRank(sorted, 50),
-            p90: nearestRank(sorted, 90),
-            p99: nearestRank(sorted, 99),
-            max: nearestRank(sorted, 100),
-            met,
-            evaluated,
-            shares: shares.filter(share => share.id === id).map(({ id: _id, ...share }) => share),
-          },
-        ]
+        const ownShares = shares.filter(share => share.id === id).map(({ id: _id, ...share }) => share)
+        return [id, { seeds: values.length, ...percentilesOf(values), met, evaluated, shares: ownShares }]
       }),
     ),
     errors: totals.errors.map(({ seed, message }) => ({
@@ -171,21 +165,16 @@ export function formatSwarmReport(request: SimRequest, result: SwarmResult): str
   const metricRows = [...totals.metrics].map(([id, { values, met, evaluated }]) => {
     const metric = mission.scoring.metrics[id]
     if (metric === undefined) return [id]
-    const sorted = values.toSorted((a, b) => a - b)
-    const formatPercentile = (percent: number): string => formatMetric(nearestRank(sorted, percent), metric.unit)
     return [
       metric.title,
-      formatPercentile(50),
-      formatPercentile(90),
-      formatPercentile(99),
-      formatPercentile(100),
+      ...Object.values(percentilesOf(values)).map(value => formatMetric(value, metric.unit)),
       evaluated === 0 ? '-' : formatShareAsPercent(met, evaluated),
       formatObjective(metric),
     ]
   })
   return [
     summarizeSimRequest(request),
-    ...[stopText(request, totals)].filter(line => line !== ''),
+    ...stopLines(request, totals),
     `${formatCount(totals.facts, 'fact')}. ${failingSeeds === 0 ? `No invariant was violated in any of ${formatCount(seeds, 'seed')}.` : `An invariant was violated in ${formatInteger(failingSeeds)} of ${formatCount(seeds, 'seed')}, ${formatShareAsPercent(failingSeeds, seeds)}.`}`,
     `Seeds with 0, 1, 2 and 3 stars: ${totals.stars.map(formatInteger).join(' / ')}. Availability: ${formatShareAsPercent(totals.availability.served, totals.availability.ended)}.`,
     ...(exposedSeeds === 0
@@ -247,9 +236,7 @@ export function formatAllRulesReport(request: SimRequest, results: readonly Swar
   })
   return [
     summarizeSimRequest(request),
-    ...results.flatMap(({ totals }) =>
-      [stopText(request, totals)].filter(line => line !== '').map(line => `${totals.rules}: ${line}`),
-    ),
+    ...results.flatMap(({ totals }) => stopLines(request, totals).map(line => `${totals.rules}: ${line}`)),
     '',
     ...formatTable(
       [['rules', 'violated first', 'seeds', 'first seed', 'inputs', 'nodes', 'facts', 'recording'], ...rows],

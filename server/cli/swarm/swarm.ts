@@ -1,3 +1,4 @@
+import { pMapIterable } from 'p-map'
 import type { Piscina } from 'piscina'
 import { SHRINK_RUNS_MAX } from '../shrink/shrink.ts'
 import { createWorkerPool, playOnWorker } from './jobs.ts'
@@ -11,6 +12,7 @@ import type { SimRequest } from '../sim-request.ts'
 import { formatAllRulesReport, formatSwarmReport, swarmJson } from './swarm-report.ts'
 import type { SwarmResult } from './swarm-report.ts'
 import { headlessOptionsForRules } from '../sim-request.ts'
+import type { PlayJob } from './worker.ts'
 
 /** The interval between redraws of the progress line on a terminal. */
 export const TERMINAL_REDRAW_INTERVAL_MS = 200
@@ -35,7 +37,7 @@ export class ProgressReporter {
   #drawn = false
 
   /** A null `target` disables the output. `nowMs` must be a monotonic clock. */
-  constructor(target: ProgressTarget | null, seeds: number, nowMs: () => number) {
+  constructor(target: ProgressTarget | null, seeds: number, nowMs = () => performance.now()) {
     this.#target = target
     this.#seeds = seeds
     this.#nowMs = nowMs
@@ -141,41 +143,26 @@ export async function playSeeds(
 ): Promise<SwarmTotals> {
   const totals = new SwarmTotals(mission, options.rules)
   const batch = Math.max(1, Math.min(BATCH_SEEDS, Math.ceil(seeds / pool.maxThreads)))
-  const done = new Map<number, readonly RunSummary[]>()
-  let dispatched = 0
-
-  /** Adds finished batches to the totals in seed order, up to the first gap. */
-  const mergeFinished = (): void => {
-    for (let tallies = done.get(totals.seeds); tallies !== undefined; tallies = done.get(totals.seeds)) {
-      done.delete(totals.seeds)
-      for (const tally of tallies) totals.add(options.seed + totals.seeds, tally)
-      progress(totals)
+  function* batches(): Generator<PlayJob> {
+    for (let from = 0; from < seeds && !stopped(); from += batch) {
+      const plan = { ...options, seed: options.seed + from }
+      yield { missionId: mission.id, plan, seeds: Math.min(batch, seeds - from) }
     }
   }
-  const runBatches = async (): Promise<void> => {
-    while (dispatched < seeds && !stopped()) {
-      const from = dispatched
-      const count = Math.min(batch, seeds - from)
-      dispatched += count
-      done.set(from, await playBatch(pool, mission.id, { ...options, seed: options.seed + from }, count))
-      mergeFinished()
-    }
+  const limits = { concurrency: pool.maxThreads, backpressure: Infinity }
+  for await (const summaries of pMapIterable(batches(), job => playBatch(pool, job), limits)) {
+    for (const summary of summaries) totals.add(options.seed + totals.seeds, summary)
+    progress(totals)
   }
-  await Promise.all(Array.from({ length: pool.maxThreads }, runBatches))
   return totals
 }
 
 /** Runs one batch. If the job fails, every seed in it is reported as an error. */
-async function playBatch(
-  pool: Piscina,
-  missionId: string,
-  options: HeadlessOptions,
-  seeds: number,
-): Promise<readonly RunSummary[]> {
+async function playBatch(pool: Piscina, job: PlayJob): Promise<readonly RunSummary[]> {
   try {
-    return await playOnWorker(pool, { missionId, plan: options, seeds })
+    return await playOnWorker(pool, job)
   } catch (error) {
-    return Array.from({ length: seeds }, () => failedRun(error))
+    return Array.from({ length: job.seeds }, () => failedRun(error))
   }
 }
 
@@ -229,11 +216,7 @@ async function runRuleSet(
   interrupt: CtrlCHandler,
 ): Promise<SwarmResult> {
   const { mission, seeds } = request
-  const progress = new ProgressReporter(
-    request.json || request.quiet ? null : stderrTarget(request.progressMs),
-    seeds,
-    () => performance.now(),
-  )
+  const progress = new ProgressReporter(request.json || request.quiet ? null : stderrTarget(request.progressMs), seeds)
   const startMs = performance.now()
   const totals = await playSeeds(pool, mission, headlessOptionsForRules(request, rules), seeds, {
     stopped: () => interrupt.happened,

@@ -96,19 +96,20 @@ export function loadWorkerFiles(): Plugin {
   }
 }
 
-/** Bundles a file of `client` as a classic script. */
-async function bundleScript(path: string, target: string): Promise<string> {
+/** Bundles a file of `client` as a classic script. `define` replaces global names. */
+export async function bundleScript(path: string, target: string, define = {}): Promise<Rolldown.OutputChunk> {
   const { output } = (await build({
     configFile: false,
     logLevel: 'warn',
     root: client,
+    define,
     build: {
       write: false,
       target,
       rolldownOptions: { input: join(client, path), output: { format: 'iife' }, checks: { bundlerTimings: false } },
     },
   })) as Rolldown.RolldownOutput
-  return output[0].code.trim()
+  return output[0]
 }
 
 /**
@@ -122,8 +123,8 @@ export function injectBootScripts(): Plugin {
     name: 'inject-boot-scripts',
     apply: 'build',
     async renderStart() {
-      guard = await bundleScript('link/loader/page-guard.ts', 'es2021')
-      boot = await bundleScript('boot/main.ts', 'es2015')
+      guard = (await bundleScript('link/loader/page-guard.ts', 'es2021')).code.trim()
+      boot = (await bundleScript('boot/main.ts', 'es2015')).code.trim()
     },
     transformIndexHtml: html =>
       html

@@ -8,22 +8,15 @@ import type { ConsistencyCheck, Witness } from '#shared/consistency/verdict.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Json } from '#shared/util/json.ts'
 import { formatCount, indented, formatTable } from '../../print.ts'
-import type { HistorySource } from './source.ts'
 import { formatClock } from '#shared/i18n/format.ts'
+import type { ParseHistoryResult } from '../../checker/parse/index.ts'
 
 /** An operation of a witness (the small set of operations that demonstrates a violation), prepared for printing. */
-interface WitnessOperation {
-  id: number
-  client: number
-  f: string
-  key: string | null
-  arg: Json
+interface WitnessOperation extends Pick<Operation, 'id' | 'client' | 'f' | 'key' | 'arg' | 'call' | 'ret'> {
   result: Json
   description: string
   /** The operation's status within the witness. It is `info` (indeterminate) if `relaxed` is true. */
   status: OperationStatus
-  call: number
-  ret: number | null
   /** The file's original `call` and `ret`, if they were timestamps and not positions. */
   timestamps: Operation['timestamps']
   /** Times in ms, or null if unknown. */
@@ -86,11 +79,11 @@ export interface CheckedFile {
 /** Checks one history within `budgetMs`. `nowMs` must be a monotonic clock. */
 export function checkFile(
   file: string,
-  source: HistorySource,
+  source: ParseHistoryResult,
   name: string,
   check: ConsistencyCheck,
   budgetMs: number,
-  nowMs: () => number,
+  nowMs = () => performance.now(),
 ): CheckedFile {
   if (!source.ok)
     return { report: { file, verdict: 'unreadable', line: source.line, error: source.error }, violation: null }
@@ -201,9 +194,7 @@ export function formatFileReport(report: FileReport, title: string): string[] {
             [0, 1],
           ),
           ...(report.witness.length > printed.length
-            ? [
-                `And ${formatCount(report.witness.length - printed.length, 'more operation', 'more operations')}, which --json lists.`,
-              ]
+            ? [`And ${formatCount(report.witness.length - printed.length, 'more operation')}, which --json lists.`]
             : []),
           ...report.edges.map(
             ({ from, to, why }) => `${numbers.get(from) ?? '?'} before ${numbers.get(to) ?? '?'}: ${why}`,

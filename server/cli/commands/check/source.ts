@@ -1,7 +1,6 @@
-import type { History } from '#shared/consistency/history.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { parseHistory } from '../../checker/parse/index.ts'
-import type { HistoryParseOptions } from '../../checker/parse/index.ts'
+import type { HistoryParseOptions, ParseHistoryResult } from '../../checker/parse/index.ts'
 import { parseInit } from '../../checker/parse/initial-state.ts'
 import { historyOf } from '#shared/export/history.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
@@ -10,30 +9,26 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { readInput } from '../../files.ts'
 import { formatInteger } from '../../print.ts'
 
-/** A history with notes about it, or the reason why it could not be read. */
-export type HistorySource =
-  | { ok: true; history: History; lineOf(id: number): number | null; notes: readonly string[] }
-  /** `line` is null if the error concerns the whole file. */
-  | { ok: false; line: number | null; error: string }
-
 /** Matches the start of a recording: a checksum followed by a header. */
 const RECORDING_START = /^\["[0-9a-f]+",\{/
 
+const unreadable = (error: string): ParseHistoryResult => ({ ok: false, line: null, error })
+
 /** Reads a history from a file, or from stdin for `-`. A recording is replayed to obtain its clients' operations. */
-export async function readHistorySource(file: string, options: HistoryParseOptions): Promise<HistorySource> {
+export async function readHistorySource(file: string, options: HistoryParseOptions): Promise<ParseHistoryResult> {
   const input = await readInput(file)
-  if (!input.ok) return { ok: false, line: null, error: `cannot be read: ${input.why}.` }
+  if (!input.ok) return unreadable(`cannot be read: ${input.why}.`)
   if (!RECORDING_START.test(input.text)) return parseHistory(input.text, options)
   // Imported lazily, because it loads all missions.
   const { parseAnyRecording } = await import('../../parse-recording.ts')
   const { replay } = await import('#shared/recording/replay.ts')
   const read = parseAnyRecording(input.text)
-  if (!read.ok) return { ok: false, line: null, error: read.error }
+  if (!read.ok) return unreadable(read.error)
   const { mission } = read
   const missionError = validateMissionHistory(mission, options)
   return missionError === null
     ? buildClientHistory(replay(mission, read.recording, read.damage), mission, options)
-    : { ok: false, line: null, error: missionError }
+    : unreadable(missionError)
 }
 
 /**
@@ -56,23 +51,16 @@ export function buildClientHistory(
   round: Pick<ReplayResult, 'facts' | 'divergedAtFact' | 'damage'>,
   { workload: { history: spec }, id }: Mission,
   options: HistoryParseOptions,
-): HistorySource {
+): ParseHistoryResult {
   assert(spec !== undefined, `the mission ${id} does not define a history of client operations`)
   if (round.divergedAtFact !== null)
-    return {
-      ok: false,
-      line: null,
-      error: `this replay differs from the recording at fact ${formatInteger(round.divergedAtFact)} or soon after: it is not what was recorded.`,
-    }
+    return unreadable(
+      `this replay differs from the recording at fact ${formatInteger(round.divergedAtFact)} or soon after: it is not what was recorded.`,
+    )
   const history = historyOf(round.facts, spec)
   const init = options.init === undefined ? spec.init : parseInit(options.init, spec.model, 'json')
   const initError = models[spec.model]?.validateInit(init) ?? null
-  if (initError !== null)
-    return {
-      ok: false,
-      line: null,
-      error: `the initial state does not fit the model ${spec.model}: ${initError}.`,
-    }
+  if (initError !== null) return unreadable(`the initial state does not fit the model ${spec.model}: ${initError}.`)
   const notes = [
     `Client operations from a round of ${id}.`,
     ...(round.damage === null ? [] : [`Checked only up to the damage: ${round.damage}`]),
