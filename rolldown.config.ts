@@ -1,5 +1,5 @@
-// Bundles the server, the command line and the library into lib/. All files are directly in lib/, so `../dist` finds
-// the pages from there as it does from server/. With DECLARATIONS set, it writes only the library's types.
+// Bundles the server, the command line and the library into lib/. All files are directly in lib/, as `packagePath`
+// expects. With DECLARATIONS set, it writes only the library's types.
 import { dirname, join } from 'node:path'
 import { defineConfig } from 'rolldown'
 import type { Plugin, RolldownOptions } from 'rolldown'

@@ -1,6 +1,5 @@
 import { createServer } from 'node:http'
 import type { IncomingMessage, Server } from 'node:http'
-import { fileURLToPath } from 'node:url'
 import { defineRoom, defineServer, matchMaker } from '@colyseus/core'
 import type { Seed } from '#shared/sim/model/types.ts'
 import { createApps } from './http/app.ts'
@@ -25,6 +24,7 @@ import { formatClockWarning, WallClock } from './ownership/wall-clock.ts'
 import { ReplayPool } from './work/replay/pool.ts'
 import { systemClock } from './infra/clock.ts'
 import type { Clock } from './infra/clock.ts'
+import { packagePath } from './infra/invocation.ts'
 import { ResultBackfill } from './work/result-backfill.ts'
 import { StoryService } from './work/stories/story-service.ts'
 import { runInStoryThread } from './work/stories/threads.ts'
@@ -38,7 +38,7 @@ const REQUEST_TIMEOUT_MS = 20_000
  * unfinished requests open for that much longer.
  */
 const TIMEOUT_CHECK_INTERVAL_MS = 5_000
-const DIST = fileURLToPath(new URL('../dist', import.meta.url))
+const DIST = packagePath('dist')
 
 export interface StartOptions {
   /** 0 picks a free port. */

@@ -7,14 +7,14 @@ import type { ClusterLog } from '../round/class-log.ts'
 import type { Seats } from './attendance/seats.ts'
 import type { ClassContext } from './context.ts'
 import type { FailureHandler } from './failures.ts'
-import type { CancelTimer, Clock } from '../infra/clock.ts'
+import type { CancelTimer } from '../infra/clock.ts'
 
 /** Longest interruption after which a round resumes by itself, in wall-clock ms. Later, the class has moved on. */
 export const INTERRUPTION_MS_MAX = 60_000
 /** The share of the students who were playing that must be connected again. */
 const STUDENTS_BACK_MIN = 0.8
 
-interface Dependencies extends Pick<ClassContext, 'record' | 'round' | 'connections' | 'changed'> {
+interface Dependencies extends Pick<ClassContext, 'record' | 'round' | 'clock' | 'connections' | 'changed'> {
   readonly failures: FailureHandler
   readonly seats: Pick<Seats, 'restartGracePeriod'>
 }
@@ -42,12 +42,10 @@ export function wasRunning(logged: readonly ClusterLog[]): boolean {
  */
 export class AutoResume {
   readonly #class: Dependencies
-  readonly #clock: Clock
   #wait: Wait | null = null
 
-  constructor(context: Dependencies, clock: Clock) {
+  constructor(context: Dependencies) {
     this.#class = context
-    this.#clock = clock
   }
 
   /**
@@ -58,10 +56,10 @@ export class AutoResume {
     this.dispose()
     const { round } = this.#class
     if (round === null || round.over) return
-    const leftMs = interruptedAtMs + INTERRUPTION_MS_MAX - this.#clock.now()
+    const leftMs = interruptedAtMs + INTERRUPTION_MS_MAX - this.#class.clock.now()
     if (leftMs <= 0) return this.#stayPaused(round, reason)
     const players = this.#playersOf(round)
-    this.#wait = { round, players, reason, cancelTimer: this.#clock.after(leftMs, () => this.#giveUp()) }
+    this.#wait = { round, players, reason, cancelTimer: this.#class.clock.after(leftMs, () => this.#giveUp()) }
     round.explain({ code: 'waiting-for-students' })
     this.#class.changed()
     this.check()
@@ -79,7 +77,7 @@ export class AutoResume {
     // One student who reloads is no broken tunnel.
     if (players.length < 2 || this.#areMostConnected(players)) return
     round.freeze({ code: 'waiting-for-students' })
-    this.start(this.#clock.now(), { code: 'paused-while-empty' })
+    this.start(this.#class.clock.now(), { code: 'paused-while-empty' })
   }
 
   /** Resumes the round if enough students are back. Call it when one has connected. */

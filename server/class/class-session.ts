@@ -5,7 +5,7 @@ import { withoutRemovedVoters } from '#shared/classroom/questions/questions.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
-import type { ServerReason, ServerError } from '#shared/wire/errors.ts'
+import type { ServerError } from '#shared/wire/errors.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
@@ -23,7 +23,6 @@ import { UserRateLimits } from './attendance/user-rate-limits.ts'
 import { CommandDeduplicator } from './commands/command-deduplicator.ts'
 import { deleteOrphanedWork } from './commands/roster.ts'
 import type { CommandContext } from './commands/run-command.ts'
-import { SessionNotifier } from './commands/session-notifier.ts'
 import { Connections } from './attendance/connections.ts'
 import type { REMOVAL_REASONS } from './attendance/connections.ts'
 import { AutoResume } from './auto-resume.ts'
@@ -93,24 +92,26 @@ export class ClassSession implements CommandContext {
   readonly log: ClassLog
   readonly store: ClassStore
   readonly ownerEpoch: number
+  readonly clock: Clock
   events: ClassEvents = { changed() {}, gone() {} }
   readonly connections: Connections
   readonly rateLimits = new UserRateLimits()
   readonly questions = new Questions(this)
   readonly scores = new Scores(this)
-  readonly failures: FailureHandler = new FailureHandler(this, () => this.#config.clock.now())
-  readonly autoResume: AutoResume
-  readonly newcomers: Newcomers
+  readonly failures: FailureHandler = new FailureHandler(this)
+  readonly autoResume: AutoResume = new AutoResume(this)
+  readonly newcomers: Newcomers = new Newcomers(this)
   readonly seats: Seats
-  readonly idle: IdleStudents
+  readonly idle: IdleStudents = new IdleStudents(this)
   /** The joins of one page load run in order, so that each sees the student whom an earlier one added. */
   readonly #joinQueues = new KeyedQueues()
   readonly #config: ClassSessionOptions
-  readonly #sessionNotifier = new SessionNotifier(this)
-  readonly commandDeduplicator: CommandDeduplicator
-  readonly #rounds: RoundLifecycle
+  /** The progress of the session plan that the instructors were last sent. */
+  #sentSession: ClassRecord['session']
+  readonly commandDeduplicator: CommandDeduplicator = new CommandDeduplicator(this)
+  readonly rounds: RoundLifecycle = new RoundLifecycle(this)
   readonly roundLoader: RoundLoader
-  readonly lessonTimeout: LessonTimeout
+  readonly lessonTimeout: LessonTimeout = new LessonTimeout(this)
   readonly quota: DiskQuota
   /**
    * The client network (derived from an IP address) to which this class's memory usage is charged: that of the
@@ -126,9 +127,9 @@ export class ClassSession implements CommandContext {
     this.#config = config
     this.id = config.classId
     this.store = config.store
+    this.clock = config.clock
     this.ownerEpoch = config.ownerEpoch
     this.connections = new Connections(config.clock)
-    this.autoResume = new AutoResume(this, config.clock)
     this.recordStore = new RecordStore(
       this,
       config.record,
@@ -138,7 +139,7 @@ export class ClassSession implements CommandContext {
     )
     this.quota = new DiskQuota(config.diskBytesMax ?? CLASS_BYTES_MAX, {
       low: reason => this.connections.notifyInstructors({ reason, kind: 'warning' }),
-      exceeded: reason => this.#rounds.endEarly(reason),
+      exceeded: reason => this.rounds.endEarly(reason),
     })
     this.#isLogUnread = config.record.round > 0
     this.log = new ClassLog(config.store, config.classId, config.ownerEpoch, {
@@ -147,26 +148,15 @@ export class ClassSession implements CommandContext {
       recovered: wasFull => this.failures.diskRecovered(wasFull),
       lost: why => this.stopServing(why),
     })
-    this.newcomers = new Newcomers(this, () => config.clock.now())
     this.seats = new Seats(this, config.gracePeriodMs, error => this.failures.reportBug('A seat', error))
-    this.idle = new IdleStudents(this)
-    this.commandDeduplicator = new CommandDeduplicator(this)
-    this.#rounds = new RoundLifecycle(this, config.clock)
-    this.roundLoader = new RoundLoader(
-      this,
-      this.#rounds,
-      config.memory,
-      () => config.clock.now(),
-      config.interruptedAtMs,
-    )
-    this.lessonTimeout = new LessonTimeout(this, this.#rounds)
+    this.roundLoader = new RoundLoader(this, this.rounds, config.memory, config.interruptedAtMs)
   }
 
   get record(): ClassRecord {
     return this.recordStore.record
   }
   get round(): Round | null {
-    return this.#rounds.current
+    return this.rounds.current
   }
   get connectedIds(): ReadonlySet<string> {
     return new Set(this.connections.students.keys())
@@ -180,17 +170,12 @@ export class ClassSession implements CommandContext {
   get isEmpty(): boolean {
     return this.connections.isEmpty
   }
-  get studentResultsStored(): Promise<void> {
-    return this.#rounds.studentResultsStored
-  }
   get roundListener(): RoundListener | undefined {
     return this.#config.roundListener
   }
-  get factsCached(): Promise<void> {
-    return this.#rounds.factsCached
-  }
   changed(when?: 'soon'): void {
-    this.#sessionNotifier.sendIfChanged()
+    if (this.#sentSession !== this.record.session) this.#sendPlans(this.connections.instructors.values())
+    this.#sentSession = this.record.session
     this.events.changed(when)
   }
   requestBackfill(): void {
@@ -300,13 +285,24 @@ export class ClassSession implements CommandContext {
       links,
     })
     this.#sendInstructorCount()
-    page.send('plan', { plan: this.record.plan ?? null })
-    this.#sessionNotifier.sendTo(page)
+    this.#sendPlans([page])
     this.connections.flushNotices()
     this.round?.subscribeInstructor(page)
     this.questions.sendToInstructor(page)
     page.send('idle', this.idle.report)
-    this.#rounds.sendRecordings(page)
+    this.rounds.sendRecordings(page)
+  }
+
+  /**
+   * Sends instructors the progress of the session plan, with the fault plan that its step may set. Students see only
+   * the current slide, never the plan.
+   */
+  #sendPlans(pages: Iterable<Page>): void {
+    const progress = { running: this.record.session ?? null, nowMs: this.recordStore.wallMs() }
+    for (const page of pages) {
+      page.send('plan', { plan: this.record.plan ?? null })
+      page.send('session', progress)
+    }
   }
 
   #sendInstructorCount(): void {
@@ -355,9 +351,9 @@ export class ClassSession implements CommandContext {
       ...(isOnList && { isListed: true }),
     })
     this.seats.sendSnapshot(id)
-    if (this.record.question !== undefined) this.questions.enter(id)
+    if (this.record.question !== undefined) this.questions.sendToStudent(id)
     // In a debrief, the recordings tell the page to which round the scores belong.
-    this.#rounds.sendRecordings(page)
+    this.rounds.sendRecordings(page)
     this.scores.resendTo(id)
     this.changed('soon')
     this.seats.handleConnect(id, isNewcomer || !hadSeat)
@@ -435,14 +431,9 @@ export class ClassSession implements CommandContext {
   async createRound(playing: RoundRecord): Promise<void> {
     // This comes first, or a page that joins now would load the round from the store.
     this.roundLoader.markLoaded()
-    await this.#rounds.begin(playing)
+    await this.rounds.begin(playing)
     // The memory budget may have evicted the class before its round existed.
     if (this.round !== null) this.roundLoader.markLoaded()
-  }
-
-  /** Ends the round in memory, if there is one, and gives all pages the reason. */
-  endRoundEarly(reason: ServerReason): void {
-    this.#rounds.endEarly(reason)
   }
 
   // Shutdown.
@@ -472,6 +463,6 @@ export class ClassSession implements CommandContext {
     this.connections.cancelGracePeriods()
     await this.recordStore.settled()
     await this.log.close()
-    await this.factsCached
+    await this.rounds.factsCached
   }
 }

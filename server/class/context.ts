@@ -1,4 +1,5 @@
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import type { Clock } from '../infra/clock.ts'
 import type { ClassLog } from '../round/class-log.ts'
 import type { Round } from '../round/round.ts'
 import type { Connections } from './attendance/connections.ts'
@@ -20,6 +21,7 @@ export interface ClassContext {
   /** The current or most recent round, or null if none is in memory. */
   readonly round: Round | null
   readonly connections: Connections
+  readonly clock: Clock
   /** Ids of the connected students. */
   readonly connectedIds: ReadonlySet<string>
   /**

@@ -3,7 +3,7 @@ import { ignoreNotStored } from '../round/class-log.ts'
 import type { ClassContext } from './context.ts'
 import type { PauseReason } from '#shared/wire/errors.ts'
 
-interface Dependencies extends Pick<ClassContext, 'id' | 'round' | 'connections' | 'changed'> {
+interface Dependencies extends Pick<ClassContext, 'id' | 'clock' | 'round' | 'connections' | 'changed'> {
   /** Starts to wait for the students of a round that was interrupted at `interruptedAtMs`. */
   readonly autoResume: { start(interruptedAtMs: number, reason: PauseReason): void }
 }
@@ -11,13 +11,11 @@ interface Dependencies extends Pick<ClassContext, 'id' | 'round' | 'connections'
 /** Handles failures in a class by pausing the round and notifying the users. */
 export class FailureHandler {
   readonly #context: Dependencies
-  readonly #now: () => number
   /** When a storage failure stopped the running round, or null if none has. */
   #interruptedAtMs: number | null = null
 
-  constructor(context: Dependencies, now: () => number) {
+  constructor(context: Dependencies) {
     this.#context = context
-    this.#now = now
   }
 
   /**
@@ -36,7 +34,7 @@ export class FailureHandler {
 
   diskFailed(why: string, isRefusal: boolean): void {
     logger.error({ class: this.#context.id }, `The log cannot be written: ${why}`)
-    this.#interruptedAtMs = this.#context.round?.running === true ? this.#now() : null
+    this.#interruptedAtMs = this.#context.round?.running === true ? this.#context.clock.now() : null
     const reason: PauseReason = { code: isRefusal ? 'storage-refused' : 'disk-failed' }
     this.#freeze(reason)
     this.#context.connections.notifyStudents({ reason, kind: 'warning' })

@@ -16,20 +16,19 @@ const RESULTS_WAIT_MS_MAX = 2_000
 interface Dependencies extends Pick<ClassContext, 'record' | 'recordStore' | 'round' | 'isServed' | 'changed'> {
   readonly failures: FailureHandler
   readonly questions: Questions
+  readonly rounds: RoundLifecycle
   readonly roundLoader: RoundLoader
 }
 
 /** Ends a lesson or a single round to which no instructor has sent a command for `ABANDONED_AFTER_MS`. */
 export class LessonTimeout {
   readonly #class: Dependencies
-  readonly #rounds: RoundLifecycle
   /** Unix ms. Commands within a round do not change the record, so `ClassRecord.commandedAtMs` misses them. */
   #commandedAtMs = 0
   #ending: Promise<void> | null = null
 
-  constructor(context: Dependencies, rounds: RoundLifecycle) {
+  constructor(context: Dependencies) {
     this.#class = context
-    this.#rounds = rounds
   }
 
   /** Restarts the timeout. */
@@ -69,13 +68,13 @@ export class LessonTimeout {
 
   /** Loads the round before it ends it, so that its results are stored like those of any other. */
   async #endRound(): Promise<void> {
-    const { roundLoader } = this.#class
+    const { rounds, roundLoader } = this.#class
     roundLoader.request('instructor')
     await roundLoader.loading
     const { record, round } = this.#class
     if (record.phase !== 'round' || !this.#isAbandoned(record)) return
     if (round === null) return void (await roundLoader.end())
-    const stored = new Promise<void>(resolve => (this.#rounds.onResultsStored = resolve))
+    const stored = new Promise<void>(resolve => (rounds.onResultsStored = resolve))
     if (!round.over) await round.end(null)
     await Promise.race([stored, sleep(RESULTS_WAIT_MS_MAX)])
   }

@@ -156,7 +156,6 @@ export class Questions {
       confidence: response.confidence,
     })
     this.sendToStudent(id)
-    this.scheduleTallyUpdate()
     return null
   }
 
@@ -196,7 +195,6 @@ export class Questions {
     const result = await queued.result
     if (!result.ok) return result.reason
     this.sendToStudent(id)
-    this.scheduleTallyUpdate()
     return null
   }
 
@@ -292,14 +290,10 @@ export class Questions {
     page.send('question', { question: this.viewFor({ role: 'instructor' }) })
   }
 
-  /** Sends the question to a student who has joined, and updates the instructors' counts. */
-  enter(id: string): void {
-    this.sendToStudent(id)
-    this.scheduleTallyUpdate()
-  }
-
+  /** Sends the question to a student who has joined or answered, and updates the instructors' counts. */
   sendToStudent(id: string): void {
     this.#context.connections.students.get(id)?.send('question', { question: this.viewFor({ role: 'student', id }) })
+    this.scheduleTallyUpdate()
   }
 
   #sendToInstructors(): void {

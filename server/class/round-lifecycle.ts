@@ -23,7 +23,6 @@ import type { IdleStudents } from './attendance/idle-students.ts'
 import type { Questions } from './questions.ts'
 import type { Scores } from './scores.ts'
 import type { Seats } from './attendance/seats.ts'
-import type { Clock } from '../infra/clock.ts'
 
 interface Dependencies extends Omit<ClassContext, 'round'>, OwnedClass {
   readonly failures: FailureHandler
@@ -54,16 +53,15 @@ export class RoundLifecycle {
   /** Resolves once the results and facts of all finished rounds are stored, or have failed to be. */
   factsCached: Promise<void> = Promise.resolve()
   readonly #class: Dependencies
-  readonly #clock: Clock
   /** Number of finished rounds whose results are still being stored. */
   #closing = 0
   readonly #endEarly = new WeakSet<Round>()
 
-  constructor(context: Dependencies, clock: Clock) {
+  constructor(context: Dependencies) {
     this.#class = context
-    this.#clock = clock
   }
 
+  /** Whether the results of a finished round are still being stored and sent. */
   get isClosing(): boolean {
     return this.#closing > 0
   }
@@ -75,7 +73,7 @@ export class RoundLifecycle {
   create(playing: RoundRecord, logged: readonly ClusterLog[]): { round: Round; steps: Iterator<void> } {
     const ports: RoundDependencies = {
       log: this.#class.log,
-      clock: this.#clock,
+      clock: this.#class.clock,
       pageAt: (cluster, seat) => {
         const student = this.#class.record.clusters[cluster]?.seats[seat] ?? null
         return student === null ? null : (this.#class.connections.students.get(student) ?? null)
@@ -85,8 +83,8 @@ export class RoundLifecycle {
         if (when !== 'soon') ports.timeAdvanced()
       },
       timeAdvanced: () => {
-        this.#class.scores.sendLive(this.#clock.now())
-        this.#class.idle.check(this.#clock.now())
+        this.#class.scores.sendLive(this.#class.clock.now())
+        this.#class.idle.check(this.#class.clock.now())
       },
       playerChanged: (cluster, seat, to) =>
         logger.info(

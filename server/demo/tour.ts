@@ -344,7 +344,7 @@ export class Tour {
   async #finishRound(): Promise<void> {
     const { session } = this.demo
     await this.#runUntil(() => session.record.phase === 'debrief')
-    while (session.roundLoader.isClosing) await nextTurn()
+    while (session.rounds.isClosing) await nextTurn()
     const safeCount = this.#clusters.filter(({ results }) => results.result().safety.causes === 0).length
     this.#status = { ...this.#status, safeCounts: [...this.#status.safeCounts, safeCount] }
   }

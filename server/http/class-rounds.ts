@@ -47,7 +47,7 @@ export function roundRoutes(
     const row = await access.requireInstructor(request, response)
     const record = recordOf(row)
     const played = await listFinished(row)
-    await classes.find(row.classId)?.studentResultsStored
+    await classes.find(row.classId)?.rounds.studentResultsStored
     const results = await store.listResults(row.classId)
     const counted = roundsFor(played, record, { role: 'instructor' }).filter(({ isUncounted }) => !isUncounted)
     const rounds = withSeats(counted.toReversed(), played, record, results)

@@ -120,7 +120,7 @@ export function recordingRoutes(ports: RouteDependencies): void {
 
   studentRouter.get('/api/recordings/:id/facts', async (request, response) => {
     const lookup = await findRecording(ports, request, response)
-    await classes.find(lookup.stored.classId)?.factsCached
+    await classes.find(lookup.stored.classId)?.rounds.factsCached
     const facts = await downloads.facts(lookup.stored, response)
     if (facts === null) return
     if (facts.packed === null) return sendError(response, 404, { code: 'facts-not-stored' })

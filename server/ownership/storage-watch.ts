@@ -44,7 +44,7 @@ export function watchStorage(classes: ClassRegistry, store: Store, clock: Clock)
     lastLogged = level
     if (reason === null) return
     for (const session of classes.sessions) {
-      if (bytes >= END_ROUNDS_SHARE * bytesMax) session.endRoundEarly(reason)
+      if (bytes >= END_ROUNDS_SHARE * bytesMax) session.rounds.endEarly(reason)
       for (const page of session.connections.instructors.values()) {
         if (warnings.get(page) !== reason.code) page.send('notice', { reason, kind: 'warning' })
         warnings.set(page, reason.code)

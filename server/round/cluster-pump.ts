@@ -1,4 +1,5 @@
 import type { SimMs } from '#shared/sim/model/types.ts'
+import { getOrInsert } from '#shared/util/collections.ts'
 import { LoopShare } from '../infra/loop-share.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import type { SeatPages } from './seat-pages.ts'
@@ -70,8 +71,7 @@ export class ClusterPump {
 
   /** Like `run`, but waits for the round's turn if the event loop is busy. */
   runInTurn(cluster: Cluster): void {
-    const task = this.#tasks.get(cluster) ?? (() => this.run(cluster))
-    this.#tasks.set(cluster, task)
+    const task = getOrInsert(this.#tasks, cluster, () => () => this.run(cluster))
     this.#share.run(task)
   }
 

@@ -126,7 +126,7 @@ export class InstructorFeed {
     }
     this.unsubscribe(page)
     this.#subscriptions.set(page, { snapshotAtMs: wallMs, again: null, watched: 0 })
-    const clusters = this.#clusters.map(cluster => {
+    const clusters = this.#clusters.map((cluster): InstructorCluster => {
       const facts = cluster.facts.slice(0, Math.floor(FACTS_PER_MESSAGE / this.#clusters.length))
       const cursor: Cursor = {
         pages: new Set([page]),
@@ -138,7 +138,19 @@ export class InstructorFeed {
         flush: () => this.#flush(cluster, cursor),
       }
       this.#cursors[cluster.index]?.add(cursor)
-      return this.#cluster(cluster, packFacts(facts, cursor.packer), cursor.plans, wallMs)
+      return {
+        cluster: cluster.index,
+        name: cluster.header.cluster,
+        nodes: [...cluster.header.nodes],
+        seed: cluster.header.seed,
+        clockOffsetsMs: [...cluster.header.settings.clockOffsetsMs],
+        clusterParams: cluster.header.settings.chosen ?? {},
+        nowMs: cluster.displayMs(wallMs),
+        facts: packFacts(facts, cursor.packer),
+        badges: cluster.header.nodes.map((_, seat) => badgeOf(cluster, seat)),
+        plans: cursor.plans,
+        ...cursor.summary,
+      }
     })
     page.send('instructorView', { ...this.#round, clusters })
     for (const cluster of this.#clusters) this.scheduleUpdate(cluster)
@@ -162,22 +174,6 @@ export class InstructorFeed {
     this.#subscriptions.delete(page)
     for (const cursors of this.#cursors)
       for (const cursor of cursors) if (cursor.pages.delete(page) && cursor.pages.size === 0) cursors.delete(cursor)
-  }
-
-  #cluster(cluster: Cluster, facts: PackedFact[], plans: readonly ActivePlan[], wallMs: number): InstructorCluster {
-    return {
-      cluster: cluster.index,
-      name: cluster.header.cluster,
-      nodes: [...cluster.header.nodes],
-      seed: cluster.header.seed,
-      clockOffsetsMs: [...cluster.header.settings.clockOffsetsMs],
-      clusterParams: cluster.header.settings.chosen ?? {},
-      nowMs: cluster.displayMs(wallMs),
-      facts,
-      badges: cluster.header.nodes.map((_, seat) => badgeOf(cluster, seat)),
-      plans,
-      ...this.#summaryOf(cluster),
-    }
   }
 
   #summaryOf(cluster: Cluster): ClusterSummary {

@@ -3,17 +3,16 @@ import { assert } from '#shared/sim/model/assert.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { SentAction } from '#shared/seat/action.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
 import { LoopShare } from '../infra/loop-share.ts'
-import { NotStoredError, ignoreNotStored, RoundLog } from './class-log.ts'
-import type { ClassLog, IdempotencyKey, ClusterLog } from './class-log.ts'
+import { ignoreNotStored, NotStoredError, RoundLog } from './class-log.ts'
+import type { ClassLog, ClusterLog, IdempotencyKey } from './class-log.ts'
 import { Cluster } from './cluster/cluster.ts'
 import type { ClusterEvents, Replayer } from './cluster/cluster.ts'
 import type { InitialFaultPlan } from './cluster/planned-inputs.ts'
 import { ClusterPump } from './cluster-pump.ts'
 import { InstructorFeed, TICK_INTERVAL_MS } from './instructor-feed.ts'
 import type { Page } from './page.ts'
-import { RoundInputs } from './round-inputs.ts'
-import type { InputFactory } from './round-inputs.ts'
 import * as state from './round-state.ts'
 import type { RoundState } from './round-state.ts'
 import { SeatPages } from './seat-pages.ts'
@@ -30,6 +29,12 @@ const LOBBY_REFRESH_INTERVAL_MS = 5_000
  * before it.
  */
 const STAGGER = { lockstepCount: 8, lagMs: 10 }
+
+/** Delay before retrying a planned input (a fault plan step or the end of the round) that could not be persisted. */
+const RETRY_WALL_MS = 250
+
+/** Builds the input for one cluster, with the timestamp `atMs`. */
+type InputFactory = (atMs: SimMs, cluster: Cluster) => Input
 
 export interface RoundDependencies {
   log: ClassLog
@@ -61,7 +66,6 @@ export class Round {
   readonly #log: RoundLog
   readonly instructorFeed: InstructorFeed
   readonly #pump: ClusterPump
-  readonly #inputs: RoundInputs
   readonly #watermarks: WatermarkWriter
   #state: RoundState = state.createPausedState()
   /** The clusters whose `closed` entry has been written or is being written. */
@@ -102,7 +106,6 @@ export class Round {
       ended: cluster => this.#close(cluster),
       failed: (cluster, error) => this.#fail(cluster, error),
     })
-    this.#inputs = new RoundInputs(this.#log, this.#pump)
     this.#watermarks = new WatermarkWriter(
       this.clusters,
       watermarks =>
@@ -122,7 +125,7 @@ export class Round {
         },
         entry: entry => this.#log.appendBestEffort(index, entry),
         due: input => {
-          this.#inputs.submitPlanned(cluster, input).catch((error: unknown) => this.#fail(cluster, error))
+          this.#submitPlanned(cluster, input).catch((error: unknown) => this.#fail(cluster, error))
         },
       }
       let replay: Iterable<void> = []
@@ -177,11 +180,51 @@ export class Round {
     this.instructorFeed.sendSnapshot(page, this.#ports.clock.now())
   }
 
-  // Inputs.
+  // Inputs. Each is queued in order, then persisted, and only then applied.
 
-  /** Atomically submits one input to each cluster. Resolves once they are durable, or rejects with `NotStoredError`. */
+  /**
+   * Atomically submits one input to each of the clusters that has not ended. Resolves once the inputs are durable.
+   * Rejects with `NotStoredError`.
+   */
   async submit(clusters: readonly Cluster[], createInput: InputFactory, requestId: IdempotencyKey): Promise<void> {
-    await this.#inputs.submit(clusters, createInput, requestId, this.#ports.clock.now())
+    const wallMs = this.#ports.clock.now()
+    const prepared = clusters
+      .filter(cluster => !cluster.ended)
+      .map(cluster => {
+        const input = createInput(cluster.nextTimestamp(wallMs), cluster)
+        return { cluster, input, slot: cluster.enqueue(input) }
+      })
+    if (prepared.length === 0) throw new NotStoredError({ code: 'round-over' })
+    let durable = false
+    try {
+      await this.#log.append(
+        prepared.map(({ cluster, input }) => ({ cluster: cluster.index, entry: { t: 'input', input } })),
+        requestId,
+      )
+      durable = true
+    } finally {
+      for (const { slot } of prepared) slot.settle(durable)
+      for (const { cluster } of prepared) this.#pump.runAfterChange(cluster)
+    }
+  }
+
+  /**
+   * Submits an input that the server generated. If the write fails it schedules a retry, since no user will resend it.
+   */
+  async #submitPlanned(cluster: Cluster, input: Input): Promise<void> {
+    const slot = cluster.enqueue(input)
+    try {
+      await this.#log.append([{ cluster: cluster.index, entry: { t: 'input', input } }])
+    } catch (error) {
+      slot.settle(false)
+      cluster.requeuePlanned(input)
+      ignoreNotStored(error)
+      // Retry after a delay. A full log rejects immediately, so an immediate retry would starve the event loop.
+      this.#pump.schedule(cluster, RETRY_WALL_MS)
+      return
+    }
+    slot.settle(true)
+    this.#pump.runInTurn(cluster)
   }
 
   /**

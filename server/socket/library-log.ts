@@ -2,13 +2,7 @@
 const LINES_PER_MINUTE = 20
 const LINE_LENGTH_MAX = 300
 
-export interface ColyseusLogger {
-  debug(...parts: unknown[]): void
-  trace(...parts: unknown[]): void
-  info(...parts: unknown[]): void
-  warn(...parts: unknown[]): void
-  error(...parts: unknown[]): void
-}
+type ColyseusLogger = Pick<Console, 'debug' | 'trace' | 'info' | 'warn' | 'error'>
 
 /**
  * Returns a logger for Colyseus that forwards only warnings and errors to `write`, rate-limited and truncated to one

@@ -463,7 +463,7 @@ type PuzzleCommand =
   | { kind: 'predict-attack' }
 
 /** The session state for instructors. `nowMs` is the server's clock, on which session and slide times are based. */
-export interface SessionUpdate {
+interface SessionUpdate {
   running: RunningSession | null
   nowMs: number
 }

@@ -62,7 +62,7 @@ export interface Newcomer {
   isClaim: boolean
 }
 
-type Dependencies = Pick<ClassContext, 'record' | 'recordStore' | 'log' | 'connectedIds' | 'connections'> & {
+type Dependencies = Pick<ClassContext, 'record' | 'recordStore' | 'log' | 'clock' | 'connectedIds' | 'connections'> & {
   disconnectStudents(ids: readonly string[], why: 'evicted'): void
   deleteOrphanedWork(): void
 }
@@ -71,15 +71,13 @@ type JoinResult = { ok: true; id: string; token: string } | { ok: false; reason:
 
 export class Newcomers {
   readonly #context: Dependencies
-  readonly #now: () => number
   readonly #attendances = new Map<string, Attendance>()
   /** The students whose join is being written. */
   readonly #joiningIds = new Set<string>()
   #evictionCount = 0
 
-  constructor(context: Dependencies, now: () => number) {
+  constructor(context: Dependencies) {
     this.#context = context
-    this.#now = now
   }
 
   /** Returns whether a newcomer can join the game, if necessary by an eviction. */
@@ -115,7 +113,7 @@ export class Newcomers {
   #findEvictable(record: ClassRecord): string | null {
     const ids = findEvictableNames(record).map(({ id }) => id)
     const isLongGone = (id: string): boolean =>
-      !this.#isPresent(id) && this.#now() - (this.#attendances.get(id)?.sinceMs ?? 0) >= EVICTION_GRACE_MS
+      !this.#isPresent(id) && this.#context.clock.now() - (this.#attendances.get(id)?.sinceMs ?? 0) >= EVICTION_GRACE_MS
     return ids.find(id => this.#hasLeftBriefly(id)) ?? ids.find(isLongGone) ?? null
   }
 
@@ -174,7 +172,7 @@ export class Newcomers {
     // A joining student counts as connected already, although their page is not yet registered.
     this.#attendances.set(id, {
       isConnected: wantsSeat,
-      sinceMs: this.#now(),
+      sinceMs: this.#context.clock.now(),
       connectedMs: 0,
       isLatecomer: result.record.clusters.length > 0,
       firstJoin: { load, token },
@@ -212,15 +210,15 @@ export class Newcomers {
     const attendance = this.#attendances.get(id)
     if (attendance === undefined || attendance.isConnected) return
     attendance.isConnected = true
-    attendance.sinceMs = this.#now()
+    attendance.sinceMs = this.#context.clock.now()
   }
 
   recordDisconnect(id: string): void {
     const attendance = this.#attendances.get(id)
     if (attendance === undefined || !attendance.isConnected) return
-    attendance.connectedMs += this.#now() - attendance.sinceMs
+    attendance.connectedMs += this.#context.clock.now() - attendance.sinceMs
     attendance.isConnected = false
-    attendance.sinceMs = this.#now()
+    attendance.sinceMs = this.#context.clock.now()
   }
 
   /** Protects a student who acts or saves work from eviction. Resolves to null once persisted, or to why it failed. */

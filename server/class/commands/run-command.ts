@@ -37,22 +37,15 @@ import {
 } from '#shared/lesson/sessions/transitions.ts'
 import type { SessionContext } from '#shared/lesson/sessions/transitions.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
-import type { ClassContext } from '../context.ts'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'
-
-type SessionCommandContext = Pick<
-  ClassContext,
-  'record' | 'recordStore' | 'connectedIds' | 'changed' | 'connections'
-> & {
-  readonly questions: Questions
-}
+import type { RoundLifecycle } from '../round-lifecycle.ts'
 
 /**
  * Runs a command that starts, edits or moves through the session plan (the agenda of a lesson), or changes the slide
  * shown. Resolves to null once persisted, or to the reason for refusal.
  */
 async function runSessionCommand(
-  context: SessionCommandContext,
+  context: CommandContext,
   commandId: CommandOrigin,
   command: SessionCommand,
 ): Promise<ServerError | null> {
@@ -95,6 +88,7 @@ export interface CommandContext extends RosterContext, OwnedClass {
   readonly questions: Questions
   readonly scores: Scores
   readonly quota: DiskQuota
+  readonly rounds: RoundLifecycle
   readonly roundLoader: RoundLoader
   /** Returns a seed for a new round. */
   newSeed(): Seed
@@ -194,8 +188,8 @@ export async function runCommand(
 }
 
 /** Returns whether the round has ended, but the write that starts its debrief has failed. */
-const hasMissedDebrief = ({ record, round, roundLoader }: CommandContext): boolean =>
-  record.phase === 'round' && round?.number === record.round && round.over && !roundLoader.isClosing
+const hasMissedDebrief = ({ record, round, rounds }: CommandContext): boolean =>
+  record.phase === 'round' && round?.number === record.round && round.over && !rounds.isClosing
 
 /** Sets the fault plan for the next rounds. Only instructors are notified. */
 async function setPlan(

@@ -141,7 +141,6 @@ export class RoundLoader implements MemoryTenant {
   readonly #class: Dependencies
   readonly #rounds: RoundLifecycle
   readonly #budget: MemoryBudget
-  readonly #now: () => number
   #state: LoadState = { is: 'stored' }
   #whyPaused: PauseReason = { code: 'paused-by-restart' }
   #loading: Promise<void> = Promise.resolve()
@@ -149,19 +148,12 @@ export class RoundLoader implements MemoryTenant {
   #lastUsedMs = 0
   readonly #interruptedAtMs: number
 
-  /** `interruptedAtMs` is when the previous owner of the class last wrote to its log, on the clock of `now`. */
-  constructor(
-    context: Dependencies,
-    rounds: RoundLifecycle,
-    budget: MemoryBudget,
-    now: () => number,
-    interruptedAtMs = -Infinity,
-  ) {
+  /** `interruptedAtMs` is when the previous owner of the class last wrote to its log, on the class's clock. */
+  constructor(context: Dependencies, rounds: RoundLifecycle, budget: MemoryBudget, interruptedAtMs = -Infinity) {
     this.#interruptedAtMs = interruptedAtMs
     this.#class = context
     this.#rounds = rounds
     this.#budget = budget
-    this.#now = now
   }
 
   get loadState(): RoundLoadState {
@@ -183,10 +175,6 @@ export class RoundLoader implements MemoryTenant {
     if (state.is === 'reading') return state.entriesBytes + (state.round?.heapBytes ?? 0)
     return this.#rounds.isClosing ? 0 : (this.#rounds.current?.heapBytes ?? 0)
   }
-  /** Whether the results of a finished round are still being stored and sent. */
-  get isClosing(): boolean {
-    return this.#rounds.isClosing
-  }
   get isInUse(): boolean {
     return !this.#class.connections.isEmpty && !this.#isFinished
   }
@@ -202,7 +190,7 @@ export class RoundLoader implements MemoryTenant {
 
   /** Marks the round as in memory. Also called just before a new round is created. */
   markLoaded(): void {
-    this.#lastUsedMs = this.#now()
+    this.#lastUsedMs = this.#class.clock.now()
     this.#setState({ is: 'held' })
   }
 
@@ -213,13 +201,13 @@ export class RoundLoader implements MemoryTenant {
   request(viewer: 'instructor' | 'student' | 'projector'): void {
     const { record, scores } = this.#class
     if (record.phase !== 'round' && viewer !== 'instructor' && scores.areAvailable) return
-    this.#lastUsedMs = this.#now()
+    this.#lastUsedMs = this.#class.clock.now()
     if (this.#state.is === 'stored') this.#load()
   }
 
   check(): void {
     const state = this.#state
-    const nowMs = this.#now()
+    const nowMs = this.#class.clock.now()
     if (this.isInUse || this.#rounds.isClosing || this.#rounds.current?.instructorFeed.hasUnsentFacts === true)
       this.#lastUsedMs = nowMs
     const unusedMs = nowMs - this.#lastUsedMs
@@ -307,7 +295,7 @@ export class RoundLoader implements MemoryTenant {
       .catch((error: unknown) => {
         if (this.#state !== loading) return
         logger.warn({ class: this.#class.id, err: error }, 'Failed to load the round. Retrying.')
-        this.#setState({ is: 'retrying', atMs: this.#now() + RETRY_MS })
+        this.#setState({ is: 'retrying', atMs: this.#class.clock.now() + RETRY_MS })
       })
   }
 

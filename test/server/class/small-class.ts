@@ -93,7 +93,7 @@ export async function openSmallClass(
   /** Advances the clock until the round is over, and waits until its results have been stored and sent. */
   async function finish(): Promise<void> {
     await clock.advanceUntil('the end of the round', () => session.record.phase !== 'round')
-    await expect.poll(() => session.roundLoader.isClosing, { interval: 1 }).toBe(false)
+    await expect.poll(() => session.rounds.isClosing, { interval: 1 }).toBe(false)
   }
   const end = () => run({ kind: 'end' }).then(finish)
 

@@ -46,7 +46,7 @@ async function startRunningClass(diskBytesMax?: number) {
       await instructor.command({ kind: 'pause' })
       await instructor.command({ kind: 'end' })
       await until('the scores', () => ana.received.result)
-      await until('the stored facts', () => !session.roundLoader.isClosing)
+      await until('the stored facts', () => !session.rounds.isClosing)
     },
     restart: async (): Promise<ClassSession> => {
       await session.dispose()

@@ -76,7 +76,7 @@ describe('a round whose write fails', () => {
     await run({ kind: 'pause' }, { kind: 'end' })
     await write.reached
     write.release(OVERLOADED)
-    await expect.poll(() => session.roundLoader.isClosing, { interval: 1 }).toBe(false)
+    await expect.poll(() => session.rounds.isClosing, { interval: 1 }).toBe(false)
     await end()
     expect(session.record).toMatchObject({ phase: 'debrief', summaries: [{}] })
   })

@@ -35,7 +35,7 @@ async function startClass() {
   const end = async (): Promise<void> => {
     await instructor.command({ kind: 'end' })
     await clock.advance(100)
-    await until('the end of the round', () => !session.roundLoader.isClosing)
+    await until('the end of the round', () => !session.rounds.isClosing)
   }
   return {
     ...{ store, session, instructor, onResultsMissing, score, end },
