@@ -5,7 +5,6 @@ import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { parseCreateClass } from '#shared/wire/parse.ts'
 import { reachableAddresses, hasContainerNetwork } from '../infra/reachable-addresses.ts'
 import { ClassElsewhere } from '../ownership/class-registry.ts'
-import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { resultUploadRoute, roundRoutes } from './class-rounds.ts'
 import { RecordingFinder } from './recording-access.ts'
 import { networkOf, PUBLIC_LINK_NETWORK } from '../infra/networks.ts'
@@ -32,15 +31,14 @@ import { storyRoutes } from './stories.ts'
 import { workRoutes } from './work/routes.ts'
 import type { ReplayPool } from '../work/replay/pool.ts'
 import type { ResultBackfill } from '../work/result-backfill.ts'
-import type { StoryService } from '../work/stories/story-service.ts'
 import { StoreError } from '../store/types.ts'
-import type { Store } from '../store/types.ts'
 import { BUILD_HEADER } from '#shared/wire/headers.ts'
 import { computeBuildId, pageRoutes } from './site/pages.ts'
 import { createKeyCheck, hasInstructorKey } from './server-access.ts'
 import { proxyWarnings } from './site/proxy-warnings.ts'
 import type { Socket } from 'node:net'
 import { scaleTimeout } from '../infra/timeouts.ts'
+import type { RouteDependencies } from './recording-access.ts'
 
 /** Maximum size of a JSON request body. The routes for lessons and for students' work have their own limits. */
 const BODY_BYTES_MAX = 4_096
@@ -50,12 +48,9 @@ const BODY_BYTES_MAX = 4_096
  */
 const CLASS_CREATIONS = { points: 60, windowS: 300 }
 
-export interface AppOptions {
-  classes: ClassRegistry
-  store: Store
+export interface AppOptions extends Pick<RouteDependencies, 'classes' | 'store' | 'stories' | 'wallMs'> {
   replays: ReplayPool
   backfill: Pick<ResultBackfill, 'fillClass'>
-  stories: StoryService
   /** Directory of the built pages. */
   dist: string
   /**
@@ -66,8 +61,6 @@ export interface AppOptions {
   host: string
   /** The key that is needed to open a class. Without it, anyone may open one. */
   openClassKey?: string | undefined
-  /** The wall clock, in ms since 1970. */
-  wallMs(): number
   /** The proxies whose `X-Forwarded-For` header is trusted. Defaults to none. */
   trust?: ProxyTrust
   publicLink?: PublicLink | null

@@ -107,7 +107,7 @@ export function retentionRoutes(router: Express, ports: RouteDependencies): void
     const isDefault =
       untilMs === null ||
       untilMs <= Math.max(wallMs() + SHARE_DAYS_MAX * DAY_MS, homeworkRetentionEndMs(recordOf(row), wallMs()) ?? 0)
-    const hasWork = (await store.sizeOfWork(row.classId)).handedIn > 0
+    const hasWork = (await store.countHandedIn(row.classId)) > 0
     const retentionDays = hasWork ? workRetentionDays(classes.retentionDays) : classes.retentionDays
     const defaultExpiryMs = (retention?.usedAtMs ?? wallMs()) + retentionDays * DAY_MS
     response.json({

@@ -9,9 +9,9 @@ import { logger } from '../infra/logger.ts'
 import { storageGauge, storageLimitGauge } from '../infra/metrics.ts'
 import type { Page } from '../round/page.ts'
 import { MB } from '../store/limits.ts'
-import { StoreError } from '../store/types.ts'
 import type { StorageUsage, Store } from '../store/types.ts'
 import type { ClassRegistry } from './class-registry.ts'
+import { createPoll } from './store-watch.ts'
 
 export const STORAGE_CHECK_INTERVAL_MS = 5_000
 /** Multiple of the limit at which rounds are ended. Up to it, a round that began in time can finish. */
@@ -27,7 +27,6 @@ export function watchStorage(classes: ClassRegistry, store: Store, clock: Clock)
   /** The last warning that each instructor's page has received. */
   const warnings = new WeakMap<Page, ServerReason['code']>()
   let lastLogged: string | null = null
-  let isChecking = false
 
   function report(usage: StorageUsage): void {
     const { bytes, bytesMax } = usage
@@ -52,17 +51,7 @@ export function watchStorage(classes: ClassRegistry, store: Store, clock: Clock)
     }
   }
 
-  function check(): void {
-    if (isChecking) return
-    isChecking = true
-    store
-      .readUsage()
-      .then(report, (error: unknown) => {
-        // The store has logged its failure, and the next check tries again.
-        if (!(error instanceof StoreError)) throw error
-      })
-      .finally(() => (isChecking = false))
-  }
+  const check = createPoll(() => store.readUsage().then(report))
 
   check()
   return clock.every(STORAGE_CHECK_INTERVAL_MS, check)

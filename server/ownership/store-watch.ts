@@ -17,14 +17,26 @@ const POLL_INTERVAL_MS = scaleTimeout(1_000)
  */
 const SILENT_INTERVALS_MAX = 5
 
+/** Returns a function that starts `read`, unless the previous one is still waiting for the store. */
+export function createPoll(read: () => Promise<void>): () => void {
+  let pending: Promise<void> | null = null
+  return () => {
+    pending ??= read()
+      .catch((error: unknown) => {
+        // The store has logged its failure, and the next poll tries again.
+        if (!(error instanceof StoreError)) throw error
+      })
+      .finally(() => (pending = null))
+  }
+}
+
 /** Starts to drop the classes that this server has lost or cannot write. Returns a function that stops it. */
 export function watchStore(classes: ClassRegistry, store: Store, cluster: ServerCluster | null): () => void {
-  let isPolling = false
   let isStopped = false
   // Intervals are counted instead of time, so that a stall of this process is not blamed on the store.
   let silentIntervals = 0
 
-  async function poll(): Promise<void> {
+  const poll = createPoll(async () => {
     // A class that is claimed during the poll is left alone, because the answer may predate the claim.
     const { sessions } = classes
     const owned = await store.listOwned(matchMaker.processId)
@@ -40,7 +52,7 @@ export function watchStore(classes: ClassRegistry, store: Store, cluster: Server
       if (epochs.get(session.id) !== session.ownerEpoch)
         session.stopServing('Another server took it over, or an operator deleted it or replaced its key or links.')
     }
-  }
+  })
 
   const timer = setInterval(() => {
     if (silentIntervals++ === SILENT_INTERVALS_MAX && cluster !== null) {
@@ -48,14 +60,7 @@ export function watchStore(classes: ClassRegistry, store: Store, cluster: Server
       cluster.leave()
       for (const session of classes.sessions) session.stopServing('This server cannot reach the database.')
     }
-    if (isPolling) return
-    isPolling = true
     poll()
-      .catch((error: unknown) => {
-        // The store has logged its failure, and the next poll tries again.
-        if (!(error instanceof StoreError)) throw error
-      })
-      .finally(() => (isPolling = false))
   }, POLL_INTERVAL_MS).unref()
 
   return () => {

@@ -41,7 +41,7 @@ export function startSweeping(
     const { usedAtMs } = (await store.readRetention(classId)) ?? { usedAtMs: null }
     // A class with work, homework, real names, a class list or a lesson will meet again, so it stays open for its
     // retention period.
-    const hasWork = (await store.sizeOfWork(classId)).handedIn > 0
+    const hasWork = (await store.countHandedIn(classId)) > 0
     const isCourse =
       record !== null &&
       (hasHomework(record) ||

@@ -22,9 +22,10 @@ const CACHED_BODIES_MAX = 16
  * Returns a function that converts class rows. Every request with a key reads its class, so a large body is parsed
  * again only if its text has changed. Readers therefore share the result, and must not modify it.
  */
-function createRowParser(): (row: ClassRowText) => ClassRow {
+function createRowParser(): (row: ClassRowText | null) => ClassRow | null {
   const cache = new Map<string, { text: string; body: JsonValue }>()
   return row => {
+    if (row === null) return null
     const cached = cache.get(row.classId)
     const body = cached?.text === row.body ? cached.body : parse(row.body)
     cache.delete(row.classId)
@@ -108,10 +109,7 @@ export function createStore(committer: GroupCommitter, release: () => void = () 
 
     createClass: async (row, processId) =>
       groups.submit({ name: 'createClass', args: [{ ...row, body: JSON.stringify(row.body) }, processId ?? null] }),
-    async readClass(classId) {
-      const row = await groups.submit({ name: 'readClass', args: [classId] })
-      return row === null ? null : toRow(row)
-    },
+    readClass: async classId => toRow(await groups.submit({ name: 'readClass', args: [classId] })),
     async updateBody(classId, ownerEpoch, body, usedAtMs, withdrawnItems = [], isLimited = false) {
       const text = JSON.stringify(body)
       await groups.submit(
@@ -127,10 +125,7 @@ export function createStore(committer: GroupCommitter, release: () => void = () 
         texts.reduce((sum, record) => sum + record.body.length, text.length),
       )
     },
-    async readBinned(classId) {
-      const row = await groups.submit({ name: 'readBinned', args: [classId] })
-      return row === null ? null : toRow(row)
-    },
+    readBinned: async classId => toRow(await groups.submit({ name: 'readBinned', args: [classId] })),
     async append(classId, ownerEpoch, firstSeq, records) {
       const texts = records.map(toText)
       const bytes = texts.reduce((sum, { body }) => sum + body.length, 0)

@@ -86,10 +86,10 @@ const linkHasherOf =
   student =>
     hashSecret(derivePersonalToken(coInstructorKey, student))
 
-function requireStudent({ students }: ClassRecord, id: string): StudentCredentials['student'] {
+function requireStudent({ students }: ClassRecord, id: string): Student {
   const student = students.find(candidate => candidate.id === id)
   if (student === undefined) throw notInClassError()
-  return { id, name: student.name }
+  return student
 }
 
 /**
@@ -163,7 +163,7 @@ export class Roster {
     const session = await this.owner(context)
     if (session === null)
       return this.#classes.runExclusive(context.code, async () => {
-        const state = await this.#stateOf(context)
+        const state = await this.requireAuthorized(context)
         requireStudent(state.body, id)
         await write(state, state.body)
       })
@@ -217,11 +217,11 @@ export class Roster {
         return addToRoster(before, id, name, hashSecret(token), { joinedBy, joinedAtMs, ...claim })
       }
       const record = await this.change(context, update, areTypedNamesFull(context.record))
-      return { student: requireStudent(record, id), token }
+      return { student: { id, name: requireStudent(record, id).name }, token }
     }
     const added = await session.newcomers.add(newcomer)
     if (!added.ok) throw refusalOf(added.reason)
-    return { student: requireStudent(session.record, added.id), token: added.token }
+    return { student: { id: added.id, name: requireStudent(session.record, added.id).name }, token: added.token }
   }
 
   /** Protects a student from eviction, before work is stored that must not be lost. */
@@ -273,9 +273,7 @@ export class Roster {
       updateStudent(current, id, student => withRenewedLink(student, linkHasherOf(coInstructorKey))),
     )
     this.#disconnectOldLink(context, id)
-    const student = record.students.find(candidate => candidate.id === id)
-    if (student === undefined) throw notInClassError()
-    return toCredentials(student, coInstructorKey)
+    return toCredentials(requireStudent(record, id), coInstructorKey)
   }
 
   /** Applies `renewAllLinks` in one write, and disconnects the pages whose tokens it has ended. */
@@ -315,11 +313,6 @@ export class Roster {
     if (session !== null) await cleanUpRemoved(session, removed)
   }
 
-  /** Throws `RequestRefused` if the request's key has been replaced since the request arrived. */
-  async requireAuthorized(context: WorkContext): Promise<void> {
-    await this.#stateOf(context)
-  }
-
   /** Merges the record of each `from` into that of its `into`. A connected page of `from` has to join again. */
   async merge(context: WorkContext, merges: readonly StudentMerge[]): Promise<void> {
     await this.change(context, record =>
@@ -354,10 +347,10 @@ export class Roster {
   #changeClosedClass(context: WorkContext, update: RecordUpdate, removesStudents: boolean): Promise<ClassChange> {
     const { code } = context
     return this.#classes.runExclusive(code, async () => {
-      const dryRun = update((await this.#stateOf(context)).body)
+      const dryRun = update((await this.requireAuthorized(context)).body)
       if (!dryRun.ok) return dryRun
       const { ownerEpoch } = await this.#store.acquire(code)
-      const { body } = await this.#stateOf(context)
+      const { body } = await this.requireAuthorized(context)
       const change = update(body)
       if (!change.ok) return change
       const owned = { store: this.#store, id: code, ownerEpoch }
@@ -367,8 +360,8 @@ export class Roster {
     })
   }
 
-  /** Reads the stored state of the class, and checks that the request is authorised in it. */
-  async #stateOf(context: WorkContext): Promise<ClassState> {
+  /** Reads the stored state of the class, and throws `RequestRefused` unless the request is authorised in it. */
+  async requireAuthorized(context: WorkContext): Promise<ClassState> {
     const row = await this.#store.readClass(context.code)
     const body = row === null ? null : recordOf(row)
     if (row === null || body === null) throw new RequestRefused(JOIN_ERROR_CODES.noClass, { code: 'class-not-found' })

@@ -99,7 +99,7 @@ export function createWorkRouters(router: Router, ports: RouteDependencies, rost
       if (current.role !== role) throw refuse(role, state.body)
       // The student was merged into another. The page retries, and is then the other student.
       if (current.role === 'student' && requester.role === 'student' && current.id !== requester.id)
-        throw new RequestRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
+        throw unavailableError()
     }
     const studentId = requester.role === 'student' ? requester.id : null
     const isOnList = record.students.some(student => student.id === studentId && isListed(student))

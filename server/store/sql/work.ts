@@ -149,16 +149,10 @@ export const workCalls: SqlCallsOf<keyof WorkStore> = {
       Number(isSubmittedOnly),
       ...(student === null ? [] : [student]),
     ),
-  *countHandedIn(classId, item) {
-    const sql = 'SELECT count(*) AS count FROM work WHERE class_id = ? AND item = ? AND handed_in > 0'
-    return (yield* queryOne<{ count: number }>(sql, classId, item))?.count ?? 0
-  },
-  *sizeOfWork(classId) {
-    return {
-      bytes: yield* sumBytes('class_id = ?', classId),
-      handedIn: yield* countItems('class_id = ? AND handed_in > 0', classId),
-    }
-  },
+  countHandedIn: (classId, item) =>
+    item === undefined
+      ? countItems('class_id = ? AND handed_in > 0', classId)
+      : countItems('class_id = ? AND item = ? AND handed_in > 0', classId, item),
   *trimWork(classId, ownerEpoch, retainedIds) {
     yield* requireOwner(classId, ownerEpoch)
     return yield* deleteSomeStudentsWork(classId, retainedIds)

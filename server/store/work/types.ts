@@ -42,12 +42,6 @@ interface WorkWriteOptions {
   readonly replaces?: Pick<WorkHead, 'student' | 'version'>
 }
 
-/** Totals for a class: the size of its work, and the number of submitted items. */
-interface WorkSize {
-  readonly bytes: number
-  readonly handedIn: number
-}
-
 /** The store's calls for students' work. */
 export interface WorkStore {
   /**
@@ -68,9 +62,8 @@ export interface WorkStore {
    * With `isSubmittedOnly`, it leaves out the items that have only a draft.
    */
   listWork(classId: string, student: string | null, isSubmittedOnly?: boolean): Promise<WorkHead[]>
-  /** Counts the students who have handed in an item. */
-  countHandedIn(classId: string, item: string): Promise<number>
-  sizeOfWork(classId: string): Promise<WorkSize>
+  /** Counts the students who have handed in an item or, without `item`, all submitted items of the class. */
+  countHandedIn(classId: string, item?: string): Promise<number>
   /**
    * Deletes the work of some students who are not in `retainedIds`, and returns whether there were any. Call it until
    * it returns false. SQLite leaves no trace of the data in its files.

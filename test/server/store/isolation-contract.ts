@@ -43,7 +43,7 @@ const readEverything = (store: Store, id: string): Promise<unknown[]> =>
     store.listHistory(id, 'ada', item),
     store.readHistory(id, 'ada', item, 1),
     store.countHandedIn(id, item),
-    store.sizeOfWork(id),
+    store.countHandedIn(id),
   ])
 
 /** The writes to class C that take an epoch. */
@@ -139,7 +139,9 @@ export function isolationContract(getStore: () => Store): void {
   test('a rewrite with a body keeps the work', async () => {
     const store = await filled()
     await store.rewrite('C', 1, {}, [])
-    expect(await store.sizeOfWork('C')).toEqual({ bytes: 310, handedIn: 1 })
+    const work = await store.listWork('C', null)
+    expect(work).toMatchObject([{ bytes: 300, handedIn: 1 }])
+    expect(await store.listHistory('C', 'ada', work[0]!.item)).toHaveLength(1)
   })
 
   test('a student may fill the quota to the last byte', async () => {

@@ -50,10 +50,7 @@ export function workContract(
     expect([await store.countHandedIn('C', 'sheet.explain.r1'), await store.countHandedIn('C', draft.item)]).toEqual([
       2, 0,
     ])
-    expect([await store.sizeOfWork('C'), await store.sizeOfWork('D')]).toEqual([
-      { bytes: 900, handedIn: 2 },
-      { bytes: 0, handedIn: 0 },
-    ])
+    expect([await store.countHandedIn('C'), await store.countHandedIn('D')]).toEqual([2, 0])
     expect((await store.readRetention('C'))?.usedAtMs).toBe(5_000)
   })
 
@@ -124,7 +121,7 @@ export function workContract(
     expect((await store.listHistory('C', 'ada', item)).map(({ head }) => head)).toEqual(['ada', 'ben', 'new'])
     expect([await writers('C'), await store.readHistory('C', 'ada', item, 2)]).toEqual([['ada'], ...archiveOf('ben')])
     await store.trimWork('C', 1, [])
-    expect(await store.sizeOfWork('C')).toEqual({ bytes: 0, handedIn: 0 })
+    expect(await store.listWork('C', null)).toEqual([])
   })
 
   contractTest('numbers merged histories of different lengths consecutively', async () => {
