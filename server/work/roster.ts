@@ -43,8 +43,7 @@ import type { NamesakeChoice } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { Newcomer } from '../class/attendance/newcomers.ts'
 import type { ClassSession } from '../class/class-session.ts'
-import { withSeatLocations, cleanUpRemoved } from '../class/commands/roster.ts'
-import type { RemovedStudent } from '../class/commands/roster.ts'
+import { cleanUpRemoved } from '../class/commands/roster.ts'
 import { recordOf, writeRecord, deleteWorkOfOthers } from '../class/record-store.ts'
 import { derivePersonalToken, hashSecret, newSeatToken, newStudentId } from '../infra/secrets.ts'
 import { runInSlices } from '../infra/time-slices.ts'
@@ -301,16 +300,17 @@ export class Roster {
   async remove(context: WorkContext, { students, isProvisionalOnly = false }: StudentRemoval): Promise<void> {
     const session = await this.owner(context)
     const requested = new Set(students)
-    let removed: readonly RemovedStudent[] = []
+    let before = context.record
+    let ids: readonly string[] = []
     const update = (record: ClassRecord): ClassChange => {
-      const ids = record.students
+      before = record
+      ids = record.students
         .filter(student => requested.has(student.id) && (!isProvisionalOnly || isProvisional(student)))
         .map(({ id }) => id)
-      removed = withSeatLocations(record, ids)
       return acceptChange(removeStudents(record, ids))
     }
     await this.change(context, update, true)
-    if (session !== null) await cleanUpRemoved(session, removed)
+    if (session !== null) await cleanUpRemoved(session, before, ids)
   }
 
   /** Merges the record of each `from` into that of its `into`. A connected page of `from` has to join again. */

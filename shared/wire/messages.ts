@@ -129,7 +129,6 @@ export type InstructorCommand =
   /** Resets all clocks, undoing the effects of clock faults that are no longer active. */
   | { kind: 'set-clocks'; cluster: number | null }
   | { kind: 'rename'; student: string; name: string }
-  | { kind: 'remove'; student: string }
   /** Moves a student to another seat, swapping with its occupant. */
   | { kind: 'move'; student: string; cluster: number; seat: number }
   /** During a round, hands a connected student's node to a bot (`on`) or back to the student. */

@@ -109,7 +109,6 @@ const commandSchema = (plan: z.ZodType<FaultPlan>) =>
     z.strictObject({ kind: z.literal('run-plan'), cluster: cluster.nullable(), plan }),
     z.strictObject({ kind: z.literal('set-clocks'), cluster: cluster.nullable() }),
     z.strictObject({ kind: z.literal('rename'), student: id, name: z.string().max(TEXT_LENGTH_MAX * 2) }),
-    z.strictObject({ kind: z.literal('remove'), student: id }),
     z.strictObject({ kind: z.literal('move'), student: id, cluster, seat: z.int().min(0).max(99) }),
     z.strictObject({ kind: z.literal('bot'), student: id, on: z.boolean() }),
     z.strictObject({

@@ -8,12 +8,13 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { CLUSTER_NAMES } from '#shared/classroom/form-clusters.ts'
 import { missions } from '#shared/missions/index.ts'
 import { DEMO_CODE } from '#shared/wire/demo.ts'
+import type { CreatedClass } from '#shared/wire/messages.ts'
 import { texts as demoText } from '#text/demo'
 import { textsIn as joinTextIn } from '#text/join'
 import { texts as sessionText } from '#text/session'
 import { closeLater, temporaryFolder } from '../cleanup.ts'
 import { isMissing } from '../needs.ts'
-import { expectOk, joinAt, openClassAt, startRound } from '../server/harness/classroom.ts'
+import { expectOk, joinAt, openClassAt, removeStudentAt, startRound } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
 import { TestClock } from '../server/harness/clock.ts'
 import { forEachOverlay } from '../shots/layout-problems.ts'
@@ -156,6 +157,7 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
   })
 
   describe('leaves no English on the screens of a class', () => {
+    let opened: CreatedClass
     let code: string
     /** A second instructor, connected through the SDK. */
     let control: TestPage
@@ -169,7 +171,7 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
         await page.goto(`${app.served.url}${path}?lang=${PSEUDO_LANGUAGE}${rest}`)
         return page
       }
-      const opened = await openClassAt(app.served.url, accent('Distributed systems'))
+      opened = await openClassAt(app.served.url, accent('Distributed systems'))
       code = opened.code
       control = await joinAt(app.served.url, code, { role: 'instructor', secret: opened.secret })
       await expectOk(control.command({ kind: 'stand-in', afterS: 0 }))
@@ -189,8 +191,7 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
       for (const name of ['Ben', 'Chen'])
         peers.push(await joinAt(app.served.url, code, { role: 'student', name: accent(name) }))
       closeLater(async () => {
-        for (const peer of peers)
-          await expectOk(control.command({ kind: 'remove', student: (await peer.first('welcome')).student }))
+        for (const peer of peers) await removeStudentAt(app.served.url, opened, (await peer.first('welcome')).student)
       })
       await startRound(control, 3, false, { level: 'L1' })
       // Two leaders in one term are a violation, and the student is warned against voting for both.

@@ -16,7 +16,14 @@ import { openFault, showSection } from '../e2e/instructor/round-steps.ts'
 import { hideAdvanced } from '../e2e/instructor/steps.ts'
 import { storeSeat } from '../e2e/lesson/partitioned-class.ts'
 import { pressUntil, waitForRound, waitForDebrief } from '../e2e/student/steps.ts'
-import { createTestClass, expectOk, factsOf, joinAt, openClassAt } from '../server/harness/classroom.ts'
+import {
+  createTestClass,
+  expectOk,
+  factsOf,
+  joinAt,
+  openClassAt,
+  removeStudentAt,
+} from '../server/harness/classroom.ts'
 import type { TourContext } from './tour-context.ts'
 import { PAGE_SCREENS, STUDENT_SCREENS, unscrolled } from './layout-problems.ts'
 import type { Screen } from './layout-problems.ts'
@@ -40,6 +47,7 @@ async function gatherClass(tour: TourContext) {
   return {
     ...tour,
     code,
+    secret,
     instructor,
     students,
     student: pages.student,
@@ -173,14 +181,14 @@ async function tourDebrief({ student, command, stop, stopInLight }: ClassTour): 
 }
 
 /** Tours the notices for a student who cannot play, and the closed class. */
-async function tourEnd({ url, code, instructor, student, view, command, stop }: ClassTour): Promise<void> {
+async function tourEnd({ url, code, secret, instructor, student, view, command, stop }: ClassTour): Promise<void> {
   const token = await student.evaluate(key => JSON.parse(localStorage.getItem(key)!).token, `netsplit-seat-${code}`)
   await joinAt(url, code, { role: 'student', name: 'Ana', token })
   await stop('student', 'other-tab', `text=${commonTextIn('es').link.replaced}`)
   await student.getByRole('button', { name: playTextIn('es').playHere }).click()
   await student.locator('.briefing-goal, .debrief-screen, dialog').first().waitFor()
   const seats = [...instructor.lobby.clusters].flatMap(cluster => [...cluster.seats])
-  await command({ kind: 'remove', student: seats.find(({ name }) => name === 'Ana')!.student })
+  await removeStudentAt(url, { code, secret }, seats.find(({ name }) => name === 'Ana')!.student)
   await stop('student', 'removed', `text=${commonTextIn('es').link.removed}`, [])
   await command({ kind: 'close' })
   await stop('projector', 'closed', `text=${projectorTextIn('es').overNote}`, [])

@@ -2,8 +2,6 @@
 
 import { moveStudent, seatOf } from '#shared/classroom/seats.ts'
 import type { SeatLocation } from '#shared/classroom/seats.ts'
-import { removeStudents } from '#shared/classroom/students.ts'
-import { acceptChange, rejectChange } from '#shared/classroom/class-record.ts'
 import type { ClassRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { withoutNotes } from '#shared/lesson/markup/notes.ts'
@@ -20,42 +18,25 @@ export interface RosterContext extends ClassContext {
   disconnectStudents(ids: readonly string[]): void
 }
 
-/** A student being removed from the roster, and their former seat. */
-export interface RemovedStudent {
-  id: string
-  place: SeatLocation | null
-}
-
-export const withSeatLocations = (record: ClassRecord, ids: readonly string[]): RemovedStudent[] =>
-  ids.map(id => ({ id, place: seatOf(record, id) }))
-
-/** Removes a student from the roster and deletes their work. During a round a bot takes the seat. */
-export async function removeFromRoster(
+/**
+ * Cleans up after students are removed: disconnects them, reassigns their seats and deletes their work. `before` is the
+ * record from which they were removed.
+ */
+export async function cleanUpRemoved(
   context: RosterContext,
-  commandId: CommandOrigin,
-  student: string,
-): Promise<ServerError | null> {
-  let removed: readonly RemovedStudent[] = []
-  const refusal = await applyChange(context, commandId, record => {
-    if (!record.students.some(({ id }) => id === student)) return rejectChange({ code: 'student-not-found' })
-    removed = withSeatLocations(record, [student])
-    return acceptChange(removeStudents(record, [student]))
-  })
-  if (refusal === null) await cleanUpRemoved(context, removed)
-  return refusal
-}
-
-/** Cleans up after students are removed: disconnects them, reassigns their seats and deletes their work. */
-export async function cleanUpRemoved(context: RosterContext, removed: readonly RemovedStudent[]): Promise<void> {
+  before: ClassRecord,
+  ids: readonly string[],
+): Promise<void> {
   // Disconnect all of them before the first `await`, so that a failed write cannot leave any connected.
-  context.disconnectStudents(removed.map(({ id }) => id))
-  await reassignSeats(context, removed).finally(() => deleteOrphanedWork(context))
+  context.disconnectStudents(ids)
+  const vacated = ids.flatMap(id => seatOf(before, id) ?? [])
+  await reassignSeats(context, vacated).finally(() => deleteOrphanedWork(context))
 }
 
-async function reassignSeats(context: RosterContext, removed: readonly RemovedStudent[]): Promise<void> {
-  for (const { place } of removed) {
+async function reassignSeats(context: RosterContext, vacated: readonly SeatLocation[]): Promise<void> {
+  for (const place of vacated) {
     const { round } = context
-    if (place === null || round === null || context.record.phase !== 'round') continue
+    if (round === null || context.record.phase !== 'round') continue
     // A latecomer may have taken the seat in the meantime.
     if (context.record.clusters[place.cluster]?.seats[place.seat] === null)
       round.seatPages.leave(place.cluster, place.seat)

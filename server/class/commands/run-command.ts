@@ -23,7 +23,7 @@ import { askForPrediction, hasAllPuzzles, projectAttack } from '../puzzles.ts'
 import type { Questions } from '../questions.ts'
 import type { Scores } from '../scores.ts'
 import { validateCustomPlan } from './plan-commands.ts'
-import { moveToSeat, removeFromRoster, sendInstructorMessage, setStandIn } from './roster.ts'
+import { moveToSeat, sendInstructorMessage, setStandIn } from './roster.ts'
 import type { RosterContext } from './roster.ts'
 import { runRoundCommand } from './round-commands.ts'
 import {
@@ -158,8 +158,6 @@ export async function runCommand(
       return applyChange(context, commandId, record => setOptions(record, { realNames: command.on }))
     case 'rename':
       return applyChange(context, commandId, record => renameStudent(record, command.student, command.name))
-    case 'remove':
-      return removeFromRoster(context, commandId, command.student)
     case 'show':
     case 'blank':
     case 'session':

@@ -3,7 +3,7 @@ import { PRESS_GUARD_MS } from '#client/model/student/press-guard.ts'
 import { texts as commonText } from '#text/common'
 import { texts as joinText } from '#text/join'
 import { texts } from '#text/play'
-import { expectOk, startRound } from '../../server/harness/classroom.ts'
+import { expectOk, removeStudentAt, startRound } from '../../server/harness/classroom.ts'
 import { setUpSite } from '../harness/site.ts'
 import { openClass } from '../instructor/steps.ts'
 
@@ -82,10 +82,10 @@ describe("a student's seat", () => {
   })
 
   test('can be requested again after the instructor removed the student', async () => {
-    const { instructor, join } = await openClass(site)
+    const { code, secret, instructor, join } = await openClass(site)
     const tab = await join()
     await expect.poll(() => instructor.lobby.here).toBe(1)
-    await expectOk(instructor.command({ kind: 'remove', student: instructor.lobby.clusters[0]!.seats[0]!.student }))
+    await removeStudentAt(site.url, { code, secret }, instructor.lobby.clusters[0]!.seats[0]!.student)
     await tab.waitForText(commonText.link.removed)
     await tab.click('button', texts.joinAgain)
     await tab.findControl('button', joinText.joinClass)

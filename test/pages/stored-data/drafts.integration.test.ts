@@ -12,7 +12,7 @@ import { texts as sheetText } from '#text/sheet'
 import { texts as termText } from '#text/term'
 import { temporaryFolder } from '../../cleanup.ts'
 import { createClassWithHomework } from '../../e2e/homework/steps.ts'
-import { expectOk, openClassAt, startTestServer } from '../../server/harness/classroom.ts'
+import { openClassAt, removeStudentAt, startTestServer } from '../../server/harness/classroom.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { setUpSite } from '../harness/site.ts'
 import { openClass } from '../instructor/steps.ts'
@@ -85,7 +85,7 @@ describe('the seats, keys and drafts in a browser', () => {
     await write(sheet, 'Private.')
     sheet.close()
     const [, student = ''] = /draft-\w+-([^-]+)/.exec(storedKeys()) ?? []
-    await expectOk(created.instructor.command({ kind: 'remove', student }))
+    await removeStudentAt(site.url, created, student)
     await expect.poll(storedKeys).not.toContain(created.code)
   })
 

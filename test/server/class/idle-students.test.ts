@@ -2,7 +2,7 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
-import { createTestSession, FakePage } from '../harness/session.ts'
+import { createTestSession, FakePage, removeStudent } from '../harness/session.ts'
 
 /** Tests how idle students are reported, replaced by a bot and given their node back. */
 
@@ -228,7 +228,7 @@ describe('idle students', () => {
     const decisionCount = (): number => session.round?.clusters[0]?.results.quality.result()[0]?.decisions.length ?? 0
     await until('a decision', () => decisionCount() > 0)
     const dan = await FakePage.student(session, 'Dan')
-    await expectCommandOk({ kind: 'remove', student: ann!.id })
+    await removeStudent(session, ann!.id)
     await advanceSeconds(1)
     expect(dan.received.self?.[0]?.self.id).toBe('A')
     expect(decisionCount()).toBe(0)

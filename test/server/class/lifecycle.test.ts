@@ -8,6 +8,7 @@ import {
   formatRejection,
   joinAt,
   openClassAt,
+  removeStudentAt,
   startRound,
   textOf,
   until,
@@ -119,8 +120,8 @@ describe('the class lifecycle', () => {
   })
 
   test('removes a student from the lobby immediately', async () => {
-    const { instructor, students } = await createTestClass(server.url, 2)
-    await server.apply(instructor.command({ kind: 'remove', student: (await students[1]!.first('welcome')).student }))
+    const { opened, instructor, students } = await createTestClass(server.url, 2)
+    await removeStudentAt(server.url, opened, (await students[1]!.first('welcome')).student)
     await server.clock.advanceUntil('one is left', () => instructor.lobby.here === 1)
     expect(instructor.lobby.clusters[0]!.seats.filter(seat => seat.student !== '')).toHaveLength(1)
   })
@@ -360,7 +361,7 @@ describe('the class lifecycle', () => {
       () => factsOf(instructor).filter(fact => fact.kind === 'fault-ended').length === 3,
     )
     const token = (await students[1]!.first('welcome')).token
-    await server.apply(instructor.command({ kind: 'remove', student: (await students[1]!.first('welcome')).student }))
+    await removeStudentAt(server.url, opened, (await students[1]!.first('welcome')).student)
     expect(await until('the line', () => students[1]!.closed)).toMatchObject({ code: 4101 })
     await expect(joinAt(server.url, opened.code, { role: 'student', name: 'x', token })).rejects.toMatchObject({
       code: 401,

@@ -3,7 +3,7 @@ import { ROSTER_SIZE_MAX } from '#shared/classroom/limits.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
 import { TABLE_LIFETIME_MS, tablesOf } from '#shared/classroom/tables.ts'
 import { textOf } from '../harness/classroom.ts'
-import { createTestSession, FakePage } from '../harness/session.ts'
+import { createTestSession, FakePage, removeStudent } from '../harness/session.ts'
 
 /** Creates a class whose three students fill one cluster. */
 async function createClass(options: Parameters<typeof createTestSession>[0] = {}) {
@@ -89,9 +89,9 @@ describe('a student who waits for a node', () => {
   })
 
   test('counts once after getting a node during the vote', async () => {
-    const { instructor, ana, late, view } = await openVote()
+    const { session, ana, late, view } = await openVote()
     await late.vote(1, 0)
-    await instructor.command({ kind: 'remove', student: ana.id })
+    await removeStudent(session, ana.id)
     expect(late.received.self).toBeDefined()
     await late.vote(1, 1)
     expect(view()?.tally).toMatchObject([{ count: 0 }, { count: 1 }])

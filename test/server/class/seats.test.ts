@@ -4,7 +4,7 @@ import type { NodeWorld } from '#shared/sim/model/world.ts'
 import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import { partial } from '../../partial.ts'
 import { createTinyMission, requestOf, selfOf } from '../../shared/analysis/tiny-mission.ts'
-import { CODE, FakePage } from '../harness/session.ts'
+import { CODE, FakePage, removeStudent } from '../harness/session.ts'
 import { holdNext } from '../store/hold.ts'
 import { aPiece } from '../store/work-contract.ts'
 import { noticesOf, openSmallClass, OVERLOADED, spyPage } from './small-class.ts'
@@ -84,9 +84,9 @@ describe('the handover of a seat', () => {
   })
 
   test("to a waiting student starts a new score, even before the removed student's bot has taken over", async () => {
-    const { session, ada, run, logged } = await openSmallClass('round', { studentCount: 3 })
+    const { session, ada, logged } = await openSmallClass('round', { studentCount: 3 })
     const waiting = await FakePage.student(session, 'Cy')
-    await run({ kind: 'remove', student: ada.id })
+    await removeStudent(session, ada.id)
     expect(await logged('seat')).toMatchObject([TO_BOT, { ...TO_STUDENT, reason: 'latecomer' }])
     expect(waiting.received.self).toHaveLength(1)
   })
@@ -125,30 +125,31 @@ describe('the handover of a seat', () => {
 
 describe('removing students', () => {
   test('disconnects them, even if the handover of a seat fails', async () => {
-    const { store, ada, command } = await openSmallClass('round')
+    const { session, store, ada } = await openSmallClass('round')
     holdNext(store, 'append').release(OVERLOADED)
-    await command({ kind: 'remove', student: ada.id })
+    await expect(removeStudent(session, ada.id)).rejects.toThrow('storage-overloaded')
     expect(ada.closed).toBe(CLOSE_CODES.removed)
   })
 
   test('deletes their work, even if the handover of a seat fails', async () => {
-    const { store, ada, command } = await openSmallClass('round')
+    const { session, store, ada } = await openSmallClass('round')
     await store.putWork(CODE, 1, aPiece(ada.id), 1)
     holdNext(store, 'append').release(OVERLOADED)
-    await command({ kind: 'remove', student: ada.id })
+    await expect(removeStudent(session, ada.id)).rejects.toThrow('storage-overloaded')
     expect(await store.listWork(CODE, null)).toEqual([])
   })
 
   test('disconnects nobody if the removal is not stored', async () => {
-    const { store, ada, command } = await openSmallClass('lobby')
+    const { session, store, ada } = await openSmallClass('lobby')
     holdNext(store, 'updateBody').release(OVERLOADED)
-    expect([await command({ kind: 'remove', student: ada.id }), ada.closed]).toEqual(['write-failed', null])
+    await expect(removeStudent(session, ada.id)).rejects.toThrow('write-failed')
+    expect(ada.closed).toBeNull()
   })
 
   test('warns the instructor if their work could not be deleted', async () => {
-    const { store, instructor, ada, run } = await openSmallClass('lobby')
+    const { session, store, instructor, ada } = await openSmallClass('lobby')
     holdNext(store, 'trimWork').release(OVERLOADED)
-    await run({ kind: 'remove', student: ada.id })
+    await removeStudent(session, ada.id)
     expect(noticesOf(instructor)).toEqual(['work-not-deleted'])
   })
 })

@@ -152,6 +152,16 @@ export async function openClassAt(url: string, title = 'Distributed systems', he
   return (await response.json()) as CreatedClass
 }
 
+/** Removes a student from the roster. Throws if the server refuses. */
+export async function removeStudentAt(url: string, { code, secret }: CreatedClass, student: string): Promise<void> {
+  const response = await fetch(`${url}/api/classes/${code}/work/students`, {
+    method: 'DELETE',
+    headers: { 'content-type': 'application/json', authorization: `Bearer ${secret}` },
+    body: JSON.stringify({ students: [student] }),
+  })
+  if (!response.ok) throw new Error(`the server removed nobody: ${response.status} ${await response.text()}`)
+}
+
 /** Returns all facts of one cluster that the instructor's page has received. */
 export const factsOf = (instructor: TestPage, cluster: number): Fact[] =>
   unpackFacts([

@@ -23,11 +23,11 @@ export interface PlayedClass {
 export async function playedClass(
   url: string,
   count: number,
-  during: (instructor: TestPage, students: TestPage[]) => Promise<void> = async () => {},
+  during: (instructor: TestPage, students: TestPage[], opened: CreatedClass) => Promise<void> = async () => {},
 ): Promise<PlayedClass> {
   const { opened, instructor, students } = await createTestClass(url, count)
   await startRound(instructor, 3)
-  await during(instructor, students)
+  await during(instructor, students, opened)
   await expectOk(instructor.command({ kind: 'end' }))
   const { recordings } = await instructor.first('recordings')
   const { links } = await instructor.first('instructorWelcome')

@@ -4,7 +4,10 @@ import type { ClassSessionOptions } from '#server/class/class-session.ts'
 import type { Identity } from '#server/class/attendance/admission.ts'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
 import { hashSecret } from '#server/infra/secrets.ts'
+import type { ClassRegistry } from '#server/ownership/class-registry.ts'
 import type { Page } from '#server/round/page.ts'
+import { Roster } from '#server/work/roster.ts'
+import type { WorkContext } from '#server/work/roster.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { InstructorCommand, MessagesToClient } from '#shared/wire/messages.ts'
 import { firstMission } from '#shared/missions/index.ts'
@@ -43,6 +46,13 @@ export async function createTestSession(
     ...overrides,
     store,
   })
+}
+
+/** Removes a student as the HTTP route does once it has checked the key. Rejects as that route's handler does. */
+export function removeStudent(session: ClassSession, id: string): Promise<void> {
+  const classes: Partial<ClassRegistry> = { wake: async () => null, find: () => session }
+  const context: Partial<WorkContext> = { code: session.id, open: true, record: session.record, requireAuthorized() {} }
+  return new Roster(classes as ClassRegistry, session.store as Store).remove(context as WorkContext, { students: [id] })
 }
 
 /** A page without a socket that records the messages it receives. */

@@ -9,6 +9,7 @@ import {
   expectOk,
   factsOf,
   joinAt,
+  removeStudentAt,
   startRound,
   startTestServer,
   textOf,
@@ -196,9 +197,9 @@ describe('recording metadata', () => {
 
   test("names the last student of a seat, and forgets a removed student's name and key", async () => {
     let lateToken = ''
-    const played = await playedClass(server.url, 3, async (instructor, students) => {
+    const played = await playedClass(server.url, 3, async (instructor, students, opened) => {
       const studentIdAt = async (n: number): Promise<string> => (await students[n]!.first('welcome')).student
-      await expectOk(instructor.command({ kind: 'remove', student: await studentIdAt(2) }))
+      await removeStudentAt(server.url, opened, await studentIdAt(2))
       const playedBy = async (who: string): Promise<true> =>
         until(`the ${who} at C`, () =>
           factsOf(instructor, 0).some(
@@ -210,7 +211,7 @@ describe('recording metadata', () => {
         await (await joinAt(server.url, instructor.lobby.code, { role: 'student', name: 'Late Lia' })).first('welcome')
       ).token
       await playedBy('student')
-      await expectOk(instructor.command({ kind: 'remove', student: await studentIdAt(1) }))
+      await removeStudentAt(server.url, opened, await studentIdAt(1))
     })
     const [id] = played.recordings
     expect(namesIn(await fetchRecordingInfo(server.url, id!, played.opened.secret))).toEqual([

@@ -6,7 +6,7 @@ import type { MemoryTenant } from '#server/class/resources/memory-budget.ts'
 import { FINISHED_ROUND_LINGER_MS, UNLOAD_UNWATCHED_AFTER_MS } from '#server/class/resources/round-loader.ts'
 import type { NewRecord } from '#server/store/types.ts'
 import { noticesOf, openSmallClass, OVERLOADED } from '../class/small-class.ts'
-import { CODE } from '../harness/session.ts'
+import { CODE, removeStudent } from '../harness/session.ts'
 import { holdNext } from '../store/hold.ts'
 import { aWatermark } from '../store/samples.ts'
 
@@ -224,9 +224,9 @@ describe('RoundLoader', () => {
   })
 
   test('gives bots the seats of students who were removed or did not return', async () => {
-    const { clock, ada, ben, roundLoader, run, isLoadedAfter, logged } = await setUp('round')
+    const { session, clock, ada, ben, roundLoader, isLoadedAfter, logged } = await setUp('round')
     roundLoader.evict()
-    await run({ kind: 'remove', student: ada.id })
+    await removeStudent(session, ada.id)
     ben.leave()
     await clock.tick(1_000)
     await isLoadedAfter(0)

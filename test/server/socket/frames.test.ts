@@ -5,7 +5,15 @@ import { CLOSE_CODES, JOIN_ERROR_CODES, LESSON_MESSAGE_BYTES_MAX, MESSAGE_BYTES_
 import { ClassSession } from '#server/class/class-session.ts'
 import { CheckedSocket } from '#server/socket/checked-socket.ts'
 import { encodeFrame, encodeMessage, OPCODE, RawSocket, reserveSeat } from '../../attack/raw-socket.ts'
-import { createTestClass, expectOk, joinAt, openClassAt, startTestServer, until } from '../harness/classroom.ts'
+import {
+  createTestClass,
+  expectOk,
+  joinAt,
+  openClassAt,
+  removeStudentAt,
+  startTestServer,
+  until,
+} from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 import { closeLater } from '../../cleanup.ts'
@@ -142,10 +150,10 @@ describe('a reservation', () => {
   })
 
   test('is refused if its token has been revoked since', async () => {
-    const { opened, instructor, students } = await createTestClass(server.url, 1)
+    const { opened, students } = await createTestClass(server.url, 1)
     const { token, student } = await students[0]!.first('welcome')
     const reservation = await reserveSeat(server.url, opened.code, { role: 'student', name: '', token })
-    await expectOk(instructor.command({ kind: 'remove', student }))
+    await removeStudentAt(server.url, opened, student)
     const late = await RawSocket.open(server.url, reservation)
     sockets.push(late)
     await until('the close', () => late.isClosed)

@@ -211,9 +211,9 @@ test.each(['open', 'closed'])(
 test('work is deleted with its student, with the names and with the class', async () => {
   const left = async (code: string) => (await store.listWork(code, null)).length
   for (const erase of [eraseNames, eraseClass]) {
-    const { instructor, ada, all, instructorView } = await withAda(2)
+    const { instructor, ada, all } = await withAda(2)
     for (const student of all) await unwrap(api.createPieceWriter(student, ITEM, 0).submit(makeWorksheet('mine')))
-    await expectOk((await instructorView()).command({ kind: 'remove', student: ada.id }))
+    await unwrap(api.removeStudents(instructor, [ada.id]))
     expect(await left(instructor.code)).toBe(1)
     await unwrap(erase(instructor.code, instructor.key))
     expect([await left(instructor.code), (await api.fetchClassWork(instructor)).ok]).toEqual([0, false])

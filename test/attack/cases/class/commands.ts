@@ -27,7 +27,6 @@ const commandBuilders: {
   resume: () => ({ kind: 'resume' }),
   speed: () => ({ kind: 'speed', speed: 1 }),
   step: () => ({ kind: 'step', cluster: null }),
-  remove: student => ({ kind: 'remove', student }),
   rename: student => ({ kind: 'rename', student, name: 'Eve' }),
   move: student => ({ kind: 'move', student, cluster: 0, seat: 2 }),
   bot: student => ({ kind: 'bot', student, on: true }),

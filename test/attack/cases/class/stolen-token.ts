@@ -1,5 +1,13 @@
 import { CLOSE_CODES } from '#shared/wire/messages.ts'
-import { createTestClass, expectOk, factsOf, joinAt, startRound, until } from '../../../server/harness/classroom.ts'
+import {
+  createTestClass,
+  expectOk,
+  factsOf,
+  joinAt,
+  removeStudentAt,
+  startRound,
+  until,
+} from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { reserveSeat, RawSocket } from '../../raw-socket.ts'
@@ -8,7 +16,7 @@ export const stolenToken: Attack = {
   description: "a seat's token is stolen, used twice, and used on",
   async run({ target: { url } }) {
     const {
-      opened: { code },
+      opened: { code, secret },
       instructor,
       students: [ada],
     } = await createTestClass(url, 1)
@@ -51,7 +59,7 @@ export const stolenToken: Attack = {
     await until('the second line to end', () => second.isClosed)
     own.end()
 
-    await expectOk(instructor.command({ kind: 'remove', student }))
+    await removeStudentAt(url, { code, secret }, student)
     assertBlocked(
       await joinAt(url, code, options).then(
         () => false,

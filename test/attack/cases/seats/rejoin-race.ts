@@ -1,4 +1,4 @@
-import { createTestClass, expectOk, until } from '../../../server/harness/classroom.ts'
+import { createTestClass, expectOk, removeStudentAt, until } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { reserveSeat, RawSocket, studentJoinOptions } from '../../raw-socket.ts'
@@ -18,9 +18,7 @@ export const rejoinRace: Attack = {
     const reservations = await Promise.all(
       welcomes.map(({ token }) => reserveSeat(url, opened.code, studentJoinOptions('', token))),
     )
-    const removed = Promise.all(
-      welcomes.map(({ student }) => expectOk(instructor.command({ kind: 'remove', student }))),
-    )
+    const removed = Promise.all(welcomes.map(({ student }) => removeStudentAt(url, opened, student)))
     const sockets = await Promise.all(reservations.toReversed().map(reservation => RawSocket.open(url, reservation)))
     await removed
     // This command queues behind all the pending joins.

@@ -42,7 +42,7 @@ export const pollution: Attack = {
       { kind: 'fault', cluster: null, type: 'loss', params: evil(''), durationMs: 1_000 },
       { kind: 'fault', cluster: null, type: '__proto__', params: {}, durationMs: 1_000 },
       { kind: 'set-up', missionId: '__proto__', level: 'L0', clusterSize: 3 },
-      { kind: 'remove', student: '__proto__' },
+      { kind: 'rename', student: '__proto__', name: 'x' },
       { kind: 'rename', student: 'constructor', name: 'x' },
       {
         kind: 'run-plan',

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createTestSession, FakePage } from '../../harness/session.ts'
+import { createTestSession, FakePage, removeStudent } from '../../harness/session.ts'
 
 test("drops a removed student's answers from both votes on a question", async () => {
   const session = await createTestSession()
@@ -15,7 +15,7 @@ test("drops a removed student's answers from both votes on a question", async ()
   await allVote(1)
   await instructor.command({ kind: 'vote-again' })
   await allVote(2)
-  await instructor.command({ kind: 'remove', student: students[0]!.id })
+  await removeStudent(session, students[0]!.id)
   await allVote(2)
   const tally = [{ count: 0 }, { count: 1 }]
   expect(session.questions.viewFor({ role: 'instructor' })).toMatchObject({ tally, firstVote: { tally } })
