@@ -1,3 +1,4 @@
+import { inputsCounter } from '#platform'
 import { chooseTable, seatOf } from '#shared/classroom/seats.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
@@ -11,7 +12,6 @@ import type { CommandContext } from './commands/run-command.ts'
 import type { FailureHandler } from './failures.ts'
 import type { LessonTimeout } from './lesson-timeout.ts'
 import { submitAttack } from './puzzles.ts'
-import { instructorAuthor, replyWith, studentAuthor } from './reply.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
 import type { ClassContext } from './context.ts'
@@ -19,6 +19,9 @@ import type { PlacedBet } from '#shared/sim/model/inputs.ts'
 import { findBet, QUIET_BEFORE_BET_MS } from '#shared/seat/bet.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'
+import { isServerReason } from '#shared/wire/error-text.ts'
+import { NotStoredError } from '../round/class-log.ts'
+import { instructorAuthor, studentAuthor } from './commands/command-deduplicator.ts'
 
 /** Number of bets that each seat has placed since this server loaded the cluster. */
 const betCounts = new WeakMap<Cluster, number[]>()
@@ -164,4 +167,32 @@ async function submitAction(
   if (refusal === null)
     session.newcomers.establish(id).catch((error: unknown) => session.failures.reportBug('An action', error))
   return refusal
+}
+
+/**
+ * Runs `work` and replies with `ack` if it resolves to null, or with `nack` if it resolves to a reason or throws.
+ * Rethrows every error except `NotStoredError`.
+ */
+export async function replyWith(
+  page: Page,
+  seq: number,
+  work: () => Promise<ServerError | Rejection | null>,
+): Promise<void> {
+  let reason: ServerError | Rejection | null
+  try {
+    reason = await work()
+  } catch (error) {
+    if (!(error instanceof NotStoredError)) {
+      inputsCounter.inc({ outcome: 'failed' })
+      page.send('nack', {
+        seq,
+        error: { code: 'internal-error' },
+      })
+      throw error
+    }
+    reason = error.reason
+  }
+  inputsCounter.inc({ outcome: reason === null ? 'acknowledged' : 'refused' })
+  if (reason === null) page.send('ack', { seq })
+  else page.send('nack', isServerReason(reason) ? { seq, error: reason } : { seq, rejection: reason })
 }

@@ -5,7 +5,6 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { COMMAND } from '../infra/invocation.ts'
 import { formatCount } from './print.ts'
-import { quoteForShell } from './shell.ts'
 
 /** Maximum length of a round, in simulated minutes. */
 export const MINUTES_MAX = 60
@@ -55,4 +54,19 @@ export function reproductionCommand(request: SimRequest, seed: number, rules = r
 /** Summarises the options in one line. */
 export function summarizeSimRequest({ mission, plan, rules, minutes, level, seeds, chaos }: SimRequest): string {
   return `${topicHeading(mission.id).name} (${mission.id})${plan.position === undefined ? '' : ` from ${plan.position}`}, ${seeds === 1 ? `seed ${plan.seed}` : `seeds ${plan.seed} to ${plan.seed + seeds - 1}`}, ${plan.nodes} nodes, ${formatCount(minutes, 'minute')}, rules ${rules.length > 1 ? 'all' : plan.rules}, chaos ${chaos}, level ${level}${plan.stage === undefined ? '' : `, stage ${plan.stage}`}`
+}
+
+/**
+ * Quotes a shell argument if necessary. Prefers double quotes, which every shell supports, and uses single quotes where
+ * those are not enough. A leading dash gets a `./` prefix, so that a file name is not read as an option.
+ */
+function quoteForShell(text: string): string {
+  const argument = text.startsWith('-') ? `./${text}` : text
+  if (/^[\w./:@+=,-]+$/.test(argument)) return argument
+  return /["$`!]|\\(?:\\|$)/.test(argument) ? `'${argument.replaceAll("'", String.raw`'\''`)}'` : `"${argument}"`
+}
+
+/** Returns a line that says where a recording was written and how to replay it. */
+export function recordingLine(file: string): string {
+  return `The recording is in ${file}. Watch it at /replay/, or: ${COMMAND} replay ${quoteForShell(file)}`
 }

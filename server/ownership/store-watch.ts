@@ -3,12 +3,18 @@
 // close its connections. This module polls the store for that, which also shows whether the server can reach it.
 
 import { matchMaker } from '@colyseus/core'
+import type { ServerReason } from '#shared/wire/errors.ts'
+import { WARNING_SHARE } from '../class/resources/disk-quota.ts'
+import type { Clock } from '../infra/clock.ts'
 import { logger } from '../infra/logger.ts'
+import { storageGauge, storageLimitGauge } from '../infra/metrics.ts'
 import { StoreError } from '../store/types.ts'
-import type { Store } from '../store/types.ts'
+import type { StorageUsage, Store } from '../store/types.ts'
 import type { ClassRegistry } from './class-registry.ts'
 import type { ServerCluster } from './server-cluster.ts'
 import { scaleTimeout } from '../infra/timeouts.ts'
+import type { Page } from '../round/page.ts'
+import { MB } from '../store/limits.ts'
 
 const POLL_INTERVAL_MS = scaleTimeout(1_000)
 /**
@@ -18,7 +24,7 @@ const POLL_INTERVAL_MS = scaleTimeout(1_000)
 const SILENT_INTERVALS_MAX = 5
 
 /** Returns a function that starts `read`, unless the previous one is still waiting for the store. */
-export function createPoll(read: () => Promise<void>): () => void {
+function createPoll(read: () => Promise<void>): () => void {
   let pending: Promise<void> | null = null
   return () => {
     pending ??= read()
@@ -67,4 +73,52 @@ export function watchStore(classes: ClassRegistry, store: Store, cluster: Server
     isStopped = true
     clearInterval(timer)
   }
+}
+
+// The store itself refuses new classes, students, rounds and work at the limit on total storage. `watchStorage` warns
+// before that happens, and ends the rounds that still grow beyond the limit, since the store refuses none of their
+// inputs.
+
+export const STORAGE_CHECK_INTERVAL_MS = 5_000
+/** Multiple of the limit at which rounds are ended. Up to it, a round that began in time can finish. */
+const END_ROUNDS_SHARE = 1.1
+
+function warningFor({ bytes, bytesMax }: StorageUsage): ServerReason | null {
+  if (bytes >= bytesMax) return { code: 'storage-limit-reached' }
+  return bytes >= WARNING_SHARE * bytesMax ? { code: 'storage-limit-near' } : null
+}
+
+/** Checks the total storage now, and then periodically. Returns a function that stops it. */
+export function watchStorage(classes: ClassRegistry, store: Store, clock: Clock): () => void {
+  /** The last warning that each instructor's page has received. */
+  const warnings = new WeakMap<Page, ServerReason['code']>()
+  let lastLogged: string | null = null
+
+  function report(usage: StorageUsage): void {
+    const { bytes, bytesMax } = usage
+    storageGauge.set(bytes)
+    storageLimitGauge.set(bytesMax)
+    const reason = warningFor(usage)
+    // The log gets a line for each further twentieth of the limit.
+    const level = reason && String(Math.floor((20 * bytes) / bytesMax))
+    if (level !== null && level !== lastLogged)
+      logger.warn(
+        {},
+        `The classes use ${Math.floor(bytes / MB)} of the ${Math.floor(bytesMax / MB)} MB allowed. At the limit, new classes, students, rounds and work are refused. Delete old classes (see "netsplit classes"), or raise STORAGE_MAX_MB.`,
+      )
+    lastLogged = level
+    if (reason === null) return
+    for (const session of classes.sessions) {
+      if (bytes >= END_ROUNDS_SHARE * bytesMax) session.rounds.endEarly(reason)
+      for (const page of session.connections.instructors.values()) {
+        if (warnings.get(page) !== reason.code) page.send('notice', { reason, kind: 'warning' })
+        warnings.set(page, reason.code)
+      }
+    }
+  }
+
+  const check = createPoll(() => store.readUsage().then(report))
+
+  check()
+  return clock.every(STORAGE_CHECK_INTERVAL_MS, check)
 }

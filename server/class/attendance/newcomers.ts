@@ -27,8 +27,8 @@ import {
 import type { ClassChange, ClassRecord, JoinedBy, Student } from '#shared/classroom/class-record.ts'
 import type { JoinOptions } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
+import { studentAuthor } from '../commands/command-deduplicator.ts'
 import type { ClassContext } from '../context.ts'
-import { studentAuthor } from '../reply.ts'
 import { findStudentByToken } from './admission.ts'
 
 /**

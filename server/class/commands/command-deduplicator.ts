@@ -4,6 +4,16 @@ import type { ClassContext } from '../context.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 
+/** Returns the author id under which a student's inputs are logged. It does not depend on the seat. */
+export function studentAuthor(student: string): string {
+  return `student:${student}`
+}
+
+/** Returns the author id under which the commands from one instructor device are logged. */
+export function instructorAuthor(device: string): string {
+  return device === '' ? DEFAULT_AUTHOR : `${DEFAULT_AUTHOR}:${device}`
+}
+
 /**
  * Returns the unique part of the id of the fault or fault plan that a command starts. It includes the instructor's
  * device name, because each device has its own sequence numbers.

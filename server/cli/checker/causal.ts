@@ -4,11 +4,10 @@ import type { CausalLevel } from './causal/patterns.ts'
 import { describeCausalViolation } from './causal/describe.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { programOrder } from '#shared/consistency/linearizable/order.ts'
-import { minimiseRegisterWitness } from './register-witness.ts'
-import type { Violated } from './register-witness.ts'
-import { registerUnsupportedReason } from './registers.ts'
+import { minimiseRegisterWitness, registerUnsupportedReason } from './registers.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import type { SearchBudget, ConsistencyCheck, Verdict, Witness } from '#shared/consistency/verdict.ts'
+import type { Violated } from './registers.ts'
 
 function buildWitness(
   history: History,

@@ -15,9 +15,9 @@ import { models } from '#shared/consistency/models/index.ts'
 import { registerUnsupportedReason } from './registers.ts'
 import { checkSequentialConsistency } from './sequential/search.ts'
 import { describeByClient } from './describe.ts'
-import type { Violated } from './register-witness.ts'
 import { createSharedBudget } from '#shared/consistency/verdict.ts'
 import type { SearchBudget, ConsistencyCheck, RunMetered, Verdict, Witness } from '#shared/consistency/verdict.ts'
+import type { Violated } from './registers.ts'
 
 /** Step budget of each quick check that runs before the full search, such as checking one partition on its own. */
 const QUICK_CHECK_STEPS = 200_000

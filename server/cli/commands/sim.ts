@@ -16,9 +16,8 @@ import {
 } from '../replay-output.ts'
 import { formatCount, formatMetric, formatTable } from '../print.ts'
 import { declareSim, toSimRequest } from '../sim-options.ts'
-import { summarizeSimRequest } from '../sim-request.ts'
+import { recordingLine, summarizeSimRequest } from '../sim-request.ts'
 import type { SimRequest } from '../sim-request.ts'
-import { recordingLine } from '../shell.ts'
 import { runSwarm } from '../swarm/swarm.ts'
 import { findExposingMetric } from '../swarm/tally.ts'
 

@@ -9,7 +9,7 @@ import {
   describeWrite,
 } from '../describe.ts'
 import type { CausalViolation } from './decide.ts'
-import type { BadPattern } from './bad-pattern.ts'
+import type { BadPattern } from './graph.ts'
 import { justifyingPath, patternPath } from './path.ts'
 import type { PathEdge } from './path.ts'
 

@@ -4,9 +4,8 @@
 import { groupBy } from '#shared/util/group-by.ts'
 import { shortestPath } from '../digraph.ts'
 import { forEachSuccessor } from './graph.ts'
-import type { CausalOrder } from './graph.ts'
+import type { BadPattern, CausalOrder, InferredEdge } from './graph.ts'
 import { INITIAL } from '../registers.ts'
-import type { BadPattern, InferredEdge } from './bad-pattern.ts'
 
 /** One edge of a path: program order within a session, reads-from, or inferred. */
 export interface PathEdge {

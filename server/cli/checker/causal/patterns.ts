@@ -1,11 +1,10 @@
-import type { BadPattern, InferredEdge } from './bad-pattern.ts'
 import { INITIAL, UNASSIGNED } from '../registers.ts'
 import type { ReadsFrom } from '../reads-from.ts'
 import type { StepMeter } from '#shared/consistency/verdict.ts'
 import { getOrInsert } from '#shared/util/collections.ts'
 import { sortTopologically } from '../digraph.ts'
 import { computeCausalOrder, comesBefore, forEachSuccessor, clockStepCost, latestPrecedingWrites } from './graph.ts'
-import type { AccessIndex, CausalOrder } from './graph.ts'
+import type { AccessIndex, BadPattern, CausalOrder, InferredEdge } from './graph.ts'
 import { checkClientViews, checkSingleView } from './views.ts'
 
 /**

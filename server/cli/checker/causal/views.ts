@@ -2,8 +2,7 @@ import { INITIAL, UNASSIGNED, isRead } from '../registers.ts'
 import type { StepMeter } from '#shared/consistency/verdict.ts'
 import { getOrInsert } from '#shared/util/collections.ts'
 import { comesBefore, forEachSuccessor, mergeClock, clockStepCost, latestPrecedingWrites } from './graph.ts'
-import type { CausalOrder } from './graph.ts'
-import type { BadPattern, InferredEdge } from './bad-pattern.ts'
+import type { BadPattern, CausalOrder, InferredEdge } from './graph.ts'
 
 /**
  * Checks causal memory: each client must be able to order the writes in its causal past so that all its reads are

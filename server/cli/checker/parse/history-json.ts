@@ -2,14 +2,13 @@ import type { Json } from '#shared/util/json.ts'
 import type { OperationStatus, Operation } from '#shared/consistency/history.ts'
 import { isObject } from '#shared/consistency/json.ts'
 import { returnsPrevious, mayReturnPrevious } from '#shared/consistency/models/previous-value.ts'
-import { validateHistory, requireModel, quoteValue, defaultInitNote } from './validate.ts'
+import { assertNotTransaction, defaultInitNote, quoteValue, requireModel, validateHistory } from './validate.ts'
 import type { ParseNote, ParsedHistory, LocatedOperation, HistoryParseOptions } from './validate.ts'
 import { parseInit } from './initial-state.ts'
 import { digitsOf } from './json-text.ts'
 import type { ParsedJson } from './json-text.ts'
 import { HistoryParseError } from './scanner.ts'
 import { HISTORY_FORMAT } from '#shared/consistency/history.ts'
-import { assertNotTransaction } from './transactions.ts'
 
 const MEMBERS: ReadonlySet<string> = new Set([
   'id',

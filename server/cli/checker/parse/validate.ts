@@ -1,10 +1,10 @@
 import type { Json } from '#shared/util/json.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
-import { formatJson } from '#shared/consistency/json.ts'
+import { ednLiteralText, formatJson } from '#shared/consistency/json.ts'
 import type { ModelKind } from '#shared/consistency/model.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { elementsOf, distinctCount } from '#shared/consistency/models/set.ts'
-import { quoteInput, HistoryParseError } from './scanner.ts'
+import { HistoryParseError, quoteInput } from './scanner.ts'
 
 /** The user's options for parsing. A null `model` or undefined `init` is read from the file or inferred. */
 export interface HistoryParseOptions {
@@ -106,4 +106,27 @@ export function validateHistory(
     return operation
   })
   return { model: { type, init: kind.create(start).init }, operations }
+}
+
+/** The operation names that Jepsen's workloads use for transactions. */
+const TRANSACTION_NAMES: readonly unknown[] = ['txn', 'transfer']
+const STEP = /^:?(?:r|w|append)$/
+
+function isStep(step: Json): boolean {
+  if (!Array.isArray(step) || step.length !== 3) return false
+  const [f] = step as readonly Json[]
+  return STEP.test(typeof f === 'string' ? f : (ednLiteralText(f) ?? ''))
+}
+
+/**
+ * Throws `HistoryParseError` if an operation is a transaction, judging by its name or by a value such as `[[:r :x nil]
+ * [:w :y 1]]`, which Elle accepts under any name or none. Treating that as a register value would give a meaningless
+ * verdict.
+ */
+export function assertNotTransaction(f: Json | undefined, value: Json | undefined, offset: number | null): void {
+  if (TRANSACTION_NAMES.includes(f) || (Array.isArray(value) && value.length > 0 && value.every(isStep)))
+    throw new HistoryParseError(
+      'expected operations on one object each, found a transaction. Transactions are not supported yet. Elle reads them (github.com/jepsen-io/elle), and so does elle-cli (github.com/ligurio/elle-cli)',
+      offset,
+    )
 }

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { withoutSeats } from '#server/cli/shrink/fewer-nodes.ts'
 import type { RunSpec } from '#server/cli/shrink/failure.ts'
+import { withoutSeats } from '#server/cli/shrink/shrink.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'

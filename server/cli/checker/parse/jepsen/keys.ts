@@ -2,10 +2,9 @@ import { formatEdn, quoteEdn } from '../edn-json.ts'
 import type { Edn } from '../edn-json.ts'
 import type { ParseNote } from '../validate.ts'
 import { HistoryParseError } from '../scanner.ts'
-import { isAcknowledgement } from './responses.ts'
 import { mappingFor } from './dialects.ts'
 import type { Dialect, OperationMapping } from './dialects.ts'
-import { responseValue, invokedValue, asTuple } from './pair.ts'
+import { asTuple, invokedValue, isAcknowledgement, responseValue } from './pair.ts'
 import type { JepsenEvent, EventPair, RewriteResult } from './pair.ts'
 
 /** Returns whether a value is nil or `[nil nil]`, the placeholder for a version and a value. */

@@ -3,10 +3,9 @@ import type { Edn } from '../edn-json.ts'
 import { ednToCollection, ednToJson, formatEdn, quoteEdn } from '../edn-json.ts'
 import type { ParseNote, HistoryParseOptions } from '../validate.ts'
 import { quoteInput, HistoryParseError } from '../scanner.ts'
-import { interpretUpdate } from './responses.ts'
 import { mappingFor } from './dialects.ts'
 import type { Dialect } from './dialects.ts'
-import { responseValue, invokedValue } from './pair.ts'
+import { interpretUpdate, invokedValue, responseValue } from './pair.ts'
 import type { JepsenEvent, EventPair } from './pair.ts'
 
 type Call = Pick<Operation, 'f' | 'key' | 'arg' | 'result' | 'status'>
