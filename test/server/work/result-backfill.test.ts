@@ -1,4 +1,5 @@
 import { describe, expect, test, vi } from 'vitest'
+import { logger } from '#server/infra/logger.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { NO_FAULT_PLAN } from '#server/round/cluster/planned-inputs.ts'
 import { storeErrors } from '#server/store/errors.ts'
@@ -160,6 +161,22 @@ describe('ResultBackfill', () => {
     await Promise.all([backfill.fillAll(), backfill.fillClass(CODE)])
     await new ResultBackfill(store, { score }).fillClass(CODE)
     expect([await stored(), score.mock.calls.length]).toEqual([[null], 1])
+  })
+
+  test('warns once of a round that an earlier version of its mission recorded, which stays unscored', async () => {
+    const { store, endAndLoseResult, backfill, stored } = await startClass()
+    await endAndLoseResult()
+    const [recording] = await store.listRecordings(CODE)
+    const header = { ...(recording!.header as object), missionVersion: missions['election']!.version - 1 }
+    await store.createRecording({ ...recording!, recordingId: 'outdated', cluster: 1, header }, 1)
+    const warn = vi.spyOn(logger, 'warn').mockImplementation(() => {})
+    closeLater(() => warn.mockRestore())
+    await backfill.fillAll()
+    await backfill.fillAll()
+    expect(await stored()).toMatchObject([SCORED, { result: null }])
+    expect(warn.mock.calls).toEqual([
+      [{ class: CODE, round: 1, cluster: 1 }, expect.stringContaining('"Update to version 2.0"')],
+    ])
   })
 
   test('tries again after a failure of the store', async () => {
