@@ -23,7 +23,7 @@ import { askForPrediction, hasAllPuzzles, projectAttack } from '../puzzles.ts'
 import type { Questions } from '../questions.ts'
 import type { Scores } from '../scores.ts'
 import { validateCustomPlan } from './plan-commands.ts'
-import { moveToSeat, removeFromRoster, sendInstructorMessage, setStandIn } from './roster.ts'
+import { moveToSeat, sendInstructorMessage, setStandIn } from './roster.ts'
 import type { RosterContext } from './roster.ts'
 import { runRoundCommand } from './round-commands.ts'
 import {
@@ -37,22 +37,15 @@ import {
 } from '#shared/lesson/sessions/transitions.ts'
 import type { SessionContext } from '#shared/lesson/sessions/transitions.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
-import type { ClassContext } from '../context.ts'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'
-
-type SessionCommandContext = Pick<
-  ClassContext,
-  'record' | 'recordStore' | 'connectedIds' | 'changed' | 'connections'
-> & {
-  readonly questions: Questions
-}
+import type { RoundLifecycle } from '../round-lifecycle.ts'
 
 /**
  * Runs a command that starts, edits or moves through the session plan (the agenda of a lesson), or changes the slide
  * shown. Resolves to null once persisted, or to the reason for refusal.
  */
 async function runSessionCommand(
-  context: SessionCommandContext,
+  context: CommandContext,
   commandId: CommandOrigin,
   command: SessionCommand,
 ): Promise<ServerError | null> {
@@ -95,6 +88,7 @@ export interface CommandContext extends RosterContext, OwnedClass {
   readonly questions: Questions
   readonly scores: Scores
   readonly quota: DiskQuota
+  readonly rounds: RoundLifecycle
   readonly roundLoader: RoundLoader
   /** Returns a seed for a new round. */
   newSeed(): Seed
@@ -164,8 +158,6 @@ export async function runCommand(
       return applyChange(context, commandId, record => setOptions(record, { realNames: command.on }))
     case 'rename':
       return applyChange(context, commandId, record => renameStudent(record, command.student, command.name))
-    case 'remove':
-      return removeFromRoster(context, commandId, command.student)
     case 'show':
     case 'blank':
     case 'session':
@@ -194,8 +186,8 @@ export async function runCommand(
 }
 
 /** Returns whether the round has ended, but the write that starts its debrief has failed. */
-const hasMissedDebrief = ({ record, round, roundLoader }: CommandContext): boolean =>
-  record.phase === 'round' && round?.number === record.round && round.over && !roundLoader.isClosing
+const hasMissedDebrief = ({ record, round, rounds }: CommandContext): boolean =>
+  record.phase === 'round' && round?.number === record.round && round.over && !rounds.isClosing
 
 /** Sets the fault plan for the next rounds. Only instructors are notified. */
 async function setPlan(

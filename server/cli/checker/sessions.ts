@@ -1,10 +1,8 @@
 import { describeOperation, describeWithoutClient, formatKey } from '#shared/consistency/linearizable/explain/format.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
-import { minimiseRegisterWitness } from './register-witness.ts'
-import type { Violated } from './register-witness.ts'
-import { INITIAL, keyOf, registerUnsupportedReason, isRead } from './registers.ts'
-import type { RegisterHistory } from './registers.ts'
+import { INITIAL, isRead, keyOf, minimiseRegisterWitness, registerUnsupportedReason } from './registers.ts'
+import type { RegisterHistory, Violated } from './registers.ts'
 import { decideSessions } from './sessions/decide.ts'
 import type { SessionViolation } from './sessions/decide.ts'
 import { SESSION_GUARANTEES } from './sessions/edges.ts'
@@ -55,8 +53,6 @@ function toWitnessEdges({ operations }: RegisterHistory, violation: SessionViola
   return violation.edges.map(edge => ({ from: id(edge.from), to: id(edge.to), why: labelOf(edge) }))
 }
 
-const guaranteeName = (guarantee: VersionEdge['guarantee']): string => guarantee.replaceAll('-', ' ')
-
 /**
  * Describes a violation in a sentence that depends only on the given accesses. `propertyName` is the name of the
  * violated guarantee, as it appears in the sentence.
@@ -78,12 +74,12 @@ function describeSessionViolation(
       if (only !== undefined && violation.edges.length === 1) {
         const { first, second, from } = only
         if (from === only.to)
-          return `${capitalize(describeOperation(operationAt(first)))} before it wrote that itself, and no other write produced it (${guaranteeName(only.guarantee)}).`
-        return `${capitalize(describeOperation(operationAt(first)))} and then read ${value(second)}, which was there only before the first write (${guaranteeName(only.guarantee)}).`
+          return `${capitalize(describeOperation(operationAt(first)))} before it wrote that itself, and no other write produced it (${labelOf(only)}).`
+        return `${capitalize(describeOperation(operationAt(first)))} and then read ${value(second)}, which was there only before the first write (${labelOf(only)}).`
       }
       const parts = violation.edges.map(edge => {
         const second = `${isRead(operationAt(edge.first)) === isRead(operationAt(edge.second)) ? '' : `${describeWithoutClient(operationAt(edge.second)).split(' ')[0]} `}${value(edge.second)}`
-        return `${describeOperation(operationAt(edge.first))} and then ${second}, so ${version(edge, 'from')} comes before ${version(edge, 'to')} (${guaranteeName(edge.guarantee)})`
+        return `${describeOperation(operationAt(edge.first))} and then ${second}, so ${version(edge, 'from')} comes before ${version(edge, 'to')} (${labelOf(edge)})`
       })
       return `${capitalize(parts.join('; '))}. No order of the writes${formatKey('to', operationAt(violation.edges[0]!.first))} fits all of that.`
     }

@@ -3,7 +3,7 @@ import { capitalize } from '#shared/i18n/format.ts'
 import type { RegisterHistory } from '../registers.ts'
 import { describeByClient, describeSequence, formatAccessValue, describeWrite } from '../describe.ts'
 import type { CausalViolation } from './decide.ts'
-import type { BadPattern } from './bad-pattern.ts'
+import type { BadPattern } from './graph.ts'
 import { justifyingPath, patternPath } from './path.ts'
 import type { PathEdge } from './path.ts'
 
