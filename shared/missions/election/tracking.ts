@@ -1,7 +1,7 @@
 // State tracking that the invariants and metrics share. They see only facts (the events that the simulator records),
 // never a node's state, so they reconstruct three things, each from the one before: who leads, who holds a lease, and
-// how long recovery takes after the last fault has ended. All state is plain JSON. Leadership has one update function
-// (a fold) per kind of fact, which runs several times faster than a single function that sees facts of every shape.
+// how long recovery takes after the last fault has ended. All state is plain JSON. There is one update function (a
+// fold) per kind of fact, which runs several times faster than a single function that sees facts of every shape.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { ClusterInfo } from '../../sim/model/invariant.ts'
@@ -135,7 +135,8 @@ export function latestExpiryMs({ byLeader }: Leases): SimMs {
 }
 
 /** Returns whether the change ended a lease early. */
-function applyLeaderChange({ byLeader }: Leases, change: LeaderChange, atMs: SimMs): boolean {
+function applyLeaderChange({ byLeader }: Leases, change: LeaderChange | null, atMs: SimMs): boolean {
+  if (change === null) return false
   const heldLease = (byLeader[change.node]?.expiresAtMs ?? -1) > atMs
   byLeader[change.node] =
     change.kind === 'became-leader'
@@ -144,44 +145,56 @@ function applyLeaderChange({ byLeader }: Leases, change: LeaderChange, atMs: Sim
   return change.kind === 'stepped-down' && heldLease
 }
 
-function recordHeartbeat(leases: Leases, fact: FactOf<'sent', ElectionTypes>): void {
-  const { body } = fact
-  if (body.kind !== 'heartbeat') return
-  const lease = leases.byLeader[fact.node] ?? null
-  // A heartbeat goes to every peer, but is recorded once.
-  if (lease === null || lease.term !== body.term || lease.heartbeatSeq === body.seq) return
-  lease.heartbeatSeq = body.seq
-  lease.recentHeartbeats.push({ seq: body.seq, atMs: fact.atMs })
-  if (lease.recentHeartbeats.length > RECENT_HEARTBEATS_MAX) lease.recentHeartbeats.shift()
-}
-
-/** Returns whether the delivery started or renewed a lease. */
-function recordAck(
-  leases: Leases,
-  fact: FactOf<'delivered', ElectionTypes>,
-  cluster: ClusterInfo<ElectionTypes>,
-): boolean {
-  const { body } = fact
-  if (body.kind !== 'heartbeat-ack') return false
-  const lease = leases.byLeader[fact.node] ?? null
-  if (lease === null || lease.term !== body.term || body.heartbeatTerm !== undefined) return false
-  const sentAtMs = lease.recentHeartbeats.find(({ seq }) => seq === body.seq)?.atMs
-  if (sentAtMs === undefined) return false
-  lease.acks[fact.from] = Math.max(lease.acks[fact.from] ?? sentAtMs, sentAtMs)
-  const startsAtMs = highestAckedByMajority(lease.acks, cluster.majority)
-  if (startsAtMs === null) return false
-  const expiresAtMs = startsAtMs + cluster.timings.leaseMs
-  if (expiresAtMs <= fact.atMs || expiresAtMs <= lease.expiresAtMs) return false
-  lease.expiresAtMs = expiresAtMs
-  return true
+/** Each fold returns whether the fact started, renewed or ended a lease. */
+const leaseFolds = {
+  sent(leases: Leases, fact: FactOf<'sent', ElectionTypes>): boolean {
+    applyLeaderChange(leases, leadershipFolds.sent(leases.leadership, fact), fact.atMs)
+    const { body } = fact
+    if (body.kind !== 'heartbeat') return false
+    const lease = leases.byLeader[fact.node] ?? null
+    // A heartbeat goes to every peer, but is recorded once.
+    if (lease === null || lease.term !== body.term || lease.heartbeatSeq === body.seq) return false
+    lease.heartbeatSeq = body.seq
+    lease.recentHeartbeats.push({ seq: body.seq, atMs: fact.atMs })
+    if (lease.recentHeartbeats.length > RECENT_HEARTBEATS_MAX) lease.recentHeartbeats.shift()
+    return false
+  },
+  delivered(leases: Leases, fact: FactOf<'delivered', ElectionTypes>, cluster: ClusterInfo<ElectionTypes>): boolean {
+    leadershipFolds.delivered(leases.leadership, fact)
+    const { body } = fact
+    if (body.kind !== 'heartbeat-ack') return false
+    const lease = leases.byLeader[fact.node] ?? null
+    if (lease === null || lease.term !== body.term || body.heartbeatTerm !== undefined) return false
+    const sentAtMs = lease.recentHeartbeats.find(({ seq }) => seq === body.seq)?.atMs
+    if (sentAtMs === undefined) return false
+    lease.acks[fact.from] = Math.max(lease.acks[fact.from] ?? sentAtMs, sentAtMs)
+    const startsAtMs = highestAckedByMajority(lease.acks, cluster.majority)
+    if (startsAtMs === null) return false
+    const expiresAtMs = startsAtMs + cluster.timings.leaseMs
+    if (expiresAtMs <= fact.atMs || expiresAtMs <= lease.expiresAtMs) return false
+    lease.expiresAtMs = expiresAtMs
+    return true
+  },
+  acted: (leases: Leases, fact: FactOf<'acted', ElectionTypes>): boolean =>
+    applyLeaderChange(leases, leadershipFolds.acted(leases.leadership, fact), fact.atMs),
+  crashed: (leases: Leases, fact: FactOf<'crashed', ElectionTypes>): boolean =>
+    applyLeaderChange(leases, leadershipFolds.crashed(leases.leadership, fact), fact.atMs),
 }
 
 /** Updates `leases` with a fact of any kind, and returns whether the fact started, renewed or ended a lease. */
 export function foldLeases(leases: Leases, fact: Fact<ElectionTypes>, cluster: ClusterInfo<ElectionTypes>): boolean {
-  const change = foldLeadership(leases.leadership, fact)
-  const hasEnded = change !== null && applyLeaderChange(leases, change, fact.atMs)
-  if (fact.kind === 'sent') recordHeartbeat(leases, fact)
-  return fact.kind === 'delivered' ? recordAck(leases, fact, cluster) : hasEnded
+  switch (fact.kind) {
+    case 'sent':
+      return leaseFolds.sent(leases, fact)
+    case 'delivered':
+      return leaseFolds.delivered(leases, fact, cluster)
+    case 'acted':
+      return leaseFolds.acted(leases, fact)
+    case 'crashed':
+      return leaseFolds.crashed(leases, fact)
+    default:
+      return false
+  }
 }
 
 // Recovery
@@ -231,26 +244,34 @@ function recordArrival(recovery: RecoveryState, fact: FactNo, atMs: SimMs): void
   recovery.lastArrivalFact = fact
 }
 
-/** Follows the leases and the messages in flight, and records the recovery once a stable cluster has a lease. */
-function trackLeases(
-  recovery: RecoveryState,
-  fact: Fact<ElectionTypes>,
-  _checker: unknown,
-  cluster: ClusterInfo<ElectionTypes>,
-): void {
-  const { atMs } = fact
-  const isRecovering = advanceTo(recovery, atMs)
-  const leaseChanged = foldLeases(recovery.leases, fact, cluster)
+function recordIfRecovered(recovery: RecoveryState, isRecovering: boolean, leaseChanged: boolean, atMs: SimMs): void {
   if (isRecovering && leaseChanged && latestExpiryMs(recovery.leases) > atMs) recovery.recoveredAtMs = atMs
-  if (fact.kind === 'sent') for (const delayMs of fact.arrivals) recordArrival(recovery, fact.n, atMs + delayMs)
 }
 
 /** These folds have the signatures of an invariant's fact handlers, so that an invariant can use them directly. */
 export const recoveryFolds = {
-  sent: trackLeases,
-  delivered: trackLeases,
-  acted: trackLeases,
-  crashed: trackLeases,
+  sent(recovery: RecoveryState, fact: FactOf<'sent', ElectionTypes>): void {
+    const isRecovering = advanceTo(recovery, fact.atMs)
+    recordIfRecovered(recovery, isRecovering, leaseFolds.sent(recovery.leases, fact), fact.atMs)
+    for (const delayMs of fact.arrivals) recordArrival(recovery, fact.n, fact.atMs + delayMs)
+  },
+  delivered(
+    recovery: RecoveryState,
+    fact: FactOf<'delivered', ElectionTypes>,
+    _checker: unknown,
+    cluster: ClusterInfo<ElectionTypes>,
+  ): void {
+    const isRecovering = advanceTo(recovery, fact.atMs)
+    recordIfRecovered(recovery, isRecovering, leaseFolds.delivered(recovery.leases, fact, cluster), fact.atMs)
+  },
+  acted(recovery: RecoveryState, fact: FactOf<'acted', ElectionTypes>): void {
+    const isRecovering = advanceTo(recovery, fact.atMs)
+    recordIfRecovered(recovery, isRecovering, leaseFolds.acted(recovery.leases, fact), fact.atMs)
+  },
+  crashed(recovery: RecoveryState, fact: FactOf<'crashed', ElectionTypes>): void {
+    const isRecovering = advanceTo(recovery, fact.atMs)
+    recordIfRecovered(recovery, isRecovering, leaseFolds.crashed(recovery.leases, fact), fact.atMs)
+  },
   /** A message that was held back must arrive before the cluster is stable. Returns whether `stableAtMs` moved. */
   released(recovery: RecoveryState, fact: FactOf<'released' | 'caught', ElectionTypes>): boolean {
     recordArrival(recovery, fact.n, fact.atMs + fact.inMs)
@@ -287,6 +308,18 @@ export function foldRecovery(
   cluster: ClusterInfo<ElectionTypes>,
 ): void {
   switch (fact.kind) {
+    case 'sent':
+      recoveryFolds.sent(recovery, fact)
+      return
+    case 'delivered':
+      recoveryFolds.delivered(recovery, fact, null, cluster)
+      return
+    case 'acted':
+      recoveryFolds.acted(recovery, fact)
+      return
+    case 'crashed':
+      recoveryFolds.crashed(recovery, fact)
+      return
     case 'released':
     case 'caught':
       recoveryFolds.released(recovery, fact)
@@ -298,6 +331,6 @@ export function foldRecovery(
       recoveryFolds['fault-ended'](recovery, fact)
       return
     default:
-      trackLeases(recovery, fact, null, cluster)
+      advanceTo(recovery, fact.atMs)
   }
 }

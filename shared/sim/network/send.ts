@@ -2,13 +2,13 @@ import { assert } from '../model/assert.ts'
 import type { MessageIdPrefix, MessageIdPrefixCache, Run } from '../model/run.ts'
 import { hashOneOffText, hashParts, hashText, mix } from '../engine/hash.ts'
 import type { MessageModel } from '../model/mission-model.ts'
-import type { MessageId, MissionTypes, NodeId } from '../model/types.ts'
+import type { FactNo, MessageId, MissionTypes, NodeId } from '../model/types.ts'
 import { drawSendOutcome, faultFreeLatencyMs, linkAt } from './links.ts'
-import type { SendOutcome } from './links.ts'
+import type { CopyOutcome } from './links.ts'
 import { sendRateLimited } from './rate-limit.ts'
 import { dropPacket } from './held-messages.ts'
 import { emitAtNode, nodeAt, predecessorsOf, schedule } from '../engine/context.ts'
-import type { Packet, AttemptCounters } from '../model/world.ts'
+import type { NodeWorld, Packet, AttemptCounters } from '../model/world.ts'
 import { ATTEMPT_COUNTERS_MAX } from '../model/limits.ts'
 
 /** Returns the cached id prefix for messages of this kind from seat `from` to seat `to`. */
@@ -44,11 +44,23 @@ export function buildMessageId(prefix: MessageIdPrefix, subject: string, attempt
   return messageId
 }
 
+interface SendContext {
+  run: Run
+  node: NodeWorld
+  seat: number
+  to: number
+  target: NodeId
+  message: string
+  body: MissionTypes['message']
+}
+
 const BUCKETS = 64
 const BUCKET_LENGTH_MAX = (2 * ATTEMPT_COUNTERS_MAX) / BUCKETS
 
 export function createAttemptCounters(): AttemptCounters {
-  return Array.from({ length: BUCKETS }, () => [])
+  const attempts: AttemptCounters = []
+  for (let bucket = 0; bucket < BUCKETS; bucket++) attempts.push([])
+  return attempts
 }
 
 /**
@@ -78,13 +90,37 @@ export function transmit(run: Run, seat: number, to: number, body: MissionTypes[
   const subject = spec.subject(body)
   const prefix = getIdPrefix(run.idPrefixes, run.ids, seat, to, spec.idLabel ?? body.kind)
   const message = buildMessageId(prefix, subject, countAttempt(node.attempts, attemptKey(prefix, subject)))
+  const context: SendContext = { run, node, seat, to, target, message, body }
   const link = linkAt(run.links, run.ids.length, seat, to)
-  const outcome: SendOutcome =
-    link === null
-      ? { copies: [{ ms: faultFreeLatencyMs(run.world, message), corrupted: null, reorder: null }], because: [] }
-      : drawSendOutcome(run.world, link, message)
-  const isLost = 'lost' in outcome
-  const sentFact = emitAtNode(run, node, {
+  if (link === null) {
+    const ms = faultFreeLatencyMs(run.world, message)
+    const sentFact = emitSent(context, [ms], [])
+    schedule(run, run.world.nowMs + ms, {
+      kind: 'deliver',
+      packet: { message, from: seat, to, body, sentFact, copy: 0 },
+    })
+    return
+  }
+  const outcome = drawSendOutcome(run.world, link, message)
+  if ('lost' in outcome) {
+    const sentFact = emitSent(context, [], [])
+    dropPacket(run, { message, from: seat, to, body, sentFact, copy: 0 }, outcome.lost, [outcome.because])
+    return
+  }
+  const sent = emitSent(
+    context,
+    outcome.copies.map(copyOutcome => copyOutcome.ms),
+    outcome.because,
+  )
+  outcome.copies.forEach((copyOutcome, copy) => {
+    const packet = createPacket(context, sent, copy, copyOutcome)
+    if (link.rate === null) schedule(run, run.world.nowMs + copyOutcome.ms, { kind: 'deliver', packet })
+    else sendRateLimited(run, packet, link.rate, copyOutcome.ms)
+  })
+}
+
+function emitSent({ run, node, target, message, body }: SendContext, latenciesMs: number[], because: FactNo[]): FactNo {
+  return emitAtNode(run, node, {
     n: 0,
     atMs: 0,
     kind: 'sent',
@@ -92,17 +128,21 @@ export function transmit(run: Run, seat: number, to: number, body: MissionTypes[
     message,
     to: target,
     body,
-    arrivals: isLost ? [] : outcome.copies.map(({ ms }) => ms),
+    arrivals: latenciesMs,
     before: predecessorsOf(node),
-    because: isLost ? [] : outcome.because,
+    because,
   })
-  if (isLost)
-    return dropPacket(run, { message, from: seat, to, body, sentFact, copy: 0 }, outcome.lost, [outcome.because])
-  outcome.copies.forEach(({ ms, corrupted, reorder }, copy) => {
-    const packet: Packet = { message, from: seat, to, body, sentFact, copy }
-    if (corrupted !== null) packet.corrupted = corrupted
-    if (reorder !== null) packet.reorder = reorder
-    if (link?.rate) sendRateLimited(run, packet, link.rate, ms)
-    else schedule(run, run.world.nowMs + ms, { kind: 'deliver', packet })
-  })
+}
+
+/** Builds one in-flight copy of a message, with the corruption and reordering that were drawn for it. */
+function createPacket(
+  { seat, to, message, body }: SendContext,
+  sentFact: FactNo,
+  copy: number,
+  { corrupted, reorder }: CopyOutcome,
+): Packet {
+  const packet: Packet = { message, from: seat, to, body, sentFact, copy }
+  if (corrupted !== null) packet.corrupted = corrupted
+  if (reorder !== null) packet.reorder = reorder
+  return packet
 }
