@@ -7,7 +7,7 @@ import { describeRequestFailure } from '#shared/describe/refusals.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { RequestResult } from '../../link/room/requests.ts'
 import { texts } from '#text/play'
-import type { ActionOutcome } from './student-types.ts'
+import type { ActionOutcome } from './student-round.ts'
 
 export interface ActionQueue {
   /** The ids of the actions that the server has not acknowledged yet. */

@@ -28,7 +28,7 @@ import { CONFIRM_MS_MAX, CONFIRM_MS_MIN } from './press-guard.ts'
 import type { PacingView } from '#shared/analysis/decisions/self-pacing.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { ActionOutcome, SeatState } from './student-types.ts'
+import type { ActionOutcome, SeatState } from './student-round.ts'
 
 /** A field of an action that the student must fill in. */
 type StudentFilledField = {

@@ -1,7 +1,7 @@
 import type { Level, MissionTypes, NodeId } from '#shared/sim/model/types.ts'
 import { DEPART_ANIMATION_MS } from '../../stage/packet-motion.ts'
 import type { StagePacket } from '../../stage/scene.ts'
-import type { SeatState } from './student-types.ts'
+import type { SeatState } from './student-round.ts'
 import { packetAppearance } from '../packet-appearance.ts'
 
 export const ANIMATED_PACKETS_MAX = 48

@@ -3,21 +3,15 @@ import type { RoundResult } from '#shared/sim/model/results.ts'
 import { signal } from '@preact/signals'
 import { applyPatch } from 'fast-json-patch'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { ClockMs, Self } from '#shared/sim/model/types.ts'
+import type { ClockMs, Level, MissionTypes, Self, Stage } from '#shared/sim/model/types.ts'
 import type { PageState } from '#shared/recording/seat-replay.ts'
 import { addToTally, EMPTY_TALLY } from '#shared/seat/client-tally.ts'
 import type { VisibleFact } from '#shared/seat/visibility.ts'
 import type { MetricsUpdate } from '#shared/analysis/recent-metrics.ts'
 import { texts } from '#text/play'
+import type { StagePacket } from '../../stage/scene.ts'
+import type { MessagesToClient } from '#shared/wire/messages.ts'
 import { createPacketAnimations } from './packet-animations.ts'
-import type {
-  CrashState,
-  ActionOutcome,
-  RequestOutcome,
-  StudentNotice,
-  SeatState,
-  StudentRound,
-} from './student-types.ts'
 
 /**
  * A node's local clock as shown to its student. It is synchronised at every step and extrapolated in between. It never
@@ -63,65 +57,150 @@ export const REQUEST_OUTCOMES_MAX = 6
 const OPERATIONS_MAX = 64
 const ANSWER_LABELS_MAX = 64
 
-interface RoundOptions extends Pick<StudentRound, 'number' | 'missionId'> {
+/** The node's state as of its last step. */
+export interface SeatState {
+  round: number
+  mission: Mission
+  level: Level
+  stage?: Stage | undefined
+  self: Self
+}
+/** How a client request ended. `key` is unique. */
+interface RequestOutcome {
+  key: number
+  kind: 'replied' | 'redirected' | 'expired'
+  command: string
+  text: string
+  clockMs: ClockMs
+}
+interface StudentNotice {
+  key: number
+  text: string
+  kind: 'info' | 'warning'
+}
+/** A crashed node. `backInMs` is the time until its restart as of page time `receivedAtMs`, or null if unknown. */
+export interface CrashState {
+  backInMs: number | null
+  receivedAtMs: number
+}
+
+/**
+ * The result of the student's queued actions: the node performed this one, refused the oldest, has none left, or is
+ * paused with these waiting.
+ */
+export type ActionOutcome =
+  | MissionTypes['action']
+  | 'refused'
+  | 'nothing left'
+  | { waiting: readonly MissionTypes['action'][] }
+
+export type Handlers<Name extends keyof MessagesToClient> = { [K in Name]: (message: MessagesToClient[K]) => void }
+export type RoundMessage = 'step' | 'frozen' | 'crashed' | 'recordings' | 'result' | 'metrics'
+
+/** See `createStudentModel`. */
+interface PageCallbacks {
   now: () => number
   onGap: () => void
   onActionOutcome: (outcome: ActionOutcome) => void
 }
 
-/** Creates the empty state of a round. See `createStudentModel` for the callbacks. */
-export function createStudentRound({ number, missionId, now, onGap, onActionOutcome }: RoundOptions): StudentRound {
-  const seat = signal<SeatState | null>(null)
-  const outcomes = signal<readonly RequestOutcome[]>([])
-  const tally = signal(EMPTY_TALLY)
-  const isPaused = signal(false)
-  const crash = signal<CrashState | null>(null)
-  const recording = signal<{ name: string; id: string } | null>(null)
-  const notice = signal<StudentNotice | null>(null)
-  const result = signal<RoundResult | null>(null)
-  const chart = signal<MetricsUpdate['chart']>(undefined)
-  const recentMetrics = signal<MetricsUpdate['recent'] | null>(null)
-  const standing = signal<Pick<MetricsUpdate, 'violations' | 'challenge'> | null>(null)
-  const clock = createNodeClock()
+/**
+ * What a student's page knows about one round. It owns the round's mission and all state that depends on it. The next
+ * round gets a new object.
+ */
+export class StudentRound {
+  readonly number: number
+  readonly missionId: string
+  readonly seat = signal<SeatState | null>(null)
+  readonly outcomes = signal<readonly RequestOutcome[]>([])
+  /** What has become of the node's clients since the round began. */
+  readonly tally = signal(EMPTY_TALLY)
+  /** The label of the button that the student pressed for each message, by message number. */
+  readonly answerLabels = new Map<number, string>()
+  readonly isPaused = signal(false)
+  /** When the node last resumed, in page time, and how long it was paused, in simulated ms. */
+  readonly lastResume = signal<{ atMs: number; pausedMs: number } | null>(null)
+  readonly crash = signal<CrashState | null>(null)
+  readonly recording = signal<{ name: string; id: string } | null>(null)
+  /** The latest transient notice. */
+  readonly notice = signal<StudentNotice | null>(null)
+  /** The cluster's result, if the student may see it. */
+  readonly result = signal<RoundResult | null>(null)
+  /** The cluster's mission metrics over the last few minutes, shown at help level L3. */
+  readonly recentMetrics = signal<MetricsUpdate['recent'] | null>(null)
+  /** The cluster's violations so far and, in a challenge, how it stands against the goal. */
+  readonly standing = signal<Pick<MetricsUpdate, 'violations' | 'challenge'> | null>(null)
+  /** Data for the mission's chart at help level L3. */
+  readonly chart = signal<MetricsUpdate['chart']>(undefined)
+  readonly #page: PageCallbacks
+  readonly #clock = createNodeClock()
   /** Measures how long the node has been paused. */
-  const stopwatch = createNodeClock()
-  const lastResume = signal<StudentRound['lastResume']['value']>(null)
-  const operations = new Map<number, string>()
-  const answerLabels = new Map<number, string>()
-  const packets = createPacketAnimations()
-  let count = 0
-  let pausedAtMs = 0
-  let speed = 0
+  readonly #stopwatch = createNodeClock()
+  readonly #operations = new Map<number, string>()
+  readonly #packets = createPacketAnimations()
+  #count = 0
+  #pausedAtMs = 0
+  #speed = 0
 
-  const displayTimeMs = (): number => (isPaused.value ? pausedAtMs : now())
-  const notify = (text: string, kind: StudentNotice['kind']): void => {
-    notice.value = { key: ++count, text, kind }
+  constructor(number: number, missionId: string, page: PageCallbacks) {
+    this.number = number
+    this.missionId = missionId
+    this.#page = page
   }
 
-  const updateClockSpeeds = (): void => {
-    clock.setSpeed(isPaused.value || crash.value !== null ? 0 : speed, now())
-    stopwatch.setSpeed(speed, now())
+  /** Returns the page time, frozen while the node is paused. */
+  displayTimeMs(): number {
+    return this.isPaused.value ? this.#pausedAtMs : this.#page.now()
   }
 
-  const setPaused = (shouldPause: boolean, forMs = 0): void => {
-    if (shouldPause === isPaused.value) return
-    if (shouldPause) pausedAtMs = now()
-    stopwatch.reset(0)
-    stopwatch.sync(forMs, now())
-    isPaused.value = shouldPause
-    updateClockSpeeds()
+  clockMs(): ClockMs {
+    return this.#clock.at(this.displayTimeMs())
   }
 
-  function recordOutcome(kind: RequestOutcome['kind'], request: number, text: string, clockMs: ClockMs): void {
-    outcomes.value = [
-      { key: ++count, kind, command: operations.get(request) ?? texts.aRequest, text, clockMs },
-      ...outcomes.value,
+  /** Returns how long the node has been paused, in simulated ms, or null if it is running. */
+  pausedForMs(): number | null {
+    return this.isPaused.value ? this.#stopwatch.at(this.#page.now()) : null
+  }
+
+  /** Returns the packets for the stage, timed by `displayTimeMs`. */
+  packets(): StagePacket[] {
+    return this.#packets.at(this.displayTimeMs())
+  }
+
+  notify(text: string, kind: StudentNotice['kind']): void {
+    this.notice.value = { key: ++this.#count, text, kind }
+  }
+
+  /** Sets the simulation speed; 0 while the round is paused. */
+  setSpeed(speed: number): void {
+    this.#speed = speed
+    this.#updateClockSpeeds()
+  }
+
+  #updateClockSpeeds(): void {
+    this.#clock.setSpeed(this.isPaused.value || this.crash.value !== null ? 0 : this.#speed, this.#page.now())
+    this.#stopwatch.setSpeed(this.#speed, this.#page.now())
+  }
+
+  #setPaused(shouldPause: boolean, forMs = 0): void {
+    if (shouldPause === this.isPaused.value) return
+    if (shouldPause) this.#pausedAtMs = this.#page.now()
+    this.#stopwatch.reset(0)
+    this.#stopwatch.sync(forMs, this.#page.now())
+    this.isPaused.value = shouldPause
+    this.#updateClockSpeeds()
+  }
+
+  #recordOutcome(kind: RequestOutcome['kind'], request: number, text: string, clockMs: ClockMs): void {
+    this.outcomes.value = [
+      { key: ++this.#count, kind, command: this.#operations.get(request) ?? texts.aRequest, text, clockMs },
+      ...this.outcomes.value,
     ].slice(0, REQUEST_OUTCOMES_MAX)
   }
 
   /** Applies a visible fact. Only live facts are animated and announced, not the history in a snapshot. */
-  function applyFact(current: SeatState, item: VisibleFact, isLive: boolean): void {
-    if (isLive) tally.value = addToTally(current.mission, tally.value, item)
+  #applyFact(current: SeatState, item: VisibleFact, isLive: boolean): void {
+    if (isLive) this.tally.value = addToTally(current.mission, this.tally.value, item)
     switch (item.kind) {
       case 'requested': {
         const command = current.mission.view.describeRequest(current.self, {
@@ -130,34 +209,34 @@ export function createStudentRound({ number, missionId, now, onGap, onActionOutc
           atMs: item.atMs,
           deadlineAtMs: item.atMs,
         })
-        return setBounded(operations, item.request, command, OPERATIONS_MAX)
+        return setBounded(this.#operations, item.request, command, OPERATIONS_MAX)
       }
       case 'acted': {
-        if (isLive && item.rule === null) onActionOutcome(item.action)
+        if (isLive && item.rule === null) this.#page.onActionOutcome(item.action)
         const label = current.mission.protocol.actions[item.action.kind]?.label(current.self)
         return item.rule === null && item.action.message !== undefined && label !== undefined
-          ? setBounded(answerLabels, item.action.message, label, ANSWER_LABELS_MAX)
+          ? setBounded(this.answerLabels, item.action.message, label, ANSWER_LABELS_MAX)
           : undefined
       }
       case 'sent':
       case 'delivered':
-        return isLive ? packets.add(current, item, now()) : undefined
+        return isLive ? this.#packets.add(current, item, this.#page.now()) : undefined
       case 'replied':
-        return recordOutcome('replied', item.request, current.mission.view.describeReply(item.reply), item.atMs)
+        return this.#recordOutcome('replied', item.request, current.mission.view.describeReply(item.reply), item.atMs)
       case 'redirected':
-        return recordOutcome('redirected', item.request, texts.redirectedTo({ node: item.to }), item.atMs)
+        return this.#recordOutcome('redirected', item.request, texts.redirectedTo({ node: item.to }), item.atMs)
       case 'expired':
-        return recordOutcome('expired', item.request, texts.ranOut, item.atMs)
+        return this.#recordOutcome('expired', item.request, texts.ranOut, item.atMs)
       case 'refused':
         if (!isLive) return
-        onActionOutcome('refused')
-        return notify(describeRefusal(item.reason, current.mission), 'warning')
+        this.#page.onActionOutcome('refused')
+        return this.notify(describeRefusal(item.reason, current.mission), 'warning')
       case 'resumed':
         if (!isLive) return
-        lastResume.value = { atMs: now(), pausedMs: item.pausedMs }
-        return notify(texts.asleep.woke({ node: current.self.id, pausedMs: item.pausedMs }), 'info')
+        this.lastResume.value = { atMs: this.#page.now(), pausedMs: item.pausedMs }
+        return this.notify(texts.asleep.woke({ node: current.self.id, pausedMs: item.pausedMs }), 'info')
       case 'restarted':
-        return isLive ? notify(texts.restarted, 'info') : undefined
+        return isLive ? this.notify(texts.restarted, 'info') : undefined
       case 'stored':
       case 'timer':
       case 'crashed':
@@ -165,14 +244,17 @@ export function createStudentRound({ number, missionId, now, onGap, onActionOutc
     }
   }
 
-  function applySnapshot(mission: Mission, { snapshot, selfAt, clockMinMs }: PageState): void {
-    clock.reset(seat.peek() === null ? 0 : clockMinMs)
-    operations.clear()
-    answerLabels.clear()
-    packets.clear()
-    outcomes.value = []
-    tally.value = snapshot.tally
-    onActionOutcome(snapshot.pause === undefined ? 'nothing left' : { waiting: snapshot.pause.queuedActions })
+  /** Replaces the node's state. `mission` is the one with `missionId`, which may have had to load first. */
+  applySnapshot(mission: Mission, { snapshot, selfAt, clockMinMs }: PageState): void {
+    this.#clock.reset(this.seat.peek() === null ? 0 : clockMinMs)
+    this.#operations.clear()
+    this.answerLabels.clear()
+    this.#packets.clear()
+    this.outcomes.value = []
+    this.tally.value = snapshot.tally
+    this.#page.onActionOutcome(
+      snapshot.pause === undefined ? 'nothing left' : { waiting: snapshot.pause.queuedActions },
+    )
     const current: SeatState = {
       round: snapshot.round,
       mission,
@@ -181,89 +263,61 @@ export function createStudentRound({ number, missionId, now, onGap, onActionOutc
       self: snapshot.self,
     }
     for (const item of snapshot.visibleFacts)
-      applyFact({ ...current, self: selfAt.get(item) ?? current.self }, item, false)
+      this.#applyFact({ ...current, self: selfAt.get(item) ?? current.self }, item, false)
     for (const item of snapshot.self.requests)
-      if (!operations.has(item.n)) operations.set(item.n, mission.view.describeRequest(snapshot.self, item))
-    if (crash.value !== null && snapshot.crashed === null) notify(texts.restarted, 'info')
-    crash.value = snapshot.crashed === null ? null : { backInMs: snapshot.crashed.restartInMs, receivedAtMs: now() }
-    isPaused.value = false
-    lastResume.value = null
-    setPaused(snapshot.frozen, snapshot.pause?.forMs)
-    clock.sync(snapshot.self.clockMs, now())
-    updateClockSpeeds()
-    seat.value = current
+      if (!this.#operations.has(item.n)) this.#operations.set(item.n, mission.view.describeRequest(snapshot.self, item))
+    if (this.crash.value !== null && snapshot.crashed === null) this.notify(texts.restarted, 'info')
+    this.crash.value =
+      snapshot.crashed === null ? null : { backInMs: snapshot.crashed.restartInMs, receivedAtMs: this.#page.now() }
+    this.isPaused.value = false
+    this.lastResume.value = null
+    this.#setPaused(snapshot.frozen, snapshot.pause?.forMs)
+    this.#clock.sync(snapshot.self.clockMs, this.#page.now())
+    this.#updateClockSpeeds()
+    this.seat.value = current
   }
 
-  const handlers: StudentRound['handlers'] = {
-    step(message) {
-      const before = seat.value
-      if (before === null) return onGap()
+  readonly handlers: Handlers<RoundMessage> = {
+    step: message => {
+      const before = this.seat.value
+      if (before === null) return this.#page.onGap()
       let self: Self
       // Do not mutate the old `self`: a render may be using it.
       try {
         self = applyPatch(before.self, message.patch, true, false).newDocument
       } catch {
-        return onGap()
+        return this.#page.onGap()
       }
-      setPaused(false)
+      this.#setPaused(false)
       const current = { ...before, self }
-      clock.sync(message.clockMs, now())
-      for (const item of message.visibleFacts) applyFact(current, item, true)
-      if (message.visibleFacts.some(item => item.kind === 'restarted')) crash.value = null
-      updateClockSpeeds()
-      seat.value = current
+      this.#clock.sync(message.clockMs, this.#page.now())
+      for (const item of message.visibleFacts) this.#applyFact(current, item, true)
+      if (message.visibleFacts.some(item => item.kind === 'restarted')) this.crash.value = null
+      this.#updateClockSpeeds()
+      this.seat.value = current
     },
-    frozen: message => setPaused(message.frozen),
-    crashed(message) {
-      crash.value = { backInMs: message.restartInMs, receivedAtMs: now() }
-      packets.clear()
-      onActionOutcome('nothing left')
-      setPaused(false)
-      updateClockSpeeds()
+    frozen: message => this.#setPaused(message.frozen),
+    crashed: message => {
+      this.crash.value = { backInMs: message.restartInMs, receivedAtMs: this.#page.now() }
+      this.#packets.clear()
+      this.#page.onActionOutcome('nothing left')
+      this.#setPaused(false)
+      this.#updateClockSpeeds()
     },
-    recordings(message) {
+    recordings: message => {
       const own = message.recordings[0]
-      recording.value = own === undefined ? null : { name: own.name, id: own.id }
+      this.recording.value = own === undefined ? null : { name: own.name, id: own.id }
     },
     result: message => {
-      result.value = message
+      this.result.value = message
     },
     metrics: message => {
       // A paused node's screen shows nothing new.
-      if (isPaused.value) return
-      recentMetrics.value = message.recent
-      chart.value = message.chart
-      standing.value = message
+      if (this.isPaused.value) return
+      this.recentMetrics.value = message.recent
+      this.chart.value = message.chart
+      this.standing.value = message
     },
-  }
-
-  return {
-    number,
-    missionId,
-    seat,
-    outcomes,
-    tally,
-    answerLabels,
-    isPaused,
-    lastResume,
-    crash,
-    recording,
-    notice,
-    result,
-    recentMetrics,
-    standing,
-    chart,
-    handlers,
-    notify,
-    displayTimeMs,
-    applySnapshot,
-    setSpeed(next) {
-      speed = next
-      updateClockSpeeds()
-    },
-    clockMs: () => clock.at(displayTimeMs()),
-    pausedForMs: () => (isPaused.value ? stopwatch.at(now()) : null),
-    packets: () => packets.at(displayTimeMs()),
   }
 }
 

@@ -1,5 +1,4 @@
-import { describeRequestFailure } from '#shared/describe/refusals.ts'
-import type { LobbyCluster } from '../../link/room/lobby-view.ts'
+import type { LobbySeat } from '../../link/room/lobby-view.ts'
 import { computed, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -29,7 +28,8 @@ import type { ActionQueue } from './action-queue.ts'
 import { createDecisionCardController } from './card-controller.ts'
 import type { DecisionCardController } from './card-controller.ts'
 import { createStudentModel } from './student.ts'
-import type { StudentModel, StudentRound } from './student-types.ts'
+import type { StudentModel } from './student.ts'
+import type { StudentRound } from './student-round.ts'
 import { texts } from '#text/play'
 import { getHistoryState, updateHistoryState, replaceUrl } from '../../link/page/history-entry.ts'
 import { deleteStudentWork } from '../../link/storage/student-data.ts'
@@ -40,7 +40,9 @@ import { guardedEffect } from '../../link/page/report-errors.ts'
 interface OwnSeating {
   cluster: string
   node: string
-  seats: LobbyCluster['seats']
+  /** The student's own entry in `seats`. */
+  own: LobbySeat
+  seats: LobbySeat[]
 }
 
 /** The state of one student's page: its connection, what it has received, and its input state. */
@@ -52,8 +54,6 @@ export interface StudentSession {
   readonly actions: ActionQueue
   readonly cards: DecisionCardController
   readonly sliders: SliderController
-  /** Answers an open question. Resolves to null, or to the reason for a refusal. */
-  answer(question: number, option: number, confidence: number | null): Promise<string | null>
   readonly theme: Signal<Theme>
   readonly name: ReadonlySignal<string>
   /** Returns the token with which the page joins, or null if it has none. */
@@ -117,42 +117,31 @@ export function createStudentSession({
   )
   const link = connectLink(student.handlers)
   const ruleUses = new Map<string, number>()
-  const controls = computed(() => createControls(student.round.value))
+  const controls = computed(() => createControls(student.round))
   const theme = signal(loadTheme())
   const seating = computed<OwnSeating | null>(() => {
     const id = student.studentId.value
     for (const cluster of link.lobby.value?.clusters ?? []) {
       const own = cluster.seats.find(seat => seat.student === id && id !== null && id !== '')
-      if (own !== undefined) return { cluster: cluster.name, node: own.node, seats: cluster.seats }
+      if (own !== undefined) return { cluster: cluster.name, node: own.node, own, seats: cluster.seats }
     }
     return null
   })
   // The instructor may have renamed the student.
-  const name = computed(
-    () => seating.value?.seats.find(seat => seat.student === student.studentId.value)?.name ?? ownName(),
-  )
+  const name = computed(() => seating.value?.own.name ?? ownName())
   const isBotPlaying = computed(
-    () =>
-      isSolo !== true &&
-      link.lobby.value?.phase === 'round' &&
-      seating.value?.seats.find(seat => seat.student === student.studentId.value)?.playedBy === 'bot',
+    () => isSolo !== true && link.lobby.value?.phase === 'round' && seating.value?.own.playedBy === 'bot',
   )
-  const disposers = [
-    guardedEffect(() => {
-      const lobby = link.lobby.value
-      // A page without a connection cannot know whether the round still runs.
-      const isRunning = lobby?.phase === 'round' && !lobby.paused && link.state.value === 'live'
-      student.setSpeed(isRunning ? lobby.speed : 0)
-    }),
-  ]
-  const answer = (question: number, option: number, confidence: number | null): Promise<string | null> =>
-    link
-      .request('answer', { question, option, confidence })
-      .then(result => (result.ok ? null : describeRequestFailure(result.reason)))
+  const stopFollowingSpeed = guardedEffect(() => {
+    const lobby = link.lobby.value
+    // A page without a connection cannot know whether the round still runs.
+    const isRunning = lobby?.phase === 'round' && !lobby.paused && link.state.value === 'live'
+    student.setSpeed(isRunning ? lobby.speed : 0)
+  })
 
   function createControls(round: StudentRound): Pick<StudentSession, 'actions' | 'cards' | 'sliders'> {
     // A debounced slider must not act in the next round.
-    const isLive = (): boolean => link.state.value === 'live' && student.round.peek() === round
+    const isLive = (): boolean => link.state.value === 'live' && student.round === round
     const warn = (text: string): void => round.notify(text, 'warning')
     const actions = createActionQueue({
       isLive,
@@ -181,7 +170,6 @@ export function createStudentSession({
     get sliders() {
       return controls.value.sliders
     },
-    answer,
     theme,
     name,
     token,
@@ -194,7 +182,7 @@ export function createStudentSession({
     isSolo: isSolo === true,
     now,
     close() {
-      for (const stop of disposers) stop()
+      stopFollowingSpeed()
       link.close()
     },
   }
@@ -291,7 +279,7 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
   guardedEffect(() => {
     const state = link.state.value
     // If the node has crashed, that notice takes priority.
-    if (state === 'live' && wasLost && student.crash.peek() === null) student.notify(texts.backAgain, 'info')
+    if (state === 'live' && wasLost && student.round.crash.peek() === null) student.notify(texts.backAgain, 'info')
     wasLost = state === 'lost' || (wasLost && state !== 'live')
   })
   return session

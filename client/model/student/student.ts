@@ -1,12 +1,29 @@
-import { batch, computed, signal } from '@preact/signals'
+import { batch, signal } from '@preact/signals'
+import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { PageState } from '#shared/recording/seat-replay.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { texts } from '#text/play'
 import { describeNotice } from '../../link/server-errors.ts'
 import { getMissionIfLoaded } from '../../localized/missions.ts'
-import { createStudentRound } from './student-round.ts'
-import type { ActionOutcome, StudentModel, StudentRound } from './student-types.ts'
+import { StudentRound } from './student-round.ts'
+import type { ActionOutcome, Handlers, RoundMessage } from './student-round.ts'
+
+/** Everything that a student's page has received. */
+export interface StudentModel extends Pick<StudentRound, 'notify' | 'setSpeed'> {
+  /** The latest round that a message has named, or an empty one with the number 0. Reading it subscribes. */
+  readonly round: StudentRound
+  /** The instructor's announcement, until it is dismissed. */
+  readonly announcement: Signal<string | null>
+  readonly question: ReadonlySignal<QuestionView | null>
+  readonly studentId: ReadonlySignal<string | null>
+  /** Increases whenever the student's homework, submissions or grades may have changed. */
+  readonly workVersion: ReadonlySignal<number>
+  /** Handlers for server messages. */
+  readonly handlers: Handlers<RoundMessage | 'welcome' | 'self' | 'notice' | 'question' | 'workChanged'>
+  /** Shows another moment of a finished round. */
+  showMoment(moment: PageState): void
+}
 
 /**
  * Creates the student's model, which is built from server messages. `now` returns page time in ms. `onGap` is called
@@ -21,12 +38,11 @@ export function createStudentModel(
   missionOf: (id: string) => Mission | null = getMissionIfLoaded,
 ): StudentModel {
   const callbacks = { now, onGap, onActionOutcome }
-  const round = signal(createStudentRound({ number: 0, missionId: '', ...callbacks }))
+  const round = signal(new StudentRound(0, '', callbacks))
   const workVersion = signal(0)
   const studentId = signal<string | null>(null)
-  const announcement = signal<{ key: number; text: string } | null>(null)
+  const announcement = signal<string | null>(null)
   const question = signal<QuestionView | null>(null)
-  let announcementCount = 0
   let speed = 0
 
   const notify: StudentModel['notify'] = (text, kind) => round.peek().notify(text, kind)
@@ -36,7 +52,7 @@ export function createStudentModel(
     const current = round.peek()
     const isSameNode = named.self === undefined || named.self.id === current.seat.peek()?.self.id
     if (current.number === named.round && current.missionId === named.mission && isSameNode) return current
-    const next = createStudentRound({ number: named.round, missionId: named.mission, ...callbacks })
+    const next = new StudentRound(named.round, named.mission, callbacks)
     next.setSpeed(speed)
     round.value = next
     return next
@@ -60,7 +76,7 @@ export function createStudentModel(
       onWelcome(message.token, message.isListed === true)
     },
     notice(message) {
-      if ('text' in message) announcement.value = { key: ++announcementCount, text: message.text }
+      if ('text' in message) announcement.value = message.text
       else void describeNotice(message.reason).then(text => notify(text, message.kind))
     },
     question: message => {
@@ -77,7 +93,9 @@ export function createStudentModel(
   }
 
   return {
-    round,
+    get round() {
+      return round.value
+    },
     studentId,
     workVersion,
     announcement,
@@ -89,24 +107,5 @@ export function createStudentModel(
       speed = next
       round.peek().setSpeed(next)
     },
-    seat: computed(() => round.value.seat.value),
-    outcomes: computed(() => round.value.outcomes.value),
-    tally: computed(() => round.value.tally.value),
-    isPaused: computed(() => round.value.isPaused.value),
-    lastResume: computed(() => round.value.lastResume.value),
-    crash: computed(() => round.value.crash.value),
-    recording: computed(() => round.value.recording.value),
-    notice: computed(() => round.value.notice.value),
-    result: computed(() => round.value.result.value),
-    recentMetrics: computed(() => round.value.recentMetrics.value),
-    standing: computed(() => round.value.standing.value),
-    chart: computed(() => round.value.chart.value),
-    get answerLabels() {
-      return round.value.answerLabels
-    },
-    displayTimeMs: () => round.value.displayTimeMs(),
-    clockMs: () => round.value.clockMs(),
-    pausedForMs: () => round.value.pausedForMs(),
-    packets: () => round.value.packets(),
   }
 }

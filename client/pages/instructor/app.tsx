@@ -26,8 +26,8 @@ import { MissingSecretPage, OpenClassPage } from './class/open-class.tsx'
 import { LinkDownNotice } from './public-link/link-button.tsx'
 import { RoundView } from './round/round.tsx'
 import { EndLessonDialog, useShowsHome } from './home/home-switch.tsx'
-import { openInstructorSession } from './state/session.ts'
-import type { SessionProps, InstructorSession, SheetName } from './state/session.ts'
+import { InstructorSession } from './state/session.ts'
+import type { SessionProps, SheetName } from './state/session.ts'
 import { takePlanFromUrl } from './faults/plans.ts'
 import {
   enterClass,
@@ -89,7 +89,7 @@ const isLoadingMission = (session: InstructorSession, lobby: LobbyView): boolean
 function InClass({ code, secret }: { code: string; secret: string }) {
   const [session, setSession] = useState<InstructorSession | null>(null)
   useEffect(() => {
-    const newSession = openInstructorSession(code, secret)
+    const newSession = new InstructorSession(code, secret)
     if (linkedSessionFragment.peek() !== null) newSession.sheet.value = 'session'
     else if (takeStudentsRequestFromUrl()) newSession.sheet.value = 'people'
     setSession(newSession)

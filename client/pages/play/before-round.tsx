@@ -198,12 +198,10 @@ function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: M
 export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: LobbyView; coach: CoachControl }) {
   usePreloadStage()
   const place = game.seating.value
-  const roles = Object.fromEntries(place?.seats.map(({ node, role = '' }) => [node, role]) ?? [])
-  const ownNode = place?.node ?? ''
   const fullMission = getMissionIfLoaded(lobby.missionId)
-  const mission = fullMission && missionForRole(fullMission, roles[ownNode])
+  const mission = fullMission && missionForRole(fullMission, place?.own.role)
   const briefing = mission && briefingOf(mission, lobby)
-  const role = mission?.lesson.roles?.[roles[ownNode] ?? '']
+  const role = mission?.lesson.roles?.[place?.own.role ?? '']
   const isCoachDue = !coach.isRepeat && !coach.hasFailed && !isSliderChallenge(lobby)
   return (
     <div class="play">

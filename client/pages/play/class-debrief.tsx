@@ -39,7 +39,7 @@ const DiscussionQuestions = ({ mission }: { mission: Mission }) => (
  */
 export function ClassDebrief({ game, lobby, work }: { game: StudentSession; lobby: LobbyView; work: SeatWork | null }) {
   // The lobby and a round's messages arrive in either order.
-  const round = game.student.round.value.number === lobby.round ? game.student.round.value : null
+  const round = game.student.round.number === lobby.round ? game.student.round : null
   const seat = round?.seat.value ?? null
   const recording = round?.recording.value ?? null
   const result = round?.result.value ?? null

@@ -77,8 +77,7 @@ export function TableForm({ game }: { game: StudentSession }) {
   /** What the student has typed and not yet saved. */
   const [draft, setDraft] = useState<string | null>(null)
   const [error, setError] = useState<string | null>(null)
-  const seats = game.seating.value?.seats ?? []
-  const own = seats.find(({ student }) => student === game.student.studentId.value)
+  const { own, seats = [] } = game.seating.value ?? {}
   const text = draft ?? String(own?.table?.number ?? '')
   const save = async (): Promise<void> => {
     const table = text.trim() === '' ? null : Number(text)

@@ -133,10 +133,9 @@ function isWaitingToPlay({ link, seating }: StudentSession): boolean {
 /** The coach opens on request, in a briefing or while a student waits. Any other phase closes it. */
 function useClassCoach(game: StudentSession): CoachControl {
   const lobby = game.link.lobby.value
-  const place = game.seating.value
   return useCoach(
     lobby && getMissionIfLoaded(lobby.missionId),
-    place?.seats.find(({ node }) => node === place.node)?.role,
+    game.seating.value?.own.role,
     isWaitingToPlay(game) ? 'on-request' : 'never',
   )
 }
@@ -144,7 +143,7 @@ function useClassCoach(game: StudentSession): CoachControl {
 /** Selects the student's screen for the current phase. */
 function PhaseScreen({ game, work }: ScreenProps) {
   const lobby = game.link.lobby.value
-  const seat = game.student.seat.value
+  const seat = game.student.round.seat.value
   // A student who joins mid-round has not seen the briefing.
   const sawBriefing = useRef(false)
   const isPlaying = lobby?.phase === 'round' && seat?.round === lobby.round

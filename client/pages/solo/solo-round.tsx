@@ -34,7 +34,7 @@ interface SoloRoundProps extends SoloDebriefProps {
 export function SoloRound({ solo, onSave = saveRound, requiresFullRound = false, ...debriefProps }: SoloRoundProps) {
   const { game, link } = solo
   const lobby = link.lobby.value
-  const seat = game.student.seat.value
+  const seat = game.student.round.seat.value
   useWakeLock(!solo.isOver.value)
   useEffect(() => () => game.close(), [game])
   // Pause and save when the tab is hidden: no bot takes over in solo play, and the browser may discard the tab.

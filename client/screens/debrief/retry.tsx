@@ -16,7 +16,7 @@ interface RetryProps extends RetryOptions {
 export function Retry({ onLeave, ...options }: RetryProps) {
   const { game, link, isSound } = useMemo(() => startRetry(options), [])
   const lobby = link.lobby.value
-  const seat = game.student.seat.value
+  const seat = game.student.round.seat.value
   const isOver = lobby.phase !== 'round'
   useEffect(() => () => game.close(), [])
   useEffect(() => {

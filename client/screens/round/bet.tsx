@@ -10,7 +10,7 @@ import { elapsedMsAt } from '../../link/room/lobby-view.ts'
 import type { LobbyView } from '../../link/room/lobby-view.ts'
 import { createBetScheduler } from '../../model/student/bets.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
-import type { SeatState } from '../../model/student/student-types.ts'
+import type { SeatState } from '../../model/student/student-round.ts'
 import type { DecisionButton } from './decision-card.tsx'
 import './bet-offer.css'
 
@@ -37,7 +37,7 @@ export function useBet(
     [game, seat.round, seat.self.id],
   )
   const [placed, setPlaced] = useState<{ promptedAtMs: SimMs; answer: number } | null>(null)
-  const isRunning = isEnabled && !student.isPaused.value && link.state.value === 'live'
+  const isRunning = isEnabled && !student.round.isPaused.value && link.state.value === 'live'
   scheduler.update(seat.level, isRunning ? seat.self : null, nowMs, isWaiting)
   const prompt = scheduler.currentPrompt()
   const bet = seat.mission.play.bets[prompt?.bet ?? '']

@@ -11,7 +11,7 @@ import { Icon } from '../../components/icon.tsx'
 import type { IconName } from '../../components/icon.tsx'
 import { InboxCard } from '../../components/inbox-cards.tsx'
 import type { StudentSession } from '../../model/student/student-session.ts'
-import type { SeatState } from '../../model/student/student-types.ts'
+import type { SeatState } from '../../model/student/student-round.ts'
 import { useTemporaryFocus } from '../../components/hooks/use-temporary-focus.ts'
 import { texts } from '#text/play'
 import { packetAppearance } from '../../model/packet-appearance.ts'
@@ -47,8 +47,8 @@ export function Drawer({ drawer: { id, title, content }, onClose }: { drawer: Dr
 
 /** Lists the messages that the node has received and its latest answers to clients, newest first. */
 export function MessageList({ game: { student }, seat: { mission, self } }: { game: StudentSession; seat: SeatState }) {
-  if (student.crash.value !== null) return <p>{texts.inboxDown}</p>
-  const outcomes = student.outcomes.value
+  if (student.round.crash.value !== null) return <p>{texts.inboxDown}</p>
+  const outcomes = student.round.outcomes.value
   return (
     <div class="drawer-columns">
       <section>
@@ -58,7 +58,7 @@ export function MessageList({ game: { student }, seat: { mission, self } }: { ga
           const spec = mission.protocol.messages[message.body.kind]
           if (spec === undefined) return null
           const { label, ...packet } = packetAppearance(spec, message.body)
-          const answer = student.answerLabels.get(message.n)
+          const answer = student.round.answerLabels.get(message.n)
           const text = mission.view.describeMessage(self, message)
           return (
             <InboxCard

@@ -10,7 +10,7 @@ import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
 import { readKey } from '../../model/read-key.ts'
 import { setTabItem, getTabItem } from '../../link/storage/tab-storage.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
-import type { SeatState, CrashState } from '../../model/student/student-types.ts'
+import type { SeatState, CrashState } from '../../model/student/student-round.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/play'
 import { formatDuration } from '#shared/i18n/format.ts'
@@ -47,14 +47,14 @@ export function PausedOverlay({
   const { id } = seat.self
   const t = texts.asleep
   useEffect(() => {
-    const previousResume = student.lastResume.peek()
+    const previousResume = student.round.lastResume.peek()
     return () => {
-      const resume = student.lastResume.peek()
+      const resume = student.round.lastResume.peek()
       const guessed = storedGuess()
       setTabItem('guess', null)
       // A pause can also end with a crash or with the end of the round.
       if (resume === null || resume === previousResume || guessed === undefined) return
-      const notice = student.notice.peek()
+      const notice = student.round.notice.peek()
       student.notify(
         `${t.woke({ node: id, pausedMs: resume.pausedMs })} ${t.verdicts[guessed]} ${notice?.kind === 'warning' ? notice.text : ''}`.trim(),
         'info',
@@ -112,7 +112,7 @@ export function PausedOverlay({
 /** Replaces the board of a crashed node, and counts down to its restart. */
 export function CrashedOverlay({ game, speed }: { game: StudentSession; speed: number }) {
   useTick(250)
-  const remainingMs = useRestartCountdown(game.student.crash.value, speed, game.now())
+  const remainingMs = useRestartCountdown(game.student.round.crash.value, speed, game.now())
   // Without a connection, the page cannot learn that the node has restarted.
   const isRestartUnconfirmed = remainingMs === 0 && game.link.state.value === 'lost'
   return (

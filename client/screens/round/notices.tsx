@@ -8,7 +8,7 @@ import { InstructorText } from '../../components/slides/instructor-text.tsx'
 import { texts } from '#text/play'
 import type { ClientTally } from '#shared/seat/client-tally.ts'
 import type { LobbyView } from '../../link/room/lobby-view.ts'
-import type { SeatState } from '../../model/student/student-types.ts'
+import type { SeatState } from '../../model/student/student-round.ts'
 import { playSound } from '../../sound/index.ts'
 import { ClientGlyph } from './decision-card.tsx'
 
@@ -34,7 +34,7 @@ export function StandInNotice({ game }: { game: StudentSession }) {
 
 /** Shows a notice for long enough to read it. */
 export function Toast({ game }: { game: StudentSession }) {
-  const notice = game.student.notice.value
+  const notice = game.student.round.notice.value
   const [dismissedKey, setDismissedKey] = useState<number | null>(null)
   useEffect(() => {
     if (notice === null) return
@@ -59,7 +59,7 @@ export function Announcement({ game }: { game: StudentSession }) {
           <Icon name="people" />
           <span>
             <small>{texts.instructorMessage}</small>
-            <InstructorText text={announcement.value.text} />
+            <InstructorText text={announcement.value} />
           </span>
           <button
             type="button"

@@ -10,7 +10,7 @@ import { ObjectiveVerdict } from '../../components/verdict.tsx'
 import { digitOf } from '../../model/read-key.ts'
 import { buildSliders, tunableScope, formatValueWithUnit } from '../../model/student/sliders.ts'
 import { formatMetric, formatObjective } from '../../model/cluster/format-metric.ts'
-import type { SeatState } from '../../model/student/student-types.ts'
+import type { SeatState } from '../../model/student/student-round.ts'
 import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { TableBody, TableHead } from '../../components/index.ts'
@@ -49,8 +49,8 @@ export function PolicyCard({ game, seat, hasKeys, isWaiting, onStart, onFinish }
   const isChallenge = seat.stage === 'challenge'
   const task = isChallenge
     ? { text: isWaiting ? stageTexts.setFirst : stageTexts.wholeRound, isMet: false }
-    : describeTask(mission, student.chart.value)
-  const standing = student.standing.value
+    : describeTask(mission, student.round.chart.value)
+  const standing = student.round.standing.value
   const moveOn = (): void => {
     sliders.flush()
     if (isWaiting) onStart?.()
@@ -82,7 +82,7 @@ export function PolicyCard({ game, seat, hasKeys, isWaiting, onStart, onFinish }
             const state = sliders.state(dial)
             // A paused node's screen does not update, not even this status.
             const statusText =
-              student.isPaused.value || isWaiting || state === 'still'
+              student.round.isPaused.value || isWaiting || state === 'still'
                 ? dial.restoreActions?.length === 0
                   ? texts.byRule
                   : null
@@ -123,7 +123,7 @@ export function PolicyCard({ game, seat, hasKeys, isWaiting, onStart, onFinish }
         ) : (
           <MissionMetrics
             mission={mission}
-            values={student.recentMetrics.value}
+            values={student.round.recentMetrics.value}
             before={sliders.metricsBeforeChange.value}
             ids={mission.view.chart?.metricIds}
             violations={standing?.violations}
@@ -149,7 +149,7 @@ export function PolicyCard({ game, seat, hasKeys, isWaiting, onStart, onFinish }
 
 /** Lists the settings that the cluster has tried, with their results. */
 export function PastSettings({ game, mission }: { game: StudentSession; mission: Mission }) {
-  const data = game.student.chart.value
+  const data = game.student.round.chart.value
   const { chart } = mission.view
   return data === undefined || chart === undefined ? null : <HistoryTable panel={chart.historyPanel(data)} />
 }

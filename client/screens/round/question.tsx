@@ -2,6 +2,7 @@ import { useState } from 'preact/hooks'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { VoteResult } from '../../components/class/vote-result.tsx'
 import { texts } from '#text/play'
+import { describeRequestFailure } from '#shared/describe/refusals.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
 import { shortcutOf } from '../../model/read-key.ts'
@@ -12,24 +13,6 @@ import { SegmentedField } from '../../components/index.ts'
 /** The three selectable confidence levels, in percent. */
 const confidences = [50, 75, 95] as const
 type Confidence = (typeof confidences)[number]
-
-interface ConfidencePickerProps {
-  /** Null until the student chooses. */
-  value: Confidence | null
-  onChange: (next: Confidence) => void
-}
-
-function ConfidencePicker({ value, onChange }: ConfidencePickerProps) {
-  return (
-    <SegmentedField
-      class="question-sure"
-      label={texts.howSure}
-      value={value}
-      onChange={onChange}
-      options={confidences.map(confidence => ({ value: confidence, label: texts.confidence[confidence] }))}
-    />
-  )
-}
 
 interface OptionButtonsProps {
   options: readonly string[]
@@ -89,7 +72,9 @@ export function QuestionSheet({
   // A confidence that was chosen for an earlier question does not carry over.
   const selectedConfidence = selection?.questionNumber === question.n ? selection.confidence : null
   const answer = (option: number, confidence: Confidence | null): void => {
-    void game.answer(question.n, option, confidence).then(setRefusal)
+    void game.link
+      .request('answer', { question: question.n, option, confidence })
+      .then(result => setRefusal(result.ok ? null : describeRequestFailure(result.reason)))
   }
   answerHandler = option => answer(option, selectedConfidence)
   return (
@@ -111,7 +96,10 @@ export function QuestionSheet({
             chosen={ownAnswer?.option ?? -1}
             onChoose={index => answer(index, selectedConfidence)}
           />
-          <ConfidencePicker
+          <SegmentedField
+            class="question-sure"
+            label={texts.howSure}
+            options={confidences.map(value => ({ value, label: texts.confidence[value] }))}
             value={selectedConfidence}
             onChange={next => {
               setSelection({ questionNumber: question.n, confidence: next })

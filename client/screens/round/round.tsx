@@ -21,7 +21,7 @@ import { SKIP_KEY, WAIT_KEY } from '../../model/student/option-keys.ts'
 import { createPressGuard } from '../../model/student/press-guard.ts'
 import type { PacingView } from '#shared/analysis/decisions/self-pacing.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
-import type { SeatState } from '../../model/student/student-types.ts'
+import type { SeatState } from '../../model/student/student-round.ts'
 import { playSound } from '../../sound/index.ts'
 import { texts } from '#text/play'
 import type { MissionModel } from '#shared/sim/model/mission-model.ts'
@@ -91,7 +91,7 @@ function useRoundSounds(
 ) {
   const situations = card.situation === null ? card.queue : [card.situation, ...card.queue]
   const isUrgent = ({ deadlineMs }: Situation) => deadlineMs !== null && deadlineMs - self.clockMs < DEADLINE_WARNING_MS
-  const { served, declined } = student.tally.value
+  const { served, declined } = student.round.tally.value
   const current = {
     keys: situations.map(({ key }) => key),
     urgentKeys: situations.filter(isUrgent).map(({ key }) => key),
@@ -104,7 +104,7 @@ function useRoundSounds(
     last.current = current
     if (!isEnabled) return
     if (current.question !== undefined && current.question !== previous.question) playSound('freeze')
-    if (student.isPaused.value || level === 'L3') return
+    if (student.round.isPaused.value || level === 'L3') return
     if (current.keys.some(key => !previous.keys.includes(key))) playSound('tick')
     if (current.answeredCount > previous.answeredCount) playSound('tock')
     if (current.urgentKeys.some(key => !previous.urgentKeys.includes(key))) playSound('knock')
@@ -183,7 +183,7 @@ function Rethrow({ error }: { error: unknown }): never {
 /** Shows a round as one node sees it: the mission's board, and one decision at a time on the card below. */
 export function RoundScreen(props: RoundProps) {
   // The key discards the state of all components together with their round.
-  return <RoundPanels key={props.game.student.round.value} {...props} />
+  return <RoundPanels key={props.game.student.round} {...props} />
 }
 
 function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: RoundProps) {
@@ -191,10 +191,13 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   const { student, cards } = game
   const pacing = solo?.pacing
   // The page's clock may have run a little past the moment at which the round stopped.
-  const seat = { ...lastStep, self: { ...lastStep.self, clockMs: pacing?.question?.clockMs ?? student.clockMs() } }
+  const seat = {
+    ...lastStep,
+    self: { ...lastStep.self, clockMs: pacing?.question?.clockMs ?? student.round.clockMs() },
+  }
   const showsRule = pacing === undefined ? isGuided(seat.stage) : (pacing.question?.showsRule ?? true)
   const { mission, level, self } = seat
-  const isCrashed = student.crash.value !== null
+  const isCrashed = student.round.crash.value !== null
   const { card, failure } = tryUpdateCard(cards, seat, isCrashed, pacing)
   const drawer = useDrawer(lobby.paused, solo)
   useRoundSounds(game, seat, card, !isReadOnly)
@@ -227,7 +230,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   })
 
   const names = playerNames(game)
-  const chart = level === 'L3' ? student.chart.value : undefined
+  const chart = level === 'L3' ? student.round.chart.value : undefined
   // The board stays at the moment of a mistake while the student reads about it.
   const mistaken = pacing?.verdict?.mistake ? pacing.verdict : null
   const draw = (size: BoardSize, explored: BoardContext['explored']): Board =>
@@ -246,18 +249,18 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   const isChallenge = seat.stage === 'challenge'
   const isWaitingForSliders = isSliderChallenge(seat) && lobby.paused && lobby.elapsedMs === 0
   const hasKeys = !isReadOnly && !isQuestionOpen
-  const pausedForMs = student.pausedForMs() ?? 0
+  const pausedForMs = student.round.pausedForMs() ?? 0
   const isFrozen = pausedForMs >= PAUSE_OVERLAY_DELAY_MS && !isReadOnly
   const canSkip =
     solo !== undefined &&
     pacing === undefined &&
     card.isQuiet &&
-    !student.isPaused.value &&
+    !student.round.isPaused.value &&
     (level !== 'L3' || isCrashed)
   const skipAhead = canSkip ? () => solo.skipUntil(cards.watchForDecision()) : undefined
   const drawers = listDrawers(game, seat)
   const openDrawer = drawers.find(({ id }) => id === drawer.openId)
-  const result = student.result.value
+  const result = student.round.result.value
   const pauseItem: MenuItem | undefined = solo && {
     icon: lobby.paused ? 'play' : 'pause',
     label: lobby.paused ? texts.resume : texts.pause,
@@ -298,7 +301,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
       goal={isChallenge ? mission.stages.challenge.title : mission.play.goal}
       strip={
         isChallenge && level !== 'L3' ? (
-          <ChallengeGoal mission={mission} outcome={student.standing.value?.challenge} isStrip />
+          <ChallengeGoal mission={mission} outcome={student.round.standing.value?.challenge} isStrip />
         ) : undefined
       }
       isFrozen={isFrozen}
@@ -349,8 +352,8 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
           <LiveBoard
             draw={draw}
             resetKey={card.situation?.key ?? ''}
-            packets={student.packets}
-            nowMs={student.displayTimeMs}
+            packets={() => student.round.packets()}
+            nowMs={() => student.round.displayTimeMs()}
             theme={game.theme.value}
             isDisabled={isReadOnly || mistaken !== null}
             onAction={cards.act}
@@ -366,7 +369,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
             </ErrorBoundary>
           )}
           <ErrorBoundary>
-            <ComplaintStrip seat={seat} complaints={student.tally.value.complaints} isReadOnly={isReadOnly} />
+            <ComplaintStrip seat={seat} complaints={student.round.tally.value.complaints} isReadOnly={isReadOnly} />
           </ErrorBoundary>
           <div class="play-notices">
             <DisconnectedBanner game={game} />
@@ -394,9 +397,9 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
       right={
         nodeHasClients(mission, self.peers.length + 1, self.id, self.roles) && (
           <ClientTallyView
-            tally={student.tally.value}
+            tally={student.round.tally.value}
             labels={mission.play.tallyLabels}
-            isAnimated={!isReadOnly && !student.isPaused.value}
+            isAnimated={!isReadOnly && !student.round.isPaused.value}
           />
         )
       }

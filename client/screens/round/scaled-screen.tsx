@@ -16,7 +16,7 @@ export function ScaledScreen({ game, lobby, theme }: { game: StudentSession; lob
   }, [game, theme])
   const page = usePageSize()
   const scale = Math.min(1, width / page.width, height / page.height)
-  const seat = game.student.seat.value
+  const seat = game.student.round.seat.value
   return (
     <div class="eyes-place" ref={container}>
       {seat !== null && width > 0 && (

@@ -161,7 +161,7 @@ describe("a student's page", () => {
     const { handlers } = game.student
     const { self, recordings } = messagesOf(1, missionId)
     handlers.self(self)
-    game.cards.press(game.cards.update(game.student.seat.value!).options.at(-1)?.id ?? '')
+    game.cards.press(game.cards.update(game.student.round.seat.value!).options.at(-1)?.id ?? '')
     game.actions.perform('last', { kind: 'last' })
     game.student.notify('A notice of round 1', 'warning')
     handlers.crashed({ restartInMs: null })
@@ -174,7 +174,7 @@ describe("a student's page", () => {
   const stateOf = ({ student, cards, actions }: StudentSession): unknown =>
     JSON.parse(
       JSON.stringify(
-        [student, student.clockMs(), cards.update(student.seat.value!), [...actions.sending.value]],
+        [student, student.round.clockMs(), cards.update(student.round.seat.value!), [...actions.sending.value]],
         (key, value: { id?: string }) => (key === 'mission' ? value.id : value),
       ),
     )
@@ -190,7 +190,11 @@ describe("a student's page", () => {
   test('has no old seat or result in the debrief of a round that it missed', () => {
     const { student } = afterRound('paxos').game
     student.handlers.recordings(messagesOf(2, 'lease').recordings)
-    expect([student.round.value.missionId, student.seat.value, student.result.value]).toEqual(['lease', null, null])
+    expect([student.round.missionId, student.round.seat.value, student.round.result.value]).toEqual([
+      'lease',
+      null,
+      null,
+    ])
   })
 
   test("stops the node's clock while it has no connection", () => {
@@ -203,11 +207,11 @@ describe("a student's page", () => {
     const options = { code: '', ownName: () => 'Ada', onWelcome: () => {}, now: () => nowMs }
     const { student } = createStudentSession({ ...options, link: () => link })
     student.handlers.self(messagesOf(1, 'paxos').self)
-    const startMs = student.clockMs()
+    const startMs = student.round.clockMs()
     nowMs = 1_000
     state.value = 'lost'
     nowMs = 20_000
-    expect(student.clockMs() - startMs).toBe(1_000)
+    expect(student.round.clockMs() - startMs).toBe(1_000)
   })
 
   test('sends no action of an earlier round', () => {
@@ -216,6 +220,6 @@ describe("a student's page", () => {
     game.student.handlers.self(messagesOf(2, 'paxos').self)
     request.mockClear()
     actions.perform('late', { kind: 'set-backoff' })
-    expect([request.mock.calls, game.student.notice.value]).toEqual([[], null])
+    expect([request.mock.calls, game.student.round.notice.value]).toEqual([[], null])
   })
 })

@@ -7,7 +7,7 @@ import {
   restoreEarlierSecret,
   takeClassFromUrl,
 } from '#client/pages/instructor/state/class-secret.ts'
-import { openInstructorSession } from '#client/pages/instructor/state/session.ts'
+import { InstructorSession } from '#client/pages/instructor/state/session.ts'
 import { errorResponse, stubApi, stubPage } from '../link/fake-browser.ts'
 import { stubRoom } from '../link/fake-room.ts'
 
@@ -49,7 +49,7 @@ describe("an instructor's session", () => {
 
   async function open() {
     const room = stubRoom()
-    const session = openInstructorSession(code, 'from-link')
+    const session = new InstructorSession(code, 'from-link')
     onTestFinished(() => session.close())
     await vi.advanceTimersByTimeAsync(0)
     return { room, session }

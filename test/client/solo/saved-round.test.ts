@@ -48,8 +48,8 @@ async function reload(solo: SoloGame): Promise<SoloGame> {
 
 /** Performs the first action on a card that needs no form. */
 function press({ game: { student, actions }, choice: { mission, level } }: SoloGame): void {
-  if (student.crash.value !== null) return
-  const self = { ...student.seat.value!.self, clockMs: student.clockMs() }
+  if (student.round.crash.value !== null) return
+  const self = { ...student.round.seat.value!.self, clockMs: student.round.clockMs() }
   const action = situationsOf(mission, level, self)
     .flatMap(({ options }) => actionsOf(options))
     .find(offered => missingFields(mission, level, self, offered).length === 0)
@@ -57,7 +57,7 @@ function press({ game: { student, actions }, choice: { mission, level } }: SoloG
 }
 
 function changeTimeouts({ game: { student, cards } }: SoloGame): void {
-  cards.update(student.seat.value!)
+  cards.update(student.round.seat.value!)
   cards.act(SET_TIMEOUTS)
 }
 
@@ -98,12 +98,12 @@ test('a reload during a pause preserves its duration and the held button', { tag
   const mission = withPlan(missions['heartbeat']!, [faultBetween(2_000, 40_000, 'pause', { nodes: ['A'] })])
   let solo = startSolo({ ...choiceOf('heartbeat', 1), mission })
   await vi.advanceTimersByTimeAsync(20_000)
-  const soFarMs = solo.game.student.pausedForMs()
+  const soFarMs = solo.game.student.round.pausedForMs()
   expect(soFarMs).toBeGreaterThanOrEqual(5_000)
   changeTimeouts(solo)
   solo = await reload(solo)
   changeTimeouts(solo)
-  expect(solo.game.student.pausedForMs()).toBe(soFarMs)
+  expect(solo.game.student.round.pausedForMs()).toBe(soFarMs)
   expect(solo.link.sim.world.nodes[0]?.backlog.filter(({ kind }) => kind === 'act')).toHaveLength(1)
   // Heartbeats are queued at the node too, but the page does not learn of them.
   expect(solo.game.actions.queuedActions()).toEqual([SET_TIMEOUTS])

@@ -45,7 +45,7 @@ export function usePlayedRound({ session, lobby }: SessionProps): PlayedRound | 
   const position = findStartPosition(mission, saved?.position)
   const ids = saved?.recordings.map(({ id }) => id) ?? []
   const slide = currentResultSlide(lobby)
-  const stories = useClassStories({ code: session.code, key: session.secret }, ids[0])
+  const stories = useClassStories(session.access, ids[0])
   if (mission === null || !saved || ids.length === 0) return null
   const found = discussionOf(mission, saved, stories, session.question.value?.story ?? slide?.story)
   const isPending = found === 'pending'

@@ -14,7 +14,7 @@ import '../../projector/projector.css'
 
 /** The class's projector view, through a connection of its own. */
 export function LiveProjectorView({ session }: { session: InstructorSession }) {
-  const link = useMemo(() => connectProjector({ code: session.code, key: session.secret }), [session])
+  const link = useMemo(() => connectProjector(session.access), [session])
   useEffect(() => () => link.close(), [link])
   return <ProjectorPage link={link} />
 }

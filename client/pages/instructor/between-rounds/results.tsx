@@ -51,11 +51,7 @@ export function ResultList(props: ResultListProps) {
       renderDetails={renderResult}
     >
       {!isLoaded && <p role="status">{describeLoadState(lobby.loadState || 'reading', lobby.simVersions)}</p>}
-      <CountRoundButton
-        access={{ code: session.code, key: session.secret }}
-        round={lobby.roundNumber}
-        isCounted={!lobby.isUncounted}
-      />
+      <CountRoundButton access={session.access} round={lobby.roundNumber} isCounted={!lobby.isUncounted} />
     </ClusterList>
   )
 }

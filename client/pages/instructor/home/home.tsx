@@ -65,7 +65,7 @@ interface ClassHomeProps extends Pick<SessionProps, 'session'> {
 }
 
 export function ClassHome({ session, lobby, children }: ClassHomeProps) {
-  const access = { code: session.code, key: session.secret }
+  const { access } = session
   const history = usePolled(fetchHistory, access, POLL_INTERVAL_MS)
   const lessons = history.value && pastLessonsOf(history.value)
   // The instructor may not open the term table again until this browser is gone.

@@ -67,7 +67,7 @@ function LinkControls({ session, lobby, status, link: { url, open, isTaken, isPe
   async function toggle(): Promise<void> {
     const mustAsk = open !== null && !isConfirming && (lobby.here > 0 || lobby.phase === 'round')
     setConfirming(mustAsk)
-    if (!mustAsk) setErrorText(await setPublicLinkOpen({ code: session.code, key: session.secret }, open === null))
+    if (!mustAsk) setErrorText(await setPublicLinkOpen(session.access, open === null))
   }
   if (open === null && !hasSecret) return <p role="status">{texts.secretRequired}</p>
   const values = { hostname: stripProtocol(url), port: String(status.port) }

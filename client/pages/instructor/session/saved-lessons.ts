@@ -26,10 +26,9 @@ let lastOperation: Promise<unknown> = Promise.resolve()
  * apply its changes to that list, which then becomes `savedLessons`.
  */
 function withLessons<T>(
-  { code, secret }: InstructorSession,
+  { code, access }: InstructorSession,
   operation: (access: ClassAccess, lessons: SessionPlan[]) => Promise<ApiResult<T>>,
 ): Promise<ApiResult<T>> {
-  const access = { code, key: secret }
   const pending = lastOperation.then(async () => {
     const fetched = await fetchLessons(access)
     if (!fetched.ok) return fetched

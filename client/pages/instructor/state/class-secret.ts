@@ -3,7 +3,7 @@
 import { signal } from '@preact/signals'
 import type { SavedClass } from '../../../link/storage/saved-classes.ts'
 import { findSavedClass, saveClass } from '../../../link/storage/saved-classes.ts'
-import { parseInstructorHash } from '../../../link/room/instructor-connection.ts'
+import { parseInstructorHash } from '../../../link/page/instructor-hash.ts'
 import { fetchClassRetention } from '../../../link/api/retention.ts'
 import { setUrlCredential, takeUrlCredential } from '../../../link/page/url-credential.ts'
 

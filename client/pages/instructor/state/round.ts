@@ -2,7 +2,7 @@
 // order, and the messages may wait for their mission to load. So a round is visible only while the lobby names it.
 
 import { batch, computed, signal } from '@preact/signals'
-import type { ReadonlySignal, Signal } from '@preact/signals'
+import type { ReadonlySignal } from '@preact/signals'
 import type { PendingStep } from '../../../model/faults/plan-edit.ts'
 import type { ActivePlan, IdleSeat, MessagesToClient } from '#shared/wire/messages.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -33,44 +33,34 @@ export interface PlanDraft extends PlanVersion {
 }
 
 /** Owns a round's mission and all state that depends on it. The next round gets a new object. */
-export interface InstructorRound {
+export class InstructorRound {
   readonly number: number
   readonly mission: Mission
   /** The clusters. Null while the server does not have the round in memory. */
-  readonly classView: Signal<InstructorModel | null>
+  readonly classView = signal<InstructorModel | null>(null)
   /** Null until the round is over. */
-  readonly recordings: Signal<MessagesToClient['recordings'] | null>
+  readonly recordings = signal<MessagesToClient['recordings'] | null>(null)
   /** The state of the node last requested with `link.inspectNode`. */
-  readonly inspectedNode: Signal<MessagesToClient['looked'] | null>
+  readonly inspectedNode = signal<MessagesToClient['looked'] | null>(null)
   /** Students who are leaving messages or requests unhandled. */
-  readonly idle: Signal<readonly IdleSeat[]>
+  readonly idle = signal<readonly IdleSeat[]>([])
   /** The texts of the questions that were asked or skipped, which are no longer due. */
-  readonly settledQuestions: Set<string>
+  readonly settledQuestions = new Set<string>()
   /** Index of the selected cluster. */
-  readonly selected: Signal<number>
+  readonly selected = signal(0)
   /** The settings last chosen in the fault form, by fault type. A null duration means until healed. */
-  readonly faultSettings: Signal<{ readonly [type: string]: { values: FormValues; durationMs: number | null } }>
-  readonly planDraft: Signal<PlanDraft | null>
+  readonly faultSettings = signal<{ readonly [type: string]: { values: FormValues; durationMs: number | null } }>({})
+  readonly planDraft = signal<PlanDraft | null>(null)
   /** The fault plan before each edit. */
-  readonly undoStack: Signal<readonly PlanVersion[]>
+  readonly undoStack = signal<readonly PlanVersion[]>([])
   /** Index of the selected step among the upcoming steps. */
-  readonly selectedStep: Signal<number | null>
-}
+  readonly selectedStep = signal<number | null>(null)
 
-const createRound = (number: number, mission: Mission): InstructorRound => ({
-  number,
-  mission,
-  classView: signal(null),
-  recordings: signal(null),
-  inspectedNode: signal(null),
-  idle: signal([]),
-  settledQuestions: new Set(),
-  selected: signal(0),
-  faultSettings: signal({}),
-  planDraft: signal(null),
-  undoStack: signal([]),
-  selectedStep: signal(null),
-})
+  constructor(number: number, mission: Mission) {
+    this.number = number
+    this.mission = mission
+  }
+}
 
 type RoundLabel = Pick<MessagesToClient['instructorView' | 'recordings'], 'round' | 'mission'>
 
@@ -98,7 +88,7 @@ export function createRoundTracker(
     const mission = getMissionIfLoaded(label.mission)
     batch(() => {
       if (latest.value?.number !== label.round || latest.value.mission !== mission)
-        latest.value = mission && createRound(label.round, mission)
+        latest.value = mission && new InstructorRound(label.round, mission)
       if (latest.value !== null) update(latest.value)
     })
   }

@@ -1,5 +1,5 @@
 import { computed, signal } from '@preact/signals'
-import type { ReadonlySignal, Signal } from '@preact/signals'
+import type { ReadonlySignal } from '@preact/signals'
 import { describeFaultRefusal } from '#shared/describe/faults.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import { getMissionIfLoaded } from '../../../localized/missions.ts'
@@ -7,19 +7,19 @@ import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { RunningSession } from '#shared/classroom/session/plan.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { InstructorCommand, IdleSeat, MessagesToClient } from '#shared/wire/messages.ts'
+import type { InstructorCommand, MessagesToClient } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
-import type { MessageHandlers } from '../../../link/room/connection.ts'
-import { connectAsInstructor } from '../../../link/room/instructor-connection.ts'
+import type { MessageHandlers, RoomConnection } from '../../../link/room/connection.ts'
+import { connectToRoom } from '../../../link/room/connection.ts'
 import { withPrerequisites } from '../../../link/room/ordered-handlers.ts'
-import type { InstructorConnection } from '../../../link/room/instructor-connection.ts'
-import type { ObservedCluster, InstructorModel } from '../../../model/cluster/instructor-model.ts'
+import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import { texts } from '#text/instructor'
 import { formatReason } from '../../../link/format-reason.ts'
 import { storeSecret } from './class-secret.ts'
 import { guardedEffect } from '../../../link/page/report-errors.ts'
 import type { LobbyView } from '../../../link/room/lobby-view.ts'
+import type { ClassAccess } from '../../../link/api/http.ts'
 import { createRoundTracker, waitForRoundMission } from './round.ts'
 import type { InstructorRound } from './round.ts'
 
@@ -44,136 +44,120 @@ export type SheetName =
   | 'end'
 
 /** The instructor page's connection to one class, and the state received through it. */
-export interface InstructorSession {
+export class InstructorSession {
   readonly code: string
-  readonly link: InstructorConnection
+  readonly secret: string
+  /** The code and the secret, as HTTP requests take them. */
+  readonly access: ClassAccess
+  readonly link: RoomConnection
   /** The round that the lobby names, or null until its data and its mission have arrived. */
   readonly round: ReadonlySignal<InstructorRound | null>
   /** The clusters of `round`. */
-  readonly classView: ReadonlySignal<InstructorModel | null>
+  readonly classView = computed(() => this.round.value?.classView.value ?? null)
   /** The idle students of `round`. */
-  readonly idle: ReadonlySignal<readonly IdleSeat[]>
+  readonly idle = computed(() => this.round.value?.idle.value ?? [])
   /** The fault plan of the next rounds, or null for the mission's own. */
-  readonly plan: ReadonlySignal<FaultPlan | null>
+  readonly plan = signal<FaultPlan | null>(null)
   /** The current poll with its tally, or null. */
-  readonly question: ReadonlySignal<QuestionView | null>
+  readonly question = signal<QuestionView | null>(null)
   /** Secrets of the projector and co-instructor links. Null for a co-instructor, and until the server has sent them. */
-  readonly links: ReadonlySignal<MessagesToClient['instructorWelcome']['links']>
+  readonly links = signal<MessagesToClient['instructorWelcome']['links']>(null)
   /** The session plan that the class is following, or null. */
-  readonly runningPlan: ReadonlySignal<RunningSession | null>
-  /** Returns the server's clock, in ms since the Unix epoch. */
-  serverMs(): number
+  readonly runningPlan = signal<RunningSession | null>(null)
   /** Number of open instructor pages. */
-  readonly instructorCount: ReadonlySignal<number>
-  readonly secret: string
+  readonly instructorCount = signal(1)
   /** The open dialog, if any. */
-  readonly sheet: Signal<SheetName | null>
-  closeSheet(this: void): void
+  readonly sheet = signal<SheetName | null>(null)
+  readonly closeSheet = (): void => void (this.sheet.value = null)
   /** Increments twice a second. */
-  readonly tick: ReadonlySignal<number>
+  readonly tick = signal(0)
   /** The current notice, such as why a command was refused. Cleared after a few seconds. */
-  readonly notice: ReadonlySignal<string | null>
-  /** Shows a notice for a few seconds. */
-  showNotice(text: string): void
-  /** Sends a command and resolves to whether it was accepted. A refusal is shown as a notice. */
-  command(command: InstructorCommand): Promise<boolean>
-  /** Returns the mission of the class's settings. A round's data needs `round.mission`, which may be another. */
-  selectedMission(): Mission | null
-  close(): void
-}
-
-/** Connects to a class as an instructor. The caller must call `close`. */
-export function openInstructorSession(code: string, secret: string): InstructorSession {
-  const plan = signal<FaultPlan | null>(null)
-  const tick = signal(0)
-  const notice = signal<string | null>(null)
-  const question = signal<QuestionView | null>(null)
-  const links = signal<MessagesToClient['instructorWelcome']['links']>(null)
-  const instructorCount = signal(1)
-  const sheet = signal<SheetName | null>(null)
-  const runningPlan = signal<RunningSession | null>(null)
+  readonly notice = signal<string | null>(null)
+  readonly #tickTimer = setInterval(() => this.tick.value++, TICK_MS)
+  readonly #stopTracking: () => void
+  readonly #stopWatching: () => void
   /** The server's clock minus this computer's. */
-  let clockOffsetMs = 0
-  let resyncedAtMs = -Infinity
-  let noticeTimer: ReturnType<typeof setTimeout> | undefined
+  #clockOffsetMs = 0
+  #resyncedAtMs = -Infinity
+  #noticeTimer: ReturnType<typeof setTimeout> | undefined
 
-  const resync = (): void => {
-    if (performance.now() - resyncedAtMs < RESYNC_INTERVAL_MS) return
-    resyncedAtMs = performance.now()
-    link.resync()
+  /** Connects to a class as an instructor. The caller must call `close`. */
+  constructor(code: string, secret: string) {
+    this.code = code
+    this.secret = secret
+    this.access = { code, key: secret }
+    const tracker = createRoundTracker(
+      () => this.link.lobby.value,
+      () => this.#resync(),
+    )
+    this.round = tracker.round
+    const handlers: MessageHandlers = {
+      ...tracker.handlers,
+      plan: message => {
+        this.plan.value = message.plan
+      },
+      question: message => {
+        this.question.value = message.question
+      },
+      session: message => {
+        this.#clockOffsetMs = message.nowMs - Date.now()
+        this.runningPlan.value = message.running
+      },
+      instructorWelcome: message => {
+        this.links.value = message.links
+        if (message.links !== null) storeSecret({ code, secret, title: message.title })
+      },
+      instructors: message => {
+        this.instructorCount.value = message.pages
+      },
+      notice: message => this.showNotice('text' in message ? message.text : formatReason(message.reason)),
+    }
+    // A new id for each page load, so that a duplicated tab does not displace the original.
+    const options = { role: 'instructor', secret, device: Math.random().toString(36).slice(2, 10) } as const
+    // Server messages are queued while the round's mission is loading.
+    this.link = connectToRoom(code, () => options, withPrerequisites(handlers, waitForRoundMission))
+    this.#stopTracking = tracker.start()
+    this.#stopWatching = guardedEffect(() => {
+      if (this.round.value?.classView.value) this.link.watchCluster(this.round.value.selected.value)
+    })
   }
-  const tracker = createRoundTracker(() => link.lobby.value, resync)
-  const { round } = tracker
-  const handlers: MessageHandlers = {
-    ...tracker.handlers,
-    plan: message => {
-      plan.value = message.plan
-    },
-    question: message => {
-      question.value = message.question
-    },
-    session: message => {
-      clockOffsetMs = message.nowMs - Date.now()
-      runningPlan.value = message.running
-    },
-    instructorWelcome: message => {
-      links.value = message.links
-      if (message.links !== null) storeSecret({ code, secret, title: message.title })
-    },
-    instructors: message => {
-      instructorCount.value = message.pages
-    },
-    notice: message => showNotice('text' in message ? message.text : formatReason(message.reason)),
-  }
-  // Server messages are queued while the round's mission is loading.
-  const link: InstructorConnection = connectAsInstructor(code, secret, withPrerequisites(handlers, waitForRoundMission))
 
-  function showNotice(text: string): void {
-    notice.value = text
-    clearTimeout(noticeTimer)
-    noticeTimer = setTimeout(() => {
-      notice.value = null
-    }, NOTICE_MS)
+  /** Returns the server's clock, in ms since the Unix epoch. */
+  serverMs(): number {
+    return Date.now() + this.#clockOffsetMs
   }
 
-  const stopTracking = tracker.start()
-  const stopWatching = guardedEffect(() => {
-    if (round.value?.classView.value) link.watchCluster(round.value.selected.value)
-  })
-  const tickTimer = setInterval(() => {
-    tick.value++
-  }, TICK_MS)
-  return {
-    code,
-    link,
-    secret,
-    question,
-    links,
-    instructorCount,
-    showNotice,
-    sheet,
-    closeSheet: () => void (sheet.value = null),
-    runningPlan,
-    serverMs: () => Date.now() + clockOffsetMs,
-    round,
-    classView: computed(() => round.value?.classView.value ?? null),
-    idle: computed(() => round.value?.idle.value ?? []),
-    plan,
-    tick,
-    notice,
-    selectedMission: () => getMissionIfLoaded(link.lobby.value?.missionId ?? ''),
-    async command(command) {
-      const reason = await link.command(command)
-      if (reason !== null) showNotice(formatRefusal(reason))
-      return reason === null
-    },
-    close() {
-      stopTracking()
-      stopWatching()
-      clearInterval(tickTimer)
-      clearTimeout(noticeTimer)
-      link.close()
-    },
+  /** Returns the mission of the class's settings. A round's data needs `round.mission`, which may be another. */
+  selectedMission(): Mission | null {
+    return getMissionIfLoaded(this.link.lobby.value?.missionId ?? '')
+  }
+
+  /** Shows a notice for a few seconds. */
+  showNotice(text: string): void {
+    this.notice.value = text
+    clearTimeout(this.#noticeTimer)
+    this.#noticeTimer = setTimeout(() => (this.notice.value = null), NOTICE_MS)
+  }
+
+  /** Sends a command and resolves to whether it was accepted. A refusal is shown as a notice. */
+  async command(command: InstructorCommand): Promise<boolean> {
+    const result = await this.link.request('command', { command })
+    if (!result.ok) this.showNotice(formatRefusal(result.reason))
+    return result.ok
+  }
+
+  close(): void {
+    this.#stopTracking()
+    this.#stopWatching()
+    clearInterval(this.#tickTimer)
+    clearTimeout(this.#noticeTimer)
+    this.link.close()
+  }
+
+  #resync(): void {
+    if (performance.now() - this.#resyncedAtMs < RESYNC_INTERVAL_MS) return
+    this.#resyncedAtMs = performance.now()
+    this.link.resync()
   }
 }
 

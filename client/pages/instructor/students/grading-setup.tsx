@@ -11,7 +11,7 @@ const POLL_INTERVAL_MS = 30_000
 
 /** Follows a yes to "Will you grade this class?", and leads to the class list and its personal links. */
 export function GradingSetupDialog({ session }: { session: InstructorSession }) {
-  const access = { code: session.code, key: session.secret }
+  const { access } = session
   const { value: work, errorText, refresh } = usePolled(fetchClassWork, access, POLL_INTERVAL_MS)
   const listedCount = work?.students.filter(isListed).length ?? 0
   return (

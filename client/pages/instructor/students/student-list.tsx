@@ -55,7 +55,7 @@ type OpenDialog =
 
 /** Lists everybody on the roster, whether or not they are in the room. */
 export function StudentList(props: StudentListProps) {
-  const access = { code: props.session.code, key: props.session.secret }
+  const { access } = props.session
   const { value: work, errorText, refresh } = usePolled(fetchClassWork, access, POLL_INTERVAL_MS)
   return (
     <>

@@ -16,8 +16,8 @@ test.each(['quorum-store', 'crdt'])(
     const screen = replayStudentScreen(round, 'A')
     const { student } = screen.game
     screen.seek(30_000)
-    expect(student.seat.value?.stage).toBe('challenge')
+    expect(student.round.seat.value?.stage).toBe('challenge')
     screen.seek(60_000)
-    expect(student.standing.value).toMatchObject({ challenge: round.result!.challenge })
+    expect(student.round.standing.value).toMatchObject({ challenge: round.result!.challenge })
   },
 )

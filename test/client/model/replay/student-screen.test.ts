@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { createStudentModel } from '#client/model/student/student.ts'
-import type { StudentModel } from '#client/model/student/student-types.ts'
+import type { StudentModel } from '#client/model/student/student.ts'
 import { faults } from '#shared/faults/index.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
@@ -44,7 +44,7 @@ function createTestPage(mission: Mission): TestPage {
     page: {
       setTime: ms => {
         nowMs = ms
-        created.student.clockMs()
+        created.student.round.clockMs()
       },
       reset: moment => {
         created.student.showMoment(moment)
@@ -64,19 +64,19 @@ const withoutKey = <T extends { key: unknown }>(item: T): T => ({ ...item, key: 
  * Returns the comparable state of a student's page, without expired packets and without keys, which are only counters.
  */
 function screenState({ student }: TestPage): unknown {
-  const seat = student.seat.value
-  const crash = student.crash.value
+  const seat = student.round.seat.value
+  const crash = student.round.crash.value
   const inboxIds = new Set(seat?.self.inbox.map(({ n }) => n))
   return {
     // Compare the displayed clock below, not the last one received.
     self: crash === null ? { ...seat?.self, clockMs: 0 } : null,
     level: seat?.level,
-    clockMs: crash === null ? student.clockMs() : null,
-    frozen: student.isPaused.value,
+    clockMs: crash === null ? student.round.clockMs() : null,
+    frozen: student.round.isPaused.value,
     crash: crash === null || crash.backInMs === null ? crash : { backAtMs: crash.receivedAtMs + crash.backInMs },
-    outcomes: student.outcomes.value.map(withoutKey),
-    answered: crash === null ? [...student.answerLabels].filter(([message]) => inboxIds.has(message)) : null,
-    flights: crash === null ? student.packets().map(withoutKey) : null,
+    outcomes: student.round.outcomes.value.map(withoutKey),
+    answered: crash === null ? [...student.round.answerLabels].filter(([message]) => inboxIds.has(message)) : null,
+    flights: crash === null ? student.round.packets().map(withoutKey) : null,
   }
 }
 

@@ -9,7 +9,7 @@ import {
 } from '#client/model/student/sliders.ts'
 import type { Slider } from '#client/model/student/sliders.ts'
 import { createActionQueue } from '#client/model/student/action-queue.ts'
-import type { ActionOutcome } from '#client/model/student/student-types.ts'
+import type { ActionOutcome } from '#client/model/student/student-round.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'

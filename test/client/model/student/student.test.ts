@@ -2,7 +2,8 @@ import { compare } from 'fast-json-patch'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { ANIMATED_PACKETS_MAX } from '#client/model/student/packet-animations.ts'
 import { createStudentModel } from '#client/model/student/student.ts'
-import type { ActionOutcome, StudentModel } from '#client/model/student/student-types.ts'
+import type { StudentModel } from '#client/model/student/student.ts'
+import type { ActionOutcome } from '#client/model/student/student-round.ts'
 import { loadMission } from '#client/localized/missions.ts'
 import { election } from '#shared/missions/election/index.ts'
 import type { Self } from '#shared/sim/model/types.ts'
@@ -72,7 +73,7 @@ beforeEach(async () => {
 })
 
 function step(clockMs: number, facts: VisibleFact[] = [], change: (self: Self) => void = () => {}): void {
-  const before = student.seat.value?.self ?? self(0)
+  const before = student.round.seat.value?.self ?? self(0)
   const after = structuredClone(before)
   after.clockMs = clockMs
   change(after)
@@ -82,26 +83,26 @@ function step(clockMs: number, facts: VisibleFact[] = [], change: (self: Self) =
 describe('StudentModel', () => {
   test('applies a step without mutating the previous state', () => {
     student.handlers.self(snapshot())
-    const rendered = student.seat.value
+    const rendered = student.round.seat.value
     step(21_000, [], after => {
       Object.assign(after.disk, { term: 4 })
     })
-    expect(student.seat.value?.self.disk).toMatchObject({ term: 4 })
+    expect(student.round.seat.value?.self.disk).toMatchObject({ term: 4 })
     expect(rendered?.self.disk).toMatchObject({ term: 0 })
-    expect(student.clockMs()).toBe(21_000)
+    expect(student.round.clockMs()).toBe(21_000)
   })
 
   test('requests a resync and changes nothing if a step is premature or does not apply', () => {
     student.handlers.step({ patch: [], visibleFacts: [], clockMs: 5 })
     student.handlers.self(snapshot())
-    const before = student.seat.value
+    const before = student.round.seat.value
     student.handlers.step({
       patch: [{ op: 'replace', path: '/inbox/7/handled', value: true }],
       visibleFacts: [],
       clockMs: 30_000,
     })
     expect(gaps).toBe(2)
-    expect(student.seat.value).toBe(before)
+    expect(student.round.seat.value).toBe(before)
   })
 
   test('freezes recent metrics during a pause, and forgets them in the next round', () => {
@@ -110,9 +111,9 @@ describe('StudentModel', () => {
     student.handlers.frozen({ frozen: true })
     student.handlers.metrics({ recent: { leaderless: 90 }, violations: 0 })
     student.handlers.self(snapshot())
-    expect(student.recentMetrics.value).toEqual({ leaderless: 10 })
+    expect(student.round.recentMetrics.value).toEqual({ leaderless: 10 })
     student.handlers.self(snapshot({ round: 2 }))
-    expect(student.recentMetrics.value).toBeNull()
+    expect(student.round.recentMetrics.value).toBeNull()
   })
 
   test("reports the outcomes of the student's live actions, but not of rules or history", () => {
@@ -135,46 +136,50 @@ describe('StudentModel', () => {
   test('freezes the screen while the node is paused and continues on resume', () => {
     student.handlers.self(snapshot())
     nowMs += 500
-    expect(student.clockMs()).toBe(20_500)
+    expect(student.round.clockMs()).toBe(20_500)
     student.handlers.frozen({ frozen: true })
     nowMs += 30_000
-    expect([student.clockMs(), student.displayTimeMs(), student.notice.value]).toEqual([20_500, 1_500, null])
+    expect([student.round.clockMs(), student.round.displayTimeMs(), student.round.notice.value]).toEqual([
+      20_500,
+      1_500,
+      null,
+    ])
     step(50_500, [{ kind: 'resumed', atMs: 50_500, pausedMs: 30_000, heldCount: 2 }])
-    expect(student.isPaused.value).toBe(false)
-    expect(student.notice.value?.text).toBe('Node A moves again. Only its clock tells: 30\u00a0s are gone.')
+    expect(student.round.isPaused.value).toBe(false)
+    expect(student.round.notice.value?.text).toBe('Node A moves again. Only its clock tells: 30\u00a0s are gone.')
     nowMs += 100
-    expect(student.clockMs()).toBe(50_600)
+    expect(student.round.clockMs()).toBe(50_600)
   })
 
   test('restores a paused node from a snapshot', () => {
     student.handlers.self(snapshot({ frozen: true }))
     nowMs += 10_000
-    expect(student.clockMs()).toBe(20_000)
+    expect(student.round.clockMs()).toBe(20_000)
   })
 
   test('resets the clock from a snapshot, even backwards', () => {
     student.handlers.self(snapshot())
     nowMs += 40_000
-    expect(student.clockMs()).toBe(60_000)
+    expect(student.round.clockMs()).toBe(60_000)
     student.handlers.self(snapshot({ self: self(21_000) }))
-    expect(student.clockMs()).toBe(21_000)
+    expect(student.round.clockMs()).toBe(21_000)
   })
 
   test('stops the clock while the round is paused or the node is down', () => {
     student.handlers.self(snapshot())
     student.setSpeed(0)
     nowMs += 1_000
-    expect(student.clockMs()).toBe(20_000)
+    expect(student.round.clockMs()).toBe(20_000)
     student.setSpeed(4)
     nowMs += 1_000
-    expect(student.clockMs()).toBe(24_000)
+    expect(student.round.clockMs()).toBe(24_000)
     student.handlers.crashed({ restartInMs: 9_000 })
     nowMs += 5_000
-    expect(student.clockMs()).toBe(24_000)
-    expect(student.crash.value).toEqual({ backInMs: 9_000, receivedAtMs: 3_000 })
+    expect(student.round.clockMs()).toBe(24_000)
+    expect(student.round.crash.value).toEqual({ backInMs: 9_000, receivedAtMs: 3_000 })
     student.handlers.self(snapshot({ self: self(33_000) }))
-    expect(student.crash.value).toBeNull()
-    expect(student.notice.value?.text).toContain('You restarted.')
+    expect(student.round.crash.value).toBeNull()
+    expect(student.round.notice.value?.text).toContain('You restarted.')
   })
 
   test('animates only the departure of sent messages and the arrival of delivered ones', () => {
@@ -183,12 +188,12 @@ describe('StudentModel', () => {
       { kind: 'sent', atMs: 20_100, to: 'B', body: { kind: 'heartbeat' } },
       { kind: 'delivered', atMs: 20_100, inboxNumber: 1, from: 'C', body: { kind: 'request-vote' } },
     ])
-    expect(student.packets().map(item => [item.from, item.to, item.label, item.fate])).toEqual([
+    expect(student.round.packets().map(item => [item.from, item.to, item.label, item.fate])).toEqual([
       ['A', 'B', 'heartbeat', 'fades'],
       ['C', 'A', 'RequestVote', 'arrives'],
     ])
     nowMs += 10_000
-    expect(student.packets()).toEqual([])
+    expect(student.round.packets()).toEqual([])
   })
 
   test('bounds its outcomes, packets and answer labels', () => {
@@ -201,10 +206,10 @@ describe('StudentModel', () => {
         { kind: 'acted', atMs: 20_000 + n, action: { kind: 'deny-vote', message: n }, rule: null },
       ])
     }
-    expect(student.outcomes.value.length).toBe(REQUEST_OUTCOMES_MAX)
-    expect(student.packets().length).toBe(ANIMATED_PACKETS_MAX)
-    expect(student.answerLabels.size).toBeLessThanOrEqual(64)
-    expect(student.answerLabels.get(200)).toBe('Deny')
+    expect(student.round.outcomes.value.length).toBe(REQUEST_OUTCOMES_MAX)
+    expect(student.round.packets().length).toBe(ANIMATED_PACKETS_MAX)
+    expect(student.round.answerLabels.size).toBeLessThanOrEqual(64)
+    expect(student.round.answerLabels.get(200)).toBe('Deny')
   })
 
   test('restores request outcomes from a snapshot', () => {
@@ -214,24 +219,24 @@ describe('StudentModel', () => {
       { kind: 'refused', atMs: 12_500, reason: { code: 'message-gone' } },
     ]
     student.handlers.self(snapshot({ visibleFacts: facts }))
-    expect(student.outcomes.value.map(item => [item.kind, item.command, item.text])).toEqual([
+    expect(student.round.outcomes.value.map(item => [item.kind, item.command, item.text])).toEqual([
       ['redirected', 'request 1001', 'sent on to C'],
     ])
     // Facts in a snapshot are history and produce no notices.
-    expect(student.notice.value).toBeNull()
+    expect(student.round.notice.value).toBeNull()
   })
 
   test('resets the clock and the recording for a new round', () => {
     student.handlers.self(snapshot({ self: self(290_000) }))
-    expect(student.clockMs()).toBe(290_000)
+    expect(student.round.clockMs()).toBe(290_000)
     student.handlers.recordings({
       round: 1,
       mission: 'election',
       recordings: [{ cluster: 0, name: 'Heron', id: 'r1' }],
     })
-    expect(student.recording.value?.id).toBe('r1')
+    expect(student.round.recording.value?.id).toBe('r1')
     student.handlers.self(snapshot({ round: 2, self: self(9_000) }))
-    expect([student.clockMs(), student.recording.value]).toEqual([9_000, null])
+    expect([student.round.clockMs(), student.round.recording.value]).toEqual([9_000, null])
   })
 
   test('drops its question on a reconnect, because the server resends one that is still open', () => {
@@ -244,23 +249,23 @@ describe('StudentModel', () => {
     student.handlers.self(snapshot())
     student.handlers.metrics({ recent: { leaderless: 10 }, violations: 0 })
     student.handlers.self(snapshot({ self: { ...self(20_000), id: 'B' } }))
-    expect(student.recentMetrics.value).toBeNull()
+    expect(student.round.recentMetrics.value).toBeNull()
   })
 
   test('counts and lists a request once, however often a snapshot repeats it', () => {
     const expired: VisibleFact = { kind: 'expired', atMs: 20_000, request: 1 }
     student.handlers.self(snapshot())
     step(20_000, [expired])
-    const tally = student.tally.value
+    const tally = student.round.tally.value
     student.handlers.self(snapshot({ visibleFacts: [expired], tally }))
-    expect([tally.gaveUp, student.tally.value.gaveUp, student.outcomes.value.length]).toEqual([1, 1, 1])
+    expect([tally.gaveUp, student.round.tally.value.gaveUp, student.round.outcomes.value.length]).toEqual([1, 1, 1])
   })
 
   test('continues to time a pause, and restores the queued actions, from a snapshot', () => {
     const queuedActions = [{ kind: 'start-election' }]
     student.handlers.self(snapshot({ frozen: true, pause: { forMs: 7_000, queuedActions } }))
     nowMs += 1_000
-    expect([student.pausedForMs(), outcomes]).toEqual([8_000, [{ waiting: queuedActions }]])
+    expect([student.round.pausedForMs(), outcomes]).toEqual([8_000, [{ waiting: queuedActions }]])
   })
 
   test('ends a pause and its animations with a crash, and runs again from the step of the restart', () => {
@@ -268,10 +273,10 @@ describe('StudentModel', () => {
     step(20_000, [{ kind: 'sent', atMs: 20_000, to: 'B', body: { kind: 'heartbeat' } }])
     student.handlers.frozen({ frozen: true })
     student.handlers.crashed({ restartInMs: 5_000 })
-    expect([student.isPaused.value, student.packets()]).toEqual([false, []])
+    expect([student.round.isPaused.value, student.round.packets()]).toEqual([false, []])
     step(25_000, [{ kind: 'restarted', atMs: 25_000 }])
     nowMs += 100
-    expect([student.crash.value, student.clockMs()]).toEqual([null, 25_100])
+    expect([student.round.crash.value, student.round.clockMs()]).toEqual([null, 25_100])
   })
 
   test('passes on the seat token', () => {
