@@ -138,8 +138,7 @@ export class Views {
   #sendLobby(forceTime: boolean): void {
     if (this.#endSuspension !== null) return
     writeLobby(this.#lobby, this.#session, forceTime)
-    // Pages only read the fields, which the plain copy has too.
-    const state = this.#lobby.toJSON() as unknown as Lobby
+    const state = this.#lobby.toJSON()
     for (const connection of this.#connections.values()) post(connection, { kind: 'lobby', state })
   }
 }

@@ -1,7 +1,7 @@
 // The messages between the demo page, its views and the Web Worker that runs the demo class.
 
 import type { NodeId } from '../sim/model/types.ts'
-import type { Lobby } from './lobby.ts'
+import type { PlainLobby } from './lobby.ts'
 import type { JoinOptions, MessagesToClient, MessagesToServer } from './messages.ts'
 
 export const DEMO_CODE = 'K7M4QX'
@@ -78,5 +78,5 @@ export interface DemoResponse {
 export type PortMessageToServer = { type: keyof MessagesToServer; body: unknown }
 export type PortMessageToClient =
   | { kind: 'message'; type: keyof MessagesToClient; body: MessagesToClient[keyof MessagesToClient] }
-  | { kind: 'lobby'; state: Lobby }
+  | { kind: 'lobby'; state: PlainLobby }
   | { kind: 'closed'; code: number }

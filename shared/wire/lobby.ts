@@ -134,3 +134,6 @@ export const Lobby = schema(
   'Lobby',
 )
 export type Lobby = SchemaType<typeof Lobby>
+
+/** A copy of the state as plain data. It leaves out the optional fields that are not set. */
+export type PlainLobby = ReturnType<Lobby['toJSON']>

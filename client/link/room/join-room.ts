@@ -1,5 +1,5 @@
 import type { Room } from '@colyseus/sdk'
-import type { Lobby } from '#shared/wire/lobby.ts'
+import type { Lobby, PlainLobby } from '#shared/wire/lobby.ts'
 import type { JoinOptions, MessagesToClient, MessagesToServer } from '#shared/wire/messages.ts'
 import type { ErrorBody, ServerReason } from '#shared/wire/errors.ts'
 import { decodeReason } from '#shared/wire/errors.ts'
@@ -19,7 +19,7 @@ export interface RoomSocket {
 /** The events of a socket. None follows `closed`. */
 export interface RoomSocketEvents {
   message<K extends keyof MessagesToClient>(type: K, message: MessagesToClient[K]): void
-  lobby(state: Lobby): void
+  lobby(state: PlainLobby): void
   /** `reason` is localised text, or '' if the server gave none. */
   closed(code: number, reason: string): void
   /** The HTTP part of the join succeeded some seconds ago, but the WebSocket has not opened. */
@@ -185,7 +185,7 @@ export const createDialer =
     room.reconnection.enabled = false
     for (const kind of Object.keys(MESSAGE_TYPES))
       if (isMessageType(kind)) room.onMessage<never>(kind, (message: never) => events.message(kind, message))
-    room.onStateChange(state => events.lobby(state))
+    room.onStateChange(state => events.lobby(state.toJSON()))
     room.onError(() => undefined)
     room.onLeave((closeCode, encoded = '') => {
       const reason = decodeReason(encoded)

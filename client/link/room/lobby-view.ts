@@ -1,7 +1,7 @@
 import { LEVELS, STAGES } from '#shared/sim/model/types.ts'
 import type { Level, Stage } from '#shared/sim/model/types.ts'
 import type { AdmissionPolicy } from '#shared/classroom/class-record.ts'
-import type { Lobby, LobbySlide } from '#shared/wire/lobby.ts'
+import type { PlainLobby } from '#shared/wire/lobby.ts'
 import type { ActiveSlide, Slide } from '#shared/classroom/session/slides.ts'
 import { PHASES, ROUND_LOAD_STATES } from '#shared/classroom/phase.ts'
 import type { Phase, RoundLoadState } from '#shared/classroom/phase.ts'
@@ -77,10 +77,10 @@ export interface LobbyView {
 }
 
 /**
- * Converts the Colyseus room state to a plain object. Keeps `readAtMs` from `previous` while the timer's fields are
+ * Converts the Colyseus room state to a typed view. Keeps `readAtMs` from `previous` while the timer's fields are
  * unchanged.
  */
-export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | null): LobbyView {
+export function toLobbyView(state: PlainLobby, nowMs: number, previous: LobbyView | null): LobbyView {
   const isTimerUnchanged =
     previous !== null &&
     previous.elapsedMs === state.elapsedMs &&
@@ -88,50 +88,23 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
     previous.speed === state.speed &&
     previous.round === state.round &&
     previous.phase === state.phase
+  const { shown, recordedSimVersion: recorded, currentSimVersion: current, ...fields } = state
   return {
-    title: state.title,
-    code: state.code,
-    round: state.round,
-    roundNumber: state.roundNumber,
-    isPractice: state.isPractice,
-    isUncounted: state.isUncounted,
-    isBetweenLessons: state.isBetweenLessons,
-    isProjectorBlank: state.isProjectorBlank,
-    missionId: state.missionId,
+    ...fields,
     shortLessonTopic: state.shortLessonTopic || undefined,
-    clusterSize: state.clusterSize,
-    minutes: state.minutes,
-    chosen: Object.fromEntries([...state.chosen].map(({ name, value }) => [name, value])),
+    chosen: Object.fromEntries(state.chosen.map(({ name, value }) => [name, value])),
     position: state.position || undefined,
     phase: PHASES.find(each => each === state.phase) ?? 'lobby',
     stage: STAGES.find(each => each === state.stage),
     level: LEVELS.find(each => each === state.level) ?? 'L2',
-    paused: state.paused,
-    ...(state.pauseReason && { pauseReason: { code: state.pauseReason.code, cluster: state.pauseReason.cluster } }),
     loadState: ROUND_LOAD_STATES.find(each => each === state.loadState) ?? '',
-    ...(state.currentSimVersion > 0
-      ? { simVersions: { recorded: state.recordedSimVersion, current: state.currentSimVersion } }
-      : {}),
-    speed: state.speed,
-    elapsedMs: state.elapsedMs,
-    durationMs: state.durationMs,
-    here: state.here,
-    waiting: [...state.waiting].map(({ student, name }) => ({ student, name })),
-    sharedLaptops: state.sharedLaptops,
-    realNames: state.realNames,
+    ...(current > 0 && { simVersions: { recorded, current } }),
     admission: state.admission === 'locked' || state.admission === 'links' ? state.admission : 'open',
-    scoresLive: state.scoresLive,
-    projectorHidesFaults: state.projectorHidesFaults,
-    standInAfterS: state.standInAfterS,
-    ...(state.shown ? { shown: toActiveSlide(state.shown) } : {}),
-    clusters: [...state.clusters].map(cluster => ({
-      name: cluster.name,
-      seats: [...cluster.seats].map(({ node, student, name, here, playedBy, role, table, tableSize }) => ({
-        node,
-        student,
-        name,
-        here,
-        playedBy,
+    ...(shown && { shown: toActiveSlide(shown) }),
+    clusters: state.clusters.map(({ name, seats }) => ({
+      name,
+      seats: seats.map(({ role, table, tableSize, ...seat }) => ({
+        ...seat,
         ...(role === '' ? {} : { role }),
         ...(table > 0 && { table: { number: table, size: tableSize } }),
       })),
@@ -140,35 +113,14 @@ export function toLobbyView(state: Lobby, nowMs: number, previous: LobbyView | n
   }
 }
 
-function toActiveSlide(state: LobbySlide): ActiveSlide {
-  const { sinceMs, kind } = state
-  const fields = {
-    kind,
-    card: state.card,
-    sheet: state.sheet,
-    minutes: state.minutes,
-    question: state.question,
-    count: state.count,
-    missionId: state.missionId,
-    puzzle: state.puzzle,
-    attack: kind === 'puzzle' && state.attack.length > 0 ? [...state.attack] : undefined,
-    part: state.part,
-    frame: state.frame,
-    title: state.title,
-    markdown: state.markdown,
-    story: state.story,
-    trends:
-      kind === 'mistakes'
-        ? [...state.trends].map(trend => ({
-            code: trend.code,
-            missionId: trend.missionId,
-            rounds: [...trend.rounds].map(({ round, met, made }) => ({ round, met, made })),
-          }))
-        : undefined,
+function toActiveSlide({ sinceMs, attack, trends, ...fields }: NonNullable<PlainLobby['shown']>): ActiveSlide {
+  const slide = {
+    ...fields,
+    ...(fields.kind === 'puzzle' && attack.length > 0 && { attack }),
+    ...(fields.kind === 'mistakes' && { trends }),
   }
   // The server has set exactly the fields of a valid slide.
-  const slide = Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== undefined)) as Slide
-  return { slide, sinceMs }
+  return { slide: slide as Slide, sinceMs }
 }
 
 /** Returns the round's elapsed simulated time, extrapolated at the room's speed unless paused. */

@@ -519,8 +519,8 @@ describe('room connection', () => {
 })
 
 describe('round timer', () => {
-  const state = (elapsedMs: number): Lobby =>
-    Object.assign(new Lobby(), {
+  const state = (elapsedMs: number) =>
+    Object.assign(new Lobby().toJSON(), {
       title: 't',
       code: 'c',
       phase: 'round',

@@ -82,9 +82,9 @@ describe('the child schemas', () => {
       const patch = encoder.encode()
       decoder.decode(patch)
       encoder.discardChanges()
-      const view = toLobbyView(decoder.state, 0, null)
-      // The demo class passes on a plain copy instead.
-      expect(toLobbyView(lobby.toJSON() as unknown as Lobby, 0, null)).toStrictEqual(view)
+      const view = toLobbyView(decoder.state.toJSON(), 0, null)
+      // The demo class passes on its copy without encoding it.
+      expect(toLobbyView(lobby.toJSON(), 0, null)).toStrictEqual(view)
       return { view, patchBytes: patch.length }
     }
   }
