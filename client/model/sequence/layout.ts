@@ -29,7 +29,6 @@ import {
   overlaps,
   paddedWidth,
   pointAlong,
-  requestWidths,
   showsDelay,
   textWidth,
   truncateText,
@@ -511,23 +510,3 @@ export const findUnlabelled = ({ broadcasts, faults, marks }: SequenceLayout): s
     label === null && mark.kind !== 'goal' && !repeatsLabel(marks, mark) ? mark.id : [],
   ),
 ]
-
-/** Lists every text of the uncovered figure with the box that it takes, apart from the names of the lanes. */
-export function listLabels({ ticks, breaks, lanes, requests, broadcasts, faults, marks }: SequenceLayout): TextBox[] {
-  const entry = (text: string | null, box?: Bounds | null): TextBox[] => (text && box ? [{ text, box }] : [])
-  return [
-    ...[...ticks, ...breaks].flatMap(({ text, box }) => entry(text, box)),
-    ...lanes.flatMap(({ states }) => states.flatMap(({ label, labelBox }) => entry(label, labelBox))),
-    ...requests.flatMap(({ request, box }) => {
-      const { client, label, reply } = requestWidths(request)
-      return [
-        ...entry(request.label, { ...box, right: box.left + client + label }),
-        ...entry(request.reply, { ...box, left: box.right - reply }),
-      ]
-    }),
-    ...broadcasts.flatMap(({ message, label }) => entry(message.label, label?.box)),
-    ...broadcasts.flatMap(({ arrows }) => arrows.flatMap(({ message, receiverBox }) => entry(message.to, receiverBox))),
-    ...faults.flatMap(({ fault, label }) => entry(fault.label, label?.box)),
-    ...marks.flatMap(({ mark, label }) => entry(mark.label, label?.box)),
-  ]
-}

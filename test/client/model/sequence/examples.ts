@@ -1,6 +1,7 @@
-import { overlaps } from '#client/model/sequence/geometry.ts'
-import { listLabels } from '#client/model/sequence/layout.ts'
+import { overlaps, requestWidths } from '#client/model/sequence/geometry.ts'
 import type { SequenceLayout } from '#client/model/sequence/layout.ts'
+import type { TextBox } from '#client/model/sequence/geometry.ts'
+import type { Bounds } from '#shared/sim/model/view/board.ts'
 import type { MessageArrow, SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
 
 /** Returns a message that arrives after 0.3 s, unless `changes` say otherwise. */
@@ -76,4 +77,24 @@ export function findOverlaps(layout: SequenceLayout): string[] {
   return listLabels(layout).flatMap(({ text, box }, index, all) =>
     all.slice(0, index).flatMap(other => (overlaps(box, other.box) ? `${text} and ${other.text}` : [])),
   )
+}
+
+/** Lists every text of the uncovered figure with the box that it takes, apart from the names of the lanes. */
+export function listLabels({ ticks, breaks, lanes, requests, broadcasts, faults, marks }: SequenceLayout): TextBox[] {
+  const entry = (text: string | null, box?: Bounds | null): TextBox[] => (text && box ? [{ text, box }] : [])
+  return [
+    ...[...ticks, ...breaks].flatMap(({ text, box }) => entry(text, box)),
+    ...lanes.flatMap(({ states }) => states.flatMap(({ label, labelBox }) => entry(label, labelBox))),
+    ...requests.flatMap(({ request, box }) => {
+      const { client, label, reply } = requestWidths(request)
+      return [
+        ...entry(request.label, { ...box, right: box.left + client + label }),
+        ...entry(request.reply, { ...box, left: box.right - reply }),
+      ]
+    }),
+    ...broadcasts.flatMap(({ message, label }) => entry(message.label, label?.box)),
+    ...broadcasts.flatMap(({ arrows }) => arrows.flatMap(({ message, receiverBox }) => entry(message.to, receiverBox))),
+    ...faults.flatMap(({ fault, label }) => entry(fault.label, label?.box)),
+    ...marks.flatMap(({ mark, label }) => entry(mark.label, label?.box)),
+  ]
 }

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { centerOf } from '#client/model/sequence/geometry.ts'
-import { findUnlabelled, layoutSequence, listLabels } from '#client/model/sequence/layout.ts'
+import { findUnlabelled, layoutSequence } from '#client/model/sequence/layout.ts'
 import { xAt } from '#client/model/sequence/time-axis.ts'
 import { questionViewOf } from '#shared/review/story/vote.ts'
-import { STALE_READ, findOverlaps, message } from './examples.ts'
+import { STALE_READ, findOverlaps, message, listLabels } from './examples.ts'
 
 describe('layoutSequence', () => {
   const layout = layoutSequence(STALE_READ)
