@@ -64,24 +64,12 @@ export async function retryWithBackoff<T>(
  * Adds a student who has no seat to the roster. The caller must store the returned token. The id of one of the class's
  * exercises exempts the request from the limit on wrong guesses.
  */
-export function enrol(
+export function enrol<Choice extends NamesakeChoice | undefined = undefined>(
   code: string,
   name: string,
-  namesake?: 'claim',
+  namesake?: Choice,
   exercise?: string,
-): Promise<ApiResult<StudentCredentials>>
-export function enrol(
-  code: string,
-  name: string,
-  namesake: 'ask',
-  exercise?: string,
-): Promise<ApiResult<EnrolmentResult>>
-export function enrol(
-  code: string,
-  name: string,
-  namesake?: NamesakeChoice,
-  exercise?: string,
-): Promise<ApiResult<EnrolmentResult>> {
+): Promise<ApiResult<Choice extends 'ask' ? EnrolmentResult : StudentCredentials>> {
   const path = exercise === undefined ? '/students' : `/students?exercise=${exercise}`
   return fetchWorkJson({ code, key: '' }, path, { method: 'POST', body: { name, namesake } })
 }

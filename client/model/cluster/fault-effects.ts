@@ -1,6 +1,6 @@
 import type { ActiveFault } from '#shared/sim/model/world.ts'
 import { clockEffectOf, linkEffectOf, nodeEffectOf } from '#shared/faults/effects.ts'
-import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { texts } from '#text/instructor-view'
 import { formatOffset } from './format-metric.ts'
@@ -34,16 +34,29 @@ export interface FaultStats {
 
 /** Collects statistics for active faults. An ended fault retains its final values. */
 export interface FaultStatsTracker {
-  started(fault: ObservedFault): void
-  ended(fault: ObservedFault): void
-  /** Processes any fact other than the start or end of a fault. Cheap, because few faults are active at a time. */
+  /** Processes any fact. Cheap, because few faults are active at a time. */
   add(fact: Fact): void
   get(fault: ObservedFault): FaultStats | null
 }
 
+const NO_EFFECTS: FaultStats = {
+  sent: 0,
+  lost: 0,
+  duplicated: 0,
+  arriving: 0,
+  travelMs: 0,
+  heldTotal: 0,
+  heldNow: 0,
+  handled: 0,
+  handlingDelayMs: 0,
+}
+
 export function createFaultStatsTracker(): FaultStatsTracker {
   const statsByFault = new Map<FactNo, FaultStats>()
-  const activeFaults = new Map<FactNo, { links: ReadonlySet<string>; nodes: ReadonlySet<NodeId> }>()
+  const activeFaults = new Map<
+    string,
+    { start: FactOf<'fault-started'>; links: ReadonlySet<string>; stats: FaultStats }
+  >()
   /** When each copy is due at its node. This map and the next are keyed by `message.copy`. */
   const dueMs = new Map<string, SimMs>()
   const holdingFault = new Map<string, FactNo>()
@@ -52,52 +65,39 @@ export function createFaultStatsTracker(): FaultStatsTracker {
     if (stats !== undefined) stats.heldNow--
     holdingFault.delete(copy)
   }
-  const sent = (fact: Extract<Fact, { kind: 'sent' }>): void => {
+  const sent = (fact: FactOf<'sent'>): void => {
     fact.arrivals.forEach((ms, copy) => dueMs.set(`${fact.message}.${copy}`, fact.atMs + ms))
     const link = `${fact.node} ${fact.to}`
-    for (const [fault, { links }] of activeFaults) {
-      const stats = links.has(link) ? statsByFault.get(fault) : undefined
-      if (stats === undefined) continue
+    for (const { start, links, stats } of activeFaults.values()) {
+      if (!links.has(link)) continue
       stats.sent++
-      if (fact.because.includes(fault)) stats.duplicated++
+      if (fact.because.includes(start.n)) stats.duplicated++
       stats.arriving += fact.arrivals.length
       for (const ms of fact.arrivals) stats.travelMs += ms
     }
   }
-  const delivered = (fact: Extract<Fact, { kind: 'delivered' }>): void => {
+  const delivered = (fact: FactOf<'delivered'>): void => {
     const copy = `${fact.message}.${fact.copy}`
     const due = dueMs.get(copy)
     dueMs.delete(copy)
-    for (const [fault, { nodes }] of activeFaults) {
-      const stats = nodes.has(fact.node) ? statsByFault.get(fault) : undefined
-      if (stats === undefined || due === undefined) continue
+    for (const { start, stats } of activeFaults.values()) {
+      if (!start.nodes.includes(fact.node) || due === undefined) continue
       stats.handled++
       stats.handlingDelayMs += fact.atMs - due
     }
   }
   return {
-    started(fault) {
-      statsByFault.set(fault.fact, {
-        sent: 0,
-        lost: 0,
-        duplicated: 0,
-        arriving: 0,
-        travelMs: 0,
-        heldTotal: 0,
-        heldNow: 0,
-        handled: 0,
-        handlingDelayMs: 0,
-      })
-      activeFaults.set(fault.fact, {
-        links: new Set(fault.links.map(([from, to]) => `${from} ${to}`)),
-        nodes: new Set(fault.nodes),
-      })
-    },
-    ended: fault => {
-      activeFaults.delete(fault.fact)
-    },
     add(fact) {
       switch (fact.kind) {
+        case 'fault-started': {
+          const stats = { ...NO_EFFECTS }
+          statsByFault.set(fact.n, stats)
+          activeFaults.set(fact.fault, { start: fact, links: new Set(fact.links.map(link => link.join(' '))), stats })
+          return
+        }
+        case 'fault-ended':
+          activeFaults.delete(fact.fault)
+          return
         case 'sent':
           return sent(fact)
         case 'delivered':

@@ -82,12 +82,9 @@ export interface InvariantStatusView {
   description: string
   status: InvariantOutcome
 }
-export interface MetricReading {
+export interface MetricReading extends Pick<Metric, 'title' | 'unit' | 'objective'> {
   id: string
-  title: string
-  unit: Metric['unit']
   value: number | null
-  objective: Metric['objective']
 }
 
 /** The instructor's view of one cluster, computed incrementally from its facts. */
@@ -149,8 +146,6 @@ export interface InstructorModel {
   /** The round's mission. During the debrief, the lobby may already name the next one. */
   readonly mission: Mission
   readonly clusters: readonly ObservedCluster[]
-  /** Replaces all state. */
-  applySnapshot(message: Pick<MessagesToClient['instructorView'], 'clusters'>, wallMs: number): void
   /** Returns `gap` if facts are missing, in which case the page must request a new snapshot. */
   applyFacts(message: MessagesToClient['facts'], wallMs: number): 'taken' | 'gap'
   plans(message: MessagesToClient['plans']): void
@@ -167,15 +162,9 @@ export interface InstructorModel {
   close(): void
 }
 
-interface MutableCluster extends ObservedCluster {
-  leadersSinceMs: SimMs
-  badges: readonly NodeBadge[]
-  ended: boolean
-  plans: readonly ActivePlan[]
-  result: RoundResult
-  incidents: readonly Highlight[]
-  shownIncident: Highlight | null
-  firstUnsafeMs: SimMs | null
+type Mutable<T> = { -readonly [Key in keyof T]: T[Key] }
+
+interface MutableCluster extends Mutable<ObservedCluster> {
   /** The latest simulated time that the server has reported. */
   reportedMs: SimMs
   /** Updates `shownIncident`, or sets it to the one that the instructor has chosen. */
@@ -184,11 +173,17 @@ interface MutableCluster extends ObservedCluster {
   applyFacts(facts: readonly PackedFact[]): boolean
 }
 
-export function createInstructorModel(mission: Mission, level: Level): InstructorModel {
+/** Creates the model of a snapshot's clusters, with their clocks stopped. Another snapshot needs a new model. */
+export function createInstructorModel(
+  mission: Mission,
+  level: Level,
+  snapshot: Pick<MessagesToClient['instructorView'], 'clusters'>,
+  receivedAtMs: number,
+): InstructorModel {
   const version = signal(0)
   let speed = 0
   let isServerOverloaded = false
-  let clusters: MutableCluster[] = []
+  const clusters = snapshot.clusters.map(cluster => observeCluster(cluster, mission, level, receivedAtMs))
   let timer: ReturnType<typeof setTimeout> | null = null
   const scheduleRefresh = (): void => {
     timer ??= setTimeout(() => {
@@ -205,17 +200,7 @@ export function createInstructorModel(mission: Mission, level: Level): Instructo
     get isServerOverloaded() {
       return isServerOverloaded
     },
-    get clusters() {
-      return clusters
-    },
-    applySnapshot(message, wallMs) {
-      clusters = message.clusters.map(item => {
-        const cluster = observeCluster(item, mission, level, wallMs)
-        cluster.clock.setSpeed(speed, wallMs)
-        return cluster
-      })
-      scheduleRefresh()
-    },
+    clusters,
     applyFacts(message, wallMs) {
       const cluster = clusters.find(item => item.cluster === message.cluster)
       if (cluster === undefined || !cluster.applyFacts(message.facts)) return 'gap'

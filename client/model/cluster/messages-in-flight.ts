@@ -93,21 +93,9 @@ export function createPacketTracker(mission: Mission): PacketTracker {
     else waiting.delete(packet)
     waitingVersion++
   }
-  /** Finds the last leg of the fact's copy, and returns it with a function that replaces it. */
-  const findLastLeg = (
-    fact: FactOf<'held' | 'released' | 'caught' | 'lost'>,
-  ): { leg: StagePacket; setNext(leg: StagePacket): void } | null => {
-    const copies = lastLegsBySend.get(fact.before[0] ?? -1)
-    const leg = copies?.[fact.copy]
-    return copies === undefined || leg === undefined
-      ? null
-      : {
-          leg,
-          setNext: item => {
-            copies[fact.copy] = item
-          },
-        }
-  }
+  /** Returns the last leg of each copy of the fact's message. Callers replace a leg in this array. */
+  const lastLegsOf = ({ before }: FactOf<'held' | 'released' | 'caught' | 'lost'>): StagePacket[] =>
+    lastLegsBySend.get(before[0] ?? -1) ?? []
   /** Creates the next leg of the same copy, without the previous leg's state. */
   const nextLeg = (
     { from, to, family, label, hollow, key }: StagePacket,
@@ -142,36 +130,36 @@ export function createPacketTracker(mission: Mission): PacketTracker {
       lastLegsBySend.set(fact.n, copies)
     },
     held(fact) {
-      const last = findLastLeg(fact)
-      if (last === null) return
+      const copies = lastLegsOf(fact)
+      const previous = copies[fact.copy]
+      if (previous === undefined) return
       // A rate limit stops the copy from leaving. Other faults hold it when it would arrive.
-      if (fact.why === 'rate') removeFromBuckets(last.leg)
-      else last.leg.fate = 'kept'
+      if (fact.why === 'rate') removeFromBuckets(previous)
+      else previous.fate = 'kept'
       const leg: StagePacket = {
-        ...nextLeg(last.leg, fact.atMs, Infinity, 'kept'),
+        ...nextLeg(previous, fact.atMs, Infinity, 'kept'),
         heldAt: fact.why === 'rate' ? 'near' : 'far',
       }
-      last.setNext(leg)
+      copies[fact.copy] = leg
       setWaiting(leg, true)
     },
     released(fact) {
-      const last = findLastLeg(fact)
-      if (last === null || !waiting.has(last.leg)) return
-      const { leg } = last
+      const copies = lastLegsOf(fact)
+      const leg = copies[fact.copy]
+      if (leg === undefined || !waiting.has(leg)) return
       setWaiting(leg, false)
       leg.arriveMs = fact.atMs
       if (leg.heldAt === 'far') leg.fate = 'delivered'
       addToBuckets(leg)
       if (leg.heldAt !== 'near') return
       const onward = nextLeg(leg, fact.atMs, fact.atMs + fact.inMs, 'delivered')
-      last.setNext(onward)
+      copies[fact.copy] = onward
       addToBuckets(onward)
     },
     caught(fact) {
-      const last = findLastLeg(fact)
-      const copies = lastLegsBySend.get(fact.before[0] ?? -1)
-      if (last === null || copies === undefined) return
-      const { leg } = last
+      const copies = lastLegsOf(fact)
+      const leg = copies[fact.copy]
+      if (leg === undefined) return
       const previousHold = holdLegs.get(leg)
       if (previousHold !== undefined && fact.atMs < leg.departMs) {
         previousHold.arriveMs = fact.atMs
@@ -209,16 +197,16 @@ export function createPacketTracker(mission: Mission): PacketTracker {
         holdLegs.set(onwardLeg, holdLeg)
       }
       addToBuckets(onwardLeg)
-      last.setNext(onwardLeg)
+      copies[fact.copy] = onwardLeg
     },
     lost(fact) {
-      const last = findLastLeg(fact)
+      const copies = lastLegsOf(fact)
+      const leg = copies[fact.copy]
       // A crashing node drops messages that have already arrived. Those packets count as delivered.
-      if (last === null || fact.reason === 'overflow' || fact.atMs > last.leg.arriveMs) return
-      const { leg } = last
+      if (leg === undefined || fact.reason === 'overflow' || fact.atMs > leg.arriveMs) return
       const dropAt = (end: 'near' | 'far'): void => {
         const item: StagePacket = { ...nextLeg(leg, fact.atMs, fact.atMs + DROP_ANIMATION_MS, 'lost'), heldAt: end }
-        last.setNext(item)
+        copies[fact.copy] = item
         addToBuckets(item)
       }
       if (leg.heldAt !== undefined) {

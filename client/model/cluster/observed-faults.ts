@@ -2,8 +2,7 @@ import { isNodeDownBy, linkEffectOf, nodeEffectOf } from '#shared/faults/effects
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { StageFault, StagePartition } from '../../stage/scene.ts'
-import { createFaultStatsTracker } from './fault-effects.ts'
-import type { FaultStats, ObservedFault } from './fault-effects.ts'
+import type { ObservedFault } from './fault-effects.ts'
 import { toStageFault } from './stage-fault.ts'
 
 /** Duration of a partition's opening and closing animation, in simulated ms. */
@@ -12,13 +11,11 @@ const PARTITION_ANIMATION_MS = 360
 /** Tracks all faults of a cluster, for any point in time. There are few, so lookups scan them. */
 export interface FaultTracker {
   readonly all: readonly ObservedFault[]
-  /** Processes a fact. Returns whether it started, changed or ended a fault. */
-  add(fact: Fact): boolean
+  /** Processes a fact, if it starts, changes or ends a fault. */
+  add(fact: Fact): void
   at(nowMs: SimMs): ObservedFault[]
   /** Returns the running faults as the stage draws them. */
   stageFaultsAt(nowMs: SimMs): StageFault[]
-  /** Returns a fault's effects as of the latest fact, or null for an unknown fault. */
-  statsOf(fault: ObservedFault): FaultStats | null
   /** Returns the partitions to draw. With `isPaused` they are not animated. */
   partitionsAt(nowMs: SimMs, isPaused: boolean): StagePartition[]
   /** The periods in which links were partitioned. `toMs` is null for an ongoing one. */
@@ -48,9 +45,8 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
   const partitions: Partition[] = []
   const partitionSpans: PartitionSpan[] = []
   const stageFaults = new Map<ObservedFault, StageFault>()
-  const statsTracker = createFaultStatsTracker()
-  const isActive = (fault: ObservedFault, nowMs: SimMs): boolean =>
-    fault.startedMs <= nowMs && (fault.endedMs === null || fault.endedMs > nowMs)
+  const at = (nowMs: SimMs): ObservedFault[] =>
+    all.filter(({ startedMs, endedMs }) => startedMs <= nowMs && (endedMs === null || endedMs > nowMs))
   const open = (fault: ObservedFault, phase: number, atMs: SimMs): void => {
     const parts = findPartitions(fault, nodes, phase)
     const span = { fromMs: atMs, toMs: null }
@@ -81,64 +77,37 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
         all.push(fault)
         stageFaults.set(fault, toStageFault(fault, nodes))
         open(fault, 0, fact.atMs)
-        statsTracker.started(fault)
-        return true
-      }
-      if (fact.kind === 'fault-toggled') {
+      } else if (fact.kind === 'fault-toggled' || fact.kind === 'fault-ended') {
         const fault = all.findLast(item => item.id === fact.fault && item.endedMs === null)
-        if (fault === undefined) return true
-        fault.phaseChanges = [...fault.phaseChanges, { atMs: fact.atMs, phase: fact.phase }]
+        if (fault === undefined) return
         close(fault, fact.atMs)
-        open(fault, fact.phase, fact.atMs)
-        return true
+        if (fact.kind === 'fault-ended') fault.endedMs = fact.atMs
+        else {
+          fault.phaseChanges = [...fault.phaseChanges, { atMs: fact.atMs, phase: fact.phase }]
+          open(fault, fact.phase, fact.atMs)
+        }
       }
-      if (fact.kind !== 'fault-ended') {
-        statsTracker.add(fact)
-        return false
-      }
-      const ended = all.findLast(item => item.id === fact.fault && item.endedMs === null)
-      if (ended !== undefined) {
-        ended.endedMs = fact.atMs
-        close(ended, fact.atMs)
-        statsTracker.ended(ended)
-      }
-      return true
     },
-    statsOf: fault => statsTracker.get(fault),
-    at: nowMs => all.filter(fault => isActive(fault, nowMs)),
-    stageFaultsAt: nowMs => all.filter(fault => isActive(fault, nowMs)).flatMap(fault => stageFaults.get(fault) ?? []),
+    at,
+    stageFaultsAt: nowMs => at(nowMs).flatMap(fault => stageFaults.get(fault) ?? []),
     partitionsAt: (nowMs, isPaused) =>
-      partitions.flatMap((partition, index): StagePartition[] => {
-        const { fromMs, toMs } = partition.span
+      partitions.flatMap(({ fault, sides, oneWay, span }, index): StagePartition[] => {
+        const { fromMs, toMs } = span
         if (fromMs > nowMs || (toMs !== null && toMs + (isPaused ? 0 : PARTITION_ANIMATION_MS) <= nowMs)) return []
         const progress = isPaused
           ? 1
           : toMs !== null && toMs <= nowMs
             ? 1 - (nowMs - toMs) / PARTITION_ANIMATION_MS
             : Math.min(1, (nowMs - fromMs) / PARTITION_ANIMATION_MS)
-        return [
-          {
-            key: `${partition.fault.id}.${index}`,
-            sides: partition.sides,
-            oneWay: partition.oneWay,
-            progress,
-            faultId: partition.fault.id,
-          },
-        ]
+        return [{ key: `${fault.id}.${index}`, sides, oneWay, progress, faultId: fault.id }]
       }),
     partitionSpans,
     workMs: (node, nowMs) =>
-      all.reduce(
-        (max, fault) =>
-          isActive(fault, nowMs)
-            ? Math.max(max, nodeEffectOf(fault, node, { ids: nodes, phase: 0 })?.workMs ?? 0)
-            : max,
-        0,
-      ),
+      Math.max(0, ...at(nowMs).map(fault => nodeEffectOf(fault, node, { ids: nodes, phase: 0 })?.workMs ?? 0)),
     crashEndOf(node, nowMs) {
       let end: SimMs | null = null
-      for (const fault of all) {
-        if (!isActive(fault, nowMs) || !isNodeDownBy(fault, node, { ids: nodes, phase: 0 })) continue
+      for (const fault of at(nowMs)) {
+        if (!isNodeDownBy(fault, node, { ids: nodes, phase: 0 })) continue
         if (fault.endsAtMs === null) return null
         end = Math.max(end ?? 0, fault.endsAtMs)
       }

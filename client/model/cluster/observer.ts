@@ -8,9 +8,8 @@ import { trackClocks } from '#shared/analysis/clock-skew.ts'
 import { createFaultTracker } from './observed-faults.ts'
 import type { PartitionSpan } from './observed-faults.ts'
 import type { ObservedFault, FaultStats } from './fault-effects.ts'
+import { createFaultStatsTracker } from './fault-effects.ts'
 import { createPacketTracker } from './messages-in-flight.ts'
-
-type ObservedViolation = Pick<FactOf<'violated'>, 'n' | 'atMs' | 'invariant'>
 
 /** Display options for a scene: what the page knows beyond the facts. */
 export interface SceneOptions {
@@ -39,7 +38,7 @@ export interface SceneOptions {
  * the caller passes them in.
  */
 export interface ClusterObserver {
-  readonly violations: readonly ObservedViolation[]
+  readonly violations: readonly FactOf<'violated'>[]
   /** All faults so far, in start order. */
   readonly faults: readonly ObservedFault[]
   /** The periods in which links were partitioned. */
@@ -75,12 +74,6 @@ const VIOLATIONS_MAX = 500
 const ACTIVITY_RING_MS = 60_000
 /** Minimum interval between updates of a scene's labels. */
 const LABEL_REFRESH_MS = 250
-const POWER_BY_FACT_KIND: { readonly [kind: string]: Power } = {
-  crashed: 'crashed',
-  restarted: 'ok',
-  paused: 'paused',
-  resumed: 'ok',
-}
 const EMPTY_BADGE: NodeBadge = { fill: 'empty', isLeader: false, label: '', summary: null }
 
 /**
@@ -95,9 +88,10 @@ export function createClusterObserver(
 ): ClusterObserver {
   const inFlight = createPacketTracker(mission)
   const faultTracker = createFaultTracker(nodes)
+  const faultStats = createFaultStatsTracker()
   const clocks = trackClocks(nodes, clockOffsetsMs)
   const power = new Map<NodeId, PowerChange[]>(nodes.map(id => [id, [{ atMs: 0, power: 'ok', lostWrite: false }]]))
-  const violations: ObservedViolation[] = []
+  const violations: FactOf<'violated'>[] = []
   let version = 0
   let prunedMs = 0
   let cached: {
@@ -109,7 +103,8 @@ export function createClusterObserver(
   } | null = null
 
   const applyFact = (fact: Fact): void => {
-    if (faultTracker.add(fact)) return
+    faultTracker.add(fact)
+    faultStats.add(fact)
     switch (fact.kind) {
       case 'sent':
         inFlight.sent(fact)
@@ -135,13 +130,12 @@ export function createClusterObserver(
       case 'resumed':
         power.get(fact.node)?.push({
           atMs: fact.atMs,
-          power: POWER_BY_FACT_KIND[fact.kind] ?? 'ok',
+          power: fact.kind === 'crashed' || fact.kind === 'paused' ? fact.kind : 'ok',
           lostWrite: fact.kind === 'crashed' && fact.lostWrite,
         })
         return
       case 'violated':
-        if (violations.length < VIOLATIONS_MAX)
-          violations.push({ n: fact.n, atMs: fact.atMs, invariant: fact.invariant })
+        if (violations.length < VIOLATIONS_MAX) violations.push(fact)
         return
       default:
     }
@@ -160,11 +154,8 @@ export function createClusterObserver(
       return waiting === 0 ? texts.stage.pausedNode : texts.stage.pausedWaiting({ waiting })
     }
     const workMs = faultTracker.workMs(id, nowMs)
-    return workMs === 0
-      ? mission.view.describeBadge(badge.summary)
-      : [mission.view.describeBadge(badge.summary), texts.stage.slow({ seconds: workMs / 1_000 })]
-          .filter(part => part !== '')
-          .join(', ')
+    const slowText = workMs > 0 && texts.stage.slow({ seconds: workMs / 1_000 })
+    return [mission.view.describeBadge(badge.summary), slowText].filter(Boolean).join(', ')
   }
 
   const nodesAt = (nowMs: SimMs, badges: readonly NodeBadge[], options: SceneOptions): StageNode[] =>
@@ -173,6 +164,10 @@ export function createClusterObserver(
       const badge = badges[seat] ?? EMPTY_BADGE
       const idle = change.power === 'ok' ? (options.idleText?.(seat) ?? null) : null
       const statusText = idle ?? describeNode(id, change, badge, nowMs)
+      const name = options.nameOf === undefined ? null : (options.nameOf(seat) ?? texts.stage.bot)
+      const lines = options.isCompact
+        ? [name === null || change.power !== 'ok' ? statusText : idle === null ? name : texts.stage.idle({ name })]
+        : [name ?? '', [statusText, options.note?.(seat, nowMs)].filter(Boolean).join(', ')]
       const actedMs = options.lastActionMs?.(seat) ?? null
       return {
         id,
@@ -184,14 +179,7 @@ export function createClusterObserver(
         state: idle === null ? change.power : 'idle',
         ring: actedMs === null ? null : { fraction: Math.max(0, 1 - (nowMs - actedMs) / ACTIVITY_RING_MS) },
         slow: faultTracker.workMs(id, nowMs) > 0,
-        labelLines: nodeLabelLines(
-          options.nameOf === undefined ? null : (options.nameOf(seat) ?? texts.stage.bot),
-          statusText,
-          options.note?.(seat, nowMs) ?? null,
-          options.isCompact === true,
-          change.power,
-          idle !== null,
-        ),
+        labelLines: lines.filter(line => line !== ''),
       }
     })
 
@@ -235,22 +223,8 @@ export function createClusterObserver(
     nodesAt,
     isRunning: node => powerAt(power.get(node) ?? [], Infinity).power === 'ok',
     faultsAt: nowMs => faultTracker.at(nowMs),
-    statsOf: fault => faultTracker.statsOf(fault),
+    statsOf: fault => faultStats.get(fault),
   }
-}
-
-function nodeLabelLines(
-  name: string | null,
-  statusText: string,
-  note: string | null,
-  isCompact: boolean,
-  power: Power,
-  isIdle: boolean,
-): string[] {
-  const all = isCompact
-    ? [name === null || power !== 'ok' ? statusText : isIdle ? texts.stage.idle({ name }) : name]
-    : [name, note === null ? statusText : statusText === '' ? note : `${statusText}, ${note}`]
-  return all.filter((line): line is string => line !== null && line !== '')
 }
 
 /** Returns the last change at or before `nowMs`. */

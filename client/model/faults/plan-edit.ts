@@ -11,12 +11,15 @@ import type { ObservedFault } from '../cluster/fault-effects.ts'
 
 // Lists the upcoming steps of a cluster's fault plans, and exports its past and upcoming faults as a plan.
 
-/** A step that has not run yet, with its id within its plan. `atMs` is relative to the start of the round. */
-interface UpcomingStep {
+/** A pending step. `atMs` is relative to the start of the round, and `key` is stable until the plans change. */
+export interface PendingStep {
+  key: string
   step: PlanStep
+  /** The step's id within its plan. Replacement plans preserve it. */
   id: string
   atMs: SimMs
-  plan: ActivePlan
+  /** Conditions refer to steps of the same plan. */
+  plan: Pick<ActivePlan, 'name' | 'fromMs'>
 }
 
 /**
@@ -25,21 +28,25 @@ interface UpcomingStep {
  */
 const UPCOMING_STEPS_MAX = 24
 const TITLE_LENGTH_MAX = 80
+/** Stands in for the plan of a step that the instructor has added. */
+const ADDED_PLAN = { name: 'added', fromMs: 0 }
+
+const qualifyId = ({ name }: PendingStep['plan'], id: string): string => (name === '' ? id : `${name}.${id}`)
 
 /** Returns whether the fault was started by step `id` of the plan. */
-const startedByStep = (fault: ObservedFault, id: string, { name, fromMs }: ActivePlan): boolean =>
-  fault.startedMs >= fromMs && fault.id === (name === '' ? id : `${name}.${id}`)
+const startedByStep = (fault: ObservedFault, id: string, plan: PendingStep['plan']): boolean =>
+  fault.startedMs >= plan.fromMs && fault.id === qualifyId(plan, id)
 
 /** Returns the next steps that have not started, in time order. A step with a condition remains until it starts. */
-export function upcomingSteps(
+export function pendingSteps(
   startedPlans: readonly ActivePlan[],
   faults: readonly ObservedFault[],
   nowMs: SimMs,
   endMs: SimMs,
-): UpcomingStep[] {
+): PendingStep[] {
   return startedPlans
     .flatMap(plan =>
-      plan.steps.flatMap((step, index): UpcomingStep[] => {
+      plan.steps.flatMap((step, index): PendingStep[] => {
         const id = stepId(step, index)
         const atMs = plan.fromMs + step.atMs
         const hasCondition = step.when !== undefined
@@ -48,7 +55,8 @@ export function upcomingSteps(
           step.do === 'fault'
             ? faults.some(fault => startedByStep(fault, id, plan))
             : atMs <= nowMs && faults.every(fault => fault.endedMs !== null || fault.startedMs > atMs)
-        return hasRun || atMs >= endMs || (atMs <= nowMs && !hasCondition) ? [] : [{ step, id, atMs, plan }]
+        const key = `${plan.name} ${plan.fromMs} ${id} ${atMs}`
+        return hasRun || atMs >= endMs || (atMs <= nowMs && !hasCondition) ? [] : [{ key, step, id, atMs, plan }]
       }),
     )
     .toSorted((a, b) => a.atMs - b.atMs)
@@ -74,7 +82,7 @@ export function buildPlanFromRound(
   endMs: SimMs,
 ): FaultPlan {
   const startedFaults = faults.filter(fault => fault.startedMs <= nowMs)
-  const upcoming = upcomingSteps(startedPlans, startedFaults, nowMs, endMs)
+  const upcoming = pendingSteps(startedPlans, startedFaults, nowMs, endMs)
   const pastSteps = startedFaults.map((fault, index): PlannedFault => ({
     do: 'fault',
     id: `s${index + 1}`,
@@ -83,7 +91,7 @@ export function buildPlanFromRound(
     params: fault.params,
     durationMs: faultDurationMs(fault),
   }))
-  const newIdOf = (id: string, plan: ActivePlan): string | null => {
+  const newIdOf = (id: string, plan: PendingStep['plan']): string | null => {
     const pastIndex = startedFaults.findIndex(fault => startedByStep(fault, id, plan))
     if (pastIndex >= 0) return pastSteps[pastIndex]?.id ?? null
     const index = upcoming.findIndex(item => item.id === id && item.plan === plan)
@@ -116,40 +124,10 @@ export function planFileName(title: string, kind: 'plan' | 'lesson' = 'plan'): s
   return `${slug === '' ? 'netsplit' : slug}.${kind}.json`
 }
 
-/** A pending step. `atMs` is relative to the start of the round, and `key` is stable until the plans change. */
-export interface PendingStep {
-  key: string
-  step: PlanStep
-  /** The step's id within its plan. Replacement plans preserve it. */
-  id: string
-  atMs: SimMs
-  /** The name of its plan. Conditions refer to steps of the same plan. */
-  plan: string
-}
-
 /** How far an arrow key moves a step. */
 const MOVE_MS = 1_000
 /** How far an arrow key moves a step while Shift is held. */
 export const MOVE_FAR_MS = 10_000
-
-const keyOf = ({ plan, id, atMs }: UpcomingStep): string => `${plan.name} ${plan.fromMs} ${id} ${atMs}`
-
-/** Returns the pending steps in time order. */
-export const pendingSteps = (
-  startedPlans: readonly ActivePlan[],
-  faults: readonly ObservedFault[],
-  nowMs: SimMs,
-  endMs: SimMs,
-): PendingStep[] =>
-  upcomingSteps(startedPlans, faults, nowMs, endMs).map(item => ({
-    key: keyOf(item),
-    step: item.step,
-    id: item.id,
-    atMs: item.atMs,
-    plan: item.plan.name,
-  }))
-
-const qualifyId = (plan: string, id: string): string => (plan === '' ? id : `${plan}.${id}`)
 
 /**
  * Drops steps whose fault has started since `sinceMs`, whether the original fault plan started it or an edited plan
@@ -197,7 +175,7 @@ export const withoutStep = (pending: readonly PendingStep[], key: string): Pendi
 export const addStep = (pending: readonly PendingStep[], step: PlannedFault, atMs: SimMs): PendingStep[] =>
   [
     ...pending,
-    { key: `added ${pending.length} ${atMs}`, step, id: 'added', atMs: Math.ceil(atMs), plan: 'added' },
+    { key: `added ${pending.length} ${atMs}`, step, id: 'added', atMs: Math.ceil(atMs), plan: ADDED_PLAN },
   ].toSorted((a, b) => a.atMs - b.atMs)
 
 /** Returns `id`, with a numeric suffix if it is taken. */

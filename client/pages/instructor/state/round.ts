@@ -104,9 +104,7 @@ export function createRoundTracker(
     handlers: {
       instructorView: message =>
         updateRound(message, ({ mission, classView }) => {
-          const view = createInstructorModel(mission, message.level)
-          view.applySnapshot(message, performance.now())
-          classView.value = view
+          classView.value = createInstructorModel(mission, message.level, message, performance.now())
         }),
       recordings: message => updateRound(message, ({ recordings }) => (recordings.value = message)),
       facts: message =>

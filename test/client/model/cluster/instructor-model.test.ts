@@ -60,9 +60,8 @@ const snapshot = (facts: Fact[], clusters = 1) => ({
 })
 const open: InstructorModel[] = []
 function openModel(facts: Fact[] = [], clusters = 1, mission = election): InstructorModel {
-  const model = createInstructorModel(mission, 'L2')
+  const model = createInstructorModel(mission, 'L2', snapshot(facts, clusters), 0)
   open.push(model)
-  model.applySnapshot(snapshot(facts, clusters), 0)
   return model
 }
 afterEach(() => {

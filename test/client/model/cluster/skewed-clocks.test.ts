@@ -47,9 +47,9 @@ function createSkewedCluster(): InstructorModel['clusters'][number] {
     },
     fact => facts.push(fact),
   )
-  const model = createInstructorModel(skewableMission, 'L2')
-  openModels.push(model)
-  model.applySnapshot(
+  const model = createInstructorModel(
+    skewableMission,
+    'L2',
     {
       clusters: [
         {
@@ -70,6 +70,7 @@ function createSkewedCluster(): InstructorModel['clusters'][number] {
     },
     0,
   )
+  openModels.push(model)
   const [cluster] = model.clusters
   if (cluster === undefined) throw new Error('no cluster')
   return cluster

@@ -218,7 +218,7 @@ describe('editing pending steps', () => {
       [
         conditionalSteps[2]!,
         ...[0, 1].map(n => ({ ...conditionalSteps[1]!, id: `plan${n}` })),
-        { ...conditionalSteps[1]!, plan: 'p9' },
+        { ...conditionalSteps[1]!, plan: { name: 'p9', fromMs: 0 } },
       ],
       [],
       40_000,

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { createClusterObserver } from '#client/model/cluster/observer.ts'
-import { planFileName, buildPlanFromRound, upcomingSteps } from '#client/model/faults/plan-edit.ts'
+import { planFileName, buildPlanFromRound, pendingSteps } from '#client/model/faults/plan-edit.ts'
 import { labelledFaults } from '#shared/describe/faults.ts'
 import { faultGroupOf } from '#client/model/faults/form.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
@@ -107,7 +107,7 @@ describe('exportPlan', () => {
         links: [],
       },
     ])
-    expect(upcomingSteps([started], observer.faults, 12_500, endMs).map(({ id, atMs }) => [id, atMs])).toEqual([
+    expect(pendingSteps([started], observer.faults, 12_500, endMs).map(({ id, atMs }) => [id, atMs])).toEqual([
       ['b', 12_000],
       ['d', 13_000],
       ['c', 30_000],
@@ -128,7 +128,7 @@ describe('exportPlan', () => {
     const started = [{ name: '', steps: testPlanOf(election), seed: null, fromMs: 0 }]
     const pendingCounts = [0, 100_000, 200_000, endMs].map(
       nowMs =>
-        upcomingSteps(
+        pendingSteps(
           started,
           observer.faults.filter(fault => fault.startedMs <= nowMs),
           nowMs,
@@ -162,7 +162,7 @@ describe('exportPlan', () => {
         links: [],
       },
     ])
-    expect(upcomingSteps(started, observer.faults, 11_000, endMs).map(({ atMs }) => atMs)).toEqual([15_000])
+    expect(pendingSteps(started, observer.faults, 11_000, endMs).map(({ atMs }) => atMs)).toEqual([15_000])
   })
   test("computes a plan's file name", () => {
     expect(planFileName('Thursday group, round 1: Ähre')).toBe('thursday-group-round-1-ähre.plan.json')

@@ -16,9 +16,9 @@ afterEach(() => {
 })
 
 function clustersOf(rules: readonly string[]): InstructorModel['clusters'] {
-  const model = createInstructorModel(election, 'L2')
-  openModels.push(model)
-  model.applySnapshot(
+  const model = createInstructorModel(
+    election,
+    'L2',
     {
       clusters: rules.map((rule, cluster) => {
         const facts: Fact[] = []
@@ -45,6 +45,7 @@ function clustersOf(rules: readonly string[]): InstructorModel['clusters'] {
     },
     0,
   )
+  openModels.push(model)
   return model.clusters
 }
 const evidenceFor = (subjectId: string, clusters: InstructorModel['clusters']): string | null =>
