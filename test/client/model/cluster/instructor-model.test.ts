@@ -17,7 +17,7 @@ import {
   disallowedReason,
   previewFault,
 } from '#client/model/faults/form.ts'
-import { parseInstructorHash } from '#client/link/room/instructor-connection.ts'
+import { parseInstructorHash } from '#client/link/page/instructor-hash.ts'
 import type { LabelledFault } from '#shared/describe/faults.ts'
 import { describeFault, labelFaults, labelledFaults } from '#shared/describe/faults.ts'
 import { faultBetween } from '#shared/missions/kit/stages.ts'
@@ -60,9 +60,8 @@ const snapshot = (facts: Fact[], clusters = 1) => ({
 })
 const open: InstructorModel[] = []
 function openModel(facts: Fact[] = [], clusters = 1, mission = election): InstructorModel {
-  const model = createInstructorModel(mission, 'L2')
+  const model = createInstructorModel(mission, 'L2', snapshot(facts, clusters), 0)
   open.push(model)
-  model.applySnapshot(snapshot(facts, clusters), 0)
   return model
 }
 afterEach(() => {
