@@ -1,7 +1,7 @@
-import type { Level, MissionTypes, NodeId } from '#shared/sim/model/types.ts'
+import type { Level, MissionTypes, NodeId, Self } from '#shared/sim/model/types.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import { DEPART_ANIMATION_MS } from '../../stage/packet-motion.ts'
 import type { StagePacket } from '../../stage/scene.ts'
-import type { SeatState } from './student-round.ts'
 import { packetAppearance } from '../packet-appearance.ts'
 
 export const ANIMATED_PACKETS_MAX = 48
@@ -15,7 +15,7 @@ type PacketEvent = { body: MissionTypes['message'] } & (
 
 /** The packets on a student's stage, which are shown only as they leave or approach the student's node. */
 export interface PacketAnimations {
-  add(seat: Pick<SeatState, 'mission' | 'self'> & { level?: Level }, item: PacketEvent, atMs: number): void
+  add(seat: { mission: Mission; self: Self; level?: Level }, item: PacketEvent, atMs: number): void
   at(nowMs: number): StagePacket[]
   clear(): void
 }
