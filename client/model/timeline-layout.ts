@@ -4,7 +4,7 @@ export interface TimeBand {
   label: string
   fromMs: number
   toMs: number
-  kind: 'ran' | 'planned' | 'plain' | 'now'
+  kind: 'ran' | 'planned'
 }
 
 /** Width of a violation marker. */

@@ -5,11 +5,9 @@ import { formatDuration } from '#shared/i18n/format.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { isOnPublicLink } from '../../link/page/paths.ts'
-import { getJoinBaseUrl, getServerUrl, joinUrl, stripProtocol } from '../../link/api/origins.ts'
+import { getServerUrl, stripProtocol } from '../../link/api/origins.ts'
 import { texts } from '#text/slides'
 import { ConceptCard } from '../cards/concept-card.tsx'
-import { formatClassCode } from '../class/code-boxes.tsx'
-import { QrCode } from '../class/qr-code.tsx'
 import { exerciseTitle, formatDateTime } from '../homework/exercise-text.ts'
 import { lazyComponent, useLoaded } from '../hooks/use-loaded.ts'
 import { buildGlossary } from '#shared/lesson/reading/glossary.ts'
@@ -39,7 +37,7 @@ function KeyTermsSlide() {
 
 export interface SlideViewProps {
   /** Excludes round results and puzzles, which the projector view draws itself. */
-  slide: Exclude<Slide, { kind: 'result' | 'puzzle' }>
+  slide: Exclude<Slide, { kind: 'result' | 'puzzle' | 'code' }>
   /** The class code. */
   code: string
   /** Returns how long the slide has been visible. */
@@ -77,14 +75,6 @@ export function SlideView({ slide, code, elapsedMs, submissionCount, homework }:
       return <FittedTextSlide slide={slide} />
     case 'blank':
       return <div class="slide slide-blank" role="img" aria-label={texts.blank} />
-    case 'code':
-      return (
-        <div class="slide slide-code">
-          <p>{texts.join({ hostname: stripProtocol(getJoinBaseUrl()) })}</p>
-          <b class="mono">{formatClassCode(code)}</b>
-          <QrCode text={joinUrl(code)} sizePx={216} label={joinUrl(code)} />
-        </div>
-      )
     case 'sheet':
       return (
         <SheetSlide

@@ -221,9 +221,7 @@ function ProjectorSlide({ slide, view: { title, code, activeSlide, homework = []
       <p>
         {slidesTexts.join({ hostname: stripProtocol(getJoinBaseUrl()) })} <b class="mono">{formatClassCode(code)}</b>
       </p>
-      {(slide.kind === 'code' || slide.kind === 'home') && (
-        <AddressNotice use={slide.kind === 'home' ? 'later' : 'class'} />
-      )}
+      {slide.kind === 'home' && <AddressNotice use="later" />}
     </main>
   )
 }
