@@ -23,20 +23,6 @@ export interface ClassReports {
   failed: readonly string[]
 }
 
-const columns = [
-  'stars',
-  'availability',
-  'p50',
-  'p95',
-  'p99',
-  'p999',
-  'errors',
-  'leaderless',
-  'queueMax',
-  'causes',
-  'unsafe',
-  'wrongMoves',
-] as const
 /** Short column headings. */
 const COLUMN_LABELS: { readonly [key: string]: string } = {
   stars: reportText.lines.stars,
@@ -52,6 +38,7 @@ const COLUMN_LABELS: { readonly [key: string]: string } = {
   unsafe: reportText.lines.unsafe,
   wrongMoves: reportText.lines.wrongMoves,
 }
+const columns = Object.keys(COLUMN_LABELS)
 
 /** Returns one row's formatted values in column order, with null for a missing one. */
 function classRowValues(reports: readonly Report[]): (string | null)[] {

@@ -40,12 +40,7 @@ export function ClusterReportView({ loaded, onSeat }: { loaded: LoadedReport; on
         title={reportOrigin(loaded)}
         heading={texts.heading({ cluster: report.cluster, round: report.round })}
       >
-        {texts.facts({ nodes: nodes.length, minutes: endMs / 60_000 })}{' '}
-        {id !== null && (
-          <NewTabLink class="no-print" href={pathTo(`/replay/${id}`)}>
-            {texts.watch}
-          </NewTabLink>
-        )}
+        {texts.facts({ nodes: nodes.length, minutes: endMs / 60_000 })} <WatchLink id={id} />
       </ReportHeading>
       <RecordingWarnings report={report} />
       <ClusterStars result={report.result} />
@@ -195,15 +190,11 @@ function MistakeList({ loaded }: { loaded: LoadedReport }) {
             {answers.map(({ fact, atMs, incident, sentence, wasWithdrawn }) => (
               <li key={fact}>
                 <span class="mono">{formatClock(atMs)}</span> {wasWithdrawn ? t.withdrawn({ sentence }) : sentence}{' '}
-                {id !== null && (
-                  <NewTabLink
-                    class="no-print"
-                    href={pathTo(`/replay/${id}#${incident === null ? `move=${atMs}` : `incident=${incident}`}`)}
-                    aria-label={t.watch({ title, clock: formatClock(atMs) })}
-                  >
-                    {texts.watch}
-                  </NewTabLink>
-                )}
+                <WatchLink
+                  id={id}
+                  fragment={incident === null ? `#move=${atMs}` : `#incident=${incident}`}
+                  label={t.watch({ title, clock: formatClock(atMs) })}
+                />
               </li>
             ))}
           </ul>
@@ -227,15 +218,7 @@ export function IncidentItem({
     <article class="report-incident">
       <h3>{incident.title}</h3>
       <IncidentSummary account={incident} />
-      {id !== null && (
-        <NewTabLink
-          class="no-print"
-          href={pathTo(`/replay/${id}${fragment}`)}
-          aria-label={`${texts.watch}: ${incident.title}`}
-        >
-          {texts.watch}
-        </NewTabLink>
-      )}
+      <WatchLink id={id} fragment={fragment} label={`${texts.watch}: ${incident.title}`} />
     </article>
   )
 }
@@ -312,5 +295,15 @@ export function SeatTable({
       </table>
       {!hasNames && <p class="quiet no-print">{texts.noSeats}</p>}
     </>
+  )
+}
+
+/** Links to the replay of a recording that the server has. */
+function WatchLink({ id, fragment = '', label }: { id: string | null; fragment?: string; label?: string }) {
+  if (id === null) return null
+  return (
+    <NewTabLink class="no-print" href={pathTo(`/replay/${id}${fragment}`)} aria-label={label}>
+      {texts.watch}
+    </NewTabLink>
   )
 }

@@ -8,6 +8,7 @@ import { runInSlices } from '../../model/run-in-slices.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
 import { texts as replayTexts } from '#text/replay'
 import { texts } from '#text/report'
+import { fail } from '#shared/sim/model/assert.ts'
 import { LISTED_MISTAKES_MAX } from './decisions.tsx'
 import { loadRecordingFile, loadRecordingById } from '../replay/load.ts'
 import type { LoadState } from '../replay/load.ts'
@@ -35,13 +36,13 @@ export type ReportLoadState =
 
 /**
  * Loads a recording by id or from a file, replays it and builds its report. Reports each state to `onState` and never
- * rejects.
+ * rejects. Resolves to null if it fails or is aborted.
  */
 export async function loadReport(
   source: string | File,
   onState: (state: ReportLoadState) => void,
   signal: AbortSignal,
-): Promise<void> {
+): Promise<LoadedReport | null> {
   const id = typeof source === 'string' ? source : null
   const about = id === null ? Promise.resolve(null) : fetchRecordingInfo(id)
   const handleLoadState = (state: LoadState): void => {
@@ -51,7 +52,7 @@ export async function loadReport(
   const ready = await (typeof source === 'string'
     ? loadRecordingById(source, handleLoadState, signal)
     : loadRecordingFile(source, handleLoadState, signal))
-  if (ready === null) return
+  if (ready === null) return null
   try {
     onState({ state: 'waiting', statusText: texts.computing })
     const { round, name } = ready
@@ -64,24 +65,18 @@ export async function loadReport(
       ),
     )
     const recordingInfo = await about
-    onState({
-      state: 'ready',
-      loaded: {
-        report,
-        recordingInfo,
-        id,
-        mission,
-        selfAt,
-        stem:
-          recordingInfo === null
-            ? name.replace(/\.(jsonl|json|txt)$/, '')
-            : recordingStem(recordingInfo, replayed.recording.header),
-      },
-    })
+    const stem =
+      recordingInfo === null
+        ? name.replace(/\.(jsonl|json|txt)$/, '')
+        : recordingStem(recordingInfo, replayed.recording.header)
+    const loaded = { report, recordingInfo, id, mission, selfAt, stem }
+    onState({ state: 'ready', loaded })
+    return loaded
   } catch (error) {
-    if (signal.aborted) return
+    if (signal.aborted) return null
     console.error(error)
     onState({ state: 'failed', statusText: replayTexts.failed.broken, canRetry: false })
+    return null
   }
 }
 
@@ -95,11 +90,7 @@ function snapshotNodeStates(
     const self = round.cursor.at(atMs).selves[seat]
     if (self !== undefined) selves.set(`${node} ${atMs}`, structuredClone(self))
   }
-  return (node, atMs) => {
-    const self = selves.get(`${node} ${atMs}`)
-    if (self === undefined) throw new Error(`what ${node} knew at ${atMs} ms was not kept`)
-    return self
-  }
+  return (node, atMs) => selves.get(`${node} ${atMs}`) ?? fail(`the state of ${node} at ${atMs} ms was not stored`)
 }
 
 /** Returns the line above a report's heading: the mission, and the class and date of the round if they are known. */

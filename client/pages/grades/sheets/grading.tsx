@@ -372,16 +372,9 @@ const reports = new Map<string, Promise<Report | null>>()
 
 async function computeReport(recording: string): Promise<Report | null> {
   const { loadReport } = await import('../../report/load-report.ts')
-  let report: Report | null = null
-  await loadReport(
-    recording,
-    progress => {
-      if (progress.state === 'ready') report = progress.loaded.report
-      else if (progress.state === 'failed') reports.delete(recording)
-    },
-    new AbortController().signal,
-  )
-  return report
+  const loaded = await loadReport(recording, () => undefined, new AbortController().signal)
+  if (loaded === null) reports.delete(recording)
+  return loaded?.report ?? null
 }
 
 function cachedReport(recording: string): Promise<Report | null> {
