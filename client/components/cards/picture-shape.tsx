@@ -4,7 +4,6 @@ import { packetPaths } from '../../stage/packet-paths.ts'
 import { Icon } from '../icon.tsx'
 import { NodeGlyph, PacketGlyph, packetTextColour } from '../stage/glyphs.tsx'
 import { useId } from 'preact/hooks'
-import type { PlainMark } from '#shared/lesson/cards/shapes.ts'
 import type { Point } from '../../stage/scene.ts'
 
 /** Returns the sideways offset, in px, of the n-th corner of a partition line. */
@@ -99,10 +98,20 @@ type ShapeOfKind<Kind> = Extract<ConceptCardShape, { kind: Kind }>
 /** Renders one shape of a card's picture, with the same components that the game uses. */
 export function PictureShape({ mark }: { mark: ConceptCardShape }) {
   switch (mark.kind) {
-    case 'box':
-    case 'text':
+    case 'box': {
+      const { at, tone, width, height } = mark
+      return <rect class={stateClasses('mark-box', tone)} x={at[0]} y={at[1]} width={width} height={height} />
+    }
+    case 'text': {
+      const { at, color, sizePx = 13, anchor = 'middle' } = mark
+      return (
+        <text class={stateClasses('mark-text', color)} x={at[0]} y={at[1]} font-size={sizePx} text-anchor={anchor}>
+          {mark.text}
+        </text>
+      )
+    }
     case 'line':
-      return <BasicShape mark={mark} />
+      return <polyline class={stateClasses('mark-line', mark.dash, mark.color)} points={mark.points.join(' ')} />
     case 'node':
       return <NodeShape {...mark} />
     case 'packet':
@@ -220,28 +229,3 @@ function LabeledPacket({ at, family, caption, width, height, hollow, pointsLeft 
 
 const stateClasses = (base: string, ...states: (string | false | undefined)[]): string =>
   [base, ...states.flatMap(state => (state ? `is-${state}` : []))].join(' ')
-
-/** Renders a box, a text or a line. The page must load `style/shapes.css`. */
-function BasicShape({ mark }: { mark: PlainMark }) {
-  if (mark.kind === 'line')
-    return <polyline class={stateClasses('mark-line', mark.dash, mark.color)} points={mark.points.join(' ')} />
-  const [x, y] = mark.at
-  switch (mark.kind) {
-    case 'box':
-      return <rect class={stateClasses('mark-box', mark.tone)} x={x} y={y} width={mark.width} height={mark.height} />
-    case 'text':
-      return (
-        <text
-          class={stateClasses('mark-text', mark.color)}
-          x={x}
-          y={y}
-          font-size={mark.sizePx ?? 13}
-          text-anchor={mark.anchor ?? 'middle'}
-        >
-          {mark.text}
-        </text>
-      )
-    default:
-      return unreachable(mark)
-  }
-}

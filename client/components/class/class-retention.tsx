@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { RETENTION_OPTIONS } from '#shared/wire/retention.ts'
 import type { ClassRetention as Keeping } from '#shared/wire/retention.ts'
-import type { ApiResult } from '../../link/api/http.ts'
+import type { ApiResult, ClassAccess } from '../../link/api/http.ts'
 import {
   fetchClassRetention,
   restoreClass,
@@ -21,9 +21,8 @@ const texts = all.retention
 const dateFormat = new Intl.DateTimeFormat(language, { dateStyle: 'long' })
 
 export interface ClassRetentionPanelProps {
-  code: string
   /** The primary instructor's key. The server refuses any other. */
-  secret: string
+  access: ClassAccess
   /**
    * Called after the class is deleted, even if this component has unmounted: deleting an open class closes its pages.
    */
@@ -35,41 +34,36 @@ export interface ClassRetentionPanelProps {
 }
 
 /** Shows and sets how long a class is retained, and deletes the class or its student names after a confirmation. */
-export function ClassRetentionPanel({ code, secret, onDeleted, onRestored, children }: ClassRetentionPanelProps) {
+export function ClassRetentionPanel({ access, onDeleted, onRestored, children }: ClassRetentionPanelProps) {
   const [retention, setRetention] = useState<Keeping | null>(null)
-  const [errorText, setErrorText] = useState('')
+  const [failure, setFailure] = useState<{ reason: string; isNotFound: boolean } | null>(null)
   const [pendingDeletion, setPendingDeletion] = useState<'sureNames' | 'sureAll' | null>(null)
   const [busy, setBusy] = useState(false)
-  const [gone, setGone] = useState(false)
   const statusRef = useRef<HTMLParagraphElement>(null)
-  const showError = ({ reason, isNotFound: isGone }: { reason: string; isNotFound: boolean }): void => {
-    setErrorText(reason)
-    setGone(isGone)
-  }
   const applyResult = (result: ApiResult<Keeping>): void => {
-    if (!result.ok) return showError(result)
+    if (!result.ok) return setFailure(result)
     setRetention(result.value)
-    setErrorText('')
+    setFailure(null)
   }
   useEffect(() => {
-    void fetchClassRetention(code, secret).then(applyResult)
-  }, [code, secret])
+    void fetchClassRetention(access).then(applyResult)
+  }, [access.code, access.key])
 
   const erase = async (deletion: 'sureNames' | 'sureAll'): Promise<void> => {
     if (busy) return
     setBusy(true)
-    const result = await (deletion === 'sureAll' ? eraseClass : eraseNames)(code, secret)
+    const result = await (deletion === 'sureAll' ? eraseClass : eraseNames)(access)
     setBusy(false)
-    if (!result.ok) return showError(result)
+    if (!result.ok) return setFailure(result)
     if (deletion === 'sureAll') return onDeleted()
-    deleteTermData(code)
-    applyResult(await fetchClassRetention(code, secret))
+    deleteTermData(access.code)
+    applyResult(await fetchClassRetention(access))
     closeConfirmation()
   }
   const restore = async (): Promise<void> => {
     if (busy) return
     setBusy(true)
-    const result = await restoreClass(code, secret)
+    const result = await restoreClass(access)
     setBusy(false)
     applyResult(result)
     if (!result.ok) return
@@ -82,7 +76,7 @@ export function ClassRetentionPanel({ code, secret, onDeleted, onRestored, child
     statusRef.current?.focus()
   }
 
-  if (gone) return <>{children}</>
+  if (failure?.isNotFound === true) return <>{children}</>
   return (
     <section class="class-keeping">
       <h3>{typeof retention?.restorableUntilMs === 'number' ? texts.wasDeletedTitle : texts.title}</h3>
@@ -109,7 +103,7 @@ export function ClassRetentionPanel({ code, secret, onDeleted, onRestored, child
             label={texts.retainFor}
             value={retention.retention}
             onChange={policy => {
-              void setClassRetention(code, secret, policy).then(applyResult)
+              void setClassRetention(access, policy).then(applyResult)
             }}
             options={RETENTION_OPTIONS.map(value => ({
               value,
@@ -130,14 +124,14 @@ export function ClassRetentionPanel({ code, secret, onDeleted, onRestored, child
             void erase(pendingDeletion)
           }}
           onNo={() => {
-            setErrorText('')
+            setFailure(null)
             closeConfirmation()
           }}
         />
       )}
-      {errorText !== '' && (
+      {failure !== null && (
         <p class="class-keeping-refused" role="alert">
-          {errorText}
+          {failure.reason}
         </p>
       )}
     </section>

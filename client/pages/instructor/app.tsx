@@ -214,7 +214,7 @@ function ConnectionRefusedPage({ session }: { session: InstructorSession }) {
     } else if (refusalCode === 'badSecret')
       void restoreEarlierSecret(session.code).then(isRestored => isRestored && location.reload())
     if (refusalCode === 'noClass')
-      void fetchClassRetention(session.code, session.secret).then(response => {
+      void fetchClassRetention(session.access).then(response => {
         setCanRestore(response.ok && response.value.restorableUntilMs !== null)
       })
   }, [refusalCode])

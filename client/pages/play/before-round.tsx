@@ -158,17 +158,15 @@ export function Lobby({ game, lobby, coach, work }: LobbyProps) {
         <section class="three">
           <ErrorBoundary>{work && <OpenHomeworkList {...work} />}</ErrorBoundary>
           <CoachButton coach={coach} />
-          {lobby.roundNumber === 0 ? (
-            <ErrorBoundary>
+          <ErrorBoundary>
+            {lobby.roundNumber === 0 ? (
               <KeyIdeas />
-            </ErrorBoundary>
-          ) : (
-            <ErrorBoundary>
+            ) : (
               <OwnRounds game={game}>
                 <KeyIdeas />
               </OwnRounds>
-            </ErrorBoundary>
-          )}
+            )}
+          </ErrorBoundary>
           {lobby.roundNumber > 0 && <OwnSheetLinks code={game.code} work={work} />}
           {mission && !lobby.isBetweenLessons && (
             <p class="three-mission">

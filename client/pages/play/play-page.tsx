@@ -51,13 +51,9 @@ function JoinRefused({ game, work }: ScreenProps) {
         <h1>{reason === 'storage' ? common.link.refused : game.link.refusal.value}</h1>
         {reason === 'storage' && <p>{game.link.refusal.value}</p>}
         {reason === 'full' && <JoinAfterRound code={game.code} />}
-        {reason === 'replaced' ? (
+        {reason === 'replaced' || reason === 'notAdmitted' || reason === 'linkClosed' || reason === 'storage' ? (
           <Button kind="primary" onClick={() => location.reload()}>
-            {texts.playHere}
-          </Button>
-        ) : reason === 'notAdmitted' || reason === 'linkClosed' || reason === 'storage' ? (
-          <Button kind="primary" onClick={() => location.reload()}>
-            {texts.secondSeat.again}
+            {reason === 'replaced' ? texts.playHere : texts.secondSeat.again}
           </Button>
         ) : reason === 'seated' ? (
           <>

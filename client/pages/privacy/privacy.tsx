@@ -114,8 +114,7 @@ function SavedClasses() {
           </summary>
           {openCode === code && (
             <ClassRetentionPanel
-              code={code}
-              secret={secret}
+              access={{ code, key: secret }}
               onDeleted={() => {
                 removeSavedClass(code)
                 setClasses(loadSavedClasses())

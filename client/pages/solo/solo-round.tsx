@@ -53,21 +53,7 @@ export function SoloRound({ solo, onSave = saveRound, requiresFullRound = false,
   const end: MenuItem = requiresFullRound
     ? { icon: 'step', label: texts.skip, note: texts.skipNote, onPress: () => link.runToEnd() }
     : { icon: 'cross', label: texts.end, onPress: () => link.end() }
-  return (
-    <RoundScreen
-      game={game}
-      lobby={lobby}
-      seat={seat}
-      solo={{
-        pause: link.pause,
-        skipUntil: link.skipUntil,
-        runToEnd: link.runToEnd,
-        end,
-        dismissVerdict: link.dismissVerdict,
-        pacing: link.pacing.value,
-      }}
-    />
-  )
+  return <RoundScreen game={game} lobby={lobby} seat={seat} solo={{ ...link, end, pacing: link.pacing.value }} />
 }
 
 interface SoloDebriefProps {

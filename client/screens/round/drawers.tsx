@@ -93,35 +93,21 @@ export function MessageList({ game: { student }, seat: { mission, self } }: { ga
 
 /** Lists which rules are left to the student at a help level and which run automatically. */
 function RuleAutomation({ mission, level }: { mission: Mission; level: Level }) {
-  const {
-    protocol: { rules, levels },
-  } = mission
-  const ruleSentences = (isAutomated: boolean): string[] =>
-    Object.entries(rules).flatMap(([id, { sentence }]) =>
-      levels[level].includes(id) === isAutomated ? [resolveText(sentence, mission, level)] : [],
+  const { rules, levels } = mission.protocol
+  return [false, true].map(isAutomated => {
+    const listed = Object.entries(rules).filter(([id]) => levels[level].includes(id) === isAutomated)
+    if (listed.length === 0) return null
+    return (
+      <section>
+        <h4>{isAutomated ? texts.byItself : texts.leftToYou}</h4>
+        <ul class="rule-shares">
+          {listed.map(([, { sentence }]) => (
+            <li>{resolveText(sentence, mission, level)}</li>
+          ))}
+        </ul>
+      </section>
     )
-  return (
-    <>
-      {(
-        [
-          [texts.leftToYou, ruleSentences(false)],
-          [texts.byItself, ruleSentences(true)],
-        ] as const
-      ).map(
-        ([title, sentences]) =>
-          sentences.length > 0 && (
-            <section>
-              <h4>{title}</h4>
-              <ul class="rule-shares">
-                {sentences.map(sentence => (
-                  <li>{sentence}</li>
-                ))}
-              </ul>
-            </section>
-          ),
-      )}
-    </>
-  )
+  })
 }
 
 /** Explains a mission to a student who is lost or joined late: its rules, who applies them, and its terms. */

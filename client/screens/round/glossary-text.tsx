@@ -1,5 +1,4 @@
 import type { ComponentChildren } from 'preact'
-import { Fragment } from 'preact'
 import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { texts } from '#text/common'
 import { readKey } from '../../model/read-key.ts'
@@ -52,20 +51,14 @@ export function splitByTerms(text: string, glossary: Glossary): TextSegment[] {
 
 /** Renders text whose glossary terms show a tooltip on hover or touch. */
 export function GlossaryText({ text, glossary }: { text: string; glossary: Glossary }) {
-  return (
-    <>
-      {splitByTerms(text, glossary).map(({ text: segmentText, term, meaning }, index) => (
-        <Fragment key={index}>
-          {meaning === null ? (
-            segmentText
-          ) : (
-            <span class="glossary-term" data-term={term} data-meaning={meaning}>
-              {segmentText}
-            </span>
-          )}
-        </Fragment>
-      ))}
-    </>
+  return splitByTerms(text, glossary).map(({ text: segmentText, term, meaning }) =>
+    meaning === null ? (
+      segmentText
+    ) : (
+      <span class="glossary-term" data-term={term} data-meaning={meaning}>
+        {segmentText}
+      </span>
+    ),
   )
 }
 

@@ -150,20 +150,10 @@ export function CrashedCard() {
 
 /** Returns the simulated ms until the restart, counting down at the round's speed from when the crash was reported. */
 function useRestartCountdown(crash: CrashState | null, speed: number, now: number): number | null {
-  const state = useRef<{ crash: CrashState | null; remainingMs: number | null; atMs: number; speed: number }>({
-    crash: null,
-    remainingMs: null,
-    atMs: now,
-    speed,
-  })
-  if (state.current.crash !== crash)
-    state.current = { crash, remainingMs: crash?.backInMs ?? null, atMs: crash?.receivedAtMs ?? now, speed }
-  const last = state.current
-  state.current = {
-    crash,
-    remainingMs: last.remainingMs === null ? null : Math.max(0, last.remainingMs - (now - last.atMs) * last.speed),
-    atMs: now,
-    speed,
-  }
-  return state.current.remainingMs
+  const initial = { crash, remainingMs: crash?.backInMs ?? null, atMs: crash?.receivedAtMs ?? now, speed }
+  const state = useRef(initial)
+  const last = state.current.crash === crash ? state.current : initial
+  const remainingMs = last.remainingMs === null ? null : Math.max(0, last.remainingMs - (now - last.atMs) * last.speed)
+  state.current = { crash, remainingMs, atMs: now, speed }
+  return remainingMs
 }

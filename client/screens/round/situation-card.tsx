@@ -125,11 +125,7 @@ function TimestampInput({
             value={value[boxIndex] ?? 0}
             onFocus={event => event.currentTarget.select()}
             onInput={event =>
-              onInput(
-                value.map((component, index) =>
-                  index === boxIndex ? Math.max(0, Math.round(event.currentTarget.valueAsNumber) || 0) : component,
-                ),
-              )
+              onInput(value.with(boxIndex, Math.max(0, Math.round(event.currentTarget.valueAsNumber) || 0)))
             }
           />
         </label>

@@ -48,11 +48,9 @@ export function PlayTopBar({
       right={
         <>
           {buttons}
-          {!game.isSolo && (
-            <span title={texts.networkNote}>
-              <ConnectionBadge state={connectionStateOf(link)} latencyMs={link.rttMs.value} />
-            </span>
-          )}
+          <span title={texts.networkNote}>
+            <ConnectionBadge state={connectionStateOf(link)} latencyMs={link.rttMs.value} />
+          </span>
           <button
             type="button"
             class="theme-key"

@@ -60,7 +60,7 @@ test.for([
   expect(isOnDisk(marker)).toBe(true)
   const enrolments = Array.from({ length: 20 }, () => api.enrol(instructor.code, 'Eve'))
   await enrolments[0]
-  await unwrap(erase(instructor.code, instructor.key))
+  await unwrap(erase(instructor))
   await Promise.all(enrolments)
   expect(isOnDisk(marker)).toBe(false)
 })
@@ -99,13 +99,10 @@ test('retains a class until a week after its homework is due', async () => {
   const { instructor, exercise } = await withHomework()
   const dueAtMs = Date.now() + 100 * DAY_MS
   await unwrap(updateExercise(instructor, exercise.id, { dueAtMs }))
-  for (const retention of [
-    await fetchClassRetention(instructor.code, instructor.key),
-    await setClassRetention(instructor.code, instructor.key, 'usual'),
-  ])
+  for (const retention of [await fetchClassRetention(instructor), await setClassRetention(instructor, 'usual')])
     expect(retention).toMatchObject({ value: { retention: 'usual', deletedAtMs: dueAtMs + 7 * DAY_MS } })
   await unwrap(createExercise(instructor, { ...exerciseSpec, dueAtMs: dueAtMs + DAY_MS }))
-  expect((await unwrap(fetchClassRetention(instructor.code, instructor.key))).deletedAtMs).toBe(dueAtMs + 8 * DAY_MS)
+  expect((await unwrap(fetchClassRetention(instructor))).deletedAtMs).toBe(dueAtMs + 8 * DAY_MS)
 })
 
 test('stores nothing from a write in flight when its student is removed from a closed class', async () => {

@@ -215,14 +215,14 @@ test('work is deleted with its student, with the names and with the class', asyn
     for (const student of all) await unwrap(api.createPieceWriter(student, ITEM, 0).submit(makeWorksheet('mine')))
     await expectOk((await instructorView()).command({ kind: 'remove', student: ada.id }))
     expect(await left(instructor.code)).toBe(1)
-    await unwrap(erase(instructor.code, instructor.key))
+    await unwrap(erase(instructor))
     expect([await left(instructor.code), (await api.fetchClassWork(instructor)).ok]).toEqual([0, false])
   }
 })
 
 test("the first submission extends a class's retention to 180 days", async () => {
   const { instructor, page } = await withAda()
-  const days = async () => (await unwrap(fetchClassRetention(instructor.code, instructor.key))).retentionDays
+  const days = async () => (await unwrap(fetchClassRetention(instructor))).retentionDays
   await unwrap(page.save(makeWorksheet('draft')))
   expect(await days()).toBe(30)
   await unwrap(page.submit(makeWorksheet('done')))

@@ -19,6 +19,7 @@ import { texts as tabTexts } from '#text/homework-tab'
 import { formatLocalDate } from '../../../link/storage/document-name.ts'
 import { Form, SegmentedField, SelectField } from '../../../components/index.ts'
 import type { ClassWorkProps } from '../../../link/api/work.ts'
+import { InputField } from '../../../components/input-field.tsx'
 
 const texts = tabTexts.form
 
@@ -207,17 +208,15 @@ export const endOfDay = (day: string): number => new Date(`${day}T23:59:59.999`)
 /** Input for the due date. `min` is the earliest selectable date. */
 export function DueDateField({ day, min, onInput }: { day: string; min?: string; onInput: (day: string) => void }) {
   return (
-    <label class="homework-field">
-      <span>{tabTexts.lastDay}</span>
-      <input
-        type="date"
-        class="field"
-        required
-        min={min}
-        max="2090-12-31"
-        value={day}
-        onInput={event => onInput(event.currentTarget.value)}
-      />
-    </label>
+    <InputField
+      label={tabTexts.lastDay}
+      labelClass="homework-field"
+      type="date"
+      required
+      min={min}
+      max="2090-12-31"
+      value={day}
+      onInput={onInput}
+    />
   )
 }

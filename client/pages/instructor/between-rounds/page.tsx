@@ -8,7 +8,7 @@ import type { StoryFrame } from '../../../model/result-slides.ts'
 import { texts } from '#text/between-rounds'
 import { ClassLinkReminder } from '../class/share.tsx'
 import type { Prompt } from '../frame/frame.tsx'
-import { InstructorFrame } from '../frame/frame.tsx'
+import { InstructorFrame, IsolatedPanels } from '../frame/frame.tsx'
 import { EndLessonButton, HomeButton } from '../home/home-switch.tsx'
 import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import { Seating } from '../lobby/seating.tsx'
@@ -71,23 +71,11 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
               <PageLink {...props} played={played} selected={selected} />
             </ErrorBoundary>
           </header>
-          {preview === null ? (
-            <div class="preview" />
-          ) : (
-            <ErrorBoundary>
-              <preview.ProjectorPreview session={session} />
-            </ErrorBoundary>
-          )}
-          {notes && (
-            <ErrorBoundary>
-              <notes.ReadAloud lobby={lobby} played={played} />
-            </ErrorBoundary>
-          )}
-          {preview && played && (
-            <ErrorBoundary>
-              <preview.StoryPreview {...props} played={played} />
-            </ErrorBoundary>
-          )}
+          <IsolatedPanels>
+            {preview === null ? <div class="preview" /> : <preview.ProjectorPreview session={session} />}
+            {notes && <notes.ReadAloud lobby={lobby} played={played} />}
+            {preview && played && <preview.StoryPreview {...props} played={played} />}
+          </IsolatedPanels>
         </section>
         <section class="frame-panel notes" key={lobby.shown?.sinceMs} aria-label={texts.notes} tabIndex={0}>
           {selected !== null && (

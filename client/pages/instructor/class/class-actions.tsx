@@ -47,7 +47,7 @@ export function ClassMenu({ session, lobby, children }: SessionProps & { childre
 }
 
 /** The controls that concern the class as a whole. */
-function ClassActions({ session, lobby }: SessionProps) {
+export function ClassActions({ session, lobby }: SessionProps) {
   const { sheet, link } = session
   const rttMs = link.rttMs.value
   const liveState = (rttMs ?? 0) > SLOW_RTT_MS ? 'slow' : 'fine'
@@ -78,15 +78,6 @@ function ClassActions({ session, lobby }: SessionProps) {
   )
 }
 
-/** The section of Advanced that replaces the class menu during a round. */
-export function ClassSection(props: SessionProps) {
-  return (
-    <div class="instructor-row">
-      <ClassActions {...props} />
-    </div>
-  )
-}
-
 /**
  * Opens the projector view in a new tab. Renders nothing for a co-instructor, who does not have the projector's key.
  */
@@ -110,7 +101,7 @@ export const classTitleOf = ({ code, link }: InstructorSession): string =>
 
 /** Shows how long the class is retained, with controls to delete it or to restore it after it has expired. */
 export function RetentionControls({ session, onRestored }: { session: InstructorSession; onRestored?: () => void }) {
-  const { code, secret } = session
+  const { code, access } = session
   // Read the title now: deleting the class removes its lobby, and browser storage may not have the title.
   const title = classTitleOf(session)
   const leave = (): void => {
@@ -120,7 +111,7 @@ export function RetentionControls({ session, onRestored }: { session: Instructor
   }
   return (
     <>
-      <ClassRetentionPanel code={code} secret={secret} onDeleted={leave} onRestored={onRestored} />
+      <ClassRetentionPanel access={access} onDeleted={leave} onRestored={onRestored} />
       <p>
         <NewTabLink href={pathTo('/privacy')}>{privacy.retention.more}</NewTabLink>
       </p>

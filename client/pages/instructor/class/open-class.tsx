@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
+import type { ComponentChildren } from 'preact'
 import { OPEN_CLASS_KEY_LENGTH_MAX, TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
 import { Button, FogPanel, Form, Notice, TopBar } from '../../../components/index.ts'
 import { ChoiceField } from '../../../components/choice-field.tsx'
@@ -16,6 +17,7 @@ import { lastDeletedTitle } from './class-actions.tsx'
 import { loadedPlan } from '../faults/plans.ts'
 import { pathTo } from '../../../link/page/paths.ts'
 import { enterClass } from '../state/class-secret.ts'
+import { InputField } from '../../../components/input-field.tsx'
 
 const newKeyCommand = (code: string): string => `netsplit classes new-key ${code}`
 
@@ -46,68 +48,52 @@ export function OpenClassPage({ onGradedClass }: { onGradedClass: () => void }) 
     setBusy(false)
   }
   return (
-    <div class="instructor-open">
-      <TopBar />
-      <FogPanel>
-        <main class="instructor-card">
-          <h1>{texts.open.title}</h1>
-          <p class="quiet">{texts.open.description}</p>
-          <Form onSubmit={() => void submit()}>
-            <label>
-              <span>{texts.open.field}</span>
-              <input
-                class="field"
-                value={title}
-                maxLength={TITLE_LENGTH_MAX}
-                onInput={event => setTitle(event.currentTarget.value)}
-              />
-            </label>
-            <ChoiceField
-              question={texts.open.graded.question}
-              value={isGraded}
-              onChange={setIsGraded}
-              options={[
-                { value: true, ...texts.open.graded.yes },
-                { value: false, ...texts.open.graded.no },
-              ]}
-            />
-            {key !== null && (
-              <label>
-                <span>{texts.open.keyField}</span>
-                <input
-                  ref={keyField}
-                  class="field mono"
-                  type="password"
-                  autocomplete="off"
-                  aria-describedby="open-class-key-hint"
-                  value={key}
-                  maxLength={OPEN_CLASS_KEY_LENGTH_MAX}
-                  onInput={event => setKey(event.currentTarget.value)}
-                />
-              </label>
-            )}
-            {key !== null && (
-              <p class="quiet" id="open-class-key-hint">
-                {texts.open.keyHint}
-              </p>
-            )}
-            <Button kind="primary" type="submit" iconAfter="right">
-              {texts.open.button}
-            </Button>
-          </Form>
-          <PendingPlanNotice />
-          {linkedSessionFragment.value !== null && <Notice kind="info">{sessionTexts.choose.comesAlong}</Notice>}
-          {errorText !== null && <Notice kind="error">{errorText}</Notice>}
-          {lastDeletedTitle.value !== null && (
-            <Notice kind="info">{privacy.classes.gone({ title: lastDeletedTitle.value })}</Notice>
-          )}
-          <ClassList />
-          <p>
-            <a href={pathTo('/privacy')}>{privacy.retention.more}</a>
+    <CardPage title={texts.open.title}>
+      <p class="quiet">{texts.open.description}</p>
+      <Form onSubmit={() => void submit()}>
+        <InputField label={texts.open.field} value={title} maxLength={TITLE_LENGTH_MAX} onInput={setTitle} />
+        <ChoiceField
+          question={texts.open.graded.question}
+          value={isGraded}
+          onChange={setIsGraded}
+          options={[
+            { value: true, ...texts.open.graded.yes },
+            { value: false, ...texts.open.graded.no },
+          ]}
+        />
+        {key !== null && (
+          <InputField
+            label={texts.open.keyField}
+            ref={keyField}
+            class="field mono"
+            type="password"
+            autocomplete="off"
+            aria-describedby="open-class-key-hint"
+            value={key}
+            maxLength={OPEN_CLASS_KEY_LENGTH_MAX}
+            onInput={setKey}
+          />
+        )}
+        {key !== null && (
+          <p class="quiet" id="open-class-key-hint">
+            {texts.open.keyHint}
           </p>
-        </main>
-      </FogPanel>
-    </div>
+        )}
+        <Button kind="primary" type="submit" iconAfter="right">
+          {texts.open.button}
+        </Button>
+      </Form>
+      <PendingPlanNotice />
+      {linkedSessionFragment.value !== null && <Notice kind="info">{sessionTexts.choose.comesAlong}</Notice>}
+      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+      {lastDeletedTitle.value !== null && (
+        <Notice kind="info">{privacy.classes.gone({ title: lastDeletedTitle.value })}</Notice>
+      )}
+      <ClassList />
+      <p>
+        <a href={pathTo('/privacy')}>{privacy.retention.more}</a>
+      </p>
+    </CardPage>
   )
 }
 
@@ -148,40 +134,46 @@ export function MissingSecretPage({ code }: { code: string }) {
     enterClass(parsed.code, parsed.secret)
   }
   return (
+    <CardPage title={texts.noSecret.title}>
+      <p>
+        {texts.noSecret.classOf} <b class="mono">{code}</b>. {texts.noSecret.description}
+      </p>
+      <Form onSubmit={submit}>
+        <InputField
+          label={texts.noSecret.field}
+          class="field mono"
+          type="password"
+          autocomplete="off"
+          value={input}
+          onInput={value => {
+            setInput(value)
+            setIsInvalid(false)
+          }}
+        />
+        <Button kind="primary" type="submit">
+          {texts.noSecret.button}
+        </Button>
+      </Form>
+      {isInvalid && <Notice kind="error">{texts.noSecret.wrong}</Notice>}
+      <p class="quiet">
+        {texts.noSecret.lost} <code translate={false}>{newKeyCommand(code)}</code>
+      </p>
+      <ClassList />
+      <p>
+        <a href={pathTo('/instructor')}>{texts.noSecret.another}</a>
+      </p>
+    </CardPage>
+  )
+}
+
+function CardPage({ title, children }: { title: string; children: ComponentChildren }) {
+  return (
     <div class="instructor-open">
       <TopBar />
       <FogPanel>
         <main class="instructor-card">
-          <h1>{texts.noSecret.title}</h1>
-          <p>
-            {texts.noSecret.classOf} <b class="mono">{code}</b>. {texts.noSecret.description}
-          </p>
-          <Form onSubmit={submit}>
-            <label>
-              <span>{texts.noSecret.field}</span>
-              <input
-                class="field mono"
-                type="password"
-                autocomplete="off"
-                value={input}
-                onInput={event => {
-                  setInput(event.currentTarget.value)
-                  setIsInvalid(false)
-                }}
-              />
-            </label>
-            <Button kind="primary" type="submit">
-              {texts.noSecret.button}
-            </Button>
-          </Form>
-          {isInvalid && <Notice kind="error">{texts.noSecret.wrong}</Notice>}
-          <p class="quiet">
-            {texts.noSecret.lost} <code translate={false}>{newKeyCommand(code)}</code>
-          </p>
-          <ClassList />
-          <p>
-            <a href={pathTo('/instructor')}>{texts.noSecret.another}</a>
-          </p>
+          <h1>{title}</h1>
+          {children}
         </main>
       </FogPanel>
     </div>

@@ -14,7 +14,6 @@ import {
   previewFault,
   faultRefusalText,
 } from '../../../model/faults/form.ts'
-import type { FaultEffectPreview } from '../../../model/faults/form.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { texts } from '#text/instructor-view'
 import { describeTarget, faults, resolveParams, startFault, useStageHighlight } from './fault-commands.ts'
@@ -59,6 +58,11 @@ export function FaultForm({ session, lobby, type, mission, cluster, onBack, onDo
   const refusalOf = (params: FaultParams): string | null =>
     faultRefusalText(fault, resolveParams(cluster, fault, params), cluster.nodes, mission)
   const refusal = refusalOf(values)
+  /** Whether the fault is aimed at the leader while nobody leads. The first node then takes its place. */
+  const lacksLeader =
+    cluster.hasLeaderRole &&
+    cluster.leaders().length === 0 &&
+    dependsOnLeader(fault, preset?.params ?? values, cluster.nodes)
   useStageHighlight(preview.refusal === null ? preview.aim : null)
   const start = async (chosen: FaultParams, ms: number | null): Promise<void> => {
     const params = keepValidTargets(fault, chosen, cluster.nodes)
@@ -156,45 +160,20 @@ export function FaultForm({ session, lobby, type, mission, cluster, onBack, onDo
           {texts.faults.start}
         </Button>
       </div>
-      <FaultPreview
-        preview={preview}
-        where={describeTarget(session, cluster)}
-        fallbackLeader={
-          cluster.hasLeaderRole &&
-          cluster.leaders().length === 0 &&
-          dependsOnLeader(fault, preset?.params ?? values, cluster.nodes)
-            ? (cluster.nodes[0] ?? null)
-            : null
-        }
-      />
+      <div class="fault-preview" role="status">
+        {preview.refusal !== null ? (
+          <b class="preview-refusal">{preview.refusal}</b>
+        ) : (
+          <>
+            <b>{preview.sentence}</b>
+            <span>
+              {texts.faults.appliesTo({ where: describeTarget(session, cluster) })}{' '}
+              {lacksLeader && texts.faults.leaderless({ node: cluster.nodes[0] ?? '' })}
+            </span>
+            <small>{preview.composes}</small>
+          </>
+        )}
+      </div>
     </Form>
-  )
-}
-
-/** Describes what a fault would do, in which clusters, and how it combines with other faults. */
-function FaultPreview({
-  preview,
-  where,
-  fallbackLeader,
-}: {
-  preview: FaultEffectPreview
-  where: string
-  fallbackLeader: string | null
-}) {
-  return (
-    <div class="fault-preview" role="status">
-      {preview.refusal !== null ? (
-        <b class="preview-refusal">{preview.refusal}</b>
-      ) : (
-        <>
-          <b>{preview.sentence}</b>
-          <span>
-            {texts.faults.appliesTo({ where })}{' '}
-            {fallbackLeader !== null && texts.faults.leaderless({ node: fallbackLeader })}
-          </span>
-          <small>{preview.composes}</small>
-        </>
-      )}
-    </div>
   )
 }

@@ -253,3 +253,8 @@ function ProjectorMenu(props: SessionProps) {
     </Menu>
   )
 }
+
+/** Gives each child an error boundary of its own, so that one that fails leaves the others on the page. */
+export function IsolatedPanels({ children }: { children: readonly ComponentChildren[] }) {
+  return children.map(child => (child ? <ErrorBoundary>{child}</ErrorBoundary> : null))
+}

@@ -35,7 +35,7 @@ import { nextInCourse, pastLessonsOf } from '../../../model/class-history.ts'
 import type { PastLesson } from '../../../model/class-history.ts'
 import { ClassMenu, ProjectorLink, classTitleOf, RetentionControls } from '../class/class-actions.tsx'
 import { ClassLinkReminder } from '../class/share.tsx'
-import { NextButton } from '../frame/frame.tsx'
+import { IsolatedPanels, NextButton } from '../frame/frame.tsx'
 import { openPoll } from '../lesson/poll/poll-sheet.tsx'
 import { chooseActivity, ownVersionOf } from '../lobby/activity.ts'
 import { PublicLinkButton } from '../public-link/link-button.tsx'
@@ -113,16 +113,10 @@ export function ClassHome({ session, lobby, children }: ClassHomeProps) {
             )}
           </section>
           {history.errorText !== null && <Notice kind="error">{history.errorText}</Notice>}
-          {lessons !== null && (
-            <ErrorBoundary>
-              <PastLessons lessons={lessons} access={access} onChange={() => void history.refresh()} />
-            </ErrorBoundary>
-          )}
-          {history.value !== null && (
-            <ErrorBoundary>
-              <MistakeTable rounds={history.value.rounds} />
-            </ErrorBoundary>
-          )}
+          <IsolatedPanels>
+            {lessons && <PastLessons lessons={lessons} access={access} onChange={() => void history.refresh()} />}
+            {history.value && <MistakeTable rounds={history.value.rounds} />}
+          </IsolatedPanels>
         </div>
         <div class="home-side">
           <ErrorBoundary>

@@ -13,7 +13,7 @@ import { texts as stageTexts } from '#text/stages'
 import { BetweenRoundsDrawer } from '../between-rounds/drawer.tsx'
 import { ClassMenu, ProjectorLink } from '../class/class-actions.tsx'
 import { ClassLinkReminder } from '../class/share.tsx'
-import { InstructorFrame } from '../frame/frame.tsx'
+import { InstructorFrame, IsolatedPanels } from '../frame/frame.tsx'
 import { HomeButton, EndLessonButton } from '../home/home-switch.tsx'
 import { currentGuidance, planNameAndLength } from '../session/names.ts'
 import { useNavigation } from '../session/navigation.ts'
@@ -53,12 +53,10 @@ export function LobbyPage({ session, lobby }: SessionProps) {
       <main class="instructor-lobby">
         <h1 class="sr-only">{texts.lobby.title}</h1>
         <div class="lobby-class">
-          <ErrorBoundary>
+          <IsolatedPanels>
             <JoinPanel session={session} />
-          </ErrorBoundary>
-          <ErrorBoundary>
             <Roster {...props} />
-          </ErrorBoundary>
+          </IsolatedPanels>
         </div>
         <ErrorBoundary>
           {running === null ? <ActivityPanel {...props} /> : <RunningPlanPanel {...props} running={running} />}

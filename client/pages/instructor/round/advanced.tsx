@@ -6,7 +6,7 @@ import { texts as frameTexts } from '#text/instructor-frame'
 import { texts } from '#text/instructor-view'
 import { formatSafety } from '#shared/describe/results.ts'
 import { texts as resultText } from '#text/results'
-import { ClassSection } from '../class/class-actions.tsx'
+import { ClassActions } from '../class/class-actions.tsx'
 import { ActiveFaults, FaultTimeline } from '../faults/timeline.tsx'
 import { RunbookPanel } from '../lesson/runbook-panel.tsx'
 import { SessionStrip, ShortenControls } from '../session/strip.tsx'
@@ -109,7 +109,11 @@ function SectionContent({ section, ...props }: RoundAdvancedProps & { section: S
         </>
       )
     case 'class':
-      return <ClassSection session={session} lobby={lobby} />
+      return (
+        <div class="instructor-row">
+          <ClassActions session={session} lobby={lobby} />
+        </div>
+      )
     case 'shortcuts':
       return (
         <DescriptionList

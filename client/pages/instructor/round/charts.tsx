@@ -40,15 +40,13 @@ function ClockSkewChart({ nodes, offsetsMs }: { nodes: readonly string[]; offset
     } else groups.push({ label: node, positions: [position] })
   }
   return (
-    <ChartCell title={texts.skew} value={formattersFor(language).seconds(spreadMs, 'tenths')}>
+    <ChartCell title={texts.skew} value={formatTenths(spreadMs)}>
       <div
         class="chart-skew"
         role="img"
         aria-label={texts.perNode({
           title: texts.skew,
-          values: nodes
-            .map((node, index) => `${node} ${formattersFor(language).seconds(offsetsMs[index] ?? 0, 'tenths')}`)
-            .join(', '),
+          values: nodes.map((node, index) => `${node} ${formatTenths(offsetsMs[index] ?? 0)}`).join(', '),
         })}
       >
         {groups.map(({ label, positions }) => (
@@ -123,7 +121,7 @@ function ChartCell(props: { title: string; value?: string | number; children: Co
   )
 }
 
-const formatLatency = (ms: number | null | undefined): string =>
+const formatTenths = (ms: number | null | undefined): string =>
   ms === null || ms === undefined ? all.none : formattersFor(language).seconds(ms, 'tenths')
 
 /** Charts the median and the highest client latency over time. */
@@ -136,7 +134,7 @@ function LatencyChart({ metrics: { latencyMs, timesMs }, faultTimesMs }: TimeSer
         <div class="chart-row">
           <Chart
             theme={theme.value}
-            label={texts.latencySpoken({ median: formatLatency(latestMs(50)), slowest: formatLatency(latestMs(100)) })}
+            label={texts.latencySpoken({ median: formatTenths(latestMs(50)), slowest: formatTenths(latestMs(100)) })}
             times={timesMs}
             violationTimes={faultTimesMs}
             series={LATENCY_LINES.map(({ percentile, ...line }) => ({ ...line, values: latencyMs[percentile] ?? [] }))}
@@ -152,7 +150,7 @@ function LatencyChart({ metrics: { latencyMs, timesMs }, faultTimesMs }: TimeSer
                     stroke-dasharray={dash.join(' ')}
                   />
                 </svg>
-                {label} {formatLatency(latestMs(percentile))}
+                {label} {formatTenths(latestMs(percentile))}
               </li>
             ))}
           </ul>

@@ -1,4 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
+import type { ComponentChildren } from 'preact'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
@@ -7,7 +8,7 @@ import { playSound } from '../../../sound/index.ts'
 import { texts } from '#text/instructor-view'
 import { FaultBar, MoreFaults } from '../faults/fault-bar.tsx'
 import { FaultForm } from '../faults/fault-form.tsx'
-import { InstructorFrame } from '../frame/frame.tsx'
+import { InstructorFrame, IsolatedPanels } from '../frame/frame.tsx'
 import { isAdvanced } from '../state/advanced.ts'
 import { selectedCluster } from '../state/session.ts'
 import type { ClusterProps, InstructorSession, SessionProps } from '../state/session.ts'
@@ -85,10 +86,8 @@ export function RoundView({ session, lobby }: SessionProps) {
   )
 }
 
-type RoundFrameProps = SessionProps & Pick<Parameters<typeof InstructorFrame>[0], 'children'>
-
 /** The frame of a round. It renders twice a second, but does not render `children` again. */
-function RoundFrame(props: RoundFrameProps) {
+function RoundFrame(props: SessionProps & { children: ComponentChildren }) {
   const { session, lobby } = props
   const bottomBar = useRoundPrompt({ session, lobby })
   useViolationSound(session)
@@ -111,46 +110,30 @@ function CentreColumn(props: ToolProps) {
   const { session, lobby, tool, setTool } = props
   const question = session.question.value
   const isListingFaults = tool?.kind === 'more-faults'
+  const isViewingNode = tool?.kind === 'node-view'
   const isVoting = question !== null && tool === null
   const isStageTool = tool?.kind === 'partition' || tool?.kind === 'menu'
   return (
     <div class="round-centre">
-      {tool?.kind === 'node-view' ? (
-        <ErrorBoundary>
-          <NodeView {...props} node={tool.node} />
-        </ErrorBoundary>
-      ) : (
-        <>
-          <ErrorBoundary>
-            <Headline session={session} lobby={lobby} />
-          </ErrorBoundary>
-          <ErrorBoundary>
-            <ClusterStage
-              {...props}
-              isCovered={isListingFaults || isVoting}
-              tool={isStageTool ? tool : null}
-              onViewNode={node => setTool({ kind: 'node-view', node })}
-            />
-          </ErrorBoundary>
-        </>
-      )}
-      {isVoting && (
-        <ErrorBoundary>
-          <RoundVote question={question} />
-        </ErrorBoundary>
-      )}
-      <ErrorBoundary>
+      <IsolatedPanels>
+        {isViewingNode && <NodeView {...props} node={tool.node} />}
+        {!isViewingNode && <Headline session={session} lobby={lobby} />}
+        {!isViewingNode && (
+          <ClusterStage
+            {...props}
+            isCovered={isListingFaults || isVoting}
+            tool={isStageTool ? tool : null}
+            onViewNode={node => setTool({ kind: 'node-view', node })}
+          />
+        )}
+        {isVoting && <RoundVote question={question} />}
         <FaultBar
           {...props}
           isExpanded={isListingFaults || tool?.kind === 'fault-form'}
           onToggle={() => setTool(isListingFaults ? null : { kind: 'more-faults' })}
         />
-      </ErrorBoundary>
-      {isListingFaults && (
-        <ErrorBoundary>
-          <MoreFaults {...props} onChoose={type => setTool({ kind: 'fault-form', type })} />
-        </ErrorBoundary>
-      )}
+        {isListingFaults && <MoreFaults {...props} onChoose={type => setTool({ kind: 'fault-form', type })} />}
+      </IsolatedPanels>
     </div>
   )
 }

@@ -2,7 +2,7 @@ import { useState, useRef } from 'preact/hooks'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
 import { minutesToSimulatedMs, ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
-import { Button, FilePicker, SegmentedControl, SegmentedField, SelectField, Icon } from '../../../components/index.ts'
+import { Button, FilePicker, SegmentedField, SelectField, Icon } from '../../../components/index.ts'
 import { texts as directTexts } from '#text/lesson-controls'
 import { texts } from '#text/instructor'
 import { texts as sessionTexts } from '#text/session'
@@ -65,14 +65,7 @@ export function SetupForm({ session, lobby }: SessionProps) {
         <small>{stageTexts.fixed}</small>
       </div>
     )
-  const parameters = mission !== null && (
-    <ClusterParameters
-      mission={mission}
-      nodeCount={nodeCountOf(mission, lobby.clusterSize)}
-      chosen={lobby.chosen}
-      onChoose={chosen => update({ chosen })}
-    />
-  )
+  const parameters = mission !== null && <ClusterParameters session={session} lobby={lobby} mission={mission} />
   if (session.runningPlan.value !== null)
     return (
       <div class="setup">
@@ -129,31 +122,27 @@ function FaultSourceField({ session, lobby }: SessionProps) {
     else if (source === 'random' && mission !== null) void applyPlan(createRandomPlan(mission, lobby.clusterSize))
   }
   const load = async (file: File): Promise<void> => {
-    const result = await readPlanFile(file, {
-      ...(mission === null
-        ? { nodes: lobby.clusterSize }
-        : { mission, nodes: nodeCountOf(mission, lobby.clusterSize) }),
-      position: lobby.position ?? null,
-    })
+    const cluster = mission ? { mission, nodes: nodeCountOf(mission, lobby.clusterSize) } : { nodes: lobby.clusterSize }
+    const result = await readPlanFile(file, { ...cluster, position: lobby.position ?? null })
     setError(result.error)
     if (result.plan !== null) await applyPlan(result.plan)
   }
   const lessonSource = lesson?.mission.faults === 'none' ? 'none' : 'mission'
   const source = lesson === null ? faultSourceOf(session) : lessonSource
+  const chosenPlan = session.plan.value
   const linkedPlan = loadedPlan.value
   return (
-    <div class="setup-field setup-breaker">
-      <span>{t.breaker}</span>
-      <SegmentedControl
-        label={t.breaker}
-        value={source}
-        onChange={choose}
-        options={[
-          { value: 'mission', label: t.who.mission },
-          { value: 'random', label: t.who.random },
-          ...(source === 'file' ? [{ value: 'file' as const, label: t.who.file }] : []),
-        ]}
-      />
+    <SegmentedField
+      class="setup-field setup-breaker"
+      label={t.breaker}
+      value={source}
+      onChange={choose}
+      options={[
+        { value: 'mission', label: t.who.mission },
+        { value: 'random', label: t.who.random },
+        ...(source === 'file' ? [{ value: 'file' as const, label: t.who.file }] : []),
+      ]}
+    >
       <div class="setup-file">
         <FilePicker
           label={texts.plans.fromFile}
@@ -169,15 +158,8 @@ function FaultSourceField({ session, lobby }: SessionProps) {
             {t.another}
           </Button>
         )}
-        {(source === 'random' || source === 'file') && session.plan.value !== null && (
-          <Button
-            kind="quiet"
-            icon="save"
-            label={texts.plans.saveThis}
-            onClick={() => {
-              if (session.plan.value !== null) downloadPlan(session.plan.value)
-            }}
-          >
+        {(source === 'random' || source === 'file') && chosenPlan !== null && (
+          <Button kind="quiet" icon="save" label={texts.plans.saveThis} onClick={() => downloadPlan(chosenPlan)}>
             {t.save}
           </Button>
         )}
@@ -192,12 +174,7 @@ function FaultSourceField({ session, lobby }: SessionProps) {
             <Button
               icon="open"
               label={`${t.useLink({ title: linkedPlan.plan.title })}. ${texts.plans.use}`}
-              onClick={() => {
-                if (linkedPlan.plan !== null)
-                  void applyPlan(linkedPlan.plan).then(() => {
-                    loadedPlan.value = null
-                  })
-              }}
+              onClick={() => void applyPlan(linkedPlan.plan).then(() => (loadedPlan.value = null))}
             >
               {t.useLink({ title: linkedPlan.plan.title })}
             </Button>
@@ -210,7 +187,7 @@ function FaultSourceField({ session, lobby }: SessionProps) {
         </p>
       )}
       <small>{lesson === null ? describeFaultPlan(session, lobby) : t.inLesson[lessonSource]}</small>
-    </div>
+    </SegmentedField>
   )
 }
 
@@ -218,13 +195,12 @@ function FaultSourceField({ session, lobby }: SessionProps) {
 export function describeFaultPlan(session: InstructorSession, lobby: LobbyView): string {
   const plan = session.plan.value
   const mission = session.selectedMission()
-  const durationMs = mission === null ? 0 : minutesToSimulatedMs(mission, lobby.level, lobby.minutes)
+  if (mission === null) return t.ofNobody
+  const durationMs = minutesToSimulatedMs(mission, lobby.level, lobby.minutes)
   const steps =
-    mission === null
-      ? []
-      : plan === null
-        ? missionStepsOf(mission, lobby)
-        : expandChosenPlan(plan, mission, nodeCountOf(mission, lobby.clusterSize), durationMs)
+    plan === null
+      ? missionStepsOf(mission, lobby)
+      : expandChosenPlan(plan, mission, nodeCountOf(mission, lobby.clusterSize), durationMs)
   const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
   if (count === 0) return t.ofNobody
   const faultsText = t.faults({ count })
@@ -243,20 +219,12 @@ export function describeFaultPlan(session: InstructorSession, lobby: LobbyView):
 }
 
 /** Edits the cluster-wide numeric parameters of the next round, if its mission has any. */
-function ClusterParameters({
-  mission,
-  nodeCount,
-  chosen,
-  onChoose,
-}: {
-  mission: Mission
-  nodeCount: number
-  chosen: { readonly [name: string]: number }
-  onChoose: (chosen: { readonly [name: string]: number }) => void
-}) {
+function ClusterParameters({ session, lobby, mission }: SessionProps & { mission: Mission }) {
+  const { chosen } = lobby
+  const nodeCount = nodeCountOf(mission, lobby.clusterSize)
   const choose = (name: string, value: number, defaultValue: number): void => {
     const { [name]: _before, ...rest } = chosen
-    onChoose(value === defaultValue ? rest : { ...rest, [name]: value })
+    updateSetup({ session, lobby }, { chosen: value === defaultValue ? rest : { ...rest, [name]: value } })
   }
   const parameters = Object.entries(mission.setup.parameters ?? {})
   if (parameters.length === 0) return null

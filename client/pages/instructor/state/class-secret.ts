@@ -40,7 +40,7 @@ export function enterClass(code: string, secret: string): void {
 
 /** Stores `secret` if the server accepts it as the primary instructor's. Resolves to whether it does. Never rejects. */
 export async function storeSecretIfValid(code: string, secret: string): Promise<boolean> {
-  const { ok } = await fetchClassRetention(code, secret)
+  const { ok } = await fetchClassRetention({ code, key: secret })
   if (ok) storeSecret({ code, secret, title: findSavedClass(code)?.title ?? code })
   return ok
 }

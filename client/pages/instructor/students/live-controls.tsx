@@ -9,6 +9,7 @@ import { texts } from '#text/students'
 import { Button, Form, SegmentedField } from '../../../components/index.ts'
 import { formatTables } from '../class/seat-text.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
+import { InputField } from '../../../components/input-field.tsx'
 import type { Whereabouts } from './whereabouts.ts'
 
 const t = texts.live
@@ -22,14 +23,9 @@ export function ClassControls({ session, lobby }: SessionProps) {
         class="people-choice"
         label={t.standIn.label}
         description={t.standIn.description}
-        value={String(lobby.standInAfterS)}
-        onChange={seconds => {
-          void session.command({ kind: 'stand-in', afterS: Number(seconds) })
-        }}
-        options={STAND_IN_OPTIONS_S.map(seconds => ({
-          value: String(seconds),
-          label: t.standIn.after({ seconds }),
-        }))}
+        value={lobby.standInAfterS}
+        onChange={afterS => void session.command({ kind: 'stand-in', afterS })}
+        options={STAND_IN_OPTIONS_S.map(seconds => ({ value: seconds, label: t.standIn.after({ seconds }) }))}
       />
       <SegmentedField
         class="people-choice"
@@ -68,26 +64,19 @@ export function RenameForm({ session, student, takesFocus, onRenamed }: RenameFo
     if (takesFocus) field.current?.focus()
   }, [])
   const rename = async (): Promise<void> => {
+    if (name.trim() === '') return
     if (await session.command({ kind: 'rename', student: student.id, name: name.trim() })) onRenamed()
   }
   return (
-    <Form
-      class="person-line"
-      onSubmit={() => {
-        if (name.trim() !== '') void rename()
-      }}
-    >
-      <label>
-        <span>{t.name({ name: student.name })}</span>
-        <input
-          ref={field}
-          class="field"
-          value={name}
-          maxLength={NAME_UNITS_MAX}
-          onFocus={event => event.currentTarget.select()}
-          onInput={event => setName(event.currentTarget.value)}
-        />
-      </label>
+    <Form class="person-line" onSubmit={() => void rename()}>
+      <InputField
+        label={t.name({ name: student.name })}
+        ref={field}
+        value={name}
+        maxLength={NAME_UNITS_MAX}
+        onFocus={event => event.currentTarget.select()}
+        onInput={setName}
+      />
       <Button type="submit" disabledReason={name.trim() === '' ? t.needsName : null}>
         {t.rename}
       </Button>
@@ -160,19 +149,16 @@ export function NoticeForm({
   }
   return (
     <Form class="person-line" onSubmit={() => void send()}>
-      <label>
-        <span>{label}</span>
-        <input
-          class="field"
-          value={text}
-          maxLength={NOTICE_LENGTH_MAX}
-          autocomplete="off"
-          onInput={event => {
-            setText(event.currentTarget.value)
-            setSent(false)
-          }}
-        />
-      </label>
+      <InputField
+        label={label}
+        value={text}
+        maxLength={NOTICE_LENGTH_MAX}
+        autocomplete="off"
+        onInput={value => {
+          setText(value)
+          setSent(false)
+        }}
+      />
       <Button type="submit">{t.send}</Button>
       <span role="status">{sent ? t.sent : ''}</span>
     </Form>

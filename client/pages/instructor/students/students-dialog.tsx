@@ -8,6 +8,7 @@ import { Dialog, Notice } from '../../../components/index.ts'
 import { replaceUrl } from '../../../link/page/history-entry.ts'
 import type { InstructorSession } from '../state/session.ts'
 import type { LobbyView } from '../../../link/room/lobby-view.ts'
+import { InputField } from '../../../components/input-field.tsx'
 
 /** The student who is ticked when the dialog next opens. */
 const requestedStudent = signal<string | null>(null)
@@ -43,17 +44,14 @@ export function StudentsDialog({ session, lobby }: { session: InstructorSession;
   }
   return (
     <Dialog name="people" title={texts.people.title} onClose={session.closeSheet}>
-      <label>
-        <span>{texts.people.filter}</span>
-        <input
-          ref={searchField}
-          class="field"
-          type="search"
-          autoFocus
-          value={query}
-          onInput={event => setQuery(event.currentTarget.value)}
-        />
-      </label>
+      <InputField
+        label={texts.people.filter}
+        ref={searchField}
+        type="search"
+        autoFocus
+        value={query}
+        onInput={setQuery}
+      />
       {/* The dialog covers the page's own notice, which says why a command was refused. */}
       {session.notice.value !== null && <Notice kind="info">{session.notice.value}</Notice>}
       {module && <module.StudentList {...{ session, lobby, query, initialStudent, restartSearch }} />}

@@ -35,6 +35,7 @@ import { canBeAsked } from '../../lesson/material/parts.tsx'
 import { InstructorText } from '../../../../components/slides/instructor-text.tsx'
 import { saveLesson } from '../saved-lessons.ts'
 import { exportLesson } from '../lesson-links.tsx'
+import { InputField } from '../../../../components/input-field.tsx'
 import {
   addCue,
   addStep,
@@ -49,7 +50,7 @@ import {
   withStartPosition,
   withSteps,
 } from './edits.ts'
-import { TextField, OrderControls, CueFields, StepFields } from './step-fields.tsx'
+import { OrderControls, CueFields, StepFields } from './step-fields.tsx'
 import { formatSessionPlanError } from './format-error.ts'
 
 const t = texts.edit
@@ -143,11 +144,12 @@ export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: Sess
     <div class="plan-editor">
       <div class="plan-row">
         <AddButtons draft={draft} onChange={change} />
-        <TextField
+        <InputField
+          labelClass="plan-line"
           label={t.name}
           value={plan.title ?? ''}
-          max={TITLE_LENGTH_MAX}
-          onChange={title => change({ ...draft, plan: { ...plan, title } })}
+          maxLength={TITLE_LENGTH_MAX}
+          onInput={title => change({ ...draft, plan: { ...plan, title } })}
         />
       </div>
       <div class="plan-columns">

@@ -27,6 +27,7 @@ import { STAGES } from '#shared/sim/model/types.ts'
 import { texts as stageTexts } from '#text/stages'
 import type { TextSlide } from '#shared/classroom/session/slides.ts'
 import { slideWithoutNotes, textsOf } from '#shared/lesson/markup/notes.ts'
+import { InputField } from '../../../../components/input-field.tsx'
 
 const t = texts.edit
 
@@ -53,17 +54,19 @@ export function StepFields({ plan, step, stepIndex, onChange }: StepProps) {
         />
         <MinutesField value={step.minutes} max={STEP_MINUTES_MAX} onChange={minutes => change({ minutes })} />
       </div>
-      <TextField
+      <InputField
+        labelClass="plan-line"
         label={texts.guide.students}
         value={step.students ?? builtIn.students}
-        max={STEP_TEXT_LENGTH_MAX}
-        onChange={students => change({ students })}
+        maxLength={STEP_TEXT_LENGTH_MAX}
+        onInput={students => change({ students })}
       />
-      <TextField
+      <InputField
+        labelClass="plan-line"
         label={texts.guide.talkingPoint}
         value={step.say ?? builtIn.talkingPoints}
-        max={STEP_TEXT_LENGTH_MAX}
-        onChange={talkingPoints => change({ say: talkingPoints })}
+        maxLength={STEP_TEXT_LENGTH_MAX}
+        onInput={talkingPoints => change({ say: talkingPoints })}
       />
     </div>
   )
@@ -238,11 +241,12 @@ function SlideFields({ slide, onChange }: SlideFieldsProps) {
   return (
     <div class="material">
       <div>
-        <TextField
+        <InputField
+          labelClass="plan-line"
           label={t.slideTitle}
           value={slide.title}
-          max={SLIDE_TITLE_LENGTH_MAX}
-          onChange={title => onChange({ ...slide, title })}
+          maxLength={SLIDE_TITLE_LENGTH_MAX}
+          onInput={title => onChange({ ...slide, title })}
         />
         <label>
           <span>{t.markdown}</span>
@@ -280,31 +284,15 @@ function SlideFields({ slide, onChange }: SlideFieldsProps) {
 /** Number input that passes its value on unchecked. Plan validation reports any error. */
 function MinutesField({ value, max, onChange }: { value: number; max: number; onChange(minutes: number): void }) {
   return (
-    <label class="plan-minutes">
-      <span>{texts.edit.minutes}</span>
-      <input
-        class="field"
-        type="number"
-        min={1}
-        max={max}
-        value={value === 0 ? '' : value}
-        onInput={event => onChange(Number(event.currentTarget.value))}
-      />
-    </label>
-  )
-}
-
-export function TextField(props: { label: string; value: string; max: number; onChange(text: string): void }) {
-  return (
-    <label class="plan-line">
-      <span>{props.label}</span>
-      <input
-        class="field"
-        maxLength={props.max}
-        value={props.value}
-        onInput={event => props.onChange(event.currentTarget.value)}
-      />
-    </label>
+    <InputField
+      label={texts.edit.minutes}
+      labelClass="plan-minutes"
+      type="number"
+      min={1}
+      max={max}
+      value={value === 0 ? '' : value}
+      onInput={text => onChange(Number(text))}
+    />
   )
 }
 
