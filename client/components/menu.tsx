@@ -1,8 +1,7 @@
 import type { ComponentChildren } from 'preact'
-import { useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { Icon } from './icon.tsx'
 import { readKey } from '../model/read-key.ts'
-import { useWindowEvent } from './hooks/use-window-event.ts'
 import './menu.css'
 
 interface MenuProps {
@@ -17,18 +16,24 @@ export function Menu({ label, children }: MenuProps) {
   const [isOpen, setIsOpen] = useState(false)
   const root = useRef<HTMLDivElement>(null)
   const opener = useRef<HTMLButtonElement>(null)
-  const closeIfOutside = ({ target }: Event): void => {
-    if (target instanceof Node && root.current?.contains(target) === false) setIsOpen(false)
-  }
-  const closeOnEscape = (event: KeyboardEvent): void => {
-    if (readKey(event) !== 'Escape' || !isOpen) return
-    event.preventDefault()
-    setIsOpen(false)
-    opener.current?.focus()
-  }
-  useWindowEvent('pointerdown', closeIfOutside, { capture: true })
-  useWindowEvent('focusin', closeIfOutside, { capture: true })
-  useWindowEvent('keydown', closeOnEscape, { capture: true })
+  useLayoutEffect(() => {
+    if (!isOpen) return
+    const listeners = new AbortController()
+    const options = { capture: true, signal: listeners.signal }
+    const closeIfOutside = ({ target }: Event): void => {
+      if (target instanceof Node && root.current?.contains(target) === false) setIsOpen(false)
+    }
+    const closeOnEscape = (event: KeyboardEvent): void => {
+      if (readKey(event) !== 'Escape') return
+      event.preventDefault()
+      setIsOpen(false)
+      opener.current?.focus()
+    }
+    addEventListener('pointerdown', closeIfOutside, options)
+    addEventListener('focusin', closeIfOutside, options)
+    addEventListener('keydown', closeOnEscape, options)
+    return () => listeners.abort()
+  }, [isOpen])
   const closeAfterChoice = (event: MouseEvent): void => {
     if (!(event.target instanceof Element) || event.target.closest('button, a') === null) return
     setIsOpen(false)
