@@ -1,8 +1,9 @@
-import { closeSync, mkdirSync, openSync, readFileSync, statSync, writeFileSync } from 'node:fs'
+import { closeSync, openSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { resolve } from 'node:path'
 import { gunzipSync } from 'node:zlib'
 import { RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
 import { isClone } from '../infra/invocation.ts'
+import { makeFolder } from '../infra/make-folder.ts'
 import { UsageError } from './usage.ts'
 
 /**
@@ -23,7 +24,6 @@ export function describeFileError(error: unknown): string {
     ENOENT: 'there is no such file or folder',
     EACCES: 'permission was denied',
     EPERM: 'permission was denied',
-    EEXIST: 'a file has that name',
     EISDIR: 'it is a folder',
     ENOTDIR: 'a part of its path is not a folder',
     ENOSPC: 'the disk is full',
@@ -117,7 +117,7 @@ export function writeChunks(file: string, parts: Iterable<string>): void {
 /** Creates a folder with its parents. Returns false if it already existed. Throws `UsageError` if that fails. */
 export function createFolder(folder: string): boolean {
   try {
-    return mkdirSync(resolveUserPath(folder), { recursive: true }) !== undefined
+    return makeFolder(resolveUserPath(folder))
   } catch (error) {
     throw new UsageError(`Cannot create the folder ${folder}: ${describeFileError(error)}.`)
   }

@@ -152,7 +152,6 @@ function listSlips(program: readonly string[], runs: readonly RunResult[]): stri
 
 /** Creates `NAME-1`, or the next that is free. No node finds the files of an earlier run, and nothing is deleted. */
 function createNumberedFolder(parent: string, name: string): string {
-  createFolder(parent)
   for (let number = 1; ; number++) {
     const folder = join(parent, `${name}-${number}`)
     if (createFolder(folder)) return folder

@@ -1,7 +1,8 @@
-import { accessSync, chmodSync, constants, existsSync, mkdirSync, readdirSync, statSync } from 'node:fs'
-import { dirname, join, resolve } from 'node:path'
+import { accessSync, chmodSync, constants, readdirSync, statSync } from 'node:fs'
+import { join, resolve } from 'node:path'
 import { Worker } from 'node:worker_threads'
 import { logger } from '../infra/logger.ts'
+import { makeFolder } from '../infra/make-folder.ts'
 import { createStore } from './create-store.ts'
 import type { SqliteWorkerReply, StoreCallOutcome, SqliteWorkerRequest, SqliteWorkerOptions } from './calls.ts'
 import { createGroupCommitter } from './group-commit.ts'
@@ -17,16 +18,6 @@ export interface SqliteOptions {
   readonly databaseBytesMax?: number | null
   /** Opens an existing directory without its lock, for a command that may run beside a server. */
   readonly isShared?: boolean
-}
-
-/**
- * Creates a directory one level at a time. With `recursive`, `mkdirSync` hangs if the system returns ENOENT inside a
- * directory that exists.
- */
-function makeFolder(path: string): void {
-  if (existsSync(path)) return
-  makeFolder(dirname(path))
-  mkdirSync(path)
 }
 
 /** The names that belong in a data directory: those of the store and of a restore, and those that systems add. */

@@ -74,7 +74,8 @@ describe('netsplit run', () => {
     ['echo --nodes 26 -- x', 'from 1 to 25'],
     ['echo --faults crash,fire -- x', 'must be one of partition'],
     ['echo --nodes 1 --faults loss -- x', 'needs --nodes 2 or more'],
-    ['echo --out node.py -- x', 'a file has that name'],
+    ['echo --out node.py -- x', 'is not a folder'],
+    ['echo --out /proc/results -- x', 'Cannot create the folder'],
     ['--starter python', 'node.py already exists'],
   ])('refuses %s', async (args, message) => {
     writeFileSync(join(folder, 'node.py'), 'mine')
