@@ -27,7 +27,7 @@ export function parseEdn(text: string, countMax = Infinity): { value: Edn; offse
   const keywords = new Map<string, Edn>()
 
   const skipBlanks = (): void => {
-    while (scanner.take(/[\s,]+/y) !== '' || scanner.take(/;[^\n]*/y) !== '') {
+    while (scanner.take(/[\s,]*/y) !== '' || scanner.take(/;[^\n]*/y) !== '') {
       /* the condition advances the scanner */
     }
   }
@@ -111,7 +111,7 @@ export function parseEdn(text: string, countMax = Infinity): { value: Edn; offse
 
   const parseAtom = (depth: number): Edn => {
     const offset = scanner.offset
-    const token = scanner.take(/[^\s,;"()[\]{}\\]+/y)
+    const token = scanner.take(/[^\s,;"()[\]{}\\]*/y)
     if (token === 'nil') return null
     if (token === 'true' || token === 'false') return token === 'true'
     if (/^[+-]?[0-9]/.test(token)) return parseNumber(token, offset)

@@ -60,7 +60,7 @@ export function parseJsonStrict(
   }
 
   const skipBlanks = (): void => {
-    scanner.take(/[ \t\r\n]+/y)
+    scanner.take(/[ \t\r\n]*/y)
   }
 
   const value = (depth: number, mayBeLong: boolean): Json => {

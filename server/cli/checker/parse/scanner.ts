@@ -73,7 +73,10 @@ export class Scanner {
     return this.peek() !== '' && ')]}'.includes(this.peek())
   }
 
-  /** Consumes and returns the match at the cursor, or returns an empty string. `pattern` must be sticky. */
+  /**
+   * Consumes and returns the match at the cursor, or returns an empty string. `pattern` must be sticky. Match a long
+   * run with `*`: unless V8 optimises the pattern, `+` takes stack space for each character.
+   */
   take(pattern: RegExp): string {
     pattern.lastIndex = this.offset
     const [match = ''] = pattern.exec(this.text) ?? []
@@ -108,7 +111,7 @@ export class Scanner {
     const from = this.offset++
     let value = ''
     for (;;) {
-      value += this.take(/[^"\\]+/y)
+      value += this.take(/[^"\\]*/y)
       if (this.skip('"')) return value
       if (this.skip('\\')) value += this.#escape(notation)
       else throw new HistoryParseError('expected the closing quote of this string, found the end', from)

@@ -1,3 +1,4 @@
+import { execFileSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
 import fc from 'fast-check'
 import { ednLiteral } from '#shared/consistency/json.ts'
@@ -164,6 +165,14 @@ describe('hostile input', () => {
     'rejects %s nested 100,000 times without overflowing the stack',
     text => expect(parseErrorOf(text.repeat(100_000))).toMatch(/at most 100 levels of nesting/),
   )
+  test('parses long tokens when V8 has stopped optimising patterns, as it does in a large process', () => {
+    const script = `import { parseEdn } from '#server/cli/checker/parse/edn.ts'
+      const long = 'x'.repeat(10_000_000)
+      process.stdout.write(String(parseEdn('"' + long + '"' + ' '.repeat(long.length) + long).length))`
+    const options = ['--no-regexp-optimization', '--import=./server/tools/register-ts.js', '--input-type=module']
+    expect(execFileSync(process.execPath, [...options, '-e', script], { encoding: 'utf8' })).toBe('2')
+  })
+
   test('parses ten million characters of strings, comments, whitespace and keywords', () => {
     const size = 10_000_000
     expect(parseEdn(`"${'x'.repeat(size / 2)}" ${' '.repeat(size / 4)}:${'k'.repeat(size / 4)}`)).toHaveLength(2)
