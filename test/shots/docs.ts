@@ -2,8 +2,9 @@
  * Makes the pictures and the README's animation in `docs/images` (`npm run docs:images`).
  *
  * A class of fifteen plays one round of `election` on a server of its own. One student has a browser; bots play for the
- * others. The leader of the first cluster is partitioned into a minority, and its neighbour takes the lead without a
- * majority while the other side elects a leader for the same term.
+ * others. The leader of the first cluster crashes in the minority of a partition. Its neighbour takes the lead without
+ * a majority, while the other side elects a leader for the same term. That must be the only mistake, or the projector
+ * would show the mission's example.
  */
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
@@ -138,18 +139,25 @@ async function playRound({ instructorPage, classmates, instructor, projector, st
     throw new Error('the pictures need D or E as the first leader: try another seed')
   const params = { side: ['D', 'E'] }
   await expectOk(instructorPage.command({ kind: 'fault', cluster: 0, type: 'partition', params, durationMs: 75_000 }))
-  const playedByHand = seats.filter(({ node }) => node === 'A' || node === rival.node)
-  for (const seat of playedByHand)
-    await expectOk(instructorPage.command({ kind: 'bot', student: seat.student, on: false }))
+  const crash = { type: 'crash', params: { nodes: [leader] }, durationMs: 20_000 }
+  await expectOk(instructorPage.command({ kind: 'fault', cluster: 0, ...crash }))
+  const setBot = (seat: { student: string }, on: boolean) =>
+    expectOk(instructorPage.command({ kind: 'bot', student: seat.student, on }))
+  await setBot(seats[0]!, false)
   await addClip(instructor, 3_000)
 
   await advanceToOption(student, 'grant-vote')
   await capture('student', student)
   await addClip(student, 2_000)
   await chooseOption(student, 'grant-vote')
-  await expectOk(rivalPage.act({ kind: 'start-election' }))
   await addClip(student, 1_500)
   await until('a leader on the majority side', () => leadersOf(instructorPage).some(node => node !== leader))
+  await until("the rival's timeout", () =>
+    factsOf(instructorPage, 0).some(
+      fact => fact.kind === 'acted' && fact.node === rival.node && fact.action.kind === 'start-election',
+    ),
+  )
+  await setBot(rival, false)
   await student.waitForTimeout(RIVAL_DELAY_MS)
   await expectOk(rivalPage.act({ kind: 'become-leader' }))
   await instructor.locator('.live-incident').waitFor()
@@ -157,8 +165,7 @@ async function playRound({ instructorPage, classmates, instructor, projector, st
   await capture('projector', projector)
   await addClip(instructor, 4_500)
 
-  for (const seat of playedByHand)
-    await expectOk(instructorPage.command({ kind: 'bot', student: seat.student, on: true }))
+  for (const seat of [seats[0]!, rival]) await setBot(seat, true)
   await expectOk(instructorPage.command({ kind: 'speed', speed: 4 }))
   await until('the debrief', () => instructorPage.lobby.phase === 'debrief')
 }
