@@ -22,9 +22,10 @@ export function percentile(values: readonly number[], percent: number): number |
   return enough.length === 0 ? null : Math.min(...enough)
 }
 
-/** Returns true if a reply is a refusal in any mission. */
-export const isRefusal = ({ kind }: { kind: string }): boolean =>
-  ['failed', 'refused', 'partial', 'not-charged'].includes(kind)
+/** Returns true if a reply is a refusal in any mission, or if its client complained about it. */
+export const isUnserved = ({ reply, request }: FactOf<'replied'>, facts: readonly Fact[]): boolean =>
+  ['failed', 'refused', 'partial', 'not-charged'].includes(reply.kind) ||
+  facts.some(fact => fact.kind === 'complained' && fact.request === request)
 
 /** Counts requests by their final outcome. */
 export function countOutcomes(facts: readonly Fact[]): {
@@ -40,7 +41,7 @@ export function countOutcomes(facts: readonly Fact[]): {
     outcomes.set(
       fact.request,
       fact.kind === 'replied'
-        ? isRefusal(fact.reply)
+        ? isUnserved(fact, facts)
           ? 'refused'
           : 'answered'
         : fact.kind === 'expired'

@@ -13,7 +13,7 @@ import { memoize } from '../../../memoize.ts'
 import {
   lagAt,
   countOutcomes,
-  isRefusal,
+  isUnserved,
   longestMissed,
   sampleWorld,
   overTime,
@@ -61,7 +61,7 @@ describeEachMission(({ id }) =>
       const { facts, metrics, seats } = round()
       const { answered, refused, timeout, unreachable, open } = countOutcomes(facts)
       const requestCount = answered + refused + timeout + unreachable + open
-      const served = facts.flatMap(fact => (fact.kind === 'replied' && !isRefusal(fact.reply) ? fact : []))
+      const served = facts.flatMap(fact => (fact.kind === 'replied' && !isUnserved(fact, facts) ? fact : []))
       const tookMs = served.map(fact => fact.tookMs)
       const latencyMs = Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(tookMs, percent)]))
       expect(metrics.clients).toEqual(
