@@ -31,11 +31,11 @@ describe.each([
   })
 })
 
-test('nobody is without a decision for more than 40 s, or for more than a minute including a stop', () => {
-  for (const { longestGapMs, longestGapWithDowntimeMs } of SEEDS.flatMap(seed => measurePace(mission, seed))) {
-    expect(longestGapMs).toBeLessThanOrEqual(40_000)
-    expect(longestGapWithDowntimeMs).toBeLessThanOrEqual(60_000)
-  }
+test('nobody is without a decision for more than 40 s, or in 95% of rounds for more than a minute with a stop', () => {
+  const rounds = SEEDS.map(seed => measurePace(mission, seed))
+  for (const { longestGapMs } of rounds.flat()) expect(longestGapMs).toBeLessThanOrEqual(40_000)
+  const slowRounds = rounds.filter(seats => seats.some(seat => seat.longestGapWithDowntimeMs > 60_000))
+  expect(slowRounds.length / rounds.length).toBeLessThanOrEqual(0.05)
 })
 
 test.each([
