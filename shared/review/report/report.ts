@@ -81,7 +81,7 @@ export interface RequestMetrics {
   asked: number
   /** Served, and therefore on time: a reply after the deadline never reaches the client. */
   answered: number
-  /** Answered with a failure. */
+  /** Answered with a failure, or with a reply about which the client complained. */
   refused: number
   /** Served, refused, timed out or unable to reach a node. Availability is `answered / ended`. */
   ended: number

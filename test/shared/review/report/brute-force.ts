@@ -22,10 +22,13 @@ export function percentile(values: readonly number[], percent: number): number |
   return enough.length === 0 ? null : Math.min(...enough)
 }
 
-/** Returns true if a reply is a refusal in any mission, or if its client complained about it. */
+/** Returns true if a reply is a refusal in any mission. */
+export const isRefusal = ({ kind }: { kind: string }): boolean =>
+  ['failed', 'refused', 'partial', 'not-charged'].includes(kind)
+
+/** Returns true if a reply is a refusal, or if its client complained about it. */
 export const isUnserved = ({ reply, request }: FactOf<'replied'>, facts: readonly Fact[]): boolean =>
-  ['failed', 'refused', 'partial', 'not-charged'].includes(reply.kind) ||
-  facts.some(fact => fact.kind === 'complained' && fact.request === request)
+  isRefusal(reply) || facts.some(fact => fact.kind === 'complained' && fact.request === request)
 
 /** Counts requests by their final outcome. */
 export function countOutcomes(facts: readonly Fact[]): {

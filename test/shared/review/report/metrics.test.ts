@@ -13,6 +13,7 @@ import { memoize } from '../../../memoize.ts'
 import {
   lagAt,
   countOutcomes,
+  isRefusal,
   isUnserved,
   longestMissed,
   sampleWorld,
@@ -77,7 +78,9 @@ describeEachMission(({ id }) =>
               sortedLatenciesMs: tookMs.toSorted((a, b) => a - b),
             },
       )
-      expect(metrics.errors).toMatchObject({ timeout, unreachable, refused })
+      // Among the causes of errors, a reply with a complaint is a wrong one.
+      const refusals = facts.filter(fact => fact.kind === 'replied' && isRefusal(fact.reply))
+      expect(metrics.errors).toMatchObject({ timeout, unreachable, refused: refusals.length })
       expect(seats.reduce((sum, { requests }) => sum + requests.answered, 0)).toBe(answered)
       for (const seat of seats) {
         const own = served.flatMap(fact => (fact.node === seat.node ? [fact.tookMs] : []))
