@@ -7,6 +7,7 @@ import { createRng } from '#shared/sim/engine/rng.ts'
 import type { LinkTable } from '#shared/sim/model/run.ts'
 import { buildLinkTable, drawSendOutcome, linkAt } from '#shared/sim/network/links.ts'
 import type { LinkContext } from '#shared/sim/network/links.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { formatInteger } from '../cli/print.ts'
 import type { RunClock } from './clock.ts'
@@ -222,7 +223,7 @@ export class Network {
   private limitFailure(code: FailureCode, limit: string, advice: string): RunFailure {
     const weightOf = ({ line }: Message): number => (code === 'too-many-lines' ? 1 : line.length)
     const [busiest] = [...groupBy(this.messages, ({ type }) => type)]
-      .map(([type, all]) => ({ type, count: all.length, weight: all.reduce((sum, one) => sum + weightOf(one), 0) }))
+      .map(([type, all]) => ({ type, count: all.length, weight: sumBy(all, weightOf) }))
       .sort((a, b) => b.weight - a.weight)
     const traffic = busiest && `The busiest message type was ${busiest.type}, with ${formatInteger(busiest.count)}.`
     return new RunFailure(code, [limit, traffic, advice].join(' '))

@@ -1,6 +1,7 @@
 // One seed of `netsplit run`: performs the run, judges it, and writes its files.
 
 import { join } from 'node:path'
+import { sumBy } from '#shared/util/arithmetic.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { writeChunks, writeText } from '../cli/files.ts'
 import { describeUnserved, overloadFailure, ProgramCluster } from './cluster.ts'
@@ -115,7 +116,7 @@ export async function runProgram(settings: RunSettings, signal?: AbortSignal): P
       served: requests.filter(({ status }) => status === 'ok').length,
       unanswered: requests.filter(({ reply }) => reply === null).length,
       messagesPerRequest: requests.length === 0 ? 0 : Math.round((10 * sentCount) / requests.length) / 10,
-      lateReplies: cluster.clients.reduce((sum, client) => sum + client.lateReplyCount, 0),
+      lateReplies: sumBy(cluster.clients, client => client.lateReplyCount),
     }
   } finally {
     signal?.removeEventListener('abort', interrupt)

@@ -4,6 +4,7 @@
 // Lengths are in the units of the chart's view box.
 
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
+import { sum } from '#shared/util/arithmetic.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { describeBriefly } from '#shared/describe/results.ts'
 import type { Point } from '../../stage/scene.ts'
@@ -184,7 +185,6 @@ function packLanes(entries: readonly Entry[], radius: number, fontSize: number, 
 }
 
 const laneWeight = ({ weight }: Lane): number => weight
-const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 const rowWeight = (lanes: readonly Lane[], row: number): number =>
   Math.max(row === 0 ? SAFE_ROW_LANES_MIN : 1, sum(lanes.map(laneWeight)) + ROW_PADDING)
 const laneHeightOf = (rows: readonly Lane[][]): number => (CHART.bottom - CHART.top) / sum(rows.map(rowWeight))

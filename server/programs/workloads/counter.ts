@@ -3,6 +3,7 @@
 
 import { formatTimes } from '#shared/consistency/linearizable/explain/format.ts'
 import { formatList } from '#shared/i18n/format.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 import { groupBy, groupByEach } from '#shared/util/group-by.ts'
 import { formatCount } from '../../cli/print.ts'
 import type { ClientRequest } from '../client.ts'
@@ -18,7 +19,7 @@ const DELTA_MIN = 10_000
 const DELTA_MAX = 99_999
 
 const deltaOf = ({ body }: ClientRequest): number => Number(body['delta'])
-const totalOf = (adds: readonly ClientRequest[]): number => adds.reduce((sum, add) => sum + deltaOf(add), 0)
+const totalOf = (adds: readonly ClientRequest[]): number => sumBy(adds, deltaOf)
 const valueOf = ({ reply }: ClientRequest): number => Number(reply?.body['value'])
 
 /** Returns a test for whether some of the adds sum to a number. Bit n of `sums` stands for the sum `lowest + n`. */

@@ -13,6 +13,7 @@ import {
 import type { Answers, BudgetStep, Prefill } from '#shared/lesson/sheets/time-budget/schema.ts'
 import { timeBudgetWorksheet } from '#shared/lesson/sheets/time-budget/sheet.ts'
 import type { TimeBudgetText } from '#text/lesson/sheets/time-budget'
+import { sum } from '#shared/util/arithmetic.ts'
 import { Button } from '../../controls.tsx'
 import { TwoColumns, RuledLines, TextField, PaperCheckbox, NumberField } from '../parts/fields.tsx'
 import { defineSheetView } from '../parts/view.ts'
@@ -168,7 +169,6 @@ function Paper({ problem, answers, text }: SheetPaperProps<Prefill, Answers, Tim
 
 export const timeBudgetView = defineSheetView(timeBudgetWorksheet, { Form, Paper })
 
-const sum = (numbers: readonly number[]): number => numbers.reduce((a, b) => a + b, 0)
 const percent = (part: number, total: number): string => `${(100 * part) / Math.max(1, total)}%`
 
 /** Draws a request as a trace: one bar for the total time, and below it a span for each step. */

@@ -3,6 +3,7 @@ import type { History, Operation } from '#shared/consistency/history.ts'
 import type { Model } from '#shared/consistency/model.ts'
 import { selectForDisplay } from '#shared/consistency/verdict.ts'
 import type { Witness } from '#shared/consistency/verdict.ts'
+import { sum } from '#shared/util/arithmetic.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { estimateTextWidth } from './text.ts'
 
@@ -190,7 +191,6 @@ function placeEvents(bars: readonly OperationBar[], fromX: number, toX: number):
     }
     return gaps
   }
-  const sum = (gaps: readonly number[]): number => gaps.reduce((total, gap) => total + gap, 0)
   const spacing = SPACINGS.find(item => sum(gapsWith(item)) <= toX - fromX) ?? SPACINGS.at(-1)
   assert(spacing !== undefined, 'no spacing fits')
   const gaps = gapsWith(spacing)
