@@ -135,7 +135,9 @@ async function runWorkload(name: string, program: string[], options: RunOptions)
   const setup = `${formatCount(nodeCount, 'node')}, with ${faults.length === 0 ? 'no faults' : formatList(faults)}`
   const summary = `${verdict === 'fine' ? 'No violation found' : capitalize(verdict)} in ${seeds}, on ${setup}.`
   const advice =
-    verdict === 'fine' && runs.length === 1 ? ['One run can miss a bug. For more, put --seeds 5 before the --.'] : []
+    verdict === 'fine' && runs.length === 1
+      ? ['One run can miss a bug. For five runs, put --seeds 5 before the --.']
+      : []
   return { lines: [...distinct.flatMap(formatRun), '', summary, ...advice, files], notes, status }
 }
 

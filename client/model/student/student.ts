@@ -11,7 +11,7 @@ import type { ActionOutcome, Handlers, RoundMessage } from './student-round.ts'
 
 /** Everything that a student's page has received. */
 export interface StudentModel extends Pick<StudentRound, 'notify' | 'setSpeed'> {
-  /** The latest round that a message has named, or an empty one with the number 0. Reading it subscribes. */
+  /** The latest round that a message has named, or an empty one with the number 0. It is read from a signal. */
   readonly round: StudentRound
   /** The instructor's announcement, until it is dismissed. */
   readonly announcement: Signal<string | null>

@@ -107,7 +107,7 @@ function matchStore({ messages }: RunHistory, read: ClientRequest, isSumIntact: 
   }
 }
 
-/** For nodes that use compare-and-set: looks for an add for whose delta every cas was refused. */
+/** For nodes that use compare-and-set: looks for an acknowledged add whose cas requests were all refused. */
 function matchRefusedCas({ messages }: RunHistory, acknowledged: readonly ClientRequest[]): Finding | null {
   const attempts = messages.filter(({ type, handled }) => type === 'cas' && handled)
   const byDelta = groupBy(attempts, message => {
@@ -115,7 +115,7 @@ function matchRefusedCas({ messages }: RunHistory, acknowledged: readonly Client
     return typeof from === 'number' && typeof to === 'number' ? to - from : null
   })
   const isRefused = ({ handled }: Message): boolean => handled?.reply.type === 'error'
-  // A node that retries several deltas in one cas may have stored them all.
+  // A successful cas that matches no single delta may combine several, including the refused ones.
   const deltas = new Set<number | null>([0, ...acknowledged.map(deltaOf)])
   if ([...byDelta].some(([delta, ofDelta]) => !deltas.has(delta) && !ofDelta.every(isRefused))) return null
   const add = acknowledged.find(one => byDelta.get(deltaOf(one))?.every(isRefused))

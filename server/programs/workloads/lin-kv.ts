@@ -41,7 +41,7 @@ function toOperation({ id, client, body, status, reply }: ClientRequest): Operat
 const checkOperations = (operations: readonly Operation[]): Verdict =>
   linearizable.run({ model: MODEL, operations }, { steps: CHECK_STEPS_MAX })
 
-/** The checker sees such a read as one that returned null. */
+/** Returns whether a served read was answered with error 20. The checker treats that as a read of null. */
 const isKeyMissing = ({ body, reply }: ClientRequest): boolean => body.type === 'read' && reply?.body.type === 'error'
 
 function labelled(request: ClientRequest): LabelledRequest {

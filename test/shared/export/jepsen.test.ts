@@ -196,7 +196,7 @@ describe('Jepsen export contents', () => {
     )
     expect(jepsen.write(randomRound(shopWith({ init: 5, model: 'abacus' }), 2), all)).toEqual({
       ok: false,
-      error: 'The export for Jepsen supports no abacus with the initial value 5.',
+      error: 'The export for Jepsen does not support the model abacus with the initial value 5.',
     })
   })
 
