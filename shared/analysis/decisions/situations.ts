@@ -96,7 +96,10 @@ function routineSituations(mission: Mission, level: Level, self: Self, decisions
       const fields = Object.entries(action).filter(([name]) => !Object.hasOwn(autofilled, name))
       const choice: PartialAction = { ...Object.fromEntries(fields), kind: action.kind }
       taken.push(choice)
-      const { subject, facts, ...times } = describeEvent(mission, self, event)
+      // An old message can trigger a step for a new request. The card then shows the request.
+      const isForRequest = event.on === 'message' && subjectOfAction !== null && 'operation' in subjectOfAction
+      const shown: NodeEvent = isForRequest ? { on: 'request', request: subjectOfAction } : event
+      const { subject, facts, ...times } = describeEvent(mission, self, shown)
       const label = spec.label(self)
       return [
         {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { judgeUnprompted } from '#shared/analysis/decisions/judge-move.ts'
+import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -55,6 +56,18 @@ describe('the board of truetime', () => {
   test('shows that a poll is under way', () => {
     expect(textsOf(boardAfter(...committed))).not.toContain(texts.play.board.polling)
     expect(textsOf(boardAfter(...committed, { act: { kind: 'poll' } }))).toContain(texts.play.board.polling)
+  })
+})
+
+test('the card that reads the clock by hand shows the request, and not an earlier reply of a time master', () => {
+  const reply = { kind: 'time-reply', sentAtMs: 0, timeMs: 0 }
+  const self = selfAfter({ from: 'E', message: reply }, ...lastUsed!.script, {
+    set: ({ memory }) => void Object.assign(memory, { started: {} }),
+  })
+  const request = self.requests[0]!
+  expect(situationsOf(mission, 'L0', self).find(({ key }) => key.startsWith('read-clock'))).toMatchObject({
+    facts: mission.view.describeRequest(self, request),
+    deadlineMs: request.deadlineAtMs,
   })
 })
 
