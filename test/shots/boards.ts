@@ -14,7 +14,7 @@ import { fail } from '#shared/sim/model/assert.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { Board, BoardSize } from '#shared/sim/model/view/board.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
-import { samplePlay } from '../shared/missions/play-samples.ts'
+import { explainOptions, samplePlay } from '../shared/missions/play-samples.ts'
 import { PICTURE_OPTIONS, drawPictures } from './pictures.ts'
 
 const ROWS_MAX = 5
@@ -83,7 +83,7 @@ const coach = (mission.lesson.roles === undefined ? [undefined] : Object.keys(mi
     )
   }),
 )
-const mistakes = samples.flatMap(({ explanations }) => explanations).filter(({ isSound }) => !isSound)
+const mistakes = samples.flatMap(sample => explainOptions(mission, sample)).filter(({ isSound }) => !isSound)
 const debriefs = onePerKind(mistakes, ({ option }) => option).map(
   ({ explanation: { decision, consequence, saw, truth, advice } }) =>
     h(

@@ -50,7 +50,7 @@ function boardsOf({ play }: Mission, { self, situation }: OpenCard): Board[] {
 }
 
 /** Returns one example of each way in which a sign contradicts `judge`, and the signs that no card has shown. */
-export function checkBoardSigns(mission: Mission, signs: readonly BoardSign[], cards: readonly OpenCard[]) {
+export function checkBoardSigns(mission: Mission, signs: readonly BoardSign[], cards: Iterable<OpenCard>) {
   const contradictions = new Map<string, string>()
   const unseen = new Set(signs.map(({ name }) => name))
   for (const card of cards) {

@@ -6,7 +6,7 @@ import { snapshotGroundTruth } from '#shared/review/debrief/truth.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { Level, Self } from '#shared/sim/model/types.ts'
-import type { DecisionExplanation, Situation } from '#shared/sim/model/view/play.ts'
+import type { Situation } from '#shared/sim/model/view/play.ts'
 import type { GlobalState } from '#shared/sim/model/view/screen.ts'
 import { answerCarelessly, runDecisionCards } from './card-students.ts'
 
@@ -29,11 +29,11 @@ interface Moment {
 export interface PlaySample extends Moment {
   /** Everything in the queue. The first is on the card. */
   situations: Situation[]
-  /** The debrief that each option of the first situation would get. */
-  explanations: { option: string; isSound: boolean; explanation: DecisionExplanation }[]
 }
 
-function explainOptions(mission: Mission, { self, truth }: Moment, situation: Situation): PlaySample['explanations'] {
+/** Returns the debrief that each option of the card would get. Each has three boards, so samples do not retain them. */
+export function explainOptions(mission: Mission, { self, truth, situations: [situation] }: PlaySample) {
+  if (situation === undefined) return []
   return situation.options.flatMap(option => {
     const [chosen] = actionsOf([option])
     const action = chosen === undefined ? 'nothing' : completeAction(mission, self, chosen)
@@ -46,9 +46,7 @@ function explainOptions(mission: Mission, { self, truth }: Moment, situation: Si
 
 /** Returns what a mission shows at a moment. */
 export function showMoment(mission: Mission, moment: Moment): PlaySample {
-  const situations = situationsOf(mission, moment.level, moment.self)
-  const [first] = situations
-  return { ...moment, situations, explanations: first === undefined ? [] : explainOptions(mission, moment, first) }
+  return { ...moment, situations: situationsOf(mission, moment.level, moment.self) }
 }
 
 /**

@@ -7,10 +7,10 @@ import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 import { actionsOf, completeAction, isSameMove, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
-import type { Situation } from '#shared/sim/model/view/play.ts'
+import type { DecisionExplanation, Situation } from '#shared/sim/model/view/play.ts'
 import { memoize } from '../../../memoize.ts'
 import { countWords, findBoardErrors, textsOf } from '../board-errors.ts'
-import { PLAYER_NAMES, showMoment } from '../play-samples.ts'
+import { explainOptions, PLAYER_NAMES, showMoment } from '../play-samples.ts'
 import type { PlaySample } from '../play-samples.ts'
 import { missionsIn } from '../spanish-missions.ts'
 import { messageKey } from '#shared/analysis/decisions/events.ts'
@@ -53,6 +53,15 @@ function findCardErrors({ facts, rule, options }: Situation): string[] {
       : []),
   ]
 }
+
+const findExplanationErrors = ({ decision, consequence, saw, truth, advice }: DecisionExplanation): string[] => [
+  ...[saw, truth, advice].flatMap(({ board }) => findBoardErrors(board, COMPACT_BOARD)),
+  ...[decision, consequence, saw.caption, truth.caption, advice.caption]
+    .filter(
+      sentence => sentence.length > 130 || !/[.?](\*\*)?$/.test(sentence) || /undefined|null\b|NaN/.test(sentence),
+    )
+    .map(sentence => `not one or two short sentences: ${sentence}`),
+]
 
 function declareScreenTests(mission: Mission, rounds: RoundSet): void {
   const { play } = mission
@@ -166,17 +175,11 @@ function declareScreenTests(mission: Mission, rounds: RoundSet): void {
   })
 
   test('the debrief of every option has three pictures that fit', () => {
-    const explanations = samples().flatMap(one => one.explanations.map(({ explanation }) => explanation))
-    const errors = explanations.flatMap(({ decision, consequence, saw, truth, advice }) => [
-      ...[saw, truth, advice].flatMap(({ board }) => findBoardErrors(board, COMPACT_BOARD)),
-      ...[decision, consequence, saw.caption, truth.caption, advice.caption]
-        .filter(
-          sentence => sentence.length > 130 || !/[.?](\*\*)?$/.test(sentence) || /undefined|null\b|NaN/.test(sentence),
-        )
-        .map(sentence => `not one or two short sentences: ${sentence}`),
-    ])
-    expect(explanations).not.toEqual([])
-    expect(unique(errors)).toEqual([])
+    const errorsByOption = samples().flatMap(one =>
+      explainOptions(mission, one).map(({ explanation }) => findExplanationErrors(explanation)),
+    )
+    expect(errorsByOption).not.toEqual([])
+    expect(unique(errorsByOption.flat())).toEqual([])
   })
 }
 

@@ -100,11 +100,11 @@ export function createRoundSet(mission: Mission) {
     carelessClasses: memoize(
       () => [playCarelessClass(mission, 'guided'), playCarelessClass(mission, 'unguided')] as const,
     ),
-    /** The open cards of messy classes, in every stage that has cards. */
-    messyCards: () =>
-      STAGES.filter(stage => levelOfStage(mission, stage) !== 'L3').flatMap(stage =>
-        seedsUpTo(sampleSize({ test: 1, soak: 20 })).flatMap(seed => collectMessyCards(mission, stage, seed)),
-      ),
+    /** The open cards of messy classes, in every stage that has cards. Only one round is in memory at a time. */
+    *messyCards() {
+      for (const stage of STAGES.filter(one => levelOfStage(mission, one) !== 'L3'))
+        for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 20 }))) yield* collectMessyCards(mission, stage, seed)
+    },
     /** A class whose students all hold a misconception. */
     misledClass: memoize((misconception: string) => frozen(playMisledClass(mission, misconception, 1, defaultCount))),
     /** One student at A among bots, under the mission's fault plan. */

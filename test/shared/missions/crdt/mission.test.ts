@@ -21,7 +21,7 @@ import { texts } from '#text/missions/crdt'
 import { tierOf } from '../../../missions.ts'
 import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
-import { samplePlay } from '../play-samples.ts'
+import { explainOptions, samplePlay } from '../play-samples.ts'
 import { recordTestRound } from '../test-rounds.ts'
 
 type Step = ScriptStep<CrdtTypes>
@@ -149,7 +149,7 @@ describe('the board', () => {
 })
 
 test('the debrief of a wrong Keep shows the removed tag on the student’s list only', tierOf(mission), () => {
-  const explanations = samplePlay(mission, 1, 5, 'L2').flatMap(sample => sample.explanations)
+  const explanations = samplePlay(mission, 1, 5, 'L2').flatMap(sample => explainOptions(mission, sample))
   const wrongKeeps = explanations.filter(({ option, isSound }) => option === 'keep' && !isSound)
   expect(wrongKeeps).not.toEqual([])
   for (const { explanation } of wrongKeeps) {
