@@ -27,14 +27,14 @@ export interface ClassRetentionPanelProps {
    * Called after the class is deleted, even if this component has unmounted: deleting an open class closes its pages.
    */
   onDeleted: () => void
-  /** Called after a class that had expired is restored. */
-  onRestored?: (() => void) | undefined
+  /** Called after a class that had expired is restored, and after the names are removed. */
+  onChanged?: (() => void) | undefined
   /** Rendered instead if the class has been deleted elsewhere. */
   children?: ComponentChildren
 }
 
 /** Shows and sets how long a class is retained, and deletes the class or its student names after a confirmation. */
-export function ClassRetentionPanel({ access, onDeleted, onRestored, children }: ClassRetentionPanelProps) {
+export function ClassRetentionPanel({ access, onDeleted, onChanged, children }: ClassRetentionPanelProps) {
   const [retention, setRetention] = useState<Keeping | null>(null)
   const [failure, setFailure] = useState<{ reason: string; isNotFound: boolean } | null>(null)
   const [pendingDeletion, setPendingDeletion] = useState<'sureNames' | 'sureAll' | null>(null)
@@ -59,6 +59,7 @@ export function ClassRetentionPanel({ access, onDeleted, onRestored, children }:
     deleteTermData(access.code)
     applyResult(await fetchClassRetention(access))
     closeConfirmation()
+    onChanged?.()
   }
   const restore = async (): Promise<void> => {
     if (busy) return
@@ -68,7 +69,7 @@ export function ClassRetentionPanel({ access, onDeleted, onRestored, children }:
     applyResult(result)
     if (!result.ok) return
     closeConfirmation()
-    onRestored?.()
+    onChanged?.()
   }
   // The focused button disappears, so move the focus to the status text.
   const closeConfirmation = (): void => {

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
 import type { PlayedRound } from '#shared/wire/rounds.ts'
 import { fetchRounds } from '../../link/api/rounds.ts'
+import type { RoundsFailure } from '../../link/api/rounds.ts'
 import { language } from '#language'
 import { texts as common } from '#text/common'
 import { texts as stageTexts } from '#text/stages'
@@ -39,7 +40,7 @@ export function ClusterLinks({ id, name, round }: { id: string; name: string; ro
 
 /** Lists the rounds of a class, latest first, with links to each cluster's replay and report. */
 export function RoundList({ code, secret, beforeRound = Infinity, header, children }: RoundListProps) {
-  const [rounds, setRounds] = useState<readonly PlayedRound[] | 'silent' | 'deleted' | null>(null)
+  const [rounds, setRounds] = useState<readonly PlayedRound[] | RoundsFailure | null>(null)
   const [attempts, setAttempts] = useState(0)
   useEffect(() => {
     let isCancelled = false
@@ -50,7 +51,7 @@ export function RoundList({ code, secret, beforeRound = Infinity, header, childr
       isCancelled = true
     }
   }, [code, secret, attempts])
-  if (rounds === null) return null
+  if (rounds === null || rounds === 'refused') return null
   if (rounds === 'deleted') return <p role="status">{texts.deleted}</p>
   if (rounds === 'silent')
     return (

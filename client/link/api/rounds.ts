@@ -6,13 +6,14 @@ import type { ClassAccess, ApiResult } from './http.ts'
 
 const fetchRecordings = (access: ClassAccess): Promise<ApiResult<PlayedRounds>> => fetchClassJson(access, '/recordings')
 
-/**
- * Fetches the rounds that an instructor key or seat token may view, latest first. Returns `deleted` if the class no
- * longer exists and `silent` on any other failure.
- */
-export async function fetchRounds(code: string, key: string): Promise<readonly PlayedRound[] | 'silent' | 'deleted'> {
+/** `deleted`: the class no longer exists. `refused`: the key is no longer valid. `silent`: a retry may succeed. */
+export type RoundsFailure = 'deleted' | 'refused' | 'silent'
+
+/** Fetches the rounds that an instructor key or seat token may view, latest first. */
+export async function fetchRounds(code: string, key: string): Promise<readonly PlayedRound[] | RoundsFailure> {
   const result = await fetchRecordings({ code, key })
-  return result.ok ? result.value.rounds : result.isNotFound ? 'deleted' : 'silent'
+  if (result.ok) return result.value.rounds
+  return result.isNotFound ? 'deleted' : result.isTransient === true ? 'silent' : 'refused'
 }
 
 /** Fetches the lessons and finished rounds of a class with their summaries. Needs an instructor key. */

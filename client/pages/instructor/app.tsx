@@ -242,7 +242,7 @@ function ExpiredClass({ session }: { session: InstructorSession }) {
   return (
     <StatusPage>
       <h1>{classTitleOf(session)}</h1>
-      <RetentionControls session={session} onRestored={() => location.reload()} />
+      <RetentionControls session={session} onChanged={() => location.reload()} />
       <OpenAnotherClassButton />
     </StatusPage>
   )
@@ -273,10 +273,6 @@ function ClassEndedPage({ session }: { session: InstructorSession }) {
   return (
     <>
       <LazyHome session={session} lobby={null}>
-        <header>
-          <h2>{texts.link.over}</h2>
-          <p>{texts.link.workGoesOn}</p>
-        </header>
         <OpenAnotherClassButton kind="primary" />
         <LessonExports session={session} />
       </LazyHome>

@@ -159,7 +159,7 @@ describe('HTTP API', () => {
 
   test.each([
     [404, true, 'deleted'],
-    [403, false, 'silent'],
+    [403, false, 'refused'],
     [503, false, 'silent'],
   ])('after a %i considers a class deleted: %s', async (status, isDeleted, rounds) => {
     stubApi(() => errorResponse(status))

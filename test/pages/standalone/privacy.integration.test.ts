@@ -107,6 +107,16 @@ describe('data retention and deletion', () => {
     expect([await statusOf(code), (await fetchInfo()).status]).toEqual([404, 404])
   })
 
+  test('says that students can still hand in work only until the names are removed', async () => {
+    const { instructor, openView } = await openClass(site, 1)
+    await expectOk(instructor.command({ kind: 'close' }))
+    const view = await openView()
+    await view.waitForText(instructorText.link.workGoesOn)
+    await view.click('button', retention.names)
+    await view.click('button', retention.sureNames.yes)
+    await view.waitForNone('#app', instructorText.link.workGoesOn)
+  })
+
   test('does not let a co-instructor delete the class', async () => {
     const { code, instructor } = await openClass(site)
     const { links } = await instructor.first('instructorWelcome')

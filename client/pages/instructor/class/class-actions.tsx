@@ -100,7 +100,7 @@ export const classTitleOf = ({ code, link }: InstructorSession): string =>
   link.lobby.value?.title ?? findSavedClass(code)?.title ?? code
 
 /** Shows how long the class is retained, with controls to delete it or to restore it after it has expired. */
-export function RetentionControls({ session, onRestored }: { session: InstructorSession; onRestored?: () => void }) {
+export function RetentionControls({ session, onChanged }: { session: InstructorSession; onChanged?: () => void }) {
   const { code, access } = session
   // Read the title now: deleting the class removes its lobby, and browser storage may not have the title.
   const title = classTitleOf(session)
@@ -111,7 +111,7 @@ export function RetentionControls({ session, onRestored }: { session: Instructor
   }
   return (
     <>
-      <ClassRetentionPanel access={access} onDeleted={leave} onRestored={onRestored} />
+      <ClassRetentionPanel access={access} onDeleted={leave} onChanged={onChanged} />
       <p>
         <NewTabLink href={pathTo('/privacy')}>{privacy.retention.more}</NewTabLink>
       </p>

@@ -15,6 +15,7 @@ import { cardOfMistake } from '#shared/lesson/mistakes/kinds.ts'
 import type { MistakeKindId } from '#shared/lesson/mistakes/kinds.ts'
 import { termTrends } from '#shared/lesson/mistakes/trends.ts'
 import type { PastRound } from '#shared/wire/rounds.ts'
+import type { ClassWork } from '#shared/wire/work.ts'
 import { texts as learntTexts } from '#text/learnt'
 import { texts as mistakeNames } from '#text/lesson/mistakes'
 import { texts as instructorTexts } from '#text/instructor'
@@ -57,6 +58,7 @@ import { useSavedLessons } from '../session/saved-lessons.ts'
 import './home.css'
 
 const POLL_INTERVAL_MS = 30_000
+const WORK_POLL_INTERVAL_MS = 10_000
 
 interface ClassHomeProps extends Pick<SessionProps, 'session'> {
   /** Null for a closed class, which shows `children` instead of a next lesson. */
@@ -67,6 +69,7 @@ interface ClassHomeProps extends Pick<SessionProps, 'session'> {
 export function ClassHome({ session, lobby, children }: ClassHomeProps) {
   const { access } = session
   const history = usePolled(fetchHistory, access, POLL_INTERVAL_MS)
+  const { value: work, refresh: refreshWork } = usePolled(fetchClassWork, access, WORK_POLL_INTERVAL_MS)
   const lessons = history.value && pastLessonsOf(history.value)
   // The instructor may not open the term table again until this browser is gone.
   useEffect(() => {
@@ -105,7 +108,13 @@ export function ClassHome({ session, lobby, children }: ClassHomeProps) {
         <div>
           <section class="home-next">
             {lobby === null ? (
-              children
+              <>
+                <header>
+                  <h2>{instructorTexts.link.over}</h2>
+                  {work && <p>{instructorTexts.link.workGoesOn}</p>}
+                </header>
+                {children}
+              </>
             ) : (
               <ErrorBoundary>
                 <NextStep session={session} lobby={lobby} lessons={lessons} />
@@ -120,9 +129,11 @@ export function ClassHome({ session, lobby, children }: ClassHomeProps) {
         </div>
         <div class="home-side">
           <ErrorBoundary>
-            <WorkSummary access={access} onManageStudents={() => (session.sheet.value = 'people')} />
+            {work && (
+              <WorkSummary access={access} work={work} onManageStudents={() => (session.sheet.value = 'people')} />
+            )}
           </ErrorBoundary>
-          {lobby === null && <RetentionControls session={session} />}
+          {lobby === null && <RetentionControls session={session} onChanged={() => void refreshWork()} />}
         </div>
       </main>
       {(lobby === null || session.links.value !== null) && <ClassLinkReminder session={session} when="has-work" />}
@@ -261,12 +272,14 @@ function TrendRow({ trend }: { trend: MistakeTrend<MistakeKindId> }) {
   )
 }
 
-const WORK_POLL_INTERVAL_MS = 10_000
+interface WorkSummaryProps {
+  access: ClassAccess
+  work: ClassWork
+  onManageStudents: () => void
+}
 
 /** Counts what a class has handed in, and links to the tabs of the grading page. */
-function WorkSummary({ access, onManageStudents }: { access: ClassAccess; onManageStudents: () => void }) {
-  const { value: work } = usePolled(fetchClassWork, access, WORK_POLL_INTERVAL_MS)
-  if (work === null) return null
+function WorkSummary({ access, work, onManageStudents }: WorkSummaryProps) {
   const pathOf = (tab: string, exercise?: string): string => gradesPath(access.code, access.key, tab, exercise)
   const sheets = sheetsDoneInClass(work)
   const ungraded = sheets.filter(needsGrading).length
