@@ -37,7 +37,7 @@ export async function openHomeworkClass(url: string, spec: Partial<Exercise> & P
     enrol: async (name: string) => (await request<StudentCredentials>('', 'POST', '/students', { name })).body,
     /** Encodes moves with an invented result, which only a whole replay can disprove. */
     forge: (moves: readonly HomeworkMove[]) => encodeAttempt(task, { moves, fingerprint: 1 }),
-    /** Resolves to the response's status, or to null if `signal` aborts first. */
+    /** Resolves to the response's status, or to null if `signal` aborts first. Rejects if the connection fails. */
     handIn: ({ token }: StudentCredentials, homeworkCode: string, signal: AbortSignal): Promise<number | null> =>
       fetch(`${url}/api/classes/${code}/work/own/${itemKey(roundItemOf(task.exercise))}`, {
         method: 'PUT',
@@ -46,7 +46,10 @@ export async function openHomeworkClass(url: string, spec: Partial<Exercise> & P
         signal,
       }).then(
         response => response.arrayBuffer().then(() => response.status),
-        () => null,
+        (error: unknown) => {
+          if (signal.aborted) return null
+          throw error
+        },
       ),
   }
 }
@@ -76,6 +79,8 @@ export const costlyHomework: Attack = {
     const timeHonestSubmission = async (level: Exercise['level']): Promise<number> => {
       const { task, ada, handIn } = await openHomeworkClass(url, { mission: 'election', level })
       const code = encodeAttempt(task, solve(task).solution)
+      // Solving can block this process until the server has closed its idle connections. Let `fetch` discard them.
+      await sleep(100)
       const startMs = performance.now()
       const status = await handIn(ada, code, AbortSignal.timeout(HUNG_MS))
       assertBlocked(status === 200, `an honest round at ${level} was answered ${status ?? 'too late'}`)
@@ -85,7 +90,7 @@ export const costlyHomework: Attack = {
     }
     const hangUp = new AbortController()
     try {
-      for (const { eve, forge, handIn } of hostile) void handIn(eve, forge([]), hangUp.signal)
+      void Promise.allSettled(hostile.map(({ eve, forge, handIn }) => handIn(eve, forge([]), hangUp.signal)))
       await sleep(500)
       const duringMs = await timeHonestSubmission('L2')
       hangUp.abort()
