@@ -1,17 +1,18 @@
-import { createServer } from 'node:http'
-import type { IncomingMessage, Server } from 'node:http'
+import type { Server } from 'node:http'
 import { defineRoom, defineServer, matchMaker } from '@colyseus/core'
 import type { Seed } from '#shared/sim/model/types.ts'
 import { createApps } from './http/app.ts'
+import { createListener } from './http/listener.ts'
 import { PublicLink } from './http/public-link/link.ts'
 import type { PublicLinkOptions } from './http/public-link/link.ts'
-import { servePublicLink } from './http/public-link/listener.ts'
+import { createPublicListener } from './http/public-link/listener.ts'
 import { computeBuildId } from './http/site/pages.ts'
 import { ClassRoom } from './socket/class-room.ts'
 import { ClassRegistry, CLASS_ROOM_NAME, isRoomRefusal } from './ownership/class-registry.ts'
 import { logger } from './infra/logger.ts'
-import { guardUpgrades, ClassTransport } from './socket/transport.ts'
-import { stripBasePath, parseTrustedProxies } from './infra/proxies.ts'
+import { PreflightConnections } from './socket/preflight.ts'
+import { ClassTransport } from './socket/transport.ts'
+import { parseTrustedProxies } from './infra/proxies.ts'
 import { createColyseusLogger } from './socket/library-log.ts'
 import { openSqliteStore } from './store/sqlite.ts'
 import type { Store } from './store/types.ts'
@@ -31,12 +32,6 @@ import { scaleTimeout } from './infra/timeouts.ts'
 
 /** How long a student may be disconnected before a bot takes over the seat. */
 const GRACE_PERIOD_MS = scaleTimeout(10_000)
-const REQUEST_TIMEOUT_MS = 20_000
-/**
- * How often Node checks for timed-out requests. With the default of 30 s, an attacker could hold thousands of
- * unfinished requests open for that much longer.
- */
-const TIMEOUT_CHECK_INTERVAL_MS = 5_000
 const DIST = packagePath('dist')
 
 export interface StartOptions {
@@ -99,7 +94,6 @@ export interface RunningServer {
 export async function startServer(options: StartOptions): Promise<RunningServer> {
   const { store, lock } = await openStore(options)
   const cluster = await createCluster(options, lock)
-  const http = createHttpServer()
   const trust = parseTrustedProxies(options.trustedProxies)
   const wallClock = new WallClock(store, options.wallMs)
   const replays = new ReplayPool()
@@ -117,6 +111,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     mayClaim: () => lock?.isHeld ?? true,
   })
   const publicLink = options.publicLink === undefined ? null : new PublicLink(options.publicLink, classes, store)
+  const transport = new ClassTransport(trust, new PreflightConnections(trust))
   const server = defineServer({
     rooms: { [CLASS_ROOM_NAME]: defineRoom(ClassRoom, { classes }) },
     ...cluster?.colyseusOptions,
@@ -128,26 +123,21 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
       },
       () => performance.now(),
     ),
-    transport: new ClassTransport(http, trust),
+    transport,
   })
-  const endPreflight = guardUpgrades(http, trust)
   const { basePath } = options
-  const prefixes = [basePath, cluster?.publicAddress].filter(prefix => prefix !== undefined)
-  for (const event of ['request', 'upgrade'])
-    http.prependListener(event, (request: IncomingMessage) => {
-      for (const prefix of prefixes) stripBasePath(request, prefix)
-    })
+  const listeners: Server[] = []
   const stopTimers: (() => void)[] = []
   const close = async (): Promise<void> => {
     for (const stop of stopTimers) stop()
+    publicLink?.stop()
     cluster?.stop()
     classes.dispose()
-    endPreflight()
     backfill.stop()
     stories.stop()
     await replays.close()
     await server.gracefullyShutdown(false)
-    http.closeAllConnections()
+    for (const listener of listeners) listener.close().closeAllConnections()
     await store.close()
     await lock?.release()
   }
@@ -174,11 +164,14 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
       trust,
       publicLink,
     })
-    http.on('request', app)
+    const onUpgrade = transport.handleUpgrade.bind(transport)
+    const prefixes = [basePath, cluster?.publicAddress].filter(prefix => prefix !== undefined)
+    const http = createListener({ onRequest: app, onUpgrade, prefixes })
+    listeners.push(http)
     const port = await listen(http, options.port, options.host)
     if (publicLink !== null && publicApp !== null) {
-      const listener = createHttpServer()
-      stopTimers.push(servePublicLink(listener, publicLink, publicApp, http))
+      const listener = createPublicListener(publicLink, { onRequest: publicApp, onUpgrade })
+      listeners.push(listener)
       await publicLink.restore()
       publicLink.port = await listen(listener, publicLink.port, '127.0.0.1')
     }
@@ -222,13 +215,8 @@ async function createCluster(options: StartOptions, lock?: DatabaseLock): Promis
   return new ServerCluster({ ...cluster, build: computeBuildId(dist), basePath }, lock)
 }
 
-const createHttpServer = (): Server =>
-  createServer({ requestTimeout: REQUEST_TIMEOUT_MS, connectionsCheckingInterval: TIMEOUT_CHECK_INTERVAL_MS })
-
 function listen(http: Server, port: number, host: string): Promise<number> {
   return new Promise((resolve, reject) => {
-    // The transport's listener would log an error such as a port in use. The caller reports it instead.
-    http.removeAllListeners('error')
     http.once('error', reject)
     http.listen(port, host, () => {
       http.off('error', reject)

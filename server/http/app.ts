@@ -9,6 +9,7 @@ import { resultUploadRoute, roundRoutes } from './class-rounds.ts'
 import { RecordingFinder } from './recording-access.ts'
 import { networkOf, PUBLIC_LINK_NETWORK } from '../infra/networks.ts'
 import { RateLimiter } from '../infra/rate-limiter.ts'
+import { reportConnectionError } from '../infra/connection-errors.ts'
 import { logger } from '../infra/logger.ts'
 import { healthRoutes } from './health.ts'
 import type { ProxyTrust } from '../infra/proxies.ts'
@@ -197,8 +198,11 @@ export function createApps(settings: AppOptions): { app: Express; publicApp: Exp
 }
 
 function handleErrors(basePath = ''): ErrorRequestHandler {
-  return (error: unknown, request, response, next) => {
-    if (response.headersSent) return next(error)
+  return (error: unknown, request, response, _next) => {
+    if (response.headersSent) {
+      reportConnectionError(error)
+      return void response.destroy()
+    }
     if (error instanceof RequestRefused) return sendError(response, error.status, error.reason)
     if (error instanceof ClassElsewhere) return redirectToServer(request, response, basePath, error.publicAddress)
     if (error instanceof StoreError && error.code === 'stale-key')
@@ -208,7 +212,10 @@ function handleErrors(basePath = ''): ErrorRequestHandler {
     if (error instanceof StoreError && error.code === 'storage-limit')
       return sendError(response, JOIN_ERROR_CODES.storageRefused, { code: 'storage-limit-reached' })
     const status = statusOf(error)
-    if (status >= 500 && !(error instanceof StoreError)) logger.error({ err: error }, 'A request failed.')
+    if (status >= 500 && !(error instanceof StoreError)) {
+      reportConnectionError(error)
+      response.setHeader('Connection', 'close')
+    }
     const code = status === 413 ? 'request-too-large' : status < 500 ? 'unreadable-request' : 'unavailable'
     sendError(response, status, { code })
   }

@@ -28,11 +28,14 @@ export function reserveConnection(
   return matchMaker.reserveSeatFor(room, options, auth)
 }
 
-/** Returns the reservation that the URL of an upgrade names, `/<process>/<class code>?sessionId=...`, or null. */
-export function findReservation(path: string): { code: string; role: JoinOptions['role'] } | null {
-  const url = URL.parse(path, 'ws://server')
-  const code = url?.pathname.split('/').at(-1) ?? ''
-  const sessionId = url?.searchParams.get('sessionId') ?? ''
+/** What the URL of an upgrade says of its reservation. The listener has checked the form of both values. */
+export interface ReservationKey {
+  readonly code: string
+  readonly sessionId: string
+}
+
+/** Returns the role for which a connection is reserved, or null if this server has no such reservation. */
+export function findReservedRole({ code, sessionId }: ReservationKey): JoinOptions['role'] | null {
   if (matchMaker.getLocalRoomById(code)?.hasReservedSeat(sessionId) !== true) return null
-  return { code, role: sessionId.startsWith(INSTRUCTOR_PREFIX) ? 'instructor' : 'student' }
+  return sessionId.startsWith(INSTRUCTOR_PREFIX) ? 'instructor' : 'student'
 }

@@ -2,6 +2,7 @@
 
 import { Protocol } from '@colyseus/core'
 import { WebSocket } from 'ws'
+import { GuardedSocket } from '../infra/connection-errors.ts'
 
 /** The type byte of an empty MessagePack fixstr (up to 31 bytes). A message's type is encoded as a fixstr. */
 const FIXSTR_BASE = 0xa0
@@ -103,7 +104,7 @@ const FALLBACK_TYPE = '*'.charCodeAt(0)
  *
  * A message with a complex body (see `classifyMsgpack`) is passed on as Colyseus's raw bytes, which the room decodes.
  */
-export class CheckedSocket extends WebSocket {
+export class CheckedSocket extends GuardedSocket {
   /** The network that the connection comes from, in the form of `networkOf`. The transport sets it. */
   network = ''
   /** The size of the frame whose `message` event is being handled. */

@@ -20,6 +20,7 @@ import type { Identity } from '../class/attendance/admission.ts'
 import type { CheckedSocket } from './checked-socket.ts'
 import { writeLobby } from '../class/lobby.ts'
 import { JoinTurns } from './join-turns.ts'
+import { reportConnectionError, runGuarded } from '../infra/connection-errors.ts'
 import { LoopShare } from '../infra/loop-share.ts'
 import { inputsCounter } from '../infra/metrics.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
@@ -53,6 +54,8 @@ const RECONNECT_CODE = 4010
 /** WebSocket close code for a message that is too big (RFC 6455, section 7.4.1). */
 const TOO_BIG_CODE = 1009
 const TOO_SLOW: ServerError = { code: 'connection-too-slow' }
+/** The hooks that concern one connection. If one throws, Colyseus closes that connection, or it is closed already. */
+const CONNECTION_HOOKS: ReadonlySet<string> = new Set(['onAuth', 'onJoin', 'onLeave'])
 
 /** The only commands that may exceed `MESSAGE_BYTES_MAX`, because they carry a lesson. */
 const lessonCommand = z.object({ command: z.object({ kind: z.enum(['session', 'session-edit']) }) })
@@ -132,7 +135,12 @@ export class ClassRoom extends Room<{ state: Lobby }> {
 
   /** Colyseus does not pass an exception during a patch to `onUncaughtException`. */
   override broadcastPatch(): boolean {
-    return this.#guard('The lobby', () => super.broadcastPatch()) ?? false
+    try {
+      return super.broadcastPatch()
+    } catch (error) {
+      this.#session?.failures.reportBug('The lobby', error)
+      return false
+    }
   }
 
   /** Browsers extrapolate the timer from when they receive it, so `renewsTime` is needed after a join. */
@@ -213,7 +221,9 @@ export class ClassRoom extends Room<{ state: Lobby }> {
 
   /** Without this handler, an exception in one room would terminate the process and every class in it. */
   override onUncaughtException(error: Error, method: string): void {
-    if (!(error.cause instanceof JoinError)) this.#session?.failures.reportBug(method, error)
+    if (error.cause instanceof JoinError) return
+    if (CONNECTION_HOOKS.has(method)) reportConnectionError(error.cause, { class: this.roomId })
+    else this.#session?.failures.reportBug(method, error)
   }
 
   #requireSession(): ClassSession {
@@ -221,10 +231,14 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     return this.#session
   }
 
-  /** Runs the work for a frame in the class's share of the event loop, after that for all earlier frames. */
-  #runInTurn(client: Client, work: () => void): void {
+  /**
+   * Runs the work for a frame in the class's share of the event loop, after that for all earlier frames. If it fails,
+   * its page has to reconnect, and the round goes on. A round pauses itself when its simulation fails.
+   */
+  #runInTurn(client: Client, work: () => Promise<void> | void): void {
+    const close = (): void => dismiss(client, RECONNECT_CODE, { code: 'internal-error' })
     this.#share.run(() => {
-      if (!dismissed.has(client)) this.#guard('A message', work)
+      if (!dismissed.has(client)) runGuarded(work, close, { class: this.roomId })
     })
   }
 
@@ -238,12 +252,12 @@ export class ClassRoom extends Room<{ state: Lobby }> {
         return this.#closeMalformed(client)
       }
       if (frameBytes > MESSAGE_BYTES_MAX && !(type === 'command' && lessonCommand.safeParse(body).success))
-        this.#closeMalformed(client, TOO_BIG_CODE)
-      else this.#receive(client, type, body, frameBytes)
+        return this.#closeMalformed(client, TOO_BIG_CODE)
+      return this.#receive(client, type, body, frameBytes)
     })
   }
 
-  #receive(client: Client, type: unknown, body: unknown, sizeBytes: number): void {
+  async #receive(client: Client, type: unknown, body: unknown, sizeBytes: number): Promise<void> {
     const joined = this.#joined.get(client.sessionId)
     const session = this.#session
     if (joined === undefined || session === null) return
@@ -264,7 +278,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       inputsCounter.inc({ outcome: 'refused' })
       return page.send('nack', { seq: extractSeq(body), error: message.reason })
     }
-    session.receive(who, page, message.value).catch((error: unknown) => session.failures.reportBug('A message', error))
+    await session.receive(who, page, message.value)
   }
 
   #closeMalformed(client: Client, code: number = CLOSE_CODES.flood): void {
@@ -280,15 +294,6 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     const place = who?.role === 'student' && session !== null ? seatOf(session.record, who.id) : null
     recordDisconnect(why, { class: this.roomId, ...place })
     dismiss(client, code, reason)
-  }
-
-  #guard<T>(what: string, work: () => T): T | null {
-    try {
-      return work()
-    } catch (error) {
-      this.#session?.failures.reportBug(what, error)
-      return null
-    }
   }
 }
 

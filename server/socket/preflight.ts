@@ -1,5 +1,3 @@
-import type { IncomingMessage } from 'node:http'
-import type { Duplex } from 'node:stream'
 import { WebSocketServer } from 'ws'
 import type { WebSocket } from 'ws'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
@@ -10,6 +8,8 @@ import {
   PROBE_REPLY_BYTES,
   PROBE_REQUEST_BYTES,
 } from '#shared/wire/preflight.ts'
+import type { Upgrade } from '../http/listener.ts'
+import { GuardedSocket } from '../infra/connection-errors.ts'
 import { networkOf } from '../infra/networks.ts'
 import { TokenBucket } from '../infra/rate-limiter.ts'
 import { requesterAddress } from '../infra/proxies.ts'
@@ -66,6 +66,7 @@ const PROBES_PER_SECOND = 8
  */
 export class PreflightConnections {
   readonly #server = new WebSocketServer({
+    WebSocket: GuardedSocket,
     noServer: true,
     maxPayload: PROBE_REQUEST_BYTES,
     perMessageDeflate: false,
@@ -82,7 +83,7 @@ export class PreflightConnections {
    * Handles an upgrade request. Over the limits, it still accepts the connection and closes it with a "busy" code,
    * because a browser cannot distinguish a refused upgrade from a network that blocks WebSockets.
    */
-  handleUpgrade(request: IncomingMessage, socket: Duplex, head: Buffer): void {
+  handleUpgrade({ request, socket, head }: Upgrade): void {
     const network = networkOf(requesterAddress(request, this.#trust))
     // Connections that are being closed as busy do not count, or one network could make the server busy for all.
     const openTotal = [...this.#open.values()].reduce((sum, count) => sum + count, 0)

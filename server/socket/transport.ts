@@ -1,19 +1,20 @@
 import { randomUUID } from 'node:crypto'
-import type { IncomingMessage, Server } from 'node:http'
+import type { IncomingMessage } from 'node:http'
 import { WebSocketTransport } from '@colyseus/ws-transport'
 import { WebSocketServer } from 'ws'
 import type { WebSocket } from 'ws'
 import { LESSON_MESSAGE_BYTES_MAX, MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
 import { CheckedSocket } from './checked-socket.ts'
-import { findReservation } from '../ownership/reservations.ts'
+import { findReservedRole } from '../ownership/reservations.ts'
 import { networkOf } from '../infra/networks.ts'
 import { TokenBucket, RateLimiter } from '../infra/rate-limiter.ts'
 import { connectionsGauge, disconnectsCounter } from '../infra/metrics.ts'
 import { requesterAddress } from '../infra/proxies.ts'
 import type { ProxyTrust } from '../infra/proxies.ts'
 import { scaleTimeout } from '../infra/timeouts.ts'
-import { PREFLIGHT_PATH, PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
-import { PreflightConnections } from './preflight.ts'
+import type { PreflightConnections } from './preflight.ts'
+import type { Upgrade } from '../http/listener.ts'
+import { emitGuarded } from '../infra/connection-errors.ts'
 import { refuseUpgrade } from '../http/errors.ts'
 import { isSameOrigin } from '../http/site/same-origin.ts'
 import { logger } from '../infra/logger.ts'
@@ -81,10 +82,12 @@ export class ClassTransport extends WebSocketTransport {
     noServer: true,
     maxPayload: LESSON_MESSAGE_BYTES_MAX,
   })
+  readonly #preflight: PreflightConnections
   #connectionCount = 0
 
-  constructor(server: Server, trust: ProxyTrust) {
-    super({ ...SOCKET_OPTIONS, server, maxPayload: MESSAGE_BYTES_MAX, pingInterval: 0 })
+  constructor(trust: ProxyTrust, preflight: PreflightConnections) {
+    super({ ...SOCKET_OPTIONS, noServer: true, maxPayload: MESSAGE_BYTES_MAX, pingInterval: 0 })
+    this.#preflight = preflight
     // Runs before Colyseus's listener, because the room needs the connection's network.
     this.wss.prependListener('connection', (socket: CheckedSocket, request: IncomingMessage) => {
       socket.network = networkOf(requesterAddress(request, trust))
@@ -92,14 +95,19 @@ export class ClassTransport extends WebSocketTransport {
     this.wss.on('connection', (socket: WebSocket) => this.#startHeartbeat(socket))
   }
 
-  protected override listenForUpgrade(server: Server): void {
-    server.on('upgrade', (request, socket, head) => {
-      const upgrader = findReservation(request.url ?? '')?.role === 'instructor' ? this.#instructorServer : this.wss
-      upgrader.handleUpgrade(request, socket, head, connection => this.wss.emit('connection', connection, request))
-    })
+  /** Completes an upgrade from either listener, unless it comes from a page of another site. */
+  handleUpgrade(upgrade: Upgrade): void {
+    const { target, request, socket, head } = upgrade
+    if (!isSameOrigin(request.headers)) return refuseUpgrade(socket, '403 Forbidden')
+    if (target === 'preflight') return this.#preflight.handleUpgrade(upgrade)
+    const upgrader = findReservedRole(target) === 'instructor' ? this.#instructorServer : this.wss
+    upgrader.handleUpgrade(request, socket, head, connection =>
+      emitGuarded(this.wss, 'connection', [connection, request], () => connection.terminate()),
+    )
   }
 
   override shutdown(): void {
+    this.#preflight.terminateAll()
     this.#instructorServer.close()
     super.shutdown()
   }
@@ -136,35 +144,4 @@ export class ClassTransport extends WebSocketTransport {
       clearTimeout(timer)
     })
   }
-}
-
-// Filters WebSocket upgrades. Any that the browser code would not request is rejected before a library can parse it,
-// log it or allocate state for it.
-
-/** The URL that the Colyseus SDK requests: `/<process>/<class code>?sessionId=...`. */
-const ROOM_PATH = /^\/[\w-]{1,30}\/([2-9A-Z]{6})\?(?=(?:.*&)?sessionId=[\w-]{9,30}(?:&|$))[\w=&.%-]{1,300}$/
-
-/**
- * Wraps the server's current upgrade listeners. They receive only upgrades to a class that come from this site's pages
- * or from programs other than browsers. Preflight connections are handled here. Returns a function that terminates
- * them.
- */
-export function guardUpgrades(http: Server, trust: ProxyTrust): () => void {
-  const listeners = http.listeners('upgrade')
-  const preflight = new PreflightConnections(trust)
-  http.removeAllListeners('upgrade')
-  http.on('upgrade', (request, socket, head) => {
-    const code = ROOM_PATH.exec(request.url ?? '')?.[1]
-    const refusal =
-      request.url !== PREFLIGHT_PATH && code === undefined
-        ? '404 Not Found'
-        : !isSameOrigin(request.headers)
-          ? '403 Forbidden'
-          : null
-    if (refusal !== null) return refuseUpgrade(socket, refusal)
-    if (request.url === PREFLIGHT_PATH || code === PREFLIGHT_RESERVATION.roomId)
-      return preflight.handleUpgrade(request, socket, head)
-    for (const listener of listeners) listener.call(http, request, socket, head)
-  })
-  return () => preflight.terminateAll()
 }

@@ -25,6 +25,7 @@ import { reconnectQuota } from './cases/quotas/reconnect-quota.ts'
 import { costlyRefusals } from './cases/quotas/costly-refusals.ts'
 import { fullReplay } from './cases/quotas/full-replay.ts'
 import { publicLink } from './cases/http/public-link.ts'
+import { hostileInput } from './cases/http/hostile-input.ts'
 import { origins } from './cases/http/origins.ts'
 import { otherRoom } from './cases/class/other-room.ts'
 import { pages } from './cases/http/pages.ts'
@@ -152,6 +153,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   paths,
   origins,
   'public-link': publicLink,
+  'hostile-input': hostileInput,
   headers,
   pages,
   'recordings-cli': recordingsCli,

@@ -42,7 +42,7 @@ interface Holder extends OpenLink {
   isInDoubt: boolean
 }
 
-/** The public link of the only server. It emits `close` when a class loses it. */
+/** The public link of the only server. It emits `close` when a class loses it, and when it stops. */
 export class PublicLink extends EventEmitter<{ close: [] }> {
   readonly url: URL
   /** The port of the public listener. Whoever starts that sets the actual one. */
@@ -129,9 +129,10 @@ export class PublicLink extends EventEmitter<{ close: [] }> {
     if (this.#holder !== null) this.#holder.isInDoubt = true
   }
 
-  /** Stops the timer. The class's record is left as it is, so that a restart opens the link again. */
+  /** Stops the link for a shutdown. The class's record is left as it is, so that a restart opens the link again. */
   stop(): void {
     clearInterval(this.#timer)
+    this.emit('close')
   }
 
   async #check(holder: Holder): Promise<void> {
@@ -161,7 +162,7 @@ export class PublicLink extends EventEmitter<{ close: [] }> {
   #setHolder(next: Pick<Holder, 'code' | 'closesAtMs'> | null): void {
     const previous = this.#holder
     this.#holder = next && { ...next, isVerified: false, failure: null, checkedAtMs: -Infinity, isInDoubt: false }
-    this.stop()
+    clearInterval(this.#timer)
     if (previous !== null) {
       logger.info({ class: previous.code }, 'The public link was closed.')
       this.emit('close')

@@ -9,16 +9,18 @@
 
 import type { IncomingHttpHeaders, Server } from 'node:http'
 import type { Socket } from 'node:net'
-import type { Express, Request, RequestHandler, Response } from 'express'
+import type { Request, RequestHandler, Response } from 'express'
 import { LANGUAGES } from '#text/languages'
 import { textsIn } from '#text/server-errors'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { PREFLIGHT_PATH, PREFLIGHT_RESERVATION, STATUS_MISDIRECTED } from '#shared/wire/preflight.ts'
+import { STATUS_MISDIRECTED } from '#shared/wire/preflight.ts'
 import { isPublicRequest, markPublic } from '../../infra/proxies.ts'
 import { isSeatToken } from '../../infra/secrets.ts'
-import { findReservation } from '../../ownership/reservations.ts'
+import { findReservedRole } from '../../ownership/reservations.ts'
 import { readBearerKeys } from '../bearer-keys.ts'
 import { refuseUpgrade, sendError } from '../errors.ts'
+import { createListener } from '../listener.ts'
+import type { ListenerOptions, Upgrade } from '../listener.ts'
 import type { PublicLink } from './link.ts'
 
 const namesLink = (url: URL, host: unknown): boolean =>
@@ -37,7 +39,7 @@ export function guardPublicRequests(link: PublicLink): RequestHandler {
     if (!namesLink(link.url, headers.host)) return sendError(response, STATUS_MISDIRECTED, { code: 'unknown-host' })
     // A visitor who forges this header only redirects themselves.
     if (headers['x-forwarded-proto'] === 'http' && link.url.protocol === 'https:')
-      return response.redirect(308, link.url.origin + request.originalUrl.replace(/^(?!\/).*/, '/'))
+      return response.redirect(308, link.url.origin + request.originalUrl)
     if (link.code === null) return refuse(response, JOIN_ERROR_CODES.linkClosed, 'public-link-closed')
     if (hasOwnOrigin(link.url, headers) && readBearerKeys(headers)?.every(({ key }) => isSeatToken(key)) !== false)
       return next()
@@ -65,40 +67,28 @@ export function refuseMisdirected(link: PublicLink): RequestHandler {
 }
 
 /**
- * Lets `listener` serve `app`, and pass the WebSocket upgrades that it allows to the handlers of `main`. Its
- * connections end whenever the link closes. Returns a function that stops it.
+ * Creates the public listener. It passes on only the WebSocket upgrades that the link allows, and its connections end
+ * whenever the link closes.
  */
-export function servePublicLink(listener: Server, link: PublicLink, app: Express, main: Server): () => void {
-  const sockets = new Set<Socket>()
-  const disconnectAll = (): void => {
-    for (const socket of sockets) socket.destroy()
+export function createPublicListener(link: PublicLink, { onRequest, onUpgrade }: ListenerOptions): Server {
+  function filterUpgrade(upgrade: Upgrade): void {
+    const { target, request, socket } = upgrade
+    const isStudent = target !== 'preflight' && target.code === link.code && findReservedRole(target) === 'student'
+    const isOwnPage = namesLink(link.url, request.headers.host) && hasOwnOrigin(link.url, request.headers)
+    // Every refusal is the same, so that it does not reveal whether a class code is right.
+    if (!isOwnPage || !(isStudent || (target === 'preflight' && link.code !== null)))
+      return refuseUpgrade(socket, '404 Not Found')
+    if (isStudent) socket.once('close', () => link.recordDisconnect())
+    onUpgrade(upgrade)
   }
-  link.on('close', disconnectAll)
-  listener.on('connection', socket => {
+
+  const sockets = new Set<Socket>()
+  link.on('close', () => {
+    for (const socket of sockets) socket.destroy()
+  })
+  return createListener({ onRequest, onUpgrade: filterUpgrade }).on('connection', socket => {
     markPublic(socket)
     sockets.add(socket)
     socket.once('close', () => sockets.delete(socket))
   })
-  listener.on('request', app)
-  listener.on('upgrade', (request, socket, head) => {
-    const { url = '', headers } = request
-    const reservation = findReservation(url)
-    const isStudent = reservation?.role === 'student' && reservation.code === link.code
-    const isOwnPage = namesLink(link.url, headers.host) && hasOwnOrigin(link.url, headers)
-    // Every refusal is the same, so that it does not reveal whether a class code is right.
-    if (!isOwnPage || !(isStudent || (isPreflight(url) && link.code !== null)))
-      return refuseUpgrade(socket, '404 Not Found')
-    if (isStudent) socket.once('close', () => link.recordDisconnect())
-    main.emit('upgrade', request, socket, head)
-  })
-  return () => {
-    link.stop()
-    listener.close()
-    disconnectAll()
-  }
-}
-
-function isPreflight(url: string): boolean {
-  const { processId, roomId } = PREFLIGHT_RESERVATION
-  return url === PREFLIGHT_PATH || url.startsWith(`/${processId}/${roomId}?`)
 }

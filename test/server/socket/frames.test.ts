@@ -3,6 +3,8 @@ import { Packr } from 'msgpackr'
 import { afterAll, afterEach, beforeAll, describe, expect, test, vi } from 'vitest'
 import { CLOSE_CODES, JOIN_ERROR_CODES, LESSON_MESSAGE_BYTES_MAX, MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
 import { ClassSession } from '#server/class/class-session.ts'
+import { logger } from '#server/infra/logger.ts'
+import { ClassRoom } from '#server/socket/class-room.ts'
 import { CheckedSocket } from '#server/socket/checked-socket.ts'
 import { encodeFrame, encodeMessage, OPCODE, RawSocket, reserveSeat } from '../../attack/raw-socket.ts'
 import {
@@ -11,10 +13,11 @@ import {
   joinAt,
   openClassAt,
   removeStudentAt,
+  startRound,
   startTestServer,
   until,
 } from '../harness/classroom.ts'
-import type { TestServer } from '../harness/classroom.ts'
+import type { TestPage, TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
 import { closeLater } from '../../cleanup.ts'
 
@@ -103,13 +106,45 @@ describe('a connection', () => {
     const second = await joinAt(server.url, opened.code, { role: 'student', name: '', token })
     expect(await second.first('notice')).toMatchObject({ reason: { code: 'other-seat-page-closed' } })
   })
+})
 
-  test('whose message hits a bug stays open, and the instructor is told', async () => {
-    const { instructor } = await createTestClass(server.url, 0)
-    vi.spyOn(ClassSession.prototype, 'receive').mockRejectedValueOnce(new Error('bug'))
-    instructor.room.send('ping', { n: 1 })
-    await expectOk(instructor.command({ kind: 'real-names', on: true }))
-    expect(instructor.all('notice')).toMatchObject([{ reason: { code: 'paused-by-bug' } }])
+describe('a bug in the handling of one connection', () => {
+  const bug = new Error('bug')
+  const fail = (): never => {
+    throw bug
+  }
+  const ping = (eve: TestPage) => {
+    eve.room.send('ping', { n: 1 })
+    return until('the close', () => eve.closed)
+  }
+  const join = (eve: TestPage) =>
+    expect(joinAt(server.url, eve.room.roomId, { role: 'student', name: 'Late' })).rejects.toBeInstanceOf(Error)
+  // Colyseus declares this method as private.
+  const room = ClassRoom.prototype as unknown as { sendFullState(): void }
+
+  test.each<[string, () => unknown, (eve: TestPage) => Promise<unknown>]>([
+    ['a message', () => vi.spyOn(ClassSession.prototype, 'receive').mockRejectedValueOnce(bug), ping],
+    ['a join', () => vi.spyOn(ClassSession.prototype, 'join').mockRejectedValueOnce(bug), join],
+    ['a leave', () => vi.spyOn(ClassSession.prototype, 'leave').mockImplementationOnce(fail), eve => eve.leave()],
+    ['a request', () => vi.spyOn(ClassSession.prototype, 'checkAdmission').mockImplementationOnce(fail), join],
+    [
+      'a frame that Colyseus handles',
+      () => vi.spyOn(room, 'sendFullState').mockImplementationOnce(fail),
+      async eve => {
+        const late = await RawSocket.join(server.url, eve.room.roomId, { role: 'student', name: 'Late' })
+        late.answersPings = true
+        await until('the end', () => late.ended)
+      },
+    ],
+  ])('is logged, and does not stop the round: %s', async (_title, plantBug, provoke) => {
+    const { instructor, students } = await createTestClass(server.url, 2)
+    await startRound(instructor)
+    const log = vi.spyOn(logger, 'error')
+    plantBug()
+    await provoke(students[0]!)
+    await expect.poll(() => log.mock.calls).toMatchObject([[{ err: bug }, expect.any(String)]])
+    await expectOk(students[1]!.act({ kind: 'start-election' }))
+    await expectOk(instructor.command({ kind: 'end' }))
   })
 })
 

@@ -1,28 +1,22 @@
-import { LINK_SECRET_FRAGMENT } from '#shared/wire/public-link.ts'
 import { inBatches } from '../../../in-batches.ts'
-import { openClassAt, until } from '../../../server/harness/classroom.ts'
-import { httpRequest } from '../../../server/harness/played-class.ts'
+import { openClassAt } from '../../../server/harness/classroom.ts'
 import { rawRequest } from '../../../server/harness/public-link.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
+import { LINK_HOST, startLinkedTarget } from '../../linked-target.ts'
 
-const HOST = 'class.example'
 const GUESSES = 700
 
 export const publicLink: Attack = {
   description: 'a stranger comes through the public link with forged addresses and a stolen instructor key',
-  async run({ startServer }) {
-    const server = await startServer({ settings: { PUBLIC_URL: `https://${HOST}`, TRUSTED_PROXIES: 'loopback' } })
-    const secret = await until(
-      'the secret',
-      () => new RegExp(`${LINK_SECRET_FRAGMENT}(\\S+)\n`).exec(server.output)?.[1],
-    )
-    const listener = `http://${/must lead to ([\d.]+:\d+)/.exec(server.output)?.[1]}`
+  async run(context) {
+    const { server, secret, listener, openLink } = await startLinkedTarget(context)
     const [own, other] = [await openClassAt(server.url), await openClassAt(server.url)]
     const linkPath = `/api/classes/${own.code}/public-link`
-    await httpRequest(server.url, linkPath, { method: 'PUT', keys: [own.secret], body: { secret } })
+    await openLink(own)
     const statusOf = async (path: string, headers = {}, body?: object, method = 'POST'): Promise<number> =>
-      (await rawRequest(listener + path, { headers: { host: HOST, ...headers }, ...(body && { method, body }) })).status
+      (await rawRequest(listener + path, { headers: { host: LINK_HOST, ...headers }, ...(body && { method, body }) }))
+        .status
     const stolen = { authorization: `Bearer ${own.secret}` }
 
     assertBlocked((await statusOf(`/api/classes/${own.code}`)) === 200, 'a student did not find the class')
