@@ -3,6 +3,7 @@
 
 import type { Question } from '../../classroom/questions/question.ts'
 import type { Slide, TextSlide } from '../../classroom/session/slides.ts'
+import { withoutHiddenSlides } from './hidden-slides.ts'
 import { scanMarkup, textOfComment, trimLines } from './syntax.ts'
 
 type WrittenQuestion = Pick<Question, 'text' | 'options' | 'right'>
@@ -27,11 +28,14 @@ function splitNotes(text: string): { visible: string; notes: string } {
 export const withoutNotes = (text: string): string => splitNotes(text).visible
 
 /** The text of a slide follows its title, so even its first line can begin the notes. */
-const bodyOf = ({ markdown }: TextSlide): string => `\n${markdown}`
+const bodyOf = ({ markdown }: Pick<TextSlide, 'markdown'>): string => `\n${markdown}`
 
-/** Returns what the class may see of a slide. */
-export const slideWithoutNotes = <S extends Slide>(slide: S): S =>
-  slide.kind === 'text' ? { ...slide, title: withoutNotes(slide.title), markdown: withoutNotes(bodyOf(slide)) } : slide
+/** Returns what the class may see of a slide. One that was stored without being split may still be hidden. */
+export function slideWithoutNotes<S extends Slide>(slide: S): S {
+  if (slide.kind !== 'text') return slide
+  const visible = withoutHiddenSlides(slide)
+  return { ...slide, title: withoutNotes(visible.title), markdown: withoutNotes(bodyOf(visible)) }
+}
 
 /** Returns the texts of a question without their notes. The right answer is still among them. */
 export const questionWithoutNotes = ({ text, options, right }: WrittenQuestion): WrittenQuestion => ({

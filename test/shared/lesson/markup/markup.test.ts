@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { splitDeck } from '#shared/lesson/markup/deck.ts'
 import { FORMULA } from '#shared/lesson/markup/formulas.ts'
-import { notesIn, withoutNotes } from '#shared/lesson/markup/notes.ts'
+import { notesIn, slideWithoutNotes, withoutNotes } from '#shared/lesson/markup/notes.ts'
 
 describe('notes', () => {
   test.each([
@@ -65,6 +65,56 @@ describe('splitDeck', () => {
     'does not split %j',
     text => expect(split(text)).toBeNull(),
   )
+})
+
+describe('a hidden slide', () => {
+  const slideOf = (markdown: string, title = '') => ({ kind: 'text', title, markdown }) as const
+  const textsOf = (markdown: string) => splitDeck(slideOf(markdown))?.slides.map(slide => slide.title + slide.markdown)
+
+  describe.each([
+    'exclude: true\n# Secret\n???\nSecret note',
+    'name: answer\nweek: 3\n\nexclude:True\nSecret',
+    'exclude: true\r\nSecret\r\n--\r\nSecret too\r',
+    '# Secret\n<!-- exclude: true -->',
+    '<!-- .slide: data-visibility="hidden" -->\nSecret',
+    "Secret\n<!-- .slide: class='a'\n  data-visibility='hidden' -->",
+    '<section data-visibility=hidden>Secret</section>',
+    '## Secret {visibility="hidden"}',
+    '<!--\n_paginate: false\n_class: lead hidden\n-->\nSecret',
+    '<!-- _hide: true -->\nSecret',
+    '<style scoped>\nsection { display: none }\n</style>\nSecret',
+    'layout: center\nhide: true\n---\nSecret',
+  ])('%j', hidden => {
+    test('is left out wherever it stands in a deck', () => {
+      for (const index of [0, 1, 2])
+        expect(textsOf(['a', 'b'].toSpliced(index, 0, hidden).join('\n---\n'))).toEqual(['a', 'b'])
+    })
+
+    test('is left out and counted if it is pasted alone', () =>
+      expect(splitDeck(slideOf(hidden))).toMatchObject({ slides: [slideOf('')], hiddenCount: 1 }))
+
+    test('does not reach the class if it was stored unsplit', () =>
+      expect(slideWithoutNotes(slideOf(hidden, 'Secret'))).toEqual(slideOf('')))
+  })
+
+  test('is left out after front matter', () =>
+    expect(textsOf('---\nmarp: true\n---\n<!-- _class: hidden -->\nSecret\n---\nb')).toEqual(['b']))
+
+  test('is left out after a fence that is never closed', () =>
+    expect(textsOf('```\na\n---\nexclude: true\nSecret')).toEqual(['```\na']))
+
+  test('may be one pause of a slide', () => expect(textsOf('a\n--\nexclude: true\nSecret\n---\nb')).toEqual(['a', 'b']))
+
+  test.each([
+    'exclude: false\nShown',
+    'count: false\nShown',
+    'Shown\nexclude: true',
+    '```yaml\n---\nexclude: true\n```\nShown',
+    'Shown: `<!-- .slide: data-visibility="hidden" -->`',
+    '<!-- .slide: data-visibility="uncounted" -->\nShown',
+    '<!-- _class: hide-footer -->\nShown',
+    '<style scoped>footer { display: none }</style>\nShown',
+  ])('is not found in %j', text => expect(textsOf(`a\n---\n${text}`)?.[1]).toContain('Shown'))
 })
 
 describe('a formula', () => {

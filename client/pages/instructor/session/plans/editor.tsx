@@ -90,10 +90,11 @@ export function SessionPlanEditor({ session, initialPlan, onDone, onBack }: Sess
     change(removeSelected(draft))
     setUndoDraft(draft)
   }
-  const split = ({ slides, hadSettings }: Deck): void => {
+  const split = ({ slides, hadSettings, hiddenCount }: Deck): void => {
     change(replaceWithDeck(draft, slides))
     setUndoDraft(draft)
-    setFeedback(t[hadSettings ? 'splitWithoutSettings' : 'split']({ count: slides.length }))
+    const summary = t[hadSettings ? 'splitWithoutSettings' : 'split']({ count: slides.length })
+    setFeedback(hiddenCount === 0 ? summary : `${summary} ${t.hiddenLeftOut({ count: hiddenCount })}`)
   }
   const discard = (): void => {
     discardDraft(base)
