@@ -38,7 +38,7 @@ export function deserializeRound(text: string, choice: Pick<SoloChoice, 'mission
       position: settings.position,
       previousStars: [0, 1, 2, 3].find(stars => stars === previousStars),
     },
-    { inputs: inputsOf(recording), untilMs },
+    { inputs: inputsOf(recording), untilMs, settings },
   )
 }
 

@@ -55,13 +55,13 @@ export function createPracticeRound(choice: SoloChoice): Pick<LocalRound, 'missi
   return { mission, seed, settings, steps }
 }
 
-/** Starts a round in this page, or resumes one from `played`. */
-export function startSolo(choice: SoloChoice, played?: RoundProgress): SoloGame {
+/** Starts a round in this page, or resumes one from `played`, with the settings that it has recorded. */
+export function startSolo(choice: SoloChoice, played?: RoundProgress & Pick<LocalRound, 'settings'>): SoloGame {
   const { mission, seed } = choice
   const ids = nodeIds(choice.nodes)
   const seat = chooseSeat(choice)
   const round = createPracticeRound(choice)
-  const { settings } = round
+  const { settings } = played ?? round
   const node = ids[seat] ?? fail(`a cluster of ${ids.length} has no seat ${seat}`)
   const evaluation = watchRound(mission, { seed, settings }, node, () => local.link.sim)
   const { results } = evaluation
@@ -69,6 +69,7 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress): SoloGame 
   const local = createLocalGame(
     {
       ...round,
+      settings,
       seat,
       name: texts.you,
       cluster: texts.cluster,

@@ -33,6 +33,7 @@ export function recordingHeadersOf(playing: RoundRecord): RecordingHeader[] {
     const settings = {
       ...createSettings(mission, seed, nodes, durationMs, level, playedBy, {}, chosen),
       ...(stage === undefined ? {} : { stage }),
+      ...playing.stageSettings,
       ...(turn === undefined ? {} : { turn }),
       ...(position === undefined ? {} : { position }),
     }

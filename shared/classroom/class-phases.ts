@@ -136,10 +136,12 @@ export function startRound(
     mission.setup.assignRoles === undefined && !hasHeadStart
       ? undefined
       : { missionId: id, seats: record.clusters.map(({ seats }) => nextSoloRoleSeat(record, id, seats)) }
+  const stageSettings = stage && mission.stages[stage].settings
   const playing: RoundRecord = {
     round,
     ...(record.practiceRounds === undefined ? {} : { roundNumber: roundNumberOf(record, round) }),
     setup: record.setup,
+    ...(stageSettings && { stageSettings }),
     durationMs: minutesToSimulatedMs(mission, level, roundMinutesOf(record.setup)),
     chaos: chaos || isChallenge,
     ...(record.plan === undefined || isChallenge ? {} : { plan: record.plan }),

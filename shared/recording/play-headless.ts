@@ -82,7 +82,7 @@ export function headlessRoundSettings(mission: MissionModel, options: HeadlessOp
   const playedBy = seats.map(() => 'bot' as const)
   return {
     ...createSettings(mission, seed, nodes, options.durationMs, options.level ?? 'L2', playedBy, beliefs),
-    ...(options.stage && { stage: options.stage }),
+    ...(options.stage && { stage: options.stage, ...mission.stages?.[options.stage].settings }),
     ...(position === undefined ? {} : { position }),
     ...(parameters === undefined ? {} : { chosen: parameters }),
   }

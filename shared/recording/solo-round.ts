@@ -63,6 +63,7 @@ export function setUpSoloRound(
     settings: {
       ...createSettings(mission, seed, nodes, durationMs, level, playedBy, {}, setup?.parameters),
       ...(stage && { stage }),
+      ...setup?.settings,
       ...(isSelfPaced && { isSelfPaced }),
       ...(setup && mission.setup.giveHeadStart && { turn: setup.favoursPeer ? (seat + 1) % nodes : seat }),
       ...(specialSeat < 0 ? {} : { turn: specialSeat }),

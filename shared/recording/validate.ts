@@ -57,6 +57,7 @@ const settings = z.strictObject({
   beliefs: z.record(z.string().max(2), z.string().max(80)),
   playedBy: z.array(playedBy).max(NODES_MAX),
   hasClients: z.boolean(),
+  refreshesFirstRequests: z.literal(true).exactOptional(),
   isSelfPaced: z.literal(true).exactOptional(),
   durationMs: ms,
   position: z.string().max(80).exactOptional(),

@@ -48,6 +48,7 @@ export const stages: StagesDefinition<QuorumStoreTypes> = {
   // A third copy is slow, which calls for W = 2 at most. A node is often down, which rules out R = N.
   challenge: {
     clients: writers,
+    settings: { refreshesFirstRequests: true },
     level: 'L3',
     minutes: 2,
     plans: [rollingMaintenance(30_000), rollingMaintenance(37_500)],

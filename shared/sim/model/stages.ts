@@ -26,7 +26,11 @@ export interface StageModel<S extends MissionTypes = MissionTypes> {
   prepareNode?(self: Self<S>, rng: Rng, students: readonly NodeId[]): void
   /** Timings that differ from the mission's. Rules and briefings do not know them, and must not print them. */
   timings?: Timings
+  /** Settings that new rounds of the stage record. They change its behaviour without a new version of the mission. */
+  settings?: StageSettings
 }
+
+export type StageSettings = Pick<Settings, 'refreshesFirstRequests'>
 
 /** How the rounds of one stage are set up. */
 interface StageSetup<S extends MissionTypes = MissionTypes> extends StageModel<S> {

@@ -136,6 +136,11 @@ export interface Settings {
   stage?: Stage
   /** Set for a solo round whose clock follows the student. The simulation ignores it. See `SelfPacing`. */
   isSelfPaced?: true
+  /**
+   * Set if each scripted client decides its first request again as it sends it, with the parameters that students have
+   * chosen since time 0. Recordings of version 2.0.0 lack it, and so replay as they were played.
+   */
+  refreshesFirstRequests?: true
   /** The initial offset of each node's clock, by seat. */
   clockOffsetsMs: readonly number[]
   /** The one-way latency of every link in the absence of faults. */

@@ -7,7 +7,7 @@ import { assert, fail } from '../model/assert.ts'
 import type { SimulatedClient, OutgoingMessage } from '../model/world.ts'
 import type { Run } from '../model/run.ts'
 import type { MissionTypes, NodeId, RequestId, Rng, SimMs, FactNo } from '../model/types.ts'
-import type { RandomClients } from '../model/workload.ts'
+import type { RandomClients, ScriptedClients } from '../model/workload.ts'
 import { clientsOfStage } from '../model/stages.ts'
 import { linkAt } from '../network/links.ts'
 
@@ -43,14 +43,11 @@ function reachableFrom(run: Run, node: NodeId): NodeId[] {
   return run.ids.filter((_, to) => to !== from && nodeAt(run, to).isUp && isOpen(from, to) && isOpen(to, from))
 }
 
-/** Schedules the client's next request, unless its script has ended. */
-export function scheduleNextRequest(run: Run, client: number): void {
+/** Asks the script for a client's next request, given the current state. */
+function runScript(run: Run, workload: ScriptedClients<MissionTypes>, client: number) {
   const { nowMs, settings, clients } = run.world
-  const workload = clientsOfStage(run.mission, settings)
   const { n, history } = clients[client] as SimulatedClient
-  if (workload.script === undefined)
-    return schedule(run, nextRequestAtMs(run, workload, client, n), { kind: 'ask', client })
-  const request = workload.script({
+  return workload.script({
     client,
     n: n + 1,
     nowMs,
@@ -66,6 +63,25 @@ export function scheduleNextRequest(run: Run, client: number): void {
     sharedRng: sharedClientRng(run),
     reachableFrom: node => reachableFrom(run, node),
   })
+}
+
+/** Returns the operation that replaces a client's scheduled one by `Settings.refreshesFirstRequests`, if any. */
+export function refreshedOperation(run: Run, client: number): MissionTypes['operation'] | undefined {
+  const { settings, clients } = run.world
+  if (settings.refreshesFirstRequests !== true || clients[client]?.n !== 0) return undefined
+  const workload = clientsOfStage(run.mission, settings)
+  const request = workload.script === undefined ? null : runScript(run, workload, client)
+  return request !== null && 'operation' in request ? request.operation : undefined
+}
+
+/** Schedules the client's next request, unless its script has ended. */
+export function scheduleNextRequest(run: Run, client: number): void {
+  const { nowMs, settings, clients } = run.world
+  const workload = clientsOfStage(run.mission, settings)
+  const { n } = clients[client] as SimulatedClient
+  if (workload.script === undefined)
+    return schedule(run, nextRequestAtMs(run, workload, client, n), { kind: 'ask', client })
+  const request = runScript(run, workload, client)
   if (request === null) return
   if ('decideAtMs' in request)
     return schedule(run, Math.max(request.decideAtMs, nowMs + 1), { kind: 'run-script', client })

@@ -5,7 +5,14 @@
 // mission may instead script every request; see `ScriptedClients`.
 
 import { requestIdOf } from '../model/clients.ts'
-import { finishRequest, clientRng, findPendingRequest, sharedClientRng, abandonRequest } from './client-replies.ts'
+import {
+  finishRequest,
+  clientRng,
+  findPendingRequest,
+  sharedClientRng,
+  abandonRequest,
+  refreshedOperation,
+} from './client-replies.ts'
 import { clockAt } from '../engine/clock.ts'
 import { assert } from '../model/assert.ts'
 import { BACKLOG_MAX, PENDING_REQUESTS_MAX } from '../model/limits.ts'
@@ -56,8 +63,10 @@ function drawRequest(run: Run, client: number, state: SimulatedClient): NextRequ
 /** Starts a client's next request: the scripted one, or else a random one. */
 export function startRequest(run: Run, client: number, scripted: NextRequest | undefined): void {
   const state = run.world.clients[client] as SimulatedClient
+  const refreshed = refreshedOperation(run, client)
   const n = ++state.n
-  const { node, operation } = scripted ?? drawRequest(run, client, state)
+  const { node, operation: scheduled } = scripted ?? drawRequest(run, client, state)
+  const operation = refreshed ?? scheduled
   const now = run.world.nowMs
   const { deadlineMs = run.mission.workload.deadlineMs } = clientsOfStage(run.mission, run.world.settings)
   state.pending = {

@@ -366,7 +366,7 @@ export function settingsOf(mission: Mission, options: DecisionCardRoundOptions):
   const playedBy = nodeIds(nodes).map((_, seat) => (seats.includes(seat) ? ('student' as const) : ('bot' as const)))
   return {
     ...createSettings(mission, seed, nodes, durationMs, level, playedBy, {}, parameters),
-    ...(stage && { stage }),
+    ...(stage && { stage, ...mission.stages[stage].settings }),
     ...(position && { position }),
     ...(turn !== undefined && { turn }),
   }

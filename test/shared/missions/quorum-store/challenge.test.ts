@@ -1,0 +1,112 @@
+import { readFileSync } from 'node:fs'
+import { describe, expect, test } from 'vitest'
+import { recordingHeadersOf } from '#server/round/recordings.ts'
+import { createClassRecord, startBriefing, startRound } from '#shared/classroom/class-phases.ts'
+import type { RoundRecord } from '#shared/classroom/class-record.ts'
+import type { Exercise } from '#shared/classroom/exercises.ts'
+import { setupOfStage } from '#shared/classroom/stage-setup.ts'
+import { faults } from '#shared/faults/index.ts'
+import { missionOf, missions } from '#shared/missions/index.ts'
+import type { QuorumSizes } from '#shared/missions/quorum-store/state.ts'
+import { playHeadlessRound } from '#shared/recording/play-headless.ts'
+import { setUpSoloRound, soloOptionsOfStage } from '#shared/recording/solo-round.ts'
+import { assert } from '#shared/sim/model/assert.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import type { Settings } from '#shared/sim/model/types.ts'
+import { startSimulation } from '#shared/sim/simulation.ts'
+import { tierOf } from '../../../missions.ts'
+import { parseRecording, replay } from '../../../recordings.ts'
+import { sampleCases, sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { check } from '../../lesson/homework/solved.ts'
+
+const mission = missionOf({ missionId: 'quorum-store' })
+const solo = soloOptionsOfStage(mission, 'challenge')
+const soloSettings = (seed: number): Settings => setUpSoloRound(mission, { ...solo, seed }, solo.seat).settings
+
+const choose = (sizes: QuorumSizes, atMs = 0): Input => ({
+  kind: 'act',
+  atMs,
+  seat: 0,
+  action: { kind: 'set-quorum-sizes', ...sizes },
+})
+
+function play(seed: number, settings: Settings, inputs: readonly Input[]): Fact[] {
+  const facts: Fact[] = []
+  const sim = startSimulation({ mission, faults, skipDigest: true, sink: fact => facts.push(fact) }, seed, settings)
+  for (const input of inputs) sim.submit(input)
+  return facts
+}
+
+function startInClass(): RoundRecord {
+  const setup = setupOfStage(mission, 'challenge', solo.nodes)
+  const briefed = startBriefing(missions, { ...createClassRecord(mission, ''), setup }, ['ada'])
+  assert(briefed.ok, 'the briefing was refused')
+  const started = startRound(missions, briefed.record, [{ recordingId: 'r', seed: 1 }], true, new Set(['ada']))
+  assert(started.ok && started.record.playing !== null, 'the round was refused')
+  return started.record.playing
+}
+
+const classSettings = (playing: RoundRecord): Settings => recordingHeadersOf(playing)[0]!.settings
+
+describe('the challenge', () => {
+  test.each([
+    ['alone', () => soloSettings(1), 0],
+    ['alone, just before they are sent', () => soloSettings(1), 999],
+    ['in a class', () => classSettings(startInClass()), 0],
+  ])('sends its first writes with the R and W that were chosen %s', (_title, settings, atMs) => {
+    const sizes = { readQuorum: 1, writeQuorum: 5 }
+    const facts = play(1, settings(), [choose(sizes, atMs), { kind: 'end', atMs: 2_000 }])
+    const operations = facts.flatMap(fact => (fact.kind === 'requested' ? [fact.operation] : []))
+    expect(operations).toMatchObject(Array.from({ length: solo.nodes }, () => sizes))
+  })
+
+  test.each(seedsUpTo(sampleSize({ test: 1, soak: 10 })))(
+    'violates safety only if R + W is at most N, with seed %i',
+    tierOf(mission.id),
+    seed => {
+      const settings = soloSettings(seed)
+      const { level, nodes, durationMs } = settings
+      const planned = playHeadlessRound(
+        mission,
+        { stage: 'challenge', level, nodes, seed, durationMs, rules: 'good', chaos: 'default' },
+        () => {},
+      )
+      const isUnsafe = (sizes: QuorumSizes): boolean =>
+        play(seed, settings, [choose(sizes), ...planned.inputs]).some(
+          fact => fact.kind === 'violated' && fact.severity === 'severe',
+        )
+      const sizes = [1, 2, 3, 4, 5]
+      const overlapping = sizes.flatMap(readQuorum =>
+        sizes.slice(-readQuorum).map(writeQuorum => ({ readQuorum, writeQuorum })),
+      )
+      expect(sampleCases(overlapping, 2).filter(isUnsafe)).toEqual([])
+      expect(isUnsafe({ readQuorum: 1, writeQuorum: 1 })).toBe(true)
+    },
+  )
+})
+
+// Version 2.0.0 wrote these files. They are valid until the mission gets a new version.
+describe('after an update from version 2.0.0', () => {
+  const read = (name: string): string => readFileSync(new URL(`version-2.0.0/${name}`, import.meta.url), 'utf8')
+
+  test('a challenge with R = 1 and W = 5 replays as it was played', () => {
+    const parsed = parseRecording(read('challenge.jsonl'))
+    assert(parsed.ok, 'the recording was refused')
+    expect(replay(parsed.recording)).toMatchObject({ version: 'same', digestOk: true, violations: { length: 13 } })
+  })
+
+  test('a homework code verifies', () => {
+    const { exercise, code, digest } = JSON.parse(read('homework.json')) as {
+      exercise: Exercise
+      code: string
+      digest: string
+    }
+    expect(check(code, { mission, exercise })).toMatchObject({ ok: true, outcome: { digest } })
+  })
+
+  test("a class's challenge in progress keeps its settings", () => {
+    const { stageSettings: _added, ...stored } = startInClass()
+    expect(classSettings(stored).refreshesFirstRequests).toBeUndefined()
+  })
+})
