@@ -111,7 +111,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     mayClaim: () => lock?.isHeld ?? true,
   })
   const publicLink = options.publicLink === undefined ? null : new PublicLink(options.publicLink, classes, store)
-  const transport = new ClassTransport(trust, new PreflightConnections(trust))
+  const transport = new ClassTransport(trust, new PreflightConnections(trust, () => publicLink?.recordFlood()))
   const server = defineServer({
     rooms: { [CLASS_ROOM_NAME]: defineRoom(ClassRoom, { classes }) },
     ...cluster?.colyseusOptions,

@@ -19,7 +19,7 @@ import { TooManyGuesses } from './guess-limit.ts'
 import { joinRoutes } from './join-routes.ts'
 import { lessonRoutes } from './lessons.ts'
 import type { PublicLink } from './public-link/link.ts'
-import { guardPublicRequests, isHiddenClass, refuseMisdirected } from './public-link/listener.ts'
+import { guardPublicRequests, isHiddenClass, refuseMisdirected, reportFloods } from './public-link/listener.ts'
 import { publicLinkRoutes } from './public-link/routes.ts'
 import { recordingRoutes } from './recordings.ts'
 import { sendError } from './errors.ts'
@@ -193,7 +193,7 @@ export function createApps(settings: AppOptions): { app: Express; publicApp: Exp
   Object.defineProperty(publicApp.request, 'ip', { value: PUBLIC_LINK_NETWORK })
   publicApp.use(common, guardPublicRequests(publicLink), studentRouter)
   pageRoutes(publicApp, { dist, build, listenerId: publicLink.listenerId })
-  publicApp.use(handleErrors())
+  publicApp.use(reportFloods(publicLink), handleErrors())
   return { app: router, publicApp }
 }
 

@@ -6,12 +6,11 @@
 // the answers that they would get one after the other: no guess slips through while earlier ones are being looked up,
 // and no right code is refused because others are in flight.
 
-import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
 import { logger } from '../infra/logger.ts'
 import { networkOf, PUBLIC_LINK_NETWORK } from '../infra/networks.ts'
 import { RateLimiter } from '../infra/rate-limiter.ts'
-import { RequestRefused } from '../infra/refusal.ts'
+import { NetworkLimitReached } from '../infra/refusal.ts'
 
 const WRONG_GUESSES = { points: 60, windowS: 300 }
 /**
@@ -21,10 +20,10 @@ const WRONG_GUESSES = { points: 60, windowS: 300 }
 const PUBLIC_WRONG_GUESSES = { points: 600, windowS: 60 }
 
 /** A request from a network that has reached the limit. The app answers it with status 429. */
-export class TooManyGuesses extends RequestRefused {
+export class TooManyGuesses extends NetworkLimitReached {
   override name = 'TooManyGuesses'
   constructor() {
-    super(JOIN_ERROR_CODES.tooMany, { code: 'too-many-attempts' })
+    super({ code: 'too-many-attempts' })
   }
 }
 

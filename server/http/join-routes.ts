@@ -57,13 +57,24 @@ export function joinRoutes(router: Express, ports: RouteDependencies, basePath =
     return row === null ? null : { ...row, record: recordOf(row) }
   }
 
+  /** A returning student's page sends their token, with which they find their class even at the limit. */
+  async function hasStudentToken(request: Request, code: string | null): Promise<boolean> {
+    const token = readSingleKey(request.headers)
+    const record = token === '' ? null : ((await readKeys(request, code))?.record ?? null)
+    return record !== null && findStudentByToken(record, token) !== null
+  }
+
   studentRouter.get('/api/classes/:code', async (request, response) => {
     const code = parseClassCode(request.params.code)
     const isExempt = isKnown(request, code)
     const lookup = code === null ? Promise.resolve(null) : summaries.read(networkOf(request.ip), code, isExempt)
     const { summary } = await guesses.require(
       request,
-      lookup.then(found => ({ summary: found, wrongGuesses: found === null ? 1 : 0, isExempt })),
+      lookup.then(async found => ({
+        summary: found,
+        wrongGuesses: found === null ? 1 : 0,
+        isExempt: isExempt || (await hasStudentToken(request, code)),
+      })),
     )
     if (summary === null) return sendError(response, JOIN_ERROR_CODES.noClass, NO_CLASS)
     // Only the owner knows how many students are connected. If it is unavailable, the stored summary will do.

@@ -14,6 +14,14 @@ export class RequestRefused extends Error {
   }
 }
 
+/** A request that is refused by a limit which all senders on its network share. */
+export class NetworkLimitReached extends RequestRefused {
+  override name = 'NetworkLimitReached'
+  constructor(reason: ServerError) {
+    super(JOIN_ERROR_CODES.tooMany, reason)
+  }
+}
+
 /** HTTP status for a well-formed request whose content is not acceptable. */
 export const UNPROCESSABLE = 422
 

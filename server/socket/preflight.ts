@@ -12,7 +12,7 @@ import type { Upgrade } from '../http/listener.ts'
 import { GuardedSocket } from '../infra/connection-errors.ts'
 import { networkOf } from '../infra/networks.ts'
 import { TokenBucket } from '../infra/rate-limiter.ts'
-import { requesterAddress } from '../infra/proxies.ts'
+import { isPublicRequest, requesterAddress } from '../infra/proxies.ts'
 import type { ProxyTrust } from '../infra/proxies.ts'
 import { getMessageBytes, Protocol } from '@colyseus/core'
 import { Encoder, Reflection } from '@colyseus/schema'
@@ -74,8 +74,11 @@ export class PreflightConnections {
   })
   readonly #open = new Map<string, number>()
   readonly #trust: ProxyTrust
+  readonly #onPublicLinkFull: () => void
 
-  constructor(trust: ProxyTrust) {
+  /** `onPublicLinkFull` is called whenever a connection through the public link finds no place. */
+  constructor(trust: ProxyTrust, onPublicLinkFull: () => void) {
+    this.#onPublicLinkFull = onPublicLinkFull
     this.#trust = trust
   }
 
@@ -88,6 +91,7 @@ export class PreflightConnections {
     // Connections that are being closed as busy do not count, or one network could make the server busy for all.
     const openTotal = [...this.#open.values()].reduce((sum, count) => sum + count, 0)
     const isBusy = openTotal >= CONNECTIONS_MAX || (this.#open.get(network) ?? 0) >= CONNECTIONS_PER_NETWORK_MAX
+    if (isBusy && isPublicRequest(request)) this.#onPublicLinkFull()
     // A hard limit that includes those connections. Beyond it, drop the socket without a reply.
     if (isBusy && this.#server.clients.size >= CONNECTIONS_MAX * 2) return void socket.destroy()
     this.#server.handleUpgrade(request, socket, head, connection => {

@@ -45,6 +45,7 @@ export type ServerError =
   | { code: 'wrong-projector-key' }
   // The public link
   | { code: 'public-link-closed' }
+  | { code: 'public-link-flooded' }
   | { code: 'public-link-students-only' }
   | { code: 'public-link-secret-required' }
   | { code: 'unknown-host' }

@@ -12,7 +12,7 @@ export const PUBLIC_LINK_META = 'public-link'
 
 /** The first step that failed when the server requested its own start page, and then a WebSocket, through the link. */
 export type LinkFailure =
-  | { code: 'dns' | 'connection' | 'certificate' | 'wrong-port' | 'rewritten-host' | 'websocket' }
+  | { code: 'dns' | 'connection' | 'certificate' | 'wrong-port' | 'rewritten-host' | 'rate-limited' | 'websocket' }
   /** Something other than Netsplit answered, with this HTTP status. */
   | { code: 'page'; status: number }
 
@@ -24,6 +24,8 @@ export interface OpenLink {
   isVerified: boolean
   /** Null if the latest check passed, or none has finished. */
   failure: LinkFailure | null
+  /** Whether a limit that all visitors share has refused somebody within the last minute. */
+  isFlooded: boolean
 }
 
 /** The response to every request for `/api/classes/CODE/public-link`. */

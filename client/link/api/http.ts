@@ -12,6 +12,7 @@ import { detectProxyError } from './proxy-error.ts'
  * `isTransient`: the server is unreachable or busy, so a retry may succeed. `needsKey`: the status was 401.
  * `needsLink`: the token was merged or replaced, and only a personal link signs its student in again.
  * `isNotAdmitted`: the class admits personal links only for now, so the token may become valid again.
+ * `isRateLimited`: the server answered with status 429, so the network works.
  */
 export type ApiResult<T> =
   | { ok: true; value: T }
@@ -24,6 +25,7 @@ export type ApiResult<T> =
       needsKey?: true
       needsLink?: true
       isNotAdmitted?: true
+      isRateLimited?: true
     }
 
 export interface RequestOptions {
@@ -69,7 +71,8 @@ export async function fetchJson<T>(
           ...(payload?.reason?.code === 'names-erased' ? { isErased: true } : {}),
           ...(['seat-merged', 'seat-link-replaced'].includes(payload?.reason?.code ?? '') ? { needsLink: true } : {}),
           ...(payload?.reason?.code === 'link-required' ? { needsLink: true, isNotAdmitted: true } : {}),
-          ...(response.status >= 500 || response.status === JOIN_ERROR_CODES.tooMany ? { isTransient: true } : {}),
+          ...(response.status >= 500 ? { isTransient: true } : {}),
+          ...(response.status === JOIN_ERROR_CODES.tooMany ? { isTransient: true, isRateLimited: true } : {}),
         }
   } catch {
     return { ok: false, reason: texts.link.noAnswerTry, isNotFound: false, isTransient: true }

@@ -221,7 +221,7 @@ export function connectToRoom(
     disconnect()
     socketFailures = didSocketFail ? socketFailures + 1 : 0
     blocked.value = didSocketFail && (blocked.value || socketFailures >= BLOCKED_ATTEMPTS_MIN)
-    busy.value = failedCode === JOIN_ERROR_CODES.unavailable
+    busy.value = failedCode === JOIN_ERROR_CODES.unavailable || failedCode === JOIN_ERROR_CODES.tooMany
     const verdict = classifyFailure(failedCode, reason)
     if (verdict?.by === 'noClass') noClassAttempts++
     const isClassRestoring = verdict?.by === 'noClass' && hasConnected && noClassAttempts < NO_CLASS_ATTEMPTS_MAX

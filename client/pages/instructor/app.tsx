@@ -23,7 +23,7 @@ import './class/people.css'
 import './session/session.css'
 import { LobbyPage } from './lobby/lobby.tsx'
 import { MissingSecretPage, OpenClassPage } from './class/open-class.tsx'
-import { LinkDownNotice } from './public-link/link-button.tsx'
+import { PublicLinkNotice } from './public-link/link-button.tsx'
 import { RoundView } from './round/round.tsx'
 import { EndLessonDialog, useShowsHome } from './home/home-switch.tsx'
 import { InstructorSession } from './state/session.ts'
@@ -136,7 +136,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
               : (link.proxyError.value ?? texts.link.lost)}
           </Notice>
         )}
-        <LinkDownNotice session={session} lobby={lobby} />
+        <PublicLinkNotice session={session} lobby={lobby} />
         {lobby.phase === 'round' && lobby.loadState !== '' && (
           <Notice kind="info">{common.loadState[lobby.loadState]}</Notice>
         )}

@@ -5,7 +5,7 @@ import type { ClassSummary } from '#shared/wire/messages.ts'
 import { ClassCodeInput } from '../../components/class/code-boxes.tsx'
 import { Button, LinkButton } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
-import { fetchClassSummary } from '../../link/api/classes.ts'
+import { fetchClassSummary, RateLimitError } from '../../link/api/classes.ts'
 import { loadSeat, playUrl, saveSeat } from '../../link/storage/seats.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/join'
@@ -19,7 +19,7 @@ import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
 /** State of the lookup of the typed class code. */
 type ClassLookup =
   | { state: 'nothing' | 'looking' | 'none' }
-  | { state: 'silent'; errorText: string }
+  | { state: 'silent' | 'limited'; errorText: string }
   | { state: 'found'; classInfo: ClassSummary }
 
 const LOOKUP_RETRY_MS = 3_000
@@ -39,7 +39,7 @@ function useClassLookup(code: string): ClassLookup {
         },
         (error: Error) => {
           if (isCancelled) return
-          setLookup({ state: 'silent', errorText: error.message })
+          setLookup({ state: error instanceof RateLimitError ? 'limited' : 'silent', errorText: error.message })
           timer = setTimeout(fetchClass, LOOKUP_RETRY_MS)
         },
       )
@@ -92,6 +92,7 @@ function LookupStatus({ lookup, droppedInput }: { lookup: ClassLookup; droppedIn
           </>
         ))}
       {lookup.state === 'looking' && <span>{texts.looking}</span>}
+      {lookup.state === 'limited' && <span>{lookup.errorText}</span>}
       {lookup.state === 'none' && (
         <>
           <Icon name="cross" />

@@ -21,6 +21,8 @@ import { PREFLIGHT_RESERVATION } from '#shared/wire/preflight.ts'
 const EXPIRY_INTERVAL_MS = 1_000
 /** The least time between checks through the tunnel. Each costs two requests of the provider's quota. */
 const CHECK_INTERVAL_MS = { working: 30_000, inDoubt: 3_000 }
+/** How long after a refusal the link counts as flooded. Its limit on wrong guesses lasts as long. */
+const FLOOD_MS = 60_000
 
 export interface PublicLinkOptions {
   /** The origin at which browsers reach the tunnel. */
@@ -34,7 +36,7 @@ export interface PublicLinkOptions {
 /** Returns the port of the public listener if the operator has chosen none. */
 export const defaultPublicPort = (port: number): number => (port === 0 ? 0 : port + 1)
 
-interface Holder extends OpenLink {
+interface Holder extends Omit<OpenLink, 'isFlooded'> {
   readonly code: string
   /** When the latest check ended, on the clock of `performance.now()`. Infinity while one runs. */
   checkedAtMs: number
@@ -56,6 +58,8 @@ export class PublicLink extends EventEmitter<{ close: [] }> {
   readonly #store: Store
   readonly #changes = new SerialQueue()
   #holder: Holder | null = null
+  /** Unix ms. */
+  #floodedAtMs = -Infinity
   #timer: NodeJS.Timeout | undefined
 
   constructor({ url, port, isPermanent }: PublicLinkOptions, classes: ClassRegistry, store: Store) {
@@ -119,7 +123,12 @@ export class PublicLink extends EventEmitter<{ close: [] }> {
     return {
       url: this.url.origin,
       isPermanent: this.#isPermanent,
-      open: holder && { closesAtMs: holder.closesAtMs, isVerified: holder.isVerified, failure: holder.failure },
+      open: holder && {
+        closesAtMs: holder.closesAtMs,
+        isVerified: holder.isVerified,
+        failure: holder.failure,
+        isFlooded: this.#isFlooded,
+      },
       isTaken: holder === null && this.#holder !== null,
     }
   }
@@ -127,6 +136,15 @@ export class PublicLink extends EventEmitter<{ close: [] }> {
   /** Brings the next check forward. A student's connection that ends may be the first sign of a broken tunnel. */
   recordDisconnect(): void {
     if (this.#holder !== null) this.#holder.isInDoubt = true
+  }
+
+  /** Records that a limit which all visitors share has refused one of them. */
+  recordFlood(): void {
+    this.#floodedAtMs = this.#classes.wallClock.nowMs()
+  }
+
+  get #isFlooded(): boolean {
+    return this.#classes.wallClock.nowMs() < this.#floodedAtMs + FLOOD_MS
   }
 
   /** Stops the link for a shutdown. The class's record is left as it is, so that a restart opens the link again. */
@@ -138,7 +156,9 @@ export class PublicLink extends EventEmitter<{ close: [] }> {
   async #check(holder: Holder): Promise<void> {
     holder.checkedAtMs = Infinity
     holder.isInDoubt = false
-    holder.failure = await checkPublicLink(this.url, this.listenerId)
+    const failure = await checkPublicLink(this.url, this.listenerId)
+    // The check's WebSocket needs one of the places of `/preflight`, which a flood can take.
+    holder.failure = failure?.code === 'websocket' && this.#isFlooded ? null : failure
     holder.isVerified ||= holder.failure === null
     holder.isInDoubt ||= holder.failure !== null
     holder.checkedAtMs = performance.now()
@@ -224,6 +244,7 @@ async function checkPage(url: URL, listenerId: string): Promise<LinkFailure | nu
     if (page.length > PAGE_BYTES_MAX) break
   }
   if (status === 200 && page.includes(listenerId)) return null
+  if (status === 429) return { code: 'rate-limited' }
   if (page.includes('"code":"unknown-host"')) return { code: 'rewritten-host' }
   return headers.has(BUILD_HEADER) && status !== 308 ? { code: 'wrong-port' } : { code: 'page', status }
 }
@@ -245,6 +266,8 @@ async function checkWebSocket({ origin }: URL): Promise<LinkFailure | null> {
   })
   // Terminating a socket that is still connecting raises an error.
   socket.on('error', () => {})
+  // This ends the wait for a message.
+  socket.once('close', () => socket.emit('error', new Error('closed')))
   try {
     const signal = AbortSignal.timeout(STEP_TIMEOUT_MS)
     await once(socket, 'message', { signal })

@@ -9,12 +9,13 @@
 
 import type { IncomingHttpHeaders, Server } from 'node:http'
 import type { Socket } from 'node:net'
-import type { Request, RequestHandler, Response } from 'express'
+import type { ErrorRequestHandler, Request, RequestHandler, Response } from 'express'
 import { LANGUAGES } from '#text/languages'
 import { textsIn } from '#text/server-errors'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { STATUS_MISDIRECTED } from '#shared/wire/preflight.ts'
 import { isPublicRequest, markPublic } from '../../infra/proxies.ts'
+import { NetworkLimitReached } from '../../infra/refusal.ts'
 import { isSeatToken } from '../../infra/secrets.ts'
 import { findReservedRole } from '../../ownership/reservations.ts'
 import { readBearerKeys } from '../bearer-keys.ts'
@@ -44,6 +45,15 @@ export function guardPublicRequests(link: PublicLink): RequestHandler {
     if (hasOwnOrigin(link.url, headers) && readBearerKeys(headers)?.every(({ key }) => isSeatToken(key)) !== false)
       return next()
     sendError(response, JOIN_ERROR_CODES.badSecret, { code: 'public-link-students-only' })
+  }
+}
+
+/** Returns an error handler that reports the link's shared limits as a flood. Whoever meets one may be an honest student. */
+export function reportFloods(link: PublicLink): ErrorRequestHandler {
+  return (error: unknown, _request, response, next) => {
+    if (!(error instanceof NetworkLimitReached)) return next(error)
+    link.recordFlood()
+    sendError(response, error.status, { code: 'public-link-flooded' })
   }
 }
 

@@ -11,7 +11,13 @@ import type { WorkItem } from '#shared/wire/work.ts'
 import { recordOf } from '../../class/record-store.ts'
 import { networkOf } from '../../infra/networks.ts'
 import { RateLimiter } from '../../infra/rate-limiter.ts'
-import { tooManyRequestsError, RequestRefused, unavailableError, requireValid } from '../../infra/refusal.ts'
+import {
+  NetworkLimitReached,
+  tooManyRequestsError,
+  RequestRefused,
+  unavailableError,
+  requireValid,
+} from '../../infra/refusal.ts'
 import type { ClassState, Roster, WorkContext } from '../../work/roster.ts'
 import { identifyRequester, readBearerKeys } from '../bearer-keys.ts'
 import type { Requester } from '../bearer-keys.ts'
@@ -92,7 +98,10 @@ export function createWorkRouters(router: Router, ports: RouteDependencies, rost
     const record = recordOf(row)
     const key = `${row.classId} ${requester.role === 'student' ? requester.id : requester.role === 'instructor' ? requester.rank : network}`
     if (record === null) throw new RequestRefused(JOIN_ERROR_CODES.ended, { code: 'names-erased' })
-    if (!(await limiters[requester.role].consume(key))) throw tooManyRequestsError()
+    if (!(await limiters[requester.role].consume(key)))
+      throw requester.role === 'anyone'
+        ? new NetworkLimitReached({ code: 'too-many-requests' })
+        : tooManyRequestsError()
     const requireAuthorized = (state: ClassState): void => {
       if (role === 'anyone') return
       const current = identifyRequester({ ...row, ...state }, keys).requester

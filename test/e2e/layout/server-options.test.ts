@@ -45,7 +45,7 @@ describe.skipIf(isMissing('chromium'))('the instructor view is readable and acce
 describe.skipIf(isMissing('chromium'))('with a public link at a long hostname, the Spanish pages are readable', () => {
   const app = setUpApp('public-link')
   const url = 'https://unpremeditated-interdisciplinary-marguerite.ngrok-free.dev'
-  const working = { closesAtMs: 0, isVerified: true, failure: null }
+  const working = { closesAtMs: 0, isVerified: true, failure: null, isFlooded: false }
 
   async function visit(path: string, open: NonNullable<PublicLinkStatus['link']>['open']): Promise<Page> {
     const page = await app.laptop()

@@ -7,9 +7,11 @@ import { texts as frameText } from '#text/instructor-frame'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as joinText } from '#text/join'
 import { texts as controlText } from '#text/lesson-controls'
+import { texts as playText } from '#text/play'
 import { texts } from '#text/public-link'
 import { texts as errorText } from '#text/server-errors'
 import { texts as studentText } from '#text/students'
+import { inBatches } from '../../in-batches.ts'
 import { joinAt, startRound } from '../../server/harness/classroom.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { startTunnel } from '../../server/harness/public-link.ts'
@@ -149,5 +151,21 @@ describe.each([false, true])('a public link whose hostname is permanent: %s', is
     await view.click('button', texts.close)
     await view.click('button', texts.closeAnyway)
     await student.waitForText(commonText.link.linkClosed)
+  })
+
+  // This comes last, because the limit on wrong codes lasts for a minute.
+  test('says on every page that it is flooded, and lets a student return from the start page', async () => {
+    const { view, code } = await giveLink()
+    await view.click('button', texts.done)
+    const early = await new Profile(tunnel.url).visit(`/play?code=${code}#name=Ana`)
+    await early.find('.meet-node')
+    await inBatches(620, () => httpRequest(tunnel.url, '/api/classes/ZZZZZZ'))
+    await view.waitForText(frameText.publicLink.floodWarning)
+    const late = await new Profile(tunnel.url).visit(`/?code=${code}`)
+    await expect.poll(() => late.texts('.join-found')).toEqual([errorText['public-link-flooded']])
+    await late.goto(`/play?code=${code}#name=Ben`)
+    await late.waitForText(playText.busy)
+    await early.goto(`/?code=${code}`)
+    await early.find('.join-found', 'Distributed systems')
   })
 })

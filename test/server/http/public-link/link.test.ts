@@ -3,11 +3,15 @@ import { createServer } from 'node:http'
 import type { RequestListener } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { describe, expect, test, vi } from 'vitest'
+import { WebSocket } from 'ws'
 import { checkPublicLink } from '#server/http/public-link/link.ts'
 import { logger } from '#server/infra/logger.ts'
 import { deriveKeys } from '#server/infra/secrets.ts'
 import type { StartOptions } from '#server/start.ts'
 import type { CreatedClass, InstructorCommand } from '#shared/wire/messages.ts'
+import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
+import { PREFLIGHT_PATH } from '#shared/wire/preflight.ts'
+import { inBatches } from '../../../in-batches.ts'
 import { closeLater } from '../../../cleanup.ts'
 import { expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../../harness/classroom.ts'
 import { TestClock } from '../../harness/clock.ts'
@@ -261,5 +265,26 @@ describe('the ordinary port', () => {
     closeLater(() => warn.mockRestore())
     for (let n = 0; n < 2; n++) await rawRequest(`${linked.server.url}/api/ping`, { headers })
     expect(warn.mock.calls.filter(([, sentence]) => sentence.includes('--public-url'))).toHaveLength(count)
+  })
+})
+
+describe('a flooded link', { tags: 'slow' }, () => {
+  test('is not reported as down while a stranger holds every place of the network check', async () => {
+    const { linked, opened } = await start()
+    // A request for the status would start the first check at once.
+    await linked.server.running.publicLink?.open(opened.code, '')
+    await inBatches(STUDENTS_MAX, () => once(new WebSocket(linked.tunnel.url + PREFLIGHT_PATH), 'open'))
+    expect(await linked.checked(opened)).toMatchObject({ isFlooded: true, isVerified: true, failure: null })
+  })
+
+  test('is reported as such until a minute after the last refusal', async () => {
+    let nowMs = Date.now()
+    const { linked, opened } = await startOpen({ wallMs: () => nowMs })
+    const isFlooded = async () => (await linked.request(opened)).body.link?.open?.isFlooded
+    linked.server.running.publicLink?.recordFlood()
+    nowMs += 59_000
+    expect(await isFlooded()).toBe(true)
+    nowMs += 1_000
+    expect(await isFlooded()).toBe(false)
   })
 })

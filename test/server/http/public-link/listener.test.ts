@@ -199,6 +199,19 @@ describe('the public listener', () => {
         expect(await call(route, own), route).toEqual(await call(route, wrong))
     })
 
+    test('tells a new student and the instructor of a flood, and not of a wrong code', async () => {
+      expect((await rawRequest(`${linked.tunnel.url}/api/classes/${own.opened.code}`)).reason).toBe(
+        'public-link-flooded',
+      )
+      expect(await linked.checked(own.opened)).toMatchObject({ isFlooded: true, failure: null })
+    })
+
+    test("finds the class for a token of its own, and for no other class's", async () => {
+      const lookUp = async ({ tokens }: PlayedClass) =>
+        (await httpRequest(linked.tunnel.url, `/api/classes/${own.opened.code}`, { keys: [tokens[0]!] })).status
+      expect([await lookUp(own), await lookUp(other)]).toEqual([200, 429])
+    })
+
     test('admits a student who has a token', async () => {
       const page = await joinAt(linked.tunnel.url, own.opened.code, {
         role: 'student',
