@@ -333,7 +333,7 @@ export class ClassSession implements CommandContext {
       await this.recordStore.change(record => acceptChange(clearExpiredTables(record, nowMs)))
     const hadSeat = seatOf(this.record, id) !== null
     const isOnList = this.record.students.some(student => student.id === id && isListed(student))
-    if (!hadSeat && this.record.clusters.length > 0) await this.#seatStudent(id, isOnList)
+    if (!hadSeat && this.record.clusters.length > 0) await this.#seatStudent(id)
     const who = this.#requireAdmission(options)
     // The student was merged into another in the meantime. The page retries, and then joins as that one.
     if (who.role !== 'student' || who.id !== id)
@@ -360,13 +360,13 @@ export class ClassSession implements CommandContext {
   }
 
   /** Seats a returning student. If there is no seat for them, they wait for one. */
-  async #seatStudent(id: string, isOnList: boolean): Promise<void> {
+  async #seatStudent(id: string): Promise<void> {
     let displacedId: string | null = null
     await this.recordStore.changeInBatch(
       'return',
       current => {
         const record = seatOf(current, id) === null ? this.newcomers.withoutAbandonedSeat(current) : current
-        displacedId = isOnList ? this.newcomers.findDisplaceable(record) : null
+        displacedId = seatOf(record, id) === null ? this.newcomers.findDisplaceable(record, id) : null
         const vacated = displacedId === null ? null : seatOf(record, displacedId)
         return takeSeat(vacated === null ? record : withSeat(record, vacated, null), id)
       },

@@ -61,11 +61,17 @@ export async function writeRecord(
   }
 }
 
+const deleteSomeWorkOfOthers = ({ store, id, ownerEpoch }: OwnedClass, students: readonly Student[]) =>
+  store.trimWork(
+    id,
+    ownerEpoch,
+    students.map(student => student.id),
+  )
+
 /** Deletes the work of everybody except `students`. It works in batches, because running rounds share the disk. */
-export async function deleteWorkOfOthers({ store, id, ownerEpoch }: OwnedClass, students: readonly Student[]) {
-  const retainedIds = students.map(student => student.id)
+export async function deleteWorkOfOthers(owned: OwnedClass, students: readonly Student[]): Promise<void> {
   let hasMore = true
-  while (hasMore) hasMore = await store.trimWork(id, ownerEpoch, retainedIds)
+  while (hasMore) hasMore = await deleteSomeWorkOfOthers(owned, students)
 }
 
 /**
@@ -130,9 +136,11 @@ export class RecordStore {
   }
 
   /** Deletes the work of all students who are no longer on the roster, including any that a failed call left behind. */
-  deleteOrphanedWork(): Promise<void> {
-    // Queued with the changes, so that no student can join and save work between reading the roster and deleting.
-    return this.#enqueue(() => deleteWorkOfOthers(this.#class, this.#record.students))
+  async deleteOrphanedWork(): Promise<void> {
+    // Each batch is queued with the changes, so that no student can join and save work between reading the roster and
+    // deleting. Between batches they can.
+    let hasMore = true
+    while (hasMore) hasMore = await this.#enqueue(() => deleteSomeWorkOfOthers(this.#class, this.#record.students))
   }
 
   /**

@@ -37,6 +37,7 @@ export const storeErrors = {
   hasSubmissions: () => new StoreError('has-submissions', 'A withdrawn item has been submitted.'),
   tooManyItems: () => new StoreError('too-many-items', 'The student has the maximum number of work items.'),
   quotaExceeded: () => new StoreError('quota-exceeded', "The student's work would exceed their quota."),
+  classLimit: () => new StoreError('class-limit', 'The class would exceed the size that the write allows.'),
   storageLimit: () =>
     new StoreError(
       'storage-limit',

@@ -148,6 +148,7 @@ export type StoreErrorCode =
   | 'has-submissions' // an item that was to be withdrawn has been submitted
   | 'too-many-items' // the student has the maximum number of work items
   | 'quota-exceeded' // the student's work would exceed their storage quota
+  | 'class-limit' // the class would exceed the size that the write allows: nothing was stored
   | 'storage-limit' // the classes together would exceed the limit on total storage: nothing was stored
   | 'unknown-class'
   | 'unknown-recording'

@@ -7,6 +7,7 @@ import { rejectChange, acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassChange, ClassRecord, StoredToken } from '#shared/classroom/class-record.ts'
 import { EXERCISES_MAX } from '#shared/classroom/exercises.ts'
 import type { Exercise, ExerciseSpec } from '#shared/classroom/exercises.ts'
+import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import type { VerifiedResult } from '#shared/lesson/homework/result.ts'
 import { canPrefillFrom, isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -71,6 +72,14 @@ export function withExerciseChange(record: ClassRecord, id: string, change: Exer
   })
 }
 
+/** Returns the homework of a round's item. Throws `RequestRefused` if the class has no such homework. */
+export function requireHomework({ exercises }: ClassRecord, item: WorkItem): HomeworkTask {
+  const exercise = exercises?.find(candidate => itemKey(roundItemOf(candidate)) === itemKey(item))
+  const mission = findMission(missions, item.name)
+  if (exercise === undefined || mission === undefined) throw unprocessableError(UNKNOWN_HOMEWORK)
+  return { exercise, mission }
+}
+
 /** Verifies a submitted homework code by replaying it, in a worker thread, against the exercise that was assigned. */
 export async function checkHomeworkRound(
   context: WorkContext,
@@ -78,10 +87,8 @@ export async function checkHomeworkRound(
   content: Json,
   replays: ReplayPool,
 ): Promise<VerifiedResult> {
-  const exercise = context.record.exercises?.find(candidate => itemKey(roundItemOf(candidate)) === itemKey(item))
-  const mission = findMission(missions, item.name)
-  if (exercise === undefined || mission === undefined) throw unprocessableError(UNKNOWN_HOMEWORK)
-  const verdict = await replays.verify(context, { exercise, mission }, typeof content === 'string' ? content : '')
+  const task = requireHomework(context.record, item)
+  const verdict = await replays.verify(context, task, typeof content === 'string' ? content : '')
   if (verdict.ok) return verdict.result
   if (verdict.refusal === 'other-version') throw unprocessableError({ code: 'round-outdated' })
   if (verdict.refusal === 'runaway') throw unprocessableError({ code: 'round-too-costly' })

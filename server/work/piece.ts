@@ -19,6 +19,8 @@ import type { HistoryRow, WorkHead, WorkRow } from '../store/work/types.ts'
 /** The contents of a row's `head` column. `last` identifies the write that produced this revision. */
 interface Head extends OwnPieceSummary {
   last: Pick<PieceWrite, 'writer' | 'count'> | null
+  /** What the piece has taken from its student's reserve, since it last grew within the allowance (`allowance.ts`). */
+  reserveBytes?: number | undefined
 }
 
 /**
@@ -55,8 +57,8 @@ const bytesOf = (...texts: (string | null)[]): number =>
 
 /** Converts a piece of work to the next version of its row. */
 export function nextRow(piece: Piece): WorkRow {
-  const { student, item, version, last, handed: submission, mark, draft, content } = piece
-  const head = JSON.stringify({ ...toOwnPieceSummary(piece), mark, last } satisfies Head)
+  const { student, item, version, last, handed: submission, mark, draft, content, reserveBytes } = piece
+  const head = JSON.stringify({ ...toOwnPieceSummary(piece), mark, last, reserveBytes } satisfies Head)
   const bytes = bytesOf(head, draft, content)
   return {
     student,
@@ -92,9 +94,12 @@ export const toOwnPiece = (piece: Piece): OwnPiece => ({
 })
 
 export function rowToOwnPieceSummary(row: WorkHead): OwnPieceSummary {
-  const { last: _last, ...head } = headOf(row)
+  const { last: _last, reserveBytes: _reserveBytes, ...head } = headOf(row)
   return { ...head, mark: toOwnGrade(head.mark) }
 }
+
+/** Returns the bytes that a stored piece has taken from its student's reserve. */
+export const usedReserveOf = (row: WorkHead): number => headOf(row).reserveBytes ?? 0
 
 /** Returns the fields that an instructor may see, or null if nothing has been submitted. */
 export function toSubmittedPiece(

@@ -34,7 +34,11 @@ import { hasPersonalLink } from '#shared/classroom/tokens.ts'
 import { isProvisional } from '#shared/classroom/typed-names.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { checkHomeworkRound, UNKNOWN_HOMEWORK } from './homework.ts'
+import { isSheetId } from '#shared/lesson/sheets/ids.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
+import { RateLimiter } from '../infra/rate-limiter.ts'
+import { Allowances, reserveBytesOf } from './allowance.ts'
+import { checkHomeworkRound, requireHomework, UNKNOWN_HOMEWORK } from './homework.ts'
 import {
   classifyWrite,
   mergeIntoVerifiedPiece,
@@ -47,6 +51,7 @@ import {
   toOwnPieceSummary,
   toOwnPiece,
   pieceOf,
+  usedReserveOf,
   withDraft,
   withGrade,
   withSubmission,
@@ -65,15 +70,21 @@ import { applyMerge, findStudentByName, Roster } from './roster.ts'
 import { RateLimiterMemory } from 'rate-limiter-flexible'
 
 /**
- * Returns whether a worksheet's occasion (the round or homework exercise that it was filled in for) exists in the
- * class. Every submitted item becomes a column of the gradebook, so arbitrary occasions are refused.
+ * Returns whether a worksheet exists, and the class has its occasion (the round or homework exercise that it is filled
+ * in for). Every submitted item becomes a column of the gradebook, so arbitrary occasions are refused.
  */
 function isAssigned({ round, exercises = [] }: ClassRecord, { name, occasion }: WorkItem): boolean {
   const when = parseOccasion(occasion)
-  if (when === null) return false
+  if (when === null || !isSheetId(name)) return false
   return 'round' in when
     ? when.round <= round
     : exercises.some(({ id, sheets }) => id === when.homework && sheets.includes(name))
+}
+
+/** Throws `RequestRefused` unless an item could be handed in. Drafts of any other would only take up storage. */
+function requireAssigned(record: ClassRecord, item: WorkItem): void {
+  if (item.kind === 'round') requireHomework(record, item)
+  else if (!isAssigned(record, item)) throw unprocessableError({ code: 'wrong-sheet' })
 }
 
 /** Returns whether the homework of an item was withdrawn between two states of a class. */
@@ -115,6 +126,9 @@ const MERGES_PER_WRITE = 20
 
 /** Maximum number of unfinished hand-ins whose time is remembered. Beyond it, the oldest is forgotten. */
 const FIRST_ATTEMPTS_MAX = 10_000
+
+/** How often the instructors of a class are told that its allowance is full. */
+const ALLOWANCE_WARNINGS = { points: 1, windowS: 600 }
 
 type Reader = 'student' | 'instructor'
 
@@ -162,6 +176,8 @@ export class WorkService {
   readonly #classes: ClassRegistry
   readonly #store: Store
   readonly #quota: GrowthQuota
+  readonly #allowances: Allowances
+  readonly #allowanceWarnings = new RateLimiter(ALLOWANCE_WARNINGS)
   /**
    * One queue per class and student, so that writes of different students can share a commit and do not wait for each
    * other's replays.
@@ -177,6 +193,7 @@ export class WorkService {
     this.#store = store
     this.#replays = replays
     this.#quota = quota
+    this.#allowances = new Allowances(store)
   }
 
   async read(code: string, student: string, item: WorkItem): Promise<Piece> {
@@ -217,6 +234,7 @@ export class WorkService {
     if (writer !== undefined && isBarredFromWork(writer)) throw unprocessableError({ code: 'link-required' })
     const isProvisionalWriter = writer !== undefined && isProvisional(writer)
     const text = serializeContent(item, content)
+    requireAssigned(context.record, item)
     if (this.#studentQueues.sizeOf(`${code} ${student}`) >= QUEUED_WRITES_MAX) throw tooManyRequestsError()
     return this.#enqueue(code, student, async () => {
       const before = await this.read(code, student, item)
@@ -340,16 +358,39 @@ export class WorkService {
   }
 
   async #persist(context: WorkContext, piece: Piece, quotaMode: 'counted' | 'free'): Promise<void> {
-    const row = nextRow(piece)
     const archive = piece.replaced
-    const addedBytes = archive.reduce((sum, { bytes }) => sum + bytes, row.bytes - piece.bytes)
+    const addedBytes = archive.reduce((sum, { bytes }) => sum + bytes, nextRow(piece).bytes - piece.bytes)
     const quota = quotaMode === 'counted' && addedBytes > 0 && { quota: STUDENT_QUOTA }
-    const write = (): Promise<void> =>
-      this.roster.writeIfAuthorized(context, piece.student, (fence, record) => {
-        if (isWithdrawn(context.record, record, piece.item)) throw unprocessableError(UNKNOWN_HOMEWORK)
-        return this.#store.putWork(context.code, fence, row, this.#nowMs, { archive, ...quota })
-      })
-    await (quotaMode === 'free' ? write() : this.#quota.charge(context, addedBytes, write).catch(throwQuotaRefusal))
+    const write = (written = piece, classBytesMax?: number): Promise<void> =>
+      this.roster
+        .writeIfAuthorized(context, piece.student, (fence, record) => {
+          if (isWithdrawn(context.record, record, piece.item)) throw unprocessableError(UNKNOWN_HOMEWORK)
+          return this.#store.putWork(context.code, fence, nextRow(written), this.#nowMs, {
+            archive,
+            classBytesMax,
+            ...quota,
+          })
+        })
+        .catch(throwQuotaRefusal)
+    if (quotaMode === 'counted' && context.isVerified) return this.#quota.charge(context, addedBytes, write)
+    if (quota === false) return write()
+    const allowance = await this.#allowances.read(context.code, context.record)
+    try {
+      await write({ ...piece, reserveBytes: undefined }, allowance.classBytesMax)
+    } catch (error) {
+      if (!(error instanceof StoreError && error.code === 'class-limit')) throw error
+      await this.#warnOfFullAllowance(context)
+      // The student's other writes wait for this one, so the sum cannot change meanwhile.
+      const usedBytes = sumBy(await this.#store.listWork(context.code, piece.student), usedReserveOf)
+      if (usedBytes + addedBytes > reserveBytesOf(allowance.bytes, context.rank))
+        throw new RequestRefused(JOIN_ERROR_CODES.full, { code: 'allowance-exceeded' })
+      await write({ ...piece, reserveBytes: (piece.reserveBytes ?? 0) + addedBytes })
+    }
+  }
+
+  async #warnOfFullAllowance({ code }: WorkContext): Promise<void> {
+    if (await this.#allowanceWarnings.consume(code))
+      this.#classes.find(code)?.connections.notifyInstructors({ reason: { code: 'allowance-full' }, kind: 'warning' })
   }
 
   /** Moves all work of `from` to `into`, one item per transaction. It adds no data, so no quota applies. */
@@ -381,11 +422,9 @@ export class WorkService {
   }
 }
 
-// Limits how fast students' work can fill the disk. Each class has an hourly allowance that no other class can use.
-// Growth beyond it is charged to the writer's network, which bounds a sender who invents many names. The limit on one
-// student's total is checked by the store, in the transaction that writes.
-//
-// Both allowances exist twice, so that typed names cannot use up those of instructors and listed students.
+// Limits how fast the work of verified senders can fill the disk. Each class has an hourly amount that no other class can
+// use. Growth beyond it is charged to the writer's network. The limit on one student's total is checked by the store, in
+// the transaction that writes.
 
 const HOUR_S = 3_600
 /** Net growth per hour, in bytes. Forty worksheets take 0.2 MB. */
@@ -402,25 +441,23 @@ export class GrowthQuota {
 
   /**
    * Counts `addedBytes`, which is negative if the work shrinks, and runs `write`. The count is undone if the write
-   * fails. Throws `RequestRefused` if the growth fits in neither allowance.
+   * fails. Throws `RequestRefused` if the growth exceeds both limits.
    */
   async charge(
-    sender: { code: string; network: string; isVerified: boolean },
+    { code, network }: Pick<WorkContext, 'code' | 'network'>,
     addedBytes: number,
     write: () => Promise<void>,
   ): Promise<void> {
-    const classKey = `${sender.code} ${sender.isVerified}`
-    const networkKey = `${sender.network} ${sender.isVerified}`
-    const { consumedPoints: classBytes } = await this.#classes.penalty(classKey, addedBytes)
+    const { consumedPoints: classBytes } = await this.#classes.penalty(code, addedBytes)
     const excessOf = (bytes: number): number => Math.max(0, bytes - this.#classes.points)
     const excessBytes = excessOf(classBytes) - excessOf(classBytes - addedBytes)
-    const { consumedPoints: networkBytes } = await this.#networks.penalty(networkKey, excessBytes)
+    const { consumedPoints: networkBytes } = await this.#networks.penalty(network, excessBytes)
     try {
       if (excessBytes > 0 && networkBytes > this.#networks.points)
         throw new RequestRefused(JOIN_ERROR_CODES.full, { code: 'network-quota-exceeded' })
       await write()
     } catch (error) {
-      await Promise.all([this.#classes.reward(classKey, addedBytes), this.#networks.reward(networkKey, excessBytes)])
+      await Promise.all([this.#classes.reward(code, addedBytes), this.#networks.reward(network, excessBytes)])
       throw error
     }
   }

@@ -182,6 +182,7 @@ export type ServerError =
   | { code: 'too-many-submissions'; max: number }
   | { code: 'student-quota-exceeded'; maxMb: number }
   | { code: 'network-quota-exceeded' }
+  | { code: 'allowance-exceeded' }
   // Recordings
   | { code: 'recording-not-found' }
   | { code: 'facts-not-stored' }
@@ -217,6 +218,7 @@ type ServerNotice =
   | { code: 'other-seat-page-closed' }
   | { code: 'latecomer-seated'; name: string; node: string; cluster: string }
   | { code: 'roster-full' }
+  | { code: 'allowance-full' }
   | { code: 'work-not-deleted' }
 
 export type ServerReason = ServerError | ServerNotice

@@ -1,10 +1,12 @@
 // Anybody with the class code can add typed names, so one script can fill the roster. A name therefore begins as
 // provisional: it has nothing to lose, and makes room for a newcomer when the roster is full. It is established, and
 // then never evicted, once its student plays or saves work. A script can do that too, so the established names have a
-// lower limit than the roster. Beyond it a new student can play, but saves no work until an instructor removes names.
+// lower limit than the roster. Beyond it a new student can play, but saves no work until an instructor removes some.
+// That limit never refuses a name because of those that came after it.
 
+import { findBulkNames } from './bulk-names.ts'
 import { acceptChange, rejectChange } from './class-record.ts'
-import type { ClassChange, ClassRecord, RosterEntry, Student } from './class-record.ts'
+import type { ClassChange, ClassRecord, Student } from './class-record.ts'
 import { ESTABLISHED_NAMES_MAX, STUDENTS_MAX, TYPED_NAMES_MAX } from './limits.ts'
 import { isListed } from './seats.ts'
 import { hasPersonalLink } from './tokens.ts'
@@ -18,15 +20,27 @@ const typedNamesOf = ({ students }: ClassRecord): Student[] => students.filter(s
 /** Tests whether the roster has as many typed names as it can hold. */
 export const areTypedNamesFull = (record: ClassRecord): boolean => typedNamesOf(record).length >= TYPED_NAMES_MAX
 
-/** Tests whether no further name can be established. */
+/** Returns the number of typed names on the roster that came before a typed name, and 0 for anybody else. */
+export const rankOf = (record: ClassRecord, id: string | null): number =>
+  Math.max(
+    0,
+    typedNamesOf(record).findIndex(student => student.id === id),
+  )
+
+/** Tests whether the established names are at their limit. The first class-full counts even while it is provisional. */
 export const areEstablishedNamesFull = (record: ClassRecord): boolean =>
-  typedNamesOf(record).filter(student => !isProvisional(student)).length >= ESTABLISHED_NAMES_MAX
+  typedNamesOf(record).filter((student, rank) => rank < STUDENTS_MAX || !isProvisional(student)).length >=
+  ESTABLISHED_NAMES_MAX
+
+/** Tests whether the limit on established names has room for a provisional name. */
+export const canBeEstablished = (record: ClassRecord, id: string): boolean =>
+  rankOf(record, id) < ESTABLISHED_NAMES_MAX || !areEstablishedNamesFull(record)
 
 /** Protects a student from eviction. Changes nothing unless they are provisional. */
 export function establishName(record: ClassRecord, id: string): ClassChange {
   const student = record.students.find(entry => entry.id === id)
   if (student === undefined || !isProvisional(student)) return acceptChange(record)
-  if (areEstablishedNamesFull(record)) return rejectChange({ code: 'too-many-names' })
+  if (!canBeEstablished(record, id)) return rejectChange({ code: 'too-many-names' })
   const { isProvisional: _provisional, ...established } = student
   return acceptChange({ ...record, students: record.students.map(entry => (entry === student ? established : entry)) })
 }
@@ -34,25 +48,12 @@ export function establishName(record: ClassRecord, id: string): ClassChange {
 /**
  * Returns the provisional names that may make room in a full roster, in the order of eviction, or none if it has room.
  * The oldest go first, since the newest may be about to save. The first class-full goes last: it came before any flood.
+ * So did any others before a group that arrived at once and is larger than a class.
  */
 export function findEvictableNames(record: ClassRecord): Student[] {
   const typed = typedNamesOf(record)
   if (typed.length < TYPED_NAMES_MAX) return []
-  return [...typed.slice(STUDENTS_MAX), ...typed.slice(0, STUDENTS_MAX)].filter(isProvisional)
-}
-
-/** Names came in bulk if this many arrived in this time. A large class can do that too, so an instructor decides. */
-const BULK = { names: 30, withinMs: 30_000 }
-
-/** Returns the typed names that came in bulk, in joining order, except those that an instructor has confirmed. */
-export function findBulkNames(roster: readonly RosterEntry[]): RosterEntry[] {
-  const typed = roster.filter(
-    entry => (entry.joinedBy === 'game' || entry.joinedBy === 'work') && !hasPersonalLink(entry) && !entry.browserCount,
-  )
-  const bulk = new Set<RosterEntry>()
-  for (const [index, first] of typed.entries()) {
-    const spanMs = (typed[index + BULK.names - 1]?.joinedAtMs ?? Infinity) - (first.joinedAtMs ?? -Infinity)
-    if (spanMs <= BULK.withinMs) for (const entry of typed.slice(index, index + BULK.names)) bulk.add(entry)
-  }
-  return [...bulk]
+  const [firstOfFlood] = findBulkNames(typed, new Set()).find(({ length }) => length > STUDENTS_MAX) ?? []
+  const earlierCount = Math.max(STUDENTS_MAX, rankOf(record, firstOfFlood?.id ?? null))
+  return [...typed.slice(earlierCount), ...typed.slice(0, earlierCount)].filter(isProvisional)
 }

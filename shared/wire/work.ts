@@ -72,6 +72,9 @@ export const FEEDBACK_LENGTH_MAX = 300
  */
 export const REPLAY_TIMEOUT_MS = 180_000
 
+/** How long a page waits for a removal of students. Deleting the work of the largest flood takes about ten seconds. */
+export const REMOVAL_TIMEOUT_MS = 60_000
+
 /** Rubric levels, lowest first. `not-yet` is a grade too: the piece was read and does not reach the minimum. */
 export const GRADE_LEVELS = ['not-yet', 'minimum', 'target', 'excellent'] as const
 export type GradeLevel = (typeof GRADE_LEVELS)[number]
@@ -132,12 +135,18 @@ export type GradingStatus = 'unmarked' | 'marked' | 'changed'
 export const gradingStatusOf = ({ submission, grade }: Pick<SubmittedPiece, 'submission' | 'grade'>): GradingStatus =>
   grade === null ? 'unmarked' : grade.of === submission.n ? 'marked' : 'changed'
 
+/** Returns the ids of the students to whom an instructor has given a grade. */
+export const gradedIdsOf = (pieces: readonly SubmittedPiece[]): Set<string> =>
+  new Set(pieces.flatMap(({ student, grade }) => (grade === null ? [] : student)))
+
 /** The instructor's view of a class's work: the roster and all submissions. Drafts are private to their authors. */
 export interface ClassWork {
   title: string
   /** False once the class has ended. Work can still be submitted and graded. */
   open: boolean
   students: readonly RosterEntry[]
+  /** The students who seem to have flooded the class with work: see `findFloodIds`. Absent if there are none. */
+  floodIds?: readonly string[]
   admission: AdmissionPolicy
   pieces: readonly SubmittedPiece[]
   /** The assigned homework, oldest first. */

@@ -48,6 +48,7 @@ import { stolenToken } from './cases/class/stolen-token.ts'
 import { expansionBomb } from './cases/socket/expansion-bomb.ts'
 import { borrowedName } from './cases/work/borrowed-name.ts'
 import { draftQuota } from './cases/work/draft-quota.ts'
+import { floodedClass } from './cases/work/flooded-class.ts'
 import { lockedOut } from './cases/work/locked-out.ts'
 import { othersWork } from './cases/work/others-work.ts'
 import { addressBar } from './cases/leaks/address-bar.ts'
@@ -88,6 +89,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'homework-lockout': homeworkLockout,
   'made-up-names': fakeNames,
   'drafting-names': draftingNames,
+  'flooded-class': floodedClass,
   secrets,
   floods,
   'slow-readers': slowReaders,

@@ -4,7 +4,7 @@
 import type { AdmissionPolicy } from '#shared/classroom/class-record.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { NamesakeChoice } from '#shared/wire/messages.ts'
-import { itemKey, REPLAY_TIMEOUT_MS } from '#shared/wire/work.ts'
+import { itemKey, REMOVAL_TIMEOUT_MS, REPLAY_TIMEOUT_MS } from '#shared/wire/work.ts'
 import type {
   ClassWork,
   EarlierVersion,
@@ -193,7 +193,11 @@ export const removeStudents = (
   students: readonly string[],
   isProvisionalOnly = false,
 ): Promise<ApiResult<object>> =>
-  fetchWorkJson(access, '/students', { method: 'DELETE', body: { students, isProvisionalOnly } })
+  fetchWorkJson(access, '/students', {
+    method: 'DELETE',
+    body: { students, isProvisionalOnly },
+    timeoutMs: REMOVAL_TIMEOUT_MS,
+  })
 
 /** Adds people to the class list, and updates the names of those whose key is known. Removes and merges nobody. */
 export const addToClassList = (access: ClassAccess, people: readonly ListedPerson[]): Promise<ApiResult<object>> =>

@@ -20,6 +20,7 @@ import type { SeatLocation } from '#shared/classroom/seats.ts'
 import {
   areEstablishedNamesFull,
   areTypedNamesFull,
+  canBeEstablished,
   establishName,
   findEvictableNames,
   isProvisional,
@@ -133,18 +134,21 @@ export class Newcomers {
   }
 
   /**
-   * Returns the id of the student whose seat a listed student takes when none is free, or null. It is the latest typed
-   * name with a seat. During a round that happens only if the class no longer admits that name, or if the typed names
-   * are full, which suggests fake names.
+   * Returns the id of the student whose seat a returning student takes when none is free, or null. It is the latest
+   * typed name with a seat, and for a typed name only one that came after it. During a round that happens only if the
+   * class no longer admits that name, or if the typed names are full, which suggests fake names.
    */
-  findDisplaceable(record: ClassRecord): string | null {
+  findDisplaceable(record: ClassRecord, id: string): string | null {
     const isFullRound = record.phase === 'round' && findFreeSeat(record) === null
     if (!isFullRound && !isBriefingFull(record)) return null
     const isFull = this.#isFull(record)
     // Whoever has played keeps their seat for the round, or the latecomer would be credited with their moves.
     const mayLoseSeat = (student: Student): boolean =>
       !isListed(student) && (!isFullRound || ((isFull || !isAdmitted(record, student)) && !this.#hasInputs(student.id)))
-    return record.students.findLast(student => mayLoseSeat(student) && seatOf(record, student.id) !== null)?.id ?? null
+    const candidates = record.students.slice(
+      record.students.findIndex(student => student.id === id && !isListed(student)) + 1,
+    )
+    return candidates.findLast(student => mayLoseSeat(student) && seatOf(record, student.id) !== null)?.id ?? null
   }
 
   /**
@@ -225,7 +229,7 @@ export class Newcomers {
   async establish(id: string): Promise<ServerError | null> {
     const { record, recordStore } = this.#context
     if (!record.students.some(student => student.id === id && isProvisional(student))) return null
-    if (areEstablishedNamesFull(record)) return { code: 'too-many-names' }
+    if (!canBeEstablished(record, id)) return { code: 'too-many-names' }
     const result = await recordStore.changeInBatch('establish', current => establishName(current, id))
     if (result.ok && areEstablishedNamesFull(result.record)) this.#warnOfFullRoster()
     return result.ok ? null : result.reason

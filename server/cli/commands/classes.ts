@@ -226,6 +226,6 @@ async function replaceKey(store: Store, classId: string, serverUrl: string, isLe
     ...lines,
     'All share links to rounds have ended.',
     ...(await renewLinks(store, classId)),
-    'The instructor should check there who can join, and remove the names that are not their students.',
+    'The instructor should check there who can join, and remove anybody who is not their student.',
   ]
 }

@@ -2,7 +2,8 @@ import { promisify } from 'node:util'
 import express from 'express'
 import type { Request, RequestHandler, Response, Router } from 'express'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
-import { isListed } from '#shared/classroom/seats.ts'
+import { hasPersonalLink } from '#shared/classroom/tokens.ts'
+import { rankOf } from '#shared/classroom/typed-names.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ParseResult } from '#shared/wire/parse.ts'
@@ -111,7 +112,7 @@ export function createWorkRouters(router: Router, ports: RouteDependencies, rost
         throw unavailableError()
     }
     const studentId = requester.role === 'student' ? requester.id : null
-    const isOnList = record.students.some(student => student.id === studentId && isListed(student))
+    const hasLink = record.students.some(student => student.id === studentId && hasPersonalLink(student))
     return {
       context: {
         code: row.classId,
@@ -119,7 +120,8 @@ export function createWorkRouters(router: Router, ports: RouteDependencies, rost
         record,
         network,
         studentId,
-        isVerified: isOnList || requester.role === 'instructor',
+        isVerified: hasLink || requester.role === 'instructor',
+        rank: rankOf(record, studentId),
         requireAuthorized,
         signal: disconnectSignalOf(response),
       },

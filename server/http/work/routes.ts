@@ -1,5 +1,6 @@
 import type { Express } from 'express'
 import { admissionOf, isAdmitted } from '#shared/classroom/admission.ts'
+import { findFloodIds } from '#shared/classroom/bulk-names.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import { setRoundCounted } from '#shared/classroom/counted-rounds.ts'
 import { suggestedHomeworkOf } from '#shared/lesson/sessions/ending.ts'
@@ -20,6 +21,7 @@ import {
   parseExerciseChange,
   parseGradingScale,
 } from '../../work/parse.ts'
+import { gradedIdsOf } from '#shared/wire/work.ts'
 import type { ClassWork, OwnWork, SubmittedPieceWithContent, PersonalLinks } from '#shared/wire/work.ts'
 import { WorkService, requireSubmission } from '../../work/work-service.ts'
 import { parseContent, rowToSubmittedPiece, rowToOwnPieceSummary, toOwnPiece } from '../../work/piece.ts'
@@ -125,11 +127,19 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
     const rows = (await store.listWork(code, null, isSubmittedOnly)).filter(({ student }) => rosterIds.has(student))
     const students = toRoster(record, new Set(rows.map(({ student }) => student)))
     const pieces = rows.flatMap(row => rowToSubmittedPiece(row) ?? [])
-    const { title, exercises = [] } = record
+    const { title, exercises = [], seatings = [] } = record
+    const { studentBytes: storedBytes } = await store.measureWork(code)
+    const floodIds = findFloodIds(students, {
+      storedBytes,
+      seatings,
+      gradedIds: gradedIdsOf(pieces),
+      nowMs: ports.wallMs(),
+    })
     return {
       title,
       open,
       students,
+      ...(floodIds.length > 0 && { floodIds }),
       admission: admissionOf(record),
       pieces,
       exercises,

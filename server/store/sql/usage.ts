@@ -67,11 +67,17 @@ function* rowOfRecording(recordingId: string): SqlProgram<Rows | null> {
   return row && { classId: row.classId, tables: ['recordings'], where: ['recording_id = ?', recordingId] }
 }
 
+/** The limits that apply to a call: that on total storage, and one on its class. */
+interface Limits {
+  readonly isLimited?: boolean
+  readonly classBytesMax?: number | undefined
+}
+
 /**
- * Returns the rows that a call may change, and whether the limit applies to it. `append` and `trimWork` do their own
+ * Returns the rows that a call may change, and the limits that apply to it. `append` and `trimWork` do their own
  * counting. Deleting a class deletes its count.
  */
-function* rowsChangedBy({ name, args }: StoreCall): SqlProgram<(Rows & { isLimited?: boolean }) | null> {
+function* rowsChangedBy({ name, args }: StoreCall): SqlProgram<(Rows & Limits) | null> {
   switch (name) {
     case 'createClass':
       return { classId: args[0].classId, tables: ['classes'], isLimited: true }
@@ -87,9 +93,9 @@ function* rowsChangedBy({ name, args }: StoreCall): SqlProgram<(Rows & { isLimit
     case 'removeLesson':
       return { classId: args[0], tables: ['lessons'], isLimited: name === 'saveLesson' }
     case 'putWork': {
-      const [classId, , { student, item }, , { quota, replaces } = {}] = args
+      const [classId, , { student, item }, , { quota, classBytesMax, replaces } = {}] = args
       const where = ['student IN (?, ?) AND item = ?', student, replaces?.student ?? student, item] as const
-      return { classId, tables: ['work', 'submissions'], where, isLimited: quota !== undefined }
+      return { classId, tables: ['work', 'submissions'], where, isLimited: quota !== undefined, classBytesMax }
     }
     case 'saveStories':
       return { classId: args[0].classId, tables: ['stories'], where: ['round = ?', args[0].round] }
@@ -115,6 +121,11 @@ function* readUsage(): SqlProgram<StorageUsage> {
   return { bytes, bytesMax: bytesMax ?? Math.max(DEFAULT_STORAGE_BYTES_MAX, 2 * initialBytes) }
 }
 
+/** Returns the count of a class, or 0 for an unknown one. */
+export function* readClassBytes(classId: string): SqlProgram<number> {
+  return (yield* queryOne<{ bytes: number }>('SELECT bytes FROM storage_usage WHERE class_id = ?', classId))?.bytes ?? 0
+}
+
 function* requireWithinLimit(): SqlProgram<void> {
   let usage = yield* readUsage()
   if (usage.bytes <= usage.bytesMax && usage.bytes > usage.bytesMax - LOCK_MARGIN_BYTES) {
@@ -125,11 +136,13 @@ function* requireWithinLimit(): SqlProgram<void> {
   if (usage.bytes > usage.bytesMax) throw storeErrors.storageLimit()
 }
 
-/** Runs `program`, which executes `call`, and counts what it stores. Throws 'storage-limit'. */
+/** Runs `program`, which executes `call`, and counts what it stores. Throws 'class-limit' or 'storage-limit'. */
 export function* withUsageCount<T>(call: StoreCall, program: SqlProgram<T>): SqlProgram<T> {
   const rows = yield* rowsChangedBy(call)
   if (rows === null) return yield* program
   const result = yield* countChange(rows, program)
+  if (rows.classBytesMax !== undefined && (yield* readClassBytes(rows.classId)) > rows.classBytesMax)
+    throw storeErrors.classLimit()
   if (rows.isLimited === true) yield* requireWithinLimit()
   return result
 }

@@ -1,10 +1,11 @@
 import { isDeepStrictEqual } from 'node:util'
 import { storeErrors } from '../errors.ts'
+import { ROW_BYTES } from '../limits.ts'
 import type { HistoryRow, WorkFence, WorkHead, WorkRow, WorkStore } from '../work/types.ts'
 import { requireOwner } from './fence.ts'
 import { queryAll, executeWrite, queryOne } from './sql-program.ts'
 import type { SqlCallsOf, SqlProgram } from './sql-program.ts'
-import { countChange } from './usage.ts'
+import { countChange, readClassBytes } from './usage.ts'
 
 const HEAD_COLUMNS = 'student, item, version, bytes, handed_in AS "handedIn", head'
 const OF_ITEM = 'class_id = ? AND student = ? AND item = ?'
@@ -12,23 +13,31 @@ const OF_ITEM = 'class_id = ? AND student = ? AND item = ?'
 /** One deletion takes further students until it has this many bytes or rows, so that it holds the store briefly. */
 const DELETION_MAX = { bytes: 2_000_000, rows: 100 }
 
+/** Returns the size of each student's work and history, among the rows that match an SQL condition. */
+function measureStudents(condition: string, ...values: string[]) {
+  const sizesOf = (table: string): string =>
+    `SELECT student, sum(bytes) AS bytes, count(*) AS n FROM ${table} WHERE ${condition} GROUP BY student`
+  return queryAll<{ student: string; bytes: number; rows: number }>(
+    `SELECT student, CAST(sum(bytes) AS BIGINT) AS bytes, CAST(sum(n) AS BIGINT) AS "rows"
+    FROM (${sizesOf('work')} UNION ALL ${sizesOf('submissions')}) AS sizes GROUP BY student`,
+    ...values,
+    ...values,
+  )
+}
+
 /** Deletes the work of some students who are not in `retainedIds`. Returns false if there is no such student. */
 export function* deleteSomeStudentsWork(classId: string, retainedIds: readonly string[]): SqlProgram<boolean> {
-  const sizesOf = (table: string): string => `SELECT student, bytes FROM ${table} WHERE class_id = ?`
-  const writers = yield* queryAll<{ student: string; bytes: number; rows: number }>(
-    `SELECT student, CAST(sum(bytes) AS BIGINT) AS bytes, count(*) AS "rows"
-    FROM (${sizesOf('work')} UNION ALL ${sizesOf('submissions')}) AS sizes GROUP BY student`,
-    classId,
-    classId,
-  )
+  // This reads only an index. Removing a flood takes hundreds of calls, which must not each measure all of it.
+  const writers = yield* queryAll<{ student: string }>('SELECT DISTINCT student FROM work WHERE class_id = ?', classId)
   const retained = new Set(retainedIds)
   const removed: string[] = []
   const total = { bytes: 0, rows: 0 }
-  for (const { student, bytes, rows } of writers) {
+  for (const { student } of writers) {
     if (retained.has(student) || total.bytes >= DELETION_MAX.bytes || total.rows >= DELETION_MAX.rows) continue
+    const [size] = yield* measureStudents('class_id = ? AND student = ?', classId, student)
     removed.push(student)
-    total.bytes += bytes
-    total.rows += rows
+    total.bytes += size?.bytes ?? 0
+    total.rows += size?.rows ?? 0
   }
   if (removed.length === 0) return false
   const isRemoved = `student IN (${removed.map(() => '?').join(', ')})`
@@ -60,13 +69,6 @@ function* requireFence(classId: string, fence: WorkFence): SqlProgram<void> {
 function* lastOrdinalOf(classId: string, student: string, item: string): SqlProgram<number> {
   const sql = `SELECT max(ordinal) AS ordinal FROM submissions WHERE ${OF_ITEM}`
   return (yield* queryOne<{ ordinal: number | null }>(sql, classId, student, item))?.ordinal ?? 0
-}
-
-/** Sums the bytes of the rows of `work` and `submissions` that match an SQL condition. */
-function* sumBytes(condition: string, ...values: string[]): SqlProgram<number> {
-  const sumOf = (table: string): string => `(SELECT COALESCE(sum(bytes), 0) FROM ${table} WHERE ${condition})`
-  const sql = `SELECT CAST(${sumOf('work')} + ${sumOf('submissions')} AS BIGINT) AS bytes`
-  return (yield* queryOne<{ bytes: number }>(sql, ...values, ...values))?.bytes ?? 0
 }
 
 function* countItems(condition: string, ...values: string[]): SqlProgram<number> {
@@ -120,7 +122,8 @@ export const workCalls: SqlCallsOf<keyof WorkStore> = {
     if (quota !== undefined) {
       const ofStudent = ['class_id = ? AND student = ?', classId, student] as const
       if (version === 1 && (yield* countItems(...ofStudent)) > quota.itemsMax) throw storeErrors.tooManyItems()
-      if ((yield* sumBytes(...ofStudent)) > quota.bytesMax) throw storeErrors.quotaExceeded()
+      const [size] = yield* measureStudents(...ofStudent)
+      if ((size?.bytes ?? 0) > quota.bytesMax) throw storeErrors.quotaExceeded()
     }
     yield* queryAll('UPDATE classes SET used_at_ms = ? WHERE class_id = ?', usedAtMs, classId)
   },
@@ -149,6 +152,12 @@ export const workCalls: SqlCallsOf<keyof WorkStore> = {
       Number(isSubmittedOnly),
       ...(student === null ? [] : [student]),
     ),
+  *measureWork(classId) {
+    const classBytes = yield* readClassBytes(classId)
+    const sizes = yield* measureStudents('class_id = ?', classId)
+    const studentBytes = new Map(sizes.map(({ student, bytes, rows }) => [student, bytes + rows * ROW_BYTES]))
+    return { classBytes, studentBytes }
+  },
   countHandedIn: (classId, item) =>
     item === undefined
       ? countItems('class_id = ? AND handed_in > 0', classId)

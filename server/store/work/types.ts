@@ -38,6 +38,8 @@ interface WorkWriteOptions {
   readonly archive?: readonly HistoryRow[]
   /** Limits on the student's totals, history included. Pass them only for a write that adds data. */
   readonly quota?: { readonly itemsMax: number; readonly bytesMax: number }
+  /** A limit on the size of the whole class, in the terms of `measureWork`. */
+  readonly classBytesMax?: number | undefined
   /** Another student's row for the same item, which is deleted. Its history moves to the written row. */
   readonly replaces?: Pick<WorkHead, 'student' | 'version'>
 }
@@ -49,6 +51,7 @@ export interface WorkStore {
    * - 'stale-owner' if the fence does not hold,
    * - 'work-changed' unless `version` is the stored version plus one,
    * - 'too-many-items' or 'quota-exceeded' if the student would exceed `options.quota`,
+   * - 'class-limit' if the class would exceed `options.classBytesMax`,
    * - 'storage-limit' if there is a quota, and all classes together would exceed their limit,
    * - 'unknown-class' if the class is in the bin or its body was erased, so that personal data cannot reappear.
    */
@@ -62,6 +65,11 @@ export interface WorkStore {
    * With `isSubmittedOnly`, it leaves out the items that have only a draft.
    */
   listWork(classId: string, student: string | null, isSubmittedOnly?: boolean): Promise<WorkHead[]>
+  /**
+   * Returns the size of a class, and the part of it that is each student's work, history included. It reads every row
+   * of that work.
+   */
+  measureWork(classId: string): Promise<{ classBytes: number; studentBytes: ReadonlyMap<string, number> }>
   /** Counts the students who have handed in an item or, without `item`, all submitted items of the class. */
   countHandedIn(classId: string, item?: string): Promise<number>
   /**

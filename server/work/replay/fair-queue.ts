@@ -3,6 +3,8 @@ export interface JobTicket {
   readonly network: string
   /** Senders who share their turns, such as the listed students of one class. */
   readonly group: string
+  /** A waiting job can lose its place to one of its group with a lower rank. Default: 0. */
+  readonly rank?: number
   readonly cost: number
   /** A long job never takes the last free slot from short jobs. */
   readonly isLong: boolean
@@ -10,6 +12,7 @@ export interface JobTicket {
 
 interface Waiting extends JobTicket {
   start(): void
+  drop(reason: unknown): void
 }
 
 /**
@@ -34,18 +37,27 @@ export class FairQueue {
     return [...this.#waiting, ...this.#running].filter(job => job.group === group).length
   }
 
+  /** Rejects the group's waiting job with the highest rank, if that is above `rank`. Returns whether it did. */
+  displace(group: string, rank: number, reason: Error): boolean {
+    const later = [...this.#waiting].filter(job => job.group === group && (job.rank ?? 0) > rank)
+    minBy(later, job => -(job.rank ?? 0))?.drop(reason)
+    return later.length > 0
+  }
+
   /** Runs `work` in its turn. Rejects with the signal's reason if the signal aborts before then. */
   run<T>(ticket: JobTicket, signal: AbortSignal, work: () => Promise<T>): Promise<T> {
     return new Promise((resolve, reject) => {
       signal.throwIfAborted()
-      const drop = (): void => {
-        this.#waiting.delete(job)
-        reject(signal.reason)
-      }
+      const onAbort = (): void => job.drop(signal.reason)
       const job: Waiting = {
         ...ticket,
+        drop: reason => {
+          signal.removeEventListener('abort', onAbort)
+          this.#waiting.delete(job)
+          reject(reason)
+        },
         start: () => {
-          signal.removeEventListener('abort', drop)
+          signal.removeEventListener('abort', onAbort)
           work()
             .finally(() => {
               this.#running.delete(job)
@@ -54,7 +66,7 @@ export class FairQueue {
             .then(resolve, reject)
         },
       }
-      signal.addEventListener('abort', drop, { once: true })
+      signal.addEventListener('abort', onAbort, { once: true })
       this.#waiting.add(job)
       this.#startNext()
     })

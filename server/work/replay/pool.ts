@@ -16,7 +16,8 @@ import type { ReplayJob, ReplayVerdict } from './worker.ts'
 /**
  * Maximum number of waiting and running replays of a class, by kind of sender. Anybody can add typed names, so they
  * share no places with verified senders, and those whose codes have failed share none with other typed names. A student
- * has one replay at a time. A page that is refused retries automatically.
+ * has one replay at a time. An earlier typed name takes the place of a later one. A page that is refused retries
+ * automatically.
  */
 const QUEUED_REPLAYS_MAX = { verified: 40, typed: 8, failing: 2 }
 /**
@@ -44,8 +45,10 @@ export interface ReplaySender {
   readonly network: string
   /** The student's id, or null for anybody else. */
   readonly studentId: string | null
-  /** Whether the sender is an instructor or on the class list. */
+  /** Whether the sender is an instructor or has a personal link. */
   readonly isVerified: boolean
+  /** The sender's place among the typed names: see `rankOf`. */
+  readonly rank: number
   readonly signal: AbortSignal
 }
 
@@ -79,12 +82,15 @@ export class ReplayPool {
     const [failures, wait] = await Promise.all([this.#failures.get(student), this.#waits.get(student)])
     const kind = sender.isVerified ? 'verified' : failures === null ? 'typed' : 'failing'
     const group = `${sender.code} ${kind}`
-    if (wait !== null || this.#queue.sizeOf(group) >= QUEUED_REPLAYS_MAX[kind]) throw tooManyRequestsError()
+    if (wait !== null) throw tooManyRequestsError()
+    const isFull = this.#queue.sizeOf(group) >= QUEUED_REPLAYS_MAX[kind]
+    if (isFull && !this.#queue.displace(group, sender.rank, tooManyRequestsError())) throw tooManyRequestsError()
     const signal = AbortSignal.any([sender.signal, this.#closing.signal])
     const durationMs = minutesToSimulatedMs(mission, exercise.level, exercise.minutes)
     const ticket = {
       network: sender.network,
       group,
+      rank: sender.rank,
       cost: durationMs * exercise.nodes,
       isLong: durationMs > SHORT_ROUND_MS_MAX,
     }

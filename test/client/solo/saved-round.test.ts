@@ -2,10 +2,11 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { missingFields } from '#client/model/student/card-controller.ts'
 import { actionsOf, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { formatSoloChoice } from '#client/solo/choice-url.ts'
-import { saveRound, resumeRound, serializeRound } from '#client/solo/saved-round.ts'
+import { deserializeRound, saveRound, resumeRound, serializeRound } from '#client/solo/saved-round.ts'
 import { startSolo } from '#client/solo/solo-game.ts'
 import type { SoloGame, SoloChoice } from '#client/solo/solo-game.ts'
 import { buildDebriefInSteps, openDebriefInSteps } from '#shared/review/debrief/debrief.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { missions } from '#shared/missions/index.ts'
 import { faultBetween } from '#shared/missions/kit/stages.ts'
@@ -163,4 +164,14 @@ test.each(['bank', 'till'])('practice as the %s assigns that role for any seed, 
     expect(solo.link.sim.self(0).role).toBe(role)
     solo.game.close()
   }
+})
+
+test('a challenge that version 2.0.0 saved resumes with its recorded settings', () => {
+  const solo = startSolo({ ...choiceOf('quorum-store', 1), stage: 'challenge', level: 'L3' })
+  solo.game.close()
+  const { header, entries } = solo.partialRecording()
+  const { refreshesFirstRequests: _added, ...settings } = header.settings
+  const resumed = deserializeRound(`0\n${encodeRecording({ header: { ...header, settings }, entries })}`, solo.choice)!
+  resumed.game.close()
+  expect(resumed.link.sim.world.settings.refreshesFirstRequests).toBeUndefined()
 })

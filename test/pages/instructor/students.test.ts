@@ -53,6 +53,23 @@ describe('the student list', () => {
     await expect.poll(() => view.texts('.student-rows b')).toEqual(['Student 1', 'Writer'])
   })
 
+  test('removes a flood of drafts in one step, but not the students before and after it', async () => {
+    routeFetchTo(() => site.url)
+    const { code, secret } = await openClass(site, 0)
+    async function write(name: string, length: number): Promise<void> {
+      const { token } = await unwrap(enrol(code, name))
+      for (const sheet of ['explain', 'reflection', 'detector'])
+        await unwrap(createPieceWriter({ code, key: token }, { ...ITEM, name: sheet }, 0).save('x'.repeat(length)))
+    }
+    await write('Early', 1_000)
+    await Promise.all(Array.from({ length: 5 }, (_, n) => write(`Fake ${n}`, 40_000)))
+    await write('Late', 1_000)
+    const view = await site.visit(`/instructor?students#${code}.${secret}`)
+    await view.click('button', texts.bulk.open({ count: 5 }))
+    await view.click('button', texts.remove.yes)
+    await expect.poll(() => view.texts('.student-rows b')).toEqual(['Early', 'Late'])
+  })
+
   test('asks before personal links only signs students out', async () => {
     const { code, secret, instructor } = await openClass(site, 2)
     const view = await site.visit(`/instructor?students#${code}.${secret}`)

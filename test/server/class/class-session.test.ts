@@ -187,7 +187,10 @@ describe('a full roster', () => {
       session: { newcomers, record },
       students,
     } = await openSmallClass('round', { studentCount: 3 })
-    expect([record, fill(record)].map(one => newcomers.findDisplaceable(one))).toEqual([null, students[2]?.id])
+    expect([record, fill(record)].map(one => newcomers.findDisplaceable(one, 'listed'))).toEqual([
+      null,
+      students[2]?.id,
+    ])
   })
 
   test('adds up only the time for which a student was connected', async () => {
@@ -205,7 +208,7 @@ describe('a full roster', () => {
       fill(session.record),
       { ...fill(session.record, { listKey: 'ada' }), clusters: [{ name: '', seats: [ada.id] }] },
     ]
-    expect(records.map(record => session.newcomers.findDisplaceable(record))).toEqual([null, null])
+    expect(records.map(record => session.newcomers.findDisplaceable(record, 'listed'))).toEqual([null, null])
   })
 })
 

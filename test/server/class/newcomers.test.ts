@@ -9,6 +9,7 @@ import { nameFields } from '#shared/classroom/distinct-name.ts'
 import { STUDENTS_MAX, TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { isProvisional } from '#shared/classroom/typed-names.ts'
+import { assert } from '#shared/sim/model/assert.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
 import { systemClock } from '#server/infra/clock.ts'
 
@@ -103,6 +104,22 @@ describe('a class with a full roster', () => {
     const { who, page } = connected.get(name)!
     await session.receive(who, page, { type: 'act', body: { seq: 1, action } })
   }
+
+  test('gives the seat of the latest name to an earlier typed name that returns', async () => {
+    const early = await session.newcomers.add({ name: 'Early', joinedBy: 'work', isClaim: false })
+    assert(early.ok, 'the name was refused')
+    await Promise.all(Array.from({ length: STUDENTS_MAX }, (_, n) => join(`Name ${n}`, EVE)))
+    await runCommand(
+      session,
+      { author: 'host', seq: 1 },
+      { kind: 'set-up', missionId: 'election', level: 'L0', clusterSize: 3 },
+    )
+    await runCommand(session, { author: 'host', seq: 2 }, { kind: 'brief' })
+    await session.join({ role: 'student', name: '', token: early.token }, { send() {}, close() {} })
+    expect(seatOf(session.record, early.id)).not.toBeNull()
+    expect([...closed.keys()]).toEqual([names().at(-1)])
+    expect(session.newcomers.findDisplaceable(session.record, session.record.students.at(-1)!.id)).toBeNull()
+  })
 
   test('evicts a student who was connected only briefly first', async () => {
     await fillRoster()

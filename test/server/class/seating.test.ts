@@ -62,7 +62,9 @@ describe('a student who drops out of a round', () => {
     chen.leave()
     const crowd = Array.from({ length: ROSTER_SIZE_MAX }, (_, n) => ({ id: `s${n}`, name: '', tokenHash: '' }))
     const { record } = session
-    expect(session.newcomers.findDisplaceable({ ...record, students: [...record.students, ...crowd] })).toBe(ben.id)
+    expect(session.newcomers.findDisplaceable({ ...record, students: [...record.students, ...crowd] }, 'listed')).toBe(
+      ben.id,
+    )
   })
 })
 

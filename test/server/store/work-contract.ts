@@ -105,6 +105,23 @@ export function workContract(
     expect(await store.listHistory('C', 'cy', aPiece('cy').item)).toEqual([])
   })
 
+  contractTest('parallel writes cannot exceed a limit on their class', async () => {
+    const store = await withClasses('C')
+    const classBytesMax = (await store.measureWork('C')).classBytes + 2_500
+    const put = (student: string) => store.putWork('C', 1, aPiece(student, { bytes: 1_000 }), 1, { classBytesMax })
+    await Promise.allSettled(['ada', 'ben', 'cy', 'di'].map(put))
+    await expectRefusal(put('eve'), 'class-limit')
+    expect(await store.listWork('C', null)).toHaveLength(2)
+  })
+
+  contractTest("measures a student's work and history as the size of their class counts them", async () => {
+    const store = await withClasses('C')
+    const before = await store.measureWork('C')
+    await store.putWork('C', 1, aPiece('ada'), 1, { archive: [{ bytes: 700, head: '{}', content: '1' }] })
+    const { classBytes, studentBytes } = await store.measureWork('C')
+    expect([...studentBytes]).toEqual([['ada', classBytes - before.classBytes]])
+  })
+
   contractTest('moves the history of a replaced row, and deletes it with the student', async () => {
     const store = await withClasses('C')
     const { item } = aPiece('ada')

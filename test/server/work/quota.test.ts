@@ -4,11 +4,11 @@ import { GrowthQuota } from '#server/work/work-service.ts'
 function createQuota() {
   const quota = new GrowthQuota({ classBytes: 100, networkBytes: 1_000 })
   const grow = (code: string, bytes: number, write = async (): Promise<void> => {}): Promise<boolean> =>
-    quota.charge({ code, network: 'campus', isVerified: false }, bytes, write).then(
+    quota.charge({ code, network: 'campus' }, bytes, write).then(
       () => true,
       () => false,
     )
-  return { quota, grow }
+  return { grow }
 }
 
 describe('GrowthQuota', () => {
@@ -29,13 +29,6 @@ describe('GrowthQuota', () => {
     const { grow } = createQuota()
     await grow('A', 1_100)
     expect([await grow('A', 1), await grow('B', 100), await grow('B', 1)]).toEqual([false, true, false])
-  })
-
-  test('leaves listed students their allowances after typed names have used up theirs', async () => {
-    const { quota, grow } = createQuota()
-    await grow('A', 1_100)
-    const listed = { code: 'A', network: 'campus', isVerified: true }
-    await expect(quota.charge(listed, 1_100, async () => {})).resolves.toBeUndefined()
   })
 
   test('does not count a failed write', async () => {

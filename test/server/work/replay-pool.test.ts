@@ -75,6 +75,7 @@ describe('ReplayPool', () => {
     network: 'school',
     studentId: 'eve',
     isVerified: false,
+    rank: 0,
     signal,
   })
 
@@ -109,6 +110,16 @@ describe('ReplayPool', () => {
       await countPlaces({ isVerified: true }),
       await countPlaces({ code: 'B' }),
     ]).toEqual([2, 8, 40, 8])
+  })
+
+  test('gives the place of the latest typed name to an earlier one', async () => {
+    const pool = openPool()
+    stubThreads()
+    const refused: number[] = []
+    for (const rank of [11, 12, 13, 14, 18, 15, 16, 17, 19, 1])
+      pool.verify({ ...sender('A'), rank }, long, '').catch(() => refused.push(rank))
+    await nextTurn()
+    expect(refused).toEqual([19, 18])
   })
 
   test('cancels a replay whose sender has gone, and counts it as a failure', async () => {

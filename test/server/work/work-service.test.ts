@@ -1,12 +1,14 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
 import { describe, expect, test, vi } from 'vitest'
 import type { ClassRegistry } from '#server/ownership/class-registry.ts'
+import { reserveBytesOf } from '#server/work/allowance.ts'
 import { nextRow } from '#server/work/piece.ts'
 import { GrowthQuota, WorkService } from '#server/work/work-service.ts'
 import { RequestRefused } from '#server/infra/refusal.ts'
 import type { ReplayPool } from '#server/work/replay/pool.ts'
 import type { WorkContext } from '#server/work/roster.ts'
-import { ESTABLISHED_NAMES_MAX } from '#shared/classroom/limits.ts'
-import { isProvisional } from '#shared/classroom/typed-names.ts'
+import { ESTABLISHED_NAMES_MAX, STUDENTS_MAX, TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
+import { isProvisional, rankOf } from '#shared/classroom/typed-names.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { acceptChange, rejectChange } from '#shared/classroom/class-record.ts'
@@ -15,6 +17,7 @@ import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import { CONTENT_BYTES_MAX, PIECES_MAX, STUDENT_BYTES_MAX, SUBMISSIONS_MAX } from '#shared/wire/work.ts'
 import type { PieceWrite } from '#shared/wire/work.ts'
+import { sum } from '#shared/util/arithmetic.ts'
 import { partial } from '../../partial.ts'
 import { openSmallClass, OVERLOADED } from '../class/small-class.ts'
 import { CODE } from '../harness/session.ts'
@@ -27,7 +30,7 @@ const REVOKED = new RequestRefused(403, { code: 'not-enrolled' })
 
 /** Returns the work service of a class with homework. Its writes are Ada's, unless they name another student. */
 async function setUp(state: 'open' | 'closed' = 'open', quota?: GrowthQuota) {
-  const { session, store, clock, ada, ben } = await openSmallClass('lobby')
+  const { session, store, clock, instructor, ada, ben } = await openSmallClass('lobby')
   const change = (fields: Partial<ClassRecord>) =>
     session.recordStore.change(record => acceptChange({ ...record, ...fields }))
   await change({ exercises: [EXERCISE] })
@@ -44,8 +47,8 @@ async function setUp(state: 'open' | 'closed' = 'open', quota?: GrowthQuota) {
   const requireAuthorized = vi.fn<WorkContext['requireAuthorized']>()
   const context = () => partial<WorkContext>({ code: CODE, open, record: session.record, requireAuthorized })
   let count = 0
-  const save = (text: string, { item = ITEM, student = ada.id, ...fields }: WriteOptions = {}) =>
-    service.write(context(), student, item, {
+  const save = (text: string, { item = ITEM, student = ada.id, isVerified = false, ...fields }: WriteOptions = {}) =>
+    service.write({ ...context(), isVerified, rank: rankOf(session.record, student) }, student, item, {
       baseRevision: 0,
       writer: 'laptop',
       count: ++count,
@@ -54,7 +57,7 @@ async function setUp(state: 'open' | 'closed' = 'open', quota?: GrowthQuota) {
       ...fields,
     })
   return {
-    ...{ session, store, clock, ada, ben, service, context, change, verify, requireAuthorized, save },
+    ...{ session, store, clock, instructor, ada, ben, service, context, change, verify, requireAuthorized, save },
     submit: (text: string, options?: WriteOptions) => save(text, { ...options, submit: true }),
     read: (item = ITEM) => service.read(CODE, ada.id, item),
     owners: async () => (await store.listWork(CODE, null)).map(({ student }) => student),
@@ -64,6 +67,7 @@ async function setUp(state: 'open' | 'closed' = 'open', quota?: GrowthQuota) {
 interface WriteOptions extends Partial<PieceWrite> {
   item?: typeof ITEM
   student?: string
+  isVerified?: boolean
 }
 
 /** Resolves to null, or to the code with which the request was refused. */
@@ -127,11 +131,22 @@ describe('a write', () => {
     expect(isProvisional(session.record.students[0]!)).toBe(staysProvisional)
   })
 
-  test('is refused under a new name while the established names are at their limit', async () => {
-    const { session, change, save, owners } = await setUp()
-    const earlier = Array.from({ length: ESTABLISHED_NAMES_MAX }, (_, n) => ({ id: `s${n}`, name: '', tokenHash: '' }))
-    await change({ students: [...session.record.students, ...earlier] })
-    expect([await refusalOf(save('text')), await owners()]).toEqual(['too-many-names', []])
+  test('is refused under a name that came after the limit on established names, but not under an earlier one', async () => {
+    const { session, change, save, owners, ada, ben } = await setUp()
+    const flood = Array.from({ length: ESTABLISHED_NAMES_MAX }, (_, n) => ({ id: `s${n}`, name: '', tokenHash: '' }))
+    await change({ students: session.record.students.toSpliced(1, 0, ...flood) })
+    await save('text')
+    expect([await refusalOf(save('text', { student: ben.id })), await owners()]).toEqual(['too-many-names', [ada.id]])
+  })
+
+  test.each([
+    ['a worksheet that does not exist', { ...ITEM, name: 'constructor' }, 'wrong-sheet'],
+    ['a round that has not been played', { ...ITEM, occasion: 'r1' }, 'wrong-sheet'],
+    ['a worksheet that the homework lacks', sheetItemOf(EXERCISE, ITEM.name), 'wrong-sheet'],
+    ['homework that was not set', roundItemOf({ ...EXERCISE, id: 'other' }), 'homework-not-found'],
+  ])('of a draft is refused for %s', async (_title, item, code) => {
+    const { save, owners } = await setUp()
+    expect([await refusalOf(save('text', { item })), await owners()]).toEqual([code, []])
   })
 
   test('spares its student in a removal of provisional names', async () => {
@@ -174,10 +189,10 @@ describe('a submission', () => {
   })
 
   test('is not dated to an attempt that failed its check', async () => {
-    const { clock, change, submit, read } = await setUp()
-    const item = { ...ITEM, occasion: 'r1' }
+    const { clock, verify, submit, read } = await setUp()
+    const item = roundItemOf(EXERCISE)
+    verify.mockResolvedValueOnce({ ok: false, refusal: 'runaway' })
     await refusalOf(submit('early', { item }))
-    await change({ round: 1 })
     clock.nowMs = 2_000
     await submit('early', { item })
     expect((await read(item)).handed?.atMs).toBe(2_000)
@@ -234,9 +249,71 @@ describe('a student who has used up', () => {
 
   test("the class's growth cannot add to their history either", async () => {
     const { submit } = await setUp('open', new GrowthQuota({ classBytes: 3_000, networkBytes: 1 }))
-    await submit('a'.repeat(2_000))
-    expect(await refusalOf(submit('b'.repeat(2_000)))).toBe('network-quota-exceeded')
+    await submit('a'.repeat(2_000), { isVerified: true })
+    expect(await refusalOf(submit('b'.repeat(2_000), { isVerified: true }))).toBe('network-quota-exceeded')
   })
+})
+
+describe('the allowance of unverified names', () => {
+  const ALLOWANCE_BYTES = 2_000_000
+  const RESERVE_BYTES = reserveBytesOf(ALLOWANCE_BYTES, 0)
+  const beyondReserve = 'x'.repeat(RESERVE_BYTES)
+
+  /** Returns a class in which Ada has stored much more than her reserve, and Ben has then filled the allowance. */
+  async function setUpFull(state?: 'closed') {
+    const result = await setUp(state)
+    const { store, ben } = result
+    await store.setStorageLimit(10 * ALLOWANCE_BYTES)
+    await store.putWork(CODE, 1, { ...nextRow(await result.read(roundItemOf(EXERCISE))), bytes: 500_000 }, 1)
+    await store.putWork(CODE, 1, aPiece(ben.id, { bytes: ALLOWANCE_BYTES - 500_000 }), 1)
+    return result
+  }
+
+  test.each([undefined, 'closed'] as const)('leaves a name one reserve for all its work: %#', async state => {
+    const { save, submit } = await setUpFull(state)
+    const third = 'x'.repeat(RESERVE_BYTES / 3)
+    await submit('My answer.')
+    await save(third)
+    await save(third + third)
+    expect(await refusalOf(save(third, { item: { ...ITEM, name: 'reflection' } }))).toBe('allowance-exceeded')
+  })
+
+  test('does not limit a verified sender', async () => {
+    const { save } = await setUpFull()
+    expect(await refusalOf(save(beyondReserve, { isVerified: true }))).toBeNull()
+  })
+
+  test('does not count the work of a student with a personal link', async () => {
+    const { service, context, ben, save } = await setUpFull()
+    await service.roster.renewSeatToken(context(), ben.id, 'key')
+    expect(await refusalOf(save(beyondReserve))).toBeNull()
+  })
+
+  test('has room as soon as a student is removed', async () => {
+    const { service, context, ben, save } = await setUpFull()
+    expect(await refusalOf(save(beyondReserve))).toBe('allowance-exceeded')
+    await service.roster.remove(context(), { students: [ben.id] })
+    expect(await refusalOf(save(beyondReserve))).toBeNull()
+  })
+
+  test('warns the instructor once', async () => {
+    const { instructor, save } = await setUpFull()
+    for (const text of ['a', 'ab']) await save(text)
+    expect(instructor.received.notice).toMatchObject([{ reason: { code: 'allowance-full' } }])
+  })
+
+  test('is not reached by a full class that hands in a round and four long worksheets twice a week for 15 weeks', async () => {
+    const { store, instructor, submit, save } = await setUp()
+    await submit('x'.repeat(2_400), { isVerified: true })
+    const sheetBytes = sum([...(await store.measureWork(CODE)).studentBytes.values()])
+    const bytes = STUDENTS_MAX * 2 * (4 * sheetBytes + 2_000)
+    for (let week = 1; week <= 15; week++) await store.putWork(CODE, 1, aPiece(`week${week}`, { bytes }), 1)
+    await save('One more draft.')
+    expect(instructor.received.notice).toBeUndefined()
+  })
+
+  test('is twice as large as all reserves together', () =>
+    expect(sum(Array.from({ length: TYPED_NAMES_MAX }, (_, rank) => reserveBytesOf(100, rank)))).toBeCloseTo(50))
 })
 
 describe('a merge', () => {
@@ -301,6 +378,16 @@ describe('the roster of a closed class', () => {
 })
 
 describe('the roster of an open class', () => {
+  test('lets a student save while the work of removed ones is being deleted', async () => {
+    const { service, context, store, ben, save } = await setUp()
+    let isSaved = false
+    const trim = vi.spyOn(store, 'trimWork').mockImplementation(() => nextTurn(!isSaved))
+    const removal = service.roster.remove(context(), { students: [ben.id] })
+    await expect.poll(() => trim).toHaveBeenCalled()
+    isSaved = (await save('A sentence.')).outcome === 'kept'
+    await removal
+  })
+
   test('reports a failed write with a status that the page retries', async () => {
     const { service, context, store } = await setUp()
     holdNext(store, 'updateBody').release(OVERLOADED)

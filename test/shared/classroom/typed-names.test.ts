@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
-import type { RosterEntry, Student } from '#shared/classroom/class-record.ts'
+import type { Student } from '#shared/classroom/class-record.ts'
 import { STUDENTS_MAX, TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
-import { findBulkNames, findEvictableNames } from '#shared/classroom/typed-names.ts'
+import { findEvictableNames } from '#shared/classroom/typed-names.ts'
 import { firstMission } from '#shared/missions/index.ts'
 
 describe('findEvictableNames', () => {
@@ -21,20 +21,11 @@ describe('findEvictableNames', () => {
       [STUDENTS_MAX, TYPED_NAMES_MAX - 1, 0].map(String),
     )
   })
-})
 
-describe('findBulkNames', () => {
-  const arrivals = (count: number, fromMs: number, gapMs: number): RosterEntry[] =>
-    Array.from({ length: count }, (_, n) => ({ id: '', name: '', joinedBy: 'game', joinedAtMs: fromMs + n * gapMs }))
-
-  test('finds a flood, without the students who came minutes before or after it', () => {
-    const flood = arrivals(100, 600_000, 10)
-    expect(findBulkNames([...arrivals(40, 0, 3_000), ...flood, ...arrivals(5, 700_000, 3_000)])).toEqual(flood)
-  })
-
-  test('leaves out the names that an instructor has confirmed', () => {
-    const flood = arrivals(100, 0, 10)
-    const confirmed = [{ isLinkUsed: false }, { browserCount: 2 }].map(fields => ({ ...flood[99]!, ...fields }))
-    expect(findBulkNames([...flood, ...confirmed])).toEqual(flood)
+  test('begins with a flood, however many names came before it', () => {
+    const joinedAtMs = (n: number): number => Math.min(n, 400) * 60_000
+    expect(
+      evictableIds(TYPED_NAMES_MAX, n => ({ isProvisional: true, joinedBy: 'work', joinedAtMs: joinedAtMs(n) }))[0],
+    ).toBe('400')
   })
 })

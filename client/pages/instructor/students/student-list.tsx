@@ -4,14 +4,16 @@ import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
 import { isListed } from '#shared/classroom/seats.ts'
 import { identityRankOf, hasPersonalLink } from '#shared/classroom/tokens.ts'
-import { findBulkNames } from '#shared/classroom/typed-names.ts'
+import { findBulkNames } from '#shared/classroom/bulk-names.ts'
 import { suggestMerges } from '#shared/lesson/term/gradebook/match.ts'
+import { gradedIdsOf } from '#shared/wire/work.ts'
 import type { RosterEntry, ClassWork } from '#shared/wire/work.ts'
 import { language } from '#language'
 import { texts } from '#text/students'
 import { ADMISSION_POLICIES } from '#shared/classroom/class-record.ts'
 import type { AdmissionPolicy } from '#shared/classroom/class-record.ts'
 import { groupBy } from '#shared/util/group-by.ts'
+import { formatDateTime } from '../../../components/homework/exercise-text.ts'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { Button, Notice, SegmentedField, Checkbox } from '../../../components/index.ts'
 import { MergeDialog, ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
@@ -78,7 +80,7 @@ function LoadedList({
   const [dialog, setDialog] = useState<OpenDialog | null>(null)
   const [tickedIds, setTickedIds] = useState(initialStudent === null ? [] : [initialStudent])
   const suggestions = useMemo(() => suggestMerges(students, new Set(work.pieces.map(({ student }) => student))), [work])
-  const bulkNames = useMemo(() => findBulkNames(students), [students])
+  const bulkNames = useMemo(() => findNamesToReview(work), [work])
   const whereabouts = lobby === null ? new Map<string, Whereabouts>() : locateStudents({ session, lobby })
   const tickedIdSet = new Set(tickedIds)
   const ticked = students.filter(({ id }) => tickedIdSet.has(id))
@@ -361,7 +363,18 @@ function RemoveDialog({ access, work, refresh, students, onClose, alternative, c
   // The lock comes first, or whoever is removed could join again in between.
   const request = async () => {
     const locking = shouldLock && work.admission === 'open' ? await setAdmission(access, 'locked') : null
-    return locking?.ok === false ? locking : removeStudents(access, ids, isNoWorkLost && ids.length > 1)
+    if (locking?.ok === false) return locking
+    if (ids.length === 1) return removeStudents(access, ids)
+    // Whoever was listed without any work stays if they have played or saved some since.
+    for (const [isProvisional, group] of groupBy(students, student => student.isProvisional === true)) {
+      const removal = await removeStudents(
+        access,
+        group.map(({ id }) => id),
+        isProvisional,
+      )
+      if (!removal.ok) return removal
+    }
+    return { ok: true, value: null } as const
   }
   return (
     <ConfirmDialog
@@ -380,21 +393,42 @@ function RemoveDialog({ access, work, refresh, students, onClose, alternative, c
   )
 }
 
-const BULK_GROUPS = ['left', 'connected', 'established'] as const
-type BulkGroup = (typeof BULK_GROUPS)[number]
+/** `arrival` is `flood`, or else when the first of the names that arrived with this one joined, in Unix ms. */
+type NameToReview = RosterEntry & { arrival: 'flood' | number }
+
+function findNamesToReview({ students, pieces, floodIds }: ClassWork): NameToReview[] {
+  const flood = new Set(floodIds)
+  const bulk = findBulkNames(students, gradedIdsOf(pieces)).flatMap(group =>
+    group.map(entry => ({ ...entry, arrival: group[0]?.joinedAtMs ?? 0 })),
+  )
+  return [
+    ...students.filter(({ id }) => flood.has(id)).map(entry => ({ ...entry, arrival: 'flood' as const })),
+    ...bulk.filter(({ id }) => !flood.has(id)),
+  ]
+}
+
+type BulkGroup = NameToReview['arrival'] | 'left' | 'connected'
+
+const describeGroup = (group: BulkGroup, count: number): string =>
+  typeof group === 'number'
+    ? texts.bulk.groups.established({ count, time: formatDateTime(group) })
+    : texts.bulk.groups[group]({ count })
 
 interface BulkRemovalDialogProps extends RosterDialogProps {
-  names: readonly RosterEntry[]
+  names: readonly NameToReview[]
   whereabouts: ReadonlyMap<string, Whereabouts>
   /** Ticks students in the list, where the instructor can then spare some. */
   onTick: (students: readonly RosterEntry[]) => void
 }
 
-/** Removes names that came in bulk. Real students may be among them, so only those who left nothing are preselected. */
+/**
+ * Removes names that came in bulk. Real students may be among them, so it preselects only a flood of work, and those who
+ * left nothing.
+ */
 function BulkRemovalDialog({ names, whereabouts, onTick, ...props }: BulkRemovalDialogProps) {
-  const [chosen, setChosen] = useState<readonly BulkGroup[]>(['left'])
-  const groups = groupBy(names, ({ id, isProvisional }): BulkGroup => {
-    if (isProvisional !== true) return 'established'
+  const [chosen, setChosen] = useState<readonly BulkGroup[]>(['flood', 'left'])
+  const groups = groupBy(names, ({ id, isProvisional, arrival }): BulkGroup => {
+    if (isProvisional !== true) return arrival
     return (whereabouts.get(id)?.presence ?? 'away') === 'away' ? 'left' : 'connected'
   })
   const students = chosen.flatMap(group => groups.get(group) ?? [])
@@ -410,19 +444,16 @@ function BulkRemovalDialog({ names, whereabouts, onTick, ...props }: BulkRemoval
       students={students}
       alternative={students.length > 0 && <Button onClick={tickInList}>{texts.bulk.tick}</Button>}
     >
-      {BULK_GROUPS.map(group => {
-        const members = groups.get(group) ?? []
-        const label = texts.bulk.groups[group]({ count: members.length })
+      {[...groups].map(([group, members]) => {
+        const label = describeGroup(group, members.length)
         return (
-          members.length > 0 && (
-            <div key={group}>
-              <label class="list-check">
-                <input type="checkbox" checked={chosen.includes(group)} onChange={() => toggle(group)} />
-                <b>{label}</b>
-              </label>
-              <NameList students={members} label={label} />
-            </div>
-          )
+          <div key={group}>
+            <label class="list-check">
+              <input type="checkbox" checked={chosen.includes(group)} onChange={() => toggle(group)} />
+              <b>{label}</b>
+            </label>
+            <NameList students={members} label={label} />
+          </div>
         )
       })}
     </RemoveDialog>

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { ESTABLISHED_NAMES_MAX, STUDENTS_MAX, TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
-import { findBulkNames } from '#shared/classroom/typed-names.ts'
+import { findBulkNames } from '#shared/classroom/bulk-names.ts'
 import type { ClassWork, OwnPiece, StudentCredentials } from '#shared/wire/work.ts'
 import { inBatches } from '../../../in-batches.ts'
 import { joinAt, until, textOf } from '../../../server/harness/classroom.ts'
@@ -35,7 +35,7 @@ async function joinAll(url: string, code: string): Promise<{ pages: TestPage[]; 
 
 /** Removes the names that came in bulk, except those of the real students, as the instructor's dialog can. */
 async function removeBulkNames(request: WorkApi, secret: string): Promise<void> {
-  const bulk = findBulkNames((await request<ClassWork>(secret, 'GET', '')).body.students)
+  const bulk = findBulkNames((await request<ClassWork>(secret, 'GET', '')).body.students, new Set()).flat()
   const students = bulk.filter(({ name }) => name.startsWith('Nobody')).map(({ id }) => id)
   assertBlocked((await request(secret, 'DELETE', '/students', { students })).status === 200, 'the removal failed')
 }

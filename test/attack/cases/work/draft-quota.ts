@@ -1,11 +1,12 @@
 import { statSync } from 'node:fs'
 import { join } from 'node:path'
+import { EXERCISES_MAX } from '#shared/classroom/exercises.ts'
 import { CONTENT_BYTES_MAX, STUDENT_BYTES_MAX } from '#shared/wire/work.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { createClassWithAdaAndEve, SHEET, firstWrite } from './fixtures.ts'
+import { createClassWithAdaAndEve, SHEET, firstWrite, setHomework } from './fixtures.ts'
 
-const TRIES = 80
+const TRIES = EXERCISES_MAX
 /** Upper bound on the size of an empty SQLite database. */
 const EMPTY_BYTES = 300_000
 
@@ -14,7 +15,7 @@ export const draftQuota: Attack = {
   isSlow: true,
   async run({ startServer }) {
     const server = await startServer()
-    const { request, ada, eve } = await createClassWithAdaAndEve(server.url)
+    const { request, secret, ada, eve } = await createClassWithAdaAndEve(server.url)
     const saveDraft = async (token: string, item: string, content: string): Promise<number> =>
       (await request(token, 'PUT', `/own/${item}`, JSON.stringify(firstWrite('?', false)).replace('"?"', content)))
         .status
@@ -23,14 +24,15 @@ export const draftQuota: Attack = {
       await saveDraft(eve.token, SHEET, text(CONTENT_BYTES_MAX.sheet + 1)),
       await saveDraft(eve.token, 'round.a.b', text(2 * CONTENT_BYTES_MAX.round)),
       await saveDraft(eve.token, SHEET, '['.repeat(20_000) + ']'.repeat(20_000)),
+      await saveDraft(eve.token, 'round.a.b', text(100)),
     ]
     assertBlocked(
-      invalidStatuses.join() === '413,413,400',
-      `too long and too deep were answered ${invalidStatuses.join()}`,
+      invalidStatuses.join() === '413,413,400,422',
+      `too long, too deep and invented drafts were answered ${invalidStatuses.join()}`,
     )
     const statuses = new Set<number>()
     for (let n = 0; n < TRIES; n++)
-      statuses.add(await saveDraft(eve.token, `round.a.h${n}`, text(CONTENT_BYTES_MAX.round)))
+      statuses.add(await saveDraft(eve.token, (await setHomework(request, secret)).item, text(CONTENT_BYTES_MAX.round)))
     assertBlocked(statuses.has(409), `no quota was met: ${[...statuses].join()}`)
     assertBlocked((await saveDraft(ada.token, SHEET, text(100))) === 200, 'her neighbour could not save any more')
     await server.end()
