@@ -4,6 +4,8 @@
 //   reveal.js   `data-visibility="hidden"`, in a `.slide:` comment or on a `section`. Quarto puts it after the heading.
 //   Marp        None of its own. Authors use a class `hidden`, a directive `hide`, or a scoped style.
 //   Slidev      `hide: true` or `disabled: true`, in a block of properties before the slide
+//
+// In doubt it removes too much: if no dashes separate the slides of a text, one marker hides all of them.
 
 import type { TextSlide } from '../../classroom/session/slides.ts'
 import { scanMarkup, textOfComment } from './syntax.ts'
@@ -13,8 +15,7 @@ import type { Piece } from './syntax.ts'
 const DIVIDER = /^([ \t]*-{2,}[ \t]*)$/m
 const PROPERTY = /^[\w-]+:/
 const HIDING_PROPERTY =
-  /^_?(?:(?:exclude|hide|hidden|skip|disabled):\s*["']?true\b|class:.*(?<![\w-])(?:hidden|hide)(?![\w-]))/i
-const HIDES_NEXT_SLIDE = /^(?:hide|disabled):\s*true$/
+  /^_?(?:(?:exclude|hide|hidden|skip|disabled):\s*["']?(?:true|True|TRUE)\b|class:.*(?<![\w-])hid(?:den|e)(?![\w-]))/
 /** The places in which a slide's attributes are written. */
 const ATTRIBUTES = /^<!--\s*\.slide\b[^]*|^[ \t]*<section\b[^<>]*|^#[^{\n]*\{.*/gim
 const HIDING_ATTRIBUTE = /\bvisibility\s*=\s*["']?hidden\b/i
@@ -39,7 +40,12 @@ function splitSections(markdown: string): Section[] {
 }
 
 const sourceOf = (pieces: readonly Piece[]): string => pieces.map(({ source }) => source).join('')
-const linesOf = (text: string): string[] => text.split('\n').flatMap(line => line.trim() || [])
+/** Returns the lines that are not blank. The items of a YAML list join the line of their key. */
+const linesOf = (text: string): string[] =>
+  text
+    .replaceAll(/\r?\n[ \t]+- /g, ' ')
+    .split('\n')
+    .flatMap(line => line.trim() || [])
 const isAnnotation = ({ kind }: Piece): boolean => kind === 'comment' || kind === 'setting'
 
 function hasMarker({ pieces }: Section): boolean {
@@ -55,28 +61,37 @@ function hasMarker({ pieces }: Section): boolean {
   )
 }
 
+/** Tests whether a section is front matter that hides its slide. In remark, such a section is a slide of its own. */
 function hidesNextSlide({ pieces }: Section): boolean {
-  const lines = linesOf(sourceOf(pieces))
-  return lines.every(line => PROPERTY.test(line)) && lines.some(line => HIDES_NEXT_SLIDE.test(line))
+  const source = sourceOf(pieces)
+  const isYaml = source.split('\n').every(line => PROPERTY.test(line) || !/^\S/.test(line))
+  return isYaml && linesOf(source).some(line => HIDING_PROPERTY.test(line) && !line.startsWith('exclude'))
+}
+
+/** Tests whether a divider is part of the slide before it: a pause, the underline of a heading, or indented code. */
+function continuesSlide(previous: Section, divider: string): boolean {
+  const source = sourceOf(previous.pieces)
+  // In reveal.js, two dashes begin a vertical slide.
+  if (divider.trim() === '--') return !HIDING_ATTRIBUTE.test(source)
+  return /^\s/.test(divider) || (divider.trim().length > 3 && /\S[ \t\r]*\n$/.test(source))
 }
 
 /**
- * Removes the hidden slides, with their notes, from a text of one or more slides. The title goes with the first slide,
- * and a pause with its slide. `hiddenCount` is the number of removed slides, and of pauses that were hidden alone.
+ * Removes the hidden slides, with their notes, from a text of one or more slides, and counts them. The title goes with
+ * the first slide. A marker after a pause hides the rest of its slide.
  */
 export function withoutHiddenSlides(slide: TextSlide): Pick<TextSlide, 'title' | 'markdown'> & { hiddenCount: number } {
   const result = { title: slide.title, markdown: '', hiddenCount: 0 }
   let isSlideHidden = false
-  let isNextHidden = false
+  let previous: Section = { divider: '', pieces: [] }
   for (const section of splitSections(slide.markdown)) {
-    const isPause = section.divider.trim() === '--'
-    const isInherited: boolean = isPause ? isSlideHidden : isNextHidden
+    const isInherited: boolean = continuesSlide(previous, section.divider) ? isSlideHidden : hidesNextSlide(previous)
     const isHidden: boolean = isInherited || hasMarker(section)
     if (!isHidden) result.markdown += section.divider + sourceOf(section.pieces)
     else if (!isInherited) result.hiddenCount++
     if (isHidden && section.divider === '') result.title = ''
-    if (!isPause) isSlideHidden = isHidden
-    isNextHidden = hidesNextSlide(section)
+    isSlideHidden = isHidden
+    previous = section
   }
   return result
 }

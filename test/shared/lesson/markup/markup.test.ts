@@ -81,6 +81,9 @@ describe('a hidden slide', () => {
     '<section data-visibility=hidden>Secret</section>',
     '## Secret {visibility="hidden"}',
     '<!--\n_paginate: false\n_class: lead hidden\n-->\nSecret',
+    '<!--\n_class:\n  - lead\n  - hidden\n-->\nSecret',
+    'exclude: true\nSolution\n--------\nSecret',
+    'exclude: true\nCode:\n\n    ---\n    Secret\nSecret',
     '<!-- _hide: true -->\nSecret',
     '<style scoped>\nsection { display: none }\n</style>\nSecret',
     'layout: center\nhide: true\n---\nSecret',
@@ -100,6 +103,12 @@ describe('a hidden slide', () => {
   test('is left out after front matter', () =>
     expect(textsOf('---\nmarp: true\n---\n<!-- _class: hidden -->\nSecret\n---\nb')).toEqual(['b']))
 
+  test('is left out if the front matter hides it', () =>
+    expect(textsOf('---\nmarp: true\n_class: hidden\n---\nSecret\n---\nb')).toEqual(['b']))
+
+  test('does not take the next vertical slide of reveal.js with it', () =>
+    expect(textsOf('<!-- .slide: data-visibility="hidden" -->\nSecret\n--\nb')).toEqual(['--\nb']))
+
   test('is left out after a fence that is never closed', () =>
     expect(textsOf('```\na\n---\nexclude: true\nSecret')).toEqual(['```\na']))
 
@@ -108,6 +117,7 @@ describe('a hidden slide', () => {
   test.each([
     'exclude: false\nShown',
     'count: false\nShown',
+    'Shown <!-- Class: ask where the hidden state is -->',
     'Shown\nexclude: true',
     '```yaml\n---\nexclude: true\n```\nShown',
     'Shown: `<!-- .slide: data-visibility="hidden" -->`',
