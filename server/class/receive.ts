@@ -107,8 +107,10 @@ export async function handleMessage(
     case 'answer': {
       const { seq, ...response } = message.body
       assert(who.role === 'student', UNCHECKED)
-      return replyWith(page, seq, () =>
-        session.questions.answer(who.id, { author: studentAuthor(who.id), seq }, response),
+      return replyWith(page, seq, async () =>
+        session.record.phase !== 'round' || session.rateLimits.takeInput('answer', who.id, session.clock.now())
+          ? session.questions.answer(who.id, { author: studentAuthor(who.id), seq }, response)
+          : { code: 'too-many-messages' },
       )
     }
     case 'bet': {
@@ -162,6 +164,7 @@ async function submitAction(
   // A page that comes back after an interruption first sends the actions that its student made meanwhile.
   if (!session.round.running && !isWaitingForSliders && !session.round.isWaitingForStudents)
     return { code: 'round-paused' }
+  if (!session.rateLimits.takeInput('act', id, session.clock.now())) return { code: 'too-many-messages' }
   const refusal = await session.round.act(place.cluster, place.seat, action, { author, seq })
   // The reply does not wait for this. If it fails, the next action tries again.
   if (refusal === null)

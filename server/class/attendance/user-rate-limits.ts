@@ -5,12 +5,23 @@ type Rate = readonly [burst: number, perSecond: number]
 
 /** Message rate limits. A fast student clicks five times a second; an instructor may inspect nodes in several views. */
 const MESSAGE_RATES: { readonly [Role in Identity['role']]: Rate } = { student: [60, 20], instructor: [120, 30] }
+/**
+ * Rate limits for the inputs that a recording stores for good. No person keeps up these rates, and at the rate of
+ * messages, fake students would soon fill the storage.
+ */
+const INPUT_RATES = { act: [300, 2], answer: [30, 0.2] } as const satisfies Record<string, Rate>
 /** Rate limit for opening the instructor view, which is expensive because each new view receives the whole round. */
 const VIEW_OPENINGS = { points: 30, windowS: 60 }
 /** Rate limit for a student's changes of table. Each one rewrites the class record. */
 const TABLE_CHANGES = { points: 10, windowS: 60 }
 /** Rate limit for a student's attacks on a puzzle, each of which is replayed. A page sends only one. */
 const ATTACKS = { points: 10, windowS: 60 }
+
+function bucketIn(buckets: Map<string, TokenBucket>, key: string, rate: Rate, nowMs: number): TokenBucket {
+  const bucket = buckets.get(key) ?? new TokenBucket(...rate, nowMs)
+  buckets.set(key, bucket)
+  return bucket
+}
 
 /**
  * Per-user rate limits within a class. They are keyed by credential, so reconnecting or changing the device name does
@@ -19,6 +30,8 @@ const ATTACKS = { points: 10, windowS: 60 }
 export class UserRateLimits {
   /** Token buckets by student id or instructor rank. */
   readonly #messages = new Map<string, TokenBucket>()
+  /** Token buckets by kind of input and student id. */
+  readonly #inputs = { act: new Map<string, TokenBucket>(), answer: new Map<string, TokenBucket>() }
   readonly #openings = new RateLimiter(VIEW_OPENINGS)
   readonly #tableChanges = new RateLimiter(TABLE_CHANGES)
   readonly #attacks = new RateLimiter(ATTACKS)
@@ -26,9 +39,12 @@ export class UserRateLimits {
   /** Counts a message `cost` times. Returns false if it exceeds the limit. */
   takeMessage(who: Identity, nowMs: number, cost = 1): boolean {
     const key = who.role === 'instructor' ? who.rank : who.id
-    const bucket = this.#messages.get(key) ?? new TokenBucket(...MESSAGE_RATES[who.role], nowMs)
-    this.#messages.set(key, bucket)
-    return bucket.take(nowMs, cost)
+    return bucketIn(this.#messages, key, MESSAGE_RATES[who.role], nowMs).take(nowMs, cost)
+  }
+
+  /** Counts a student's action or answer. Returns false if it exceeds the limit. */
+  takeInput(kind: keyof typeof INPUT_RATES, student: string, nowMs: number): boolean {
+    return bucketIn(this.#inputs[kind], student, INPUT_RATES[kind], nowMs).take(nowMs)
   }
 
   /** Counts the opening of an instructor view. Resolves to false if it exceeds the limit. */
@@ -46,8 +62,8 @@ export class UserRateLimits {
     return this.#attacks.consume(student)
   }
 
-  /** Drops the bucket of a student who was removed from the roster. */
+  /** Drops the buckets of a student who was removed from the roster. */
   forget(student: string): void {
-    this.#messages.delete(student)
+    for (const buckets of [this.#messages, ...Object.values(this.#inputs)]) buckets.delete(student)
   }
 }
