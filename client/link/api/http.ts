@@ -12,7 +12,7 @@ import { detectProxyError } from './proxy-error.ts'
  * `isTransient`: the server is unreachable or busy, so a retry may succeed. `needsKey`: the status was 401.
  * `needsLink`: the token was merged or replaced, and only a personal link signs its student in again.
  * `isNotAdmitted`: the class admits personal links only for now, so the token may become valid again.
- * `isRateLimited`: the server answered with status 429, so the network works.
+ * `isRateLimited`: the status was 429, so the network works.
  */
 export type ApiResult<T> =
   | { ok: true; value: T }
@@ -56,8 +56,11 @@ export async function fetchJson<T>(
       signal: AbortSignal.timeout(timeoutMs),
       ...(body === undefined ? {} : { body: JSON.stringify(body) }),
     })
+    const rateLimit =
+      response.status === JOIN_ERROR_CODES.tooMany && ({ isTransient: true, isRateLimited: true } as const)
     const proxyError = await detectProxyError(response)
-    if (proxyError !== null) return { ok: false, reason: proxyError, isNotFound: false, isTransient: true }
+    if (proxyError !== null)
+      return { ok: false, reason: proxyError, isNotFound: false, isTransient: true, ...rateLimit }
     const text = await response.text()
     // The response comes from our own server, so its type is trusted.
     const payload = text === '' ? null : (JSON.parse(text) as T & Partial<ErrorBody>)
@@ -72,7 +75,7 @@ export async function fetchJson<T>(
           ...(['seat-merged', 'seat-link-replaced'].includes(payload?.reason?.code ?? '') ? { needsLink: true } : {}),
           ...(payload?.reason?.code === 'link-required' ? { needsLink: true, isNotAdmitted: true } : {}),
           ...(response.status >= 500 ? { isTransient: true } : {}),
-          ...(response.status === JOIN_ERROR_CODES.tooMany ? { isTransient: true, isRateLimited: true } : {}),
+          ...rateLimit,
         }
   } catch {
     return { ok: false, reason: texts.link.noAnswerTry, isNotFound: false, isTransient: true }

@@ -31,5 +31,7 @@ export async function detectProxyError(response: Response): Promise<string | nul
   if (!response.ok && (await readBody(response))?.reason?.code === 'misrouted') return texts.proxy.misrouted
   // Some proxies drop unknown headers.
   const isFromServer = headers.has(BUILD_HEADER) || status === 204 || (await looksLikeServerResponse(response))
-  return isFromServer ? null : status >= 500 ? texts.proxy.noServer({ status }) : texts.proxy.inItsPlace({ status })
+  if (isFromServer) return null
+  if (status === 429) return texts.proxy.tooMany
+  return status >= 500 ? texts.proxy.noServer({ status }) : texts.proxy.inItsPlace({ status })
 }

@@ -156,9 +156,10 @@ export class PublicLink extends EventEmitter<{ close: [] }> {
   async #check(holder: Holder): Promise<void> {
     holder.checkedAtMs = Infinity
     holder.isInDoubt = false
+    const startedAtMs = this.#classes.wallClock.nowMs()
     const failure = await checkPublicLink(this.url, this.listenerId)
-    // The check's WebSocket needs one of the places of `/preflight`, which a flood can take.
-    holder.failure = failure?.code === 'websocket' && this.#isFlooded ? null : failure
+    // A flood can make the check time out, or take the place of its WebSocket. But it comes through the tunnel.
+    holder.failure = this.#floodedAtMs >= startedAtMs ? null : failure
     holder.isVerified ||= holder.failure === null
     holder.isInDoubt ||= holder.failure !== null
     holder.checkedAtMs = performance.now()

@@ -48,7 +48,7 @@ export function guardPublicRequests(link: PublicLink): RequestHandler {
   }
 }
 
-/** Returns an error handler that reports the link's shared limits as a flood. Whoever meets one may be an honest student. */
+/** Returns an error handler that reports the link's shared limits as a flood. They refuse honest students too. */
 export function reportFloods(link: PublicLink): ErrorRequestHandler {
   return (error: unknown, _request, response, next) => {
     if (!(error instanceof NetworkLimitReached)) return next(error)

@@ -77,13 +77,9 @@ function LinkControls({ session, lobby, status, link: { url, open, isTaken, isPe
         <p>
           <Emphasis text={texts.closed({ ...values, title: lobby.title })} /> {isTaken && texts.taken}
         </p>
-      ) : open.isFlooded ? (
-        <p role="status">
-          <Emphasis text={texts.flooded(values)} />
-        </p>
       ) : open.failure === null ? (
         <p role="status">
-          <Emphasis text={open.isVerified ? texts.working(values) : texts.checking(values)} />
+          <Emphasis text={texts[open.isFlooded ? 'flooded' : open.isVerified ? 'working' : 'checking'](values)} />
         </p>
       ) : (
         <>

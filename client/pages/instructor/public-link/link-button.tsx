@@ -1,14 +1,21 @@
+import { useRef } from 'preact/hooks'
 import type { OpenLink } from '#shared/wire/public-link.ts'
 import { texts } from '#text/instructor-frame'
 import { Button, Notice } from '../../../components/index.ts'
 import { publicLinkStatus } from '../../../link/api/origins.ts'
 import type { SessionProps } from '../state/session.ts'
 
-function stateOf(open: OpenLink | null): 'closed' | 'flooded' | 'open' | 'down' {
+const WARNINGS = {
+  closed: texts.publicLink.closedWarning,
+  flooded: texts.publicLink.floodWarning,
+  limited: texts.publicLink.limitWarning,
+  down: texts.publicLink.warning,
+}
+
+function stateOf(open: OpenLink | null): 'open' | keyof typeof WARNINGS {
   if (open === null) return 'closed'
-  // A flood can make the check fail, although the tunnel is in order.
-  if (open.isFlooded) return 'flooded'
-  return open.failure === null ? 'open' : 'down'
+  if (open.failure === null) return open.isFlooded ? 'flooded' : 'open'
+  return open.failure.code === 'rate-limited' ? 'limited' : 'down'
 }
 
 /** Says in the top bar whether the public link is open and works, and leads to its dialog. Absent without a link. */
@@ -29,7 +36,12 @@ export function PublicLinkButton({ session, lobby }: SessionProps) {
 export function PublicLinkNotice({ session, lobby }: SessionProps) {
   const open = publicLinkStatus.value?.link?.open
   const isClosed = open === null && lobby.phase === 'round' && lobby.paused && lobby.here === 0
-  if (!(isClosed || open?.failure || open?.isFlooded) || session.sheet.value === 'join-help') return null
+  const state = stateOf(open ?? null)
+  const isDialogOpen = session.sheet.value === 'join-help'
+  // The notice covers a part of the view, and a flood may last all lesson. Once it is explained, the top bar is enough.
+  const isFloodExplained = useRef(false)
+  isFloodExplained.current = state === 'flooded' && (isFloodExplained.current || isDialogOpen)
+  if (state === 'open' || (state === 'closed' && !isClosed) || isDialogOpen || isFloodExplained.current) return null
   const action = (
     <Button opensDialog onClick={() => (session.sheet.value = 'join-help')}>
       {isClosed ? texts.publicLink.reopen : texts.publicLink.why}
@@ -37,7 +49,7 @@ export function PublicLinkNotice({ session, lobby }: SessionProps) {
   )
   return (
     <Notice kind="error" action={action}>
-      {texts.publicLink[isClosed ? 'closedWarning' : open?.isFlooded ? 'floodWarning' : 'warning']}
+      {WARNINGS[state]}
     </Notice>
   )
 }

@@ -220,6 +220,7 @@ describe('the check of the public link', () => {
     [{ code: 'connection' }, () => serve(({ socket }) => socket.destroy())],
     [{ code: 'page', status: 502 }, () => serve((_, response) => response.writeHead(502).end())],
     [{ code: 'page', status: 200 }, () => serve((_, response) => response.end('<h1>Log in to the network</h1>'))],
+    [{ code: 'rate-limited' }, () => serve((_, response) => response.writeHead(429).end())],
     [{ code: 'wrong-port' }, ({ server }) => server.running.port],
     [{ code: 'rewritten-host' }, ({ server }) => servePagesOnly(server.running.publicLink?.port, 'localhost')],
     [
