@@ -1,6 +1,6 @@
 // Confines an exception to the connection that caused it. Node ends the process when an event listener throws, or when
-// the promise of an asynchronous one rejects. Many listeners of a connection belong to libraries, so the guard is in the
-// `emit` of its sockets, requests and responses. An exception anywhere else still ends the process.
+// the promise of an asynchronous one rejects. Many listeners of a connection belong to libraries, so the guard is in
+// the `emit` of its sockets, requests and responses. An exception anywhere else still ends the process.
 
 import type { EventEmitter } from 'node:events'
 import { WebSocket } from 'ws'
@@ -20,7 +20,7 @@ export function reportConnectionError(error: unknown, fields: LogFields = {}): v
   })
 }
 
-/** Runs a handler of one connection. If it throws, or returns a promise that rejects, reports that and calls `close`. */
+/** Runs a handler of one connection. If it throws or its promise rejects, reports that and calls `close`. */
 export function runGuarded(handler: () => unknown, close: () => void, fields?: LogFields): void {
   const fail = (error: unknown): void => {
     reportConnectionError(error, fields)

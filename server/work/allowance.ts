@@ -1,9 +1,9 @@
 // Limits the work of unverified names, which anybody with a class's code can add.
 //
 // The unverified names of a class share an allowance that an honest class does not use up. A flood can, so each name
-// also has a reserve that nobody else can touch. It counts only what that name adds while the allowance is full. Earlier
-// names have larger reserves, because a flood's names come after those of the students whom it would harm. A class's
-// unverified work thus never exceeds the allowance and all reserves together.
+// also has a reserve that nobody else can touch. It counts only what that name adds while the allowance is full.
+// Earlier names have larger reserves, because a flood's names come after those of the students whom it would harm. A
+// class's unverified work thus never exceeds the allowance and all reserves together.
 
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'

@@ -372,8 +372,11 @@ export class WorkService {
           })
         })
         .catch(throwQuotaRefusal)
-    if (quotaMode === 'counted' && context.isVerified) return this.#quota.charge(context, addedBytes, write)
-    if (quota === false) return write()
+    if (quotaMode === 'free') return write()
+    if (context.isVerified) return this.#quota.charge(context, addedBytes, write)
+    // Work that shrinks gives back what it took from the reserve.
+    const fromReserve = { ...piece, reserveBytes: Math.max(0, (piece.reserveBytes ?? 0) + addedBytes) || undefined }
+    if (addedBytes <= 0) return write(fromReserve)
     const allowance = await this.#allowances.read(context.code, context.record)
     try {
       await write({ ...piece, reserveBytes: undefined }, allowance.classBytesMax)
@@ -384,7 +387,7 @@ export class WorkService {
       const usedBytes = sumBy(await this.#store.listWork(context.code, piece.student), usedReserveOf)
       if (usedBytes + addedBytes > reserveBytesOf(allowance.bytes, context.rank))
         throw new RequestRefused(JOIN_ERROR_CODES.full, { code: 'allowance-exceeded' })
-      await write({ ...piece, reserveBytes: (piece.reserveBytes ?? 0) + addedBytes })
+      await write(fromReserve)
     }
   }
 
@@ -422,9 +425,9 @@ export class WorkService {
   }
 }
 
-// Limits how fast the work of verified senders can fill the disk. Each class has an hourly amount that no other class can
-// use. Growth beyond it is charged to the writer's network. The limit on one student's total is checked by the store, in
-// the transaction that writes.
+// Limits how fast the work of verified senders can fill the disk. Each class has an hourly amount that no other class
+// can use. Growth beyond it is charged to the writer's network. The limit on one student's total is checked by the
+// store, in the transaction that writes.
 
 const HOUR_S = 3_600
 /** Net growth per hour, in bytes. Forty worksheets take 0.2 MB. */

@@ -63,16 +63,18 @@ export interface FloodEvidence extends Pick<ClassRecord, 'seatings'> {
   /** The size of each student's work, by id. */
   readonly storedBytes: ReadonlyMap<string, number>
   readonly gradedIds: ReadonlySet<string>
+  /** The students who have handed in anything. */
+  readonly submitterIds: ReadonlySet<string>
   /** Unix ms. */
   readonly nowMs: number
 }
 
 /**
  * Returns the ids of the names that have flooded a class with work. A flood's later names find little or no room, so
- * those that follow it closely belong to it too, unless they have played or their work looks like a student's.
+ * those that follow it closely belong to it too, unless they have played, handed in, or drafted as students do.
  */
 export function findFloodIds(roster: readonly RosterEntry[], evidence: FloodEvidence): string[] {
-  const { storedBytes, gradedIds, nowMs, seatings = [] } = evidence
+  const { storedBytes, gradedIds, submitterIds, nowMs, seatings = [] } = evidence
   const weeklyBytesOf = ({ id, joinedAtMs = 0 }: RosterEntry): number =>
     (storedBytes.get(id) ?? 0) / Math.max(1, Math.ceil((nowMs - joinedAtMs) / WEEK_MS))
   const unconfirmed = unconfirmedOf(roster, gradedIds)
@@ -86,7 +88,11 @@ export function findFloodIds(roster: readonly RosterEntry[], evidence: FloodEvid
   function looksReal(entry: RosterEntry): boolean {
     const bytes = storedBytes.get(entry.id) ?? 0
     const isIndividual = bytes > 0 && (bySize.get(bytes)?.length ?? 0) < EQUAL_SIZES_MIN
-    return playerIds.has(entry.id) || (isIndividual && weeklyBytesOf(entry) <= WEEKLY_BYTES.ordinary)
+    return (
+      playerIds.has(entry.id) ||
+      submitterIds.has(entry.id) ||
+      (isIndividual && weeklyBytesOf(entry) <= WEEKLY_BYTES.ordinary)
+    )
   }
   const flood: RosterEntry[] = []
   for (const entry of unconfirmed)

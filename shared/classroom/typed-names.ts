@@ -47,13 +47,14 @@ export function establishName(record: ClassRecord, id: string): ClassChange {
 
 /**
  * Returns the provisional names that may make room in a full roster, in the order of eviction, or none if it has room.
- * The oldest go first, since the newest may be about to save. The first class-full goes last: it came before any flood.
- * So did any others before a group that arrived at once and is larger than a class.
+ * The oldest go first, since the newest may be about to save. The first class-full goes only if no later name can.
+ * After a flood, a group that arrived at once and is larger than a class, it never does, nor does any earlier name.
  */
 export function findEvictableNames(record: ClassRecord): Student[] {
   const typed = typedNamesOf(record)
   if (typed.length < TYPED_NAMES_MAX) return []
   const [firstOfFlood] = findBulkNames(typed, new Set()).find(({ length }) => length > STUDENTS_MAX) ?? []
   const earlierCount = Math.max(STUDENTS_MAX, rankOf(record, firstOfFlood?.id ?? null))
-  return [...typed.slice(earlierCount), ...typed.slice(0, earlierCount)].filter(isProvisional)
+  const later = typed.slice(earlierCount).filter(isProvisional)
+  return later.length > 0 || firstOfFlood !== undefined ? later : typed.filter(isProvisional)
 }

@@ -133,6 +133,7 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
       storedBytes,
       seatings,
       gradedIds: gradedIdsOf(pieces),
+      submitterIds: new Set(pieces.map(({ student }) => student)),
       nowMs: ports.wallMs(),
     })
     return {

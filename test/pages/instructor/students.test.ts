@@ -61,13 +61,15 @@ describe('the student list', () => {
       for (const sheet of ['explain', 'reflection', 'detector'])
         await unwrap(createPieceWriter({ code, key: token }, { ...ITEM, name: sheet }, 0).save('x'.repeat(length)))
     }
+    await enrol(code, 'Absent')
     await write('Early', 1_000)
     await Promise.all(Array.from({ length: 5 }, (_, n) => write(`Fake ${n}`, 40_000)))
+    await Promise.all(Array.from({ length: 25 }, (_, n) => enrol(code, `Empty ${n}`)))
     await write('Late', 1_000)
     const view = await site.visit(`/instructor?students#${code}.${secret}`)
-    await view.click('button', texts.bulk.open({ count: 5 }))
+    await view.click('button', texts.bulk.open({ count: 33 }))
     await view.click('button', texts.remove.yes)
-    await expect.poll(() => view.texts('.student-rows b')).toEqual(['Early', 'Late'])
+    await expect.poll(() => view.texts('.student-rows b')).toEqual(['Absent', 'Early', 'Late'])
   })
 
   test('asks before personal links only signs students out', async () => {

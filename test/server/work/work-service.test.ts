@@ -278,6 +278,12 @@ describe('the allowance of unverified names', () => {
     expect(await refusalOf(save(third, { item: { ...ITEM, name: 'reflection' } }))).toBe('allowance-exceeded')
   })
 
+  test('refunds the reserve when a draft shrinks', async () => {
+    const { save } = await setUpFull()
+    const half = 'x'.repeat(RESERVE_BYTES / 2)
+    for (const text of [half, '', half, '', half]) expect(await refusalOf(save(text))).toBeNull()
+  })
+
   test('does not limit a verified sender', async () => {
     const { save } = await setUpFull()
     expect(await refusalOf(save(beyondReserve, { isVerified: true }))).toBeNull()

@@ -35,7 +35,7 @@ describe('findFloodIds', () => {
   /** Returns the positions of the flood among names that have stored so many kB each. */
   function floodOf(sizesKb: number[], evidence: Partial<FloodEvidence> = {}, gapMs = 10): string {
     const storedBytes = new Map(sizesKb.flatMap((kb, n) => (kb === 0 ? [] : [[`${n}`, kb * 1_000]])))
-    const all = { storedBytes, gradedIds: NOBODY, nowMs: 0, ...evidence }
+    const all = { storedBytes, gradedIds: NOBODY, submitterIds: NOBODY, nowMs: 0, ...evidence }
     return findFloodIds(arrivals(sizesKb.length, 0, gapMs), all).join('')
   }
   const large = [300, 300, 300, 300, 300]
@@ -54,6 +54,7 @@ describe('findFloodIds', () => {
 
   test.each<[string, Partial<FloodEvidence>]>([
     ['played', { seatings: [{ round: 1, clusters: [['5']] }] }],
+    ['handed in', { submitterIds: new Set(['5']) }],
     ['been graded', { gradedIds: new Set(['5']) }],
   ])('spares a student in the middle of it who has %s', (_title, evidence) =>
     expect(floodOf([...large, 50, 50], evidence)).toBe('012346'),

@@ -15,11 +15,17 @@ describe('findEvictableNames', () => {
     expect(evictableIds(TYPED_NAMES_MAX - 1, () => ({ isProvisional: true }))).toEqual([])
   })
 
-  test('begins with the oldest provisional name after the first class-full', () => {
+  test('offers only the provisional names after the first class-full, oldest first', () => {
     const provisional = [0, STUDENTS_MAX, TYPED_NAMES_MAX - 1]
     expect(evictableIds(TYPED_NAMES_MAX, n => (provisional.includes(n) ? { isProvisional: true } : {}))).toEqual(
-      [STUDENTS_MAX, TYPED_NAMES_MAX - 1, 0].map(String),
+      [STUDENTS_MAX, TYPED_NAMES_MAX - 1].map(String),
     )
+  })
+
+  test('offers no earlier name after a flood that has established all of its own', () => {
+    expect(
+      evictableIds(TYPED_NAMES_MAX, n => (n === 0 ? { isProvisional: true } : { joinedBy: 'work', joinedAtMs: 0 })),
+    ).toEqual([])
   })
 
   test('begins with a flood, however many names came before it', () => {

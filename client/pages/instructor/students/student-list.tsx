@@ -422,14 +422,15 @@ interface BulkRemovalDialogProps extends RosterDialogProps {
 }
 
 /**
- * Removes names that came in bulk. Real students may be among them, so it preselects only a flood of work, and those who
- * left nothing.
+ * Removes names that came in bulk. Real students may be among them, so it preselects only a flood of work, or else
+ * those who left nothing.
  */
 function BulkRemovalDialog({ names, whereabouts, onTick, ...props }: BulkRemovalDialogProps) {
-  const [chosen, setChosen] = useState<readonly BulkGroup[]>(['flood', 'left'])
+  const [chosen, setChosen] = useState<readonly BulkGroup[]>([props.work.floodIds === undefined ? 'left' : 'flood'])
   const groups = groupBy(names, ({ id, isProvisional, arrival }): BulkGroup => {
     if (isProvisional !== true) return arrival
-    return (whereabouts.get(id)?.presence ?? 'away') === 'away' ? 'left' : 'connected'
+    if ((whereabouts.get(id)?.presence ?? 'away') !== 'away') return 'connected'
+    return arrival === 'flood' ? arrival : 'left'
   })
   const students = chosen.flatMap(group => groups.get(group) ?? [])
   const toggle = (group: BulkGroup): void =>
