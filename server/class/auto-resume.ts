@@ -1,3 +1,4 @@
+import { seatOf } from '#shared/classroom/seats.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { PauseReason } from '#shared/wire/errors.ts'
 import { PUBLIC_LINK_NETWORK } from '../infra/networks.ts'
@@ -70,12 +71,18 @@ export class AutoResume {
    * until the tunnel is back. Call it when a student who came through the link has disconnected.
    */
   pauseIfLinkIsCut(): void {
-    const { round, connections } = this.#class
+    const { round, record, connections } = this.#class
     const isLinkInUse = [...connections.students.values()].some(({ network }) => network === PUBLIC_LINK_NETWORK)
     if (round?.running !== true || isLinkInUse) return
     const players = this.#playersOf(round)
     // One student who reloads is no broken tunnel.
     if (players.length < 2 || this.#areMostConnected(players)) return
+    // Otherwise a stranger could pause the round by joining under a few names and leaving.
+    const fromStart = players.filter(id => {
+      const place = seatOf(record, id)
+      return place !== null && record.playing?.clusters[place.cluster]?.playedBy[place.seat] === 'student'
+    })
+    if (fromStart.length > 0 && this.#areMostConnected(fromStart)) return
     round.freeze({ code: 'waiting-for-students' })
     this.start(this.#class.clock.now(), { code: 'paused-while-empty' })
   }

@@ -289,3 +289,18 @@ describe('a flooded link', { tags: 'slow' }, () => {
     expect(await isFlooded()).toBe(false)
   })
 })
+
+test('a round goes on when only latecomers came through the link, and all of them leave', async () => {
+  const { linked, opened } = await start()
+  await linked.open(opened)
+  const instructor = await joinAt(linked.server.url, opened.code, { role: 'instructor', secret: opened.secret })
+  const join = (url: string, name: string) => joinAt(url, opened.code, { role: 'student', name })
+  const ana = await join(linked.server.url, 'Ana')
+  await startRound(instructor)
+  const stranger = await join(linked.tunnel.url, 'Eve')
+  await expectOk(stranger.act({ kind: 'start-election' }))
+  await until('the join', () => instructor.lobby.here === 2)
+  await stranger.leave()
+  await until('the leave', () => instructor.lobby.here === 1)
+  expect([instructor.lobby.paused, ana.closed]).toEqual([false, null])
+})
