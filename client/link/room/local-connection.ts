@@ -69,7 +69,7 @@ export interface LocalConnection extends RoomConnection {
   /** All inputs so far, from which a recording can be built. */
   readonly inputs: readonly Input[]
   readonly lobby: ReadonlySignal<LobbyView>
-  /** Undefined unless the round is self-paced. */
+  /** Undefined unless the round is self-paced, which a retry never is. */
   readonly pacing: ReadonlySignal<PacingView | undefined>
   /** Lets a self-paced round go on after a mistake. */
   dismissVerdict(): void
@@ -121,7 +121,8 @@ export function createLocalConnection(
   }
   const normalSpeed = mission.setup.speed(settings.level)
   const clock = new SimClock(script?.fromMs ?? 0, normalSpeed)
-  const pacing = settings.isSelfPaced ? new SelfPacing(mission, sim, seat) : null
+  // A retry has the settings of its recording, but only its script may stop the clock.
+  const pacing = settings.isSelfPaced && script === undefined ? new SelfPacing(mission, sim, seat) : null
   const pacingView = signal(pacing?.view)
   let nextPollMs = pacing === null ? Infinity : PACING_POLL_MS
   const plan = new RunningPlan(round.steps, { seed: null })
