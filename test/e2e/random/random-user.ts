@@ -1,9 +1,13 @@
-// A user who presses controls at random (monkey testing). The user judges nothing: the harness reports page errors,
-// error banners and unformatted texts, as in every browser test.
+// A user who presses controls at random (monkey testing), and from time to time follows the page to find dead ends. The
+// harness reports page errors, error banners and unformatted texts, as in every browser test.
 import type { ElementHandle, Page } from 'playwright-core'
+import { expect } from 'vitest'
 import { texts as commonTexts } from '#text/common'
 import { texts as studentTexts } from '#text/students'
-import { reportedProblems } from '../../screen-problems.ts'
+import { follow } from './follower.ts'
+import type { Activity } from './follower.ts'
+import { passTime } from './page-time.ts'
+import { takeStep } from './step.ts'
 
 const KEYS = ['Space', 'Escape', 'Enter', 'ArrowLeft', 'ArrowRight', 'PageDown', 'PageUp', '1', '2', '?']
 const TYPED_TEXTS = ['', '0', '-3', '2.5', '1000000', 'Grace Hopper', 'Ñandú 複製', '<i>&amp;', 'word '.repeat(80)]
@@ -15,9 +19,15 @@ const AVOIDED = [
   studentTexts.remove.button,
   studentTexts.merge.yes,
   studentTexts.links.renew,
+  studentTexts.links.renewAll.yes,
+  studentTexts.admission.confirm.yes,
 ]
 const STEPS_IN_NEW_TAB = 20
 const LOADING_PAUSE_MS = 250
+/** The time of a step on a fake clock. A new card accepts presses after it. */
+const STEP_MS = 500
+/** How often the user explores during an activity, for how many steps, and the most steps before each time. */
+const EXPLORATIONS = { count: 3, steps: 8, afterStepsMax: 40 }
 
 interface Control {
   /** The element's type, or a link's path, and its text. */
@@ -35,7 +45,7 @@ function findControls(): HTMLElement[] {
   return [...candidates].filter(element => {
     if (
       !element.checkVisibility({ visibilityProperty: true }) ||
-      element.matches(':disabled, [readonly], [type=file], [inert] *, [lang]')
+      element.matches(':disabled, [readonly], [type=file], [inert] *, [lang], button:has([lang])')
     )
       return false
     if (!(element instanceof HTMLAnchorElement)) return true
@@ -63,6 +73,13 @@ function describeControls(elements: HTMLElement[]): Control[] {
 /** Controls that differ only in a number or a node's name count as one kind, and so do links to one path. */
 const kindOf = ({ label }: Control): string => /^\/\S*/.exec(label)?.[0] ?? label.replaceAll(/\d+|\b[A-K]\b/g, '')
 
+/** Lets the time of a step pass, and more while the page is blank. Throws if it stays blank. */
+async function advanceUntilRendered(page: Page): Promise<void> {
+  await expect
+    .poll(() => page.isClosed() || passTime(page, STEP_MS).then(() => page.locator('#app').textContent()))
+    .toBeTruthy()
+}
+
 /** Uses any number of pages, and keeps one trace of all steps. */
 export class RandomUser {
   /** Every step so far. A test may add lines of its own. */
@@ -81,9 +98,23 @@ export class RandomUser {
       await this.#step(page)
       const [, tab] = page.context().pages()
       if (tab === undefined) continue
-      for (let count = 0; count < STEPS_IN_NEW_TAB; count++) await this.#step(tab)
+      for (let count = 0; count < STEPS_IN_NEW_TAB && !tab.isClosed(); count++) await this.#step(tab)
       for (const other of page.context().pages().slice(1)) await other.close()
     }
+  }
+
+  /** Follows the page's card or main button to the end of an activity. Throws at a dead end. */
+  finish(activity: Activity): Promise<void> {
+    return follow(activity, this.#random, this.trace)
+  }
+
+  /** Like `finish`, but stops at random points on the way to press other controls. */
+  async exploreAndFinish(activity: Activity): Promise<void> {
+    for (let count = 0; count < EXPLORATIONS.count; count++) {
+      await follow(activity, this.#random, this.trace, Math.floor(this.#random() * EXPLORATIONS.afterStepsMax))
+      await this.use(activity.page, EXPLORATIONS.steps)
+    }
+    await this.finish(activity)
   }
 
   #pick<T>(items: readonly T[]): T | undefined {
@@ -101,10 +132,8 @@ export class RandomUser {
   }
 
   async #step(page: Page): Promise<void> {
-    const log = (what: string): void => void this.trace.push(`${URL.parse(page.url())?.pathname} ${what}`)
-    try {
-      // A page that stays blank fails here.
-      await page.waitForFunction(() => Boolean(document.querySelector('#app')?.textContent), null, { polling: 100 })
+    await takeStep(page, this.trace, async log => {
+      await advanceUntilRendered(page)
       const elements = await page.evaluateHandle(findControls)
       const controls = await elements.evaluate(describeControls)
       // The page is probably still loading.
@@ -122,11 +151,7 @@ export class RandomUser {
         await element.dispose()
       }
       await elements.dispose()
-    } catch (error) {
-      if (!/context was destroyed|Cannot find context/.test(String(error))) throw error
-      log('loaded during the step')
-    }
-    if (reportedProblems.length > 0) throw new Error(`The random user found a problem: ${reportedProblems[0]}`)
+    })
   }
 
   /** Operates a control without waiting for it, because it may have left the page meanwhile. */
