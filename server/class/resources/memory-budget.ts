@@ -3,6 +3,8 @@ import { filterHeaviestNetwork } from '../../infra/networks.ts'
 
 /** Heap used by the server without any rounds. */
 const PROGRAM_BYTES = 80_000_000
+/** V8's heap limit includes the young generation, which cannot hold rounds. This is its default size in Node 20. */
+const YOUNG_GENERATION_BYTES = 48 * 1024 * 1024
 /** Fraction of the remaining heap available to rounds. Storing their facts and garbage collection need the rest. */
 const ROUNDS_SHARE = 0.5
 const CHECK_INTERVAL_MS = 250
@@ -31,7 +33,7 @@ export class MemoryBudget {
   #timer: NodeJS.Timeout | undefined
 
   /** `bytesMax` defaults to a share of the process's heap limit. */
-  constructor(bytesMax = (heapBytesMax() - PROGRAM_BYTES) * ROUNDS_SHARE) {
+  constructor(bytesMax = (heapBytesMax() - YOUNG_GENERATION_BYTES - PROGRAM_BYTES) * ROUNDS_SHARE) {
     this.#bytesMax = bytesMax
   }
 

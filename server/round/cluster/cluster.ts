@@ -66,8 +66,8 @@ export interface ClusterEvents {
 }
 
 /**
- * Heap size of a fact and the state derived from it. Measured in V8: 300 to 320 bytes with seven bots at help level L3.
- * Tracing root causes adds a reference and a vector clock, about 50 bytes.
+ * Heap size of a fact and the state derived from it. Measured with bots at help level L3: about 400 bytes in
+ * `quorum-store`, and up to 700 in other missions. The memory budget leaves half of the heap free, which covers that.
  */
 const FACT_BYTES = 400
 const POINTER_BYTES = 8
