@@ -2,7 +2,7 @@
 // provisional: it has nothing to lose, and makes room for a newcomer when the roster is full. It is established, and
 // then never evicted, once its student plays or saves work. A script can do that too, so the established names have a
 // lower limit than the roster. Beyond it a new student can play, but saves no work until an instructor removes some.
-// That limit never refuses a name because of those that came after it.
+// The earliest names, up to that limit, are established even if later names reached it first.
 
 import { findBulkNames } from './bulk-names.ts'
 import { acceptChange, rejectChange } from './class-record.ts'
@@ -48,7 +48,7 @@ export function establishName(record: ClassRecord, id: string): ClassChange {
 /**
  * Returns the provisional names that may make room in a full roster, in the order of eviction, or none if it has room.
  * The oldest go first, since the newest may be about to save. The first class-full goes only if no later name can.
- * After a flood, a group that arrived at once and is larger than a class, it never does, nor does any earlier name.
+ * If more names than a class holds arrived at once, the first class-full and all names before that flood stay.
  */
 export function findEvictableNames(record: ClassRecord): Student[] {
   const typed = typedNamesOf(record)

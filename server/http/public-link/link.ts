@@ -158,7 +158,7 @@ export class PublicLink extends EventEmitter<{ close: [] }> {
     holder.isInDoubt = false
     const startedAtMs = this.#classes.wallClock.nowMs()
     const failure = await checkPublicLink(this.url, this.listenerId)
-    // A flood can make the check time out, or take the place of its WebSocket. But it comes through the tunnel.
+    // A flood can make the check fail, but its requests prove that the tunnel works.
     holder.failure = this.#floodedAtMs >= startedAtMs ? null : failure
     holder.isVerified ||= holder.failure === null
     holder.isInDoubt ||= holder.failure !== null
@@ -267,7 +267,7 @@ async function checkWebSocket({ origin }: URL): Promise<LinkFailure | null> {
   })
   // Terminating a socket that is still connecting raises an error.
   socket.on('error', () => {})
-  // This ends the wait for a message.
+  // `once` rejects on an error, but would keep waiting for a message after a close.
   socket.once('close', () => socket.emit('error', new Error('closed')))
   try {
     const signal = AbortSignal.timeout(STEP_TIMEOUT_MS)
