@@ -10,7 +10,7 @@ import { BaseSequencer } from 'vitest/node'
 import type { TestSpecification } from 'vitest/node'
 import { OUTSIDE_HISTORIES } from './test/server/cli/checker/parse/outside.ts'
 import { SummaryReporter } from './test/tools/summary-reporter.ts'
-import { WAIT_MS } from './test/tools/wait-limit.ts'
+import { WAIT_MS } from './test/helpers/wait-limit.ts'
 
 const find = (...patterns: string[]): string[] => globSync(patterns).toSorted()
 const without = (files: string[], ...others: string[][]): string[] =>
@@ -30,7 +30,7 @@ const withSlowTests = (files: string[]): string[] =>
   containing(files, /'slow'|\b(tierOf|describeEachMission|describeContract)\b/)
 /** Tests that reset the module cache, which would break the harness for later files in a shared worker. */
 const isolated = containing(fast, /\bresetModules\b/)
-/** Every `.soak.ts` file, and the tests that take their number of random cases from test/sample-sizes.ts. */
+/** Every `.soak.ts` file, and the tests that take their number of random cases from test/helpers/sample-sizes.ts. */
 const soak = [
   ...find('test/**/*.soak.ts'),
   ...containing(tests, /\b(sampleSize|sampleCases|sampleMissions|propertyRuns|describeContract)\(/),

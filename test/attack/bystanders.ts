@@ -3,7 +3,7 @@ import type { ChildProcess } from 'node:child_process'
 import { fileURLToPath } from 'node:url'
 import { expectOk, joinAt, openClassAt, until } from '../server/harness/classroom.ts'
 import type { TestPage } from '../server/harness/classroom.ts'
-import { nextMessage } from '../tools/next-message.ts'
+import { nextMessage } from '../helpers/next-message.ts'
 
 /**
  * A bystander class that plays on the same server during every attack. It runs in its own process, so that a busy

@@ -1,6 +1,6 @@
 import { mkdtempSync } from 'node:fs'
 import { join } from 'node:path'
-import { temporaryFolder } from '../cleanup.ts'
+import { temporaryFolder } from '../helpers/cleanup.ts'
 import { assertBlocked } from './attack.ts'
 import type { Attack, AttackContext } from './attack.ts'
 import { Bystanders } from './bystanders.ts'

@@ -1,5 +1,5 @@
 import { formatTable } from '#server/cli/print.ts'
-import { openCleanupScope } from '../cleanup.ts'
+import { openCleanupScope } from '../helpers/cleanup.ts'
 import { AttackHarness } from './harness.ts'
 import { attacks } from './index.ts'
 

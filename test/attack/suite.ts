@@ -1,5 +1,5 @@
 import { afterAll, expect, test } from 'vitest'
-import { isMissing } from '../needs.ts'
+import { isMissing } from '../helpers/needs.ts'
 import type { Attack } from './attack.ts'
 import { AttackHarness } from './harness.ts'
 import { attacks } from './index.ts'

@@ -2,10 +2,10 @@ import { fork } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { join } from 'node:path'
-import { BUILT_PROGRAM, serverFlags } from '../tools/built-program.ts'
+import { BUILT_PROGRAM, serverFlags } from '../helpers/built-program.ts'
 import { until } from '../server/harness/classroom.ts'
 import type { ProcessStats } from './probe.ts'
-import { REPO_ROOT } from '../tools/repo-root.ts'
+import { REPO_ROOT } from '../helpers/repo-root.ts'
 import { FIXED_SEEDS } from '../server/harness/server-process.ts'
 
 const MAIN = join(REPO_ROOT, 'server/main.ts')

@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import { temporaryFolder } from '../cleanup.ts'
+import { temporaryFolder } from '../helpers/cleanup.ts'
 import type { Metric } from './baseline.ts'
 import { parsePlayCommand, report } from './command.ts'
 

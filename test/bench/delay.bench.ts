@@ -7,7 +7,7 @@ import { REFERENCE, referenceErrorMs, runReferenceProcess, startReference } from
 import { LoadClass } from './delay/load-class.ts'
 import type { LoadPlan, PlannedFault } from './delay/load-class.ts'
 import { forkBenchProcess, sleep, percentile, serve, SERVE, requestUsage, monitorEventLoop } from './server-process.ts'
-import { nextMessage } from '../tools/next-message.ts'
+import { nextMessage } from '../helpers/next-message.ts'
 import { NOISE } from './baseline.ts'
 import { benchCommand, report } from './command.ts'
 

@@ -14,7 +14,7 @@ import { measureResponses } from './page/response.ts'
 import { CHART_MS, measureStory } from './page/story.ts'
 import { measureWeights } from './page/weight.ts'
 import { forkBenchProcess, serve, SERVE } from './server-process.ts'
-import { nextMessage } from '../tools/next-message.ts'
+import { nextMessage } from '../helpers/next-message.ts'
 
 const STORY_MS_MAX = 2_000
 const EDIT_MS_MAX = 100

@@ -12,7 +12,7 @@ import { isUnreliable } from './delay/stall-detector.ts'
 import { BARE, measureBareCpuMs, runBareServer } from './room/bare-server.ts'
 import type { Frames } from './room/bare-server.ts'
 import { forkBenchProcess, sleep, percentile, serve, SERVE, requestUsage } from './server-process.ts'
-import { nextMessage } from '../tools/next-message.ts'
+import { nextMessage } from '../helpers/next-message.ts'
 import { NOISE } from './baseline.ts'
 import { benchCommand, report } from './command.ts'
 

@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import { monitorEventLoopDelay } from 'node:perf_hooks'
 import { fileURLToPath } from 'node:url'
 import { startServer } from '#server/start.ts'
-import { serverFlags } from '../tools/built-program.ts'
-import { nextMessage } from '../tools/next-message.ts'
+import { serverFlags } from '../helpers/built-program.ts'
+import { nextMessage } from '../helpers/next-message.ts'
 import { profileBySubsystem } from './room/profile.ts'
 
 /** Runs the server in its own process, so that benchmarks measure its resource use alone. */

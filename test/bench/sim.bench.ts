@@ -4,7 +4,7 @@ import { NOISE } from './baseline.ts'
 import { benchCommand, report } from './command.ts'
 import { memoryLines, memoryMetrics, playHour } from './sim/memory.ts'
 import { formatCompact, hashLoop, medianCpuMs, rateOf, runInterleaved } from './measure.ts'
-import { replay } from '../recordings.ts'
+import { replay } from '../helpers/recordings.ts'
 import { playTestRound, recordTestRound } from '../shared/missions/test-rounds.ts'
 
 /**

@@ -1,9 +1,9 @@
 // Builds and runs the real Dockerfile, and validates the Compose files.
 import { join } from 'node:path'
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
-import { temporaryFolder } from '../cleanup.ts'
+import { temporaryFolder } from '../helpers/cleanup.ts'
 import { codeBlocks, documentAt } from '../docs/documents.ts'
-import { isMissing } from '../needs.ts'
+import { isMissing } from '../helpers/needs.ts'
 import { netsplit } from '../server/cli/run.ts'
 import { joinAt, openClassAt, startTestServer } from '../server/harness/classroom.ts'
 import { untilReadyAt } from '../server/harness/deployment.ts'

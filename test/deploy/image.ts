@@ -8,8 +8,8 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, renameSync, writeFil
 import { join } from 'node:path'
 import { isDeepStrictEqual, promisify } from 'node:util'
 import killTree from 'tree-kill'
-import { closeLater, temporaryFolder } from '../cleanup.ts'
-import { REPO_ROOT } from '../tools/repo-root.ts'
+import { closeLater, temporaryFolder } from '../helpers/cleanup.ts'
+import { REPO_ROOT } from '../helpers/repo-root.ts'
 
 const CACHE = join(REPO_ROOT, '.cache', 'containers')
 const DOCKERFILE = 'deploy/Dockerfile'

@@ -2,14 +2,14 @@ import { once } from 'node:events'
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { closeLater, temporaryFolder } from '../cleanup.ts'
-import { isMissing } from '../needs.ts'
+import { closeLater, temporaryFolder } from '../helpers/cleanup.ts'
+import { isMissing } from '../helpers/needs.ts'
 import { startTestServer } from '../server/harness/classroom.ts'
 import { spawnCaddy, untilReadyAt } from '../server/harness/deployment.ts'
 import { startHeldServer } from '../server/harness/held-server.ts'
 import { playedClass } from '../server/harness/played-class.ts'
 import { freePort } from '../server/store/database.ts'
-import { REPO_ROOT } from '../tools/repo-root.ts'
+import { REPO_ROOT } from '../helpers/repo-root.ts'
 
 /** Asks for an unknown class 61 times, which is one more than the limit on wrong guesses. Returns the last status. */
 async function guessCodes(url: string, forwardedFor: (attempt: number) => string): Promise<number> {

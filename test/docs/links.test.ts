@@ -3,7 +3,7 @@ import { join, posix } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { readFiles } from '../tidy/sources.ts'
 import type { SourceFile } from '../tidy/sources.ts'
-import { REPO_ROOT } from '../tools/repo-root.ts'
+import { REPO_ROOT } from '../helpers/repo-root.ts'
 import { documents, prose } from './documents.ts'
 
 const exists = (path: string): boolean => existsSync(join(REPO_ROOT, path))

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
-import { serverFlags } from '../tools/built-program.ts'
-import { REPO_ROOT } from '../tools/repo-root.ts'
+import { serverFlags } from '../helpers/built-program.ts'
+import { REPO_ROOT } from '../helpers/repo-root.ts'
 
 test.each([
   ['deploy/Dockerfile', /^CMD .*/m],

@@ -1,7 +1,7 @@
 // What the tour in test/e2e/layout cannot see: forced colours, browsers that are too old, and tooltips.
 import { describe, expect, test } from 'vitest'
-import { closeLater } from '../cleanup.ts'
-import { isMissing } from '../needs.ts'
+import { closeLater } from '../helpers/cleanup.ts'
+import { isMissing } from '../helpers/needs.ts'
 import { createTestClass, expectOk } from '../server/harness/classroom.ts'
 import { setUpApp } from './browser.ts'
 import { newContext } from './page-pool.ts'

@@ -1,6 +1,6 @@
 import type { Locator, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { isMissing } from '../needs.ts'
+import { isMissing } from '../helpers/needs.ts'
 import { endedFaultIds, startedFaults } from '../server/harness/chaos.ts'
 import { createTestClass, expectOk, factsOf, joinAt, openClassAt, startRound } from '../server/harness/classroom.ts'
 import { TestClock } from '../server/harness/clock.ts'

@@ -1,5 +1,5 @@
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
-import { WAIT_MS } from '../tools/wait-limit.ts'
+import { WAIT_MS } from '../helpers/wait-limit.ts'
 import { watchContext } from './watch-pages.ts'
 
 export const LAPTOP_VIEWPORT = { width: 1366, height: 768 }

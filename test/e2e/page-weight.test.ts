@@ -2,8 +2,8 @@ import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { baselineOf, compareWithBaseline } from '../bench/baseline.ts'
 import { measureWeights } from '../bench/page/weight.ts'
-import { closeLater } from '../cleanup.ts'
-import { isMissing } from '../needs.ts'
+import { closeLater } from '../helpers/cleanup.ts'
+import { isMissing } from '../helpers/needs.ts'
 import { launch } from './browser.ts'
 
 test.skipIf(isMissing('chromium'))('no page or mission is heavier than its baseline', async () => {

@@ -1,6 +1,6 @@
 import { describe, test } from 'vitest'
 import { texts } from '#text/preflight'
-import { isMissing } from '../needs.ts'
+import { isMissing } from '../helpers/needs.ts'
 import { setUpApp } from './browser.ts'
 
 describe.skipIf(isMissing('chromium'))('the preflight page', () => {

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { FONT, textWidth } from '#client/model/sequence/geometry.ts'
 import type { StoryStep } from '#shared/sim/model/view/story.ts'
 import { STALE_READ } from '../client/model/sequence/examples.ts'
-import { isMissing } from '../needs.ts'
+import { isMissing } from '../helpers/needs.ts'
 import { openStoryPage } from '../shots/open-story-page.ts'
 import { LAPTOP_VIEWPORT, PHONE_VIEWPORT, launch } from './browser.ts'
 

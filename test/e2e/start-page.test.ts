@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { texts } from '#text/join'
-import { isMissing } from '../needs.ts'
+import { isMissing } from '../helpers/needs.ts'
 import { openClassAt } from '../server/harness/classroom.ts'
 import { setUpApp } from './browser.ts'
 import { visibleControls } from './instructor/steps.ts'

@@ -4,8 +4,8 @@ import pixelmatch from 'pixelmatch'
 import { PNG } from 'pngjs'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { isMissing } from '../needs.ts'
-import { REPO_ROOT } from '../tools/repo-root.ts'
+import { isMissing } from '../helpers/needs.ts'
+import { REPO_ROOT } from '../helpers/repo-root.ts'
 import { setUpApp } from './browser.ts'
 
 /** Reference screenshots of the style guide. `UPDATE_VISUAL=1 npm run test:integration -- styleguide` renews them. */

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { closeLater } from '../cleanup.ts'
-import { isMissing } from '../needs.ts'
-import { takeProblems } from '../screen-problems.ts'
+import { closeLater } from '../helpers/cleanup.ts'
+import { isMissing } from '../helpers/needs.ts'
+import { takeProblems } from '../helpers/screen-problems.ts'
 import { setUpApp } from './browser.ts'
 
 describe.skipIf(isMissing('headless'))('a page of a browser test', () => {

@@ -2,8 +2,8 @@
 import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import type { BrowserContext } from 'playwright-core'
-import { checkScreenText, reportProblem, watchScreen } from '../screen-problems.ts'
-import { REPO_ROOT } from '../tools/repo-root.ts'
+import { checkScreenText, reportProblem, watchScreen } from '../helpers/screen-problems.ts'
+import { REPO_ROOT } from '../helpers/repo-root.ts'
 
 /** Begins the console messages by which a page passes on a suspicious text. */
 const TEXT_PREFIX = 'On screen: '

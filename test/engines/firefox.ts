@@ -1,8 +1,8 @@
 import { spawn } from 'node:child_process'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { temporaryFolder } from '../cleanup.ts'
-import { browserPath } from '../needs.ts'
+import { temporaryFolder } from '../helpers/cleanup.ts'
+import { browserPath } from '../helpers/needs.ts'
 import type { BrowserHandle } from './loopback.ts'
 
 /**

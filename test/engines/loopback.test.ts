@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { temporaryFolder } from '../cleanup.ts'
+import { temporaryFolder } from '../helpers/cleanup.ts'
 import type { EngineResult } from './protocol.ts'
 import { runInBrowser } from './loopback.ts'
 import type { OpenBrowser } from './loopback.ts'

@@ -4,7 +4,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import { missionOf } from '#shared/missions/index.ts'
 import type { EngineResult, ReplayJob, History, ReplayResult } from './protocol.ts'
 import { tables } from './tables.ts'
-import { parseRecording } from '../recordings.ts'
+import { parseRecording } from '../helpers/recordings.ts'
 
 /**
  * The program that every engine runs: it replays recordings and reports their digests. It uses no clock, files or

@@ -9,11 +9,11 @@ import { fail } from '#shared/sim/model/assert.ts'
 import { texts as commonText } from '#text/common'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as playText } from '#text/play'
-import { closeLater } from '../cleanup.ts'
-import { partial } from '../partial.ts'
+import { closeLater } from '../helpers/cleanup.ts'
+import { partial } from '../helpers/partial.ts'
 import { pressSpaceFor } from './instructor/steps.ts'
 import { setUpStories } from './student/story.ts'
-import { allowProblems } from '../screen-problems.ts'
+import { allowProblems } from '../helpers/screen-problems.ts'
 
 describe('an error in a panel', { tags: 'slow' }, () => {
   const { briefStory } = setUpStories()

@@ -3,7 +3,7 @@ import { checkHistory, InputError, replayRecording, runMission, VERSION } from '
 import type { CheckOptions, RunOptions } from '#server/library.ts'
 import { runCommandLine } from '#server/cli/command.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { parseRecording } from '../recordings.ts'
+import { parseRecording } from '../helpers/recordings.ts'
 import manifest from '../../package.json' with { type: 'json' }
 
 const STALE_READ = `{:process 0, :type :invoke, :f :write, :value 1}

@@ -1,7 +1,7 @@
 // Films pages with Chromium's screencast, and joins the clips into a looping GIF with ffmpeg.
 import { execFileSync } from 'node:child_process'
 import type { Page } from 'playwright-core'
-import { isMissing } from '../needs.ts'
+import { isMissing } from '../helpers/needs.ts'
 
 const FRAMES_PER_SECOND = 10
 const WIDTH_PX = 1_024

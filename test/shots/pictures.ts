@@ -3,7 +3,7 @@
 import { join } from 'node:path'
 import { chromium } from 'playwright-core'
 import type { Page, ViewportSize } from 'playwright-core'
-import { browserPath } from '../needs.ts'
+import { browserPath } from '../helpers/needs.ts'
 
 /** Options for `parseArgs`. */
 export const PICTURE_OPTIONS = {

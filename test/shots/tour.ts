@@ -1,11 +1,11 @@
 // The tour visits each screen of the product once, with time stopped, and checks its layout and accessibility there.
 // The tests in test/e2e/layout fail on what it finds, and `npm run shots -- pages` saves what it sees.
 import type { Browser, Page } from 'playwright-core'
-import { closeLater } from '../cleanup.ts'
+import { closeLater } from '../helpers/cleanup.ts'
 import { tourTerm } from '../e2e/grading/tour-term.ts'
 import { tourHomework } from '../e2e/homework/tour.ts'
 import { acquirePage, releasePage } from '../e2e/page-pool.ts'
-import { WAIT_MS } from '../tools/wait-limit.ts'
+import { WAIT_MS } from '../helpers/wait-limit.ts'
 import { findAxeViolations, findLongAnimations } from './axe.ts'
 import {
   findLayoutProblems,

@@ -5,8 +5,8 @@ import { dirname, join } from 'node:path'
 import { normalizePath } from 'vite'
 import { beforeAll, describe, expect, test } from 'vitest'
 import config from '../../oxlint.config.ts'
-import { temporaryFolder } from '../cleanup.ts'
-import { REPO_ROOT } from '../tools/repo-root.ts'
+import { temporaryFolder } from '../helpers/cleanup.ts'
+import { REPO_ROOT } from '../helpers/repo-root.ts'
 
 type Case = [directory: string, code: string, rule: string | null]
 

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { globSync } from 'tinyglobby'
 import { join } from 'node:path'
 import { normalizePath } from 'vite'
-import { REPO_ROOT } from '../tools/repo-root.ts'
+import { REPO_ROOT } from '../helpers/repo-root.ts'
 
 /** A source file: its path from the repository root, with forward slashes, and its contents. */
 export interface SourceFile {

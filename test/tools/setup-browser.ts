@@ -1,5 +1,5 @@
 import { spawnSync } from 'node:child_process'
-import { isMissing } from '../needs.ts'
+import { isMissing } from '../helpers/needs.ts'
 
 const INSTALL = 'apt-get update -qq && apt-get install -y -qq --no-install-recommends chromium-headless-shell'
 

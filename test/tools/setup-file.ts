@@ -1,9 +1,9 @@
 // Vitest setup file: what happens around every test and every test file.
 import { afterAll, afterEach, beforeEach, vi } from 'vitest'
-import { openCleanupScope } from '../cleanup.ts'
+import { openCleanupScope } from '../helpers/cleanup.ts'
 import { clearConsole, savePages } from '../e2e/watch-pages.ts'
-import { reportedProblems, takeProblems } from '../screen-problems.ts'
-import { cpuTimeMs } from './processes.ts'
+import { reportedProblems, takeProblems } from '../helpers/screen-problems.ts'
+import { cpuTimeMs } from '../helpers/processes.ts'
 
 declare module 'vitest' {
   interface TaskMeta {

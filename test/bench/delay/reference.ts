@@ -2,7 +2,7 @@ import type { ChildProcess } from 'node:child_process'
 import { createServer, connect } from 'node:net'
 import type { AddressInfo } from 'node:net'
 import { forkBenchProcess, percentile } from '../server-process.ts'
-import { nextMessage } from '../../tools/next-message.ts'
+import { nextMessage } from '../../helpers/next-message.ts'
 import { timestampUncertaintyMs } from './stall-detector.ts'
 import type { Delivery } from './match.ts'
 

@@ -1,6 +1,6 @@
 import { chromium } from 'playwright-core'
 import type { Browser, BrowserContext, CDPSession, Page } from 'playwright-core'
-import { browserPath } from '../../needs.ts'
+import { browserPath } from '../../helpers/needs.ts'
 
 /** Launches Chromium configured like a school laptop: with software rendering. */
 

@@ -11,7 +11,7 @@ import { newContext } from '../../e2e/page-pool.ts'
 import { leaveBriefing, openCoach, waitForCanvas, waitForRound } from '../../e2e/student/steps.ts'
 import { createTestClass, expectOk, startTestServer, until } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 import type { Metric } from '../baseline.ts'
 
 const DIST = join(REPO_ROOT, 'dist')

@@ -3,7 +3,7 @@ import { once } from 'node:events'
 import type { AddressInfo } from 'node:net'
 import { WebSocket, WebSocketServer } from 'ws'
 import { forkBenchProcess, sleep, readUsage, requestUsage } from '../server-process.ts'
-import { nextMessage } from '../../tools/next-message.ts'
+import { nextMessage } from '../../helpers/next-message.ts'
 
 /**
  * Flag that starts the reference for the load test: a `ws` server that only sends frames of the same sizes, at the same

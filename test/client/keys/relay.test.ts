@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { acceptRelayedPresses, relayPress } from '#client/keys/relay.ts'
-import { closeLater } from '../../cleanup.ts'
+import { closeLater } from '../../helpers/cleanup.ts'
 
 describe('relayPress', () => {
   test('runs each press once, although the class is open in two instructor tabs', async () => {

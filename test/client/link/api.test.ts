@@ -19,7 +19,7 @@ import {
   parseSeatHash,
   playUrl,
 } from '#client/link/storage/seats.ts'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 import { isClassCode } from '#shared/classroom/class-code.ts'
 import { errorResponse, stubApi, stubPage, stubStorage } from './fake-browser.ts'
 

@@ -5,7 +5,7 @@ import { MOVES_PER_SECOND_MAX } from '#shared/lesson/homework/limits.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
-import { partial } from '../../partial.ts'
+import { partial } from '../../helpers/partial.ts'
 
 test.each(LEVELS)('solo practice at %s sends metrics at the end, and earlier only at L3', async level => {
   const mission = missions['election']!

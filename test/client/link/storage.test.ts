@@ -39,7 +39,7 @@ import { election } from '#shared/missions/election/index.ts'
 import type { RecordingViewer } from '#shared/wire/recording-info.ts'
 import { KEYS_PER_REQUEST_MAX } from '#shared/wire/share.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
-import { partial } from '../../partial.ts'
+import { partial } from '../../helpers/partial.ts'
 import { errorResponse, stubApi, stubPage, stubStorage } from './fake-browser.ts'
 
 beforeEach(stubStorage)

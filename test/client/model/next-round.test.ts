@@ -12,7 +12,7 @@ import { missions } from '#shared/missions/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { partial } from '../../partial.ts'
+import { partial } from '../../helpers/partial.ts'
 import { incidentAt, INITIAL_RESULT } from '../../shared/analysis/results.ts'
 
 /** Every mission followed by the next, and one followed by itself. */

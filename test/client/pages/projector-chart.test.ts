@@ -12,7 +12,7 @@ import { CLUSTERS_MAX } from '#shared/classroom/limits.ts'
 import { CLUSTER_NAMES } from '#shared/classroom/form-clusters.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
-import { sampleSize, seedsUpTo } from '../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../helpers/sample-sizes.ts'
 
 const result = (index: number, served: number, causes = 0, addedFaultCount = 0): ClusterResult => ({
   name: CLUSTER_NAMES[index]!,

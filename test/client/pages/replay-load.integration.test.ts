@@ -4,7 +4,7 @@ import type { LoadState } from '#client/pages/replay/load.ts'
 import { missions } from '#shared/missions/index.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
-import { replay } from '../../recordings.ts'
+import { replay } from '../../helpers/recordings.ts'
 
 test('the replay page loads a long round in many tasks, with the same digest', async () => {
   const options = { seed: 7, nodes: 7, durationMs: 600_000, rules: 'good', chaos: 'random' } as const

@@ -11,8 +11,8 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { missions } from '#shared/missions/index.ts'
 import { faultBetween } from '#shared/missions/kit/stages.ts'
 import { withPlan } from '../../shared/missions/test-rounds.ts'
-import { sampleCases } from '../../sample-sizes.ts'
-import { sampleMissions, tierOf } from '../../missions.ts'
+import { sampleCases } from '../../helpers/sample-sizes.ts'
+import { sampleMissions, tierOf } from '../../helpers/missions.ts'
 
 let stored: string
 beforeEach(() => {

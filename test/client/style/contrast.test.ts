@@ -4,7 +4,7 @@
 import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 
 const css = readFileSync(join(REPO_ROOT, 'client/style/tokens.css'), 'utf8')
 type Theme = { readonly [token: string]: string }

@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { assignBandRows } from '#client/model/timeline-layout.ts'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 import { extractPartialCode } from '#shared/classroom/class-code.ts'
 
 const css = readFileSync(join(REPO_ROOT, 'client/style/tokens.css'), 'utf8')

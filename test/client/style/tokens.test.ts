@@ -3,7 +3,7 @@
 import { readFileSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 
 const client = join(REPO_ROOT, 'client')
 const tokensFile = join('style', 'tokens.css')

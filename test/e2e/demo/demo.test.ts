@@ -1,6 +1,6 @@
 import type { Page } from 'playwright-core'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { launchForSimulation, setUpApp } from '../browser.ts'
 import { newPage, WAIT_MS } from '../page-pool.ts'
 import { answerClient, followTour, pressPartition, viewOf, waitForViolation } from './steps.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { texts } from '#text/term'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { setUpApp } from '../browser.ts'
 import { mockTermApi, TERM_PATH } from './long-term.ts'
 

@@ -3,8 +3,8 @@
 import { appendFileSync, cpSync, readdirSync, realpathSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { temporaryFolder } from '../../cleanup.ts'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 import { run, serve } from './shell.ts'
 
 const SOURCES = /^(client|server|shared|package.*\.json|tsconfig\.json|.*\.config\.ts)$/

@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { texts as faultText } from '#text/faults'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { setUpApp } from '../browser.ts'
 import { openPausedRound } from './paused-round.ts'

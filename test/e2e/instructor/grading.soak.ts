@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { fetchClassWork, gradeSubmission, createPieceWriter } from '#client/link/api/work.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
 import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'

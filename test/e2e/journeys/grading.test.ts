@@ -4,7 +4,7 @@ import { texts } from '#text/grades'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
 import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'
 import { setUpApp } from '../browser.ts'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 
 describe.skipIf(isMissing('headless'))('the grading page', () => {
   const app = setUpApp('grading')

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { texts as playText } from '#text/play'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { createTestClass, joinAt, startRound, startTestServer } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { setUpApp } from '../browser.ts'

@@ -1,5 +1,5 @@
 import { describe, test } from 'vitest'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { expectOk, startRound } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { setUpApp } from '../browser.ts'

@@ -8,8 +8,8 @@ import { promisify } from 'node:util'
 import { parse } from '@messageformat/parser'
 import type { Select } from '@messageformat/parser'
 import { globSync } from 'tinyglobby'
-import { programEnvironment } from '../../tools/built-program.ts'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { programEnvironment } from '../../helpers/built-program.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 
 /**
  * XA is Unicode's region for accented pseudo-locales. The language is Greek so that what `Intl` adds, such as the

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { tourMissions } from '../../shots/tour-missions.ts'
 import { createTour } from '../../shots/tour.ts'

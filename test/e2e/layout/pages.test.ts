@@ -1,7 +1,7 @@
 import { basename } from 'node:path'
 import type { Page } from 'playwright-core'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import type { TourContext } from '../../shots/tour-context.ts'
 import { createTour, PAGE_PARTS } from '../../shots/tour.ts'

@@ -1,8 +1,8 @@
 import type { Page } from 'playwright-core'
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
-import { closeLater } from '../../cleanup.ts'
-import { isMissing } from '../../needs.ts'
+import { closeLater } from '../../helpers/cleanup.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { findAxeViolations, findLongAnimations } from '../../shots/axe.ts'
 import {
   findLayoutProblems,

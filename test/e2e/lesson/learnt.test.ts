@@ -1,6 +1,6 @@
 import { openAsBlob } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { CODE, SECRET } from '../../server/harness/session.ts'
 import { memoryStore } from '../../server/store/memory.ts'
 import { findAxeViolations } from '../../shots/axe.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { openClassAt } from '../../server/harness/classroom.ts'
 import { setUpApp } from '../browser.ts'
 import { openSessionPlans } from '../instructor/steps.ts'

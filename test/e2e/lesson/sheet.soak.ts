@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { missionOf } from '#shared/missions/index.ts'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { expectOk, joinAt } from '../../server/harness/classroom.ts'
 import { playWithStudents } from '../../shared/review/debrief/students.ts'
 import { setUpApp } from '../browser.ts'

@@ -3,7 +3,7 @@ import { missions } from '#shared/missions/index.ts'
 import { STAGES } from '#shared/sim/model/types.ts'
 import { expectLayoutFits, PHONE_VIEWPORT, setUpApp, SHORT_VIEWPORT } from '../browser.ts'
 import { chooseMenuItem, leaveBriefing, waitForDebrief } from '../student/steps.ts'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 
 describe.skipIf(isMissing('chromium'))('start positions in solo practice', () => {
   const app = setUpApp('position-offer')

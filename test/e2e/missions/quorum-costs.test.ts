@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { LAPTOP_VIEWPORT, setUpApp, SHORT_VIEWPORT } from '../browser.ts'
 import { showSection } from '../instructor/round-steps.ts'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { createTestClass, expectOk, factsOf, startRound } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 

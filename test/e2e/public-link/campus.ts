@@ -7,8 +7,8 @@ import { once } from 'node:events'
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import which from 'which'
-import { closeLater, temporaryFolder } from '../../cleanup.ts'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 
 type Host = 'laptop' | 'relay' | 'students'
 

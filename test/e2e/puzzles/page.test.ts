@@ -3,7 +3,7 @@ import { describe, expect, onTestFinished, test } from 'vitest'
 import { formatAddress } from '#client/model/puzzle/address.ts'
 import { isNodeMove } from '#shared/puzzles/moves.ts'
 import { findPuzzle } from '#shared/puzzles/registry.ts'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { setUpApp } from '../browser.ts'
 import { dragFault, messageButton, movesOn, pointOf, winHeading } from './steps.ts'
 

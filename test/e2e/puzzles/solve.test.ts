@@ -3,7 +3,7 @@ import { PROGRESS_KEY } from '#client/link/storage/progress.ts'
 import type { Progress } from '#client/link/storage/progress.ts'
 import { formatAddress } from '#client/model/puzzle/address.ts'
 import { allSeries, findPuzzle, puzzles } from '#shared/puzzles/registry.ts'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { setUpApp } from '../browser.ts'
 import { goOn, makeMoveByKeyboard, makeMoveByMouse, movesOn, tabTo, winHeading } from './steps.ts'
 

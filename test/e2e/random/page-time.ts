@@ -1,7 +1,7 @@
 // Pages whose clock stands still between the user's steps, so that a round of minutes takes seconds.
 import { setTimeout as sleep } from 'node:timers/promises'
 import type { Browser, BrowserContext, BrowserContextOptions, Page, Request } from 'playwright-core'
-import { closeLater } from '../../cleanup.ts'
+import { closeLater } from '../../helpers/cleanup.ts'
 import { until } from '../../server/harness/classroom.ts'
 import { newContext } from '../page-pool.ts'
 

@@ -1,5 +1,5 @@
 import type { Page } from 'playwright-core'
-import { reportedProblems } from '../../screen-problems.ts'
+import { reportedProblems } from '../../helpers/screen-problems.ts'
 
 /**
  * Runs one step of the random user, during which the page may load another document. `log` adds a line to `trace`.

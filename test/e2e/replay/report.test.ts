@@ -1,7 +1,7 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { texts } from '#text/report'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { setUpApp } from '../browser.ts'
 import { mockRecordingsApi, encodeClassRecordings } from './report-class.ts'
 

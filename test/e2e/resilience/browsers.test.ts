@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { isMissing } from '../../needs.ts'
-import { allowProblems } from '../../screen-problems.ts'
+import { isMissing } from '../../helpers/needs.ts'
+import { allowProblems } from '../../helpers/screen-problems.ts'
 import { createTestClass, expectOk, factsOf, openClassAt, startRound } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { setUpApp } from '../browser.ts'

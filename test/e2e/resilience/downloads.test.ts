@@ -1,8 +1,8 @@
 // One case for each way in which a file loads. `downloads.soak.ts` spoils every script request in turn.
 
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { closeLater } from '../../cleanup.ts'
-import { browserPath, isMissing } from '../../needs.ts'
+import { closeLater } from '../../helpers/cleanup.ts'
+import { browserPath, isMissing } from '../../helpers/needs.ts'
 import { createTestClass, startRound } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { setUpApp } from '../browser.ts'

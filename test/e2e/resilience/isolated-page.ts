@@ -1,5 +1,5 @@
 import type { Browser, Page } from 'playwright-core'
-import { closeLater } from '../../cleanup.ts'
+import { closeLater } from '../../helpers/cleanup.ts'
 import { newContext } from '../page-pool.ts'
 
 /** Opens a page in a new context that closes with the test. `initScript` runs before the app's scripts. */

@@ -1,8 +1,8 @@
 import { cpSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { isMissing } from '../../needs.ts'
-import { allowProblems } from '../../screen-problems.ts'
+import { isMissing } from '../../helpers/needs.ts'
+import { allowProblems } from '../../helpers/screen-problems.ts'
 import {
   createTestClass,
   expectOk,
@@ -12,7 +12,7 @@ import {
   until,
 } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 import { setUpApp } from '../browser.ts'
 import { newIsolatedPage } from './isolated-page.ts'
 import { BlockingProxy } from '../student/blocking-proxy.ts'

@@ -2,7 +2,7 @@
 
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { openClassAt } from '../../server/harness/classroom.ts'
 import { setUpApp } from '../browser.ts'
 import { press } from '../homework/steps.ts'

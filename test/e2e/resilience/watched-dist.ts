@@ -4,9 +4,9 @@
 import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { globSync } from 'tinyglobby'
-import { temporaryFolder } from '../../cleanup.ts'
-import { checkScreenText, reportProblem, watchScreen } from '../../screen-problems.ts'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
+import { checkScreenText, reportProblem, watchScreen } from '../../helpers/screen-problems.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 
 /** Runs first in every page. */
 function collectProblems(watch: typeof watchScreen): void {

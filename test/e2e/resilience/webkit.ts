@@ -3,8 +3,8 @@
 
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
-import { temporaryFolder } from '../../cleanup.ts'
-import { browserPath } from '../../needs.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
+import { browserPath } from '../../helpers/needs.ts'
 import { retryUntilAdmitted } from '../../server/harness/classroom.ts'
 import { freePort } from '../../server/store/database.ts'
 import { LAPTOP_VIEWPORT, WAIT_MS } from '../page-pool.ts'

@@ -3,7 +3,7 @@ import type { Locator, Page } from 'playwright-core'
 import { texts as joinText } from '#text/join'
 import { texts as playText } from '#text/play'
 import { setUpApp } from '../browser.ts'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { createTestClass, expectOk } from '../../server/harness/classroom.ts'
 import { decisionOption, openCoach, skipCoachButton, waitForCanvas } from './steps.ts'
 

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll } from 'vitest'
 import type { RunningServer, StartOptions } from '#server/start.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 import { startTestServer } from '../../server/harness/classroom.ts'
 import type { TestServer } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { takeProblems } from '../../screen-problems.ts'
+import { takeProblems } from '../../helpers/screen-problems.ts'
 import { setUpSite } from './site.ts'
 import type { PageWindow } from './window.ts'
 

@@ -6,7 +6,7 @@ import { compileFunction, runInNewContext } from 'node:vm'
 import { createClock } from '@sinonjs/fake-timers'
 import { HTMLElement as HappyElement, Window as HappyWindow } from 'happy-dom'
 import { WebSocket } from 'ws'
-import { checkScreenText, watchScreen } from '../../screen-problems.ts'
+import { checkScreenText, watchScreen } from '../../helpers/screen-problems.ts'
 import { runProgram } from './bundle.ts'
 import type { SessionHistory } from './history.ts'
 

@@ -7,7 +7,7 @@ import type { TestServer, TestPage } from '../harness/classroom.ts'
 import { stopRecordingFrames, framesOf, startRecordingFrames } from '../harness/frames.ts'
 import { httpRequest } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
-import { parseRecording, replay } from '../../recordings.ts'
+import { parseRecording, replay } from '../../helpers/recordings.ts'
 
 let server: TestServer
 beforeAll(startRecordingFrames)

@@ -8,7 +8,7 @@ import { createTestClass, expectOk, joinAt, openClassAt, startRound } from '../h
 import type { TestPage } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
-import { closeLater, temporaryFolder } from '../../cleanup.ts'
+import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
 import { startHeldServer } from '../harness/held-server.ts'
 
 const STUDENTS = 300

@@ -14,7 +14,7 @@ import {
   until,
 } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
-import { parseRecording, replay } from '../../recordings.ts'
+import { parseRecording, replay } from '../../helpers/recordings.ts'
 import { startHeldServer } from '../harness/held-server.ts'
 import type { HeldServer } from '../harness/held-server.ts'
 

@@ -14,7 +14,7 @@ import {
 } from '../harness/chaos.ts'
 import { createTestClass, expectOk, factsOf, formatRejection, startRound, textOf, until } from '../harness/classroom.ts'
 import type { Reply } from '../harness/classroom.ts'
-import { parseRecording, replay } from '../../recordings.ts'
+import { parseRecording, replay } from '../../helpers/recordings.ts'
 import { startHeldServer } from '../harness/held-server.ts'
 import type { HeldServer } from '../harness/held-server.ts'
 

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { advanceToSimTime, endedFaultIds, refusedWith, startedFaults } from '../harness/chaos.ts'
 import { createTestClass, expectOk, joinAt, textOf } from '../harness/classroom.ts'
-import { parseRecording, replay } from '../../recordings.ts'
+import { parseRecording, replay } from '../../helpers/recordings.ts'
 import { startHeldServer } from '../harness/held-server.ts'
 
 test('starts a round from a start position with students in its key seats, and resumes after a crash', async () => {

@@ -8,7 +8,7 @@ import { openSqliteStore } from '#server/store/sqlite.ts'
 import type { Store } from '#server/store/types.ts'
 import { aClass, anInput } from '../store/samples.ts'
 import { netsplit } from './run.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 let home: string
 beforeEach(() => {

@@ -12,8 +12,8 @@ import { models } from '#shared/consistency/models/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import { shop, randomRound } from '../../shared/export/shop.ts'
 import { netsplit } from './run.ts'
-import { BUILT_PROGRAM } from '../../tools/built-program.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { BUILT_PROGRAM } from '../../helpers/built-program.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 let folder = ''
 const write = (name: string, text: string | Uint8Array): void => writeFileSync(join(folder, name), text)

@@ -6,8 +6,8 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { z } from 'zod'
 import { encodeRecording, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'
 import { netsplit, runCliProcess } from './run.ts'
-import { parseRecording } from '../../recordings.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { parseRecording } from '../../helpers/recordings.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 const witness = z.array(z.object({ fact: z.number(), atMs: z.number(), description: z.string() })).min(1)
 const violations = z.array(z.object({ invariant: z.string(), sentence: z.string(), prevention: z.string(), witness }))

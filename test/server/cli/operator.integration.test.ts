@@ -7,7 +7,7 @@ import { beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
 import * as api from '#client/link/api/work.ts'
 import { fetchLessons, postLesson } from '#client/link/api/lessons.ts'
 import { codeBlocks, documentAt } from '../../docs/documents.ts'
-import { isMissing, postgresFolder } from '../../needs.ts'
+import { isMissing, postgresFolder } from '../../helpers/needs.ts'
 import {
   expectOk,
   factsOf,
@@ -25,8 +25,8 @@ import type { DatabaseServer } from '../store/database.ts'
 import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from '../work/work-fixtures.ts'
 import { netsplit } from './run.ts'
 import { createClassWithListedAna } from '../../attack/cases/work/fixtures.ts'
-import { parseRecording, replay } from '../../recordings.ts'
-import { closeLater, temporaryFolder } from '../../cleanup.ts'
+import { parseRecording, replay } from '../../helpers/recordings.ts'
+import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
 import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 
 type StoreKind = 'SQLite' | 'PostgreSQL'

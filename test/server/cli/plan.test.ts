@@ -9,7 +9,7 @@ import { faultRegistry } from '#shared/faults/index.ts'
 import { netsplit, runCliProcess } from './run.ts'
 import { formatFaultCatalogue } from '#server/cli/commands/plan.ts'
 import { missions } from '#shared/missions/index.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 const folder = temporaryFolder()
 

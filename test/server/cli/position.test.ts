@@ -4,7 +4,7 @@ import { expect, test } from 'vitest'
 import { reproductionCommand } from '#server/cli/sim-request.ts'
 import { netsplit, runCliProcess } from './run.ts'
 import { parseSimRequest } from './parse-sim-request.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 const folder = temporaryFolder()
 const REPLICATED_LOG_ARGS = ['--mission', 'replicated-log']

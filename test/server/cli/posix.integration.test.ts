@@ -4,9 +4,9 @@ import { execFileSync, spawnSync } from 'node:child_process'
 import { existsSync, mkdirSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { BUILT_PROGRAM, programEnvironment } from '../../tools/built-program.ts'
+import { BUILT_PROGRAM, programEnvironment } from '../../helpers/built-program.ts'
 import { netsplit } from './run.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 const folder = temporaryFolder()
 

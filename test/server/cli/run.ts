@@ -3,8 +3,8 @@ import { spawn } from 'node:child_process'
 import type { ChildProcessByStdio } from 'node:child_process'
 import type { Readable } from 'node:stream'
 import { runCommandLine } from '#server/cli/command.ts'
-import { BUILT_PROGRAM, programEnvironment } from '../../tools/built-program.ts'
-import { closeLater } from '../../cleanup.ts'
+import { BUILT_PROGRAM, programEnvironment } from '../../helpers/built-program.ts'
+import { closeLater } from '../../helpers/cleanup.ts'
 
 /** The exit status, stdout and stderr of a command. */
 export interface CliResult {

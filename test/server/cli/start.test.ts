@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import { parseSync, transformSync } from 'rolldown/utils'
 import { describe, expect, test } from 'vitest'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 
 /** Returns the entry file and all files that it imports statically, directly or indirectly. */
 function staticImportsOf(entry: string): string[] {

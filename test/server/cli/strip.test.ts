@@ -4,7 +4,7 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { encodeLine } from '#shared/recording/format.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { netsplit } from './run.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 let folder = ''
 beforeAll(async () => {

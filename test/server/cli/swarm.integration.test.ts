@@ -16,7 +16,7 @@ import { netsplit, startCli } from './run.ts'
 import type { RunningCli } from './run.ts'
 import { randomWorkloadOf } from '../../shared/sim/probe.ts'
 import { parseSimRequest } from './parse-sim-request.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 import { until } from '../harness/classroom.ts'
 
 const election = missions['election'] as Mission

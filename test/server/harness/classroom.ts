@@ -14,8 +14,8 @@ import type { InstructorCommand, JoinOptions, CreatedClass, MessagesToClient } f
 import type { ServerReason } from '#shared/wire/errors.ts'
 import { decodeReason } from '#shared/wire/errors.ts'
 import { formatServerReason } from '#shared/wire/error-text.ts'
-import { deleteFolder, temporaryFolder } from '../../cleanup.ts'
-import { WAIT_MS } from '../../tools/wait-limit.ts'
+import { deleteFolder, temporaryFolder } from '../../helpers/cleanup.ts'
+import { WAIT_MS } from '../../helpers/wait-limit.ts'
 import { TestClock } from './clock.ts'
 
 /** A server and pages for room tests, with real sockets on a free loopback port and a temporary data directory. */

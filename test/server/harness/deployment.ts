@@ -6,15 +6,15 @@ import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { isMissing } from '../../needs.ts'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { isMissing } from '../../helpers/needs.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 import { DatabaseServer, freePort } from '../store/database.ts'
 import { PgBouncer } from '../store/pgbouncer.ts'
 import { retryUntilAdmitted, until } from './classroom.ts'
 import { Relay } from './relay.ts'
 import { ServerProcesses } from './server-process.ts'
 import type { ServerProcess } from './server-process.ts'
-import { closeLater, deleteFolder, temporaryFolder } from '../../cleanup.ts'
+import { closeLater, deleteFolder, temporaryFolder } from '../../helpers/cleanup.ts'
 
 const SERVER_NAMES = ['one', 'two', 'three'] as const
 export type ServerName = (typeof SERVER_NAMES)[number]

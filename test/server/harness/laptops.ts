@@ -9,8 +9,8 @@ import { createDialer } from '#client/link/room/join-room.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import { textOf } from './classroom.ts'
 import { FlakyProxy } from './flaky-proxy.ts'
-import { closeLater } from '../../cleanup.ts'
-import { WAIT_MS } from '../../tools/wait-limit.ts'
+import { closeLater } from '../../helpers/cleanup.ts'
+import { WAIT_MS } from '../../helpers/wait-limit.ts'
 
 /**
  * Simulated students who use the browser's connection code. They run in a child process, so that SIGSTOP can suspend

@@ -2,8 +2,8 @@ import { spawn } from 'node:child_process'
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { until } from './classroom.ts'
-import { BUILT_PROGRAM, programEnvironment } from '../../tools/built-program.ts'
-import { closeLater, temporaryFolder } from '../../cleanup.ts'
+import { BUILT_PROGRAM, programEnvironment } from '../../helpers/built-program.ts'
+import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
 
 /** The Node option that gives a server's rounds the same seeds in every run. */
 export const FIXED_SEEDS = `--import=${new URL('./fixed-seeds.js', import.meta.url).href}`

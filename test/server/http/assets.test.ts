@@ -12,10 +12,10 @@ import { computeBuildId } from '#server/http/site/pages.ts'
 import { StoryService } from '#server/work/stories/story-service.ts'
 import { ReplayPool } from '#server/work/replay/pool.ts'
 import { ClassRegistry } from '#server/ownership/class-registry.ts'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 import { memoryStore } from '../store/memory.ts'
 import { systemClock } from '#server/infra/clock.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 const script = 'export const words = "lorem ipsum"\n'.repeat(100)
 

@@ -6,7 +6,7 @@ import { createListener } from '#server/http/listener.ts'
 import type { ListenerOptions } from '#server/http/listener.ts'
 import { logger } from '#server/infra/logger.ts'
 import { encodeRequest } from '../../attack/hostile-requests.ts'
-import { closeLater } from '../../cleanup.ts'
+import { closeLater } from '../../helpers/cleanup.ts'
 import { UPGRADE_HEADERS } from '../harness/public-link.ts'
 
 const BUG = new Error('bug')

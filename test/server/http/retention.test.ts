@@ -19,7 +19,7 @@ import type { TestServer } from '../harness/classroom.ts'
 import { fetchRecordingInfo, httpRequest, namesIn, playedClass, createShareLink } from '../harness/played-class.ts'
 import type { HttpResult, PlayedClass } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
-import { parseRecording, replay } from '../../recordings.ts'
+import { parseRecording, replay } from '../../helpers/recordings.ts'
 
 /** Tests the retention of a class, and the deletion of a class or its names. */
 

@@ -2,7 +2,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 import { fetchRecordingInfo, httpRequest, namesIn, playedClass, createShareLink } from '../harness/played-class.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 let folder: string
 let programs: ServerProcesses

@@ -15,7 +15,7 @@ import {
 } from '../harness/played-class.ts'
 import type { PlayedClass } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
-import { parseRecording, replay } from '../../recordings.ts'
+import { parseRecording, replay } from '../../helpers/recordings.ts'
 
 const DAY_MS = 86_400_000
 const store = memoryStore()

@@ -2,7 +2,7 @@ import { EventEmitter } from 'node:events'
 import type { Request, Response } from 'express'
 import { describe, expect, test, vi } from 'vitest'
 import { closeStalledConnections } from '#server/http/app.ts'
-import { partial } from '../../partial.ts'
+import { partial } from '../../helpers/partial.ts'
 
 function openConnection() {
   const middleware = closeStalledConnections(5)

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process'
 import { describe, expect, test } from 'vitest'
-import { BUILT_PROGRAM, programEnvironment } from '../../tools/built-program.ts'
+import { BUILT_PROGRAM, programEnvironment } from '../../helpers/built-program.ts'
 
 /** Runs a program on a Node that reports another version. */
 function runAs(version: string, ...args: string[]): { status: number | null; stderr: string } {

@@ -1,6 +1,6 @@
 import { readdirSync } from 'node:fs'
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { netsplit } from '../cli/run.ts'
 import { PASSWORD, startDatabase } from '../store/database.ts'
 import type { DatabaseServer } from '../store/database.ts'
@@ -17,7 +17,7 @@ import {
 } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { HALVED_TIMEOUTS, ServerProcesses } from '../harness/server-process.ts'
-import { closeLater, temporaryFolder } from '../../cleanup.ts'
+import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
 
 /** No Redis listens there. */
 const REDIS_URL = 'redis://:hunter2@127.0.0.1:1'

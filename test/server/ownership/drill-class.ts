@@ -9,7 +9,7 @@ import { createDialer } from '#client/link/room/join-room.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { CreatedClass, InstructorCommand } from '#shared/wire/messages.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
-import { parseRecording, replay } from '../../recordings.ts'
+import { parseRecording, replay } from '../../helpers/recordings.ts'
 import { openClassAt, until } from '../harness/classroom.ts'
 
 const FIRST_VALUE = 20_000

@@ -9,8 +9,8 @@ import { SIM_VERSION } from '#shared/sim/simulation.ts'
 import { expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
-import { parseRecording, replay } from '../../recordings.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { parseRecording, replay } from '../../helpers/recordings.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 let folder: string
 let programs: ServerProcesses

@@ -4,7 +4,7 @@ import type { InstructorCommand, CreatedClass } from '#shared/wire/messages.ts'
 import { expectOk, joinAt, openClassAt, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
 import type { ServerProcesses } from '../harness/server-process.ts'
-import { parseRecording, replay } from '../../recordings.ts'
+import { parseRecording, replay } from '../../helpers/recordings.ts'
 
 /**
  * Runs a class while its server is killed repeatedly. Students click continuously, rounds end and start, faults are

@@ -6,7 +6,7 @@ import { watchStore } from '#server/ownership/store-watch.ts'
 import { storeErrors } from '#server/store/errors.ts'
 import type { Store } from '#server/store/types.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
-import { partial } from '../../partial.ts'
+import { partial } from '../../helpers/partial.ts'
 import { holdNext } from '../store/hold.ts'
 
 beforeEach(() => void vi.useFakeTimers())

@@ -2,11 +2,11 @@
 
 import { setTimeout as sleep } from 'node:timers/promises'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { createTestClass, joinAt, retryUntilAdmitted, startRound, until } from '../harness/classroom.ts'
 import { isDeploymentMissing, startDeployment } from '../harness/deployment.ts'
 import type { Deployment } from '../harness/deployment.ts'
-import { closeLater } from '../../cleanup.ts'
+import { closeLater } from '../../helpers/cleanup.ts'
 import { HALVED_TIMEOUTS } from '../harness/server-process.ts'
 
 /** Longer than a server takes to leave the cluster, and than two health checks. */

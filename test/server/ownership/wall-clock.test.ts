@@ -8,7 +8,7 @@ import { createTestSession, FakePage } from '../harness/session.ts'
 import { memoryStore } from '../store/memory.ts'
 import { aClass } from '../store/samples.ts'
 import { systemClock } from '#server/infra/clock.ts'
-import { propertyRuns } from '../../sample-sizes.ts'
+import { propertyRuns } from '../../helpers/sample-sizes.ts'
 
 /**
  * Returns the clock history after a server has run at each of these times, in days, and the times that it distrusted.

@@ -1,7 +1,7 @@
 // What a wrongly wired cluster logs, and that its classes go on. e2e/resilience/cluster.test.ts covers the proxy.
 
 import { beforeAll, describe, expect, test } from 'vitest'
-import { closeLater } from '../../cleanup.ts'
+import { closeLater } from '../../helpers/cleanup.ts'
 import { joinAt, openClassAt, until } from '../harness/classroom.ts'
 import { isDeploymentMissing, startDeployment } from '../harness/deployment.ts'
 import type { Deployment } from '../harness/deployment.ts'

@@ -12,7 +12,7 @@ import type { TestServer } from '../harness/classroom.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 import { fetchRecordingInfo, httpRequest, playedClass } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 /** Tests that one wrong clock reading deletes nothing, and that an expired class can be restored for a week. */
 

@@ -5,9 +5,9 @@ import { execa } from 'execa'
 import { describe, expect, test } from 'vitest'
 import type { RunOutput } from '#server/programs/command.ts'
 import { exercises } from '#shared/lesson/exercises.ts'
-import { SOAK_SEED } from '../../sample-sizes.ts'
-import { BUILT_PROGRAM, programEnvironment } from '../../tools/built-program.ts'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { SOAK_SEED } from '../../helpers/sample-sizes.ts'
+import { BUILT_PROGRAM, programEnvironment } from '../../helpers/built-program.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 import { solutionOf } from './programs.ts'
 
 describe.each(exercises)('the exercise $workload', ({ workload, runs }) => {

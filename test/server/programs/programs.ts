@@ -9,8 +9,8 @@ import { workloads } from '#server/programs/workloads/index.ts'
 import type { WorkloadId } from '#server/programs/workloads/index.ts'
 import { STARTERS } from '#shared/lesson/exercises.ts'
 import type { StarterLanguage } from '#shared/lesson/exercises.ts'
-import { temporaryFolder } from '../../cleanup.ts'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 
 /** Returns the command of a starter to which `code` has been added. */
 export function starterWith(code: string, language: StarterLanguage = 'javascript'): string[] {

@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { LOG_CHARS_MAX } from '#server/programs/limits.ts'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { runBriefly, solutionOf, starterWith } from './programs.ts'
 
 const shell = (script: string): string[] => ['sh', '-c', script]

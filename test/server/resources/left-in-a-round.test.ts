@@ -4,7 +4,7 @@ import { createTestClass, expectOk, startTestServer, startRound } from '../harne
 import { httpRequest } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
 import { parseReplayable } from '../../shared/recording/parse-replayable.ts'
-import { replay } from '../../recordings.ts'
+import { replay } from '../../helpers/recordings.ts'
 
 test('an unfinished round can be replayed once its class is closed for its age', async () => {
   const store = { ...memoryStore(), async close() {} }

@@ -15,7 +15,7 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { textOf, until } from '../harness/classroom.ts'
 import { createTestSession, FakePage } from '../harness/session.ts'
-import { parseRecording, replay } from '../../recordings.ts'
+import { parseRecording, replay } from '../../helpers/recordings.ts'
 import { systemClock } from '#server/infra/clock.ts'
 import { forkRound } from '../../shared/recording/fork/fork-round.ts'
 

@@ -3,7 +3,7 @@ import { unpackFacts } from '#shared/recording/packed-facts.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { createTestClass, expectOk, joinAt, startRound } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
-import { parseRecording, replay } from '../../recordings.ts'
+import { parseRecording, replay } from '../../helpers/recordings.ts'
 import { startHeldServer } from '../harness/held-server.ts'
 import type { HeldServer } from '../harness/held-server.ts'
 

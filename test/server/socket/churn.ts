@@ -4,7 +4,7 @@ import { expectOk, joinAt, openClassAt, until } from '../harness/classroom.ts'
 import { isBack, Laptops, LEAVE_MODES } from '../harness/laptops.ts'
 import type { StudentReport } from '../harness/laptops.ts'
 import { HALVED_TIMEOUTS, ServerProcesses } from '../harness/server-process.ts'
-import { parseRecording, replay } from '../../recordings.ts'
+import { parseRecording, replay } from '../../helpers/recordings.ts'
 
 /** Runs a class in which students continually disconnect and return while the others play. */
 

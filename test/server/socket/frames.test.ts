@@ -19,7 +19,7 @@ import {
 } from '../harness/classroom.ts'
 import type { TestPage, TestServer } from '../harness/classroom.ts'
 import { memoryStore } from '../store/memory.ts'
-import { closeLater } from '../../cleanup.ts'
+import { closeLater } from '../../helpers/cleanup.ts'
 
 let server: TestServer
 const sockets: RawSocket[] = []

@@ -2,7 +2,7 @@ import { once } from 'node:events'
 import { expect, test, vi } from 'vitest'
 import { WebSocket } from 'ws'
 import { openClassAt } from '../harness/classroom.ts'
-import { closeLater } from '../../cleanup.ts'
+import { closeLater } from '../../helpers/cleanup.ts'
 import { startHeldServer } from '../harness/held-server.ts'
 import type { HeldServer } from '../harness/held-server.ts'
 

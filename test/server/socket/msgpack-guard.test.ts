@@ -2,7 +2,7 @@ import fc from 'fast-check'
 import { Packr, unpack } from 'msgpackr'
 import { describe, expect, test } from 'vitest'
 import { classifyMsgpack } from '#server/socket/checked-socket.ts'
-import { propertyRuns } from '../../sample-sizes.ts'
+import { propertyRuns } from '../../helpers/sample-sizes.ts'
 
 /** Encodes messages as the Colyseus SDK does. */
 const sdk = new Packr()

@@ -16,7 +16,7 @@ import type { NewRecord, Store } from '#server/store/types.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import { memoryStore } from '../store/memory.ts'
-import { propertyRuns } from '../../sample-sizes.ts'
+import { propertyRuns } from '../../helpers/sample-sizes.ts'
 
 describe('the simulation clock', () => {
   test('never jumps or runs backwards when paused, resumed or changed in speed', () => {

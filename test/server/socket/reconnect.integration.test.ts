@@ -6,9 +6,9 @@ import type { TestPage } from '../harness/classroom.ts'
 import { isBack, Laptops } from '../harness/laptops.ts'
 import type { StudentReport } from '../harness/laptops.ts'
 import { HALVED_TIMEOUTS, ServerProcesses } from '../harness/server-process.ts'
-import { parseRecording, replay } from '../../recordings.ts'
+import { parseRecording, replay } from '../../helpers/recordings.ts'
 import { startHeldServer } from '../harness/held-server.ts'
-import { closeLater } from '../../cleanup.ts'
+import { closeLater } from '../../helpers/cleanup.ts'
 
 /**
  * Tests reconnecting with the browser's connection code (`client/link`), real sockets, and laptops suspended by a

@@ -1,7 +1,7 @@
 import { copyFileSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { closeLater, temporaryFolder } from '../../cleanup.ts'
+import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
 import { prepareForRestore, sealBackup } from '#server/store/backup/backup-file.ts'
 import { createBackup, inspectData, restoreBackup } from '#server/store/backup/backup.ts'
 import { DATA_FILE, lockFolder } from '#server/store/lock.ts'

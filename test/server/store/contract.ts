@@ -10,7 +10,7 @@ import { createModel, nextSeqOf, operation } from './model.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal } from './samples.ts'
 import { usageContract } from './usage-contract.ts'
 import { aPiece, workContract } from './work-contract.ts'
-import { propertyRuns } from '../../sample-sizes.ts'
+import { propertyRuns } from '../../helpers/sample-sizes.ts'
 
 /** Selects some tests of the contract. */
 interface Selection {

@@ -1,7 +1,7 @@
 import { chmodSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { closeLater, temporaryFolder } from '../../cleanup.ts'
+import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
 import type { StoreCall } from '#server/store/calls.ts'
 import { locationFromEnvironment } from '#server/store/location.ts'
 import { DATA_FILE, isFolderLocked, LOCK_FILE, lockFolder } from '#server/store/lock.ts'

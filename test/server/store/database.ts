@@ -6,9 +6,9 @@ import { chownSync, existsSync, mkdirSync, readFileSync, renameSync, statSync, w
 import { createServer } from 'node:net'
 import { dirname, join } from 'node:path'
 import { Client } from 'pg'
-import { postgresFolder } from '../../needs.ts'
-import { closeLater, deleteFolder, temporaryFolder } from '../../cleanup.ts'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { postgresFolder } from '../../helpers/needs.ts'
+import { closeLater, deleteFolder, temporaryFolder } from '../../helpers/cleanup.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 
 export const USER = 'netsplit'
 /** A password that needs escaping in a URL. No error message may contain it. */

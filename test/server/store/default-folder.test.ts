@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { beforeEach, describe, expect, test } from 'vitest'
 import { chooseDefaultFolder, describeLocalFolder } from '#server/store/location.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 let local: string
 let perUser: string

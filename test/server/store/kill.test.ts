@@ -7,8 +7,8 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import type { Store } from '#server/store/types.ts'
 import { aClass, anInput, expectRefusal } from './samples.ts'
-import { sampleSize } from '../../sample-sizes.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { sampleSize } from '../../helpers/sample-sizes.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 const KILLS = sampleSize({ test: 6, soak: 60 })
 const APPENDER = fileURLToPath(new URL('./appender.ts', import.meta.url))

@@ -7,7 +7,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import type { Store } from '#server/store/types.ts'
 import { aClass, anInput } from './samples.ts'
-import { closeLater, temporaryFolder } from '../../cleanup.ts'
+import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
 
 let home: string
 let file: string

@@ -1,6 +1,6 @@
 import { afterAll, beforeAll, describe, expect, test } from 'vitest'
 import { openPostgresStore } from '#server/store/postgres.ts'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { storeContract } from './contract.ts'
 import { startDatabase } from './database.ts'
 import type { DatabaseServer } from './database.ts'

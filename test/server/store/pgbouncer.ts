@@ -3,11 +3,11 @@ import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
 import { chownSync, existsSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
-import { findPgBouncer } from '../../tools/postgres.ts'
+import { findPgBouncer } from '../../helpers/postgres.ts'
 import { until } from '../harness/classroom.ts'
 import { account, PASSWORD, USER } from './database.ts'
 import type { DatabaseServer } from './database.ts'
-import { deleteFolder, temporaryFolder } from '../../cleanup.ts'
+import { deleteFolder, temporaryFolder } from '../../helpers/cleanup.ts'
 
 /** A private PgBouncer in front of a `DatabaseServer`, reachable only through a Unix socket. */
 export class PgBouncer {

@@ -1,7 +1,7 @@
 // What the store asks of PostgreSQL, with the driver's connection replaced. The integration tier has a real database.
 import { Client, DatabaseError } from 'pg'
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import { closeLater } from '../../cleanup.ts'
+import { closeLater } from '../../helpers/cleanup.ts'
 import { forPostgres, SCHEMA_VERSION } from '#server/store/migrations.ts'
 import { connectPostgres, toStorageFailure } from '#server/store/postgres-client.ts'
 import { openPostgresStore } from '#server/store/postgres.ts'

@@ -6,7 +6,7 @@ import { beforeEach, describe, expect, test } from 'vitest'
 import { PENDING_CALLS_MAX } from '#server/store/limits.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { aClass, anInput, aShare, aWatermark, expectRefusal, countCommits } from './samples.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 /** The schema of version 1. */
 const FIRST_VERSION = `CREATE TABLE classes (class_id TEXT PRIMARY KEY, created_at_ms INTEGER NOT NULL, host_secret_hash TEXT NOT NULL, body TEXT NOT NULL, owner_epoch INTEGER NOT NULL, closed_at_ms INTEGER) STRICT;

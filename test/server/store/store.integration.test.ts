@@ -9,7 +9,7 @@ import {
   storeWithoutCompareAndSet,
 } from './broken.ts'
 import { storeContract } from './contract.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 storeContract('SQLite', () => openSqliteStore({ folder: temporaryFolder() }))
 

@@ -4,7 +4,7 @@ import { createBackup, restoreBackup } from '#server/store/backup/backup.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { firstMission } from '#shared/missions/index.ts'
-import { closeLater, temporaryFolder } from '../../cleanup.ts'
+import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
 import { CODE, createTestSession, FakePage } from '../harness/session.ts'
 
 async function openStore(folder: string) {

@@ -3,7 +3,7 @@ import { inspectData } from '#server/store/backup/backup.ts'
 import { forPostgres } from '#server/store/migrations.ts'
 import { openPostgresStore } from '#server/store/postgres.ts'
 import { DatabaseSync } from '#server/store/sqlite-driver.ts'
-import { isMissing } from '../../needs.ts'
+import { isMissing } from '../../helpers/needs.ts'
 import { startDatabase } from './database.ts'
 import type { DatabaseServer } from './database.ts'
 import stored from './version-1.0/class.json' with { type: 'json' }

@@ -14,7 +14,7 @@ import { guessColumns, readRoster } from '#shared/lesson/term/gradebook/roster.t
 import { withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
 import { buildTermTable } from '#shared/lesson/term/table.ts'
 import { assert } from '#shared/sim/model/assert.ts'
-import { closeLater, temporaryFolder } from '../../cleanup.ts'
+import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
 import { startTestServer } from '../harness/classroom.ts'
 import { routeFetchTo, unwrap } from '../work/work-fixtures.ts'
 import stored from './version-1.1.1/class.json' with { type: 'json' }

@@ -37,8 +37,8 @@ import {
   worksheets,
 } from './schema-6.ts'
 import { netsplit } from '../cli/run.ts'
-import { parseRecording } from '../../recordings.ts'
-import { closeLater, temporaryFolder } from '../../cleanup.ts'
+import { parseRecording } from '../../helpers/recordings.ts'
+import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
 
 const simVersions = { recorded: 6, current: SIM_VERSION }
 

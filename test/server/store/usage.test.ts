@@ -5,7 +5,7 @@ import { DATA_FILE } from '#server/store/lock.ts'
 import { withDatabase } from '#server/store/sqlite-connection.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import type { Store } from '#server/store/types.ts'
-import { closeLater, temporaryFolder } from '../../cleanup.ts'
+import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
 import { aClass, anInput } from './samples.ts'
 import { storeEveryKind } from './usage-contract.ts'
 

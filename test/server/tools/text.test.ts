@@ -7,7 +7,7 @@ import type { Entry } from '#server/tools/text/compile-catalogue.ts'
 import { readLocales } from '#server/tools/text/locales.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import { formattersFor } from '#shared/i18n/formatters.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 function load(english: Entry, translation: Entry | undefined, language: string) {
   const { code, errors } = compileCatalogue(english, translation, language)

@@ -6,7 +6,7 @@ import { isDeploymentMissing, startDeployment } from '../harness/deployment.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
 import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from './work-fixtures.ts'
-import { temporaryFolder } from '../../cleanup.ts'
+import { temporaryFolder } from '../../helpers/cleanup.ts'
 
 const STUDENTS = 40
 /** Students submit eight at a time, so that the kill interrupts writes in flight. */

@@ -7,7 +7,7 @@ import type { ReplaySender } from '#server/work/replay/pool.ts'
 import replay from '#server/work/replay/worker.ts'
 import type { ReplayJob, ReplayVerdict } from '#server/work/replay/worker.ts'
 import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
-import { partial } from '../../partial.ts'
+import { partial } from '../../helpers/partial.ts'
 import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
 
 const never = new AbortController().signal

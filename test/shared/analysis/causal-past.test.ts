@@ -6,9 +6,9 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { FactNo, NodeId } from '#shared/sim/model/types.ts'
-import { sampleSize } from '../../sample-sizes.ts'
+import { sampleSize } from '../../helpers/sample-sizes.ts'
 import { causalPast } from '../sim/causal-past.ts'
-import { sampleMissions } from '../../missions.ts'
+import { sampleMissions } from '../../helpers/missions.ts'
 
 const NODES = 5
 const TRIPLES = sampleSize({ test: 250, soak: 1_000 })

@@ -8,10 +8,10 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { play } from './scripted-students.ts'
 import type { PlayOptions } from './scripted-students.ts'
-import { sampleCases } from '../../sample-sizes.ts'
-import { describeEachMission, levelsOf } from '../../missions.ts'
+import { sampleCases } from '../../helpers/sample-sizes.ts'
+import { describeEachMission, levelsOf } from '../../helpers/missions.ts'
 import { computeDecisionQuality } from './decisions.ts'
-import { replay } from '../../recordings.ts'
+import { replay } from '../../helpers/recordings.ts'
 
 const SEEDS = sampleCases([1, 3, 2, 4, 5, 6], 2)
 /** Collects a student's decisions over several rounds. */

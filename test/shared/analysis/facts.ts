@@ -3,7 +3,7 @@ import { RoundTrace } from '#shared/analysis/round-trace.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { Json } from '#shared/util/json.ts'
 import type { World } from '#shared/sim/model/world.ts'
-import { partial } from '../../partial.ts'
+import { partial } from '../../helpers/partial.ts'
 
 /** Returns a fact. By default it happens at node A at time 0, and has no causes. */
 export const factOf = <K extends FactKind>(kind: K, fields: Partial<FactOf<K>> = {}): FactOf<K> =>

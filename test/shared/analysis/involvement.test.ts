@@ -6,7 +6,7 @@ import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { IncidentContext } from '#shared/sim/model/incident.ts'
 import type { Mission, Scoring } from '#shared/sim/model/mission.ts'
 import { unsafe } from '#shared/sim/model/mistake.ts'
-import { partial } from '../../partial.ts'
+import { partial } from '../../helpers/partial.ts'
 import { History } from './facts.ts'
 import { createTinyMission } from './tiny-mission.ts'
 

@@ -20,7 +20,7 @@ import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { BUCKET_MS as LATENCY_BUCKET_MS } from '#shared/sim/model/histogram.ts'
-import { replay } from '../../recordings.ts'
+import { replay } from '../../helpers/recordings.ts'
 
 const mission = missions['election']!
 

@@ -7,7 +7,7 @@ import { scoredMetricsOf, watchService } from '#shared/analysis/stars.ts'
 import type { Fact, Severity } from '#shared/sim/model/facts.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
 import type { RoundStart } from '#shared/sim/model/types.ts'
-import { partial } from '../../partial.ts'
+import { partial } from '../../helpers/partial.ts'
 import { factOf, violationOf } from './facts.ts'
 import { createTinyMission } from './tiny-mission.ts'
 

@@ -3,7 +3,7 @@ import { manualRulesOf, PacedStudent } from '#shared/analysis/paced-student.ts'
 import type { PacedStudentOptions } from '#shared/analysis/paced-student.ts'
 import type { NodeWorld } from '#shared/sim/model/world.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import { partial } from '../../partial.ts'
+import { partial } from '../../helpers/partial.ts'
 import { factOf } from './facts.ts'
 import { createTinyMission, pingOf, requestOf, selfOf } from './tiny-mission.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { summarizeQuality, sumMoves } from '#shared/analysis/decisions/decision-quality.ts'
-import { partial } from '../../partial.ts'
+import { partial } from '../../helpers/partial.ts'
 import { pingOf } from './tiny-mission.ts'
 import { TinyRound } from './tiny-round.ts'
 

@@ -16,7 +16,7 @@ import {
 import { NEEDLESS } from '#shared/sim/model/mistake.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
-import { partial } from '../../partial.ts'
+import { partial } from '../../helpers/partial.ts'
 import { factOf } from './facts.ts'
 import { createTinyMission, pingOf, requestOf, selfOf } from './tiny-mission.ts'
 

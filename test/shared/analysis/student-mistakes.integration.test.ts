@@ -13,7 +13,7 @@ import { NEEDLESS } from '#shared/sim/model/mistake.ts'
 import { isAdversary } from '#shared/sim/model/secret-roles.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
-import { replay } from '../../recordings.ts'
+import { replay } from '../../helpers/recordings.ts'
 import { answerCarelessly, answerCorrectly, runDecisionCards, scoreDecisionCards } from '../missions/card-students.ts'
 import type { DecisionCardRoundOptions, Strategy } from '../missions/card-students.ts'
 

@@ -6,8 +6,8 @@ import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
 import { DELAY, NEEDLESS, unsafe, wasteful } from '#shared/sim/model/mistake.ts'
 import type { InboxMessage, MissionTypes, PendingRequest, Self } from '#shared/sim/model/types.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
-import { partial } from '../../partial.ts'
-import type { DeepPartial } from '../../partial.ts'
+import { partial } from '../../helpers/partial.ts'
+import type { DeepPartial } from '../../helpers/partial.ts'
 
 interface TinyTypes extends MissionTypes {
   memory: { isReady: boolean; revision: number; timerMs: number | null }

@@ -14,8 +14,8 @@ import type { SentAction } from '#shared/seat/action.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json, Level, Self } from '#shared/sim/model/types.ts'
-import { sampleCases } from '../../sample-sizes.ts'
-import { describeEachMission, levelsOf } from '../../missions.ts'
+import { sampleCases } from '../../helpers/sample-sizes.ts'
+import { describeEachMission, levelsOf } from '../../helpers/missions.ts'
 
 const ROUNDS = sampleCases<[Level, seed: number]>(
   [

@@ -3,7 +3,7 @@ import { jitterSteps, fitStepsToRound } from '#shared/chaos/mission-plan.ts'
 import { LAP_MS } from '#shared/sim/model/plan.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
-import { sampleCases } from '../../sample-sizes.ts'
+import { sampleCases } from '../../helpers/sample-sizes.ts'
 import { testPlanOf } from '../missions/test-plans.ts'
 import { testSteps, withPlan } from '../missions/test-rounds.ts'
 

@@ -10,8 +10,8 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { RandomFaultLimits } from '#shared/sim/model/mission-model.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { describeEachMission } from '../../missions.ts'
-import { sampleSize, seedsUpTo } from '../../sample-sizes.ts'
+import { describeEachMission } from '../../helpers/missions.ts'
+import { sampleSize, seedsUpTo } from '../../helpers/sample-sizes.ts'
 
 const FROM_MS = 5_000
 const UNTIL_MS = 180_000

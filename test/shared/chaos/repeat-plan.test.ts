@@ -6,7 +6,7 @@ import { stepId } from '#shared/chaos/plan-runner.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
-import { tierOf } from '../../missions.ts'
+import { tierOf } from '../../helpers/missions.ts'
 import { testPlanOf } from '../missions/test-plans.ts'
 import { playTestRound, testSteps } from '../missions/test-rounds.ts'
 

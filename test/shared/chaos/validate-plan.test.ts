@@ -14,9 +14,9 @@ import type { FaultField } from '#shared/sim/model/fault.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanCondition, PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { Json } from '#shared/sim/model/types.ts'
-import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
-import { inLanguage } from '../../in-language.ts'
-import { propertyRuns, sampleCases, seedsUpTo } from '../../sample-sizes.ts'
+import { findEnglishWord, extractInterpolatedValues } from '../../helpers/english.ts'
+import { inLanguage } from '../../helpers/in-language.ts'
+import { propertyRuns, sampleCases, seedsUpTo } from '../../helpers/sample-sizes.ts'
 import { testPlanOf } from '../missions/test-plans.ts'
 
 const election = missions['election'] as Mission

@@ -23,7 +23,7 @@ import { missions, firstMission } from '#shared/missions/index.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { recordingHeadersOf } from '#server/round/recordings.ts'
-import { propertyRuns } from '../../sample-sizes.ts'
+import { propertyRuns } from '../../helpers/sample-sizes.ts'
 
 const unwrap = (change: ClassChange): ClassRecord => {
   if (!change.ok) throw new Error(change.reason.code)

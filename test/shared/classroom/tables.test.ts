@@ -8,7 +8,7 @@ import { chooseTable, moveStudent, seatOf, takeSeat } from '#shared/classroom/se
 import { clearExpiredTables, TABLE_LIFETIME_MS, tablesOf } from '#shared/classroom/tables.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { firstMission, missions } from '#shared/missions/index.ts'
-import { sampleSize } from '../../sample-sizes.ts'
+import { sampleSize } from '../../helpers/sample-sizes.ts'
 
 const RUNS = { seed: 1, numRuns: sampleSize({ test: 200, soak: 20_000 }) }
 

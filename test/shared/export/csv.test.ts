@@ -5,7 +5,7 @@ import { toChunks, terminalSafeJson } from '#shared/export/format.ts'
 import { toEdn } from '#shared/export/edn.ts'
 import { readCsv } from './csv-reader.ts'
 import { readEdn } from './edn-reader.ts'
-import { propertyRuns } from '../../sample-sizes.ts'
+import { propertyRuns } from '../../helpers/sample-sizes.ts'
 
 describe('a CSV row', () => {
   const hostile = fc.oneof(

@@ -11,8 +11,8 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { logErrors, readLog, readPasted } from './shiviz-reader.ts'
 import type { LogEvent } from './shiviz-reader.ts'
 import { shop, exportText, randomRound } from './shop.ts'
-import { sampleMissions } from '../../missions.ts'
-import { replay } from '../../recordings.ts'
+import { sampleMissions } from '../../helpers/missions.ts'
+import { replay } from '../../helpers/recordings.ts'
 import { forkRound } from '../recording/fork/fork-round.ts'
 
 const election = missions['election'] as Mission

@@ -7,7 +7,7 @@ import { IDS } from './contract.ts'
 import { definitions } from './definitions/index.ts'
 import { outcomesByLink, NODES } from './traffic.ts'
 import { randomIntegers, createTestNetwork } from './test-network.ts'
-import { sampleSize } from '../../sample-sizes.ts'
+import { sampleSize } from '../../helpers/sample-sizes.ts'
 
 /**
  * Overlapping faults must give the same outcomes regardless of their start order, and apply their effects in the order

@@ -6,8 +6,8 @@ import { probe } from '../sim/probe.ts'
 import { ensureRecovered, runAndHalt } from './halt.ts'
 import type { HaltedRun, HaltSetup } from './halt.ts'
 import { Deviation } from './statistics.ts'
-import { sampleSize } from '../../sample-sizes.ts'
-import { sampleMissions } from '../../missions.ts'
+import { sampleSize } from '../../helpers/sample-sizes.ts'
+import { sampleMissions } from '../../helpers/missions.ts'
 
 /** Halts random plans. Within a second, no effect may remain except clock offsets. */
 

@@ -4,8 +4,8 @@ import { describeFault, labelFaults, labelledFaults } from '#shared/describe/fau
 import { faultRegistry } from '#shared/faults/index.ts'
 import { resolveSelectors } from '#shared/chaos/selectors.ts'
 import { defaultFormValues } from '#client/model/faults/form.ts'
-import { findEnglishWord, extractInterpolatedValues } from '../../english.ts'
-import { inLanguage } from '../../in-language.ts'
+import { findEnglishWord, extractInterpolatedValues } from '../../helpers/english.ts'
+import { inLanguage } from '../../helpers/in-language.ts'
 import { definitions } from './definitions/index.ts'
 import { exampleParamsOf } from './examples.ts'
 

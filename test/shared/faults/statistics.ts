@@ -1,4 +1,4 @@
-import { sampleSize } from '../../sample-sizes.ts'
+import { sampleSize } from '../../helpers/sample-sizes.ts'
 
 /** Thrown by a check when a measurement differs from the definition. Any other error is a bug in the test. */
 export class Deviation extends Error {

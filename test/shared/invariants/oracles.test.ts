@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { comparisons } from './comparisons.ts'
-import { sampleSize } from '../../sample-sizes.ts'
+import { sampleSize } from '../../helpers/sample-sizes.ts'
 
 const SEEDS = sampleSize({ test: 300, soak: 100_000 })
 

@@ -17,7 +17,7 @@ import { textsIn as cardIndexIn } from '#text/lesson/card-index'
 import { textsIn as cardsIn } from '#text/lesson/cards'
 import { textsIn as lessonTermsIn } from '#text/lesson/glossary'
 import { textsIn as readingIn } from '#text/lesson/reading'
-import { REPO_ROOT } from '../../tools/repo-root.ts'
+import { REPO_ROOT } from '../../helpers/repo-root.ts'
 
 function glossaryIn(language: 'en' | 'es') {
   const missionGlossaries = Object.values(missionsIn[language]).map(({ id, lesson }) => [id, lesson.glossary])

@@ -8,7 +8,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { DEFAULT_FAULT_LIMITS } from '#shared/missions/kit/defaults.ts'
 import { textsIn as cardsIn } from '#text/lesson/cards'
 import { textsIn as missionNamesIn } from '#text/lesson/topics'
-import { sampleSize, seedsUpTo } from '../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../helpers/sample-sizes.ts'
 import { correctRulesPlan, missionOf } from '../missions/contract/rounds.ts'
 
 /** Checks the statements of the card `compared` by running the missions. */

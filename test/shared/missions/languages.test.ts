@@ -6,15 +6,15 @@ import { faults } from '#shared/faults/index.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { resolveText } from '#shared/describe/resolve-text.ts'
-import { inLanguage } from '../../in-language.ts'
-import { sampleSize } from '../../sample-sizes.ts'
+import { inLanguage } from '../../helpers/in-language.ts'
+import { sampleSize } from '../../helpers/sample-sizes.ts'
 import { spanishMissions } from './spanish-missions.ts'
 import type { Refusal } from '#shared/sim/model/refusals.ts'
 import type { TimedText } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Self } from '#shared/sim/model/types.ts'
-import { tierOf } from '../../missions.ts'
+import { tierOf } from '../../helpers/missions.ts'
 
 /** Returns every text on a student's screen: messages, requests, and buttons with their warnings and refusals. */
 function screenTexts(mission: Mission, self: Self): string[] {

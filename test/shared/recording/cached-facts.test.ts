@@ -4,7 +4,7 @@ import { replayFromCache, parseCachedFacts } from '#shared/recording/cached-fact
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { missionOf } from '#shared/missions/index.ts'
-import { replay } from '../../recordings.ts'
+import { replay } from '../../helpers/recordings.ts'
 import { recordTestRound } from '../missions/test-rounds.ts'
 
 /** Tests the facts that are cached with a recording for readers of another version. */

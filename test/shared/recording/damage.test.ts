@@ -6,8 +6,8 @@ import type { RecordingEntry } from '#shared/recording/format.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { LatencyDistribution } from '#shared/sim/model/types.ts'
-import { propertyRuns } from '../../sample-sizes.ts'
-import { parseRecording, replay } from '../../recordings.ts'
+import { propertyRuns } from '../../helpers/sample-sizes.ts'
+import { parseRecording, replay } from '../../helpers/recordings.ts'
 
 const election = missions['election']
 if (election === undefined) throw new Error('the mission election is gone')

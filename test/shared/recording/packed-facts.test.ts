@@ -5,8 +5,8 @@ import type { PackedFact } from '#shared/recording/packed-facts.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { sampleSize } from '../../sample-sizes.ts'
-import { sampleMissions } from '../../missions.ts'
+import { sampleSize } from '../../helpers/sample-sizes.ts'
+import { sampleMissions } from '../../helpers/missions.ts'
 import { packFacts } from './pack-facts.ts'
 
 function factsOfRound(mission: Mission, minutes: number, chaos: 'none' | 'random'): Fact[] {

@@ -1,6 +1,6 @@
 import type { Recording } from '#shared/recording/format.ts'
 import { compareVersion } from '#shared/recording/replay.ts'
-import { parseRecording } from '../../recordings.ts'
+import { parseRecording } from '../../helpers/recordings.ts'
 
 /** Validates a recording that must replay exactly. Returns null if it is invalid, damaged or from another version. */
 export function parseReplayable(text: string): Recording | null {

@@ -10,8 +10,8 @@ import type { ActionSpec, Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Json, Settings, MissionTypes } from '#shared/sim/model/types.ts'
 import { spanishMissions } from '../missions/spanish-missions.ts'
-import { describeEachMission } from '../../missions.ts'
-import { replay } from '../../recordings.ts'
+import { describeEachMission } from '../../helpers/missions.ts'
+import { replay } from '../../helpers/recordings.ts'
 
 /** Tests refused actions in recordings. A student may play in one language and the class replay in another. */
 

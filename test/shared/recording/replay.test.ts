@@ -9,7 +9,7 @@ import { isVerified, replayIncrementally } from '#shared/recording/replay.ts'
 import { missions, missionOf } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { parseRecording, replay } from '../../recordings.ts'
+import { parseRecording, replay } from '../../helpers/recordings.ts'
 
 const election = missions['election']
 if (election === undefined) throw new Error('the mission election is gone')

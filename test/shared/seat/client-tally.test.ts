@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { addToTally, EMPTY_TALLY } from '#shared/seat/client-tally.ts'
 import type { VisibleFact } from '#shared/seat/visibility.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { partial } from '../../partial.ts'
+import { partial } from '../../helpers/partial.ts'
 
 const redirected: VisibleFact = { kind: 'redirected', atMs: 0, request: 1, to: 'B' }
 const replied: VisibleFact = { kind: 'replied', atMs: 0, request: 1, reply: { kind: 'some' } }

@@ -13,10 +13,10 @@ import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import { createRandomInt, playFuzzed } from '../sim/fuzz.ts'
 import { createHarness, probe, withOverrides } from '../sim/probe.ts'
-import { tierOf } from '../../missions.ts'
+import { tierOf } from '../../helpers/missions.ts'
 import { CLOCK_START_MS } from '#shared/sim/model/limits.ts'
 import { withoutHiddenFields } from '#shared/seat/visibility.ts'
-import { sampleCases } from '../../sample-sizes.ts'
+import { sampleCases } from '../../helpers/sample-sizes.ts'
 
 /**
  * Runs rounds of random actions, faults and seat changes, while pages connect, disconnect and are flushed at random.

@@ -12,8 +12,8 @@ import { visibleTo } from '#shared/seat/visibility.ts'
 import type { VisibleFact } from '#shared/seat/visibility.ts'
 import { playFuzzed } from '../sim/fuzz.ts'
 import { possibleFactKinds } from '../missions/fact-kinds.ts'
-import { sampleSize } from '../../sample-sizes.ts'
-import { describeEachMission, sampleMissions, thresholds, tierOf } from '../../missions.ts'
+import { sampleSize } from '../../helpers/sample-sizes.ts'
+import { describeEachMission, sampleMissions, thresholds, tierOf } from '../../helpers/missions.ts'
 
 /**
  * The only fields that a student may receive, by kind of fact. Null means that the fact is hidden. This duplicates

@@ -1,10 +1,10 @@
 import { describe, expect, test } from 'vitest'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { sampleMissions } from '../../missions.ts'
+import { sampleMissions } from '../../helpers/missions.ts'
 import { createHarness } from './probe.ts'
 import { playFuzzed } from './fuzz.ts'
-import { sampleSize } from '../../sample-sizes.ts'
+import { sampleSize } from '../../helpers/sample-sizes.ts'
 import { causalPast } from './causal-past.ts'
 
 /** Returns each fact's vector clock (Fidge, Mattern): for every node, the number of its facts in the causal past. */

@@ -1,4 +1,4 @@
-import { inBatches } from '../../../in-batches.ts'
+import { inBatches } from '../../../helpers/in-batches.ts'
 import { joinAt } from '../../../server/harness/classroom.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'

@@ -1,4 +1,4 @@
-import { inBatches } from '../../../in-batches.ts'
+import { inBatches } from '../../../helpers/in-batches.ts'
 import { openClassAt } from '../../../server/harness/classroom.ts'
 import { rawRequest } from '../../../server/harness/public-link.ts'
 import { assertBlocked } from '../../attack.ts'

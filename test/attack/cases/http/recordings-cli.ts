@@ -6,8 +6,8 @@ import { join } from 'node:path'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { hostileRecordings } from '../../hostile-recordings.ts'
-import { BUILT_PROGRAM } from '../../../tools/built-program.ts'
-import { deleteFolder } from '../../../cleanup.ts'
+import { BUILT_PROGRAM } from '../../../helpers/built-program.ts'
+import { deleteFolder } from '../../../helpers/cleanup.ts'
 
 /** Limits on heap and CPU time for one recording. Wall-clock time is unreliable on a busy machine. */
 const HEAP_MB = 1_500

@@ -5,7 +5,7 @@ import type { Socket } from 'node:net'
 import { setTimeout as sleep } from 'node:timers/promises'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
-import { REPO_ROOT } from '../../../tools/repo-root.ts'
+import { REPO_ROOT } from '../../../helpers/repo-root.ts'
 
 /**
  * One client opens these connections and requests more on each than the socket can buffer: pipelined on half of them,

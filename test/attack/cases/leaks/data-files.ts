@@ -3,7 +3,7 @@ import { chmodSync, readdirSync, statSync } from 'node:fs'
 import { join } from 'node:path'
 import { netsplit } from '../../../server/cli/run.ts'
 import { openClassAt } from '../../../server/harness/classroom.ts'
-import { REPO_ROOT } from '../../../tools/repo-root.ts'
+import { REPO_ROOT } from '../../../helpers/repo-root.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 

@@ -9,7 +9,7 @@ import {
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { parseReplayable } from '../../../shared/recording/parse-replayable.ts'
-import { replay } from '../../../recordings.ts'
+import { replay } from '../../../helpers/recordings.ts'
 
 export const typedNames: Attack = {
   description: 'a round that was shared without names is searched for those that were typed into a question',

@@ -4,7 +4,7 @@ import { httpRequest } from '../../../server/harness/played-class.ts'
 import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { parseReplayable } from '../../../shared/recording/parse-replayable.ts'
-import { replay } from '../../../recordings.ts'
+import { replay } from '../../../helpers/recordings.ts'
 
 /** Far more than a replay can hold: each move requests votes from six nodes. */
 const MOVES_MAX = 40_000

@@ -28,7 +28,7 @@ import { validateFaultDuration, validateFaultParams } from '#shared/sim/validate
 import type { Json } from '#shared/sim/model/types.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { inLanguage } from '../../../in-language.ts'
+import { inLanguage } from '../../../helpers/in-language.ts'
 import { incidentAt, INITIAL_RESULT } from '../../../shared/analysis/results.ts'
 import { playTestRound, withPlan } from '../../../shared/missions/test-rounds.ts'
 

@@ -12,7 +12,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import { countedInFigure8, mission } from '../../../shared/missions/replicated-log/counting.ts'
-import { replay } from '../../../recordings.ts'
+import { replay } from '../../../helpers/recordings.ts'
 
 const figure8 = mission.setup.positions?.['figure-8'] as StartPosition
 

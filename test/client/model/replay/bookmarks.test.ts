@@ -19,7 +19,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
 import { parseReplayable } from '../../../shared/recording/parse-replayable.ts'
-import { parseRecording, replay } from '../../../recordings.ts'
+import { parseRecording, replay } from '../../../helpers/recordings.ts'
 
 const prediction = (atMs: number, seat: number, n: number, answer: string, confidence: number | null): Input => ({
   kind: 'prediction',

@@ -3,7 +3,7 @@ import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { replayStudentScreen } from '#client/model/replay/student-screen.ts'
 import { missionOf } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { replay } from '../../../recordings.ts'
+import { replay } from '../../../helpers/recordings.ts'
 import { playDecisionCards } from '../../../shared/missions/card-students.ts'
 
 test.each(['quorum-store', 'crdt'])(

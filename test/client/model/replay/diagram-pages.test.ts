@@ -3,7 +3,7 @@ import { drawPage, paginate, traceOf } from '#client/model/replay/diagram-pages.
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { replay } from '../../../recordings.ts'
+import { replay } from '../../../helpers/recordings.ts'
 import { answerCarelessly, playDecisionCards } from '../../../shared/missions/card-students.ts'
 
 function draw(node: string | null, fromCache = false) {

@@ -9,10 +9,10 @@ import { missions } from '#shared/missions/index.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { FactNo } from '#shared/sim/model/types.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
 import { causalPast } from '../../../shared/sim/causal-past.ts'
-import { sampleMissions } from '../../../missions.ts'
-import { replay } from '../../../recordings.ts'
+import { sampleMissions } from '../../../helpers/missions.ts'
+import { replay } from '../../../helpers/recordings.ts'
 
 const createRound = (id: string, seed: number): ReplayRound =>
   runToCompletion(

@@ -11,8 +11,8 @@ import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { answerCarelessly, playDecisionCards } from '../../../shared/missions/card-students.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
-import { replay } from '../../../recordings.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
+import { replay } from '../../../helpers/recordings.ts'
 
 const { election } = missions
 if (election === undefined) throw new Error('the mission election is gone')

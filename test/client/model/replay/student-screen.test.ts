@@ -18,9 +18,9 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import type { Level, SimMs } from '#shared/sim/model/types.ts'
 import { play } from '../../../shared/analysis/scripted-students.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
-import { sampleMissions, tierOf } from '../../../missions.ts'
-import { replay } from '../../../recordings.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
+import { sampleMissions, tierOf } from '../../../helpers/missions.ts'
+import { replay } from '../../../helpers/recordings.ts'
 
 interface TestPage {
   page: TimedPage

@@ -3,7 +3,7 @@ import { isGradeCurrent, gradedSheets, listHomework, listTakeHome, sheetToDo } f
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import type { Grade, OwnPieceSummary } from '#shared/wire/work.ts'
-import { partial } from '../../../partial.ts'
+import { partial } from '../../../helpers/partial.ts'
 
 const submission = { n: 1, atMs: 1, firstAtMs: 1, by: 'student', found: null } as const
 const grade = (atMs: number): Grade => ({ level: 'target', line: '', of: 1, atMs })

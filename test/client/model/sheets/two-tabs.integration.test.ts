@@ -11,7 +11,7 @@ import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { hashOneOffText } from '#shared/sim/engine/hash.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import type { PieceWrite, PieceWriteResult, WorkItem } from '#shared/wire/work.ts'
-import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 
 const item: WorkItem = { kind: 'sheet', name: 'explain', occasion: 'r1' }
 const blank = createSheetWork('explain')

@@ -11,7 +11,7 @@ import type { VisibleFact } from '#shared/seat/visibility.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import { REQUEST_OUTCOMES_MAX } from '#client/model/student/student-round.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
-import { partial } from '../../../partial.ts'
+import { partial } from '../../../helpers/partial.ts'
 
 const rng = { between: (_purpose: string, _key: string, min: number) => min }
 function self(clockMs: number): Self {

@@ -5,7 +5,7 @@ import { createTestClass, expectOk, joinAt, startRound, startTestServer, until }
 import type { TestServer, TestPage } from '../../harness/classroom.ts'
 import { stopRecordingFrames, framesOf, startRecordingFrames, framesToText } from '../../harness/frames.ts'
 import { httpRequest } from '../../harness/played-class.ts'
-import { parseRecording } from '../../../recordings.ts'
+import { parseRecording } from '../../../helpers/recordings.ts'
 import { memoryStore } from '../../store/memory.ts'
 
 const store = { ...memoryStore(), async close() {} }

@@ -11,7 +11,7 @@ import type { History, Operation } from '#shared/consistency/history.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import type { WitnessEdge, Witness } from '#shared/consistency/verdict.ts'
 import type { Json } from '#shared/util/json.ts'
-import { propertyRuns } from '../../../sample-sizes.ts'
+import { propertyRuns } from '../../../helpers/sample-sizes.ts'
 
 const operation = (
   id: number,

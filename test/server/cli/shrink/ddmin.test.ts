@@ -1,7 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, test } from 'vitest'
 import { ddmin } from '#server/cli/shrink/ddmin.ts'
-import { propertyRuns } from '../../../sample-sizes.ts'
+import { propertyRuns } from '../../../helpers/sample-sizes.ts'
 
 const isSubsequence = (subset: readonly number[], list: readonly number[]): boolean => {
   let index = 0

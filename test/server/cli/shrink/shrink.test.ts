@@ -17,7 +17,7 @@ import {
 import type { ShrinkResult } from '#server/cli/shrink/shrink.ts'
 import { playFuzzed } from '../../../shared/sim/fuzz.ts'
 import { failuresOf, firstFailing, randomFaultRun, shrinkErrors } from './failing-runs.ts'
-import { sampleCases, sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { sampleCases, sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 
 const election = missions['election'] as Mission
 const fullBudget = { runsMax: SHRINK_RUNS_MAX }

@@ -7,7 +7,7 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import { validateFaultParams } from '#shared/sim/validate-fault.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { simplerVariants, faultComplexity } from '#server/cli/shrink/shrink.ts'
-import { propertyRuns } from '../../../sample-sizes.ts'
+import { propertyRuns } from '../../../helpers/sample-sizes.ts'
 
 type FaultInput = Extract<Input, { kind: 'fault' }>
 const ids = nodeIds(5)

@@ -12,7 +12,7 @@ import { join } from 'node:path'
 import { vi } from 'vitest'
 import { DATA_FILE } from '#server/store/lock.ts'
 import { withDatabase } from '#server/store/sqlite-connection.ts'
-import { closeLater, temporaryFolder } from '../../../cleanup.ts'
+import { closeLater, temporaryFolder } from '../../../helpers/cleanup.ts'
 import stored from './classes.json' with { type: 'json' }
 
 /** Creates the data folder, and sets the date to the day on which it was written, so that its classes never expire. */

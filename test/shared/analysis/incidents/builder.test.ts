@@ -8,7 +8,7 @@ import type { ExposedBy } from '#shared/sim/model/incident.ts'
 import type { Mission, Scoring } from '#shared/sim/model/mission.ts'
 import { unsafe, wasteful } from '#shared/sim/model/mistake.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
-import { partial } from '../../../partial.ts'
+import { partial } from '../../../helpers/partial.ts'
 import { History } from '../facts.ts'
 import { createTinyMission } from '../tiny-mission.ts'
 

@@ -10,7 +10,7 @@ import { anomalyMutations } from './anomaly-mutations.ts'
 import { withMutations } from './mutation.ts'
 import { compareDetectors } from './witnesses.ts'
 import type { AnomaliesModule } from './witnesses.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
 
 const types = Object.keys(models)
 const COUNT = sampleSize({ test: 1_500, soak: 100_000 })

@@ -10,7 +10,7 @@ import { withMutations } from './mutation.ts'
 import { largeHistory } from '../large.ts'
 import type { LargeHistorySpec } from '../large.ts'
 import { randomHistory, MEDIUM_SIZES } from '../random.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
 import { checkHistory } from '../check-history.ts'
 
 /** Builds operations from rows of [f, arg, result, call, ret]. A row without a return is indeterminate. */

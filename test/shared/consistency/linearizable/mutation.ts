@@ -1,8 +1,8 @@
 import { existsSync, readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
-import { temporaryFolder } from '../../../cleanup.ts'
-import { REPO_ROOT } from '../../../tools/repo-root.ts'
+import { temporaryFolder } from '../../../helpers/cleanup.ts'
+import { REPO_ROOT } from '../../../helpers/repo-root.ts'
 
 /**
  * A source edit in a file of `shared/consistency` or `server/cli/checker`. `from` must occur exactly once, ignoring

@@ -6,7 +6,7 @@ import { compareCheck, compareSearch } from './differential.ts'
 import { MEDIUM_SIZES } from '../random.ts'
 import type { Mutation } from './mutation.ts'
 import { withMutations } from './mutation.ts'
-import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 
 interface Search {
   checkLinearizability: typeof checkLinearizability

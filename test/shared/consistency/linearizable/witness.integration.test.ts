@@ -23,7 +23,7 @@ import {
   bruteForceWitness,
 } from './witnesses.ts'
 import type { SuffixModule, RulesModule } from './witnesses.ts'
-import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { checkHistory } from '../check-history.ts'
 
 const types = Object.keys(models)

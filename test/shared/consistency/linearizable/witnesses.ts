@@ -10,7 +10,7 @@ import { findWitness } from '#shared/consistency/linearizable/explain/witness.ts
 import type { Model } from '#shared/consistency/model.ts'
 import type { Witness } from '#shared/consistency/verdict.ts'
 import type { Json } from '#shared/util/json.ts'
-import { seedsUpTo } from '../../../sample-sizes.ts'
+import { seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { largeHistory } from '../large.ts'
 import { hasOrder } from '../../../server/cli/checker/orders/has-order.ts'
 import { REGRESSION_SEEDS, randomPartition, relaxRandomly } from './partitions.ts'

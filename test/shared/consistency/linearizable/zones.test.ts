@@ -9,7 +9,7 @@ import type { Mutation } from './mutation.ts'
 import { withMutations } from './mutation.ts'
 import type { Random } from '../random.ts'
 import { createRandom } from '../random.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
 
 interface Zones {
   decideByZones: typeof decideByZones

@@ -3,7 +3,7 @@ import { checkLinearizability } from '#shared/consistency/linearizable/search.ts
 import { models } from '#shared/consistency/models/index.ts'
 import * as online from '#shared/consistency/online/index.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
-import { seedsUpTo } from '../../../sample-sizes.ts'
+import { seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { compareOnline } from './compare.ts'
 import { eventsOf, feedEvents } from './events.ts'
 import { randomHistory, MEDIUM_SIZES } from '../random.ts'

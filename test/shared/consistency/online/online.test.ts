@@ -4,7 +4,7 @@ import * as online from '#shared/consistency/online/index.ts'
 import { ONLINE_LIMITS } from '#shared/consistency/online/state.ts'
 import { compareOnline } from './compare.ts'
 import { withMutations } from '../linearizable/mutation.ts'
-import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 
 const COUNT = sampleSize({ test: 2_500, soak: 300_000 })
 /** The extra seeds exposed rare bugs. */

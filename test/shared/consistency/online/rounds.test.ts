@@ -14,7 +14,7 @@ import type { HistoryEvent, TrafficSpec } from './events.ts'
 import { classRound, generateRound } from './rounds.ts'
 import type { RoundSpec } from './rounds.ts'
 import { randomHistory, createRandom, SMALL_SIZES } from '../random.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
 
 const types = Object.keys(models)
 const register = models['register']!.create(null)

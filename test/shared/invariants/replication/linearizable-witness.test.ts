@@ -7,7 +7,7 @@ import type { HistoryEvent } from '../../consistency/online/events.ts'
 import { classRound, generateRound } from '../../consistency/online/rounds.ts'
 import { randomHistory, SMALL_SIZES } from '../../consistency/random.ts'
 import { checkWitnesses, genericInvariant } from './linearizable-witness.ts'
-import { seedsUpTo } from '../../../sample-sizes.ts'
+import { seedsUpTo } from '../../../helpers/sample-sizes.ts'
 
 const SEEDS = seedsUpTo(300)
 

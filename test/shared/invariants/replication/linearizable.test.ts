@@ -18,7 +18,7 @@ import { randomHistory, SMALL_SIZES } from '../../consistency/random.ts'
 import { createInvariantHarness as courtOf } from '../../missions/invariant-harness.ts'
 import type { InvariantHarness } from '../../missions/invariant-harness.ts'
 import { createHarness, probe, withOverrides } from '../../sim/probe.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
 import { withPlaceholderText } from '../scripted-run.ts'
 import { explain } from './linearizable-witness.ts'
 

@@ -19,7 +19,7 @@ import type { Level } from '#shared/sim/model/types.ts'
 import { check, DUE_AT_MS, solve, taskOf } from './solved.ts'
 import { CodeFinder } from '#shared/lesson/homework/code/find.ts'
 import { computeDecisionQuality } from '../../analysis/decisions.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 
 const findCodes = (text: string): string[] => new CodeFinder().find(text).map(({ code }) => code)
 

@@ -7,7 +7,7 @@ import { isVerified } from '#shared/recording/replay.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { setUpSoloRound } from '#shared/recording/solo-round.ts'
 import { check, taskOf } from './solved.ts'
-import { replay } from '../../../recordings.ts'
+import { replay } from '../../../helpers/recordings.ts'
 
 const task = taskOf('election')
 const action = { kind: 'heartbeat' }

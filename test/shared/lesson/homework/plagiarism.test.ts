@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { findSimilarAttempts } from '#shared/lesson/homework/plagiarism.ts'
 import type { HomeworkMove } from '#shared/lesson/homework/play.ts'
-import { partial } from '../../../partial.ts'
+import { partial } from '../../../helpers/partial.ts'
 
 const movesAt = (timesMs: number[]) => timesMs.map(atMs => ({ atMs, action: { kind: 'any' } }))
 

@@ -13,7 +13,7 @@ import { nodeCountOf } from '#shared/sim/create-world.ts'
 import { missionOf } from '#shared/missions/index.ts'
 import { playWithStudents } from '../../review/debrief/students.ts'
 import type { StudentSetup } from '../../review/debrief/students.ts'
-import { replay } from '../../../recordings.ts'
+import { replay } from '../../../helpers/recordings.ts'
 
 /** Solves homework as a student would. It plays the round without the homework module's own replay. */
 

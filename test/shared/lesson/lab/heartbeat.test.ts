@@ -10,7 +10,7 @@ import {
   validateLabSettings,
 } from '#shared/lesson/lab/heartbeat.ts'
 import type { LabSettings } from '#shared/lesson/lab/heartbeat.ts'
-import { propertyRuns } from '../../../sample-sizes.ts'
+import { propertyRuns } from '../../../helpers/sample-sizes.ts'
 
 const suspicionRateAt = (timeoutS: number, seconds: number): number =>
   measureTimeouts({ ...LESSON_LAB_SETTINGS, timeoutS }, [timeoutS], 1, seconds)[0]?.suspectedShare ?? NaN

@@ -5,7 +5,7 @@ import { encodeMove } from '#shared/puzzles/moves.ts'
 import { drawAttack } from '#shared/puzzles/picture.ts'
 import { puzzles } from '#shared/puzzles/registry.ts'
 import type { SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
 import { attackOf, gameWith } from '../../puzzles/games.ts'
 import { findAllWins } from '../../puzzles/solver.ts'
 

@@ -4,7 +4,7 @@ import { firstLesson } from '#shared/lesson/sessions/presets.ts'
 import { faultPlanFor } from '#shared/lesson/sessions/transitions.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 
 const NODES = 5

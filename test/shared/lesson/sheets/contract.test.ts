@@ -24,7 +24,7 @@ import { textsIn as reflectionIn } from '#text/lesson/sheets/reflection'
 import { textsIn as timeBudgetIn } from '#text/lesson/sheets/time-budget'
 import { textsIn as timestampsIn } from '#text/lesson/sheets/timestamps'
 import { textsIn as titlesIn } from '#text/lesson/sheets/titles'
-import { sampleSize } from '../../../sample-sizes.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
 import { botsRound } from './bots-round.ts'
 
 /**

@@ -8,7 +8,7 @@ import { suspects } from '#shared/missions/heartbeat/protocol.ts'
 import type { Self } from '#shared/missions/heartbeat/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { playedRound } from './played-round.ts'
 
 describe('belief and truth timelines', { tags: 'slow' }, () => {

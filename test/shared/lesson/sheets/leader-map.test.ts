@@ -6,7 +6,7 @@ import { groundTruthOf } from '#shared/review/debrief/truth.ts'
 import type { Self } from '#shared/missions/election/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { playedRound } from './played-round.ts'
 
 describe('leader moments', () => {

@@ -8,7 +8,7 @@ import type { StudentRound } from '#shared/lesson/sheets/worksheet.ts'
 import { UNWRITTEN } from '#shared/missions/quorum-store/state.ts'
 import type { Message, Operation, QuorumStoreTypes, Reply } from '#shared/missions/quorum-store/state.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
-import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { botsRound } from './bots-round.ts'
 
 const factsOfKind = <K extends FactKind>(facts: readonly Fact[], kind: K): FactOf<K>[] =>

@@ -6,7 +6,7 @@ import { timeBudgetWorksheet } from '#shared/lesson/sheets/time-budget/sheet.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { texts } from '#text/lesson/sheets/time-budget'
-import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { playedRound } from './played-round.ts'
 
 const evaluate = (part: Partial<Answers>): { [code: string]: [have: number, isMet: boolean] } =>

@@ -9,7 +9,7 @@ import { timestampsWorksheet } from '#shared/lesson/sheets/timestamps/sheet.ts'
 import { compareVectors } from '#shared/missions/logical-clocks/protocol.ts'
 import type { Entry, Reply } from '#shared/missions/logical-clocks/state.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
-import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { playedRound } from './played-round.ts'
 
 const example = timestampsWorksheet.examplePrefill

@@ -6,8 +6,8 @@ import { describe, expect, test } from 'vitest'
 import { writeWorkbook } from '#shared/export/workbook.ts'
 import { termTables } from '#shared/lesson/term/export.ts'
 import type { PlatformId } from '#shared/lesson/term/gradebook/roster.ts'
-import { temporaryFolder } from '../../../cleanup.ts'
-import { isMissing } from '../../../needs.ts'
+import { temporaryFolder } from '../../../helpers/cleanup.ts'
+import { isMissing } from '../../../helpers/needs.ts'
 import { gradebookFor, exercises, POINTS, term } from './small-term.ts'
 
 /** Checks the exported files with third-party programs. */

@@ -28,7 +28,7 @@ import {
   term,
   work,
 } from './small-term.ts'
-import { replay } from '../../../recordings.ts'
+import { replay } from '../../../helpers/recordings.ts'
 
 describe('computeRoundMetrics', () => {
   const mission = missions['election']!

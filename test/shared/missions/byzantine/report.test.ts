@@ -3,7 +3,7 @@ import { missionOf } from '#shared/missions/index.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
 import { buildReport } from '#shared/review/report/index.ts'
 import { metricGroups, seatMetricRows } from '#shared/review/report/metric-rows.ts'
-import { replay } from '../../../recordings.ts'
+import { replay } from '../../../helpers/recordings.ts'
 
 test('a report of byzantine names no clients or requests', () => {
   const mission = missionOf({ missionId: 'byzantine' })

@@ -3,7 +3,7 @@ import { createMetricFold } from '#shared/analysis/mission-metrics.ts'
 import { missions } from '#shared/missions/index.ts'
 import { roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { playTestRound } from '../test-rounds.ts'
 
 const cap = missions['cap']!

@@ -1,9 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
-import { seedsUpTo } from '../../../sample-sizes.ts'
+import { seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { expectSafeAndLive } from './bots.contract.ts'
 import { correctRulesPlan, playChecked } from './rounds.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 
 test('the rounds of random faults detect a misconception that violates an invariant', () => {
   const election = missions['election']!

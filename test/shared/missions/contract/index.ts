@@ -2,7 +2,7 @@
 // mission's rounds once. The test files of this directory check what needs no shared round.
 
 import { describe } from 'vitest'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { boardContract } from './board.contract.ts'
 import { botsContract } from './bots.contract.ts'
 import { debriefContract } from './debrief.contract.ts'

@@ -8,7 +8,7 @@ import { actionsOf, completeAction, isSameMove, situationsOf } from '#shared/ana
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { DecisionExplanation, Situation } from '#shared/sim/model/view/play.ts'
-import { memoize } from '../../../memoize.ts'
+import { memoize } from '../../../helpers/memoize.ts'
 import { countWords, findBoardErrors, textsOf } from '../board-errors.ts'
 import { explainOptions, PLAYER_NAMES, showMoment } from '../play-samples.ts'
 import type { PlaySample } from '../play-samples.ts'

@@ -7,7 +7,7 @@ import { cloneJson } from '#shared/util/json.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { describeEachMission } from '../../../missions.ts'
+import { describeEachMission } from '../../../helpers/missions.ts'
 
 const NODES = 5
 const ROUND_MS = 240_000

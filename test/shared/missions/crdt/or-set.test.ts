@@ -6,8 +6,8 @@ import { findSurvivingAdd } from '#shared/missions/crdt/invariants.ts'
 import { add, correctVerdict, merge, nextTag, remove, tagName } from '#shared/missions/crdt/or-set.ts'
 import type { Difference, ItemState, Verdict } from '#shared/missions/crdt/or-set.ts'
 import { NEVER_ADDED } from '#shared/missions/crdt/state.ts'
-import { tierOf } from '../../../missions.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
+import { tierOf } from '../../../helpers/missions.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
 
 const NODES = ['A', 'B', 'C']
 const STEPS = sampleSize({ test: 4, soak: 6 })

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { crdt } from '#shared/missions/crdt/index.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { answerCorrectly, runDecisionCards } from '../card-students.ts'
 import type { DecisionCardRoundOptions } from '../card-students.ts'
 

@@ -9,7 +9,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { texts } from '#text/missions/exactly-once'
-import { seedsUpTo } from '../../../sample-sizes.ts'
+import { seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { randomWorkloadOf } from '../../sim/probe.ts'
 import { playTestRound } from '../test-rounds.ts'
 

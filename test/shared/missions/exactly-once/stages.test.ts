@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { exactlyOnce } from '#shared/missions/exactly-once/index.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { BEGINNER_PACE_MS, runDecisionCards, scoreDecisionCards } from '../card-students.ts'
 import { measurePace } from '../pace.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { sampleRound } from '../../review/story/samples.ts'
 import { sentencesOf, storyWhere } from '../../review/story/sentences.ts'
 import { playRepeatedMistake } from '../cause-samples.ts'

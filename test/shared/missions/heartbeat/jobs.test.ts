@@ -5,7 +5,7 @@ import { missions } from '#shared/missions/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { runDecisionCards } from '../card-students.ts'
 
 /** Starts a round of three nodes without faults, in which a student plays A. */

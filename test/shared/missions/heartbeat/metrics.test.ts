@@ -6,9 +6,9 @@ import { missions } from '#shared/missions/index.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import type { FactDraft } from '../invariant-harness.ts'
-import { replay } from '../../../recordings.ts'
+import { replay } from '../../../helpers/recordings.ts'
 import { recordTestRound } from '../test-rounds.ts'
 
 const heartbeat = missions['heartbeat'] as Mission

@@ -8,7 +8,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { createInvariantHarness } from '../invariant-harness.ts'
 import type { InvariantHarness } from '../invariant-harness.ts'
 

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { contextOf } from '#shared/analysis/incidents/involvement.ts'
 import { missions } from '#shared/missions/index.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { sampleRound } from '../../review/story/samples.ts'
 import { sentencesOf, storyWhere } from '../../review/story/sentences.ts'

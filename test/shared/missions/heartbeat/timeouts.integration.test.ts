@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { isUnsafe } from '#shared/analysis/root-cause.ts'
 import { missions } from '#shared/missions/index.ts'
-import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { measurePace } from '../pace.ts'
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import type { Reply } from '#shared/missions/latency-budget/state.ts'
 import { workload } from '#shared/missions/latency-budget/workload.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { measureConsequences } from '../consequences.ts'
 
 const operation = { kind: 'page', page: 40, hedgeDelayMs: 12_000, giveUpDelayMs: 45_000 } as const

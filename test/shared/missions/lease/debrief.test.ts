@@ -3,7 +3,7 @@ import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { missionOf } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { playDecisionCards } from '../card-students.ts'
 
 test("a faultless file server's debrief is about a stale write that it rejected", tierOf('lease'), () => {

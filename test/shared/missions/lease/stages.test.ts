@@ -4,7 +4,7 @@ import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts
 import { missions } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { findBoardErrors } from '../board-errors.ts'
 import { answerCorrectly, BEGINNER_PACE_MS, runDecisionCards } from '../card-students.ts'
 import { measurePace } from '../pace.ts'

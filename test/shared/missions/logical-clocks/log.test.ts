@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest'
 import { compareEntries, insertEntry, compareVectors, orderBookOf } from '#shared/missions/logical-clocks/protocol.ts'
 import { VERBS } from '#shared/missions/logical-clocks/state.ts'
 import type { Entry, OrderStatus, Verb } from '#shared/missions/logical-clocks/state.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { entry, logIds, node } from './fixtures.ts'
 
 const logOf = (...verbs: Verb[]): Entry[] => verbs.map((verb, i) => entry(`A${i + 1}`, [i + 1, i + 1, 0, 0], { verb }))

@@ -2,9 +2,9 @@ import { expect, test } from 'vitest'
 import { clockCondition } from '#shared/invariants/causality/clocks.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { playManualRounds, playManualRound } from './manual-rounds.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
 
 const mission = missions['logical-clocks'] as Mission
 const ROUNDS = sampleSize({ test: 40, soak: 10_000 })

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { dependsOn, pairToCompare, relationByVectors } from '#shared/missions/logical-clocks/protocol.ts'
 import type { Entry, Self } from '#shared/missions/logical-clocks/state.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { answerCorrectly, runDecisionCards } from '../card-students.ts'
 
 test.each([true, false])(

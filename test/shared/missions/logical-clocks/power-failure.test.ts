@@ -13,8 +13,8 @@ import { checkFaultAllowed, validateFaultStart } from '#shared/sim/validate-faul
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { texts } from '#text/refusals'
-import { tierOf } from '../../../missions.ts'
-import { replay } from '../../../recordings.ts'
+import { tierOf } from '../../../helpers/missions.ts'
+import { replay } from '../../../helpers/recordings.ts'
 
 const mission = missions['logical-clocks'] as Mission
 const all = { nodes: ['A', 'B', 'C', 'D', 'E'] }

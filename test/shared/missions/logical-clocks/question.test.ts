@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import type { Self } from '#shared/missions/logical-clocks/state.ts'
 import { missions } from '#shared/missions/index.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { playWithStudents } from '../../review/debrief/students.ts'
 
 test('a compare request keeps its two operations while the log grows', tierOf('logical-clocks'), () => {

@@ -6,7 +6,7 @@ import { missions } from '#shared/missions/index.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
 
 const mission = missions['logical-clocks']!

@@ -13,7 +13,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { ALWAYS_MIN_RNG } from '#shared/sim/engine/rng.ts'
 import type { InboxMessage, NodeEvent, PendingRequest } from '#shared/sim/model/types.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { compare, runRule, entry, ackMessage, node, operationMessage, perform, place } from './fixtures.ts'
 import { playTestRound } from '../test-rounds.ts'
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { countTransfers, createTrafficChart } from '#shared/missions/logical-clocks/play/traffic.ts'
 import { texts } from '#text/missions/logical-clocks'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { runDecisionCards } from '../card-students.ts'
 
 function countsWith(retransmitIntervalMs: number) {

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { clientsOfStage } from '#shared/sim/model/stages.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { BEGINNER_PACE_MS } from '../card-students.ts'
 import { measurePace } from '../pace.ts'
 

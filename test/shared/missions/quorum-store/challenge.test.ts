@@ -15,9 +15,9 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { tierOf } from '../../../missions.ts'
-import { parseRecording, replay } from '../../../recordings.ts'
-import { sampleCases, sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { tierOf } from '../../../helpers/missions.ts'
+import { parseRecording, replay } from '../../../helpers/recordings.ts'
+import { sampleCases, sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { check } from '../../lesson/homework/solved.ts'
 
 const mission = missionOf({ missionId: 'quorum-store' })

@@ -4,7 +4,7 @@ import { missions } from '#shared/missions/index.ts'
 import { quorumStore } from '#shared/missions/quorum-store/index.ts'
 import type { Coordination, Self, VersionedValue } from '#shared/missions/quorum-store/state.ts'
 import { initialTimings } from '#shared/sim/create-world.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 
 const store = missions['quorum-store']!

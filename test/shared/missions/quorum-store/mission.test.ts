@@ -10,8 +10,8 @@ import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Effects } from '#shared/sim/model/mission-model.ts'
 import { initialTimings } from '#shared/sim/create-world.ts'
-import { tierOf } from '../../../missions.ts'
-import { seedsUpTo } from '../../../sample-sizes.ts'
+import { tierOf } from '../../../helpers/missions.ts'
+import { seedsUpTo } from '../../../helpers/sample-sizes.ts'
 
 const store = missions['quorum-store'] as Mission
 const partition: HeadlessOptions['chaos'] = {

@@ -10,8 +10,8 @@ import type { Settings } from '#shared/sim/model/types.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
-import { tierOf } from '../../../missions.ts'
-import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { tierOf } from '../../../helpers/missions.ts'
+import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 
 const store = missions['quorum-store'] as Mission
 const INITIAL_QUORUM = 3

@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { mission } from '#shared/missions/quorum-store/index.ts'
-import { memoize } from '../../../memoize.ts'
-import { tierOf } from '../../../missions.ts'
+import { memoize } from '../../../helpers/memoize.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { storiesToCheck } from '../../review/story/checks.ts'
 import { playMessyRound } from '../../review/story/messy-round.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Action, Message, Operation, Self } from '#shared/missions/replicated-log/state.ts'
-import { findEnglishWord } from '../../../english.ts'
+import { findEnglishWord } from '../../../helpers/english.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { appendEntries, createNode, mission } from './node.ts'
 

@@ -11,8 +11,8 @@ import type {
   Message,
   Operation,
 } from '#shared/missions/replicated-log/state.ts'
-import { tierOf } from '../../../missions.ts'
-import { seedsUpTo } from '../../../sample-sizes.ts'
+import { tierOf } from '../../../helpers/missions.ts'
+import { seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { appendEntries, createNode, mission } from './node.ts'
 import { playTestRound } from '../test-rounds.ts'
 

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { mission } from '#shared/missions/sharding/index.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { botSentences } from '../../review/story/bot-sentences.ts'
 
 describe('the story of a round', tierOf(mission), () => {

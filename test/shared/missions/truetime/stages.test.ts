@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { BEGINNER_PACE_MS } from '../card-students.ts'
 import { measureConsequences } from '../consequences.ts'
 

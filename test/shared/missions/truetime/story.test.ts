@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { mission } from '#shared/missions/truetime/index.ts'
 import { driftStep, outageStep } from '#shared/missions/truetime/positions.ts'
-import { tierOf } from '../../../missions.ts'
+import { tierOf } from '../../../helpers/missions.ts'
 import { botSentences } from '../../review/story/bot-sentences.ts'
 import { playMessyRound } from '../../review/story/messy-round.ts'
 import { analyse } from '../../review/story/samples.ts'

@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { encodeMove } from '#shared/puzzles/moves.ts'
 import { AttackedSimulation } from '#shared/puzzles/run.ts'
-import { memoize } from '../../../memoize.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
+import { memoize } from '../../../helpers/memoize.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
 import { attackOf, gameWith } from '../../puzzles/games.ts'
 import { findAllWins } from '../../puzzles/solver.ts'
 

@@ -10,8 +10,8 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { MissionModel } from '#shared/sim/model/mission-model.ts'
 import type { ScriptContext } from '#shared/sim/model/workload.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { memoize } from '../../../memoize.ts'
-import { sampleSize, seedsUpTo } from '../../../sample-sizes.ts'
+import { memoize } from '../../../helpers/memoize.ts'
+import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 
 /** The faults and the clients stop here, and the rest of a run lets the last transactions end. */
 const HEAL_MS = 300_000

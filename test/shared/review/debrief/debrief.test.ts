@@ -16,9 +16,9 @@ import { playDecisionCards } from '../../missions/card-students.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { createSettings } from '#shared/recording/header.ts'
-import { describeEachMission, levelsOf, thresholds } from '../../../missions.ts'
+import { describeEachMission, levelsOf, thresholds } from '../../../helpers/missions.ts'
 import { parseReplayable } from '../../recording/parse-replayable.ts'
-import { replay } from '../../../recordings.ts'
+import { replay } from '../../../helpers/recordings.ts'
 
 const heartbeat = missions['heartbeat']!
 const election = missions['election']!

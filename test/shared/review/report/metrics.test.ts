@@ -9,7 +9,7 @@ import type { Report } from '#shared/review/report/report.ts'
 import { nearestRank } from '#shared/review/report/watch.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { missions } from '#shared/missions/index.ts'
-import { memoize } from '../../../memoize.ts'
+import { memoize } from '../../../helpers/memoize.ts'
 import {
   lagAt,
   countOutcomes,
@@ -22,9 +22,9 @@ import {
   stateAt,
   queueDepthAt,
 } from './brute-force.ts'
-import { sampleCases, sampleSize } from '../../../sample-sizes.ts'
-import { describeEachMission, sampleMissions } from '../../../missions.ts'
-import { replay } from '../../../recordings.ts'
+import { sampleCases, sampleSize } from '../../../helpers/sample-sizes.ts'
+import { describeEachMission, sampleMissions } from '../../../helpers/missions.ts'
+import { replay } from '../../../helpers/recordings.ts'
 import { recordTestRound } from '../../missions/test-rounds.ts'
 
 const ROUNDS = sampleCases(

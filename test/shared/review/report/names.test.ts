@@ -4,7 +4,7 @@ import { classReportJson, visibleSeats, visibleNameOf, reportJson } from '#share
 import { missions } from '#shared/missions/index.ts'
 import type { Decision } from '#shared/analysis/decisions/decision.ts'
 import type { RecordingViewer, RecordingInfo } from '#shared/wire/recording-info.ts'
-import { replay } from '../../../recordings.ts'
+import { replay } from '../../../helpers/recordings.ts'
 import { recordTestRound } from '../../missions/test-rounds.ts'
 
 const mission = missions['election']!

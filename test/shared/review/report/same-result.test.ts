@@ -14,11 +14,11 @@ import { buildReport } from '#shared/review/report/index.ts'
 import { reportJson } from '#shared/review/report/names.ts'
 import { texts as reportText } from '#text/report-metrics'
 import { missionOf } from '#shared/missions/index.ts'
-import { temporaryFolder } from '../../../cleanup.ts'
+import { temporaryFolder } from '../../../helpers/cleanup.ts'
 import type { DecisionCardRoundOptions } from '../../missions/card-students.ts'
 import { playDecisionCards, scoreDecisionCards } from '../../missions/card-students.ts'
 import { netsplit } from '../../../server/cli/run.ts'
-import { replay } from '../../../recordings.ts'
+import { replay } from '../../../helpers/recordings.ts'
 
 const mission = missionOf({ missionId: 'quorum-store' })
 

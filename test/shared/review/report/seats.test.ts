@@ -13,7 +13,7 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import { play } from '../../analysis/scripted-students.ts'
 import { answerCarelessly, playDecisionCards } from '../../missions/card-students.ts'
 import { percentile } from './brute-force.ts'
-import { parseRecording, replay } from '../../../recordings.ts'
+import { parseRecording, replay } from '../../../helpers/recordings.ts'
 import { recordTestRound } from '../../missions/test-rounds.ts'
 
 const mission = missions['election']!

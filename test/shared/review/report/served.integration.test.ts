@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { missionOf } from '#shared/missions/index.ts'
 import { buildReport } from '#shared/review/report/index.ts'
-import { replay } from '../../../recordings.ts'
+import { replay } from '../../../helpers/recordings.ts'
 import { answerCarelessly, playDecisionCards } from '../../missions/card-students.ts'
 
 /** Returns the percentage that a careless class served, by its result and by one of the mission's metrics. */

@@ -4,7 +4,7 @@ import { chooseFirstStories, chooseFurtherStories, featuredStoryOf } from '#shar
 import type { StorySource } from '#shared/review/story/choose.ts'
 import type { StoredStory } from '#shared/review/story/stored-story.ts'
 import type { Incident } from '#shared/sim/model/incident.ts'
-import { partial } from '../../../partial.ts'
+import { partial } from '../../../helpers/partial.ts'
 import { INITIAL_RESULT } from '../../analysis/results.ts'
 
 const election = missions['election']!

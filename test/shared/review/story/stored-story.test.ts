@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest'
 import { formatStoredStory } from '#shared/review/story/stored-story.ts'
 import type { StoredStory } from '#shared/review/story/stored-story.ts'
 import { texts } from '#text/story'
-import { inLanguage } from '../../../in-language.ts'
+import { inLanguage } from '../../../helpers/in-language.ts'
 import { missionsIn } from '../../missions/spanish-missions.ts'
 
 const pinned: StoredStory = JSON.parse(readFileSync(new URL('pinned-story.jsonl', import.meta.url), 'utf8'))

@@ -11,7 +11,7 @@ import type { Steps } from '#shared/review/story/diagram.ts'
 import { formatStoredStory } from '#shared/review/story/stored-story.ts'
 import type { StoredStory } from '#shared/review/story/stored-story.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { inLanguage } from '../../../in-language.ts'
+import { inLanguage } from '../../../helpers/in-language.ts'
 
 /** Returns the source of a class whose clusters played these rounds. `language` must be that of `mission`. */
 export function storySourceOf(mission: Mission, rounds: readonly AnalysedRound[], language = 'en'): StorySource {

@@ -9,12 +9,12 @@ import type { Rule, Mission } from '#shared/sim/model/mission.ts'
 import { resumeSimulation, startSimulation } from '#shared/sim/simulation.ts'
 import type { Settings, MissionTypes } from '#shared/sim/model/types.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
 import { createHistoryChecker } from '../history-checker.ts'
 import { probe } from '../probe.ts'
 import { playFuzzed } from '../fuzz.ts'
 import type { FuzzOptions } from '../fuzz.ts'
-import { describeEachMission } from '../../../missions.ts'
+import { describeEachMission } from '../../../helpers/missions.ts'
 
 interface Run {
   facts: Fact[]

@@ -4,7 +4,7 @@ import { applyDiskChange, snapshotDisk, diffDisk } from '#shared/sim/engine/disk
 import type { Disk } from '#shared/sim/engine/disk.ts'
 import { cloneJson, sameJson } from '#shared/util/json.ts'
 import type { Json } from '#shared/sim/model/types.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
 
 const RUNS = sampleSize({ test: 2_000, soak: 20_000 })
 

@@ -17,7 +17,7 @@ import { findInboxIndex } from '#shared/sim/engine/inbox.ts'
 import { ATTEMPT_COUNTERS_MAX, TIMER_HISTORY_MAX } from '#shared/sim/model/limits.ts'
 import { hasFired, recordFired } from '#shared/sim/node/timers.ts'
 import { createHarness } from '../probe.ts'
-import { propertyRuns } from '../../../sample-sizes.ts'
+import { propertyRuns } from '../../../helpers/sample-sizes.ts'
 
 /** Checks each optimised path against its naive definition. */
 

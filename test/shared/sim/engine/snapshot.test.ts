@@ -5,8 +5,8 @@ import { faults } from '#shared/faults/index.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { cloneChanges, cloneJson } from '#shared/util/json.ts'
-import { describeEachMission } from '../../../missions.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
+import { describeEachMission } from '../../../helpers/missions.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
 import { answerCarelessly, runDecisionCards, settingsOf } from '../../missions/card-students.ts'
 
 describe('cloneChanges', () => {

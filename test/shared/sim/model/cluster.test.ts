@@ -8,7 +8,7 @@ import { missions } from '#shared/missions/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { createMetricFolds } from '#shared/analysis/mission-metrics.ts'
 import { recordHeadlessRound, faultStepsOf } from '#shared/recording/play-headless.ts'
-import { seedsUpTo } from '../../../sample-sizes.ts'
+import { seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { fakePosition } from './fake-position.ts'
 import { testPlanOf } from '../../missions/test-plans.ts'
 

@@ -9,8 +9,8 @@ import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { sampleSize } from '../../../sample-sizes.ts'
-import { describeEachMission, thresholds } from '../../../missions.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
+import { describeEachMission, thresholds } from '../../../helpers/missions.ts'
 import { playTestRound } from '../../missions/test-rounds.ts'
 
 /** The outcome drawn for a message on sending, and the faults that were active on its link. */

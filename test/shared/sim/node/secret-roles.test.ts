@@ -9,7 +9,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SecretRoles } from '#shared/sim/model/secret-roles.ts'
 import type { PlayedBy } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import { seedsUpTo } from '../../../sample-sizes.ts'
+import { seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { createHarness } from '../probe.ts'
 

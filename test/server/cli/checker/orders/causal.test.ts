@@ -10,7 +10,7 @@ import { compareWithOracle, expectMinimalWitness } from '../../../../shared/cons
 import { historyFromLines } from '../../../../shared/consistency/oracles/notation.ts'
 import { withMutations } from '../../../../shared/consistency/linearizable/mutation.ts'
 import type { Mutation } from '../../../../shared/consistency/linearizable/mutation.ts'
-import { sampleSize, seedsUpTo } from '../../../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../../../helpers/sample-sizes.ts'
 
 const levels = { 'weak-causal': 'weak', causal: 'memory', 'causal-convergence': 'convergence' } as const
 type Id = keyof typeof levels

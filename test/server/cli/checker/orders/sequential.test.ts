@@ -15,7 +15,7 @@ import { compareWithOracle } from '../../../../shared/consistency/oracles/witnes
 import { historyFromLines } from '../../../../shared/consistency/oracles/notation.ts'
 import { withMutations } from '../../../../shared/consistency/linearizable/mutation.ts'
 import type { Mutation } from '../../../../shared/consistency/linearizable/mutation.ts'
-import { sampleSize, seedsUpTo } from '../../../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../../../helpers/sample-sizes.ts'
 
 const budget = { steps: 1_000_000 }
 const oracle = ({ model: { type, init }, operations }: History): boolean =>

@@ -9,7 +9,7 @@ import { compareWithOracle } from '../../../../shared/consistency/oracles/witnes
 import { historyFromLines } from '../../../../shared/consistency/oracles/notation.ts'
 import { withMutations } from '../../../../shared/consistency/linearizable/mutation.ts'
 import type { Mutation } from '../../../../shared/consistency/linearizable/mutation.ts'
-import { sampleSize, seedsUpTo } from '../../../../sample-sizes.ts'
+import { sampleSize, seedsUpTo } from '../../../../helpers/sample-sizes.ts'
 
 const all: readonly Guarantee[] = ['read-your-writes', 'monotonic-reads', 'monotonic-writes', 'writes-follow-reads']
 type Id = keyof typeof sessionChecks

@@ -6,7 +6,7 @@ import { ednToJson, formatEdn } from '#server/cli/checker/parse/edn-json.ts'
 import { parseEdn } from '#server/cli/checker/parse/edn.ts'
 import type { Edn } from '#server/cli/checker/parse/edn-json.ts'
 import { HistoryParseError } from '#server/cli/checker/parse/scanner.ts'
-import { propertyRuns } from '../../../../sample-sizes.ts'
+import { propertyRuns } from '../../../../helpers/sample-sizes.ts'
 
 /** Parses EDN text and converts each value to JSON. */
 const jsonOf = (text: string): unknown[] => parseEdn(text).map(({ value }) => ednToJson(value))

@@ -4,7 +4,7 @@ import { parseHistory } from '#server/cli/checker/parse/index.ts'
 import type { ParseHistoryResult, HistoryParseOptions } from '#server/cli/checker/parse/index.ts'
 import { parseJsonStrict } from '#server/cli/checker/parse/json-text.ts'
 import { HistoryParseError } from '#server/cli/checker/parse/scanner.ts'
-import { propertyRuns } from '../../../../sample-sizes.ts'
+import { propertyRuns } from '../../../../helpers/sample-sizes.ts'
 
 const defaultOptions: HistoryParseOptions = { model: null, init: undefined, keyed: false, nil: 'unknown' }
 const read = (text: string, options: Partial<HistoryParseOptions> = {}): ParseHistoryResult =>

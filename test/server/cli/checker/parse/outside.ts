@@ -1,7 +1,7 @@
 import { existsSync, readFileSync, readdirSync } from 'node:fs'
 import { join, relative, resolve } from 'node:path'
 import type { Json } from '#shared/util/json.ts'
-import { REPO_ROOT } from '../../../../tools/repo-root.ts'
+import { REPO_ROOT } from '../../../../helpers/repo-root.ts'
 
 /**
  * Returns the directory of external histories with known verdicts: `NETSPLIT_HISTORIES`, or a directory next to the

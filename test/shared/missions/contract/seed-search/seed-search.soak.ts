@@ -1,7 +1,7 @@
 import { availableParallelism } from 'node:os'
 import { test } from 'vitest'
 import { createFileWorkerPool, formatSearchResults, expectNoViolations, searchMisconceptions } from './seed-search.ts'
-import { describeEachMission } from '../../../../missions.ts'
+import { describeEachMission } from '../../../../helpers/missions.ts'
 
 const SEEDS = 10_000
 const workerPool = createFileWorkerPool(availableParallelism())

@@ -13,7 +13,7 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import { SHRINK_RUNS_MAX } from '#server/cli/shrink/shrink.ts'
 import type { ShrinkResult } from '#server/cli/shrink/shrink.ts'
-import { closeLater } from '../../../../cleanup.ts'
+import { closeLater } from '../../../../helpers/cleanup.ts'
 import { failuresOf } from '../../../../server/cli/shrink/failing-runs.ts'
 import { formatViolation, reproCommand, missionOf } from '../rounds.ts'
 

@@ -2,7 +2,7 @@ import { closeSync, existsSync, openSync } from 'node:fs'
 import { join } from 'node:path'
 import { setImmediate } from 'node:timers/promises'
 import { describe, expect, test } from 'vitest'
-import { closeLater, openCleanupScope, temporaryFolder } from '../cleanup.ts'
+import { closeLater, openCleanupScope, temporaryFolder } from './cleanup.ts'
 
 describe('cleaning up', () => {
   test('waits for everything to close before it deletes a folder', async () => {

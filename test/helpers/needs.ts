@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs'
 import which from 'which'
-import { outsideFolder } from './server/cli/checker/parse/outside.ts'
-import { browsers, findBrowser } from './tools/browsers.ts'
-import { findPgBouncer, findPostgres } from './tools/postgres.ts'
+import { outsideFolder } from '../server/cli/checker/parse/outside.ts'
+import { browsers, findBrowser } from './browsers.ts'
+import { findPgBouncer, findPostgres } from './postgres.ts'
 
 /** Programs, and data from elsewhere, that some tests need and that a machine may lack. */
 export type Program =

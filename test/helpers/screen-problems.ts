@@ -2,7 +2,7 @@
 // into words. The harnesses report these problems here, and test/tools/setup-file.ts fails the test.
 import { readFileSync } from 'node:fs'
 import { globSync } from 'tinyglobby'
-import { REPO_ROOT } from './tools/repo-root.ts'
+import { REPO_ROOT } from './repo-root.ts'
 
 /**
  * Calls `report` with each suspicious text that the document shows from now on, however briefly. Pass the texts to

@@ -3,7 +3,7 @@
 import { mkdtempSync, rmSync } from 'node:fs'
 import { tmpdir } from 'node:os'
 import { join, sep } from 'node:path'
-import { listOpenFiles } from './tools/processes.ts'
+import { listOpenFiles } from './processes.ts'
 
 interface Scope {
   readonly closers: (() => unknown)[]
