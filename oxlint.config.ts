@@ -91,6 +91,7 @@ const boundaries: Boundary[] = [
   { from: 'shared', to: 'client' },
   { from: 'server', to: 'client' },
   { from: 'client', to: 'server' },
+  ...['client', 'server', 'shared'].map(from => ({ from, to: 'scripts' })),
 ]
 
 interface ImportPattern {

@@ -4,7 +4,7 @@ import { dirname, join } from 'node:path'
 import { defineConfig } from 'rolldown'
 import type { Plugin, RolldownOptions } from 'rolldown'
 import manifest from './package.json' with { type: 'json' }
-import { formatLicenses, LICENSE_FILE, packagesIn } from './server/tools/vite/license-plugin.ts'
+import { formatLicenses, LICENSE_FILE, packagesIn } from './scripts/vite/license-plugin.ts'
 
 /** Compiles each worker thread's module as an entry point, and points its `new URL(...)` at the result. */
 const workerThreads: Plugin = {

@@ -71,11 +71,13 @@ const common: TestUserConfig = {
     '--initial-old-space-size=512',
     '--single-threaded-gc',
     ...OPTIMISE_LATER,
-    `--import=${new URL('server/tools/register-ts.js', import.meta.url).href}`,
+    `--import=${new URL('scripts/register-ts.js', import.meta.url).href}`,
   ],
   // Node loads the simulation and the server itself. Vitest's loader puts a getter in front of every imported
   // function, which slows simulations by a third. Coverage needs that loader, though.
-  server: { deps: { external: process.argv.includes('--coverage') ? [] : [new RegExp(`^${root}/(shared|server)/`)] } },
+  server: {
+    deps: { external: process.argv.includes('--coverage') ? [] : [new RegExp(`^${root}/(scripts|server|shared)/`)] },
+  },
   // Node 22 and later keep compiled code there, for the workers and their child processes.
   env: { NODE_ENV: 'test', LOG_LEVEL: 'warn', NODE_COMPILE_CACHE: join(import.meta.dirname, '.cache', 'compiled') },
   experimental: { fsModuleCache: true },

@@ -6,6 +6,7 @@ RUN npm ci --ignore-scripts --no-fund --no-audit
 COPY client client
 COPY shared shared
 COPY server server
+COPY scripts scripts
 COPY tsconfig.json vite.config.ts rolldown.config.ts ./
 RUN npm run build && chmod +x lib/netsplit.js
 

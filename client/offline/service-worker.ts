@@ -5,7 +5,7 @@ import { Serwist } from 'serwist'
 import type { PrecacheEntry } from 'serwist'
 import { fallBackToNetwork } from './registration.ts'
 
-/** Every file of the site, with its hash. `server/tools/build-site.ts` inserts the list. */
+/** Every file of the site, with its hash. `scripts/build-site.ts` inserts the list. */
 declare const SITE_FILES: PrecacheEntry[]
 
 /** The parts of `ServiceWorkerGlobalScope` that are used here. TypeScript cannot load its types beside the DOM's. */

@@ -9,7 +9,7 @@ export type WorkerLoadState = 'started' | 'ready' | 'failed'
 
 const notifyPage = (state: WorkerLoadState): void => postMessage(state)
 
-/** The build calls this before every `import()` of a worker: see `server/tools/vite/loader-plugin.ts`. */
+/** The build calls this before every `import()` of a worker: see `scripts/vite/loader-plugin.ts`. */
 async function loadChunks(files: readonly string[]): Promise<void> {
   const urls = files.map(file => new URL(inPageLanguage(file), location.href).href)
   try {

@@ -53,7 +53,7 @@ describe('docs/operators/configuration.md', () => {
   const documented = tableRows(documentAt('docs/operators/configuration.md'))
     .filter(([name]) => isId(name))
     .map(([name = '']) => name.slice(1, -1))
-  const code = readFiles('{server,test}/**/*.{ts,js}', '*.config.ts', 'deploy/{compose.yaml,Caddyfile}')
+  const code = readFiles('{scripts,server,test}/**/*.{ts,js}', '*.config.ts', 'deploy/{compose.yaml,Caddyfile}')
     .filter(({ path }) => !path.startsWith('test/docs/'))
     .map(({ text }) => text)
     .join('\n')

@@ -37,7 +37,7 @@ function brokenLinks(document: SourceFile): string[] {
 
 /** Finds source paths in backticks that do not exist. A path with a placeholder such as `NAME` is not checked. */
 function missingPaths(document: SourceFile): string[] {
-  return [...prose(document).matchAll(/`((?:client|server|shared|test|docs|deploy)\/[\w./-]*)`/g)]
+  return [...prose(document).matchAll(/`((?:client|scripts|server|shared|test|docs|deploy)\/[\w./-]*)`/g)]
     .map(([, path = '']) => path)
     .filter(path => !/[A-Z]{2}|\.env$/.test(path) && !exists(path))
 }

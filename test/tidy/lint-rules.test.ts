@@ -34,6 +34,7 @@ const cases: Case[] = [
   ['shared/analysis', `import '#shared/export/json.ts'`, IMPORT],
   ['client/model', `import '#server/main.ts'`, IMPORT],
   ['server/store', `import '../../shared/wire/work.ts'`, IMPORT],
+  ['server/http', `import '#scripts/text/locales.ts'`, IMPORT],
   ['server/store', `import '../class/context.ts'`, IMPORT],
   ['server/round', `import 'node:zlib'`, IMPORT],
   ['server/class/commands', `import '../../infra/secrets.ts'`, IMPORT],

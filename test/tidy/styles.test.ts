@@ -33,7 +33,7 @@ const findPixelSizes = (css: string): string[] =>
 
 describe('style sheets', () => {
   const css = readAll('client/**/*.css')
-  const code = readAll('{client,server,shared}/**/*.{ts,tsx,html}')
+  const code = readAll('{client,scripts,server,shared}/**/*.{ts,tsx,html}')
 
   test('have no unused class', () => expect(findUnusedClasses(css, code)).toEqual([]))
 

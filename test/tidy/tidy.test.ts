@@ -1,13 +1,13 @@
 // Source rules that no linter has. Layers, cycles and purity are in oxlint.config.ts, and unused code is knip's job.
 import { describe, expect, test } from 'vitest'
-import { readLocales } from '#server/tools/text/locales.ts'
+import { readLocales } from '#scripts/text/locales.ts'
 import { readFiles } from './sources.ts'
 import type { SourceFile } from './sources.ts'
 import { findUntranslatedText } from './untranslated-text.ts'
 import { findUnusedMessages } from './unused-messages.ts'
 
 const COLUMNS_MAX = 120
-const files = readFiles('{server,client,shared,test}/**/*.{ts,tsx,mjs,html,css}')
+const files = readFiles('{client,scripts,server,shared,test}/**/*.{ts,tsx,mjs,html,css}')
 const isComment = (line: string): boolean => /^\s*(\/\/|\/?\*)/.test(line)
 
 /** Finds comment lines that are too wide. The formatter wraps code, but not comments. */
@@ -64,7 +64,7 @@ describe('text in pages', () => {
   })
 
   test('never depends on a test of the language', () => {
-    const pages = files.filter(({ path }) => !/^(test|server\/tools\/text)\//.test(path))
+    const pages = files.filter(({ path }) => !/^(test|scripts\/text)\//.test(path))
     expect(pages.filter(({ text }) => /\blang(uage)? [!=]== '/.test(text)).map(({ path }) => path)).toEqual([])
   })
 

@@ -2,8 +2,8 @@
 // occurs somewhere in the source. The check compares words, so it misses a message whose key is in use for another one.
 
 import { posix } from 'node:path'
-import { membersOf } from '#server/tools/text/compile-catalogue.ts'
-import type { Entry } from '#server/tools/text/compile-catalogue.ts'
+import { membersOf } from '#scripts/text/compile-catalogue.ts'
+import type { Entry } from '#scripts/text/compile-catalogue.ts'
 import type { SourceFile } from './sources.ts'
 
 const COMMENT = /\/\*[^]*?\*\/|(?<=^|\s)\/\/.*/gm

@@ -1,7 +1,7 @@
 import { language } from '#language'
 import { download } from './download.ts'
 
-/** Completes the name of a text file, which exists once per language: see `server/tools/vite/text-plugin.ts`. */
+/** Completes the name of a text file, which exists once per language: see `scripts/vite/text-plugin.ts`. */
 export const inPageLanguage = (file: string): string => file.replace('.LANGUAGE.', `.${language}.`)
 
 /** Tests whether a URL belongs to the build. Hosts and browser extensions add files of their own to a page. */

@@ -1,4 +1,4 @@
-// The page that `netsplit run` writes for a violation. server/tools/build-programs.ts packs it into one file.
+// The page that `netsplit run` writes for a violation. scripts/build-programs.ts packs it into one file.
 
 import '../../style/tokens.css'
 import '../../style/fonts.css'

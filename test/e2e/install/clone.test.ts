@@ -7,7 +7,7 @@ import { temporaryFolder } from '../../helpers/cleanup.ts'
 import { REPO_ROOT } from '../../helpers/repo-root.ts'
 import { run, serve } from './shell.ts'
 
-const SOURCES = /^(client|server|shared|package.*\.json|tsconfig\.json|.*\.config\.ts)$/
+const SOURCES = /^(client|scripts|server|shared|package.*\.json|tsconfig\.json|.*\.config\.ts)$/
 /** Settings with which a plain `npm install` would leave out the build tools, or npm would skip a `prestart` script. */
 const RESTRICTIVE = { NODE_ENV: 'production', npm_config_ignore_scripts: 'true' }
 
@@ -66,14 +66,14 @@ describe('`npm start` in a fresh clone', () => {
       const PATH = temporaryFolder()
       writeFileSync(join(PATH, 'npm'), '#!/bin/sh\n', { mode: 0o755 })
       const setUp = async (): Promise<string> =>
-        (await run(clone, [process.execPath, 'server/tools/setup.js'], { PATH })).stderr
+        (await run(clone, [process.execPath, 'scripts/setup.js'], { PATH })).stderr
       appendFileSync(join(clone, file), '\n')
       expect([await setUp(), await setUp()]).toEqual(['Building ...\n', expect.stringMatching(/^Warning: /)])
     },
   )
 
   test('does not serve the previous build after a failed one', async () => {
-    writeFileSync(join(clone, 'server/tools/text/build.ts'), 'export const')
+    writeFileSync(join(clone, 'scripts/text/build.ts'), 'export const')
     expect(await run(clone, ['npm', 'run', 'setup'])).toMatchObject({ status: 1 })
     await expect(start()).rejects.toThrow('Building failed')
   })

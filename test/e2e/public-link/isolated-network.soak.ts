@@ -102,7 +102,7 @@ test.skipIf(isUnable)('40 students play a round through a tunnel that is cut twi
   await shoot('8-join', ana)
   await ana.keyboard.press('Enter')
   await ana.locator('.meet-node').waitFor()
-  const program = 'node --import ./server/tools/register-ts.js test/e2e/public-link/students.ts'
+  const program = 'node --import ./scripts/register-ts.js test/e2e/public-link/students.ts'
   const scripts = campus.start(
     'students',
     `${program} https://${RELAY_HOSTNAME} ${code} ${SCRIPTED_STUDENTS}`,

@@ -7,7 +7,7 @@ import { join } from 'node:path'
 import { compileFunction } from 'node:vm'
 import { rolldown } from 'rolldown'
 import type { Plugin } from 'rolldown'
-import { withoutSdkStorage } from '#server/tools/vite/dependency-plugins.ts'
+import { withoutSdkStorage } from '#scripts/vite/dependency-plugins.ts'
 
 const client = join(import.meta.dirname, '../../../client')
 const ENTRY = join(client, 'test-entry.js')

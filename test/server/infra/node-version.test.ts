@@ -21,7 +21,7 @@ describe("the check of Node's version", () => {
     }),
   )
 
-  test('stops the setup too', () => expect(runAs('18.20.8', 'server/tools/setup.js').status).toBe(2))
+  test('stops the setup too', () => expect(runAs('18.20.8', 'scripts/setup.js').status).toBe(2))
 
   test.each(['20.19.0', '22.12.0', '24.0.0'])('accepts %s', version =>
     expect(runAs(version, 'server/infra/node-version.js').status).toBe(0),

@@ -5,9 +5,9 @@ import { join } from 'node:path'
 import { parse } from '@messageformat/parser'
 import type { Select } from '@messageformat/parser'
 import { describe, expect, test } from 'vitest'
-import { membersOf } from '#server/tools/text/compile-catalogue.ts'
-import type { Entry } from '#server/tools/text/compile-catalogue.ts'
-import { LOCALES_DIRECTORY, readLocales } from '#server/tools/text/locales.ts'
+import { membersOf } from '#scripts/text/compile-catalogue.ts'
+import type { Entry } from '#scripts/text/compile-catalogue.ts'
+import { LOCALES_DIRECTORY, readLocales } from '#scripts/text/locales.ts'
 
 type Token = Select['cases'][number]['tokens'][number]
 

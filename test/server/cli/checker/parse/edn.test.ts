@@ -169,7 +169,7 @@ describe('hostile input', () => {
     const script = `import { parseEdn } from '#server/cli/checker/parse/edn.ts'
       const long = 'x'.repeat(10_000_000)
       process.stdout.write(String(parseEdn('"' + long + '"' + ' '.repeat(long.length) + long).length))`
-    const options = ['--no-regexp-optimization', '--import=./server/tools/register-ts.js', '--input-type=module']
+    const options = ['--no-regexp-optimization', '--import=./scripts/register-ts.js', '--input-type=module']
     expect(execFileSync(process.execPath, [...options, '-e', script], { encoding: 'utf8' })).toBe('2')
   })
 

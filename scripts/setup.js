@@ -1,14 +1,23 @@
 // `npm run setup`: installs the packages and builds, each only if its inputs have changed since the last time. It runs
 // before anything is installed, so it uses no packages. It writes only to stderr, because stdout belongs to the command
 // that follows.
-import '../infra/node-version.js'
+import '#server/infra/node-version.js'
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import fs from 'node:fs'
 import { join } from 'node:path'
 
 const MANIFESTS = ['package.json', 'package-lock.json']
-const SOURCES = [...MANIFESTS, 'client', 'server', 'shared', 'tsconfig.json', 'vite.config.ts', 'rolldown.config.ts']
+const SOURCES = [
+  ...MANIFESTS,
+  'client',
+  'scripts',
+  'server',
+  'shared',
+  'tsconfig.json',
+  'vite.config.ts',
+  'rolldown.config.ts',
+]
 const GENERATED = join('shared', 'i18n', 'generated')
 const TRANSLATION_WARNING = join(GENERATED, 'warning.txt')
 

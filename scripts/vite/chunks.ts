@@ -4,7 +4,7 @@ import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
 import type { Rolldown } from 'vite'
 
-const top = join(import.meta.dirname, '../../../')
+const top = join(import.meta.dirname, '../../')
 
 /**
  * The index files of invariants and components have no side effects, so importing one export need not load the rest.

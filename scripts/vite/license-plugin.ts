@@ -16,7 +16,7 @@ export const packagesIn = (files: readonly BuiltFile[], root: string): string[] 
   files
     .flatMap(file => (file.type === 'chunk' ? file.moduleIds : file.originalFileNames))
     // The bundler adds its own helper functions as a virtual module.
-    .map(id => (id.startsWith('\0rolldown/') ? join(import.meta.dirname, '../../../node_modules', id.slice(1)) : id))
+    .map(id => (id.startsWith('\0rolldown/') ? join(import.meta.dirname, '../../node_modules', id.slice(1)) : id))
     .filter(id => !id.startsWith('\0'))
     .flatMap(id => /^.*\/node_modules\/(?:@[^/]+\/)?[^/]+/.exec(normalizePath(resolve(root, id))) ?? [])
 

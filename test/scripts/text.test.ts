@@ -2,12 +2,12 @@ import { mkdirSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { runInThisContext } from 'node:vm'
 import { describe, expect, test } from 'vitest'
-import { compileCatalogue, declareEntry } from '#server/tools/text/compile-catalogue.ts'
-import type { Entry } from '#server/tools/text/compile-catalogue.ts'
-import { readLocales } from '#server/tools/text/locales.ts'
+import { compileCatalogue, declareEntry } from '#scripts/text/compile-catalogue.ts'
+import type { Entry } from '#scripts/text/compile-catalogue.ts'
+import { readLocales } from '#scripts/text/locales.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import { formattersFor } from '#shared/i18n/formatters.ts'
-import { temporaryFolder } from '../../helpers/cleanup.ts'
+import { temporaryFolder } from '../helpers/cleanup.ts'
 
 function load(english: Entry, translation: Entry | undefined, language: string) {
   const { code, errors } = compileCatalogue(english, translation, language)

@@ -5,7 +5,7 @@ import { createHash } from 'node:crypto'
 import { cpSync, writeFileSync } from 'node:fs'
 import { build } from 'vite'
 import { REPORT_ELEMENT_ID, REPORT_PLACEHOLDER } from '#shared/review/program-report.ts'
-import { packagePath } from '../infra/invocation.ts'
+import { packagePath } from '#server/infra/invocation.ts'
 import { formatLicenses, packagesIn } from './vite/license-plugin.ts'
 
 const root = packagePath('.')

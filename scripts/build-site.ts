@@ -4,8 +4,8 @@
 import { createHash } from 'node:crypto'
 import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
-import { listAssets } from '../http/site/assets.ts'
-import { packagePath } from '../infra/invocation.ts'
+import { listAssets } from '#server/http/site/assets.ts'
+import { packagePath } from '#server/infra/invocation.ts'
 import { formatLicenses, LICENSE_FILE, packagesIn } from './vite/license-plugin.ts'
 import { bundleScript } from './vite/loader-plugin.ts'
 

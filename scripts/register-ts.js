@@ -1,4 +1,4 @@
-// Lets a Node without type stripping run the TypeScript sources: `node --import ./server/tools/register-ts.js FILE`.
+// Lets a Node without type stripping run the TypeScript sources: `node --import ./scripts/register-ts.js FILE`.
 
 if (!process.features.typescript) {
   const loader = import.meta.resolve('@oxc-node/core/register')

@@ -4,7 +4,7 @@ import { createRequire } from 'node:module'
 import { join } from 'node:path'
 import type { Alias, Plugin } from 'vite'
 
-const top = join(import.meta.dirname, '../../..')
+const top = join(import.meta.dirname, '../..')
 
 const PHASER_ALIASES: readonly Alias[] = [
   { find: /^phaser$/, replacement: join(top, 'client/stage/phaser-entry.js') },

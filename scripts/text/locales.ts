@@ -11,7 +11,7 @@ import { compileCatalogue, declareEntry, membersOf } from './compile-catalogue.t
 import type { CompiledCatalogue, Entry } from './compile-catalogue.ts'
 import { callsFormatters } from './compile-message.ts'
 
-export const LOCALES_DIRECTORY = join(import.meta.dirname, '../../../shared/i18n/locales')
+export const LOCALES_DIRECTORY = join(import.meta.dirname, '../../shared/i18n/locales')
 const GENERATED_DIRECTORY = join(LOCALES_DIRECTORY, '../generated')
 
 export interface Catalogue {

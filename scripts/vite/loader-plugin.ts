@@ -6,7 +6,7 @@ import { build, normalizePath } from 'vite'
 import type { Plugin, Rolldown } from 'vite'
 import { textFileOf } from './text-plugin.ts'
 
-const client = join(import.meta.dirname, '../../../client')
+const client = join(import.meta.dirname, '../../client')
 
 /** What must run before each chunk, by file name: its static imports and its text file. */
 type ImportGraph = ReadonlyMap<string, readonly string[]>
