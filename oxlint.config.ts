@@ -43,7 +43,7 @@ const LAYERS: Record<string, string[][]> = {
     ['.'],
     ['socket', 'demo'],
     ['http'],
-    ['work'],
+    ['coursework', 'stories'],
     ['ownership'],
     ['class'],
     ['round'],

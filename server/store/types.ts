@@ -2,7 +2,7 @@
 // records, recordings, results, share links and students' work. The bodies of classes and records are opaque to it.
 // Both backends must pass the contract tests in test/server/store/contract.ts.
 
-import type { WorkStore } from './work/types.ts'
+import type { WorkStore } from './coursework/types.ts'
 
 /**
  * A JSON value. It uses `object` instead of an index signature so that interface types fit without a cast. Callers must

@@ -35,6 +35,7 @@ const cases: Case[] = [
   ['client/model', `import '#server/main.ts'`, IMPORT],
   ['server/store', `import '../../shared/wire/work.ts'`, IMPORT],
   ['server/http', `import '#scripts/text/locales.ts'`, IMPORT],
+  ['server/stories', `import '../coursework/roster.ts'`, IMPORT],
   ['server/store', `import '../class/context.ts'`, IMPORT],
   ['server/round', `import 'node:zlib'`, IMPORT],
   ['server/class/commands', `import '../../infra/secrets.ts'`, IMPORT],
@@ -46,8 +47,8 @@ const cases: Case[] = [
   ['shared/invariants/replication', `import '../../consistency/model.ts'`, null],
   ['shared/sim', `import './node/node.ts'`, null],
   ['server', `import '#shared/recording/format.ts'\nimport 'node:fs'\nimport 'express'`, null],
-  // `server/store/work` is not the layer `server/work`.
-  ['server/store/sql', `import '../work/types.ts'`, null],
+  // `server/store/coursework` is not the layer `server/coursework`.
+  ['server/store/sql', `import '../coursework/types.ts'`, null],
   ...['Date.now()', 'new Date()', 'setTimeout(() => {}, 1)', 'performance.now()', 'process.env'].flatMap(
     (code): Case[] => [
       ['shared/missions/election', `export const a = ${code}`, 'no-restricted-globals'],

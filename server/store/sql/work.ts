@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util'
 import { storeErrors } from '../errors.ts'
 import { ROW_BYTES } from '../limits.ts'
-import type { HistoryRow, WorkFence, WorkHead, WorkRow, WorkStore } from '../work/types.ts'
+import type { HistoryRow, WorkFence, WorkHead, WorkRow, WorkStore } from '../coursework/types.ts'
 import { requireOwner } from './fence.ts'
 import { queryAll, executeWrite, queryOne } from './sql-program.ts'
 import type { SqlCallsOf, SqlProgram } from './sql-program.ts'

@@ -4,7 +4,7 @@ import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { isMissing } from '../../helpers/needs.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
-import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'
+import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from '../../server/coursework/work-fixtures.ts'
 import { setUpApp } from '../browser.ts'
 
 const STUDENTS = 40

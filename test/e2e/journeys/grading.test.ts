@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { fetchClassWork, createPieceWriter } from '#client/link/api/work.ts'
 import { texts } from '#text/grades'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
-import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'
+import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from '../../server/coursework/work-fixtures.ts'
 import { setUpApp } from '../browser.ts'
 import { isMissing } from '../../helpers/needs.ts'
 

@@ -6,7 +6,7 @@ import { texts as sheetText } from '#text/sheet'
 import { texts as studentText } from '#text/students'
 import { texts as termText } from '#text/term'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
-import { ITEM, routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'
+import { ITEM, routeFetchTo, unwrap } from '../../server/coursework/work-fixtures.ts'
 import { setUpSite } from '../harness/site.ts'
 import { openClass } from '../instructor/steps.ts'
 

@@ -5,7 +5,7 @@ import { texts as instructorText } from '#text/instructor'
 import { texts } from '#text/students'
 import { expectOk } from '../../server/harness/classroom.ts'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
-import { ITEM, routeFetchTo, unwrap } from '../../server/work/work-fixtures.ts'
+import { ITEM, routeFetchTo, unwrap } from '../../server/coursework/work-fixtures.ts'
 import { setUpSite } from '../harness/site.ts'
 import { openClass } from './steps.ts'
 

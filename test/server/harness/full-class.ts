@@ -11,7 +11,7 @@ import {
   newStudentId,
 } from '#server/infra/secrets.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
-import { nextRow, pieceOf, withSubmission } from '#server/work/piece.ts'
+import { nextRow, pieceOf, withSubmission } from '#server/coursework/piece.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { Student } from '#shared/classroom/class-record.ts'
 import { nameFields } from '#shared/classroom/distinct-name.ts'

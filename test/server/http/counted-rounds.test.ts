@@ -7,7 +7,7 @@ import { startHeldServer } from '../harness/held-server.ts'
 import type { HeldServer } from '../harness/held-server.ts'
 import { pausedLesson } from '../harness/lesson.ts'
 import { httpRequest } from '../harness/played-class.ts'
-import { routeFetchTo, unwrap } from '../work/work-fixtures.ts'
+import { routeFetchTo, unwrap } from '../coursework/work-fixtures.ts'
 
 let server: HeldServer
 beforeAll(async () => {

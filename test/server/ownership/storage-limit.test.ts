@@ -13,7 +13,7 @@ import type { HeldServer } from '../harness/held-server.ts'
 import { httpRequest } from '../harness/played-class.ts'
 import { makeWorksheet } from '../harness/sheet.ts'
 import { memoryStore } from '../store/memory.ts'
-import { createClassWithStudents, EXERCISE, ITEM, routeFetchTo, unwrap } from '../work/work-fixtures.ts'
+import { createClassWithStudents, EXERCISE, ITEM, routeFetchTo, unwrap } from '../coursework/work-fixtures.ts'
 
 const FULL = textOf({ code: 'storage-limit-reached' })
 

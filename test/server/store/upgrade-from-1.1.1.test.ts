@@ -16,7 +16,7 @@ import { buildTermTable } from '#shared/lesson/term/table.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
 import { startTestServer } from '../harness/classroom.ts'
-import { routeFetchTo, unwrap } from '../work/work-fixtures.ts'
+import { routeFetchTo, unwrap } from '../coursework/work-fixtures.ts'
 import stored from './version-1.1.1/class.json' with { type: 'json' }
 
 const { instructor } = stored

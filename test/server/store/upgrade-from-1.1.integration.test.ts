@@ -21,7 +21,7 @@ import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
 import { expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { TestClock } from '../harness/clock.ts'
-import { routeFetchTo, unwrap } from '../work/work-fixtures.ts'
+import { routeFetchTo, unwrap } from '../coursework/work-fixtures.ts'
 import browsers from './version-1.1/browsers.json' with { type: 'json' }
 import stored from './version-1.1/classes.json' with { type: 'json' }
 import { createDataFolder } from './version-1.1/data-folder.ts'

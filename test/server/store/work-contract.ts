@@ -1,6 +1,6 @@
 import { expect } from 'vitest'
 import type { Store } from '#server/store/types.ts'
-import type { WorkRow } from '#server/store/work/types.ts'
+import type { WorkRow } from '#server/store/coursework/types.ts'
 import { aClass, expectRefusal } from './samples.ts'
 
 export const aPiece = (student: string, overrides: Partial<WorkRow> = {}): WorkRow => ({

@@ -3,7 +3,14 @@ import { createPieceWriter } from '#client/link/api/work.ts'
 import type { DraftSlot } from '#client/link/storage/drafts.ts'
 import { RETRY_INTERVAL_MS, SAVE_INTERVAL_MS, SheetSync } from '#client/model/sheets/sheet-sync.ts'
 import { defaultSheetRound } from '#client/model/sheets/occasion.ts'
-import { withDraft, withSubmission, toOwnPieceSummary, toOwnPiece, pieceOf, classifyWrite } from '#server/work/piece.ts'
+import {
+  withDraft,
+  withSubmission,
+  toOwnPieceSummary,
+  toOwnPiece,
+  pieceOf,
+  classifyWrite,
+} from '#server/coursework/piece.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { WorkItem, PieceWrite } from '#shared/wire/work.ts'

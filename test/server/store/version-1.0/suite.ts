@@ -27,7 +27,7 @@ import { check, solve, taskOf } from '../../../shared/lesson/homework/solved.ts'
 import { expectOk, joinAt, startTestServer, textOf, until } from '../../harness/classroom.ts'
 import type { TestServer } from '../../harness/classroom.ts'
 import { httpRequest } from '../../harness/played-class.ts'
-import { routeFetchTo, unwrap } from '../../work/work-fixtures.ts'
+import { routeFetchTo, unwrap } from '../../coursework/work-fixtures.ts'
 import stored from './class.json' with { type: 'json' }
 
 /** The SQLite statements that create the database. */

@@ -1,7 +1,7 @@
 // Chooses and builds a class's stories without a server.
 
-import { buildRequestedInSteps, runStoryJob } from '#server/work/stories/jobs.ts'
-import { runInStoryThread } from '#server/work/stories/threads.ts'
+import { buildRequestedInSteps, runStoryJob } from '#server/stories/jobs.ts'
+import { runInStoryThread } from '#server/stories/threads.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { chooseFirstStories, surveyOf } from '#shared/review/story/choose.ts'

@@ -12,7 +12,7 @@ import { logger } from '../infra/logger.ts'
 import { RECORDS_PER_READ } from '../store/limits.ts'
 import type { NewRecording, Store } from '../store/types.ts'
 import type { ReplayPool } from './replay/pool.ts'
-import { readRawRecording } from './replay/raw-recording.ts'
+import { readRawRecording } from '../store/raw-recording.ts'
 
 const isEnd = (entry: RecordingEntry): boolean =>
   entry.t === 'closed' || (entry.t === 'input' && entry.input.kind === 'end')

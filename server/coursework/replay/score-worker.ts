@@ -5,7 +5,7 @@ import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { RecordingEntry } from '#shared/recording/format.ts'
-import type { RawRecording } from './raw-recording.ts'
+import type { RawRecording } from '../../store/raw-recording.ts'
 
 /** Returns the metrics of a recording, or null if it is unreadable. Rejects only if the mission fails to load. */
 export default async function score({ header, entries }: RawRecording): Promise<RoundMetrics | null> {

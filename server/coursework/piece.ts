@@ -14,7 +14,7 @@ import type {
   PieceWrite,
 } from '#shared/wire/work.ts'
 import { withoutNotes } from '#shared/lesson/markup/notes.ts'
-import type { HistoryRow, WorkHead, WorkRow } from '../store/work/types.ts'
+import type { HistoryRow, WorkHead, WorkRow } from '../store/coursework/types.ts'
 
 /** The contents of a row's `head` column. `last` identifies the write that produced this revision. */
 interface Head extends OwnPieceSummary {

@@ -14,7 +14,7 @@ import type { StoredStory } from '#shared/review/story/stored-story.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
 import type { IncidentId } from '#shared/sim/model/incident.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { RawRecording } from '../replay/raw-recording.ts'
+import type { RawRecording } from '../store/raw-recording.ts'
 
 export type StoryJob = { missionId: string } & (
   | { kind: 'example' }

@@ -9,8 +9,8 @@ import {
   withDraft,
   withGrade,
   withSubmission,
-} from '#server/work/piece.ts'
-import type { Piece } from '#server/work/piece.ts'
+} from '#server/coursework/piece.ts'
+import type { Piece } from '#server/coursework/piece.ts'
 import type { GradeLevel, PieceWrite } from '#shared/wire/work.ts'
 import { ITEM } from './work-fixtures.ts'
 

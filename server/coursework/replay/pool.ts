@@ -10,7 +10,7 @@ import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { tooManyRequestsError, unavailableError } from '../../infra/refusal.ts'
 import { FairQueue } from './fair-queue.ts'
-import type { RawRecording } from './raw-recording.ts'
+import type { RawRecording } from '../../store/raw-recording.ts'
 import type { ReplayJob, ReplayVerdict } from './worker.ts'
 
 /**

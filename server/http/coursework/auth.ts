@@ -19,7 +19,7 @@ import {
   unavailableError,
   requireValid,
 } from '../../infra/refusal.ts'
-import type { ClassState, Roster, WorkContext } from '../../work/roster.ts'
+import type { ClassState, Roster, WorkContext } from '../../coursework/roster.ts'
 import { identifyRequester, readBearerKeys } from '../bearer-keys.ts'
 import type { Requester } from '../bearer-keys.ts'
 import type { RouteDependencies } from '../recording-access.ts'

@@ -1,6 +1,6 @@
 import type { RecordingHeader } from '#shared/recording/format.ts'
-import { readInBatches } from '../../store/read-in-batches.ts'
-import type { NewRecording, Store } from '../../store/types.ts'
+import { readInBatches } from './read-in-batches.ts'
+import type { NewRecording, Store } from './types.ts'
 
 /** A stored recording, for a worker thread to parse. Each entry is JSON text. */
 export interface RawRecording {

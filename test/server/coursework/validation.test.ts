@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { withExercise, withExerciseChange } from '#server/work/homework.ts'
-import { parseExercise, parseExerciseChange, parseGrade, parsePieceWrite } from '#server/work/parse.ts'
+import { withExercise, withExerciseChange } from '#server/coursework/homework.ts'
+import { parseExercise, parseExerciseChange, parseGrade, parsePieceWrite } from '#server/coursework/parse.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { firstMission } from '#shared/missions/index.ts'
 import { CONTENT_DEPTH_MAX, FEEDBACK_LENGTH_MAX } from '#shared/wire/work.ts'

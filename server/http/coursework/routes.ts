@@ -20,12 +20,12 @@ import {
   parseExercise,
   parseExerciseChange,
   parseGradingScale,
-} from '../../work/parse.ts'
+} from '../../coursework/parse.ts'
 import { gradedIdsOf } from '#shared/wire/work.ts'
 import type { ClassWork, OwnWork, SubmittedPieceWithContent, PersonalLinks } from '#shared/wire/work.ts'
-import { WorkService, requireSubmission } from '../../work/work-service.ts'
-import { parseContent, rowToSubmittedPiece, rowToOwnPieceSummary, toOwnPiece } from '../../work/piece.ts'
-import type { ReplayPool } from '../../work/replay/pool.ts'
+import { WorkService, requireSubmission } from '../../coursework/work-service.ts'
+import { parseContent, rowToSubmittedPiece, rowToOwnPieceSummary, toOwnPiece } from '../../coursework/piece.ts'
+import type { ReplayPool } from '../../coursework/replay/pool.ts'
 import type { RouteDependencies } from '../recording-access.ts'
 import { createWorkRouters } from './auth.ts'
 import { hasPersonalLink, mergedTokensOf, validTokensOf } from '#shared/classroom/tokens.ts'
@@ -34,9 +34,15 @@ import type { Exercise } from '#shared/classroom/exercises.ts'
 import type { PublicExercise, OwnPass, HomeworkPasses } from '#shared/wire/homework.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { homeworkRetentionEndMs } from '../../ownership/retention.ts'
-import { newExerciseId, UNKNOWN_HOMEWORK, derivePass, withExerciseChange, withExercise } from '../../work/homework.ts'
+import {
+  newExerciseId,
+  UNKNOWN_HOMEWORK,
+  derivePass,
+  withExerciseChange,
+  withExercise,
+} from '../../coursework/homework.ts'
 import { notInClassError, RequestRefused } from '../../infra/refusal.ts'
-import type { Roster, WorkContext } from '../../work/roster.ts'
+import type { Roster, WorkContext } from '../../coursework/roster.ts'
 import type { WorkRouters } from './auth.ts'
 
 /**
