@@ -1,7 +1,7 @@
 import { h, render, options } from 'preact'
 import type { ComponentChildren, VNode } from 'preact'
-import { watchSignOut } from '../link/page/sign-out.ts'
-import { loadTheme } from '../link/storage/seats.ts'
+import { watchSignOut } from '../navigation/sign-out.ts'
+import { loadTheme } from '../storage/seats.ts'
 import { ErrorBoundary } from './error-boundary.tsx'
 
 /**

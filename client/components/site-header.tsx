@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { pathTo } from '../link/page/paths.ts'
+import { pathTo } from '../navigation/paths.ts'
 import { Wordmark } from './stage/brand.tsx'
 import { language } from '#language'
 import { LANGUAGES } from '#text/languages'

@@ -1,7 +1,7 @@
 // Passes key presses from the projector view to an instructor view in the same browser, which sends the commands with
 // its own key. A class may be open in several tabs, so a press is offered to all and granted to the first claim.
 
-import { openTabChannel } from '../link/page/tab-channel.ts'
+import { openTabChannel } from '../navigation/tab-channel.ts'
 
 /** The actions whose effect shows on the projector. */
 export const RELAYED_ACTIONS = ['next', 'back', 'blank', 'shorten', 'askCard', 'extend'] as const

@@ -1,5 +1,5 @@
 import type { MessageSpec } from '#shared/sim/model/mission.ts'
-import type { StagePacket } from '../stage/scene.ts'
+import type { StagePacket } from '../phaser/scene.ts'
 
 /** Returns the shape and the label of a message's packet. */
 export function packetAppearance<M>(

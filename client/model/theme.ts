@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals'
-import { loadTheme, saveTheme } from '../link/storage/seats.ts'
+import { loadTheme, saveTheme } from '../storage/seats.ts'
 
 /** The theme of a page that lets its user switch it. Dark by default. */
 export const theme = signal(loadTheme())

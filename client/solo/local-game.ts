@@ -1,6 +1,6 @@
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { createLocalConnection } from '../link/room/local-connection.ts'
-import type { LocalConnection, LocalRound } from '../link/room/local-connection.ts'
+import { createLocalConnection } from '../room/local-connection.ts'
+import type { LocalConnection, LocalRound } from '../room/local-connection.ts'
 import { createStudentSession, applyTheme } from '../model/student/student-session.ts'
 import type { StudentSession } from '../model/student/student-session.ts'
 

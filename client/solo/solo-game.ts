@@ -16,7 +16,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts } from '#text/solo'
 import { createLocalGame } from './local-game.ts'
 import type { LocalGame } from './local-game.ts'
-import type { LocalRound, RoundProgress } from '../link/room/local-connection.ts'
+import type { LocalRound, RoundProgress } from '../room/local-connection.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 
 /** A practice round, before it starts. */

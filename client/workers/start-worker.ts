@@ -2,8 +2,8 @@ import { language } from '#language'
 import type { WorkerLoadState } from './worker.ts'
 // oxlint-disable-next-line import/default -- Vite provides the URL of the worker's bundle.
 import workerUrl from './worker.ts?worker&url'
-import { downloadOnce, watchLoad } from '../link/loader/import-chunks.ts'
-import { reloadForMissingFile, waitForFiles } from '../link/loader/lazy-import.ts'
+import { downloadOnce, watchLoad } from '../loader/import-chunks.ts'
+import { reloadForMissingFile, waitForFiles } from '../loader/lazy-import.ts'
 
 async function start(): Promise<Worker> {
   await downloadOnce(workerUrl)

@@ -1,8 +1,8 @@
 // The entry point of the Web Worker that runs the demo class. The worker's name is its language.
 
 import { configureZod } from '../boot/configure-zod.ts'
-import { importChunks } from '../link/loader/import-chunks.ts'
-import { inPageLanguage } from '../link/loader/page-files.ts'
+import { importChunks } from '../loader/import-chunks.ts'
+import { inPageLanguage } from '../loader/page-files.ts'
 
 /** What a worker tells its page about its files. Its program's own messages are objects. */
 export type WorkerLoadState = 'started' | 'ready' | 'failed'

@@ -40,7 +40,7 @@ const MISSIONS = readdirSync(join(top, 'shared/missions'))
   .filter(file => existsSync(join(top, file)))
 
 /** The code of a student's round, which most other pages do not show. */
-const ROUND_CODE = /^client\/(screens|solo|model\/student|sound|stage\/board|components\/stage\/(live-)?board)/
+const ROUND_CODE = /^client\/(screens|solo|model\/student|sound|phaser\/board|components\/stage\/(live-)?board)/
 
 /** What a student loads, in order. A module belongs to the first group that selects it or one of its importers. */
 const CHUNK_GROUPS: readonly ChunkGroup[] = [
@@ -49,7 +49,7 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
     name: 'common',
     selections: [
       { roots: [PLAY_PAGE], except: new RegExp(`^client/pages|${ROUND_CODE.source}`) },
-      { roots: ['client/link/format-reason.ts', 'client/components/course/continue.tsx'] },
+      { roots: ['client/api/format-reason.ts', 'client/components/course/continue.tsx'] },
       // Each later file would otherwise need a second request for its styles, and a third for its text.
       { roots: [PLAY_PAGE, SHEET_PAGE, JOIN_PICTURE, PUZZLES, SLIDES, ...DEBRIEF], only: /\.css$/ },
       { roots: [PLAY_PAGE, JOIN_PICTURE, ...DEBRIEF], only: /^shared\/i18n\/generated\// },
@@ -66,7 +66,7 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
       { roots: [JOIN_PICTURE] },
     ],
   },
-  { name: 'phaser', selections: [{ roots: ['client/stage/board/mount-board.ts', 'client/stage/mount.ts'] }] },
+  { name: 'phaser', selections: [{ roots: ['client/phaser/board/mount-board.ts', 'client/phaser/mount.ts'] }] },
   { name: 'puzzles', selections: [{ roots: [PUZZLES], only: /puzzle(?!-step\.ts)/ }], isWithoutImports: true },
   { name: 'slides', selections: [{ roots: [SLIDES], only: /\/(slides|cards|reading)\// }], isWithoutImports: true },
   { name: 'debrief', selections: [{ roots: DEBRIEF, only: ROUND_CODE }], isWithoutImports: true },

@@ -7,8 +7,8 @@ import type { Alias, Plugin } from 'vite'
 const top = join(import.meta.dirname, '../..')
 
 const PHASER_ALIASES: readonly Alias[] = [
-  { find: /^phaser$/, replacement: join(top, 'client/stage/phaser-entry.js') },
-  { find: /^#phaser-plugins$/, replacement: join(top, 'client/stage/interactive/phaser-plugins.js') },
+  { find: /^phaser$/, replacement: join(top, 'client/phaser/phaser-entry.js') },
+  { find: /^#phaser-plugins$/, replacement: join(top, 'client/phaser/interactive/phaser-plugins.js') },
   // Phaser loads this with `require`, so it needs the CommonJS build rather than an ES module namespace.
   { find: /^eventemitter3$/, replacement: createRequire(import.meta.url).resolve('eventemitter3') },
   // The package does not export its source modules, so resolve them by file path.

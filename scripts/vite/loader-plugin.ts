@@ -1,4 +1,4 @@
-// Vite plugins that connect the built pages and workers to `client/link/loader` and `client/boot`.
+// Vite plugins that connect the built pages and workers to `client/loader` and `client/boot`.
 // See docs/decisions/28-one-loader-for-every-file.md.
 
 import { join, posix } from 'node:path'
@@ -59,7 +59,7 @@ export function loadLazyFiles(): Plugin {
     load: {
       filter: { id: /vite\/preload-helper\.js$/ },
       handler: () =>
-        `export { lazyImport as __vitePreload } from ${JSON.stringify(normalizePath(join(client, 'link/loader/lazy-import.ts')))}`,
+        `export { lazyImport as __vitePreload } from ${JSON.stringify(normalizePath(join(client, 'loader/lazy-import.ts')))}`,
     },
     generateBundle(_options, bundle) {
       graph = graphOf(Object.values(bundle))
@@ -123,7 +123,7 @@ export function injectBootScripts(): Plugin {
     name: 'inject-boot-scripts',
     apply: 'build',
     async renderStart() {
-      guard = (await bundleScript('link/loader/page-guard.ts', 'es2021')).code.trim()
+      guard = (await bundleScript('loader/page-guard.ts', 'es2021')).code.trim()
       boot = (await bundleScript('boot/main.ts', 'es2015')).code.trim()
     },
     transformIndexHtml: html =>

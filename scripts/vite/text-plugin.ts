@@ -28,7 +28,7 @@ interface Chunk {
 
 /**
  * Returns the name of a chunk's text file, or undefined if it has no text. Without a language, the name has the
- * placeholder that `inPageLanguage` in `client/link/loader/page-files.ts` replaces.
+ * placeholder that `inPageLanguage` in `client/loader/page-files.ts` replaces.
  */
 export function textFileOf({ fileName, moduleIds = [] }: Chunk, language = 'LANGUAGE'): string | undefined {
   if (!moduleIds.some(catalogueNameOf)) return undefined

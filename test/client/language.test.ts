@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { pickLanguage } from '#client/boot/language.ts'
-import { spreadsheetLocale } from '#client/localized/spreadsheet-locale.ts'
+import { spreadsheetLocale } from '#client/model/spreadsheet-locale.ts'
 
 const TAGS = ['en', 'es', 'pt-BR', 'pt-PT', 'sr', 'zh-Hans', 'zh-Hant']
 

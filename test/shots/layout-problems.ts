@@ -1,7 +1,7 @@
 // The layout check: finds clipped, covered and overflowing text and controls, and boards that are too small to read.
 
 import type { CDPSession, Page } from 'playwright-core'
-import { BOARD_TEXT_PX_MIN } from '#client/stage/board/fit.ts'
+import { BOARD_TEXT_PX_MIN } from '#client/phaser/board/fit.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import { PROBE_FUNCTIONS } from './layout-probe.ts'
 import type { ProbeOptions } from './layout-probe.ts'

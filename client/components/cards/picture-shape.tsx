@@ -1,10 +1,10 @@
 import { unreachable } from '#shared/sim/model/assert.ts'
 import type { ConceptCardShape } from '#shared/lesson/cards/picture.ts'
-import { packetPaths } from '../../stage/packet-paths.ts'
+import { packetPaths } from '../../phaser/packet-paths.ts'
 import { Icon } from '../icon.tsx'
 import { NodeGlyph, PacketGlyph, packetTextColour } from '../stage/glyphs.tsx'
 import { useId } from 'preact/hooks'
-import type { Point } from '../../stage/scene.ts'
+import type { Point } from '../../phaser/scene.ts'
 
 /** Returns the sideways offset, in px, of the n-th corner of a partition line. */
 const toothOffset = (n: number): number => (n % 2 === 0 ? 1 : -1) * (3 + ((n * 7) % 5))

@@ -7,7 +7,7 @@ import {
   getVerifiedLinkUrl,
   publicLinkStatus,
   startPollingOrigins,
-} from '../../link/api/origins.ts'
+} from '../../api/origins.ts'
 import { texts } from '#text/address'
 import { Icon } from '../icon.tsx'
 import './address-notice.css'

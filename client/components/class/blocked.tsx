@@ -1,5 +1,5 @@
 import { texts } from '#text/common'
-import { pathTo } from '../../link/page/paths.ts'
+import { pathTo } from '../../navigation/paths.ts'
 import { NewTabLink } from '../controls.tsx'
 
 /**

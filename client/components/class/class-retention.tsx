@@ -2,15 +2,9 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { RETENTION_OPTIONS } from '#shared/wire/retention.ts'
 import type { ClassRetention as Keeping } from '#shared/wire/retention.ts'
-import type { ApiResult, ClassAccess } from '../../link/api/http.ts'
-import {
-  fetchClassRetention,
-  restoreClass,
-  setClassRetention,
-  eraseClass,
-  eraseNames,
-} from '../../link/api/retention.ts'
-import { deleteTermData } from '../../link/storage/saved-classes.ts'
+import type { ApiResult, ClassAccess } from '../../api/http.ts'
+import { fetchClassRetention, restoreClass, setClassRetention, eraseClass, eraseNames } from '../../api/retention.ts'
+import { deleteTermData } from '../../storage/saved-classes.ts'
 import { language } from '#language'
 import { texts as all } from '#text/privacy'
 import { Button } from '../controls.tsx'

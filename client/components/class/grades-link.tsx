@@ -1,5 +1,5 @@
-import { pathTo } from '../../link/page/paths.ts'
-import { findSavedClass } from '../../link/storage/saved-classes.ts'
+import { pathTo } from '../../navigation/paths.ts'
+import { findSavedClass } from '../../storage/saved-classes.ts'
 import { texts } from '#text/instructor'
 import { NewTabLink } from '../controls.tsx'
 

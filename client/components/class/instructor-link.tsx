@@ -2,10 +2,10 @@
 // They never show the key, because the page may be projected.
 
 import { useState } from 'preact/hooks'
-import { getServerUrl } from '../../link/api/origins.ts'
-import { saveFile } from '../../link/storage/save-file.ts'
-import { findSavedClass, removeSavedClass, saveClass } from '../../link/storage/saved-classes.ts'
-import type { SavedClass } from '../../link/storage/saved-classes.ts'
+import { getServerUrl } from '../../api/origins.ts'
+import { saveFile } from '../../storage/save-file.ts'
+import { findSavedClass, removeSavedClass, saveClass } from '../../storage/saved-classes.ts'
+import type { SavedClass } from '../../storage/saved-classes.ts'
 import { texts } from '#text/instructor-link'
 import { Button, LinkButton } from '../controls.tsx'
 import { Dialog } from '../dialog.tsx'

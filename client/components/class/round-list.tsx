@@ -1,13 +1,13 @@
 import { useEffect, useState } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
 import type { PlayedRound } from '#shared/wire/rounds.ts'
-import { fetchRounds } from '../../link/api/rounds.ts'
-import type { RoundsFailure } from '../../link/api/rounds.ts'
+import { fetchRounds } from '../../api/rounds.ts'
+import type { RoundsFailure } from '../../api/rounds.ts'
 import { language } from '#language'
 import { texts as common } from '#text/common'
 import { texts as stageTexts } from '#text/stages'
 import { Button, NewTabLink } from '../controls.tsx'
-import { pathTo } from '../../link/page/paths.ts'
+import { pathTo } from '../../navigation/paths.ts'
 
 const texts = common.rounds
 

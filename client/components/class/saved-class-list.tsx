@@ -1,10 +1,10 @@
 import type { ComponentChildren } from 'preact'
 import { useState } from 'preact/hooks'
-import { loadSavedClasses } from '../../link/storage/saved-classes.ts'
-import type { SavedClass } from '../../link/storage/saved-classes.ts'
+import { loadSavedClasses } from '../../storage/saved-classes.ts'
+import type { SavedClass } from '../../storage/saved-classes.ts'
 import { texts } from '#text/common'
 import { Notice } from '../notice.tsx'
-import { isStorageUnavailable } from '../../link/storage/safe-storage.ts'
+import { isStorageUnavailable } from '../../storage/safe-storage.ts'
 
 /**
  * Lists the classes whose instructor keys this browser has saved, and warns if storage is unavailable. `page` is the

@@ -1,6 +1,6 @@
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { texts } from '#text/course'
-import { pathTo } from '../../link/page/paths.ts'
+import { pathTo } from '../../navigation/paths.ts'
 import { pathOf } from '../../model/course/items.ts'
 import type { CourseItem } from '../../model/course/items.ts'
 import { Icon } from '../icon.tsx'

@@ -1,5 +1,5 @@
 import { texts } from '#text/common'
-import { coursePath } from '../../link/page/paths.ts'
+import { coursePath } from '../../navigation/paths.ts'
 
 /** Leads back to the course page, at a topic or else where the student stopped. */
 export const CourseLink = ({ topicId }: { topicId?: string | undefined }) => (

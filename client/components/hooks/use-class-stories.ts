@@ -1,9 +1,9 @@
 import { useMemo } from 'preact/hooks'
 import type { ClassStory } from '#shared/review/story/class-stories.ts'
 import type { StoryResource } from '#shared/review/story/stored-story.ts'
-import type { ClassAccess } from '../../link/api/http.ts'
-import { fetchStories } from '../../link/api/stories.ts'
-import { formatPendingStories } from '../../localized/stories.ts'
+import type { ClassAccess } from '../../api/http.ts'
+import { fetchStories } from '../../api/stories.ts'
+import { formatPendingStories } from '../../model/stories.ts'
 import { useLoaded } from './use-loaded.ts'
 
 /** Returns stories of the round to which a recording belongs, in the page's language. Null until they have arrived. */

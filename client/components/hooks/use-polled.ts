@@ -1,7 +1,7 @@
 import { useCallback, useEffect, useRef, useState } from 'preact/hooks'
-import type { ClassAccess, ApiResult } from '../../link/api/http.ts'
-import { poll } from '../../link/api/polling.ts'
-import type { PollState, Poller } from '../../link/api/polling.ts'
+import type { ClassAccess, ApiResult } from '../../api/http.ts'
+import { poll } from '../../api/polling.ts'
+import type { PollState, Poller } from '../../api/polling.ts'
 
 /**
  * Calls `fetchValue` every `intervalMs` and returns the latest value or error. See `poll` for details. Sends no request

@@ -1,6 +1,6 @@
 import type { Recording } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { fetchRecordings } from '../../link/api/recordings.ts'
+import { fetchRecordings } from '../../api/recordings.ts'
 import { useLoaded } from './use-loaded.ts'
 
 /**

@@ -1,14 +1,14 @@
 // Opens a personal link: checks its token with the server and stores it.
 
 import type { OwnWork } from '#shared/wire/work.ts'
-import { fetchOwnWork } from '../../link/api/own-work.ts'
-import { idOfToken, switchStudent } from '../../link/storage/identities.ts'
-import { loadSeat, parseSeatHash } from '../../link/storage/seats.ts'
+import { fetchOwnWork } from '../../api/own-work.ts'
+import { idOfToken, switchStudent } from '../../api/identities.ts'
+import { loadSeat, parseSeatHash } from '../../storage/seats.ts'
 import { texts } from '#text/identity'
 import { Button } from '../controls.tsx'
 import { Dialog } from '../dialog.tsx'
 import { mount } from '../mount.ts'
-import { reloadOnNewCredential, setUrlCredential, takeUrlCredential } from '../../link/page/url-credential.ts'
+import { reloadOnNewCredential, setUrlCredential, takeUrlCredential } from '../../storage/url-credential.ts'
 import { texts as common } from '#text/common'
 import { Notice } from '../notice.tsx'
 import './identity.css'

@@ -4,7 +4,7 @@ import fontUrl from '@fontsource-variable/atkinson-hyperlegible-next/files/atkin
 import { fail } from '#shared/sim/model/assert.ts'
 import type { StoryStep } from '#shared/sim/model/view/story.ts'
 import { texts } from '#text/sequence'
-import { saveFile } from '../../link/storage/save-file.ts'
+import { saveFile } from '../../storage/save-file.ts'
 
 const SVG_TYPE = 'image/svg+xml'
 const PNG_WIDTH_PX = 2_560

@@ -1,6 +1,6 @@
-import { fetchRounds } from '../../link/api/rounds.ts'
-import { sheetPath } from '../../link/page/sheet-address.ts'
-import { findSeatToken, seatFragment } from '../../link/storage/seats.ts'
+import { fetchRounds } from '../../api/rounds.ts'
+import { sheetPath } from '../../navigation/sheet-address.ts'
+import { findSeatToken, seatFragment } from '../../storage/seats.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 import { SheetLinks } from './sheet-links.tsx'
 

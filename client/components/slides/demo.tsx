@@ -1,5 +1,5 @@
 import { useMemo } from 'preact/hooks'
-import { getMissionIfLoaded } from '../../localized/missions.ts'
+import { getMissionIfLoaded } from '../../loader/missions.ts'
 import { createDemoPlayer } from '../../model/cluster/demo.ts'
 import { Stage } from '../stage/stage.tsx'
 

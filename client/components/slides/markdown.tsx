@@ -10,7 +10,7 @@ import { useLayoutEffect, useRef } from 'preact/hooks'
 import { DISPLAY_FORMULA, FORMULA, parseFormula } from '#shared/lesson/markup/formulas.ts'
 import { withoutNotes } from '#shared/lesson/markup/notes.ts'
 import { scanMarkup } from '#shared/lesson/markup/syntax.ts'
-import { tryOr } from '../../link/storage/safe-storage.ts'
+import { tryOr } from '../../storage/safe-storage.ts'
 import type { renderFormula } from './formula.ts'
 import './markdown.css'
 

@@ -4,8 +4,8 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import type { Board, BoardMark, BoardSize, Handle, PartialAction, Point } from '#shared/sim/model/view/board.ts'
 import { readKey } from '../../model/read-key.ts'
-import { rangeOf, targetAt, touchSize, valueAfterDrag, valueAfterKey } from '../../stage/board/gestures.ts'
-import type { Slider } from '../../stage/board/gestures.ts'
+import { rangeOf, targetAt, touchSize, valueAfterDrag, valueAfterKey } from '../../phaser/board/gestures.ts'
+import type { Slider } from '../../phaser/board/gestures.ts'
 import { BoardPicture } from './board-picture.tsx'
 
 /** A pointer that moves less than this many CSS pixels taps rather than drags. */

@@ -1,6 +1,6 @@
 import { useId } from 'preact/hooks'
 import type { Board, BoardColor, BoardSize, Paint, Shape } from '#shared/sim/model/view/board.ts'
-import { DASH_ARRAYS, DOT_RADIUS_PX, HATCH, TEXT, TILE_PX } from '../../stage/board/style.ts'
+import { DASH_ARRAYS, DOT_RADIUS_PX, HATCH, TEXT, TILE_PX } from '../../phaser/board/style.ts'
 
 const colorOf = (color: BoardColor): string => `var(--${color})`
 

@@ -1,6 +1,6 @@
 import { useEffect, useRef } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
-import { paintFog } from '../../stage/fog.ts'
+import { paintFog } from '../../phaser/fog.ts'
 import { runWhenIdle } from '../run-when-idle.ts'
 
 export interface FogPanelProps {

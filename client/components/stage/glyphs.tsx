@@ -1,6 +1,6 @@
-import { packetPaths } from '../../stage/packet-paths.ts'
+import { packetPaths } from '../../phaser/packet-paths.ts'
 import { Icon, pictureRole } from '../icon.tsx'
-import type { StageNode, StagePacket } from '../../stage/scene.ts'
+import type { StageNode, StagePacket } from '../../phaser/scene.ts'
 import { texts } from '#text/common'
 
 export type PacketFamily = StagePacket['family']

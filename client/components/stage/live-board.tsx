@@ -1,16 +1,16 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { Board, BoardSize, PartialAction } from '#shared/sim/model/view/board.ts'
-import { fitBoard } from '../../stage/board/fit.ts'
-import type { BoardState } from '../../stage/board/mount-board.ts'
-import type { Renderer } from '../../stage/renderer.ts'
-import type { StagePacket } from '../../stage/scene.ts'
+import { fitBoard } from '../../phaser/board/fit.ts'
+import type { BoardState } from '../../phaser/board/mount-board.ts'
+import type { Renderer } from '../../phaser/renderer.ts'
+import type { StagePacket } from '../../phaser/scene.ts'
 import { readFontScale } from '../../style/rem.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { BoardHandles } from './board-handles.tsx'
 import type { Explored } from './board-handles.tsx'
 import { BoardPicture } from './board-picture.tsx'
 import { FogPanel } from './fog-panel.tsx'
-import { preload } from '../../link/loader/lazy-import.ts'
+import { preload } from '../../loader/lazy-import.ts'
 import './live-board.css'
 
 const NOTHING_EXPLORED: Explored = {}
@@ -50,7 +50,7 @@ function BoardCanvas({ scene, inputs }: { scene: BoardState; inputs: readonly un
   const [isReady, setIsReady] = useState(false)
   useEffect(() => {
     void preload(async () => {
-      const { mountBoard } = await import('../../stage/board/mount-board.ts')
+      const { mountBoard } = await import('../../phaser/board/mount-board.ts')
       if (container.current === null) return
       renderer.current = mountBoard(
         container.current,

@@ -4,9 +4,9 @@ import { useRef, useState } from 'preact/hooks'
 import { texts } from '#text/common'
 import { texts as targetTexts } from '#text/stage-targets'
 import { readKey } from '../../model/read-key.ts'
-import type { GroupQuorum } from '../../stage/groups.ts'
-import type { Point, StageNode, StageScene, StageTarget } from '../../stage/scene.ts'
-import { indexAfterKey, listTargets, targetId } from '../../stage/targets.ts'
+import type { GroupQuorum } from '../../phaser/groups.ts'
+import type { Point, StageNode, StageScene, StageTarget } from '../../phaser/scene.ts'
+import { indexAfterKey, listTargets, targetId } from '../../phaser/targets.ts'
 
 interface StageListProps {
   scene: StageScene

@@ -1,7 +1,7 @@
 import { useEffect, useRef, useState, useLayoutEffect } from 'preact/hooks'
 import { readKey } from '../../model/read-key.ts'
-import { parseRenderer } from '../../stage/detect-webgl.ts'
-import { computeGroupQuorums, computePartitionLines, SIDE_LABEL_PX } from '../../stage/groups.ts'
+import { parseRenderer } from '../../phaser/detect-webgl.ts'
+import { computeGroupQuorums, computePartitionLines, SIDE_LABEL_PX } from '../../phaser/groups.ts'
 import type {
   NodePositions,
   StageControls,
@@ -11,16 +11,16 @@ import type {
   StageTarget,
   NodePosition,
   StageNode,
-} from '../../stage/scene.ts'
+} from '../../phaser/scene.ts'
 import { texts } from '#text/common'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { texts as faultLabelsTexts } from '#text/fault-labels'
-import { placeFaultLabels } from '../../stage/fault-label-layout.ts'
-import type { LabelSpace } from '../../stage/fault-label-layout.ts'
-import { isSliding, layoutNodes } from '../../stage/layout.ts'
-import type { Box } from '../../stage/packet-labels.ts'
+import { placeFaultLabels } from '../../phaser/fault-label-layout.ts'
+import type { LabelSpace } from '../../phaser/fault-label-layout.ts'
+import { isSliding, layoutNodes } from '../../phaser/layout.ts'
+import type { Box } from '../../phaser/packet-labels.ts'
 import './fault-labels.css'
-import type { GroupQuorum } from '../../stage/groups.ts'
+import type { GroupQuorum } from '../../phaser/groups.ts'
 import { StageList } from './stage-list.tsx'
 
 const LABEL_REFRESH_MS = 500
@@ -77,8 +77,8 @@ export function Stage(props: StageProps) {
       },
     }
     const loading = isInteractive
-      ? import('../../stage/interactive/interactive-scene.ts')
-      : import('../../stage/mount.ts')
+      ? import('../../phaser/interactive/interactive-scene.ts')
+      : import('../../phaser/mount.ts')
     loading
       .then(({ mountStage }) => {
         if (!isUnmounted) handle.current = mountStage(element, options, () => latest.current)

@@ -4,7 +4,7 @@ import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
-import type { StageScene } from '../../stage/scene.ts'
+import type { StageScene } from '../../phaser/scene.ts'
 import { createClusterObserver } from './observer.ts'
 
 /** Fixed, so that the projector view and every instructor view simulate the same round independently. */

@@ -2,7 +2,7 @@ import { COPIES_MAX } from '#shared/sim/model/limits.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { FactNo, LatencyDistribution, SimMs } from '#shared/sim/model/types.ts'
-import type { StagePacket } from '../../stage/scene.ts'
+import type { StagePacket } from '../../phaser/scene.ts'
 import { packetAppearance } from '../packet-appearance.ts'
 
 /** Packets are indexed in buckets of this length, so that a lookup by time need not scan them all. */

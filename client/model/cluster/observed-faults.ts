@@ -1,7 +1,7 @@
 import { isNodeDownBy, linkEffectOf, nodeEffectOf } from '#shared/faults/effects.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
-import type { StageFault, StagePartition } from '../../stage/scene.ts'
+import type { StageFault, StagePartition } from '../../phaser/scene.ts'
 import type { ObservedFault } from './fault-effects.ts'
 import { toStageFault } from './stage-fault.ts'
 

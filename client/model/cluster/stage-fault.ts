@@ -9,7 +9,7 @@ import type { NodeId } from '#shared/sim/model/types.ts'
 import type { ActiveFault } from '#shared/sim/model/world.ts'
 import { computeFaultScope } from '#shared/sim/validate-fault.ts'
 import { texts } from '#text/fault-labels'
-import type { StageFault } from '../../stage/scene.ts'
+import type { StageFault } from '../../phaser/scene.ts'
 import { typicalLatencyMs } from './messages-in-flight.ts'
 
 const PPM_PER_PERCENT = 10_000

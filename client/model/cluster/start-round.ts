@@ -2,7 +2,7 @@
 
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import type { StageScene } from '../../stage/scene.ts'
+import type { StageScene } from '../../phaser/scene.ts'
 
 export const START_ROUND_MISSION = 'election'
 

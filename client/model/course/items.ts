@@ -4,8 +4,8 @@ import type { Puzzle } from '#shared/puzzles/puzzle.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { STAGES } from '#shared/sim/model/types.ts'
 import type { Stage } from '#shared/sim/model/types.ts'
-import { roundId } from '../../link/storage/progress.ts'
-import type { Progress } from '../../link/storage/progress.ts'
+import { roundId } from '../../storage/progress.ts'
+import type { Progress } from '../../storage/progress.ts'
 import { formatAddress } from '../puzzle/address.ts'
 
 interface PuzzleItem {

@@ -6,7 +6,7 @@ import type { Puzzle, Series } from '#shared/puzzles/puzzle.ts'
 import { findSeries, harder, seriesByTopic, topicIdOfPuzzle } from '#shared/puzzles/registry.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import { texts } from '#text/course'
-import type { Progress } from '../../link/storage/progress.ts'
+import type { Progress } from '../../storage/progress.ts'
 import { isFinished, listRounds } from './items.ts'
 import type { CourseItem } from './items.ts'
 

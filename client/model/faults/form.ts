@@ -11,7 +11,7 @@ import { describeFault, describeFaultRefusal } from '#shared/describe/faults.ts'
 import { partition } from '#shared/faults/network/partition.ts'
 import { checkFaultAllowed, computeFaultScope, validateFaultParams } from '#shared/sim/validate-fault.ts'
 import type { FaultPermissions } from '#shared/sim/validate-fault.ts'
-import type { FaultPreview } from '../../stage/scene.ts'
+import type { FaultPreview } from '../../phaser/scene.ts'
 
 /** A value in a fault's form. A node may be a selector such as `leader`, which is resolved when the fault starts. */
 export type FormValue = number | string | readonly string[]

@@ -1,8 +1,8 @@
 import type { ParsePlanResult, PlanTarget } from '#shared/chaos/validate-plan.ts'
 import type { PlanError } from '#shared/chaos/plan-errors.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import { loadMissions, missionIds } from '../../localized/missions.ts'
-import { decodeFragment } from '../../link/storage/packed-fragment.ts'
+import { loadMissions, missionIds } from '../../loader/missions.ts'
+import { decodeFragment } from '../../storage/packed-fragment.ts'
 
 /** Returns the missions needed to validate a plan. One that is for no known mission is compared with all of them. */
 const missionsToCheck = (id: string | undefined): readonly string[] =>

@@ -1,7 +1,7 @@
 import { signal } from '@preact/signals'
 import { itemKey } from '#shared/wire/work.ts'
 import type { SubmittedPiece, GradeResult, GradeRequest } from '#shared/wire/work.ts'
-import type { ApiResult } from '../../link/api/http.ts'
+import type { ApiResult } from '../../api/http.ts'
 
 export const submissionKey = ({ student, item }: SubmittedPiece): string => `${itemKey(item)} ${student}`
 

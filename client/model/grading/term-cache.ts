@@ -9,11 +9,11 @@ import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
 import { POINTS_MAX, DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
 import { parseCachedResult } from '#shared/wire/cached-result.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
-import type { ClassAccess } from '../../link/api/http.ts'
-import { fetchSeatings, uploadResult } from '../../link/api/rounds.ts'
-import { retryWithBackoff } from '../../link/api/work.ts'
-import { tryOr, storeItem } from '../../link/storage/safe-storage.ts'
-import { termStorageKey } from '../../link/storage/saved-classes.ts'
+import type { ClassAccess } from '../../api/http.ts'
+import { fetchSeatings, uploadResult } from '../../api/rounds.ts'
+import { retryWithBackoff } from '../../api/work.ts'
+import { tryOr, storeItem } from '../../storage/safe-storage.ts'
+import { termStorageKey } from '../../storage/saved-classes.ts'
 
 /** The `COUNTING_VERSION` of version 1.0. Results that were counted by earlier rules are ignored. */
 const RETAINED_COUNTING_MIN = 4

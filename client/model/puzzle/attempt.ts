@@ -9,7 +9,7 @@ import { checkAttack, decodeOffered, withoutNeedlessMoves } from '#shared/puzzle
 import type { AttackError } from '#shared/puzzles/run.ts'
 import { findNearMiss } from '#shared/puzzles/verdict.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { loadPuzzleProgress, updatePuzzleProgress } from '../../link/storage/progress.ts'
+import { loadPuzzleProgress, updatePuzzleProgress } from '../../storage/progress.ts'
 
 /**
  * The moves with which an attempt opens. `saved`: the last attempt in this browser. `old`: an attack that won before

@@ -3,7 +3,7 @@ import { z } from 'zod'
 import { encodeLine, inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
-import { loadItem, tryOr, writeItem } from '../../link/storage/safe-storage.ts'
+import { loadItem, tryOr, writeItem } from '../../storage/safe-storage.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 
 /** A bookmarked time in a round. `isLocal`: stored in this browser instead of in the recording. */

@@ -2,7 +2,7 @@ import type { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import type { ReplayCursor } from '#shared/recording/cursor.ts'
 import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
-import type { StageNode, StageScene } from '../../stage/scene.ts'
+import type { StageNode, StageScene } from '../../phaser/scene.ts'
 import type { ReplayRound } from './replay.ts'
 
 /** Returns a comparable key for how the stage draws a node, ignoring its labels. */

@@ -6,13 +6,13 @@ import { SeatReplay } from '#shared/recording/seat-replay.ts'
 import type { TimedPage } from '#shared/recording/seat-replay.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
-import type { MessageHandlers } from '../../link/room/connection.ts'
+import type { MessageHandlers } from '../../room/connection.ts'
 import { createReadOnlySession } from '../student/read-only-session.ts'
 import type { StudentSession } from '../student/student-session.ts'
 import type { ReplayRound } from './replay.ts'
 import { seatCountOf } from '#shared/sim/create-world.ts'
-import { createLocalLobby } from '../../link/room/lobby-view.ts'
-import type { LobbyCluster, LobbyView } from '../../link/room/lobby-view.ts'
+import { createLocalLobby } from '../../room/lobby-view.ts'
+import type { LobbyCluster, LobbyView } from '../../room/lobby-view.ts'
 
 /** A student's page as it looked during a round. Its page time is the round's simulated time. */
 export interface StudentScreenReplay {

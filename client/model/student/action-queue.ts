@@ -5,7 +5,7 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { describeRequestFailure } from '#shared/describe/refusals.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
-import type { RequestResult } from '../../link/room/requests.ts'
+import type { RequestResult } from '../../room/requests.ts'
 import { texts } from '#text/play'
 import type { ActionOutcome } from './student-round.ts'
 

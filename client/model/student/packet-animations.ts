@@ -1,7 +1,7 @@
 import type { Level, MissionTypes, NodeId, Self } from '#shared/sim/model/types.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { DEPART_ANIMATION_MS } from '../../stage/packet-motion.ts'
-import type { StagePacket } from '../../stage/scene.ts'
+import { DEPART_ANIMATION_MS } from '../../phaser/packet-motion.ts'
+import type { StagePacket } from '../../phaser/scene.ts'
 import { packetAppearance } from '../packet-appearance.ts'
 
 export const ANIMATED_PACKETS_MAX = 48

@@ -1,6 +1,6 @@
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { RoomConnection } from '../../link/room/connection.ts'
-import { createNullConnection } from '../../link/room/null-connection.ts'
+import type { RoomConnection } from '../../room/connection.ts'
+import { createNullConnection } from '../../room/null-connection.ts'
 import { createStudentSession } from './student-session.ts'
 import type { StudentSession } from './student-session.ts'
 

@@ -9,7 +9,7 @@ import { addToTally, EMPTY_TALLY } from '#shared/seat/client-tally.ts'
 import type { VisibleFact } from '#shared/seat/visibility.ts'
 import type { MetricsUpdate } from '#shared/analysis/recent-metrics.ts'
 import { texts } from '#text/play'
-import type { StagePacket } from '../../stage/scene.ts'
+import type { StagePacket } from '../../phaser/scene.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
 import { createPacketAnimations } from './packet-animations.ts'
 

@@ -1,13 +1,13 @@
-import type { LobbySeat } from '../../link/room/lobby-view.ts'
+import type { LobbySeat } from '../../room/lobby-view.ts'
 import { computed, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MessagesToClient, NamesakeChoice } from '#shared/wire/messages.ts'
-import { fetchOwnWork } from '../../link/api/own-work.ts'
-import { recoverSeat } from '../../link/api/recover-seat.ts'
-import { preload } from '../../link/loader/lazy-import.ts'
-import { connectToRoom } from '../../link/room/connection.ts'
-import type { RoomConnection } from '../../link/room/connection.ts'
+import { fetchOwnWork } from '../../api/own-work.ts'
+import { recoverSeat } from '../../api/recover-seat.ts'
+import { preload } from '../../loader/lazy-import.ts'
+import { connectToRoom } from '../../room/connection.ts'
+import type { RoomConnection } from '../../room/connection.ts'
 import {
   playUrl,
   deleteSeat,
@@ -17,10 +17,10 @@ import {
   loadTheme,
   parseSeatHash,
   formatSeatHash,
-} from '../../link/storage/seats.ts'
-import type { SavedSeat, Theme } from '../../link/storage/seats.ts'
-import { withPrerequisites } from '../../link/room/ordered-handlers.ts'
-import { waitForMission } from '../../localized/missions.ts'
+} from '../../storage/seats.ts'
+import type { SavedSeat, Theme } from '../../storage/seats.ts'
+import { withPrerequisites } from '../../room/ordered-handlers.ts'
+import { waitForMission } from '../../loader/missions.ts'
 import { createSliderController } from './sliders.ts'
 import type { SliderController } from './sliders.ts'
 import { createActionQueue } from './action-queue.ts'
@@ -31,11 +31,11 @@ import { createStudentModel } from './student.ts'
 import type { StudentModel } from './student.ts'
 import type { StudentRound } from './student-round.ts'
 import { texts } from '#text/play'
-import { getHistoryState, updateHistoryState, replaceUrl } from '../../link/page/history-entry.ts'
-import { deleteStudentWork } from '../../link/storage/student-data.ts'
-import { setTabItem } from '../../link/storage/tab-storage.ts'
-import { setUrlCredential, takeUrlCredential } from '../../link/page/url-credential.ts'
-import { guardedEffect } from '../../link/page/report-errors.ts'
+import { getHistoryState, updateHistoryState, replaceUrl } from '../../storage/history-entry.ts'
+import { deleteStudentWork } from '../../storage/student-data.ts'
+import { setTabItem } from '../../storage/tab-storage.ts'
+import { setUrlCredential, takeUrlCredential } from '../../storage/url-credential.ts'
+import { guardedEffect } from '../../boot/report-errors.ts'
 
 interface OwnSeating {
   cluster: string
@@ -207,8 +207,7 @@ async function rememberSeat(code: string, seat: { name: string; token: string },
   updateHistoryState({ seat: seat.token })
   // A tab that reconnects or reloads must not undo a sign-in that has happened in another tab since.
   if (heldToken === null || heldToken === seat.token || (isFirstJoin && !isFromUrl)) saveSeat(code, seat)
-  else if (isFirstJoin)
-    await preload(async () => (await import('../../link/storage/identities.ts')).switchStudent(code, seat))
+  else if (isFirstJoin) await preload(async () => (await import('../../api/identities.ts')).switchStudent(code, seat))
   setUrlCredential(isListed && loadSeat(code)?.token === seat.token ? '' : formatSeatHash(seat))
   replaceUrl(playUrl(code, seat.name, true))
 }

@@ -1,6 +1,6 @@
 import { effect, signal } from '@preact/signals'
 import { currentFragment } from '../../boot/query-copy.ts'
-import { replaceUrl } from '../../link/page/history-entry.ts'
+import { replaceUrl } from '../../storage/history-entry.ts'
 import { theme } from '../../model/theme.ts'
 
 /** The URL fragment without `#`: a card id, `reading`, `terms`, or empty for all cards. */

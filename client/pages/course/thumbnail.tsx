@@ -9,7 +9,7 @@ import { SampleBoard } from '../../components/mission-stage/sample-board.tsx'
 import { useGame } from '../../components/puzzle/use-game.ts'
 import { SequenceDrawing } from '../../components/sequence/drawing.tsx'
 import '../../components/sequence/figure.css'
-import { getMissionIfLoaded } from '../../localized/missions.ts'
+import { getMissionIfLoaded } from '../../loader/missions.ts'
 import type { CourseItem } from '../../model/course/items.ts'
 import { layoutOverview } from '../../model/sequence/layout.ts'
 

@@ -3,10 +3,10 @@
 // know that it is in the demo. This script imports only the loader, because the page's modules must run after it.
 
 import type { DemoResponse, MessageFromView, PortMessageToClient, PortMessageToServer } from '#shared/wire/demo.ts'
-import type { Dial } from '../../link/room/join-room.ts'
-import { download } from '../../link/loader/download.ts'
-import { lazyImport } from '../../link/loader/lazy-import.ts'
-import { isAsset, listPageFiles } from '../../link/loader/page-files.ts'
+import type { Dial } from '../../room/join-room.ts'
+import { download } from '../../loader/download.ts'
+import { lazyImport } from '../../loader/lazy-import.ts'
+import { isAsset, listPageFiles } from '../../loader/page-files.ts'
 
 /** The time between two animation frames of a small view. */
 const SMALL_FRAME_MS = 400

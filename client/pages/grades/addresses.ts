@@ -1,10 +1,10 @@
 import { itemKey } from '#shared/wire/work.ts'
 import type { SubmittedPiece } from '#shared/wire/work.ts'
-import { replaceUrl } from '../../link/page/history-entry.ts'
-import { takeUrlCredential } from '../../link/page/url-credential.ts'
-import type { ClassAccess } from '../../link/api/http.ts'
-import { pathTo } from '../../link/page/paths.ts'
-import { findSavedClass } from '../../link/storage/saved-classes.ts'
+import { replaceUrl } from '../../storage/history-entry.ts'
+import { takeUrlCredential } from '../../storage/url-credential.ts'
+import type { ClassAccess } from '../../api/http.ts'
+import { pathTo } from '../../navigation/paths.ts'
+import { findSavedClass } from '../../storage/saved-classes.ts'
 
 /**
  * Identifies a piece of work (one student's submitted round or worksheet) in the page's URL, so that the grades tab

@@ -4,7 +4,7 @@ import { reportLongPastes } from '../../components/long-paste.tsx'
 import { mountPage } from '../../components/mount.ts'
 import { texts } from '#text/grades'
 import { App } from './app.tsx'
-import { reloadOnNewCredential } from '../../link/page/url-credential.ts'
+import { reloadOnNewCredential } from '../../storage/url-credential.ts'
 
 reloadOnNewCredential()
 reportLongPastes()

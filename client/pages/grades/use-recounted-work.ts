@@ -7,10 +7,10 @@ import type { VerifiedResult } from '#shared/lesson/homework/result.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type { ClassWork, SubmittedPiece } from '#shared/wire/work.ts'
-import type { ClassAccess } from '../../link/api/http.ts'
-import { fetchSubmission, retryWithBackoff } from '../../link/api/work.ts'
+import type { ClassAccess } from '../../api/http.ts'
+import { fetchSubmission, retryWithBackoff } from '../../api/work.ts'
 import { runInSlices } from '../../model/run-in-slices.ts'
-import { loadMission } from '../../localized/missions.ts'
+import { loadMission } from '../../loader/missions.ts'
 
 const keyOf = ({ student, item, submission }: SubmittedPiece): string => `${student} ${itemKey(item)} ${submission.n}`
 

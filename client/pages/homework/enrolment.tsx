@@ -3,8 +3,8 @@
 import { signal } from '@preact/signals'
 import type { StudentCredentials } from '#shared/wire/work.ts'
 import { NamesakeDialog } from '../../components/identity/namesake-dialog.tsx'
-import type { ApiResult } from '../../link/api/http.ts'
-import { enrol } from '../../link/api/work.ts'
+import type { ApiResult } from '../../api/http.ts'
+import { enrol } from '../../api/work.ts'
 import { texts } from '#text/identity'
 
 /** How long the start of a round waits for the server. Homework must also work when the server is unreachable. */

@@ -9,15 +9,15 @@ import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import type { OwnPass } from '#shared/wire/homework.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import type { OwnPiece } from '#shared/wire/work.ts'
-import type { ClassAccess, ApiResult } from '../../link/api/http.ts'
-import { fetchOwnPass, fetchExercise } from '../../link/api/homework.ts'
-import { fetchOwnWork } from '../../link/api/own-work.ts'
-import { recoverSeat } from '../../link/api/recover-seat.ts'
-import { fetchOwnPiece } from '../../link/api/work.ts'
-import { isStaticSite } from '../../link/page/paths.ts'
-import { deleteClassWork } from '../../link/storage/student-data.ts'
-import { findSeatToken } from '../../link/storage/seats.ts'
-import { loadMission } from '../../localized/missions.ts'
+import type { ClassAccess, ApiResult } from '../../api/http.ts'
+import { fetchOwnPass, fetchExercise } from '../../api/homework.ts'
+import { fetchOwnWork } from '../../api/own-work.ts'
+import { recoverSeat } from '../../api/recover-seat.ts'
+import { fetchOwnPiece } from '../../api/work.ts'
+import { isStaticSite } from '../../navigation/paths.ts'
+import { deleteClassWork } from '../../storage/student-data.ts'
+import { findSeatToken } from '../../storage/seats.ts'
+import { loadMission } from '../../loader/missions.ts'
 import { texts } from '#text/homework'
 
 /** A student's entry on the class roster, with its access token. */
@@ -120,7 +120,7 @@ async function loadFiles(exercise: Exercise, details: Omit<LoadedExercise, 'task
     // Browsers fetch a font only on first use, so preload them all. A fallback replaces one that does not arrive.
     for (const font of document.fonts) font.load().catch(() => undefined)
     await Promise.all([
-      import('../../stage/board/mount-board.ts'),
+      import('../../phaser/board/mount-board.ts'),
       import('../../screens/coach/coach.tsx'),
       mission.play.counterfactual?.load(),
     ])

@@ -11,7 +11,7 @@ import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import type { WorkItem } from '#shared/wire/work.ts'
 import { parseWorkForSheet, fingerprintWork } from '../../model/sheets/draft.ts'
 import type { StoredHomework } from './storage.ts'
-import { createPieceWriter } from '../../link/api/work.ts'
+import { createPieceWriter } from '../../api/work.ts'
 import type { Homework } from './homework.ts'
 
 export interface HomeworkSheet {

@@ -2,7 +2,7 @@
 // was changed in it: a round that runs in one tab never overwrites the answers that are typed in another.
 
 import { z } from 'zod'
-import { tryOr, storeItem } from '../../link/storage/safe-storage.ts'
+import { tryOr, storeItem } from '../../storage/safe-storage.ts'
 
 const storedHomeworkSchema = z.object({
   /** The name typed by a student who has no seat yet. */

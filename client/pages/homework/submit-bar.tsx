@@ -10,13 +10,13 @@ import { formatDateTime } from '../../components/homework/exercise-text.ts'
 import { formatGrade } from '../../components/homework/grade-text.ts'
 import { Dialog } from '../../components/dialog.tsx'
 import { Notice } from '../../components/notice.tsx'
-import { saveFile } from '../../link/storage/save-file.ts'
+import { saveFile } from '../../storage/save-file.ts'
 import { texts } from '#text/homework'
 import type { Homework } from './homework.ts'
 import type { HomeworkSheet } from './sheets.ts'
 import { isRoundChanged, isSheetChanged, submitHomework } from './sheets.ts'
 import { useAttemptScore } from './homework.ts'
-import { fileStem } from '../../link/storage/document-name.ts'
+import { fileStem } from '../../storage/document-name.ts'
 
 /** Maximum message length of many chat apps, in characters. */
 const CHAT_LENGTH_MAX = 2_000

@@ -4,9 +4,9 @@ import { useEffect, useState } from 'preact/hooks'
 import { findTopic } from '#shared/lesson/topics.ts'
 import { useWakeLock } from '../../components/hooks/use-wake-lock.ts'
 import { BlockedNotice, Button, ConnectionBadge, Notice, TopBar } from '../../components/index.ts'
-import { fetchClassRetention } from '../../link/api/retention.ts'
-import { takeLinkSecretFromUrl, watchPublicLink } from '../../link/api/public-link.ts'
-import { findSavedClass, loadSavedClasses } from '../../link/storage/saved-classes.ts'
+import { fetchClassRetention } from '../../api/retention.ts'
+import { takeLinkSecretFromUrl, watchPublicLink } from '../../api/public-link.ts'
+import { findSavedClass, loadSavedClasses } from '../../storage/saved-classes.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/instructor'
 import { PollSheet } from './lesson/poll/poll-sheet.tsx'
@@ -37,11 +37,11 @@ import {
   currentClass,
 } from './state/class-secret.ts'
 import { LessonExports } from './session/lesson-links.tsx'
-import { setUrlCredential } from '../../link/page/url-credential.ts'
+import { setUrlCredential } from '../../storage/url-credential.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import { theme } from '../../model/theme.ts'
 import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
-import type { LobbyView } from '../../link/room/lobby-view.ts'
+import type { LobbyView } from '../../room/lobby-view.ts'
 
 /** The dialogs that the next class shows, one after the other. */
 const dueSheets = signal<readonly SheetName[]>([])

@@ -8,7 +8,7 @@ import { texts } from '#text/instructor'
 import { reportLongPastes } from '../../components/long-paste.tsx'
 import { mount } from '../../components/mount.ts'
 import { listenForKeys } from '../../keys/bindings.ts'
-import { startPollingOrigins } from '../../link/api/origins.ts'
+import { startPollingOrigins } from '../../api/origins.ts'
 
 document.title = texts.pageTitle
 startPollingOrigins()

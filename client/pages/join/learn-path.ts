@@ -1,5 +1,5 @@
-import { coursePath, pathTo } from '../../link/page/paths.ts'
-import { loadProgress } from '../../link/storage/progress.ts'
+import { coursePath, pathTo } from '../../navigation/paths.ts'
+import { loadProgress } from '../../storage/progress.ts'
 
 /** Returns where a student alone begins: a newcomer at the first puzzle, and anybody else at the course page. */
 export function learnPath(): string {

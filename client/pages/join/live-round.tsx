@@ -5,9 +5,9 @@ import { useTick } from '../../components/hooks/use-tick.ts'
 import { Icon } from '../../components/icon.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { Stage } from '../../components/stage/stage.tsx'
-import { loadTheme } from '../../link/storage/seats.ts'
-import { preload } from '../../link/loader/lazy-import.ts'
-import { loadMission } from '../../localized/missions.ts'
+import { loadTheme } from '../../storage/seats.ts'
+import { preload } from '../../loader/lazy-import.ts'
+import { loadMission } from '../../loader/missions.ts'
 import { createDemoPlayer } from '../../model/cluster/demo.ts'
 import {
   momentOf,
@@ -15,7 +15,7 @@ import {
   START_ROUND_MISSION,
   START_ROUND_PLAN,
 } from '../../model/cluster/start-round.ts'
-import type { StageNode, StageScene } from '../../stage/scene.ts'
+import type { StageNode, StageScene } from '../../phaser/scene.ts'
 import { texts } from '#text/join'
 
 const CAPTION_REFRESH_MS = 250
@@ -26,7 +26,7 @@ const CLEARINGS = [{ x: 0.5, y: 0.5, radius: 0.51, clearFraction: 0.8, stretch: 
 
 /** Loads all that the picture needs, and returns the picture. Rejects if a file is missing. */
 export async function loadLiveRound(): Promise<VNode | null> {
-  await preload(() => Promise.all([loadMission(START_ROUND_MISSION), import('../../stage/mount.ts')]))
+  await preload(() => Promise.all([loadMission(START_ROUND_MISSION), import('../../phaser/mount.ts')]))
   const mission = await loadMission(START_ROUND_MISSION)
   return mission && <LiveRound mission={mission} />
 }

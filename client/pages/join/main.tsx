@@ -1,10 +1,10 @@
 import '../../style/index.css'
 import './join.css'
-import { parseCodeFromUrl, loadTheme } from '../../link/storage/seats.ts'
+import { parseCodeFromUrl, loadTheme } from '../../storage/seats.ts'
 import { DeferredPicture, JoinPage } from './join-page.tsx'
 import { texts } from '#text/join'
 import { mount } from '../../components/mount.ts'
-import { currentPath, isStaticSite } from '../../link/page/paths.ts'
+import { currentPath, isStaticSite } from '../../navigation/paths.ts'
 
 document.documentElement.dataset['theme'] = loadTheme()
 if (isStaticSite) {

@@ -6,7 +6,7 @@ import { Wordmark } from '../../components/stage/brand.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { mountPage } from '../../components/mount.ts'
 import { texts as all } from '#text/common'
-import { pathTo } from '../../link/page/paths.ts'
+import { pathTo } from '../../navigation/paths.ts'
 
 const texts = all.missing
 

@@ -1,6 +1,6 @@
 import { useEffect } from 'preact/hooks'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
-import { getMissionIfLoaded } from '../../localized/missions.ts'
+import { getMissionIfLoaded } from '../../loader/missions.ts'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { formatClassCode } from '../../components/class/code-boxes.tsx'
 import { NodeGlyph, PacketGlyph } from '../../components/stage/glyphs.tsx'
@@ -22,9 +22,9 @@ import { OpenHomeworkList } from '../../components/homework/open-homework.tsx'
 import { DisconnectedBanner, PlayTopBar } from '../../screens/round/top-bar.tsx'
 import { CoachButton } from '../../screens/coach/use-coach.tsx'
 import type { CoachControl } from '../../screens/coach/use-coach.tsx'
-import { preload } from '../../link/loader/lazy-import.ts'
+import { preload } from '../../loader/lazy-import.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
-import type { LobbyView } from '../../link/room/lobby-view.ts'
+import type { LobbyView } from '../../room/lobby-view.ts'
 import { GlossaryRegion, GlossaryText, GlossaryTooltip } from '../../screens/round/glossary-text.tsx'
 import { ScreenGuide, RuleList } from '../../screens/round/drawers.tsx'
 import { briefingOf, StageBriefing } from '../../components/mission-stage/stage-briefing.tsx'
@@ -35,7 +35,7 @@ const STAGE_PRELOAD_DELAY_MS = 1_500
 export function usePreloadStage(): void {
   useEffect(() => {
     const timer = setTimeout(
-      () => void preload(() => import('../../stage/board/mount-board.ts')),
+      () => void preload(() => import('../../phaser/board/mount-board.ts')),
       STAGE_PRELOAD_DELAY_MS,
     )
     return () => clearTimeout(timer)

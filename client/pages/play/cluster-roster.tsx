@@ -8,7 +8,7 @@ import { describeRequestFailure } from '#shared/describe/refusals.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { LinkButton, DialogButton, Form } from '../../components/index.ts'
 import { Button } from '../../components/controls.tsx'
-import type { LobbySeat } from '../../link/room/lobby-view.ts'
+import type { LobbySeat } from '../../room/lobby-view.ts'
 
 interface ClusterRosterProps {
   game: StudentSession

@@ -1,7 +1,7 @@
 import { Button } from '../../components/controls.tsx'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
-import type { SavedSeat } from '../../link/storage/seats.ts'
+import type { SavedSeat } from '../../storage/seats.ts'
 import { texts as joinTexts } from '#text/join'
 import { texts } from '#text/play'
 import { texts as common } from '#text/common'

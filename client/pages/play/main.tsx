@@ -1,16 +1,16 @@
 import '../../style/index.css'
 import '../../screens/style/index.css'
-import { parseCodeFromUrl, loadSeat, loadTheme, parseSeatHash } from '../../link/storage/seats.ts'
+import { parseCodeFromUrl, loadSeat, loadTheme, parseSeatHash } from '../../storage/seats.ts'
 import { joinClass } from '../../model/student/student-session.ts'
 import { PlayPage } from './play-page.tsx'
 import { mount } from '../../components/mount.ts'
 import { isClassCode } from '#shared/classroom/class-code.ts'
-import { pathTo } from '../../link/page/paths.ts'
-import type { SavedSeat } from '../../link/storage/seats.ts'
+import { pathTo } from '../../navigation/paths.ts'
+import type { SavedSeat } from '../../storage/seats.ts'
 import { ConfirmSeat } from './confirm-seat.tsx'
-import { getHistoryState } from '../../link/page/history-entry.ts'
-import { getTabItem } from '../../link/storage/tab-storage.ts'
-import { reloadOnNewCredential, takeUrlCredential } from '../../link/page/url-credential.ts'
+import { getHistoryState } from '../../storage/history-entry.ts'
+import { getTabItem } from '../../storage/tab-storage.ts'
+import { reloadOnNewCredential, takeUrlCredential } from '../../storage/url-credential.ts'
 
 const code = parseCodeFromUrl({ search: location.search, hash: '', pathname: '' })
 const urlSeat = parseSeatHash(takeUrlCredential() || location.hash)

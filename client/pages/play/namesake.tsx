@@ -1,6 +1,6 @@
 import { NamesakeDialog } from '../../components/identity/namesake-dialog.tsx'
-import { updateHistoryState } from '../../link/page/history-entry.ts'
-import { pathTo } from '../../link/page/paths.ts'
+import { updateHistoryState } from '../../storage/history-entry.ts'
+import { pathTo } from '../../navigation/paths.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 
 /** Asks whether the user is the absent student whose name they typed, and then joins again with the answer. */

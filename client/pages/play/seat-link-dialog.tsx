@@ -1,7 +1,7 @@
 import { CopyableLink } from '../../components/class/copy-link.tsx'
 import { QrCode } from '../../components/class/qr-code.tsx'
 import { Dialog } from '../../components/dialog.tsx'
-import { seatUrl } from '../../link/storage/seats.ts'
+import { seatUrl } from '../../navigation/seat-urls.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { texts } from '#text/play'
 

@@ -4,7 +4,7 @@
 import { texts } from '#text/preflight'
 import { formatSeconds } from '#shared/i18n/format.ts'
 import { texts as boot } from '#text/boot'
-import { basePath } from '../../link/page/paths.ts'
+import { basePath } from '../../navigation/paths.ts'
 import { BROWSER_VERSIONS_MIN } from '../../boot/browser-versions.ts'
 
 /**

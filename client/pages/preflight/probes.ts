@@ -18,10 +18,10 @@ import type {
   ClockMeasurement,
   RenderingMeasurement,
 } from './findings.ts'
-import { getColyseusEndpoint, opensWebSocket } from '../../link/room/join-room.ts'
-import { pathTo } from '../../link/page/paths.ts'
-import { sampleScene } from '../../stage/sample.ts'
-import type { StageHandle, StageScene } from '../../stage/scene.ts'
+import { getColyseusEndpoint, opensWebSocket } from '../../room/join-room.ts'
+import { pathTo } from '../../navigation/paths.ts'
+import { sampleScene } from '../../phaser/sample.ts'
+import type { StageHandle, StageScene } from '../../phaser/scene.ts'
 
 /** An endpoint that needs no authentication and is not logged. */
 const HTTP_PROBE_PATH = pathTo('/api/ping')
@@ -261,7 +261,7 @@ export function probeRendering(container: HTMLElement, signal: AbortSignal): () 
     frameRequest = requestAnimationFrame(frame)
   }
   document.addEventListener('visibilitychange', () => (lastMs = null), { signal })
-  import('../../stage/mount.ts')
+  import('../../phaser/mount.ts')
     .then(({ mountStage }) => {
       if (signal.aborted) return
       stage = mountStage(container, { scene: faultFreeScene })

@@ -7,7 +7,7 @@ import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import { sum } from '#shared/util/arithmetic.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { describeBriefly } from '#shared/describe/results.ts'
-import type { Point } from '../../stage/scene.ts'
+import type { Point } from '../../phaser/scene.ts'
 import { isLargeClass } from './layout.ts'
 
 export const CHART = { width: 1792, height: 790, top: 56, bottom: 690 }

@@ -9,7 +9,7 @@ import { texts as resultText } from '#text/results'
 import { InvariantStatusIcon } from '../../components/panels.tsx'
 import { STAR_PATH } from '../../components/stars.tsx'
 import { texts } from '#text/projector'
-import type { Point } from '../../stage/scene.ts'
+import type { Point } from '../../phaser/scene.ts'
 import {
   CHART,
   chooseChartQuestion,

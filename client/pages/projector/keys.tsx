@@ -2,7 +2,7 @@ import { useRef, useState } from 'preact/hooks'
 import { texts } from '#text/projector'
 import { useKeyActions } from '../../keys/bindings.ts'
 import { RELAYED_ACTIONS, relayPress } from '../../keys/relay.ts'
-import { enterFullScreen } from '../../link/page/full-screen.ts'
+import { enterFullScreen } from '../../navigation/full-screen.ts'
 
 const HINT_MS = 8_000
 

@@ -1,6 +1,6 @@
 /** Geometry of the projector's lobby in CSS pixels, for any number of clusters and nodes. */
 
-import type { Point } from '../../stage/scene.ts'
+import type { Point } from '../../phaser/scene.ts'
 
 export interface Size {
   width: number

@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'preact/hooks'
 import { NodeGlyph, QrCode, Wordmark, formatClassCode } from '../../components/index.ts'
-import { stripProtocol, joinUrl, getJoinBaseUrl } from '../../link/api/origins.ts'
+import { stripProtocol, joinUrl, getJoinBaseUrl } from '../../api/origins.ts'
 import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
 import { Emphasis } from '../../components/emphasis.tsx'
 import { texts } from '#text/projector'

@@ -10,7 +10,7 @@ import { faultIcon } from '../../components/fault-icons.ts'
 import { Icon } from '../../components/icon.tsx'
 import { toStageFault } from '../../model/cluster/stage-fault.ts'
 import { NodeGlyph } from '../../components/index.ts'
-import type { Point } from '../../stage/scene.ts'
+import type { Point } from '../../phaser/scene.ts'
 import { ServedShares } from './served-shares.tsx'
 import './running-faults.css'
 

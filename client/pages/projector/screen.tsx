@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { formatClassCode, Logo } from '../../components/index.ts'
-import { getJoinBaseUrl, stripProtocol } from '../../link/api/origins.ts'
+import { getJoinBaseUrl, stripProtocol } from '../../api/origins.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import './screen.css'
 

@@ -19,9 +19,9 @@ import {
   TopBar,
 } from '../../components/index.ts'
 import { Menu } from '../../components/menu.tsx'
-import { enterFullScreen } from '../../link/page/full-screen.ts'
-import { pathTo } from '../../link/page/paths.ts'
-import { recordingStem } from '../../link/storage/document-name.ts'
+import { enterFullScreen } from '../../navigation/full-screen.ts'
+import { pathTo } from '../../navigation/paths.ts'
+import { recordingStem } from '../../storage/document-name.ts'
 import { findReplayStart, fragmentOf } from '../../model/replay/replay-start.ts'
 import { describeDigest, replayWarnings } from '../../model/replay/replay-text.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'

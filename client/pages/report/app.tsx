@@ -7,7 +7,7 @@ import { recordingIdFromPath } from '../replay/load.ts'
 import { ReportDocument } from './document.tsx'
 import { loadReport } from './load-report.ts'
 import type { ReportLoadState } from './load-report.ts'
-import { currentPath } from '../../link/page/paths.ts'
+import { currentPath } from '../../navigation/paths.ts'
 import { OpenRecording, useLatestLoad } from '../replay/open-recording.tsx'
 
 /** The report page. Loads a recording from the server by its URL, or from a local file. */

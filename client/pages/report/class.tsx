@@ -9,7 +9,7 @@ import { KeyMetrics, ReportHeading, SeatTable } from './cluster.tsx'
 import { MetricCards, metricRowsByKey, LatencyStrip } from './metrics.tsx'
 import { ERROR_CAUSES } from '#shared/analysis/load.ts'
 import type { LoadedReport } from './load-report.ts'
-import { pathTo } from '../../link/page/paths.ts'
+import { pathTo } from '../../navigation/paths.ts'
 import { reportOrigin } from './load-report.ts'
 
 const texts = all.wholeClass

@@ -26,7 +26,7 @@ import type { VisibleSeat } from '#shared/review/report/names.ts'
 import { IncidentSummary } from '../../components/incident.tsx'
 import { MetricCards, MissionMetrics, metricRowsByKey, LatencyStrip } from './metrics.tsx'
 import type { LoadedReport } from './load-report.ts'
-import { pathTo } from '../../link/page/paths.ts'
+import { pathTo } from '../../navigation/paths.ts'
 import { reportOrigin } from './load-report.ts'
 
 /** The report for one cluster. */

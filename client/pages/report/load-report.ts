@@ -3,7 +3,7 @@ import { buildReportInSteps } from '#shared/review/report/index.ts'
 import type { ReportWithViewerInfo } from '#shared/review/report/names.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId, Self, SimMs } from '#shared/sim/model/types.ts'
-import { fetchRecordingInfo } from '../../link/api/recording-info.ts'
+import { fetchRecordingInfo } from '../../api/recording-info.ts'
 import { runInSlices } from '../../model/run-in-slices.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
 import { texts as replayTexts } from '#text/replay'
@@ -12,7 +12,7 @@ import { fail } from '#shared/sim/model/assert.ts'
 import { LISTED_MISTAKES_MAX } from './decisions.tsx'
 import { loadRecordingFile, loadRecordingById } from '../replay/load.ts'
 import type { LoadState } from '../replay/load.ts'
-import { formatLocalDate, recordingStem } from '../../link/storage/document-name.ts'
+import { formatLocalDate, recordingStem } from '../../storage/document-name.ts'
 
 /**
  * A report ready to be shown. It keeps no reference to the replayed round, to save memory when the reports of a whole

@@ -3,10 +3,10 @@ import '../../screens/style/index.css'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { texts } from '#text/solo'
 import { mount } from '../../components/mount.ts'
-import { preload } from '../../link/loader/lazy-import.ts'
-import { pathTo } from '../../link/page/paths.ts'
-import { loadTheme } from '../../link/storage/seats.ts'
-import { loadMission } from '../../localized/missions.ts'
+import { preload } from '../../loader/lazy-import.ts'
+import { pathTo } from '../../navigation/paths.ts'
+import { loadTheme } from '../../storage/seats.ts'
+import { loadMission } from '../../loader/missions.ts'
 import { SoloPage } from './solo-page.tsx'
 
 document.documentElement.dataset['theme'] = loadTheme()
@@ -15,6 +15,8 @@ void loadMission(new URLSearchParams(location.search).get('mission') ?? '').then
   document.title = texts.pageTitle({ topic: topicHeading(mission.id).name })
   mount(<SoloPage mission={mission} />)
   // Preload everything a round needs during the briefing, so that the page then works offline.
-  void preload(() => Promise.all([import('../../stage/board/mount-board.ts'), import('../../screens/coach/coach.tsx')]))
+  void preload(() =>
+    Promise.all([import('../../phaser/board/mount-board.ts'), import('../../screens/coach/coach.tsx')]),
+  )
   void preload(() => Promise.all([...document.fonts].map(font => font.load())))
 })

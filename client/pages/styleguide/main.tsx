@@ -25,7 +25,7 @@ import {
   PartitionGlyph,
 } from '../../components/index.ts'
 import { mount } from '../../components/mount.ts'
-import { sampleScene } from '../../stage/sample.ts'
+import { sampleScene } from '../../phaser/sample.ts'
 import type { NodeGlyphProps } from '../../components/index.ts'
 import { TallyChart } from '../../components/tally.tsx'
 import { Timeline } from '../../components/timeline/timeline.tsx'

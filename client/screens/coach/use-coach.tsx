@@ -2,7 +2,7 @@ import type { VNode } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { Button } from '../../components/controls.tsx'
-import { addProgress, coachId, loadProgress } from '../../link/storage/progress.ts'
+import { addProgress, coachId, loadProgress } from '../../storage/progress.ts'
 import { texts } from '#text/coach'
 import type * as CoachModule from './coach.tsx'
 

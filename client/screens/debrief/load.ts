@@ -2,7 +2,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { signal } from '@preact/signals'
 import type * as InClass from './in-class.tsx'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { preload } from '../../link/loader/lazy-import.ts'
+import { preload } from '../../loader/lazy-import.ts'
 
 /** The debrief needs the whole simulation, which is not in the class page's initial bundle. */
 const debriefModule = signal<typeof InClass | null>(null)

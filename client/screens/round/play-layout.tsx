@@ -1,7 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
-import { readableArea } from '../../stage/board/fit.ts'
+import { readableArea } from '../../phaser/board/fit.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
 export interface PlayLayoutProps {

@@ -1,9 +1,9 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { useSize } from '../../components/hooks/use-size.ts'
-import type { Theme } from '../../link/storage/seats.ts'
+import type { Theme } from '../../storage/seats.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
-import type { LobbyView } from '../../link/room/lobby-view.ts'
+import type { LobbyView } from '../../room/lobby-view.ts'
 import { RoundScreen } from './round.tsx'
 import './scaled-screen.css'
 

@@ -4,7 +4,7 @@ import { ConnectionBadge, TopBar } from '../../components/panels.tsx'
 import { Notice } from '../../components/notice.tsx'
 import { soundOn, toggleSound } from '../../sound/index.ts'
 import { texts as common } from '#text/common'
-import { isOnPublicLink } from '../../link/page/paths.ts'
+import { isOnPublicLink } from '../../navigation/paths.ts'
 import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
 

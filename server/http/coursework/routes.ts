@@ -46,7 +46,7 @@ import type { Roster, WorkContext } from '../../coursework/roster.ts'
 import type { WorkRouters } from './auth.ts'
 
 /**
- * Registers the routes for students' work and grades. The browser side is `client/link/api/work.ts`. Student routes
+ * Registers the routes for students' work and grades. The browser side is `client/api/work.ts`. Student routes
  * take the student's identity from the token, never from the path.
  */
 export function workRoutes(router: Express, ports: RouteDependencies, replays: ReplayPool): void {
@@ -195,7 +195,7 @@ function requireExercise({ exercises }: ClassRecord, id: string): Exercise {
   return exercise
 }
 
-/** Registers the routes for homework and the grading scale. The browser side is `client/link/api/homework.ts`. */
+/** Registers the routes for homework and the grading scale. The browser side is `client/api/homework.ts`. */
 function homeworkRoutes(routers: WorkRouters, roster: Roster, ports: RouteDependencies): void {
   /** Changes a class's homework and retains the class for as long as the homework can be submitted. */
   async function change(context: WorkContext, update: RecordUpdate): Promise<ClassRecord> {

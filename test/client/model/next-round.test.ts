@@ -1,9 +1,9 @@
 // A page stays open while one round follows another.
 import { signal } from '@preact/signals'
 import { beforeAll, describe, expect, onTestFinished, test, vi } from 'vitest'
-import type { RoomConnection } from '#client/link/room/connection.ts'
-import type { LobbyView } from '#client/link/room/lobby-view.ts'
-import { loadMissions, missionIds } from '#client/localized/missions.ts'
+import type { RoomConnection } from '#client/room/connection.ts'
+import type { LobbyView } from '#client/room/lobby-view.ts'
+import { loadMissions, missionIds } from '#client/loader/missions.ts'
 import { createStudentSession } from '#client/model/student/student-session.ts'
 import type { StudentSession } from '#client/model/student/student-session.ts'
 import { createRoundTracker } from '#client/pages/instructor/state/round.ts'

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { takeUrlCredential } from '#client/link/page/url-credential.ts'
-import { findSavedClass, saveClass } from '#client/link/storage/saved-classes.ts'
+import { takeUrlCredential } from '#client/storage/url-credential.ts'
+import { findSavedClass, saveClass } from '#client/storage/saved-classes.ts'
 import {
   enterClass,
   currentClass,
@@ -8,8 +8,8 @@ import {
   takeClassFromUrl,
 } from '#client/pages/instructor/state/class-secret.ts'
 import { InstructorSession } from '#client/pages/instructor/state/session.ts'
-import { errorResponse, stubApi, stubPage } from '../link/fake-browser.ts'
-import { stubRoom } from '../link/fake-room.ts'
+import { errorResponse, stubApi, stubPage } from '../fake-browser.ts'
+import { stubRoom } from '../room/fake-room.ts'
 
 const code = 'ABC234'
 

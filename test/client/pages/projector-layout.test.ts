@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { layOutGrid, layOutRing, NAMED_CLUSTERS_MAX } from '#client/pages/projector/layout.ts'
 import { CLUSTER_NAMES } from '#shared/classroom/form-clusters.ts'
-import type { Point } from '#client/stage/scene.ts'
+import type { Point } from '#client/phaser/scene.ts'
 
 /** The space between the lobby's header and footer on three projectors. */
 const viewports = [

@@ -1,5 +1,5 @@
 import { beforeEach, describe, expect, test, vi } from 'vitest'
-import { loadPuzzleProgress } from '#client/link/storage/progress.ts'
+import { loadPuzzleProgress } from '#client/storage/progress.ts'
 import { formatAddress, parseAddress } from '#client/model/puzzle/address.ts'
 import { Attempt } from '#client/model/puzzle/attempt.ts'
 import type { Opening } from '#client/model/puzzle/attempt.ts'

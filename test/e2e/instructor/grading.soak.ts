@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { fetchClassWork, gradeSubmission, createPieceWriter } from '#client/link/api/work.ts'
+import { fetchClassWork, gradeSubmission, createPieceWriter } from '#client/api/work.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { isMissing } from '../../helpers/needs.ts'
 import { joinAt } from '../../server/harness/classroom.ts'

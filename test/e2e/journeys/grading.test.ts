@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { fetchClassWork, createPieceWriter } from '#client/link/api/work.ts'
+import { fetchClassWork, createPieceWriter } from '#client/api/work.ts'
 import { texts } from '#text/grades'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
 import { createClassWithStudents, ITEM, routeFetchTo, unwrap } from '../../server/coursework/work-fixtures.ts'

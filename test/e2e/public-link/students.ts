@@ -1,8 +1,8 @@
 // A program that plays scripted students through the real cards and the browser's connection code:
 // `students.ts URL CODE COUNT`. It answers each message from its parent with a `StudentReport` for each of them.
 
-import { connectToRoom } from '#client/link/room/connection.ts'
-import { createDialer } from '#client/link/room/join-room.ts'
+import { connectToRoom } from '#client/room/connection.ts'
+import { createDialer } from '#client/room/join-room.ts'
 import { systemClock } from '#server/infra/clock.ts'
 import { CardStudent } from '../../server/harness/card-student.ts'
 import { answerMessily, SLOW_THINK_MS } from '../../server/harness/messy-class.ts'

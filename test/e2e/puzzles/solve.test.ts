@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { PROGRESS_KEY } from '#client/link/storage/progress.ts'
-import type { Progress } from '#client/link/storage/progress.ts'
+import { PROGRESS_KEY } from '#client/storage/progress.ts'
+import type { Progress } from '#client/storage/progress.ts'
 import { formatAddress } from '#client/model/puzzle/address.ts'
 import { allSeries, findPuzzle, puzzles } from '#shared/puzzles/registry.ts'
 import { isMissing } from '../../helpers/needs.ts'

@@ -1,5 +1,5 @@
 import { onTestFinished } from 'vitest'
-import { STALL_S } from '#client/link/loader/download.ts'
+import { STALL_S } from '#client/loader/download.ts'
 import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
 import type { TestClock } from '../../server/harness/clock.ts'
 import type { TestApp } from '../browser.ts'

@@ -23,7 +23,7 @@ function entrySource(): string {
     await { ${pages.join()}, worker: () => import('./workers/worker.ts') }[programName]()`
 }
 
-const CANVAS_MODULES = /^uplot$|\/stage\/(mount|board\/mount-board|interactive\/interactive-scene)\.ts$/
+const CANVAS_MODULES = /^uplot$|\/phaser\/(mount|board\/mount-board|interactive\/interactive-scene)\.ts$/
 /** Style sheets, and files that Vite would turn into a URL. */
 const ASSETS = /\.css$|[?&]url$/
 

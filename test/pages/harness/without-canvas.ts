@@ -1,7 +1,7 @@
 // Takes the place of the modules that draw on a canvas: see `bundle.ts`.
 
-import { layoutNodes } from '#client/stage/layout.ts'
-import type { StageHandle, StageOptions } from '#client/stage/scene.ts'
+import { layoutNodes } from '#client/phaser/layout.ts'
+import type { StageHandle, StageOptions } from '#client/phaser/scene.ts'
 
 const POLL_MS = 100
 

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createPieceWriter, enrol } from '#client/link/api/work.ts'
+import { createPieceWriter, enrol } from '#client/api/work.ts'
 import { texts as gradeText } from '#text/grades'
 import { texts as instructorText } from '#text/instructor'
 import { texts } from '#text/students'

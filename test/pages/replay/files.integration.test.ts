@@ -2,7 +2,7 @@
 
 import { gzipSync } from 'node:zlib'
 import { beforeAll, describe, expect, test } from 'vitest'
-import { fileStem } from '#client/link/storage/document-name.ts'
+import { fileStem } from '#client/storage/document-name.ts'
 import { exportFormats } from '#shared/export/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import { encodeRecording, RECORDING_CHARS_MAX } from '#shared/recording/format.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { PROGRESS_KEY } from '#client/link/storage/progress.ts'
+import { PROGRESS_KEY } from '#client/storage/progress.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/course'
 import { texts as retriesText } from '#text/missions/exactly-once'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { seatUrl } from '#client/link/storage/seats.ts'
+import { seatUrl } from '#client/navigation/seat-urls.ts'
 import { texts as commonText } from '#text/common'
 import { texts as instructorText } from '#text/instructor'
 import { texts as joinText } from '#text/join'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { setAdmission } from '#client/link/api/work.ts'
+import { setAdmission } from '#client/api/work.ts'
 import { texts } from '#text/join'
 import { texts as playText } from '#text/play'
 import { expectOk } from '../../server/harness/classroom.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { personalUrl } from '#client/link/page/personal-link.ts'
+import { personalUrl } from '#client/navigation/seat-urls.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { assert, fail } from '#shared/sim/model/assert.ts'

@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { beforeEach, expect, test } from 'vitest'
-import { fetchSubmission, createPieceWriter } from '#client/link/api/work.ts'
+import { fetchSubmission, createPieceWriter } from '#client/api/work.ts'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { isDeploymentMissing, startDeployment } from '../harness/deployment.ts'
 import { ServerProcesses } from '../harness/server-process.ts'

@@ -1,8 +1,8 @@
 // Changes a class after a write has been authorised and before it is stored.
 
 import { afterAll, beforeAll, beforeEach, describe, expect, test, vi } from 'vitest'
-import { createExercise, withdrawExercise } from '#client/link/api/homework.ts'
-import * as api from '#client/link/api/work.ts'
+import { createExercise, withdrawExercise } from '#client/api/homework.ts'
+import * as api from '#client/api/work.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { sheetItemOf } from '#shared/wire/homework.ts'

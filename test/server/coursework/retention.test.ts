@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { fetchClassWork, createPieceWriter } from '#client/link/api/work.ts'
+import { fetchClassWork, createPieceWriter } from '#client/api/work.ts'
 import { hashSecret, newSeatToken } from '#server/infra/secrets.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { firstMission } from '#shared/missions/index.ts'

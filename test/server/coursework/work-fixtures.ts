@@ -1,6 +1,6 @@
 import { vi } from 'vitest'
-import type { ApiResult, ClassAccess } from '#client/link/api/http.ts'
-import { enrol } from '#client/link/api/work.ts'
+import type { ApiResult, ClassAccess } from '#client/api/http.ts'
+import { enrol } from '#client/api/work.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import type { WorkItem } from '#shared/wire/work.ts'
 import { openClassAt } from '../harness/classroom.ts'

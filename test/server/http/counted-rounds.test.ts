@@ -1,5 +1,5 @@
 import { beforeAll, beforeEach, describe, expect, test } from 'vitest'
-import { fetchHistory, fetchRounds, fetchSeatings, saveRoundCounted } from '#client/link/api/rounds.ts'
+import { fetchHistory, fetchRounds, fetchSeatings, saveRoundCounted } from '#client/api/rounds.ts'
 import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
 import { missionLesson } from '#shared/lesson/sessions/presets.ts'
 import { expectOk, textOf, until } from '../harness/classroom.ts'

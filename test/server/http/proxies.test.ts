@@ -1,7 +1,7 @@
 import { request } from 'node:http'
 import { text } from 'node:stream/consumers'
 import { afterAll, beforeAll, expect, test, vi } from 'vitest'
-import { inPageLanguage } from '#client/link/loader/page-files.ts'
+import { inPageLanguage } from '#client/loader/page-files.ts'
 import { logger } from '#server/infra/logger.ts'
 import { createTestClass, startTestServer } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'

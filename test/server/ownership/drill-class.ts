@@ -3,9 +3,9 @@
 // recordings. Nobody ever presses Resume.
 
 import { setTimeout as sleep } from 'node:timers/promises'
-import { connectToRoom } from '#client/link/room/connection.ts'
-import type { RoomConnection } from '#client/link/room/connection.ts'
-import { createDialer } from '#client/link/room/join-room.ts'
+import { connectToRoom } from '#client/room/connection.ts'
+import type { RoomConnection } from '#client/room/connection.ts'
+import { createDialer } from '#client/room/join-room.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { CreatedClass, InstructorCommand } from '#shared/wire/messages.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'

@@ -1,8 +1,8 @@
 // The limit on total storage, as instructors, students and the operator meet it.
 import { beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
-import { createExercise } from '#client/link/api/homework.ts'
-import { postLesson } from '#client/link/api/lessons.ts'
-import * as api from '#client/link/api/work.ts'
+import { createExercise } from '#client/api/homework.ts'
+import { postLesson } from '#client/api/lessons.ts'
+import * as api from '#client/api/work.ts'
 import { logger } from '#server/infra/logger.ts'
 import { STORAGE_CHECK_INTERVAL_MS } from '#server/ownership/store-watch.ts'
 import type { Store } from '#server/store/types.ts'

@@ -18,7 +18,7 @@ const SPANISH_MODULES = {
     formatServerReason: (reason: never) => formatByCode(serverErrorsIn('es'), reason),
   },
 }
-const TEXT_MODULE = '#client/link/format-reason.ts'
+const TEXT_MODULE = '#client/api/format-reason.ts'
 let server: TestServer
 
 beforeAll(async () => {
@@ -38,8 +38,8 @@ afterEach(() => {
 })
 
 async function connectPage(code: string, options: JoinOptions) {
-  const { connectToRoom } = await import('#client/link/room/connection.ts')
-  const { createDialer } = await import('#client/link/room/join-room.ts')
+  const { connectToRoom } = await import('#client/room/connection.ts')
+  const { createDialer } = await import('#client/room/join-room.ts')
   return connectToRoom(
     code,
     () => options,
@@ -70,18 +70,18 @@ describe('a Spanish page', () => {
   test('shows an HTTP error in Spanish', async () => {
     const realFetch = fetch
     vi.stubGlobal('fetch', (path: string, init: RequestInit) => realFetch(new URL(path, server.url), init))
-    const { createClass } = await import('#client/link/api/classes.ts')
+    const { createClass } = await import('#client/api/classes.ts')
     await expect(createClass(' ', false)).rejects.toThrow('Un título necesita al menos una letra.')
   })
 
   test.each(['from-a-newer-server', 'constructor'])('shows a generic sentence for the unknown code %s', async code => {
-    const { describeReason } = await import('#client/link/server-errors.ts')
+    const { describeReason } = await import('#client/api/server-errors.ts')
     expect(await describeReason({ code })).toBe(`El servidor informó de un problema (${code}).`)
   })
 
   test('shows a generic sentence while the text fails to load, and tries again for the next error', async () => {
     vi.doMock(TEXT_MODULE, () => Promise.reject(new Error('offline')))
-    const { describeReason } = await import('#client/link/server-errors.ts')
+    const { describeReason } = await import('#client/api/server-errors.ts')
     expect(await describeReason({ code: 'round-over' })).toBe('El servidor informó de un problema (round-over).')
     vi.doUnmock(TEXT_MODULE)
     expect(await describeReason({ code: 'round-over' })).toBe('La ronda ha terminado.')
@@ -93,7 +93,7 @@ describe('a Spanish page', () => {
       finishDownload = resolve
     })
     vi.doMock(TEXT_MODULE, importOriginal => download.then(() => importOriginal<object>()))
-    const { describeNotice, describeReason } = await import('#client/link/server-errors.ts')
+    const { describeNotice, describeReason } = await import('#client/api/server-errors.ts')
     vi.useFakeTimers({ toFake: ['setTimeout'] })
     const notice = describeNotice({ code: 'round-over' })
     const error = describeReason({ code: 'round-over' })

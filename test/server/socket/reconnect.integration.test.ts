@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { connectToRoom } from '#client/link/room/connection.ts'
-import { createDialer } from '#client/link/room/join-room.ts'
+import { connectToRoom } from '#client/room/connection.ts'
+import { createDialer } from '#client/room/join-room.ts'
 import { createTestClass, expectOk, joinAt, startRound, until } from '../harness/classroom.ts'
 import type { TestPage } from '../harness/classroom.ts'
 import { isBack, Laptops } from '../harness/laptops.ts'
@@ -11,7 +11,7 @@ import { startHeldServer } from '../harness/held-server.ts'
 import { closeLater } from '../../helpers/cleanup.ts'
 
 /**
- * Tests reconnecting with the browser's connection code (`client/link`), real sockets, and laptops suspended by a
+ * Tests reconnecting with the browser's connection code (`client/room`), real sockets, and laptops suspended by a
  * signal.
  */
 

@@ -2,7 +2,7 @@ import { createContext } from 'preact'
 import { useContext } from 'preact/hooks'
 import { formatClock } from '#shared/i18n/format.ts'
 import type { SheetOrigin } from '#shared/lesson/sheets/sheet-work.ts'
-import { pathTo } from '../../../link/page/paths.ts'
+import { pathTo } from '../../../navigation/paths.ts'
 import { texts } from '#text/sheet'
 import { NewTabLink } from '../../controls.tsx'
 

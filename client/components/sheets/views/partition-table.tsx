@@ -13,7 +13,7 @@ import type { Answers, Prefill, ReplicaState, Row } from '#shared/lesson/sheets/
 import { partitionTableWorksheet } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { hasContent } from '#shared/lesson/sheets/prose.ts'
 import type { PartitionTableText } from '#text/lesson/sheets/partition-table'
-import { getTabItem, setTabItem } from '../../../link/storage/tab-storage.ts'
+import { getTabItem, setTabItem } from '../../../storage/tab-storage.ts'
 import { useShortcutKeys } from '../../hooks/use-keys.ts'
 import { Icon } from '../../icon.tsx'
 import { PaperCheckbox, RuledLines, TextField } from '../parts/fields.tsx'

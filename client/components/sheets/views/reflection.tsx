@@ -5,7 +5,7 @@ import { REFLECTION_QUESTIONS, TEXT_CHARS_MAX } from '#shared/lesson/sheets/refl
 import type { Prefill } from '#shared/lesson/sheets/reflection/schema.ts'
 import { reflectionWorksheet } from '#shared/lesson/sheets/reflection/sheet.ts'
 import type { ReflectionText } from '#text/lesson/sheets/reflection'
-import { getMissionIfLoaded } from '../../../localized/missions.ts'
+import { getMissionIfLoaded } from '../../../loader/missions.ts'
 import { NodeGlyph } from '../../stage/glyphs.tsx'
 import { TwoColumns, RuledLines, TextField, PaperCheckbox } from '../parts/fields.tsx'
 import { ReplayLink } from '../parts/origin.tsx'

@@ -12,9 +12,9 @@ import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { nameWithKey } from '../../../components/roster/student-name.tsx'
 import { importVerifiedCode, savePieces, formatCodeRefusal, verifySubmissionInSteps } from './import-code.ts'
 import type { ImportResult, VerifiedCode } from './import-code.ts'
-import type { ClassAccess } from '../../../link/api/http.ts'
+import type { ClassAccess } from '../../../api/http.ts'
 import { runInSlices } from '../../../model/run-in-slices.ts'
-import type { ClassWorkProps } from '../../../link/api/work.ts'
+import type { ClassWorkProps } from '../../../api/work.ts'
 import { decodeFile, readCodes } from './read-codes.ts'
 
 const texts = tabTexts.codes

@@ -15,9 +15,9 @@ import type { ClassWork, RosterEntry, WorkItem, WorkImport } from '#shared/wire/
 import { formatClock } from '#shared/i18n/format.ts'
 import { unreachable } from '#shared/sim/model/assert.ts'
 import { texts } from '#text/homework-tab'
-import { fetchPasses } from '../../../link/api/homework.ts'
-import { fetchClassWork, fetchSubmission, retryWithBackoff, importSubmission } from '../../../link/api/work.ts'
-import type { ClassAccess } from '../../../link/api/http.ts'
+import { fetchPasses } from '../../../api/homework.ts'
+import { fetchClassWork, fetchSubmission, retryWithBackoff, importSubmission } from '../../../api/work.ts'
+import type { ClassAccess } from '../../../api/http.ts'
 
 const t = texts.refusals
 

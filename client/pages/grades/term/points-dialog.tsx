@@ -8,9 +8,9 @@ import { texts as termText } from '#text/lesson/term'
 import { Button, Checkbox, Dialog } from '../../../components/index.ts'
 import { language } from '#language'
 import { texts as all } from '#text/term'
-import { saveGradingScale } from '../../../link/api/homework.ts'
-import { retryWithBackoff } from '../../../link/api/work.ts'
-import type { ClassWorkProps } from '../../../link/api/work.ts'
+import { saveGradingScale } from '../../../api/homework.ts'
+import { retryWithBackoff } from '../../../api/work.ts'
+import type { ClassWorkProps } from '../../../api/work.ts'
 import { loadCachedScale } from '../../../model/grading/term-cache.ts'
 
 const texts = all.points

@@ -4,10 +4,10 @@ import { writeWorkbook } from '#shared/export/workbook.ts'
 import type { Table } from '#shared/export/workbook.ts'
 import { mistakeRows } from '#shared/lesson/mistakes/format.ts'
 import { texts } from '#text/lesson/term'
-import type { ClassAccess } from '../../../link/api/http.ts'
-import { fetchHistory } from '../../../link/api/rounds.ts'
-import { fileStem } from '../../../link/storage/document-name.ts'
-import { saveFile } from '../../../link/storage/save-file.ts'
+import type { ClassAccess } from '../../../api/http.ts'
+import { fetchHistory } from '../../../api/rounds.ts'
+import { fileStem } from '../../../storage/document-name.ts'
+import { saveFile } from '../../../storage/save-file.ts'
 
 /** Downloads the term's tables and the class's mistakes as one workbook. Resolves to an error text, or to null. */
 export async function saveExport(

@@ -37,7 +37,7 @@ import { PrivateNotes, QuestionNotes } from '../lesson/material/parts.tsx'
 import { InstructorText } from '../../../components/slides/instructor-text.tsx'
 import type { PlayedProps, PlayedRound } from './played-round.ts'
 import { texts as stageTexts } from '#text/stages'
-import type { LobbyView } from '../../../link/room/lobby-view.ts'
+import type { LobbyView } from '../../../room/lobby-view.ts'
 
 interface ProjectedProps {
   lobby: LobbyView

@@ -19,7 +19,7 @@ import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { BetweenRoundsDrawer } from './drawer.tsx'
 import { ClusterSummary, PageLink, ResultList } from './results.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
-import { tryOrReport } from '../../../link/page/report-errors.ts'
+import { tryOrReport } from '../../../boot/report-errors.ts'
 import './between-rounds.css'
 
 export function BetweenRoundsPage({ session, lobby }: SessionProps) {

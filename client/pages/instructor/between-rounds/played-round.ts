@@ -8,7 +8,7 @@ import { discussionOf, frameIndexOf, resultSlide } from '../../../model/result-s
 import type { Discussion, StoryFrame } from '../../../model/result-slides.ts'
 import type { SessionProps } from '../state/session.ts'
 import type { Stage } from '#shared/sim/model/types.ts'
-import type { LobbyView } from '../../../link/room/lobby-view.ts'
+import type { LobbyView } from '../../../room/lobby-view.ts'
 
 /** The round under debrief. */
 export interface PlayedRound {

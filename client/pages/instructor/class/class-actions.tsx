@@ -5,7 +5,7 @@ import { chooseLanguage, language } from '../../../boot/language.ts'
 import { useIsLinkSaved } from '../../../components/class/instructor-link.tsx'
 import { Menu } from '../../../components/menu.tsx'
 import { Button, ConnectionBadge, Icon, NewTabLink, Dialog } from '../../../components/index.ts'
-import { pathTo } from '../../../link/page/paths.ts'
+import { pathTo } from '../../../navigation/paths.ts'
 import { soundOn, toggleSound } from '../../../sound/index.ts'
 import { texts } from '#text/instructor'
 import { texts as directTexts } from '#text/lesson-controls'
@@ -14,7 +14,7 @@ import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { SignOutButton } from '../../../components/identity/sign-out.tsx'
 import { theme, toggleTheme } from '../../../model/theme.ts'
 import { ClassRetentionPanel } from '../../../components/class/class-retention.tsx'
-import { removeSavedClass, findSavedClass } from '../../../link/storage/saved-classes.ts'
+import { removeSavedClass, findSavedClass } from '../../../storage/saved-classes.ts'
 
 /** Round-trip time above which the connection is shown as slow. */
 const SLOW_RTT_MS = 400

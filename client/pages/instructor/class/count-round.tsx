@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks'
 import { texts } from '#text/instructor-frame'
 import { LinkButton, Notice } from '../../../components/index.ts'
-import type { ClassAccess } from '../../../link/api/http.ts'
-import { saveRoundCounted } from '../../../link/api/rounds.ts'
+import type { ClassAccess } from '../../../api/http.ts'
+import { saveRoundCounted } from '../../../api/rounds.ts'
 
 interface CountRoundButtonProps {
   access: ClassAccess

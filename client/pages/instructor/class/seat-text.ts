@@ -1,5 +1,5 @@
 import { texts } from '#text/instructor-view'
-import type { LobbySeat } from '../../../link/room/lobby-view.ts'
+import type { LobbySeat } from '../../../room/lobby-view.ts'
 
 /** Maximum number of names in one list of students. The rest are counted. */
 const NAMES_MAX = 4

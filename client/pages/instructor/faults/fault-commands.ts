@@ -8,7 +8,7 @@ import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { resolveFormValues } from '../../../model/faults/form.ts'
-import type { FaultPreview } from '../../../stage/scene.ts'
+import type { FaultPreview } from '../../../phaser/scene.ts'
 import { texts } from '#text/instructor-view'
 import type { InstructorSession } from '../state/session.ts'
 

@@ -10,10 +10,10 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { planFileName } from '../../../model/faults/plan-edit.ts'
 import { texts } from '#text/instructor'
 import { decodePlanFragment, readPlan } from '../../../model/faults/read-plan.ts'
-import { saveFile } from '../../../link/storage/save-file.ts'
-import { replaceUrl } from '../../../link/page/history-entry.ts'
+import { saveFile } from '../../../storage/save-file.ts'
+import { replaceUrl } from '../../../storage/history-entry.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
-import { loadItem, writeItem } from '../../../link/storage/safe-storage.ts'
+import { loadItem, writeItem } from '../../../storage/safe-storage.ts'
 
 const STORAGE_KEY = 'netsplit-host-plan'
 const SEED_MAX = 100_000

@@ -4,7 +4,7 @@ import { signal } from '@preact/signals'
 import { useLayoutEffect } from 'preact/hooks'
 import { texts } from '#text/instructor-frame'
 import { Button, Dialog } from '../../../components/index.ts'
-import { publicLinkStatus } from '../../../link/api/origins.ts'
+import { publicLinkStatus } from '../../../api/origins.ts'
 import type { SessionProps } from '../state/session.ts'
 
 /** The page that the instructor asked for. It holds until a lesson or a round begins or ends. */

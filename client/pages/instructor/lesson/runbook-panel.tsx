@@ -16,8 +16,8 @@ import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 import { missionStepsOf } from '../setup/round-setup.ts'
 import { TableBody, TableHead } from '../../../components/index.ts'
-import type { LobbyView } from '../../../link/room/lobby-view.ts'
-import { elapsedMsAt } from '../../../link/room/lobby-view.ts'
+import type { LobbyView } from '../../../room/lobby-view.ts'
+import { elapsedMsAt } from '../../../room/lobby-view.ts'
 
 /** Returns whether the next round has planned faults. A lesson's challenge always has. */
 function runsFaultPlan(session: InstructorSession, { stage }: LobbyView): boolean {

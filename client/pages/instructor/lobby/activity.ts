@@ -8,7 +8,7 @@ import { findTopic } from '#shared/lesson/topics.ts'
 import { texts } from '#text/instructor'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { savedLessons } from '../session/saved-lessons.ts'
-import type { LobbyView } from '../../../link/room/lobby-view.ts'
+import type { LobbyView } from '../../../room/lobby-view.ts'
 
 export const ACTIVITIES = ['first', 'mission', 'single'] as const
 export type Activity = (typeof ACTIVITIES)[number]

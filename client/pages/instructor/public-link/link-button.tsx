@@ -2,7 +2,7 @@ import { useRef } from 'preact/hooks'
 import type { OpenLink } from '#shared/wire/public-link.ts'
 import { texts } from '#text/instructor-frame'
 import { Button, Notice } from '../../../components/index.ts'
-import { publicLinkStatus } from '../../../link/api/origins.ts'
+import { publicLinkStatus } from '../../../api/origins.ts'
 import type { SessionProps } from '../state/session.ts'
 
 const WARNINGS = {

@@ -8,7 +8,7 @@ import { ScaledScreen } from '../../../screens/round/scaled-screen.tsx'
 import '../../../screens/style/round-screen.css'
 import type { ClusterProps } from '../state/session.ts'
 import { theme } from '../../../model/theme.ts'
-import type { LobbyView } from '../../../link/room/lobby-view.ts'
+import type { LobbyView } from '../../../room/lobby-view.ts'
 
 const POLL_INTERVAL_MS = 500
 /** Stands for the student at the viewed seat, which a bot may be playing. */

@@ -17,7 +17,7 @@ import { subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import { isWaitingToRun, pauseAction } from './time-controls.tsx'
 import { texts as stageTexts } from '#text/stages'
-import { tryOrReport } from '../../../link/page/report-errors.ts'
+import { tryOrReport } from '../../../boot/report-errors.ts'
 
 /** A question is due this long after its cue, so that the students have met the situation. Simulated ms. */
 const QUESTION_DELAY_MS = 15_000

@@ -11,7 +11,7 @@ import { selectedCluster, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import { texts as stageTexts } from '#text/stages'
-import { remainingMsAt } from '../../../link/room/lobby-view.ts'
+import { remainingMsAt } from '../../../room/lobby-view.ts'
 
 const texts = all.bar
 /** How long End round waits for the second press. */

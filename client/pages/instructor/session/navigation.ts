@@ -33,7 +33,7 @@ import { chosenPlan, cueAfterJoining, startActivity } from '../lobby/activity.ts
 import { updateSetup } from '../setup/round-setup.ts'
 import { subscribeToClusters } from '../state/session.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
-import type { LobbyView } from '../../../link/room/lobby-view.ts'
+import type { LobbyView } from '../../../room/lobby-view.ts'
 import { cueName } from './names.ts'
 import { conceptCardToVoteOn } from './votes.ts'
 

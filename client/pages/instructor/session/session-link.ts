@@ -1,6 +1,6 @@
 import { signal } from '@preact/signals'
-import { replaceUrl } from '../../../link/page/history-entry.ts'
-import { setTabItem, getTabItem } from '../../../link/storage/tab-storage.ts'
+import { replaceUrl } from '../../../storage/history-entry.ts'
+import { setTabItem, getTabItem } from '../../../storage/tab-storage.ts'
 
 /** URL fragment of the session plan that this tab was opened with. Stored until a class is open. */
 export const linkedSessionFragment = signal(getTabItem('session-link'))

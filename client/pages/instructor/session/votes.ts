@@ -4,8 +4,8 @@ import { cueAt, roundCueAt } from '#shared/lesson/sessions/cues.ts'
 import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SessionProps } from '../state/session.ts'
-import { getTabItem, setTabItem } from '../../../link/storage/tab-storage.ts'
-import type { LobbyView } from '../../../link/room/lobby-view.ts'
+import { getTabItem, setTabItem } from '../../../storage/tab-storage.ts'
+import type { LobbyView } from '../../../room/lobby-view.ts'
 
 /** Keys of the cues (items of the session plan) whose poll has already run on this page. */
 const votedCues = signal<readonly string[]>([])

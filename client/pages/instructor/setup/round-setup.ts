@@ -1,7 +1,7 @@
 // Changes the settings of the next round. The lobby's mission menu and the form under Advanced share this.
 
 import { minutesToSimulatedMs, ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
-import { getMissionIfLoaded } from '../../../localized/missions.ts'
+import { getMissionIfLoaded } from '../../../loader/missions.ts'
 import { createRandomPlan, isRandomPlan, setAutoRunPlan, shouldAutoRunPlan } from '../faults/plans.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { fitClusterSize } from '#shared/classroom/cluster-size.ts'
@@ -9,7 +9,7 @@ import { setupOfStage, stepsOfClassRound } from '#shared/classroom/stage-setup.t
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
 import type { Stage } from '#shared/sim/model/types.ts'
-import type { LobbyView } from '../../../link/room/lobby-view.ts'
+import type { LobbyView } from '../../../room/lobby-view.ts'
 
 /** Longest expected delay between the server accepting a setup and the lobby state showing it. */
 const LOBBY_SYNC_MS = 300

@@ -26,11 +26,11 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { STAGES } from '#shared/sim/model/types.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { findTopic, missionTopics } from '#shared/lesson/topics.ts'
-import type { LobbyView } from '../../../link/room/lobby-view.ts'
+import type { LobbyView } from '../../../room/lobby-view.ts'
 import './setup.css'
 import { StoredLevelNotice } from '../../../components/class/stored-level-notice.tsx'
 import { TopicIcon } from '../../../components/course/topic-icon.tsx'
-import { getMissionIfLoaded } from '../../../localized/missions.ts'
+import { getMissionIfLoaded } from '../../../loader/missions.ts'
 
 const t = texts.setup
 

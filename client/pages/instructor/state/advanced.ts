@@ -1,5 +1,5 @@
 import { signal } from '@preact/signals'
-import { tryOr } from '../../../link/storage/safe-storage.ts'
+import { tryOr } from '../../../storage/safe-storage.ts'
 
 const STORAGE_KEY = 'netsplit-advanced'
 

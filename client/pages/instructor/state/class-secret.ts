@@ -1,11 +1,11 @@
 // Moves the secret of a class from the URL into browser storage.
 
 import { signal } from '@preact/signals'
-import type { SavedClass } from '../../../link/storage/saved-classes.ts'
-import { findSavedClass, saveClass } from '../../../link/storage/saved-classes.ts'
-import { parseInstructorHash } from '../../../link/page/instructor-hash.ts'
-import { fetchClassRetention } from '../../../link/api/retention.ts'
-import { setUrlCredential, takeUrlCredential } from '../../../link/page/url-credential.ts'
+import type { SavedClass } from '../../../storage/saved-classes.ts'
+import { findSavedClass, saveClass } from '../../../storage/saved-classes.ts'
+import { parseInstructorHash } from '../../../navigation/instructor-hash.ts'
+import { fetchClassRetention } from '../../../api/retention.ts'
+import { setUrlCredential, takeUrlCredential } from '../../../storage/url-credential.ts'
 
 /** Stores a class's secret in the browser. Until that succeeds, the history entry holds it. */
 export function storeSecret(stored: SavedClass): void {

@@ -6,13 +6,13 @@ import type { ReadonlySignal } from '@preact/signals'
 import type { PendingStep } from '../../../model/faults/plan-edit.ts'
 import type { ActivePlan, IdleSeat, MessagesToClient } from '#shared/wire/messages.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { guardedEffect } from '../../../link/page/report-errors.ts'
-import type { MessageHandlers } from '../../../link/room/connection.ts'
-import { getMissionIfLoaded, waitForMission } from '../../../localized/missions.ts'
+import { guardedEffect } from '../../../boot/report-errors.ts'
+import type { MessageHandlers } from '../../../room/connection.ts'
+import { getMissionIfLoaded, waitForMission } from '../../../loader/missions.ts'
 import { createInstructorModel } from '../../../model/cluster/instructor-model.ts'
 import type { InstructorModel } from '../../../model/cluster/instructor-model.ts'
 import type { FormValues } from '../../../model/faults/form.ts'
-import type { LobbyView } from '../../../link/room/lobby-view.ts'
+import type { LobbyView } from '../../../room/lobby-view.ts'
 
 /** The steps of a cluster's fault plan that had not started at the round time `atMs`. */
 interface PlanVersion {

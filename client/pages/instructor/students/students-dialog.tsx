@@ -5,9 +5,9 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { texts } from '#text/lesson-controls'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { Dialog, Notice } from '../../../components/index.ts'
-import { replaceUrl } from '../../../link/page/history-entry.ts'
+import { replaceUrl } from '../../../storage/history-entry.ts'
 import type { InstructorSession } from '../state/session.ts'
-import type { LobbyView } from '../../../link/room/lobby-view.ts'
+import type { LobbyView } from '../../../room/lobby-view.ts'
 import { InputField } from '../../../components/input-field.tsx'
 
 /** The student who is ticked when the dialog next opens. */

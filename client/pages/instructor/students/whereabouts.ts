@@ -2,7 +2,7 @@
 
 import type { RosterEntry } from '#shared/wire/work.ts'
 import { texts } from '#text/students'
-import type { LobbySeat } from '../../../link/room/lobby-view.ts'
+import type { LobbySeat } from '../../../room/lobby-view.ts'
 import { formatTables } from '../class/seat-text.ts'
 import type { SessionProps } from '../state/session.ts'
 

@@ -15,11 +15,11 @@ import {
   titleOfSheet,
 } from '../../../components/slides/slide.tsx'
 import { FlowingTextSlide } from '../../../components/slides/text-slide.tsx'
-import { pathTo } from '../../../link/page/paths.ts'
-import { sheetPath } from '../../../link/page/sheet-address.ts'
+import { pathTo } from '../../../navigation/paths.ts'
+import { sheetPath } from '../../../navigation/sheet-address.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'
 import { texts } from '#text/slides'
-import { seatFragment } from '../../../link/storage/seats.ts'
+import { seatFragment } from '../../../storage/seats.ts'
 import type { SeatWork } from '../own-rounds.tsx'
 import { NewTabLink } from '../../../components/index.ts'
 

@@ -7,9 +7,9 @@ import { texts } from '#text/slides'
 import type { SeatWork } from '../own-rounds.tsx'
 import type { SlideContentProps } from './slide-content.tsx'
 import './slide-overlay.css'
-import { createClassPublisher } from '../../../link/page/class-tab.ts'
-import type { ClassStatus } from '../../../link/page/class-tab.ts'
-import { guardedEffect } from '../../../link/page/report-errors.ts'
+import { createClassPublisher } from '../../../navigation/class-tab.ts'
+import type { ClassStatus } from '../../../navigation/class-tab.ts'
+import { guardedEffect } from '../../../boot/report-errors.ts'
 
 interface SlideOverlayProps {
   game: StudentSession

@@ -17,7 +17,7 @@ import {
   disallowedReason,
   previewFault,
 } from '#client/model/faults/form.ts'
-import { parseInstructorHash } from '#client/link/page/instructor-hash.ts'
+import { parseInstructorHash } from '#client/navigation/instructor-hash.ts'
 import type { LabelledFault } from '#shared/describe/faults.ts'
 import { describeFault, labelFaults, labelledFaults } from '#shared/describe/faults.ts'
 import { faultBetween } from '#shared/missions/kit/stages.ts'

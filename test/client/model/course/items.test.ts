@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { Progress } from '#client/link/storage/progress.ts'
+import type { Progress } from '#client/storage/progress.ts'
 import { findNext, findNextInTopic, listRounds, pathOf } from '#client/model/course/items.ts'
 import { courseItems, describeTopicEnd } from '#client/model/course/outline.ts'
 import { missions } from '#shared/missions/index.ts'

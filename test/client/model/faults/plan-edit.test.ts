@@ -8,7 +8,7 @@ import {
   addStep,
   withoutStep,
 } from '#client/model/faults/plan-edit.ts'
-import { FRAGMENT_CHARS_MAX } from '#client/link/storage/packed-fragment.ts'
+import { FRAGMENT_CHARS_MAX } from '#client/storage/packed-fragment.ts'
 import { decodePlanFragment } from '#client/model/faults/read-plan.ts'
 import { planFragmentOf } from './plan-link.ts'
 import { jitterSteps } from '#shared/chaos/mission-plan.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { ApiResult } from '#client/link/api/http.ts'
+import type { ApiResult } from '#client/api/http.ts'
 import { GradeOutbox } from '#client/model/grading/outbox.ts'
 import type { GradeApi } from '#client/model/grading/outbox.ts'
 import { nextUngraded, buildGradingQueues } from '#client/model/grading/grading-queues.ts'

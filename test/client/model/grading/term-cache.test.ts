@@ -1,9 +1,9 @@
 import { beforeEach, describe, expect, test } from 'vitest'
-import { deleteTermData, hasTermData, termStorageKey } from '#client/link/storage/saved-classes.ts'
+import { deleteTermData, hasTermData, termStorageKey } from '#client/storage/saved-classes.ts'
 import { loadCachedScale, uploadCachedResults } from '#client/model/grading/term-cache.ts'
 import { DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
 import { INITIAL_RESULT } from '../../../shared/analysis/results.ts'
-import { errorResponse, stubApi, stubStorage } from '../../link/fake-browser.ts'
+import { errorResponse, stubApi, stubStorage } from '../../fake-browser.ts'
 
 const access = { code: 'ABC234', key: 'key' }
 const cached = { level: 'L2', result: INITIAL_RESULT, seats: [] }

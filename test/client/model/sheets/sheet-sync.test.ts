@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { createPieceWriter } from '#client/link/api/work.ts'
-import type { DraftSlot } from '#client/link/storage/drafts.ts'
+import { createPieceWriter } from '#client/api/work.ts'
+import type { DraftSlot } from '#client/storage/drafts.ts'
 import { RETRY_INTERVAL_MS, SAVE_INTERVAL_MS, SheetSync } from '#client/model/sheets/sheet-sync.ts'
 import { defaultSheetRound } from '#client/model/sheets/occasion.ts'
 import {
@@ -14,7 +14,7 @@ import {
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { WorkItem, PieceWrite } from '#shared/wire/work.ts'
-import { errorResponse, stubApi } from '../../link/fake-browser.ts'
+import { errorResponse, stubApi } from '../../fake-browser.ts'
 
 const item: WorkItem = { kind: 'sheet', name: 'explain', occasion: 'r1' }
 const workWith = (text: string): SheetWork => ({ ...createSheetWork('explain'), answers: { product: '', text } })

@@ -2,9 +2,9 @@
 // requests and responses are delayed at random, and some requests and responses are lost.
 
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import type { ApiResult } from '#client/link/api/http.ts'
-import { createPieceWriter } from '#client/link/api/work.ts'
-import type { DraftSlot } from '#client/link/storage/drafts.ts'
+import type { ApiResult } from '#client/api/http.ts'
+import { createPieceWriter } from '#client/api/work.ts'
+import type { DraftSlot } from '#client/storage/drafts.ts'
 import { SheetSync } from '#client/model/sheets/sheet-sync.ts'
 import { classifyWrite, pieceOf, toOwnPiece, toOwnPieceSummary, withDraft } from '#server/coursework/piece.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'

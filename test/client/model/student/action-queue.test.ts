@@ -1,5 +1,5 @@
 import { expect, test, vi } from 'vitest'
-import type { RequestResult } from '#client/link/room/requests.ts'
+import type { RequestResult } from '#client/room/requests.ts'
 import { createActionQueue } from '#client/model/student/action-queue.ts'
 
 function setUp({ isLive = true, result = { ok: true } as RequestResult } = {}) {

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import type { RequestResult } from '#client/link/room/requests.ts'
+import type { RequestResult } from '#client/room/requests.ts'
 import {
   SLIDER_DEBOUNCE_MS,
   buildSliders,

@@ -4,7 +4,7 @@ import { ANIMATED_PACKETS_MAX } from '#client/model/student/packet-animations.ts
 import { createStudentModel } from '#client/model/student/student.ts'
 import type { StudentModel } from '#client/model/student/student.ts'
 import type { ActionOutcome } from '#client/model/student/student-round.ts'
-import { loadMission } from '#client/localized/missions.ts'
+import { loadMission } from '#client/loader/missions.ts'
 import { election } from '#shared/missions/election/index.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import type { VisibleFact } from '#shared/seat/visibility.ts'

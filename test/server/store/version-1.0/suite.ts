@@ -4,8 +4,8 @@
 
 import { readFileSync } from 'node:fs'
 import { afterAll, beforeAll, beforeEach, expect, test, vi } from 'vitest'
-import { fetchSeatings } from '#client/link/api/rounds.ts'
-import { createPieceWriter, fetchClassWork } from '#client/link/api/work.ts'
+import { fetchSeatings } from '#client/api/rounds.ts'
+import { createPieceWriter, fetchClassWork } from '#client/api/work.ts'
 import { uploadCachedResults } from '#client/model/grading/term-cache.ts'
 import { loadRecordingById, loadRecordingText } from '#client/pages/replay/load.ts'
 import type { LoadState } from '#client/pages/replay/load.ts'

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { createLocalConnection } from '#client/link/room/local-connection.ts'
+import { createLocalConnection } from '#client/room/local-connection.ts'
 import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import { FACTS_MAX, hasRoomForMove, MOVES_MAX, MOVES_PER_SECOND_MAX } from '#shared/lesson/homework/limits.ts'
 import { replayAttemptInSteps } from '#shared/lesson/homework/play.ts'

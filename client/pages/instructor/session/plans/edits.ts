@@ -8,7 +8,7 @@ import { PUZZLE_MINUTES } from '#shared/lesson/sessions/puzzle-step.ts'
 import { findTopic } from '#shared/lesson/topics.ts'
 import type { TextSlide } from '#shared/classroom/session/slides.ts'
 import { splitDeck } from '#shared/lesson/markup/deck.ts'
-import type { DraftCue, LessonDraft } from '../../../../link/storage/lesson-drafts.ts'
+import type { DraftCue, LessonDraft } from '../../../../storage/lesson-drafts.ts'
 import { EMPTY_QUESTION, withoutEmptyOptions } from '../../lesson/material/parts.tsx'
 
 const PUZZLE_DEFAULT = 'stale-read'

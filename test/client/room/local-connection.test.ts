@@ -1,0 +1,77 @@
+import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
+import { createLocalConnection } from '#client/room/local-connection.ts'
+import type { LocalRound } from '#client/room/local-connection.ts'
+import { MOVES_PER_SECOND_MAX } from '#shared/lesson/homework/limits.ts'
+import { createSettings } from '#shared/recording/header.ts'
+import { missions } from '#shared/missions/index.ts'
+import { LEVELS } from '#shared/sim/model/types.ts'
+import { partial } from '../../helpers/partial.ts'
+
+test.each(LEVELS)('solo practice at %s sends metrics at the end, and earlier only at L3', async level => {
+  const mission = missions['election']!
+  const settings = createSettings(mission, 7, 3, 6_000_000, level, ['student', 'bot', 'bot'])
+  const updates: string[] = []
+  const link = createLocalConnection(
+    { mission, seed: 7, settings, steps: [], seat: 0, name: 'Ann', cluster: 'Practice' },
+    {
+      metrics: () => {
+        updates.push(link.sim.world.ended ? 'at the end' : 'before')
+      },
+    },
+    () => undefined,
+  )
+  await Promise.resolve()
+  link.end()
+  link.close()
+  expect(updates).toEqual(level === 'L3' ? ['before', 'at the end'] : ['at the end'])
+})
+
+describe('a round in the page', () => {
+  const action = { kind: 'set-timeout', timeoutMs: 30_000 }
+  beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] }))
+  afterEach(() => void vi.useRealTimers())
+
+  async function start(options: Partial<LocalRound> = {}) {
+    const mission = missions['election']!
+    const settings = createSettings(mission, 7, 3, 60_000, 'L2', ['student', 'bot', 'bot'])
+    const round = { mission, seed: 7, settings, steps: [], seat: 0, name: 'Ann', cluster: 'Practice', ...options }
+    const link = createLocalConnection(round, {}, () => undefined)
+    onTestFinished(() => link.close())
+    await Promise.resolve()
+    return link
+  }
+
+  test('skips the time in which the laptop slept', async () => {
+    const link = await start()
+    const now = vi.spyOn(performance, 'now').mockReturnValue(performance.now() + 30_000)
+    link.pause(true)
+    now.mockRestore()
+    expect(link.sim.world.nowMs).toBe(0)
+  })
+
+  test('resumes after a reload with its moves, and stays paused', async () => {
+    const inputs = [{ kind: 'act', seat: 0, atMs: 1_000, action } as const]
+    const link = await start({ played: { inputs, untilMs: 2_000 } })
+    vi.advanceTimersByTime(3_000)
+    expect([link.inputs, link.lobby.value]).toMatchObject([inputs, { paused: true, elapsedMs: 2_000 }])
+  })
+
+  test('accepts no more moves in a second than homework may have', async () => {
+    const link = await start()
+    for (let n = 0; n < MOVES_PER_SECOND_MAX; n++) void link.request('act', { action })
+    expect(await link.request('act', { action })).toMatchObject({ ok: false })
+    expect(link.inputs).toHaveLength(MOVES_PER_SECOND_MAX)
+  })
+
+  test('stops a retry at its card, and takes the first action there as the choice', async () => {
+    const onChoice = vi.fn<() => void>()
+    const script = { inputs: [], fromMs: 1_000, stopAtMs: 2_000, endMs: 9_000, tooEarlyReason: 'Not yet.', onChoice }
+    const link = await start({ script: partial(script) })
+    expect(await link.request('act', { action })).toEqual({ ok: false, reason: 'Not yet.' })
+    vi.advanceTimersByTime(4_000)
+    for (let n = 0; n < 2; n++) await link.request('act', { action })
+    expect([link.inputs, onChoice.mock.calls]).toMatchObject([[{ atMs: 2_000 }, { atMs: 2_000 }], [[action]]])
+    vi.advanceTimersByTime(20_000)
+    expect(link.lobby.value).toMatchObject({ phase: 'debrief', elapsedMs: 9_000 })
+  })
+})

@@ -1,0 +1,70 @@
+import { deflateRawSync } from 'node:zlib'
+import { expect, test } from 'vitest'
+import { readSessionFile, decodeSessionFragment } from '#client/storage/lesson-plans.ts'
+import { formatSessionPlanError } from '#client/pages/instructor/session/plans/format-error.ts'
+import { CUES_MAX } from '#shared/classroom/session/plan.ts'
+import { encodeSessionPlan, parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
+import { conceptsLecture as lesson, firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
+import { missionTopics } from '#shared/lesson/topics.ts'
+
+const missionLessons = missionTopics.map(({ id }) => missionLesson(id))
+const withStep = (step: object): string =>
+  JSON.stringify({ ...lesson, steps: [lesson.steps[0], { ...lesson.steps[1], ...step }] })
+const slide = { kind: 'text', title: 'Long', markdown: 'ñ'.repeat(1_500) }
+const question = { kind: 'question', text: 'Safe?', options: ['Yes', 'No'] }
+
+test('a plan round-trips through a file', async () => {
+  for (const plan of [lesson, firstLesson, ...missionLessons, { ...lesson, title: 'Año “2”' }]) {
+    expect(await readSessionFile(new Blob([`\uFEFF${encodeSessionPlan(plan)}`]))).toEqual({ ok: true, plan })
+  }
+})
+
+test('rejects a link that was cut off', async () => {
+  const fragment = `#session=${deflateRawSync(JSON.stringify(lesson)).toString('base64url')}`
+  expect(await decodeSessionFragment(fragment.slice(0, -9))).toBeNull()
+})
+
+test('reads a plan whose steps name a script, as earlier versions wrote them', () =>
+  expect(parseSessionPlan(withStep({ script: 'first-concepts' }))).toEqual({
+    ok: true,
+    plan: { ...lesson, steps: lesson.steps.slice(0, 2) },
+  }))
+
+test.each([
+  ['a picture', '\u0089PNG', 'a JSON file was expected'],
+  ['a chaos plan', '{"format":"netsplit-plan/1"}', 'its "format" must be "netsplit-session/1"'],
+  ['nothing', 'null', 'its "format" must be'],
+  ['no steps', JSON.stringify({ ...lesson, steps: [] }), 'The lesson: "steps" must have at least 1 entry.'],
+  ['no minutes', withStep({ minutes: 0 }), 'Step 2: "minutes" must be 1 or more.'],
+  ['half minutes', withStep({ minutes: 1.5 }), 'Step 2: "minutes" must be a whole number.'],
+  ['a speech', withStep({ say: 'x'.repeat(201) }), 'Step 2: "say" may have 200 characters at most.'],
+  ['a slip of the pen', withStep({ minuts: 3 }), 'Step 2 must not have a field "minuts".'],
+  ['another kind', withStep({ cues: [{ kind: 'film' }] }), 'Step 2, item 1: "kind" must be one of: card, sheet,'],
+  [
+    'an empty slide',
+    withStep({ cues: [slide, { ...slide, title: ' ', markdown: '' }] }),
+    'item 2: "title" must not be empty.',
+  ],
+  ['one option', withStep({ cues: [{ ...question, options: ['Yes'] }] }), '"options" must have at least 2 entries.'],
+  ['equal options', withStep({ cues: [{ ...question, options: ['Yes', 'Yes '] }] }), 'the same entry twice'],
+  [
+    'an answer that is no option',
+    withStep({ cues: [{ ...question, right: { option: 2, why: '' } }] }),
+    '"right.option" must be 1 or less.',
+  ],
+  [
+    'another card',
+    withStep({ cues: [{ kind: 'card', card: 'zab' }] }),
+    'Step 2, item 1: there is no card "zab". Use one of: definition,',
+  ],
+  [
+    'a mission to come',
+    JSON.stringify({ ...lesson, mission: { ...lesson.mission, missionId: 'warp' } }),
+    'no mission "warp"',
+  ],
+  ['more than a message holds', withStep({ cues: Array.from({ length: CUES_MAX }, () => slide) }), '60 kB'],
+  ['a book', ' '.repeat(300_000), 'too large'],
+])('rejects %s with an explanation', (_what, text, expected) => {
+  const result = parseSessionPlan(text)
+  expect(result.ok || formatSessionPlanError(result.error)).toContain(expected)
+})

@@ -1,0 +1,77 @@
+import { beforeEach, describe, expect, test, vi } from 'vitest'
+
+const WON = { attempt: ['drop b'], win: ['drop a'], stars: 2, wasHelped: true }
+
+const stored = new Map<string, string>()
+let isFull = false
+beforeEach(() => {
+  stored.clear()
+  isFull = false
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => stored.get(key) ?? null,
+    removeItem: (key: string) => stored.delete(key),
+    setItem(key: string, value: string) {
+      if (isFull) throw new Error('The quota is exceeded.')
+      stored.set(key, value)
+    },
+  })
+  return () => void vi.unstubAllGlobals()
+})
+
+function openTab() {
+  vi.resetModules()
+  return import('#client/storage/progress.ts')
+}
+
+describe('the stored progress', () => {
+  test('takes over the entries of earlier versions', async () => {
+    stored.set('netsplit-puzzles', JSON.stringify({ 'stale-read': WON }))
+    stored.set('netsplit-played', 'heartbeat election:3::1')
+    stored.set('netsplit-coached', 'election lease:worker')
+    const tab = await openTab()
+    tab.addProgress({ lastPlayed: 'gc-pause' })
+    expect([...stored.keys()]).toEqual(['netsplit-progress'])
+    expect((await openTab()).loadProgress()).toEqual({
+      puzzles: { 'stale-read': WON },
+      rounds: { 'heartbeat:guided': 0, 'election:guided': 3, 'election:challenge': 1 },
+      coached: ['election', 'lease:worker'],
+      termsSeen: [],
+      lastPlayed: 'gc-pause',
+    })
+  })
+
+  test('gains a win from a tab that still runs an earlier version', async () => {
+    const tab = await openTab()
+    tab.updatePuzzleProgress('stale-read', { attempt: WON.attempt })
+    stored.set('netsplit-puzzles', JSON.stringify({ 'stale-read': WON }))
+    expect(tab.loadPuzzleProgress('stale-read')).toEqual(WON)
+  })
+
+  test('keeps the most stars of two tabs', async () => {
+    const [first, second] = [await openTab(), await openTab()]
+    first.addProgress({ rounds: { a: 1 } })
+    second.addProgress({ rounds: { a: 3, b: 0 } })
+    first.addProgress({ rounds: { a: 2 } })
+    expect(second.loadProgress().rounds).toEqual({ a: 3, b: 0 })
+  })
+
+  test('lasts in the page, and leaves the old entries alone, if the browser refuses it', async () => {
+    stored.set('netsplit-coached', 'cap')
+    isFull = true
+    const tab = await openTab()
+    tab.addProgress({ coached: ['paxos'] })
+    expect(tab.loadProgress().coached).toEqual(['cap', 'paxos'])
+    expect((await openTab()).loadProgress().coached).toEqual(['cap'])
+  })
+
+  test.each(['{', 'null', '{"puzzles":7,"rounds":null,"coached":{},"lastPlayed":1}'])('is empty for %s', async text => {
+    stored.set('netsplit-progress', text)
+    expect((await openTab()).loadProgress()).toEqual({
+      puzzles: {},
+      rounds: {},
+      coached: [],
+      termsSeen: [],
+      lastPlayed: null,
+    })
+  })
+})
