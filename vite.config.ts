@@ -67,7 +67,8 @@ export default defineConfig(({ command }) => {
       port: 5173,
       proxy: {
         '/colyseus': { target: server, ws: true, rewrite: path => path.replace(/^\/colyseus/, '') },
-        '/api': { target: server },
+        // The modules of client/api have the same prefix as the server's routes.
+        '^/api/(?![\\w-]+\\.ts($|\\?))': { target: server },
       },
     },
   }
