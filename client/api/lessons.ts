@@ -1,6 +1,6 @@
 // Requests for the lessons that are saved with a class. They need an instructor's key.
 
-import type { SessionPlan } from '#shared/classroom/session/plan.ts'
+import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { fetchClassJson } from './http.ts'
 import type { ClassAccess, ApiResult } from './http.ts'
 
@@ -8,7 +8,7 @@ import type { ClassAccess, ApiResult } from './http.ts'
 export const fetchLessons = (access: ClassAccess): Promise<ApiResult<string[]>> => fetchClassJson(access, '/lessons')
 
 /** Saves a lesson in place of any with the same title. */
-export const postLesson = (access: ClassAccess, plan: SessionPlan): Promise<ApiResult<null>> =>
+export const postLesson = (access: ClassAccess, plan: LessonPlan): Promise<ApiResult<null>> =>
   fetchClassJson(access, '/lessons', { method: 'POST', body: plan })
 
 export const deleteLesson = (access: ClassAccess, title: string): Promise<ApiResult<null>> =>

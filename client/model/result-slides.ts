@@ -1,8 +1,8 @@
 // The order of the result slides, for both the instructor view and the projector view.
 
 import { isCentral } from '#shared/analysis/incidents/ranking.ts'
-import { RESULT_PARTS } from '#shared/classroom/session/slides.ts'
-import type { ResultPart, ResultSlide } from '#shared/classroom/session/slides.ts'
+import { RESULT_PARTS } from '#shared/classroom/lesson/slides.ts'
+import type { ResultPart, ResultSlide } from '#shared/classroom/lesson/slides.ts'
 import type { ClassStory } from '#shared/review/story/class-stories.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Stage } from '#shared/sim/model/types.ts'

@@ -1,7 +1,7 @@
 // Stores the unsaved edits of lessons in the browser, one draft for each lesson that was opened in the editor.
 
 import { signal } from '@preact/signals'
-import type { Cue, SessionPlan } from '#shared/classroom/session/plan.ts'
+import type { Cue, LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { upgradeLessonDraft } from '#shared/sim/model/stored-names.ts'
 import { sameJson } from '#shared/util/json.ts'
 import { tryOr, writeItem } from './safe-storage.ts'
@@ -11,9 +11,9 @@ export type DraftCue = Cue & { origin?: number }
 
 export interface LessonDraft {
   /** The lesson as it was opened. */
-  base: SessionPlan
+  base: LessonPlan
   /** The edited lesson, which may be invalid. Its cues are `DraftCue`s. */
-  plan: SessionPlan
+  plan: LessonPlan
   /** The selected cue, or a whole step. */
   selected: { step: number; cue?: number | undefined }
 }
@@ -29,10 +29,10 @@ const load = (fallback: readonly LessonDraft[]): readonly LessonDraft[] =>
 /** The drafts, newest first. If storage is unavailable, they last until the page is closed. */
 export const lessonDrafts = signal(load([]))
 
-export const findDraft = (base: SessionPlan): LessonDraft | undefined =>
+export const findDraft = (base: LessonPlan): LessonDraft | undefined =>
   lessonDrafts.value.find(draft => sameJson(draft.base, base))
 
-function replaceDraft(base: SessionPlan, ...added: LessonDraft[]): boolean {
+function replaceDraft(base: LessonPlan, ...added: LessonDraft[]): boolean {
   // Another tab may have stored the draft of another lesson.
   lessonDrafts.value = [...added, ...load(lessonDrafts.peek()).filter(draft => !sameJson(draft.base, base))]
   return writeItem(STORAGE_KEY, JSON.stringify(lessonDrafts.peek()))
@@ -41,4 +41,4 @@ function replaceDraft(base: SessionPlan, ...added: LessonDraft[]): boolean {
 /** Stores a draft in place of any with the same base. Returns false if storage is unavailable. */
 export const storeDraft = (draft: LessonDraft): boolean => replaceDraft(draft.base, draft)
 
-export const discardDraft = (base: SessionPlan): boolean => replaceDraft(base)
+export const discardDraft = (base: LessonPlan): boolean => replaceDraft(base)

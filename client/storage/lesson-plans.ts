@@ -1,8 +1,8 @@
 // Reads lessons from files, and from the links and the browser's storage in which version 1.1 saved them.
 
-import type { SessionPlan } from '#shared/classroom/session/plan.ts'
-import { parseSessionPlan, SESSION_TEXT_MAX } from '#shared/lesson/sessions/plan-file.ts'
-import type { SessionParseResult } from '#shared/lesson/sessions/plan-file.ts'
+import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import { parseLessonPlan, LESSON_TEXT_MAX } from '#shared/lesson/plans/plan-file.ts'
+import type { LessonParseResult } from '#shared/lesson/plans/plan-file.ts'
 import { loadItem, storeItem } from './safe-storage.ts'
 import { decodeFragment } from './packed-fragment.ts'
 
@@ -15,35 +15,35 @@ const importedTitlesKey = (code: string): string => `netsplit-imported-lessons-$
 const loadLines = (key: string): string[] => loadItem(key)?.split('\n') ?? []
 
 /** Returns the lessons in those texts that this version can parse. */
-export const parseSessionPlans = (texts: readonly string[]): SessionPlan[] =>
-  texts.map(parseSessionPlan).flatMap(parsed => (parsed.ok ? [parsed.plan] : []))
+export const parseLessonPlans = (texts: readonly string[]): LessonPlan[] =>
+  texts.map(parseLessonPlan).flatMap(parsed => (parsed.ok ? [parsed.plan] : []))
 
 /** Returns the browser's lessons that a class has yet to import, oldest first. */
-export function findBrowserLessons(code: string): SessionPlan[] {
+export function findBrowserLessons(code: string): LessonPlan[] {
   const imported = loadLines(importedTitlesKey(code))
-  return parseSessionPlans(loadLines(BROWSER_LESSONS_KEY))
+  return parseLessonPlans(loadLines(BROWSER_LESSONS_KEY))
     .filter(({ title = '' }) => !imported.includes(title))
     .toReversed()
 }
 
 /** Records that a class has one of the browser's lessons, so that it stays deleted if it is deleted there. */
-export function markImported(code: string, { title = '' }: SessionPlan): void {
+export function markImported(code: string, { title = '' }: LessonPlan): void {
   const key = importedTitlesKey(code)
   storeItem(key, [...loadLines(key), title].join('\n'))
 }
 
 /** Parses the plan in a `#session=` fragment. Returns null if the fragment cannot be decoded. Never rejects. */
-export async function decodeSessionFragment(hash: string): Promise<SessionParseResult | null> {
+export async function decodeLessonFragment(hash: string): Promise<LessonParseResult | null> {
   const text = await decodeFragment(PREFIX, hash)
-  return text === null ? null : parseSessionPlan(text)
+  return text === null ? null : parseLessonPlan(text)
 }
 
 /** Parses the plan in a local file. Returns null if the file cannot be read. Never rejects. */
-export async function readSessionFile(file: Blob): Promise<SessionParseResult | null> {
+export async function readLessonFile(file: Blob): Promise<LessonParseResult | null> {
   // One byte over the limit is enough to detect that the file is too large.
   const text = await file
-    .slice(0, 4 * SESSION_TEXT_MAX + 1)
+    .slice(0, 4 * LESSON_TEXT_MAX + 1)
     .text()
     .catch(() => null)
-  return text === null ? null : parseSessionPlan(text)
+  return text === null ? null : parseLessonPlan(text)
 }

@@ -12,7 +12,7 @@ import type { BrowserMessage } from '#shared/wire/parse.ts'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
 import { PUBLIC_LINK_NETWORK } from '../infra/networks.ts'
 import { ClassLog } from '../round/class-log.ts'
-import type { Page } from '../round/page.ts'
+import type { Page } from '../round/connection.ts'
 import type { Round } from '../round/round.ts'
 import { readInBatches } from '../store/read-in-batches.ts'
 import { StoreError } from '../store/types.ts'
@@ -106,7 +106,7 @@ export class ClassSession implements CommandContext {
   readonly #joinQueues = new KeyedQueues()
   readonly #config: ClassSessionOptions
   /** The progress of the session plan that the instructors were last sent. */
-  #sentSession: ClassRecord['session']
+  #sentLesson: ClassRecord['session']
   readonly commandDeduplicator: CommandDeduplicator = new CommandDeduplicator(this)
   readonly rounds: RoundLifecycle = new RoundLifecycle(this)
   readonly roundLoader: RoundLoader
@@ -173,8 +173,8 @@ export class ClassSession implements CommandContext {
     return this.#config.roundListener
   }
   changed(when?: 'soon'): void {
-    if (this.#sentSession !== this.record.session) this.#sendPlans(this.connections.instructors.values())
-    this.#sentSession = this.record.session
+    if (this.#sentLesson !== this.record.session) this.#sendPlans(this.connections.instructors.values())
+    this.#sentLesson = this.record.session
     this.events.changed(when)
   }
   requestBackfill(): void {

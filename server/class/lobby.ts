@@ -10,9 +10,9 @@ import type { ClassRecord, SeatedCluster } from '#shared/classroom/class-record.
 import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
 import { isCounted } from '#shared/classroom/counted-rounds.ts'
 import { isPracticeRound, roundNumberOf } from '#shared/classroom/practice.ts'
-import { isPracticeNext } from '#shared/lesson/sessions/cues.ts'
-import { isBetweenLessons } from '#shared/lesson/sessions/ending.ts'
-import type { ActiveSlide } from '#shared/classroom/session/slides.ts'
+import { isPracticeNext } from '#shared/lesson/plans/cues.ts'
+import { isBetweenLessons } from '#shared/lesson/plans/ending.ts'
+import type { ActiveSlide } from '#shared/classroom/lesson/slides.ts'
 import {
   LobbyCluster,
   LobbyParameter,

@@ -2,7 +2,7 @@
 // The puzzles load on demand, so that the demo class does not download them.
 
 import type { CommandOrigin } from '#shared/classroom/class-record.ts'
-import type { SessionPlan } from '#shared/classroom/session/plan.ts'
+import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import {
   openPrediction,
   openPuzzleOf,
@@ -10,7 +10,7 @@ import {
   showAttack,
   shownAttackOf,
   winsOf,
-} from '#shared/lesson/sessions/puzzle-step.ts'
+} from '#shared/lesson/plans/puzzle-step.ts'
 import { topics } from '#shared/lesson/topics.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { MessagesToServer } from '#shared/wire/messages.ts'
@@ -21,10 +21,10 @@ import type { Questions } from './questions.ts'
 
 type Dependencies = Pick<ClassContext, 'record' | 'recordStore'>
 
-const loadPuzzles = () => import('#shared/lesson/sessions/puzzle-rematch.ts')
+const loadPuzzles = () => import('#shared/lesson/plans/puzzle-rematch.ts')
 
 /** Returns whether this version has all puzzles of a plan. Those of the built-in plans need no look-up. */
-export async function hasAllPuzzles({ steps }: SessionPlan): Promise<boolean> {
+export async function hasAllPuzzles({ steps }: LessonPlan): Promise<boolean> {
   const ids = steps
     .flatMap(({ cues }) => cues.flatMap(cue => (cue.kind === 'puzzle' ? cue.puzzle : [])))
     .filter(id => !topics.some(topic => topic.lessonPuzzle === id))
@@ -71,7 +71,7 @@ export async function askForPrediction(
 ): Promise<ServerError | null> {
   const loaded = await loadAttack(context)
   if (loaded === null) return { code: 'puzzle-closed' }
-  const { createPrediction } = await import('#shared/lesson/sessions/puzzle-prediction.ts')
+  const { createPrediction } = await import('#shared/lesson/plans/puzzle-prediction.ts')
   const prediction = createPrediction(loaded.games, loaded.attack, context.recordStore.wallMs() >>> 0)
   return context.questions.open(commandId, record => openPrediction(record, prediction))
 }

@@ -19,7 +19,7 @@ import { inputsOf } from '#shared/recording/format.ts'
 import { applyChange, applyChangeSilently } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 import { NotStoredError } from '../round/class-log.ts'
-import type { Page } from '../round/page.ts'
+import type { Page } from '../round/connection.ts'
 import type { IdempotencyKey, ClusterLog } from '../round/class-log.ts'
 
 /** Minimum interval between tally updates to instructors, in wall-clock ms. */

@@ -1,6 +1,6 @@
 import { missions } from '#platform'
 import type { ClassChange, ClassRecord, RecordUpdate, Student } from '#shared/classroom/class-record.ts'
-import { syncSession } from '#shared/lesson/sessions/transitions.ts'
+import { syncLesson } from '#shared/lesson/plans/transitions.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import { SerialQueue } from '../infra/serial-queue.ts'
@@ -196,7 +196,7 @@ export class RecordStore {
   async #persist(changed: ClassRecord): Promise<ClassChange> {
     // A change that starts or ends a round advances the session plan in the same write.
     const nowMs = this.wallMs()
-    const record = syncSession(missions, this.#reconcile(changed), nowMs)
+    const record = syncLesson(missions, this.#reconcile(changed), nowMs)
     try {
       return await writeRecord(this.#class, this.#record, record, nowMs)
     } catch (error) {

@@ -11,7 +11,7 @@ import { DEMO_MISSION_ID } from '#shared/wire/demo.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
-import type { Page } from '../round/page.ts'
+import type { Page } from '../round/connection.ts'
 
 /**
  * `careful` students follow the protocol. An `impatient` one stops waiting for a quorum, a `slipping` one now and then

@@ -4,12 +4,12 @@
 
 import { isDeepStrictEqual, nextTurn } from '#platform'
 import { seatOf } from '#shared/classroom/seats.ts'
-import type { CuePosition, SessionPlan } from '#shared/classroom/session/plan.ts'
-import type { ResultPart } from '#shared/classroom/session/slides.ts'
+import type { CuePosition, LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import type { ResultPart } from '#shared/classroom/lesson/slides.ts'
 import { questionOn } from '#shared/review/story/class-stories.ts'
 import { formatStoredStory, STORY_BATCHES } from '#shared/review/story/stored-story.ts'
-import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
-import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+import { cueAt, cuePositionsOf } from '#shared/lesson/plans/cues.ts'
+import { firstLesson } from '#shared/lesson/plans/presets.ts'
 import { missionRegistry } from '#shared/missions/registry.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
@@ -29,7 +29,7 @@ import type { Self as QuorumStoreSelf } from '#shared/missions/quorum-store/stat
 export const TOUR_SEED = 2
 /** The rounds end soon after the first partition has healed, so that a jump over one takes only a few seconds. */
 const ROUND_MINUTES = 4
-const PLAN: SessionPlan = {
+const PLAN: LessonPlan = {
   ...firstLesson,
   steps: firstLesson.steps.map(step => ({
     ...step,

@@ -10,7 +10,7 @@ import { JoinRefused, checkPermission } from '../class/attendance/admission.ts'
 import type { Identity } from '../class/attendance/admission.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { writeLobby } from '../class/lobby.ts'
-import type { Page } from '../round/page.ts'
+import type { Page } from '../round/connection.ts'
 import { SerialQueue } from '../infra/serial-queue.ts'
 
 const parseMessage = createMessageParser(missions)

@@ -2,8 +2,8 @@
 
 import express from 'express'
 import type { Express, Request, Response } from 'express'
-import { SAVED_LESSONS_MAX, SESSION_BYTES_MAX } from '#shared/classroom/session/plan.ts'
-import { parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
+import { SAVED_LESSONS_MAX, LESSON_BYTES_MAX } from '#shared/classroom/lesson/plan.ts'
+import { parseLessonPlan } from '#shared/lesson/plans/plan-file.ts'
 import { RateLimiter } from '../infra/rate-limiter.ts'
 import { tooManyRequestsError } from '../infra/refusal.ts'
 import type { ClassRow } from '../store/types.ts'
@@ -18,7 +18,7 @@ const REQUESTS = { points: 2 * SAVED_LESSONS_MAX, windowS: 60 }
 export function lessonRoutes(router: Express, { store, access }: RouteDependencies): void {
   const requests = new RateLimiter(REQUESTS)
   // As text, so that only an instructor's request is parsed.
-  const text = express.text({ limit: SESSION_BYTES_MAX, type: 'application/json' })
+  const text = express.text({ limit: LESSON_BYTES_MAX, type: 'application/json' })
 
   async function authorize(request: Request, response: Response): Promise<ClassRow> {
     const row = await access.requireInstructor(request, response)
@@ -33,7 +33,7 @@ export function lessonRoutes(router: Express, { store, access }: RouteDependenci
 
   router.post(PATH, text, async (request, response) => {
     const row = await authorize(request, response)
-    const parsed = parseSessionPlan(String(request.body))
+    const parsed = parseLessonPlan(String(request.body))
     if (!parsed.ok || parsed.plan.title === undefined) return sendError(response, 400, { code: 'unreadable-request' })
     const lesson = { title: parsed.plan.title, body: JSON.stringify(parsed.plan) }
     if (await store.guardedByKey(row).saveLesson(row.classId, lesson, SAVED_LESSONS_MAX)) response.status(204).end()

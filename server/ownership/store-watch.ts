@@ -13,7 +13,7 @@ import type { StorageUsage, Store } from '../store/types.ts'
 import type { ClassRegistry } from './class-registry.ts'
 import type { ServerCluster } from './server-cluster.ts'
 import { scaleTimeout } from '../infra/timeouts.ts'
-import type { Page } from '../round/page.ts'
+import type { Page } from '../round/connection.ts'
 import { MB } from '../store/limits.ts'
 
 const POLL_INTERVAL_MS = scaleTimeout(1_000)

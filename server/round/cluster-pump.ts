@@ -2,7 +2,7 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import { getOrInsert } from '#shared/util/collections.ts'
 import { LoopShare } from '../infra/loop-share.ts'
 import type { Cluster } from './cluster/cluster.ts'
-import type { SeatPages } from './seat-pages.ts'
+import type { SeatPages } from './seat-views.ts'
 import type { CancelTimer, Clock } from '../infra/clock.ts'
 
 /** Maximum timer delay. When such a timer fires, the next wake-up is computed again. */

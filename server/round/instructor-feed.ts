@@ -7,7 +7,7 @@ import type { InstructorCluster, ActivePlan, ClusterSummary, MessagesToClient } 
 import type { LoopShare } from '../infra/loop-share.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import { LiveIncidents } from './live-incidents.ts'
-import type { Page } from './page.ts'
+import type { Page } from './connection.ts'
 import type { CancelTimer, Clock } from '../infra/clock.ts'
 
 /**

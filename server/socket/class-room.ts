@@ -25,7 +25,7 @@ import { LoopShare } from '../infra/loop-share.ts'
 import { inputsCounter } from '../infra/metrics.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import type { ClassRoomOptions } from '../ownership/restore.ts'
-import type { Page } from '../round/page.ts'
+import type { Page } from '../round/connection.ts'
 import { scaleTimeout } from '../infra/timeouts.ts'
 
 const parseMessage = createMessageParser(missions)

@@ -5,8 +5,8 @@ import type { LessonSummary, RoundSummary } from './history.ts'
 import type { PackedSeatings, Seating } from './seatings.ts'
 import type { StageSettings } from '../sim/model/stages.ts'
 import type { Level, PlayedBy, SimMs, Seed, Stage } from '../sim/model/types.ts'
-import type { RunningSession } from './session/plan.ts'
-import type { ActiveSlide } from './session/slides.ts'
+import type { RunningLesson } from './lesson/plan.ts'
+import type { ActiveSlide } from './lesson/slides.ts'
 import type { StoredResults } from './stored-results.ts'
 import type { Phase } from './phase.ts'
 import type { PastVote, Question } from './questions/question.ts'
@@ -87,7 +87,7 @@ export interface ClassRecord {
   /** Set while the projector view is blank. The students' pages and all timers go on. */
   isProjectorBlank?: true
   /** The session plan that the class follows. */
-  session?: RunningSession
+  session?: RunningLesson
   /** Present from when the class is given the public link with this origin until its lesson ends. Time in Unix ms. */
   publicLink?: { url: string; closesAtMs: number }
   /** Whether one browser may take several seats. Seats that are already taken are unaffected. */

@@ -3,7 +3,7 @@
 
 import type { Stage } from '../sim/model/types.ts'
 import type { MistakeCount } from './mistake-counts.ts'
-import type { SessionPlan } from './session/plan.ts'
+import type { LessonPlan } from './lesson/plan.ts'
 
 /**
  * Maximum number of round summaries, and separately of lessons: several terms. An older round is still listed and can
@@ -32,7 +32,7 @@ export interface RoundSummary {
   mistakes?: readonly MistakeCount[]
 }
 
-export interface LessonSummary extends Pick<SessionPlan, 'ready' | 'title'> {
+export interface LessonSummary extends Pick<LessonPlan, 'ready' | 'title'> {
   missionId: string
   /** Unix ms. */
   beganMs: number

@@ -19,12 +19,12 @@ import type { NodeBadge } from '../sim/model/view/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Disclosure, CorrectAnswer, VotedStory } from '../classroom/questions/question.ts'
 import type { QuestionView } from './question.ts'
-import type { ActiveSlide, Slide } from '../classroom/session/slides.ts'
+import type { ActiveSlide, Slide } from '../classroom/lesson/slides.ts'
 import type { Rejection } from './rejection.ts'
 import type { ServerError, ServerReason } from './errors.ts'
 import type { SimVersions } from '../recording/format.ts'
 import type { MetricsUpdate } from '../analysis/recent-metrics.ts'
-import type { CueOrigins, CuePosition, RunningSession, SessionPlan } from '../classroom/session/plan.ts'
+import type { CueOrigins, CuePosition, RunningLesson, LessonPlan } from '../classroom/lesson/plan.ts'
 
 /**
  * What to do if a typed name is that of an absent student. `ask` refuses, so that the page can ask whether the user is
@@ -163,7 +163,7 @@ export type InstructorCommand =
   | { kind: 'projector-faults'; hidden: boolean }
   /** Ends the class permanently. */
   | { kind: 'close' }
-  | SessionCommand
+  | LessonCommand
   | PuzzleCommand
 
 /** Allowed simulation speeds. The fastest is available only at help level L3, where no student has to keep up. */
@@ -191,7 +191,7 @@ export interface MessagesToClient extends SeatMessages {
    */
   plan: { plan: FaultPlan | null }
   /** To instructors, on joining and on change: the session plan that the class follows. */
-  session: SessionUpdate
+  session: LessonUpdate
   /** To instructors: the full state and history of every cluster in the round. */
   instructorView: { round: number; mission: string; level: Level; clusters: InstructorCluster[] }
   /**
@@ -433,7 +433,7 @@ export const JOIN_ERROR_CODES = {
 } as const
 
 /** Instructor commands that control the session plan and the slides. */
-export type SessionCommand =
+export type LessonCommand =
   /**
    * Shows a slide in the projector view and on student pages, between rounds. Null returns to the usual screen for the
    * class's phase.
@@ -445,9 +445,9 @@ export type SessionCommand =
    * Starts a session plan at its first cue (a slide, round or other item of a step) and starts its clock. Null ends the
    * session, and closes the public link unless a round goes on or the instructor only chooses another (`isChange`).
    */
-  | { kind: 'session'; plan: SessionPlan | null; isChange?: true | undefined }
+  | { kind: 'session'; plan: LessonPlan | null; isChange?: true | undefined }
   /** Replaces the plan of the running session, which keeps its position, its clock and its played rounds. */
-  | { kind: 'session-edit'; plan: SessionPlan; origins: CueOrigins }
+  | { kind: 'session-edit'; plan: LessonPlan; origins: CueOrigins }
   /** Moves to a cue and performs it, between rounds. */
   | ({ kind: 'session-go' } & CuePosition)
   /** Briefs the session's latest round again, between rounds. */
@@ -462,7 +462,7 @@ type PuzzleCommand =
   | { kind: 'predict-attack' }
 
 /** The session state for instructors. `nowMs` is the server's clock, on which session and slide times are based. */
-interface SessionUpdate {
-  running: RunningSession | null
+interface LessonUpdate {
+  running: RunningLesson | null
   nowMs: number
 }

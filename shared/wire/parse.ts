@@ -18,7 +18,7 @@ import {
 } from '../classroom/limits.ts'
 import type { InstructorCommand, JoinOptions, MessagesToServer } from './messages.ts'
 import { singleLineTextSchema } from './single-line-text.ts'
-import { sessionCommandSchemas } from './session/schemas.ts'
+import { lessonCommandSchemas } from './lesson-plan.ts'
 import { RETENTION_OPTIONS } from './retention.ts'
 import { SHARE_DAYS_MAX } from './share.ts'
 import type { ShareRequest } from './share.ts'
@@ -132,7 +132,7 @@ const commandSchema = (plan: z.ZodType<FaultPlan>) =>
     z.strictObject({ kind: z.literal('scores'), live: z.boolean() }),
     z.strictObject({ kind: z.literal('projector-faults'), hidden: z.boolean() }),
     z.strictObject({ kind: z.literal('close') }),
-    ...sessionCommandSchemas,
+    ...lessonCommandSchemas,
   ]) satisfies z.ZodType<InstructorCommand>
 
 const action = z.custom<MessagesToServer['act']['action']>(

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { CLUSTERS_MAX } from '../classroom/limits.ts'
-import { STORY_INDEX_MAX } from '../classroom/session/slides.ts'
+import { STORY_INDEX_MAX } from '../classroom/lesson/slides.ts'
 import { EXPLANATION_LENGTH_MAX, OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX } from './question.ts'
 import { replaceControls, singleLineTextSchema } from './single-line-text.ts'
 

@@ -11,7 +11,7 @@ import { DEMO_CODE } from '#shared/wire/demo.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'
 import { texts as demoText } from '#text/demo'
 import { textsIn as joinTextIn } from '#text/join'
-import { texts as sessionText } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { closeLater, temporaryFolder } from '../helpers/cleanup.ts'
 import { isMissing } from '../helpers/needs.ts'
 import { expectOk, joinAt, openClassAt, removeStudentAt, startRound } from '../server/harness/classroom.ts'
@@ -217,14 +217,14 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
       await Promise.all([student, instructor].map(openOverlays))
       await pressUntil(student, '.debrief-buttons > :last-child', '.debrief-closing')
       await expectOk(control.command({ kind: 'show', slide: { kind: 'result', part: 'cause' } }))
-      await nextButton(instructor).getByText(accent(sessionText.next.vote)).click()
+      await nextButton(instructor).getByText(accent(lessonPlanText.next.vote)).click()
       const option = await projector.locator('.ballot span').first().innerText()
       await student.getByRole('button', { name: option }).click()
-      await instructor.getByRole('button', { name: accent(sessionText.next.answer) }).click()
+      await instructor.getByRole('button', { name: accent(lessonPlanText.next.answer) }).click()
       await projector.locator('.projector-vote.is-answer').waitFor()
       await expectNoEnglish()
 
-      await nextButton(instructor).getByText(accent(sessionText.results.story)).click()
+      await nextButton(instructor).getByText(accent(lessonPlanText.results.story)).click()
       await projector.locator('.projector-story').waitFor()
       await expectNoEnglish()
     })

@@ -1,6 +1,6 @@
 // Tours a class on the student's page, the instructor view and the projector view, in Spanish, which has the longer
 // texts. The three pages stay open from the lobby until the class is closed.
-import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+import { firstLesson } from '#shared/lesson/plans/presets.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { timestampsWorksheet } from '#shared/lesson/sheets/timestamps/sheet.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'

@@ -1,6 +1,6 @@
 // Tours the projector view during and after a round.
 
-import { STORY_FRAME_MAX } from '#shared/classroom/session/slides.ts'
+import { STORY_FRAME_MAX } from '#shared/classroom/lesson/slides.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { walkHall } from '../e2e/instructor/scripted-hall.ts'

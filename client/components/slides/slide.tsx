@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import type { Exercise } from '#shared/classroom/exercises.ts'
-import type { Slide } from '#shared/classroom/session/slides.ts'
+import type { Slide } from '#shared/classroom/lesson/slides.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'

@@ -1,7 +1,7 @@
 // A slide that the instructor wrote: fitted into the projector's 16:9 box, or as flowing text on a student's screen.
 
 import { useEffect, useRef } from 'preact/hooks'
-import type { TextSlide } from '#shared/classroom/session/slides.ts'
+import type { TextSlide } from '#shared/classroom/lesson/slides.ts'
 import { useFittedText } from '../hooks/use-fitted-text.ts'
 import { useLoaded } from '../hooks/use-loaded.ts'
 import { InstructorText } from './instructor-text.tsx'

@@ -16,11 +16,11 @@ import { StudentsDialog, takeStudentsRequestFromUrl } from './students/students-
 import { isOneScreenMode, toggleBlank, toggleOneScreenMode } from './frame/frame.tsx'
 import { handlerOf, useKeyActions } from '../../keys/bindings.ts'
 import { acceptRelayedPresses } from '../../keys/relay.ts'
-import { linkedSessionFragment, takeSessionFragmentFromUrl } from './session/session-link.ts'
+import { linkedLessonFragment, takeLessonFragmentFromUrl } from './lesson/plan-link.ts'
 import { lazyComponent, useLoaded } from '../../components/hooks/use-loaded.ts'
 import { ShareSheet } from './class/share.tsx'
 import './class/people.css'
-import './session/session.css'
+import './lesson/lesson.css'
 import { LobbyPage } from './lobby/lobby.tsx'
 import { MissingSecretPage, OpenClassPage } from './class/open-class.tsx'
 import { PublicLinkNotice } from './public-link/link-button.tsx'
@@ -36,7 +36,7 @@ import {
   takeClassFromUrl,
   currentClass,
 } from './state/class-secret.ts'
-import { LessonExports } from './session/lesson-links.tsx'
+import { LessonExports } from './lesson/lesson-links.tsx'
 import { setUrlCredential } from '../../storage/url-credential.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import { theme } from '../../model/theme.ts'
@@ -54,7 +54,7 @@ function releaseFocus(event: MouseEvent): void {
 /** Takes over a fault plan, a lesson or the public link's secret from the URL. */
 function takeFragment(): void {
   void takePlanFromUrl()
-  takeSessionFragmentFromUrl()
+  takeLessonFragmentFromUrl()
   if (!takeLinkSecretFromUrl()) return
   dueSheets.value = ['join-help']
   // The instructor has just restarted the server for the class that they had open.
@@ -90,7 +90,7 @@ function InClass({ code, secret }: { code: string; secret: string }) {
   const [session, setSession] = useState<InstructorSession | null>(null)
   useEffect(() => {
     const newSession = new InstructorSession(code, secret)
-    if (linkedSessionFragment.peek() !== null) newSession.sheet.value = 'session'
+    if (linkedLessonFragment.peek() !== null) newSession.sheet.value = 'session'
     else if (takeStudentsRequestFromUrl()) newSession.sheet.value = 'people'
     setSession(newSession)
     return () => newSession.close()
@@ -152,7 +152,7 @@ function PhasePage(props: SessionProps) {
   useWakeLock(lobby.phase === 'round')
   const showsHome = useShowsHome(props)
   const isOneScreen = isOneScreenMode.value
-  const oneScreen = useLoaded(() => (isOneScreen ? import('./session/one-screen.tsx') : undefined), [isOneScreen])
+  const oneScreen = useLoaded(() => (isOneScreen ? import('./lesson/one-screen.tsx') : undefined), [isOneScreen])
   useKeyActions(showsHome ? {} : { oneScreen: toggleOneScreenMode, blank: () => toggleBlank(props) })
   if (showsHome) return <LazyHome {...props} />
   if (isOneScreen) return oneScreen && <oneScreen.OneScreenView {...props} />
@@ -194,7 +194,7 @@ function Sheets({ session, lobby }: SessionProps) {
 }
 
 /** Loads the session plans sheet on demand, to keep the plan parser and editor out of the initial bundle. */
-const LazyPlansSheet = lazyComponent(async () => (await import('./session/plans/plans-sheet.tsx')).PlansSheet)
+const LazyPlansSheet = lazyComponent(async () => (await import('./lesson/plans/plans-sheet.tsx')).PlansSheet)
 
 const LazyGradingSetup = lazyComponent(async () => (await import('./students/grading-setup.tsx')).GradingSetupDialog)
 

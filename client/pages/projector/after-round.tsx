@@ -1,5 +1,5 @@
 import { useMemo } from 'preact/hooks'
-import type { ResultSlide } from '#shared/classroom/session/slides.ts'
+import type { ResultSlide } from '#shared/classroom/lesson/slides.ts'
 import type { ClassStory } from '#shared/review/story/class-stories.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'

@@ -2,7 +2,7 @@ import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { Identity } from './admission.ts'
-import type { Page } from '../../round/page.ts'
+import type { Page } from '../../round/connection.ts'
 import type { CancelTimer, Clock } from '../../infra/clock.ts'
 
 /** Maximum number of notices buffered while no instructor is connected. The oldest are dropped. */

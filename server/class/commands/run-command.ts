@@ -13,7 +13,7 @@ import {
 import { renameStudent } from '#shared/classroom/students.ts'
 import type { ClassChange, ClassRecord, CommandOrigin, RoundRecord } from '#shared/classroom/class-record.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
-import type { InstructorCommand, SessionCommand } from '#shared/wire/messages.ts'
+import type { InstructorCommand, LessonCommand } from '#shared/wire/messages.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { OwnedClass } from '../../round/recordings.ts'
 import type { DiskQuota } from '../resources/disk-quota.ts'
@@ -27,15 +27,15 @@ import { moveToSeat, sendInstructorMessage, setStandIn } from './roster.ts'
 import type { RosterContext } from './roster.ts'
 import { runRoundCommand } from './round-commands.ts'
 import {
-  beginSession,
+  beginLesson,
   blankProjector,
-  editSession,
+  editLesson,
   goToCue,
   repeatRound,
   shortenStep,
   showSlide,
-} from '#shared/lesson/sessions/transitions.ts'
-import type { SessionContext } from '#shared/lesson/sessions/transitions.ts'
+} from '#shared/lesson/plans/transitions.ts'
+import type { LessonContext } from '#shared/lesson/plans/transitions.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import type { RoundLifecycle } from '../round-lifecycle.ts'
@@ -44,24 +44,24 @@ import type { RoundLifecycle } from '../round-lifecycle.ts'
  * Runs a command that starts, edits or moves through the session plan (the agenda of a lesson), or changes the slide
  * shown. Resolves to null once persisted, or to the reason for refusal.
  */
-async function runSessionCommand(
+async function runLessonCommand(
   context: CommandContext,
   commandId: CommandOrigin,
-  command: SessionCommand,
+  command: LessonCommand,
 ): Promise<ServerError | null> {
   if ('plan' in command && command.plan !== null && !(await hasAllPuzzles(command.plan)))
     return { code: 'content-not-found' }
   const previousQuestion = context.record.question
   const refusal = await applyChange(context, commandId, record => {
     const connected = studentsToSeat(record, context.connectedIds)
-    return applySessionCommand(record, command, { missions, connected, nowMs: context.recordStore.wallMs() })
+    return applyLessonCommand(record, command, { missions, connected, nowMs: context.recordStore.wallMs() })
   })
   // A cue can ask a question, or dismiss one.
   if (context.record.question !== previousQuestion) context.questions.sendToAll()
   return refusal
 }
 
-function applySessionCommand(record: ClassRecord, command: SessionCommand, moment: SessionContext): ClassChange {
+function applyLessonCommand(record: ClassRecord, command: LessonCommand, moment: LessonContext): ClassChange {
   switch (command.kind) {
     case 'show':
       return showSlide(record, command.slide, moment.nowMs)
@@ -70,10 +70,10 @@ function applySessionCommand(record: ClassRecord, command: SessionCommand, momen
     case 'session': {
       const { publicLink: _closed, ...withoutLink } = record
       const closesLink = command.plan === null && command.isChange !== true && record.phase !== 'round'
-      return beginSession(closesLink ? withoutLink : record, command.plan, moment)
+      return beginLesson(closesLink ? withoutLink : record, command.plan, moment)
     }
     case 'session-edit':
-      return editSession(record, command, moment)
+      return editLesson(record, command, moment)
     case 'session-go':
       return goToCue(record, { step: command.step, cue: command.cue }, moment)
     case 'session-repeat':
@@ -165,7 +165,7 @@ export async function runCommand(
     case 'session-go':
     case 'session-repeat':
     case 'session-shorten':
-      return runSessionCommand(context, commandId, command)
+      return runLessonCommand(context, commandId, command)
     case 'close': {
       if (context.record.phase === 'round') return { code: 'round-in-progress' }
       const refusal = await applyChange(context, commandId, closeClass)

@@ -3,10 +3,10 @@ import { admissionOf, isAdmitted } from '#shared/classroom/admission.ts'
 import { findFloodIds } from '#shared/classroom/bulk-names.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import { setRoundCounted } from '#shared/classroom/counted-rounds.ts'
-import { suggestedHomeworkOf } from '#shared/lesson/sessions/ending.ts'
+import { suggestedHomeworkOf } from '#shared/lesson/plans/ending.ts'
 import { roundNumberOf } from '#shared/classroom/practice.ts'
 import { toRoster } from '#shared/classroom/students.ts'
-import { refreshMistakesSlide } from '#shared/lesson/sessions/transitions.ts'
+import { refreshMistakesSlide } from '#shared/lesson/plans/transitions.ts'
 import {
   parseEnrolment,
   parseGrade,

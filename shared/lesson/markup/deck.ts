@@ -1,5 +1,5 @@
-import { SLIDE_TITLE_LENGTH_MAX } from '../../classroom/session/slides.ts'
-import type { TextSlide } from '../../classroom/session/slides.ts'
+import { SLIDE_TITLE_LENGTH_MAX } from '../../classroom/lesson/slides.ts'
+import type { TextSlide } from '../../classroom/lesson/slides.ts'
 import { withoutHiddenSlides } from './hidden-slides.ts'
 import { scanMarkup, trimLines } from './syntax.ts'
 

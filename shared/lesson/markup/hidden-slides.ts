@@ -7,7 +7,7 @@
 //
 // In doubt it removes too much: if no dashes separate the slides of a text, one marker hides all of them.
 
-import type { TextSlide } from '../../classroom/session/slides.ts'
+import type { TextSlide } from '../../classroom/lesson/slides.ts'
 import { scanMarkup, textOfComment } from './syntax.ts'
 import type { Piece } from './syntax.ts'
 

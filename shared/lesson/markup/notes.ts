@@ -2,7 +2,7 @@
 // student or the projector view, so this also holds for what earlier versions stored.
 
 import type { Question } from '../../classroom/questions/question.ts'
-import type { Slide, TextSlide } from '../../classroom/session/slides.ts'
+import type { Slide, TextSlide } from '../../classroom/lesson/slides.ts'
 import { withoutHiddenSlides } from './hidden-slides.ts'
 import { scanMarkup, textOfComment, trimLines } from './syntax.ts'
 

@@ -43,7 +43,7 @@ export interface InvariantEntry extends Omit<InvariantText, 'sentence' | 'proof'
 }
 
 /** The parts of a lesson that join its text with numbers and facts. */
-interface LessonPlan {
+interface LessonParts {
   /** The id of the invariant or metric that each question of the debrief is about, in the catalogue's order. */
   questionFacts: readonly string[]
   /** The rows of each cue that has a table. */
@@ -110,7 +110,7 @@ interface MissionDefinition<S extends MissionTypes, M extends Mistake> extends P
   Mission<S>,
   'id' | 'version' | 'workload' | 'faults' | 'story'
 > {
-  lesson: LessonPlan
+  lesson: LessonParts
   stages: StagesDefinition<S>
   setup: Omit<MissionSetup<S>, 'speed' | 'nodes' | 'latency'> & Partial<MissionSetup<S>>
   protocol: ProtocolDefinition<S, M>
@@ -194,7 +194,7 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
   }
 }
 
-const completeLesson = (text: LessonText<never>, { questionFacts, cueRows }: LessonPlan): Lesson => ({
+const completeLesson = (text: LessonText<never>, { questionFacts, cueRows }: LessonParts): Lesson => ({
   ...text,
   cues: mapValues(text.cues, ({ table, ...cue }, id) =>
     table ? { ...cue, table: { ...table, rows: cueRows?.[id] ?? fail(`the cue "${id}" has no rows`) } } : cue,

@@ -71,20 +71,20 @@ const cue: Upgrade = value =>
     ? fields({ late: replace('short', 'skip') })({ ...value, kind: 'result', part: 'story' })
     : resultSlide(value)
 /** Steps used to name their built-in text in `script`. */
-const sessionStep: Upgrade = value => fields({ cues: each(cue) })(without('script')(value))
+const lessonStep: Upgrade = value => fields({ cues: each(cue) })(without('script')(value))
 /** Instructors used to choose whether clusters share a seed. */
-const sessionMission: Upgrade = value => without('sameSeed')(setup(value))
+const lessonMission: Upgrade = value => without('sameSeed')(setup(value))
 
 /** Upgrades the parsed JSON of a session plan. */
-export const upgradeSessionPlan = fields({ mission: sessionMission, steps: each(sessionStep) })
+export const upgradeLessonPlan = fields({ mission: lessonMission, steps: each(lessonStep) })
 
 /** Upgrades the parsed JSON of a lesson's unsaved draft. */
-export const upgradeLessonDraft = fields({ base: upgradeSessionPlan, plan: upgradeSessionPlan })
+export const upgradeLessonDraft = fields({ base: upgradeLessonPlan, plan: upgradeLessonPlan })
 
 /** Upgrades the result slides and session plan of a class record, which changed later without a database migration. */
 export const upgradeResultSlides = fields({
   shown: fields({ slide: slide => without('subject')(resultSlide(slide)) }),
-  session: fields({ plan: upgradeSessionPlan }),
+  session: fields({ plan: upgradeLessonPlan }),
 })
 
 /** Upgrades the parsed JSON of a class record. */
@@ -97,7 +97,7 @@ export const upgradeClassRecord = object(
     keys: object({ coHash: 'coInstructorHash', wallHash: 'projectorHash' }),
     seatings: each(fields({ turns: withMissionId })),
     shown: fields({ slide: withMissionId }),
-    session: fields({ plan: upgradeSessionPlan }),
+    session: fields({ plan: upgradeLessonPlan }),
   },
 )
 

@@ -8,9 +8,9 @@ import {
   planOfDraft,
   removeSelected,
   splitAllDecks,
-} from '#client/pages/instructor/session/plans/edits.ts'
+} from '#client/pages/instructor/lesson/plans/edits.ts'
 import { canBeAsked, withoutEmptyOptions } from '#client/pages/instructor/lesson/material/parts.tsx'
-import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+import { firstLesson } from '#shared/lesson/plans/presets.ts'
 
 const slide = { kind: 'text', title: 'Welcome', markdown: '' } as const
 const draftAt = (step: number) => createDraft(firstLesson, 'Mine', { step, cue: 0 })

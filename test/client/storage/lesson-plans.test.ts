@@ -1,10 +1,10 @@
 import { deflateRawSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { readSessionFile, decodeSessionFragment } from '#client/storage/lesson-plans.ts'
-import { formatSessionPlanError } from '#client/pages/instructor/session/plans/format-error.ts'
-import { CUES_MAX } from '#shared/classroom/session/plan.ts'
-import { encodeSessionPlan, parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
-import { conceptsLecture as lesson, firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
+import { readLessonFile, decodeLessonFragment } from '#client/storage/lesson-plans.ts'
+import { formatLessonPlanError } from '#client/pages/instructor/lesson/plans/format-error.ts'
+import { CUES_MAX } from '#shared/classroom/lesson/plan.ts'
+import { encodeLessonPlan, parseLessonPlan } from '#shared/lesson/plans/plan-file.ts'
+import { conceptsLecture as lesson, firstLesson, missionLesson } from '#shared/lesson/plans/presets.ts'
 import { missionTopics } from '#shared/lesson/topics.ts'
 
 const missionLessons = missionTopics.map(({ id }) => missionLesson(id))
@@ -15,17 +15,17 @@ const question = { kind: 'question', text: 'Safe?', options: ['Yes', 'No'] }
 
 test('a plan round-trips through a file', async () => {
   for (const plan of [lesson, firstLesson, ...missionLessons, { ...lesson, title: 'Año “2”' }]) {
-    expect(await readSessionFile(new Blob([`\uFEFF${encodeSessionPlan(plan)}`]))).toEqual({ ok: true, plan })
+    expect(await readLessonFile(new Blob([`\uFEFF${encodeLessonPlan(plan)}`]))).toEqual({ ok: true, plan })
   }
 })
 
 test('rejects a link that was cut off', async () => {
   const fragment = `#session=${deflateRawSync(JSON.stringify(lesson)).toString('base64url')}`
-  expect(await decodeSessionFragment(fragment.slice(0, -9))).toBeNull()
+  expect(await decodeLessonFragment(fragment.slice(0, -9))).toBeNull()
 })
 
 test('reads a plan whose steps name a script, as earlier versions wrote them', () =>
-  expect(parseSessionPlan(withStep({ script: 'first-concepts' }))).toEqual({
+  expect(parseLessonPlan(withStep({ script: 'first-concepts' }))).toEqual({
     ok: true,
     plan: { ...lesson, steps: lesson.steps.slice(0, 2) },
   }))
@@ -65,6 +65,6 @@ test.each([
   ['more than a message holds', withStep({ cues: Array.from({ length: CUES_MAX }, () => slide) }), '60 kB'],
   ['a book', ' '.repeat(300_000), 'too large'],
 ])('rejects %s with an explanation', (_what, text, expected) => {
-  const result = parseSessionPlan(text)
-  expect(result.ok || formatSessionPlanError(result.error)).toContain(expected)
+  const result = parseLessonPlan(text)
+  expect(result.ok || formatLessonPlanError(result.error)).toContain(expected)
 })

@@ -2,11 +2,11 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { labelledFaults } from '#shared/describe/faults.ts'
-import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+import { firstLesson } from '#shared/lesson/plans/presets.ts'
 import { texts as betweenText } from '#text/between-rounds'
 import { texts } from '#text/instructor'
 import { texts as studentText } from '#text/students'
-import { texts as sessionText } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { isMissing } from '../../helpers/needs.ts'
 import { sampleCases } from '../../helpers/sample-sizes.ts'
 import { createTestClass, expectOk, factsOf, startRound } from '../../server/harness/classroom.ts'
@@ -91,14 +91,14 @@ describe.skipIf(isMissing('chromium'))('the layout of the instructor view', () =
     await expectOk(instructor.command({ kind: 'end' }))
     await clock.advanceUntil('the end', () => instructor.all('recordings')[0])
     const page = await app.visit(`/instructor#${opened.code}.${opened.secret}`)
-    for (const label of [sessionText.results.cause, sessionText.next.vote]) await pressSpaceFor(page, label)
+    for (const label of [lessonPlanText.results.cause, lessonPlanText.next.vote]) await pressSpaceFor(page, label)
     const { question } = await instructor.first('question', message => message.question !== null)
     for (const [index, { room }] of students.entries()) {
       const option = (question!.correctAnswer!.option + (index % 2)) % 3
       room.send('answer', { seq: 100, question: question?.n, option, confidence: null })
     }
     await page.getByText(betweenText.areRight({ right: 12, total: 24 })).waitFor()
-    await page.getByRole('button', { name: sessionText.next.answerNow }).waitFor()
+    await page.getByRole('button', { name: lessonPlanText.next.answerNow }).waitFor()
     expect(await page.locator('.cluster-row').count()).toBe(8)
     await expectFewControls(page, 'debrief')
   })

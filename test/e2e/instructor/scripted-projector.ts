@@ -4,7 +4,7 @@
 import type { Page } from 'playwright-core'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import { CLUSTER_NAMES } from '#shared/classroom/form-clusters.ts'
-import type { Slide } from '#shared/classroom/session/slides.ts'
+import type { Slide } from '#shared/classroom/lesson/slides.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { chooseFirstStories, chooseFurtherStories } from '#shared/review/story/choose.ts'
 import type { StorySource } from '#shared/review/story/choose.ts'

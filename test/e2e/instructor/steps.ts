@@ -1,7 +1,7 @@
 // Steps that the browser tests of the instructor view share.
 import type { Locator, Page } from 'playwright-core'
 import { texts as betweenTexts } from '#text/between-rounds'
-import { texts as sessionTexts } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 
 /** Switches Advanced on, unless it is on already, and returns its drawer. The browser remembers the switch. */
 export async function showAdvanced(page: Page): Promise<Locator> {
@@ -47,7 +47,7 @@ export async function pressSpaceFor(page: Page, label: string | RegExp): Promise
 export async function stepThroughStory(page: Page, projector: Page, nextLabel?: string): Promise<void> {
   const endNote = page.getByText(betweenTexts.story.end)
   let sentences = page.locator('.on-projector:has(.projector-story) .read-aloud p')
-  await pressSpaceFor(page, sessionTexts.results.story)
+  await pressSpaceFor(page, lessonPlanText.results.story)
   for (;;) {
     const sentence = await sentences.innerText()
     await projector.locator('.story-step-sentence', { hasText: sentence }).waitFor()
@@ -66,5 +66,5 @@ export async function chooseSingleRound(page: Page, missionId: string): Promise<
 }
 
 /** Opens the list of lessons from the lobby. */
-export const openSessionPlans = (page: Page): Promise<void> =>
-  page.getByRole('button', { name: sessionTexts.label, exact: true }).click()
+export const openLessonPlans = (page: Page): Promise<void> =>
+  page.getByRole('button', { name: lessonPlanText.label, exact: true }).click()

@@ -3,7 +3,7 @@ import { texts as betweenText } from '#text/between-rounds'
 import { texts as faultText } from '#text/faults'
 import { texts } from '#text/instructor'
 import { texts as replayText } from '#text/replay'
-import { texts as sessionText } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { isMissing } from '../../helpers/needs.ts'
 import { joinAt } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
@@ -23,8 +23,8 @@ describe.skipIf(isMissing('headless'))('an instructor', () => {
     await press(texts.open.button)
     await chooseSingleRound(page, 'election')
     const student = await joinAt(app.served.url, new URL(page.url()).hash.slice(1), { role: 'student', name: 'Ana' })
-    await press(sessionText.next.brief)
-    await press(sessionText.next.start)
+    await press(lessonPlanText.next.brief)
+    await press(lessonPlanText.next.start)
     await waitForStage(page)
     await leadWithoutMajority(student)
     await clock.advance(2_000)

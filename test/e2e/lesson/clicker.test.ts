@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
-import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+import { cuePositionsOf } from '#shared/lesson/plans/cues.ts'
+import { firstLesson } from '#shared/lesson/plans/presets.ts'
 import { texts as betweenText } from '#text/between-rounds'
 import { texts as homeText } from '#text/class-home'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as controlText } from '#text/lesson-controls'
-import { texts as sessionText } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as stageText } from '#text/stages'
 import { isMissing } from '../../helpers/needs.ts'
 import { createTestClass, until } from '../../server/harness/classroom.ts'
@@ -13,7 +13,7 @@ import { TestClock } from '../../server/harness/clock.ts'
 import { setUpApp } from '../browser.ts'
 import { nextButton } from '../instructor/steps.ts'
 
-const { next, results } = sessionText
+const { next, results } = lessonPlanText
 /** Long steps spare the pages most updates, but the server takes a longer one for a stall. */
 const STEP_MS = 250
 
@@ -77,10 +77,10 @@ describe.skipIf(isMissing('chromium'))('a clicker', () => {
     await play()
     await view.locator('.projector-chart').waitFor()
     await pressToProject('[data-card=cap]', '.slide-sheet')
-    await pressFor(sessionText.challenge, next.start, stageText.run)
+    await pressFor(lessonPlanText.challenge, next.start, stageText.run)
     await play()
     await pressThroughStory()
-    await pressFor(sessionText.cues.mistakes, sessionText.cues.home, next.end)
+    await pressFor(lessonPlanText.cues.mistakes, lessonPlanText.cues.home, next.end)
     await offering(homeText.start).waitFor()
 
     const visited = instructor.all('session').map(({ running }) => running?.at)

@@ -2,8 +2,8 @@
 // server. The student takes part in every cue, and the page's timers run for its planned time.
 
 import type { Page } from 'playwright-core'
-import type { Cue, SessionPlan } from '#shared/classroom/session/plan.ts'
-import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
+import type { Cue, LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import { cueAt, cuePositionsOf } from '#shared/lesson/plans/cues.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { expectOk, until } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
@@ -53,7 +53,7 @@ function holdLongTimers(): void {
 }
 
 interface Lesson {
-  plan: SessionPlan
+  plan: LessonPlan
   instructor: TestPage
   clock: TestClock
   proxy: BlockingProxy

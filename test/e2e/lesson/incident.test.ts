@@ -1,7 +1,7 @@
 import type { Locator, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { texts as frameText } from '#text/instructor-frame'
-import { texts as sessionText } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { isMissing } from '../../helpers/needs.ts'
 import { expectOk, openClassAt } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
@@ -62,16 +62,16 @@ describe.skipIf(isMissing('headless'))('one mistake of a messy class', () => {
     const link = `/replay/${recordings[0]?.id}#incident=${id}`
     const projector = await app.visit(`/projector#${opened.code}.${opened.secret}`)
     expect(await readSummary(view.locator('.story-account')), 'the preview of the vote').toEqual(account)
-    for (const label of [sessionText.results.cause, sessionText.next.vote]) await pressSpaceFor(view, label)
+    for (const label of [lessonPlanText.results.cause, lessonPlanText.next.vote]) await pressSpaceFor(view, label)
     await projector.locator('.is-question .seq-drawing').waitFor()
     expect(await projector.locator('.seq-mistake').count()).toBe(0)
     const { question } = await instructor.first('question', message => message.question !== null)
     const option = question?.options.indexOf(`Node ${culprit}`)
     students.get(IDLE_STUDENT)?.room.send('answer', { seq: 1, question: question?.n, option, confidence: null })
     await projector.getByText('1 of 5').waitFor()
-    await pressSpaceFor(view, sessionText.next.answer)
+    await pressSpaceFor(view, lessonPlanText.next.answer)
     expect(await projector.locator('.ballot .is-right span').innerText(), 'the vote').toBe(`Node ${culprit}`)
-    await pressSpaceFor(view, sessionText.results.story)
+    await pressSpaceFor(view, lessonPlanText.results.story)
     expect(await readStory(projector, view), 'the story').toEqual(account)
 
     const own = [...students.values()][culprit.charCodeAt(0) - 'A'.charCodeAt(0)]!

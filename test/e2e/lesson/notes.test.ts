@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { conceptsLecture } from '#shared/lesson/sessions/presets.ts'
+import { conceptsLecture } from '#shared/lesson/plans/presets.ts'
 import { missionTopics } from '#shared/lesson/topics.ts'
 import { findPuzzle } from '#shared/puzzles/registry.ts'
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import type { Cue } from '#shared/classroom/session/plan.ts'
-import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+import type { Cue } from '#shared/classroom/lesson/plan.ts'
+import { firstLesson } from '#shared/lesson/plans/presets.ts'
 import { expectOk } from '../../server/harness/classroom.ts'
 import { findLayoutProblems } from '../../shots/layout-problems.ts'
 import { setUpApp } from '../browser.ts'

@@ -2,8 +2,8 @@
 
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
-import type { SessionPlan } from '#shared/classroom/session/plan.ts'
-import { conceptsLecture, firstLesson, lessonOfClass, missionLesson } from '#shared/lesson/sessions/presets.ts'
+import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import { conceptsLecture, firstLesson, lessonOfClass, missionLesson } from '#shared/lesson/plans/presets.ts'
 import { topics } from '#shared/lesson/topics.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'
 import type { PersonalLinks } from '#shared/wire/work.ts'
@@ -53,7 +53,7 @@ const ENTRANCES = {
 } satisfies Record<string, Entrance>
 
 interface Visit {
-  plan: SessionPlan
+  plan: LessonPlan
   language: string
   entrance: keyof typeof ENTRANCES
   isLate?: boolean

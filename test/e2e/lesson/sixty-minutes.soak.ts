@@ -10,7 +10,7 @@ import { openClassAt } from '../../server/harness/classroom.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
-import { hideAdvanced, openSessionPlans, pressSpaceFor, stepThroughStory } from '../instructor/steps.ts'
+import { hideAdvanced, openLessonPlans, pressSpaceFor, stepThroughStory } from '../instructor/steps.ts'
 import { endRound, setSpeed } from '../instructor/round-steps.ts'
 import { skipCoach } from '../student/steps.ts'
 
@@ -53,7 +53,7 @@ describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
     const { url } = app.served
     const { code, secret } = await openClassAt(url)
     const instructorView = await app.visit(`/instructor?renderer=canvas#${code}.${secret}`)
-    await openSessionPlans(instructorView)
+    await openLessonPlans(instructorView)
     await instructorView.getByRole('button', { name: 'Start: Concepts lecture, 60 minutes' }).click()
     await hideAdvanced(instructorView)
     const projector = await app.visit(

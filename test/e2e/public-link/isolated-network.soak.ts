@@ -12,7 +12,7 @@ import { texts as frameText } from '#text/instructor-frame'
 import { texts as joinText } from '#text/join'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts } from '#text/public-link'
-import { texts as sessionText } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { closeLater } from '../../helpers/cleanup.ts'
 import { browserPath, isMissing } from '../../helpers/needs.ts'
 import { parseRecording, replay } from '../../helpers/recordings.ts'
@@ -119,8 +119,8 @@ test.skipIf(isUnable)('40 students play a round through a tunnel that is cut twi
   await view.getByText(instructorText.roster.joined({ students: 40 })).waitFor()
   await chooseSingleRound(view, 'election')
   await shoot('9-lobby')
-  await press(sessionText.next.brief)
-  await press(sessionText.next.start)
+  await press(lessonPlanText.next.brief)
+  await press(lessonPlanText.next.start)
   await waitForRound(ana)
   await sleep(PLAY_MS)
 

@@ -3,7 +3,7 @@ import type { PersonalLinks } from '#shared/wire/work.ts'
 import { texts as homeworkText } from '#text/homework'
 import { texts as identityText } from '#text/identity'
 import { texts as playText } from '#text/play'
-import { texts as sessionText } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { createClassWithHomework } from '../homework/steps.ts'
 
@@ -26,7 +26,7 @@ export async function createSignInLinks(url: string) {
     return { path, hash, url: url + path + hash, credential, text }
   }
   return {
-    instructor: link('/instructor', `${code}.`, secret, sessionText.next.puzzle),
+    instructor: link('/instructor', `${code}.`, secret, lessonPlanText.next.puzzle),
     grades: link(`/grades?class=${code}`, '', secret, 'day 1'),
     projector: link('/projector', `${code}.`, deriveKeys(secret).projector, 'day 1'),
     play: link(`/play?code=${code}`, 'name=Ana&seat=', token, playText.meet({ name: 'Ana' })),

@@ -5,15 +5,15 @@ import { openAsBlob } from 'node:fs'
 import type { Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
-import { cuePositionsOf, roundCueAt } from '#shared/lesson/sessions/cues.ts'
-import { lessonOfClass } from '#shared/lesson/sessions/presets.ts'
+import { cuePositionsOf, roundCueAt } from '#shared/lesson/plans/cues.ts'
+import { lessonOfClass } from '#shared/lesson/plans/presets.ts'
 import { topics } from '#shared/lesson/topics.ts'
 import type { Topic } from '#shared/lesson/topics.ts'
 import { missions } from '#shared/missions/index.ts'
 import { texts as homeTexts } from '#text/class-home'
 import { texts as homeworkTabTexts } from '#text/homework-tab'
 import { texts as frameTexts } from '#text/instructor-frame'
-import { texts as sessionTexts } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
 import { isMissing } from '../../helpers/needs.ts'
 import { reportedProblems } from '../../helpers/screen-problems.ts'
@@ -97,9 +97,9 @@ async function playUntilComplaint(term: Term): Promise<void> {
 
 /** Shows the first puzzle of a lesson without a round, as far as its vote, which makes the lesson count. */
 async function playPuzzle({ instructor, projector, ana }: Term): Promise<void> {
-  await pressSpaceFor(instructor, sessionTexts.next.puzzle)
+  await pressSpaceFor(instructor, lessonPlanText.next.puzzle)
   await ana.locator('.puzzle-message').first().waitFor()
-  await pressSpaceFor(instructor, sessionTexts.next.attack)
+  await pressSpaceFor(instructor, lessonPlanText.next.attack)
   await projector.locator('.seq-label.seq-mistake').waitFor()
   await pressSpaceFor(instructor, 'Ask for a prediction')
   await ana.locator('.question button').first().click()
@@ -117,7 +117,7 @@ async function playRound(term: Term, entry: Topic): Promise<void> {
   await expectOk(
     control.command({ kind: 'session-go', ...cuePositionsOf(plan).find(at => roundCueAt(plan, at)?.isVoted)! }),
   )
-  await pressSpaceFor(instructor, sessionTexts.next.start)
+  await pressSpaceFor(instructor, lessonPlanText.next.start)
   await until('the round', () => control.lobby.phase === 'round' && !control.lobby.paused)
   scripted.addFaults()
   await waitForRound(ana)
@@ -136,9 +136,9 @@ async function playRound(term: Term, entry: Topic): Promise<void> {
 async function debrief({ instructor, projector, ana }: Term): Promise<void> {
   await projector.locator('.projector-chart').waitFor()
   await waitForDebrief(ana)
-  await pressSpaceFor(instructor, sessionTexts.results.cause)
+  await pressSpaceFor(instructor, lessonPlanText.results.cause)
   await projector.locator('.projector-vote').waitFor()
-  for (const label of [sessionTexts.next.vote, sessionTexts.next.answer]) await pressSpaceFor(instructor, label)
+  for (const label of [lessonPlanText.next.vote, lessonPlanText.next.answer]) await pressSpaceFor(instructor, label)
   await stepThroughStory(instructor, projector)
 }
 
@@ -214,8 +214,8 @@ describe.skipIf(isMissing('headless'))('a messy class', () => {
       Promise.all([instructor, projector, ana].map(page => page.evaluate(() => performance.timeOrigin)))
     const loadedAt = await loadTimes()
 
-    await pressSpaceFor(instructor, sessionTexts.next.puzzle)
-    await nextButton(instructor).getByText(sessionTexts.next.attack).waitFor()
+    await pressSpaceFor(instructor, lessonPlanText.next.puzzle)
+    await nextButton(instructor).getByText(lessonPlanText.next.attack).waitFor()
     for (const [index, entry] of topics.entries()) {
       if (index > 0) await pressSpaceFor(instructor, homeTexts.start)
       if (entry.hasMission) {

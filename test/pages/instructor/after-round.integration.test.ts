@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { DAY_MS } from '#server/ownership/wall-clock.ts'
-import { cueAt, cuePositionsOf, isChallengeCue } from '#shared/lesson/sessions/cues.ts'
-import { firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
+import { cueAt, cuePositionsOf, isChallengeCue } from '#shared/lesson/plans/cues.ts'
+import { firstLesson, missionLesson } from '#shared/lesson/plans/presets.ts'
 import { texts as betweenText } from '#text/between-rounds'
 import { texts as homeText } from '#text/class-home'
 import { texts as common } from '#text/common'
@@ -10,7 +10,7 @@ import { texts as frameText } from '#text/instructor-frame'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as electionText } from '#text/missions/election'
 import { texts as projectorText } from '#text/projector'
-import { texts as sessionText } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as voteText } from '#text/vote'
 import { pausedLesson, startGuidedRound } from '../../server/harness/lesson.ts'
 import { setUpSite } from '../harness/site.ts'
@@ -89,8 +89,8 @@ describe('the instructor view after a round', () => {
     const { href } = await view.findControl<HTMLAnchorElement>('link', texts.debrief.reportOf({ cluster: 'Heron' }))
     expect((await fetch(href.replace('/report/', '/api/recordings/'))).status).toBe(200)
     await showDrawerSection(view, 'round')
-    await view.click('button', sessionText.next.brief)
-    await view.find('.frame-next', sessionText.next.start)
+    await view.click('button', lessonPlanText.next.brief)
+    await view.find('.frame-next', lessonPlanText.next.start)
     await view.click('button', frameText.home)
     await view.find('.past-lessons')
     await view.user.click(await view.find('.topbar .menu > button'))
@@ -102,7 +102,7 @@ describe('the instructor view after a round', () => {
     test('follows the last step, and starts a lesson whose rounds have one number everywhere', async () => {
       const { view, instructor, command, openProjector } = await openDebrief()
       await command({ kind: 'session-go', ...cuePositionsOf(missionLesson('election')).at(-1)! })
-      await pressSpaceFor(view, sessionText.next.end)
+      await pressSpaceFor(view, lessonPlanText.next.end)
       await view.find('.past-incident summary', 'Plover')
       const projector = await openProjector()
       instructor.clearReceived()
@@ -150,7 +150,7 @@ describe('the instructor view after a round', () => {
       await endRound()
       await command({ kind: 'session-go', ...positions.at(-1)! })
       await student.find('.shown-words')
-      await pressSpaceFor(view, sessionText.next.end)
+      await pressSpaceFor(view, lessonPlanText.next.end)
       await view.find('.home-work a', homeText.setHomework)
       await student.waitForNone('.shown-words')
     })

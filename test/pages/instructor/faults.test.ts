@@ -7,7 +7,7 @@ import { texts as faultText } from '#text/faults'
 import { texts } from '#text/instructor'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as refusalText } from '#text/refusals'
-import { texts as sessionText } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { planFragmentOf } from '../../client/model/faults/plan-link.ts'
 import { endedFaultIds, makePlan, partitionStep, startedFaults } from '../../server/harness/chaos.ts'
 import { setUpSite } from '../harness/site.ts'
@@ -226,7 +226,7 @@ describe('injecting faults', () => {
       await setAdvanced(view)
       await view.click('radio', texts.setup.who.random)
       await view.findByRole('radio', { name: texts.setup.who.random, checked: true })
-      for (const name of [sessionText.next.brief, sessionText.next.start]) await view.click('button', name)
+      for (const name of [lessonPlanText.next.brief, lessonPlanText.next.start]) await view.click('button', name)
       await showSection(view, 'faults')
       await expect.poll(() => view.all('.band-planned').length).toBeGreaterThan(5)
       await site.clock.advanceUntil('a fault', () => startedFaults(instructor)[0])

@@ -4,11 +4,11 @@ import { texts } from '#text/instructor'
 import { texts as frameText } from '#text/instructor-frame'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as projectorText } from '#text/projector'
-import { texts as sessionText } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { setUpSite } from '../harness/site.ts'
 import { openClass, openPausedRound } from './steps.ts'
 
-const { next, presenter } = sessionText
+const { next, presenter } = lessonPlanText
 const { pause, resume } = viewText.bar
 
 describe('the keys of a lesson', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { missionLesson } from '#shared/lesson/sessions/presets.ts'
+import { missionLesson } from '#shared/lesson/plans/presets.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { topics } from '#shared/lesson/topics.ts'
 import { texts as homeText } from '#text/class-home'
@@ -15,8 +15,8 @@ import { texts as playText } from '#text/play'
 import { texts as projectorText } from '#text/projector'
 import { texts as puzzleText } from '#text/puzzle-step'
 import { texts as quorumPuzzles } from '#text/puzzles/quorum-store'
-import { texts as sessionText } from '#text/session'
-import { texts as scriptText } from '#text/session-scripts'
+import { texts as lessonPlanText } from '#text/lesson-plans'
+import { texts as scriptText } from '#text/lesson-scripts'
 import { texts as stageText } from '#text/stages'
 import { texts as debriefText } from '#text/student-debrief'
 import { texts as voteText } from '#text/vote'
@@ -31,7 +31,7 @@ import {
   stepThroughStory,
 } from './steps.ts'
 
-const { next, results, steps, edit, choose } = sessionText
+const { next, results, steps, edit, choose } = lessonPlanText
 
 describe('a lesson', () => {
   const site = setUpSite()
@@ -264,18 +264,18 @@ describe('a lesson', () => {
       next.votes,
       next.answer,
       next.dismiss,
-      sessionText.cues.home,
+      lessonPlanText.cues.home,
     )
     await view.find('.frame-next', next.end)
     expect((await view.find('.instructor')).textContent).not.toContain(before)
     await pressSpaceFor(view, next.end)
-    await view.find('.past-lessons h3', sessionText.titles.short({ name }))
+    await view.find('.past-lessons h3', lessonPlanText.titles.short({ name }))
     await view.find('h2', after)
   })
 
   test('gets a puzzle of the instructor’s choice in the editor', async () => {
     const view = await (await openClass(site)).openView()
-    for (const name of [edit.open, edit.addCue, sessionText.cues.puzzle]) await view.click('button', name)
+    for (const name of [edit.open, edit.addCue, lessonPlanText.cues.puzzle]) await view.click('button', name)
     await view.select(edit.puzzle, 'second-opinion')
     await view.click('button', edit.start)
     await view.waitForNone('dialog')
@@ -309,10 +309,10 @@ describe('a lesson', () => {
     const { join, openView, openProjector } = await openClass(site)
     const [student, view, projector] = [await join(), await openView(), await openProjector()]
     const upload = async (chosen: File) => view.user.upload(await view.find('dialog input[type=file]'), chosen)
-    await view.click('button', sessionText.label)
+    await view.click('button', lessonPlanText.label)
     await upload(file)
     await view.waitForText(choose.material({ slides: 1, questions: 1 }))
-    const { badLine, inCue, max } = sessionText.wrong
+    const { badLine, inCue, max } = lessonPlanText.wrong
     for (const [good, bad, error] of [
       ['"first",', '"first"', badLine({ line: 4 })],
       ['"option": 1', '"option": 4', `${inCue({ step: 2, cue: 2 })}: "right.option" ${max.number({ bound: 1 })}`],

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+import { firstLesson } from '#shared/lesson/plans/presets.ts'
 import { texts } from '#text/instructor'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts as studentText } from '#text/students'
 import { texts as playText } from '#text/play'
 import { texts as projectorText } from '#text/projector'
-import { texts as sessionText } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as stageText } from '#text/stages'
 import { expectOk, until } from '../../server/harness/classroom.ts'
 import { setUpSite } from '../harness/site.ts'
@@ -75,10 +75,10 @@ describe("the instructor's lobby", () => {
     const plan = { ...base, title: 'Week one', mission: { ...base.mission, level: 'L1' } }
     view.profile.localStorage.setItem('netsplit-lesson-drafts', JSON.stringify([{ base, plan, selected: { step: 0 } }]))
     await view.reload()
-    await view.click('button', sessionText.edit.openDraft)
-    await view.user.click(await view.findByText(sessionText.edit.missionSettings))
-    await view.select(sessionText.edit.faults, 'none')
-    await view.click('button', sessionText.edit.start)
+    await view.click('button', lessonPlanText.edit.openDraft)
+    await view.user.click(await view.findByText(lessonPlanText.edit.missionSettings))
+    await view.select(lessonPlanText.edit.faults, 'none')
+    await view.click('button', lessonPlanText.edit.start)
     expect((await startedPlan())?.mission).toEqual({ missionId: 'quorum-store', level: 'L1', faults: 'none' })
   })
 
@@ -90,27 +90,27 @@ describe("the instructor's lobby", () => {
     await view.user.click(
       await view.findByRole('radio', { name: new RegExp(texts.activities.mission[0]), checked: true }),
     )
-    await pressSpaceFor(view, sessionText.next.puzzle)
+    await pressSpaceFor(view, lessonPlanText.next.puzzle)
     expect((await startedPlan())?.mission.missionId).toBe('lease')
     await until('the puzzle', () => instructor.lobby.shown?.puzzle?.includes('gc-pause'))
   })
 
   test('offers the saved version of the first lesson', { tags: 'slow' }, async () => {
     const { view, startedPlan } = await openLobby()
-    await view.click('button', sessionText.edit.open)
-    await view.waitForText(sessionText.step({ name: stageText.names.guided, minutes: 6 }))
-    await view.fill(sessionText.edit.name, 'Week one')
-    await view.click('button', sessionText.edit.save)
+    await view.click('button', lessonPlanText.edit.open)
+    await view.waitForText(lessonPlanText.step({ name: stageText.names.guided, minutes: 6 }))
+    await view.fill(lessonPlanText.edit.name, 'Week one')
+    await view.click('button', lessonPlanText.edit.save)
     await view.press('{Escape}')
     await view.findByRole('radio', { name: /^Week one/, checked: true })
-    await view.click('button', sessionText.next.puzzle)
+    await view.click('button', lessonPlanText.next.puzzle)
     expect((await startedPlan())?.title).toBe('Week one')
   })
 
   test('keeps the first lesson and removes its faults if only the instructor injects any', async () => {
     const { view, startedPlan } = await openLobby()
     await view.click('checkbox', texts.setup.ownFaults)
-    await pressSpaceFor(view, sessionText.next.puzzle)
+    await pressSpaceFor(view, lessonPlanText.next.puzzle)
     expect(await startedPlan()).toMatchObject({ ready: 'first', mission: { faults: 'none' } })
   })
 
@@ -139,7 +139,7 @@ describe("the instructor's lobby", () => {
   test.each(['card', 'sheet'] as const)('shows the class a %s outside a lesson', async kind => {
     const { view, instructor } = await openLobby()
     await showDrawerSection(view, 'lesson')
-    await view.click('button', sessionText.choose[kind])
+    await view.click('button', lessonPlanText.choose[kind])
     await expect.poll(() => JSON.stringify(instructor.lobby.shown)).toContain(`"kind":"${kind}"`)
   })
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+import { firstLesson } from '#shared/lesson/plans/presets.ts'
 import { texts as faultText } from '#text/faults'
 import { texts } from '#text/instructor'
 import { texts as viewText } from '#text/instructor-view'
@@ -12,7 +12,7 @@ import { texts as electionText } from '#text/missions/election'
 import { texts as heartbeatText } from '#text/missions/heartbeat'
 import { texts as resultText } from '#text/results'
 import { texts as errorText } from '#text/server-errors'
-import { texts as sessionText } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as voteText } from '#text/vote'
 import { startedFaults } from '../../server/harness/chaos.ts'
 import { expectOk, factsOf, joinAt, startRound, until } from '../../server/harness/classroom.ts'
@@ -197,7 +197,7 @@ describe('the instructor view during a round', () => {
     await view.findControl('button', new RegExp(bar.resume))
     for (const name of [voteText.key, controlText.poll.send]) await view.click('button', name)
     await view.waitForNone('dialog')
-    await view.find('.frame-next', sessionText.next.votes)
+    await view.find('.frame-next', lessonPlanText.next.votes)
   })
 
   describe('as time passes', { tags: 'slow' }, () => {
@@ -207,7 +207,7 @@ describe('the instructor view during a round', () => {
       await command({ kind: 'resume' })
       await advanceUntilShown(site, view, '.frame-next', controlText.poll.button)
       expect(view.texts('.topbar button')).toEqual(buttons)
-      await view.click('button', sessionText.next.skipVote)
+      await view.click('button', lessonPlanText.next.skipVote)
       await view.waitForNone('.frame-next', controlText.poll.button)
     })
 
@@ -218,7 +218,7 @@ describe('the instructor view during a round', () => {
       await view.press(' ')
       await students[0]!.first('question', ({ question }) => question?.open === true)
       await until('the pause', () => instructor.lobby.paused)
-      await pressSpaceFor(view, sessionText.next.votes, sessionText.next.answer, bar.resume)
+      await pressSpaceFor(view, lessonPlanText.next.votes, lessonPlanText.next.answer, bar.resume)
       await view.waitForNone('.round-vote')
       await pressSpaceFor(view, bar.pause)
       await view.waitForText(viewText.stage.paused)

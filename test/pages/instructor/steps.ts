@@ -3,7 +3,7 @@
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { texts as betweenText } from '#text/between-rounds'
 import { texts as labelText } from '#text/fault-labels'
-import { texts as sessionText } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as frameText } from '#text/instructor-frame'
 import { texts as viewText } from '#text/instructor-view'
 import { closeLater } from '../../helpers/cleanup.ts'
@@ -104,7 +104,7 @@ export async function heal(view: Tab, label: string): Promise<void> {
  */
 export async function stepThroughStory(view: Tab, projector: Tab, nextLabel: string): Promise<string[]> {
   const kinds: string[] = []
-  await pressSpaceFor(view, sessionText.results.story)
+  await pressSpaceFor(view, lessonPlanText.results.story)
   await view.find('.on-projector .projector-story')
   for (;;) {
     const { textContent: sentence } = await view.find('.read-aloud p')

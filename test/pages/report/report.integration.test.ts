@@ -16,7 +16,7 @@ import { texts as replayText } from '#text/replay'
 import { texts } from '#text/report'
 import { texts as metricText } from '#text/report-metrics'
 import { texts as resultText } from '#text/results'
-import { texts as sessionText } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as debriefText } from '#text/student-debrief'
 import { encodeClassRecordings, mockResponse, NAMES } from '../../e2e/replay/report-class.ts'
 import { replay } from '../../helpers/recordings.ts'
@@ -186,9 +186,9 @@ describe("a class's finished round", () => {
     await expect.poll(() => report.texts('.report-seats tbody td:nth-child(2)').join()).toBe('student,bot,bot,bot,bot')
 
     await view.click('radio', betweenText.drawer.sections.round)
-    await view.click('button', sessionText.next.brief)
-    await view.find('.frame-next', sessionText.next.start)
-    await view.click('button', sessionText.next.back)
+    await view.click('button', lessonPlanText.next.brief)
+    await view.find('.frame-next', lessonPlanText.next.start)
+    await view.click('button', lessonPlanText.next.back)
     await view.find('.instructor-lobby')
     expect(await hrefOf(student, common.rounds.reportOf(first))).toBe(`/report/${id}`)
     await view.click('button', frameText.home)

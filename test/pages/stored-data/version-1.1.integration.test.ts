@@ -7,7 +7,7 @@ import { texts as common } from '#text/common'
 import { texts as homeworkText } from '#text/homework'
 import { texts as homeworkTabText } from '#text/homework-tab'
 import { texts as resultText } from '#text/results'
-import { texts as sessionText } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as soloText } from '#text/solo'
 import browsers from '../../server/store/version-1.1/browsers.json' with { type: 'json' }
 import stored from '../../server/store/version-1.1/classes.json' with { type: 'json' }
@@ -19,7 +19,7 @@ import { showAllMessages } from '../replay/steps.ts'
 const site = setUpSite(() => ({ folder: createDataFolder() }))
 const { instructor, student } = browsers
 const { code } = stored.graded
-const { choose, edit } = sessionText
+const { choose, edit } = lessonPlanText
 
 type Items = Readonly<Record<string, string>>
 
@@ -62,7 +62,7 @@ describe("an instructor's browser of version 1.1", () => {
   test('has the lesson that it saved, with its unsaved edits', async () => {
     const view = await visitAs(instructor, EMPTY_CLASS)
     const title = 'Saved in the browser'
-    await view.click('button', sessionText.label)
+    await view.click('button', lessonPlanText.label)
     await view.findControl('button', choose.removeOne({ title }))
     await view.click('button', choose.changeOne({ title }))
     await view.findByDisplayValue('An unsaved title')

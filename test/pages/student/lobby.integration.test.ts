@@ -5,7 +5,7 @@ import { texts as commonText } from '#text/common'
 import { texts as instructorText } from '#text/instructor'
 import { texts as joinText } from '#text/join'
 import { texts as playText } from '#text/play'
-import { texts as sessionText } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as debriefText } from '#text/student-debrief'
 import { closeLater } from '../../helpers/cleanup.ts'
 import { createClassWithHomework } from '../../e2e/homework/steps.ts'
@@ -106,7 +106,7 @@ test('the start page opens a class, and lists it later', async () => {
   await tab.find('.frame', 'Thursday group')
   await tab.goto('/')
   await tab.click('link', 'Thursday group')
-  await tab.find('.frame-next', sessionText.next.puzzle)
+  await tab.find('.frame-next', lessonPlanText.next.puzzle)
 })
 
 describe('the coach', () => {
@@ -178,6 +178,6 @@ describe('a network that blocks WebSockets', () => {
     const { proxy, tab, hurryTo } = await visitBlocked('refused', `/instructor#${code}.${secret}`)
     await hurryTo(commonText.blocked.ask.instructor)
     proxy.socketMode = 'open'
-    await tab.find('.frame-next', sessionText.next.puzzle)
+    await tab.find('.frame-next', lessonPlanText.next.puzzle)
   })
 })

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import type { Page } from '#server/round/page.ts'
+import type { Page } from '#server/round/connection.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'

@@ -27,7 +27,7 @@ import { netsplit } from './run.ts'
 import { createClassWithListedAna } from '../../attack/cases/work/fixtures.ts'
 import { parseRecording, replay } from '../../helpers/recordings.ts'
 import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
-import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+import { firstLesson } from '#shared/lesson/plans/presets.ts'
 
 type StoreKind = 'SQLite' | 'PostgreSQL'
 interface Place {

@@ -1,12 +1,12 @@
-import type { SessionPlan } from '#shared/classroom/session/plan.ts'
-import { cuePositionsOf, roundCueAt } from '#shared/lesson/sessions/cues.ts'
-import { missionLesson } from '#shared/lesson/sessions/presets.ts'
+import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import { cuePositionsOf, roundCueAt } from '#shared/lesson/plans/cues.ts'
+import { missionLesson } from '#shared/lesson/plans/presets.ts'
 import { createTestClass, expectOk, until } from './classroom.ts'
 import type { TestPage } from './classroom.ts'
 import type { TestClock } from './clock.ts'
 
 /** Jumps to the first round of a running lesson that is not practice, and starts it, by default without faults. */
-export async function startGuidedRound(instructor: TestPage, plan: SessionPlan, chaos = false): Promise<void> {
+export async function startGuidedRound(instructor: TestPage, plan: LessonPlan, chaos = false): Promise<void> {
   const position = cuePositionsOf(plan).find(at => roundCueAt(plan, at)?.isVoted)!
   await expectOk(instructor.command({ kind: 'session-go', ...position }))
   await expectOk(instructor.command({ kind: 'start', chaos }))

@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { SAVED_LESSONS_MAX, SESSION_BYTES_MAX } from '#shared/classroom/session/plan.ts'
-import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+import { SAVED_LESSONS_MAX, LESSON_BYTES_MAX } from '#shared/classroom/lesson/plan.ts'
+import { firstLesson } from '#shared/lesson/plans/presets.ts'
 import { createTestClass, startTestServer } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
@@ -34,7 +34,7 @@ describe('the saved lessons of a class', () => {
 
   test('must be valid, titled and small', async () => {
     const { request } = await openClass()
-    const bodies = [{ ...lesson, steps: [] }, firstLesson, { ...lesson, title: 'x'.repeat(SESSION_BYTES_MAX) }]
+    const bodies = [{ ...lesson, steps: [] }, firstLesson, { ...lesson, title: 'x'.repeat(LESSON_BYTES_MAX) }]
     const replies = await Promise.all(bodies.map(body => request('POST', body)))
     expect(replies.map(({ status }) => status)).toEqual([400, 400, 413])
   })

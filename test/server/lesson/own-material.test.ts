@@ -1,8 +1,8 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
-import { CUES_MAX } from '#shared/classroom/session/plan.ts'
-import type { Cue, SessionPlan } from '#shared/classroom/session/plan.ts'
-import { parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
-import { firstLesson } from '#shared/lesson/sessions/presets.ts'
+import { CUES_MAX } from '#shared/classroom/lesson/plan.ts'
+import type { Cue, LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import { parseLessonPlan } from '#shared/lesson/plans/plan-file.ts'
+import { firstLesson } from '#shared/lesson/plans/presets.ts'
 import { LESSON_MESSAGE_BYTES_MAX, MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
 import { createTestClass, expectOk, joinAt, startTestServer, until } from '../harness/classroom.ts'
 import { httpRequest } from '../harness/played-class.ts'
@@ -13,7 +13,7 @@ const right = { option: 2, why: 'SECRET reason' }
 const question: Cue = { kind: 'question', text: 'A majority of five?', options: ['1', '2', '3', '4', '5'], right }
 const round: Cue = { kind: 'round', minutes: 5 }
 
-const lessonOf = (...cues: Cue[]): SessionPlan => ({
+const lessonOf = (...cues: Cue[]): LessonPlan => ({
   ...firstLesson,
   steps: Array.from({ length: Math.ceil(cues.length / CUES_MAX) }, (_, step) => ({
     kind: 'concepts',
@@ -138,7 +138,7 @@ describe('the size of a message', () => {
     ['questions', 130, question],
   ])('allows for the largest valid file of %s, which has over %i', async (_kind, countMin, cue) => {
     const cues: Cue[] = []
-    while (parseSessionPlan(JSON.stringify(lessonOf(...cues, cue))).ok) cues.push(cue)
+    while (parseLessonPlan(JSON.stringify(lessonOf(...cues, cue))).ok) cues.push(cue)
     expect(cues.length).toBeGreaterThan(countMin)
     const { send } = await startLesson(...cues)
     await send({ kind: 'session-edit', plan: lessonOf(...cues), origins: [...cues.keys()] })

@@ -1,6 +1,6 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
-import type { SessionPlan } from '#shared/classroom/session/plan.ts'
-import { firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
+import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import { firstLesson, missionLesson } from '#shared/lesson/plans/presets.ts'
 import { encodeMove } from '#shared/puzzles/moves.ts'
 import { findPuzzle } from '#shared/puzzles/registry.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
@@ -135,7 +135,7 @@ test.each([
   ['no-such-puzzle', { ok: false, reason: textOf({ code: 'content-not-found' }) }],
 ])('a lesson starts only if its puzzle exists: %s', async (puzzle, reply) => {
   const { instructor } = await startPuzzle()
-  const plan: SessionPlan = {
+  const plan: LessonPlan = {
     ...firstLesson,
     steps: [{ kind: 'puzzle', minutes: 5, cues: [{ kind: 'puzzle', puzzle }] }],
   }

@@ -12,7 +12,7 @@ import { DATA_FILE } from '#server/store/lock.ts'
 import { withDatabase } from '#server/store/sqlite-connection.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
-import { parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
+import { parseLessonPlan } from '#shared/lesson/plans/plan-file.ts'
 import { missions } from '#shared/missions/index.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { assert } from '#shared/sim/model/assert.ts'
@@ -114,7 +114,7 @@ describe('a data folder of version 1.1', () => {
   })
 
   test('starts a lesson from a file of 1.1', async () => {
-    const parsed = parseSessionPlan(browsers.instructor.lessonFile)
+    const parsed = parseLessonPlan(browsers.instructor.lessonFile)
     assert(parsed.ok, 'the lesson is readable')
     const page = await joinAsInstructor(graded)
     await expectOk(page.command({ kind: 'session', plan: parsed.plan }))

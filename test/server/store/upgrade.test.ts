@@ -8,7 +8,7 @@ import type { LoadState } from '#client/pages/replay/load.ts'
 import { textsIn } from '#text/common'
 import { openSqliteStore } from '#server/store/sqlite.ts'
 import { parsePlan } from '#shared/chaos/validate-plan.ts'
-import { parseSessionPlan } from '#shared/lesson/sessions/plan-file.ts'
+import { parseLessonPlan } from '#shared/lesson/plans/plan-file.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { checksumHex } from '#shared/sim/engine/hash.ts'
 import {
@@ -124,7 +124,7 @@ describe('files and browser storage with the previous names', () => {
   })
 
   test('upgrades a session plan', () => {
-    expect(parseSessionPlan(JSON.stringify(oldSession))).toEqual({ ok: true, plan: newSession })
+    expect(parseLessonPlan(JSON.stringify(oldSession))).toEqual({ ok: true, plan: newSession })
   })
 
   test('upgrades a worksheet draft', () => {

@@ -1,11 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import { configureRound, createClassRecord, startDebrief, startRound } from '#shared/classroom/class-phases.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
-import type { SessionPlan } from '#shared/classroom/session/plan.ts'
+import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { setupOfStage, stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
-import { cuePositionsOf, roundCueAt } from '#shared/lesson/sessions/cues.ts'
-import { firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
-import { beginSession, goToCue } from '#shared/lesson/sessions/transitions.ts'
+import { cuePositionsOf, roundCueAt } from '#shared/lesson/plans/cues.ts'
+import { firstLesson, missionLesson } from '#shared/lesson/plans/presets.ts'
+import { beginLesson, goToCue } from '#shared/lesson/plans/transitions.ts'
 import { missions } from '#shared/missions/index.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import { LAP_MS } from '#shared/sim/model/plan.ts'
@@ -16,8 +16,8 @@ const context = { missions, connected: ['1', '2', '3', '4', '5'], nowMs: 0 }
 const accepted = (change: ClassChange): ClassRecord => (change.ok ? change.record : fail(change.reason.code))
 
 /** Returns the rounds of a lesson after its practice, which are all started with the faults switched off. */
-function playLesson(plan: SessionPlan) {
-  let record = accepted(beginSession(createClassRecord(quorumStore, ''), plan, context))
+function playLesson(plan: LessonPlan) {
+  let record = accepted(beginLesson(createClassRecord(quorumStore, ''), plan, context))
   const rounds = cuePositionsOf(plan)
     .filter(position => roundCueAt(plan, position))
     .map(position => {

@@ -5,8 +5,8 @@ import type { RoundSummary } from '#shared/classroom/history.ts'
 import { formatTrend, mistakeRows } from '#shared/lesson/mistakes/format.ts'
 import { countMistakes, MISTAKE_KIND_IDS } from '#shared/lesson/mistakes/kinds.ts'
 import { lessonTrends, termTrends } from '#shared/lesson/mistakes/trends.ts'
-import { conceptsLecture, firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
-import { beginSession, goToCue } from '#shared/lesson/sessions/transitions.ts'
+import { conceptsLecture, firstLesson, missionLesson } from '#shared/lesson/plans/presets.ts'
+import { beginLesson, goToCue } from '#shared/lesson/plans/transitions.ts'
 import { firstMission, missions } from '#shared/missions/index.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import { textsIn } from '#text/lesson/mistakes'
@@ -78,7 +78,7 @@ describe('the slide', () => {
   test('leaves out the rounds of earlier lessons', () => {
     const context = { missions, connected: [], nowMs: 0 }
     const commit = (change: ClassChange) => (change.ok ? change.record : fail(change.reason.code))
-    const begun = commit(beginSession({ ...createClassRecord(firstMission, 'A'), round: 1 }, firstLesson, context))
+    const begun = commit(beginLesson({ ...createClassRecord(firstMission, 'A'), round: 1 }, firstLesson, context))
     const summaries = [summary(1, { delay: [9, 9] }), summary(2, { delay: [1, 9] })]
     const ending = goToCue({ ...begun, round: 2, summaries }, { step: firstLesson.steps.length - 1, cue: 0 }, context)
     expect(commit(ending).shown?.slide).toMatchObject({ trends: [{ rounds: [{ round: 2, made: 1 }] }] })

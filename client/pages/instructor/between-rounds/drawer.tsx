@@ -10,12 +10,12 @@ import {
   Select,
 } from '../../../components/index.ts'
 import { texts as allTexts } from '#text/between-rounds'
-import { texts as sessionTexts } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as voteTexts } from '#text/vote'
-import type { Slide } from '#shared/classroom/session/slides.ts'
+import type { Slide } from '#shared/classroom/lesson/slides.ts'
 import { CONCEPT_CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
-import { SHEET_MINUTES_DEFAULT } from '#shared/classroom/session/plan.ts'
+import { SHEET_MINUTES_DEFAULT } from '#shared/classroom/lesson/plan.ts'
 import { formatSafety } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as common } from '#text/common'
@@ -24,7 +24,7 @@ import { texts as instructorViewTexts } from '#text/instructor-view'
 import { texts as instructorTexts } from '#text/instructor'
 import { texts as directTexts } from '#text/lesson-controls'
 import { openPoll } from '../lesson/poll/poll-sheet.tsx'
-import { SessionPlansButton, SessionStrip, ShortenControls } from '../session/strip.tsx'
+import { LessonPlansButton, LessonStrip, ShortenControls } from '../lesson/strip.tsx'
 import { MissionField, SetupForm, StageField } from '../setup/setup.tsx'
 import { selectMission } from '../setup/round-setup.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
@@ -35,10 +35,10 @@ import { formatMetric, formatObjective } from '../../../model/cluster/format-met
 import { describeEvidence } from '../../../model/replay/evidence.ts'
 import { subscribeToClusters } from '../state/session.ts'
 import { clustersByStars, recordingIdOf } from './results.tsx'
-import { conceptCardName, sheetName } from '../session/names.ts'
+import { conceptCardName, sheetName } from '../lesson/names.ts'
 
 const texts = allTexts.drawer
-const t = sessionTexts.choose
+const t = lessonPlanText.choose
 const debriefTexts = instructorTexts.debrief
 
 type Section = keyof typeof texts.sections
@@ -68,7 +68,7 @@ export function BetweenRoundsDrawer(props: DrawerProps) {
           onChange={setChosen}
           options={sections.map(value => ({ value, label: texts.sections[value] }))}
         />
-        {!props.isInLobby && <SessionPlansButton session={session} />}
+        {!props.isInLobby && <LessonPlansButton session={session} />}
         <Button kind="quiet" icon="help" opensDialog onClick={() => openPoll(session)}>
           {session.question.value === null ? voteTexts.key : voteTexts.voteButton}
         </Button>
@@ -100,7 +100,7 @@ function SectionContent({ section, played, isInLobby, ...props }: DrawerProps & 
           <SetupForm {...props} />
           {lobby.phase === 'debrief' && running === null && (
             <Button iconAfter="right" onClick={() => void session.command({ kind: 'brief' })}>
-              {sessionTexts.next.brief}
+              {lessonPlanText.next.brief}
             </Button>
           )}
         </>
@@ -108,7 +108,7 @@ function SectionContent({ section, played, isInLobby, ...props }: DrawerProps & 
     case 'lesson':
       return (
         <>
-          {running !== null && <SessionStrip {...props} />}
+          {running !== null && <LessonStrip {...props} />}
           {running !== null && <ShortenControls {...props} running={running} />}
           <SlidePicker onShow={slide => void session.command({ kind: 'show', slide })} />
           {lobby.shown?.slide.kind === 'card' && <LazyCardTools {...props} />}
@@ -131,7 +131,7 @@ function SlidePicker({ onShow }: { onShow(slide: Slide): void }) {
     <div class="instructor-row slide-picker">
       <Select
         class="field"
-        label={sessionTexts.edit.card}
+        label={lessonPlanText.edit.card}
         value={card}
         options={CONCEPT_CARD_IDS}
         nameOf={conceptCardName}
@@ -140,7 +140,7 @@ function SlidePicker({ onShow }: { onShow(slide: Slide): void }) {
       <Button onClick={() => onShow({ kind: 'card', card })}>{t.card}</Button>
       <Select
         class="field"
-        label={sessionTexts.edit.sheet}
+        label={lessonPlanText.edit.sheet}
         value={sheet}
         options={SHEET_IDS}
         nameOf={sheetName}

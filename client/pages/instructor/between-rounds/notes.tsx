@@ -7,7 +7,7 @@ import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import type { ConceptCardId } from '#shared/lesson/cards/ids.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { textsOf } from '#shared/lesson/markup/notes.ts'
-import { cueAt } from '#shared/lesson/sessions/cues.ts'
+import { cueAt } from '#shared/lesson/plans/cues.ts'
 import { texts as resultText } from '#text/results'
 import { ConceptCardSources } from '../../../components/cards/card-notes.tsx'
 import { Emphasis } from '../../../components/emphasis.tsx'
@@ -19,18 +19,18 @@ import { VoteResult } from '../../../components/class/vote-result.tsx'
 import { texts } from '#text/between-rounds'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts as directTexts } from '#text/lesson-controls'
-import { texts as sessionTexts } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as voteTexts } from '#text/vote'
 import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import { RunbookList } from '../lesson/runbook-panel.tsx'
-import { startConceptCardPoll, useConceptCardQuestion } from '../session/card-question.ts'
-import { EditLessonLink } from '../session/lesson-links.tsx'
-import { currentGuidance } from '../session/names.ts'
-import { currentResultPart, storyChoices } from '../session/navigation.ts'
-import type { Navigation } from '../session/navigation.ts'
-import { pausedVoteOf, wasPausedVoteAsked } from '../session/votes.ts'
-import { useDescribedQuestion } from '../session/puzzle.ts'
-import { formatStepTimeLeft } from '../session/strip.tsx'
+import { startConceptCardPoll, useConceptCardQuestion } from '../lesson/card-question.ts'
+import { EditLessonLink } from '../lesson/lesson-links.tsx'
+import { currentGuidance } from '../lesson/names.ts'
+import { currentResultPart, storyChoices } from '../lesson/navigation.ts'
+import type { Navigation } from '../lesson/navigation.ts'
+import { pausedVoteOf, wasPausedVoteAsked } from '../lesson/votes.ts'
+import { useDescribedQuestion } from '../lesson/puzzle.ts'
+import { formatStepTimeLeft } from '../lesson/strip.tsx'
 import { OwnFaultsField, describeFaultPlan } from '../setup/setup.tsx'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { PrivateNotes, QuestionNotes } from '../lesson/material/parts.tsx'
@@ -115,14 +115,14 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
       )}
       {lobby.shown?.slide.kind === 'sheet' && <LazySheetNotes {...lobby.shown.slide} />}
       {slideKind === 'puzzle' && running !== null && (
-        <Note title={sessionTexts.steps.puzzle} text={formatStepTimeLeft(session, running)} />
+        <Note title={lessonPlanText.steps.puzzle} text={formatStepTimeLeft(session, running)} />
       )}
       {lobby.shown?.slide.kind === 'puzzle' && lobby.shown.slide.attack === undefined && (
         <LazySolution puzzleId={lobby.shown.slide.puzzle} />
       )}
       {slideKind === 'text' && running !== null && (
         <div>
-          <EditLessonLink session={session} plan={running.plan} label={sessionTexts.edit.title} />
+          <EditLessonLink session={session} plan={running.plan} label={lessonPlanText.edit.title} />
         </div>
       )}
       {card !== null && (
@@ -133,7 +133,7 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
       )}
       {card !== null && <IfYouHear replies={card.commonResponses} />}
       {pausedVote && (
-        <Note title={sessionTexts.notes.pausedVote} text={`${pausedVote.question} ${pausedVote.answer}`} />
+        <Note title={lessonPlanText.notes.pausedVote} text={`${pausedVote.question} ${pausedVote.answer}`} />
       )}
       {voted?.vote && <IfYouHear replies={repliesTo(voted.vote)} />}
       {currentResultPart(lobby) === 'chart' && played?.stage === 'challenge' && (
@@ -149,7 +149,9 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
           <Note title={texts.chart.stars} text={texts.chart.starRule} />
         </div>
       )}
-      {slideKind === 'home' && !lobby.shortLessonTopic && <Note title={sessionTexts.cues.home} text={texts.homework} />}
+      {slideKind === 'home' && !lobby.shortLessonTopic && (
+        <Note title={lessonPlanText.cues.home} text={texts.homework} />
+      )}
       {slideKind === 'sheet' && <Note title={texts.afterwards} text={texts.grades} />}
       {lobby.phase === 'briefing' && slideKind === undefined && (
         <>

@@ -1,4 +1,4 @@
-import type { ResultSlide } from '#shared/classroom/session/slides.ts'
+import type { ResultSlide } from '#shared/classroom/lesson/slides.ts'
 import type { ClassStory } from '#shared/review/story/class-stories.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'

@@ -3,7 +3,7 @@
 import { describeIncident } from '#shared/describe/incident.ts'
 import { formatSafety } from '#shared/describe/results.ts'
 import { capitalize } from '#shared/i18n/format.ts'
-import { cueAt } from '#shared/lesson/sessions/cues.ts'
+import { cueAt } from '#shared/lesson/plans/cues.ts'
 import { IncidentSummary } from '../../../components/incident.tsx'
 import { GradesLink } from '../../../components/class/grades-link.tsx'
 import { InvariantStatusIcon, NewTabLink } from '../../../components/index.ts'

@@ -1,4 +1,4 @@
-import type { Slide } from '#shared/classroom/session/slides.ts'
+import type { Slide } from '#shared/classroom/lesson/slides.ts'
 import { isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { REFLECTION_QUESTIONS } from '#shared/lesson/sheets/reflection/schema.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'

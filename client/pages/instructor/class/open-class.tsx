@@ -11,8 +11,8 @@ import { saveClass } from '../../../storage/saved-classes.ts'
 import { parseInstructorHash } from '../../../navigation/instructor-hash.ts'
 import { texts } from '#text/instructor'
 import { texts as privacy } from '#text/privacy'
-import { texts as sessionTexts } from '#text/session'
-import { linkedSessionFragment } from '../session/session-link.ts'
+import { texts as lessonPlanText } from '#text/lesson-plans'
+import { linkedLessonFragment } from '../lesson/plan-link.ts'
 import { lastDeletedTitle } from './class-actions.tsx'
 import { loadedPlan } from '../faults/plans.ts'
 import { pathTo } from '../../../navigation/paths.ts'
@@ -84,7 +84,7 @@ export function OpenClassPage({ onGradedClass }: { onGradedClass: () => void }) 
         </Button>
       </Form>
       <PendingPlanNotice />
-      {linkedSessionFragment.value !== null && <Notice kind="info">{sessionTexts.choose.comesAlong}</Notice>}
+      {linkedLessonFragment.value !== null && <Notice kind="info">{lessonPlanText.choose.comesAlong}</Notice>}
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       {lastDeletedTitle.value !== null && (
         <Notice kind="info">{privacy.classes.gone({ title: lastDeletedTitle.value })}</Notice>

@@ -4,17 +4,17 @@ import type { ComponentChildren } from 'preact'
 import { signal } from '@preact/signals'
 import { Button, TopBar, formatClassCode } from '../../../components/index.ts'
 import { texts } from '#text/instructor-frame'
-import type { RunningSession, SessionPlan } from '#shared/classroom/session/plan.ts'
-import { behindMs, elapsedMinutes, LATE_THRESHOLD_MS } from '#shared/lesson/sessions/clock.ts'
-import { cuePositionsFrom } from '#shared/lesson/sessions/cues.ts'
-import { texts as sessionTexts } from '#text/session'
+import type { RunningLesson, LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import { behindMs, elapsedMinutes, LATE_THRESHOLD_MS } from '#shared/lesson/plans/clock.ts'
+import { cuePositionsFrom } from '#shared/lesson/plans/cues.ts'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { PublicLinkButton } from '../public-link/link-button.tsx'
-import { missionName, runningStepName } from '../session/names.ts'
+import { missionName, runningStepName } from '../lesson/names.ts'
 import { isAdvanced, toggleAdvanced } from '../state/advanced.ts'
 import type { SessionProps } from '../state/session.ts'
 import { useKeyActions, KEY_MAP } from '../../../keys/bindings.ts'
 import type { KeyAction } from '../../../keys/bindings.ts'
-import type { NavAction } from '../session/navigation.ts'
+import type { NavAction } from '../lesson/navigation.ts'
 import { subscribeToTicks } from '../state/session.ts'
 import { InstructorText } from '../../../components/slides/instructor-text.tsx'
 import { Menu } from '../../../components/menu.tsx'
@@ -108,7 +108,7 @@ export interface BottomBarProps extends SessionProps {
   /** Leaves out the vote that is due or running in a round. */
   skipVote?: NavAction
   /** The session plan that is chosen but not yet running, whose steps are then counted. */
-  previewedPlan?: SessionPlan | null
+  previewedPlan?: LessonPlan | null
 }
 
 /** Shows the current step, one sentence to say and the next action. */
@@ -172,7 +172,7 @@ interface StepDescription {
   nextName: string | undefined
 }
 
-function CurrentStep({ session, lobby, previewedPlan }: SessionProps & { previewedPlan: SessionPlan | null }) {
+function CurrentStep({ session, lobby, previewedPlan }: SessionProps & { previewedPlan: LessonPlan | null }) {
   subscribeToTicks(session)
   const running = session.runningPlan.value
   const { position, name, nextName } =
@@ -185,7 +185,7 @@ function CurrentStep({ session, lobby, previewedPlan }: SessionProps & { preview
   )
 }
 
-function describePlanStep(running: RunningSession, lobby: SessionProps['lobby'], nowMs: number): StepDescription {
+function describePlanStep(running: RunningLesson, lobby: SessionProps['lobby'], nowMs: number): StepDescription {
   const { plan, at } = running
   const lateMs = behindMs(running, nowMs)
   const timing = lateMs >= LATE_THRESHOLD_MS ? texts.late({ minutes: Math.floor(lateMs / 60_000) }) : texts.onTime
@@ -201,7 +201,7 @@ function describePlanStep(running: RunningSession, lobby: SessionProps['lobby'],
 /** Without a session plan, the steps are the phases of a single round. */
 function describePhase(
   { phase, roundNumber }: SessionProps['lobby'],
-  previewedPlan: SessionPlan | null,
+  previewedPlan: LessonPlan | null,
 ): StepDescription {
   const { lobby, briefing, debrief } = texts.phases
   const names = [
@@ -239,7 +239,7 @@ export function toggleBlank({ session, lobby }: SessionProps): void {
 
 /** Opens or blanks the projector view, or shows it in this tab. Its label says when the projector is blank. */
 function ProjectorMenu(props: SessionProps) {
-  const t = sessionTexts.presenter
+  const t = lessonPlanText.presenter
   const isBlank = props.lobby.isProjectorBlank === true
   return (
     <Menu label={isBlank ? t.isBlank : t.menu}>

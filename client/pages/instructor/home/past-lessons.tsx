@@ -18,10 +18,10 @@ import { rankClusters } from '../../../model/class-history.ts'
 import type { PastLesson } from '../../../model/class-history.ts'
 import { fragmentOf } from '../../../model/replay/replay-start.ts'
 import { CountRoundButton } from '../class/count-round.tsx'
-import { missionName, planName } from '../session/names.ts'
+import { missionName, planName } from '../lesson/names.ts'
 import { VoteResult } from '../../../components/class/vote-result.tsx'
 import { InstructorText } from '../../../components/slides/instructor-text.tsx'
-import { useDescribedQuestion } from '../session/puzzle.ts'
+import { useDescribedQuestion } from '../lesson/puzzle.ts'
 
 const t = texts.votes
 

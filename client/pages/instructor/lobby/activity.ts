@@ -1,13 +1,13 @@
 // What the instructor has chosen to run, before it starts. The server learns of a lesson only when it begins.
 
 import { signal } from '@preact/signals'
-import type { CuePosition, SessionFaults, SessionPlan } from '#shared/classroom/session/plan.ts'
-import { cueAt, cuePositionsOf } from '#shared/lesson/sessions/cues.ts'
-import { firstLesson, missionLesson } from '#shared/lesson/sessions/presets.ts'
+import type { CuePosition, LessonFaults, LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import { cueAt, cuePositionsOf } from '#shared/lesson/plans/cues.ts'
+import { firstLesson, missionLesson } from '#shared/lesson/plans/presets.ts'
 import { findTopic } from '#shared/lesson/topics.ts'
 import { texts } from '#text/instructor'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
-import { savedLessons } from '../session/saved-lessons.ts'
+import { savedLessons } from '../lesson/saved-lessons.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
 
 export const ACTIVITIES = ['first', 'mission', 'single'] as const
@@ -15,15 +15,15 @@ export type Activity = (typeof ACTIVITIES)[number]
 
 const choice = signal<Activity | null>(null)
 /** Null leaves a lesson its own faults. */
-const lessonFaults = signal<SessionFaults | null>(null)
+const lessonFaults = signal<LessonFaults | null>(null)
 
 /** Returns the instructor's latest saved version of a built-in lesson, or else that lesson. */
-export const ownVersionOf = (plan: SessionPlan): SessionPlan =>
+export const ownVersionOf = (plan: LessonPlan): LessonPlan =>
   savedLessons.value.find(
     ({ ready, mission }) => ready === plan.ready && mission.missionId === plan.mission.missionId,
   ) ?? plan
 
-const withFaults = (plan: SessionPlan, faults: SessionFaults): SessionPlan => ({
+const withFaults = (plan: LessonPlan, faults: LessonFaults): LessonPlan => ({
   ...plan,
   mission: { ...plan.mission, faults },
 })
@@ -36,7 +36,7 @@ export function chooseActivity(activity: Activity): void {
 export const chosenActivity = (lobby: LobbyView): Activity => choice.value ?? (lobby.round === 0 ? 'first' : 'single')
 
 /** Returns the session plan of an activity, or null for a single round. */
-export function planOf(activity: Activity, lobby: LobbyView): SessionPlan | null {
+export function planOf(activity: Activity, lobby: LobbyView): LessonPlan | null {
   if (activity === 'single') return null
   // A stored class may name a mission that this version lacks.
   const isFirst = activity === 'first' || findTopic(lobby.missionId) === undefined
@@ -44,16 +44,16 @@ export function planOf(activity: Activity, lobby: LobbyView): SessionPlan | null
   return withFaults(plan, lessonFaults.value ?? plan.mission.faults)
 }
 
-export const chosenPlan = (lobby: LobbyView): SessionPlan | null => planOf(chosenActivity(lobby), lobby)
+export const chosenPlan = (lobby: LobbyView): LessonPlan | null => planOf(chosenActivity(lobby), lobby)
 
 /** Returns the lesson that is chosen or has just started, while the class is still in the lobby. */
-export const lessonInLobby = ({ session, lobby }: SessionProps): SessionPlan | null =>
+export const lessonInLobby = ({ session, lobby }: SessionProps): LessonPlan | null =>
   lobby.phase === 'lobby' && (session.runningPlan.value?.at.step ?? 0) === 0
     ? (session.runningPlan.value?.plan ?? chosenPlan(lobby))
     : null
 
 /** Sets the faults of `lessonInLobby`. */
-export function setLessonFaults(session: InstructorSession, faults: SessionFaults): void {
+export function setLessonFaults(session: InstructorSession, faults: LessonFaults): void {
   const running = session.runningPlan.value
   if (running === null) lessonFaults.value = faults
   else void session.command({ kind: 'session', plan: withFaults(running.plan, faults) })
@@ -65,7 +65,7 @@ export function switchToSingleRound({ session, lobby }: SessionProps): void {
   chooseActivity('single')
 }
 
-export const cueAfterJoining = (plan: SessionPlan): CuePosition | undefined =>
+export const cueAfterJoining = (plan: LessonPlan): CuePosition | undefined =>
   cuePositionsOf(plan).find(position => cueAt(plan, position)?.kind !== 'code')
 
 /** Starts the chosen activity at its puzzle or briefing. The lobby has already done the step in which students join. */

@@ -6,8 +6,8 @@ import { Button, formatClassCode, QrCode, LinkButton } from '../../../components
 import { getJoinBaseUrl, joinUrl, stripProtocol } from '../../../api/origins.ts'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { texts } from '#text/instructor'
-import type { RunningSession, SessionPlan } from '#shared/classroom/session/plan.ts'
-import { plannedMinutes } from '#shared/lesson/sessions/clock.ts'
+import type { RunningLesson, LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
 import { texts as directTexts } from '#text/lesson-controls'
 import { texts as stageTexts } from '#text/stages'
 import { BetweenRoundsDrawer } from '../between-rounds/drawer.tsx'
@@ -15,15 +15,15 @@ import { ClassMenu, ProjectorLink } from '../class/class-actions.tsx'
 import { ClassLinkReminder } from '../class/share.tsx'
 import { InstructorFrame, IsolatedPanels } from '../frame/frame.tsx'
 import { HomeButton, EndLessonButton } from '../home/home-switch.tsx'
-import { currentGuidance, planNameAndLength } from '../session/names.ts'
-import { useNavigation } from '../session/navigation.ts'
+import { currentGuidance, planNameAndLength } from '../lesson/names.ts'
+import { useNavigation } from '../lesson/navigation.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
-import { AllLessonsLink, EditLessonLink, PrintNotesLink } from '../session/lesson-links.tsx'
+import { AllLessonsLink, EditLessonLink, PrintNotesLink } from '../lesson/lesson-links.tsx'
 import { MissionField, OwnFaultsField, StageField } from '../setup/setup.tsx'
 import { selectMission } from '../setup/round-setup.ts'
 import { ACTIVITIES, chooseActivity, chosenActivity, chosenPlan, planOf } from './activity.ts'
 import type { Activity } from './activity.ts'
-import { useSavedLessons } from '../session/saved-lessons.ts'
+import { useSavedLessons } from '../lesson/saved-lessons.ts'
 import { Seating } from './seating.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 import './lobby.css'
@@ -165,7 +165,7 @@ function ActivityOption({ activity, lobby }: Pick<SessionProps, 'lobby'> & { act
 }
 
 /** Draws the steps of a plan to scale, with those in which students play highlighted. */
-function PlanOutline({ plan: { steps } }: { plan: SessionPlan }) {
+function PlanOutline({ plan: { steps } }: { plan: LessonPlan }) {
   const isPlay = steps.map(({ cues }) => cues.some(({ kind }) => kind === 'round'))
   const kinds = steps.map(({ kind }) => kind)
   const labels = new Map([
@@ -185,7 +185,7 @@ function PlanOutline({ plan: { steps } }: { plan: SessionPlan }) {
 }
 
 /** Replaces the choices while a session plan is at the step in which students join. */
-function RunningPlanPanel({ session, lobby, running }: SessionProps & { running: RunningSession }) {
+function RunningPlanPanel({ session, lobby, running }: SessionProps & { running: RunningLesson }) {
   return (
     <section class="activity-panel">
       <h2>{planNameAndLength(running.plan)}</h2>

@@ -9,7 +9,7 @@ import { texts as resultText } from '#text/results'
 import { ClassActions } from '../class/class-actions.tsx'
 import { ActiveFaults, FaultTimeline } from '../faults/timeline.tsx'
 import { RunbookPanel } from '../lesson/runbook-panel.tsx'
-import { SessionStrip, ShortenControls } from '../session/strip.tsx'
+import { LessonStrip, ShortenControls } from '../lesson/strip.tsx'
 import type { ClusterProps } from '../state/session.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
@@ -103,7 +103,7 @@ function SectionContent({ section, ...props }: RoundAdvancedProps & { section: S
         <>
           <RunbookPanel session={session} lobby={lobby} cluster={cluster} />
           <div>
-            <SessionStrip session={session} lobby={lobby} />
+            <LessonStrip session={session} lobby={lobby} />
             {running !== null && <ShortenControls session={session} lobby={lobby} running={running} />}
           </div>
         </>

@@ -4,15 +4,15 @@
 import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { texts } from '#text/lesson-controls'
-import { texts as sessionTexts } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as voteTexts } from '#text/vote'
 import type { BottomBarProps } from '../frame/frame.tsx'
 import { askQuestion } from '../lesson/poll/poll-sheet.tsx'
 import { VoteStatus } from '../lesson/poll/vote-state.tsx'
 import { currentRunbookState } from '../lesson/runbook-panel.tsx'
-import { currentGuidance, headlineOf } from '../session/names.ts'
-import { nextPollAction, withProjectorRestored } from '../session/navigation.ts'
-import { hasPausedVote, markPausedVoteAsked, pausedVoteOf, wasPausedVoteAsked } from '../session/votes.ts'
+import { currentGuidance, headlineOf } from '../lesson/names.ts'
+import { nextPollAction, withProjectorRestored } from '../lesson/navigation.ts'
+import { hasPausedVote, markPausedVoteAsked, pausedVoteOf, wasPausedVoteAsked } from '../lesson/votes.ts'
 import { subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import { isWaitingToRun, pauseAction } from './time-controls.tsx'
@@ -52,7 +52,7 @@ function choosePrompt({ session, lobby }: SessionProps): RoundPrompt {
     return {
       prompt: { kind: 'ask', text: headlineOf(question.text) },
       action: nextPollAction(session, question, pause),
-      ...(question.open && { skipVote: { ...pause, label: sessionTexts.next.skipVote } }),
+      ...(question.open && { skipVote: { ...pause, label: lessonPlanText.next.skipVote } }),
     }
   }
   if (isWaitingToRun(lobby)) return { prompt: { kind: 'say', text: stageTexts.setFirst }, action: pause }
@@ -65,7 +65,7 @@ function choosePrompt({ session, lobby }: SessionProps): RoundPrompt {
     return {
       prompt: { kind: 'ask', text: prepared.text },
       action: { label: texts.poll.button, run: () => askQuestion(session, prepared) },
-      skipVote: { label: sessionTexts.next.skipVote, run: () => void settled?.add(prepared.text) },
+      skipVote: { label: lessonPlanText.next.skipVote, run: () => void settled?.add(prepared.text) },
     }
   const planned = running === null ? '' : currentGuidance(running).talkingPoints
   if (planned !== '' || cue === undefined)

@@ -5,7 +5,7 @@ import { minutesToSimulatedMs, ROUND_MINUTES_DEFAULT } from '#shared/classroom/r
 import { Button, FilePicker, SegmentedField, SelectField, Icon } from '../../../components/index.ts'
 import { texts as directTexts } from '#text/lesson-controls'
 import { texts } from '#text/instructor'
-import { texts as sessionTexts } from '#text/session'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import {
   createRandomPlan,
   downloadPlan,
@@ -205,7 +205,7 @@ export function describeFaultPlan(session: InstructorSession, lobby: LobbyView):
   if (count === 0) return t.ofNobody
   const faultsText = t.faults({ count })
   // A fault plan that comes from a session plan has an id in place of a title, so look up the localised name.
-  const title = Object.entries(sessionTexts.faults).find(([id]) => id === plan?.title)?.[1] ?? plan?.title ?? ''
+  const title = Object.entries(lessonPlanText.faults).find(([id]) => id === plan?.title)?.[1] ?? plan?.title ?? ''
   switch (faultSourceOf(session)) {
     case 'none':
       return t.ofNobody

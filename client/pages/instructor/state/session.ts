@@ -4,7 +4,7 @@ import { describeFaultRefusal } from '#shared/describe/faults.ts'
 import { formatPlanError } from '#shared/describe/plan-errors.ts'
 import { getMissionIfLoaded } from '../../../loader/missions.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
-import type { RunningSession } from '#shared/classroom/session/plan.ts'
+import type { RunningLesson } from '#shared/classroom/lesson/plan.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { InstructorCommand, MessagesToClient } from '#shared/wire/messages.ts'
@@ -63,7 +63,7 @@ export class InstructorSession {
   /** Secrets of the projector and co-instructor links. Null for a co-instructor, and until the server has sent them. */
   readonly links = signal<MessagesToClient['instructorWelcome']['links']>(null)
   /** The session plan that the class is following, or null. */
-  readonly runningPlan = signal<RunningSession | null>(null)
+  readonly runningPlan = signal<RunningLesson | null>(null)
   /** Number of open instructor pages. */
   readonly instructorCount = signal(1)
   /** The open dialog, if any. */

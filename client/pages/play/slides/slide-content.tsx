@@ -1,7 +1,7 @@
 // The slides that a student's page shows, except for puzzles. This module loads all concept cards, so import it on
 // demand.
 
-import type { Slide } from '#shared/classroom/session/slides.ts'
+import type { Slide } from '#shared/classroom/lesson/slides.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { exercisesDue } from '#shared/classroom/exercises.ts'

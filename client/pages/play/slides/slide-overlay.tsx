@@ -1,5 +1,5 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { ActiveSlide, Slide } from '#shared/classroom/session/slides.ts'
+import type { ActiveSlide, Slide } from '#shared/classroom/lesson/slides.ts'
 import { Button } from '../../../components/controls.tsx'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { StudentSession } from '../../../model/student/student-session.ts'

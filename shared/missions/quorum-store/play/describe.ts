@@ -70,7 +70,7 @@ function describeFact(
 const versionCounter = (version: unknown): string => String(Array.isArray(version) ? (version[0] ?? 0) : version)
 
 /** Returns the text of a session guarantee. A violation across two keys also names the client that saw it. */
-const sessionText = (t: InvariantsText['monotonic-reads'] | InvariantsText['monotonic-writes']): InvariantEntry => ({
+const lessonPlanText = (t: InvariantsText['monotonic-reads'] | InvariantsText['monotonic-writes']): InvariantEntry => ({
   ...t,
   sentence(violation: FactOf<'violated'>['values']) {
     const version = versionCounter(violation['version'])
@@ -99,9 +99,9 @@ export const createView = (t: QuorumStoreText, kit: KitText): ViewDefinition<Quo
   invariants: {
     ...t.invariants,
     linearizable: linearizabilityText(kit, t.invariants.linearizable),
-    'read-your-writes': sessionText(t.invariants['read-your-writes']),
-    'monotonic-reads': sessionText(t.invariants['monotonic-reads']),
-    'monotonic-writes': sessionText(t.invariants['monotonic-writes']),
-    'writes-follow-reads': sessionText(t.invariants['writes-follow-reads']),
+    'read-your-writes': lessonPlanText(t.invariants['read-your-writes']),
+    'monotonic-reads': lessonPlanText(t.invariants['monotonic-reads']),
+    'monotonic-writes': lessonPlanText(t.invariants['monotonic-writes']),
+    'writes-follow-reads': lessonPlanText(t.invariants['writes-follow-reads']),
   },
 })

@@ -1,4 +1,4 @@
-import { conceptsLecture } from '#shared/lesson/sessions/presets.ts'
+import { conceptsLecture } from '#shared/lesson/plans/presets.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { createTestClass, factsOf, startRound } from '../../../server/harness/classroom.ts'

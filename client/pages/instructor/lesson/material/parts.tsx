@@ -6,7 +6,7 @@ import type { QuestionView } from '#shared/wire/question.ts'
 import { useLoaded } from '../../../../components/hooks/use-loaded.ts'
 import { texts } from '#text/lesson-controls'
 import { scanMarkup } from '#shared/lesson/markup/syntax.ts'
-import type { QuestionCue } from '#shared/classroom/session/plan.ts'
+import type { QuestionCue } from '#shared/classroom/lesson/plan.ts'
 import './material.css'
 
 /** Shows the notes and comments in an instructor's texts, if they have any. */

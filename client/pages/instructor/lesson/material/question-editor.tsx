@@ -1,4 +1,4 @@
-import type { QuestionCue } from '#shared/classroom/session/plan.ts'
+import type { QuestionCue } from '#shared/classroom/lesson/plan.ts'
 import { textsOf } from '#shared/lesson/markup/notes.ts'
 import { OPTION_LENGTH_MAX, OPTIONS_MAX, QUESTION_LENGTH_MAX } from '#shared/wire/question.ts'
 import { VoteResult } from '../../../../components/class/vote-result.tsx'

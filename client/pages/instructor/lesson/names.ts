@@ -1,0 +1,146 @@
+// Localised names and guidance for the parts of a session plan. A plan consists of steps, and each step of cues: single
+// items to show or run, such as a card, a worksheet or a round.
+
+import { roundMinutesOf } from '#shared/classroom/round-length.ts'
+import type { Cue, CuePosition, RunningLesson, LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
+import { topicHeading } from '#shared/lesson/topic-heading.ts'
+import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
+import {
+  cueAt,
+  firstUnskippedCueIndex,
+  roundNumberOfStep,
+  shortenedCueMinutes,
+  stageOfCue,
+} from '#shared/lesson/plans/cues.ts'
+import type { PlanWithShortenedSteps } from '#shared/lesson/plans/cues.ts'
+import { conceptsLecture, firstLesson } from '#shared/lesson/plans/presets.ts'
+import { scriptIdAt } from '#shared/lesson/plans/scripts.ts'
+import type { ScriptId } from '#shared/lesson/plans/scripts.ts'
+import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
+import { withoutNotes } from '#shared/lesson/markup/notes.ts'
+import { texts as cardIndex } from '#text/lesson/card-index'
+import { lacksMission } from '#shared/lesson/topics.ts'
+import { getMissionIfLoaded } from '../../../loader/missions.ts'
+import { texts } from '#text/lesson-plans'
+import { texts as scriptTexts } from '#text/lesson-scripts'
+import { texts as stageTexts } from '#text/stages'
+
+export const conceptCardName = (id: string): string => (isConceptCardId(id) ? cardIndex[id].title : id)
+export const sheetName = (id: string): string => (isSheetId(id) ? sheetTitle(id) : id)
+
+export function missionName(missionId: string): string {
+  return topicHeading(missionId).name
+}
+
+/**
+ * Returns the title of the round's start position, or the mission's name if it has none or the mission has not
+ * loaded yet.
+ */
+const roundName = (missionId: string, position: string | undefined): string =>
+  position === undefined
+    ? missionName(missionId)
+    : (findStartPosition(getMissionIfLoaded(missionId), position)?.title ?? missionName(missionId))
+
+export function planName(plan: Pick<LessonPlan, 'ready' | 'title'> & { mission: { missionId: string } }): string {
+  if (plan.title !== undefined) return plan.title
+  if (plan.ready === firstLesson.ready) return texts.titles.first
+  if (plan.ready === conceptsLecture.ready) return texts.titles.lecture
+  return texts.titles[lacksMission(plan.mission.missionId) ? 'short' : 'mission']({
+    name: missionName(plan.mission.missionId),
+  })
+}
+
+export const planNameAndLength = (plan: LessonPlan): string =>
+  texts.titles.long({ title: planName(plan), minutes: plannedMinutes(plan) })
+
+/**
+ * Returns a step's name, numbered if the plan has several steps of that kind. A round is named by its stage instead,
+ * because its number depends on the rounds that the class has played before.
+ */
+export function stepName({ steps }: LessonPlan, index: number): string {
+  const kind = steps[index]?.kind ?? 'orient'
+  const round = steps[index]?.cues.find(cue => cue.kind === 'round')
+  if (kind === 'play') return round === undefined ? texts.steps.play : stageTexts.names[stageOfCue(round)]
+  const sameKindIndexes = steps.flatMap((step, stepIndex) => (step.kind === kind ? [stepIndex] : []))
+  return sameKindIndexes.length > 1 ? `${texts.steps[kind]} ${sameKindIndexes.indexOf(index) + 1}` : texts.steps[kind]
+}
+
+/** Like `stepName`, but a round has its number in the term, as on every other screen. */
+export function runningStepName(running: RunningLesson, index: number, lobby: { roundNumber: number }): string {
+  if (running.plan.steps[index]?.kind !== 'play') return stepName(running.plan, index)
+  const number = roundNumberOfStep(running, index, lobby.roundNumber)
+  return number === null ? texts.steps.play : `${texts.steps.play} ${number}`
+}
+
+/** Returns the first line of an instructor's text, without notes. */
+export const headlineOf = (text: string): string => withoutNotes(text).split('\n', 1).join('')
+
+export function cueName(plan: LessonPlan, cue: Cue): string {
+  switch (cue.kind) {
+    case 'card':
+      return conceptCardName(cue.card)
+    case 'sheet':
+      return texts.sheet({ title: sheetName(cue.sheet) })
+    case 'round':
+      if (cue.isPractice === true) return texts.practice({ minutes: roundMinutesOf(cue) })
+      if (cue.stage === 'challenge') return texts.challenge
+      return texts[cue.stage === 'unguided' ? 'unguidedRound' : 'round']({
+        minutes: roundMinutesOf(cue),
+        mission: roundName(plan.mission.missionId, cue.position),
+      })
+    case 'result':
+      return texts.results[cue.part]
+    case 'text':
+      return headlineOf(cue.title) || texts.cues.text
+    case 'question':
+      return headlineOf(cue.text) || texts.cues.question
+    default:
+      return texts.cues[cue.kind]
+  }
+}
+
+/** What students do at a cue, and the sentence that the instructor says. */
+interface Guidance {
+  students: string
+  talkingPoints: string
+}
+
+/** Returns the built-in script of a cue. */
+export function builtInGuidance(plan: LessonPlan, position: CuePosition): Guidance {
+  const cue = cueAt(plan, position)
+  const id = scriptIdAt(plan, position, getMissionIfLoaded(plan.mission.missionId))
+  if (id === null) return { students: '', talkingPoints: '' }
+  const [students, general] = scriptTexts.scripts[id]
+  const byMission: { readonly [missionId: string]: { readonly [Id in ScriptId]?: string } } = scriptTexts.missions
+  const ofCard =
+    id === 'card' && cue?.kind === 'card' && isConceptCardId(cue.card) ? scriptTexts.cards[cue.card] : undefined
+  return { students, talkingPoints: ofCard ?? byMission[plan.mission.missionId]?.[id] ?? general }
+}
+
+/**
+ * Returns the guidance at a cue. The instructor's own text for the step replaces what students do throughout the step,
+ * and the sentence at its first cue.
+ */
+export function currentGuidance(running: PlanWithShortenedSteps & { at: CuePosition }): Guidance {
+  const { plan, at } = running
+  const step = plan.steps[at.step]
+  const builtIn = builtInGuidance(plan, at)
+  const ownSentence = at.cue === firstUnskippedCueIndex(running, at.step) ? step?.say : undefined
+  return { students: step?.students || builtIn.students, talkingPoints: ownSentence || builtIn.talkingPoints }
+}
+
+/** Describes how these cues change when the session runs late. Returns '' if none does. */
+export function describeLateChanges(plan: LessonPlan, cues: readonly Cue[]): string {
+  const changes = cues.flatMap(cue => {
+    if (cue.late === 'skip')
+      return cue.kind === 'sheet'
+        ? texts.late.atHome({ what: sheetName(cue.sheet) })
+        : texts.late.skip({ what: cueName(plan, cue) })
+    if (cue.late === undefined) return []
+    if (cue.kind === 'round' || cue.kind === 'sheet') return texts.late[cue.kind]({ minutes: shortenedCueMinutes(cue) })
+    return cue.kind === 'sentences' ? texts.late.sentences : []
+  })
+  return changes.join('; ')
+}

@@ -1,0 +1,76 @@
+import { Button } from '../../../components/index.ts'
+import { texts as frameTexts } from '#text/instructor-frame'
+import { texts as directTexts } from '#text/lesson-controls'
+import { texts } from '#text/lesson-plans'
+import { LiveProjectorView } from '../between-rounds/preview.tsx'
+import { useKeyActions } from '../../../keys/bindings.ts'
+import { enterFullScreen } from '../../../navigation/full-screen.ts'
+import { toggleOneScreenMode } from '../frame/frame.tsx'
+import { useRoundPrompt } from '../round/prompt.tsx'
+import { extendRound } from '../round/time-controls.tsx'
+import type { SessionProps } from '../state/session.ts'
+import { useConceptCardQuestion } from './card-question.ts'
+import { useNavigation } from './navigation.ts'
+import type { NavAction } from './navigation.ts'
+import { formatStepTimeLeft } from './strip.tsx'
+
+/**
+ * Shows the projector view, which has no student names, above a row of controls. For an instructor whose only screen is
+ * the projector. Escape does not leave it, because clickers send that key.
+ */
+export function OneScreenView({ session, lobby }: SessionProps) {
+  const running = session.runningPlan.value
+  const Buttons = lobby.phase === 'round' ? RoundButtons : BetweenRoundsButtons
+  useKeyActions({ fullScreen: enterFullScreen })
+  return (
+    <div class="one-screen" data-theme="light">
+      <div>
+        <LiveProjectorView session={session} />
+      </div>
+      <footer>
+        <Button kind="quiet" onClick={toggleOneScreenMode}>
+          <kbd>W</kbd> {texts.presenter.notesAgain}
+        </Button>
+        <span>{running !== null && formatStepTimeLeft(session, running)}</span>
+        <Buttons session={session} lobby={lobby} />
+      </footer>
+    </div>
+  )
+}
+
+function RoundButtons(props: SessionProps) {
+  const { action, skipVote } = useRoundPrompt(props)
+  useKeyActions({ extend: () => extendRound(props.session) })
+  return <StepButtons next={action} skip={skipVote ?? null} />
+}
+
+function BetweenRoundsButtons(props: SessionProps) {
+  const { next, skipStep } = useNavigation(props)
+  const startPoll = useConceptCardQuestion(props)
+  return (
+    <>
+      {startPoll !== null && (
+        <Button kind="quiet" onClick={startPoll}>
+          <kbd>A</kbd> {directTexts.poll.this}
+        </Button>
+      )}
+      <StepButtons next={next} skip={skipStep} />
+    </>
+  )
+}
+
+function StepButtons({ next, skip }: { next: NavAction; skip: NavAction | null }) {
+  useKeyActions({ next: next.run })
+  return (
+    <>
+      {skip !== null && (
+        <Button kind="quiet" onClick={skip.run}>
+          {skip.label}
+        </Button>
+      )}
+      <Button kind="quiet" onClick={next.run}>
+        <kbd>{frameTexts.space}</kbd> {next.label}
+      </Button>
+    </>
+  )
+}

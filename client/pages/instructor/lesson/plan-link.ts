@@ -1,0 +1,20 @@
+import { signal } from '@preact/signals'
+import { replaceUrl } from '../../../storage/history-entry.ts'
+import { setTabItem, getTabItem } from '../../../storage/tab-storage.ts'
+
+/** URL fragment of the session plan that this tab was opened with. Stored until a class is open. */
+export const linkedLessonFragment = signal(getTabItem('session-link'))
+
+/** Moves a session plan fragment, if there is one, from the URL into `linkedLessonFragment`. */
+export function takeLessonFragmentFromUrl(): void {
+  if (!location.hash.startsWith('#session=')) return
+  linkedLessonFragment.value = location.hash
+  setTabItem('session-link', location.hash)
+  replaceUrl(`${location.pathname}${location.search}`)
+}
+
+/** Clears the fragment after its plan has been offered. */
+export function clearLinkedLessonFragment(): void {
+  linkedLessonFragment.value = null
+  setTabItem('session-link', null)
+}

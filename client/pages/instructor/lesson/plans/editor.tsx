@@ -1,0 +1,370 @@
+import { useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { TITLE_LENGTH_MAX } from '#shared/classroom/limits.ts'
+import { CUE_KINDS, needsMission, LESSON_FAULTS, STEPS_MAX } from '#shared/classroom/lesson/plan.ts'
+import type {
+  Cue,
+  CuePosition,
+  QuestionCue,
+  LessonMission,
+  LessonPlan,
+  LessonStep,
+} from '#shared/classroom/lesson/plan.ts'
+import { SLIDE_MARKDOWN_LENGTH_MAX } from '#shared/classroom/lesson/slides.ts'
+import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
+import { cueAt, cuePositionsOf, isOwnMaterial } from '#shared/lesson/plans/cues.ts'
+import { parseLessonPlan } from '#shared/lesson/plans/plan-file.ts'
+import type { LessonPlanError } from '#shared/lesson/plans/plan-file.ts'
+import { lacksMission, missionTopics } from '#shared/lesson/topics.ts'
+import { splitDeck } from '#shared/lesson/markup/deck.ts'
+import type { Deck } from '#shared/lesson/markup/deck.ts'
+import { textsOf } from '#shared/lesson/markup/notes.ts'
+import type { TextSlide } from '#shared/classroom/lesson/slides.ts'
+import { sameJson } from '#shared/util/json.ts'
+import { StoredLevelNotice } from '../../../../components/class/stored-level-notice.tsx'
+import { Button, SelectField } from '../../../../components/index.ts'
+import { Icon } from '../../../../components/icon.tsx'
+import { Menu } from '../../../../components/menu.tsx'
+import { discardDraft, findDraft, storeDraft } from '../../../../storage/lesson-drafts.ts'
+import type { LessonDraft } from '../../../../storage/lesson-drafts.ts'
+import { texts as controlTexts } from '#text/lesson-controls'
+import { texts } from '#text/lesson-plans'
+import type { InstructorSession } from '../../state/session.ts'
+import { cueName, missionName, planName, stepName } from '../names.ts'
+import { useUnusable } from '../material/unusable.tsx'
+import { canBeAsked } from '../material/parts.tsx'
+import { InstructorText } from '../../../../components/slides/instructor-text.tsx'
+import { saveLesson } from '../saved-lessons.ts'
+import { exportLesson } from '../lesson-links.tsx'
+import { InputField } from '../../../../components/input-field.tsx'
+import {
+  addCue,
+  addStep,
+  createDraft,
+  moveSelected,
+  newCue,
+  originsOf,
+  planOfDraft,
+  removeSelected,
+  replaceWithDeck,
+  splitAllDecks,
+  withStartPosition,
+  withSteps,
+} from './edits.ts'
+import { OrderControls, CueFields, StepFields } from './step-fields.tsx'
+import { formatLessonPlanError } from './format-error.ts'
+
+const t = texts.edit
+
+interface LessonPlanEditorProps {
+  session: InstructorSession
+  initialPlan: LessonPlan
+  /** Called once the class runs the edited lesson. */
+  onDone(): void
+  onBack(): void
+}
+
+/**
+ * Edits a lesson. Every change is stored as a draft. Before the lesson is saved, exported or started, it passes the
+ * same validation as a file.
+ */
+export function LessonPlanEditor({ session, initialPlan, onDone, onBack }: LessonPlanEditorProps) {
+  const running = session.runningPlan.value
+  const isRunning = (plan: LessonPlan): boolean => running !== null && sameJson(running.plan, plan)
+  const draftOf = (plan: LessonPlan): LessonDraft =>
+    createDraft(
+      plan,
+      plan.title ?? t.ownTitle({ title: planName(plan) }).slice(0, TITLE_LENGTH_MAX),
+      running !== null && isRunning(plan) ? running.at : { step: 0, cue: 0 },
+    )
+  const [draft, setDraft] = useState(() => findDraft(initialPlan) ?? draftOf(initialPlan))
+  /** The draft before the latest change, if that change removed or split something. */
+  const [undoDraft, setUndoDraft] = useState<LessonDraft | null>(null)
+  const [feedback, setFeedback] = useState<string | null>(null)
+  const { base, plan } = draft
+  const change = (next: LessonDraft): void => {
+    setDraft(next)
+    setUndoDraft(null)
+    setFeedback(storeDraft(next) ? null : t.noDraft)
+  }
+  const remove = (): void => {
+    change(removeSelected(draft))
+    setUndoDraft(draft)
+  }
+  const split = ({ slides, hadSettings, hiddenCount }: Deck): void => {
+    change(replaceWithDeck(draft, slides))
+    setUndoDraft(draft)
+    const summary = t[hadSettings ? 'splitWithoutSettings' : 'split']({ count: slides.length })
+    setFeedback(hiddenCount === 0 ? summary : `${summary} ${t.hiddenLeftOut({ count: hiddenCount })}`)
+  }
+  const discard = (): void => {
+    discardDraft(base)
+    setDraft(draftOf(base))
+    setUndoDraft(draft)
+    setFeedback(null)
+  }
+  /** Passes the valid lesson to `act`, or else selects the first error and describes it. */
+  const withPlan = (act: (valid: LessonPlan) => unknown) => (): void => {
+    const finished = splitAllDecks(draft)
+    const refuse = (text: string, { step, cue }: Partial<CuePosition>): void => {
+      if (step !== undefined) setDraft({ ...finished, selected: { step, cue } })
+      setFeedback(text)
+    }
+    const incomplete = findIncompleteQuestion(finished.plan)
+    if (incomplete !== undefined) return refuse(controlTexts.poll.needs, incomplete)
+    const parsed = parseLessonPlan(JSON.stringify(planOfDraft(finished)))
+    if (parsed.ok) act(parsed.plan)
+    else refuse(describeError(finished.plan, parsed.error), parsed.error)
+  }
+  const save = async (valid: LessonPlan): Promise<void> => {
+    const storedBefore = findDraft(base)?.plan ?? plan
+    const saved = await saveLesson(session, valid, base)
+    if (!saved.ok) return setFeedback(t.notSaved({ why: saved.reason }))
+    const latest = findDraft(base)?.plan ?? plan
+    discardDraft(base)
+    // What was typed while the server answered is a draft of the saved lesson.
+    if (!sameJson(latest, storedBefore)) return change({ ...draft, base: saved.value, plan: latest })
+    setDraft({ ...draftOf(saved.value), selected: draft.selected })
+    setUndoDraft(null)
+    setFeedback(t.saved)
+  }
+  /** Starts or updates the lesson, even if its edits cannot be saved. They then stay a draft. */
+  const run = async (valid: LessonPlan): Promise<void> => {
+    const saved = findDraft(base) === undefined ? null : await saveLesson(session, valid, base)
+    const titled = saved?.ok === true ? saved.value : valid
+    const isAccepted = await session.command(
+      isRunning(base)
+        ? { kind: 'session-edit', plan: titled, origins: originsOf(splitAllDecks(draft)) }
+        : { kind: 'session', plan: titled },
+    )
+    if (!isAccepted) return setFeedback(session.notice.peek())
+    if (saved?.ok === false) session.showNotice(t.notSaved({ why: saved.reason }))
+    else discardDraft(base)
+    onDone()
+  }
+  return (
+    <div class="plan-editor">
+      <div class="plan-row">
+        <AddButtons draft={draft} onChange={change} />
+        <InputField
+          labelClass="plan-line"
+          label={t.name}
+          value={plan.title ?? ''}
+          maxLength={TITLE_LENGTH_MAX}
+          onInput={title => change({ ...draft, plan: { ...plan, title } })}
+        />
+      </div>
+      <div class="plan-columns">
+        <Outline draft={draft} onChange={setDraft} />
+        <SelectedEntry draft={draft} onChange={change} onRemove={remove} onSplit={split} />
+      </div>
+      <footer>
+        <p role="status">{feedback}</p>
+        <div class="instructor-row">
+          <Button kind="primary" icon="play" onClick={withPlan(run)}>
+            {isRunning(base) ? t.apply : t.start}
+          </Button>
+          {!isRunning(base) && <Button onClick={withPlan(save)}>{t.save}</Button>}
+          <Button kind="quiet" icon="save" onClick={withPlan(exportLesson)}>
+            {t.file}
+          </Button>
+          <Button kind="quiet" icon="left" onClick={onBack}>
+            {texts.label}
+          </Button>
+          {undoDraft !== null ? (
+            <Button icon="undo" onClick={() => change(undoDraft)}>
+              {t.undo}
+            </Button>
+          ) : (
+            findDraft(base) !== undefined && (
+              <Button kind="quiet" onClick={discard}>
+                {t.discard}
+              </Button>
+            )
+          )}
+        </div>
+      </footer>
+    </div>
+  )
+}
+
+const findIncompleteQuestion = (plan: LessonPlan): CuePosition | undefined =>
+  cuePositionsOf(plan).find(position => {
+    const cue = cueAt(plan, position)
+    return cue?.kind === 'question' && !canBeAsked(cue)
+  })
+
+/** Describes an error without the field names of the file, if it is in a slide. */
+function describeError(plan: LessonPlan, error: LessonPlanError): string {
+  const kind = cueAt(plan, { step: error.step ?? -1, cue: error.cue ?? -1 })?.kind
+  if (kind === 'text') return t.invalidSlide({ max: SLIDE_MARKDOWN_LENGTH_MAX })
+  return formatLessonPlanError(error)
+}
+
+interface DraftProps {
+  draft: LessonDraft
+  onChange(draft: LessonDraft): void
+}
+
+function AddButtons({ draft, onChange }: DraftProps) {
+  const { missionId } = draft.plan.mission
+  const builtIn = CUE_KINDS.map(kind => newCue(kind, missionId)).filter(
+    cue => !isOwnMaterial(cue) && !(needsMission(cue) && lacksMission(missionId)),
+  )
+  return (
+    <>
+      <Button kind="light" icon="plus" onClick={() => onChange(addCue(draft, newCue('text')))}>
+        {t.addSlide}
+      </Button>
+      <Button kind="light" icon="plus" onClick={() => onChange(addCue(draft, newCue('question')))}>
+        {t.addQuestion}
+      </Button>
+      <Menu label={t.addCue}>
+        {builtIn.map(cue => (
+          <Button key={cue.kind} kind="quiet" onClick={() => onChange(addCue(draft, cue))}>
+            {texts.cues[cue.kind]}
+          </Button>
+        ))}
+        {draft.plan.steps.length < STEPS_MAX && (
+          <Button kind="quiet" onClick={() => onChange(addStep(draft, newCue('text')))}>
+            {t.addStep}
+          </Button>
+        )}
+      </Menu>
+    </>
+  )
+}
+
+/** Lists the steps and their cues. They are radio buttons, so the list is one tab stop and the arrow keys select. */
+function Outline({ draft, onChange }: DraftProps) {
+  const { plan, selected } = draft
+  const list = useRef<HTMLDivElement>(null)
+  useLayoutEffect(() => {
+    list.current?.querySelector(':checked')?.scrollIntoView({ block: 'nearest' })
+  }, [selected])
+  const radio = (step: number, cue?: number) => (
+    <input
+      type="radio"
+      name="lesson-outline"
+      checked={step === selected.step && cue === selected.cue}
+      onChange={() => onChange({ ...draft, selected: { step, cue } })}
+    />
+  )
+  return (
+    <div class="plan-entries" ref={list} role="radiogroup" aria-label={t.outline}>
+      <p class="quiet">{t.total({ minutes: plannedMinutes(plan) })}</p>
+      {plan.steps.map(({ minutes, cues }, step) => (
+        <div key={step}>
+          <label>
+            {radio(step)}
+            <b>{texts.step({ name: stepName(plan, step), minutes })}</b>
+          </label>
+          {cues.map((cue, index) => (
+            <label key={index}>
+              {radio(step, index)}
+              <div>
+                <InstructorText text={cueName(plan, cue)} />
+              </div>
+              {isOwnMaterial(cue) && <MaterialIcon cue={cue} />}
+            </label>
+          ))}
+        </div>
+      ))}
+    </div>
+  )
+}
+
+/** Marks the instructor's own slides and questions, and flags those with something that cannot be used. */
+function MaterialIcon({ cue }: { cue: TextSlide | QuestionCue }) {
+  const isTooLong = cue.kind === 'text' && cue.markdown.length > SLIDE_MARKDOWN_LENGTH_MAX
+  const unusable = useUnusable(isTooLong ? [] : textsOf(cue))
+  if (isTooLong || unusable.length > 0) return <b class="plan-flag">{t.check}</b>
+  return <Icon name={cue.kind === 'text' ? 'book' : 'help'} />
+}
+
+/** The fields of the selected step or cue. */
+function SelectedEntry({
+  draft,
+  onChange,
+  onRemove,
+  onSplit,
+}: DraftProps & { onRemove(): void; onSplit(deck: Deck): void }) {
+  const { plan } = draft
+  const { step: stepIndex, cue: cueIndex = -1 } = draft.selected
+  const step = plan.steps[stepIndex]
+  const cue = step?.cues[cueIndex]
+  const section = useRef<HTMLElement>(null)
+  const cueCount = originsOf(draft).length
+  // The author of a new slide or question can type at once.
+  useLayoutEffect(() => {
+    const field = section.current?.querySelector<HTMLInputElement | HTMLTextAreaElement>('.material .field')
+    if (field?.value === '') field.focus()
+  }, [cueCount])
+  if (step === undefined) return null
+  const heading = cue === undefined ? t.step({ n: stepIndex + 1 }) : texts.cues[cue.kind]
+  const changeStep = (next: LessonStep): void => onChange(withSteps(draft, plan.steps.with(stepIndex, next)))
+  const changeCue = (next: Cue, maySplit = false): void => {
+    const deck = maySplit && next.kind === 'text' ? splitDeck(next) : null
+    if (deck === null) changeStep({ ...step, cues: step.cues.with(cueIndex, next) })
+    else onSplit(deck)
+  }
+  const changeMission = (mission: LessonMission): void => {
+    // Start positions belong to a mission, so clear them when the mission changes.
+    const steps =
+      mission.missionId === plan.mission.missionId
+        ? plan.steps
+        : plan.steps.map(item => ({ ...item, cues: item.cues.map(old => withStartPosition(old, undefined)) }))
+    onChange({ ...draft, plan: { ...plan, mission, steps } })
+  }
+  return (
+    <section class="plan-step" ref={section}>
+      <div class="plan-row">
+        <h3>{heading}</h3>
+        <OrderControls
+          name={cue === undefined ? heading : cueName(plan, cue)}
+          onMove={direction => onChange(moveSelected(draft, direction))}
+          onRemove={removeSelected(draft).plan.steps.length > 0 ? onRemove : null}
+        />
+      </div>
+      {cue === undefined ? (
+        <StepFields plan={plan} step={step} stepIndex={stepIndex} onChange={changeStep} />
+      ) : (
+        <CueFields key={`${stepIndex} ${cueIndex}`} cue={cue} missionId={plan.mission.missionId} onChange={changeCue} />
+      )}
+      {(cue === undefined || !isOwnMaterial(cue)) && (
+        <>
+          <p class="plan-hint">{t.hint}</p>
+          {!lacksMission(plan.mission.missionId) && (
+            <details>
+              <summary>{t.missionSettings}</summary>
+              <MissionFields mission={plan.mission} onChange={changeMission} />
+            </details>
+          )}
+        </>
+      )}
+    </section>
+  )
+}
+
+function MissionFields({ mission, onChange }: { mission: LessonMission; onChange(mission: LessonMission): void }) {
+  const change = (patch: Partial<LessonMission>): void => onChange({ ...mission, ...patch })
+  const { level, ...withoutLevel } = mission
+  return (
+    <div class="plan-row">
+      <SelectField
+        label={t.mission}
+        value={mission.missionId}
+        options={missionTopics.map(({ id }) => id)}
+        nameOf={missionName}
+        onChange={missionId => change({ missionId, faults: 'mission' })}
+      />
+      <SelectField
+        label={t.faults}
+        value={mission.faults}
+        options={LESSON_FAULTS}
+        nameOf={faults => texts.faults[faults]}
+        onChange={faults => change({ faults })}
+      />
+      <StoredLevelNotice level={level} onReset={() => onChange(withoutLevel)} />
+    </div>
+  )
+}

@@ -1,0 +1,160 @@
+// A session plan is the schedule of one lesson: a list of timed steps, each with cues that the instructor advances
+// through. The built-in plans are in `shared/lesson/plans`.
+
+import type { Level, Stage } from '../../sim/model/types.ts'
+import type { Question } from '../questions/question.ts'
+import type { ResultPart, Slide } from './slides.ts'
+
+export const LESSON_FORMAT = 'netsplit-session/1'
+
+export interface LessonPlan {
+  format: typeof LESSON_FORMAT
+  /** The id of the built-in plan that this one is or derives from. It supplies the default title. */
+  ready: string
+  title?: string
+  mission: LessonMission
+  steps: readonly LessonStep[]
+}
+
+/**
+ * The faults in a session's rounds: the plan of each round's stage, two partitions and a crash in nine minutes, a
+ * partition or a leader pause after a minute, or none.
+ */
+export const LESSON_FAULTS = ['mission', 'partitions-and-crash', 'cut', 'leader-paused', 'none'] as const
+export type LessonFaults = (typeof LESSON_FAULTS)[number]
+
+/** The mission settings for all rounds of a session. A challenge has its own level and faults. */
+export interface LessonMission {
+  /** The id of the lesson's topic. If that has no mission, the lesson has no cue that `needsMission`. */
+  missionId: string
+  /** Only in a lesson of version 1.1 or earlier. Default: the level of each round's stage. */
+  level?: Level
+  faults: LessonFaults
+}
+
+export const STEP_KINDS = [
+  'orient',
+  'concepts',
+  'puzzle',
+  'brief',
+  'demo',
+  'practice',
+  'play',
+  'debrief',
+  'compare',
+  'challenge',
+  'replay',
+  'worksheet',
+  'discuss',
+  'close',
+  'slack',
+] as const
+type StepKind = (typeof STEP_KINDS)[number]
+
+/** One step of a session. `students` and `say` replace the built-in scripts of its cues with the instructor's text. */
+export interface LessonStep {
+  kind: StepKind
+  minutes: number
+  cues: readonly Cue[]
+  students?: string
+  say?: string
+}
+
+/** What happens to a cue when the lesson is running late and its step is shortened. */
+export const LATE_CUE_POLICIES = ['skip', 'short'] as const
+export type LateCuePolicy = (typeof LATE_CUE_POLICIES)[number]
+
+/**
+ * One item of a step, such as a slide or a round, to which the instructor advances by pressing the space bar. For a cue
+ * that is not a slide, the projector view shows the usual screen for the class's phase.
+ */
+export type Cue = { late?: LateCuePolicy } & (
+  | Exclude<Slide, { kind: 'card' | 'demo' | 'sentences' | 'mistakes' | 'result' | 'home' | 'puzzle' }>
+  | { kind: 'puzzle'; puzzle: string }
+  /** `sheets` prefill the form that sets homework. */
+  | { kind: 'home'; sheets: readonly string[] }
+  | { kind: 'result'; part: ResultPart }
+  /** With `isVoted`, the next press asks the card's question on all screens. */
+  | { kind: 'card'; card: string; isVoted?: boolean }
+  | { kind: 'demo' | 'sentences' | 'mistakes' }
+  /** Sets up the mission and starts its briefing. */
+  | { kind: 'rules' }
+  /**
+   * Like `rules`, and the next press starts the round. `position` is the id of a start position of the mission. A
+   * practice round has no faults and no result. With `isVoted`, one of the mission's questions is due during the round.
+   * The stage is guided by default, and always in practice. A challenge has its own length and start position.
+   */
+  | { kind: 'round'; minutes: number; stage?: Stage; position?: string; isPractice?: boolean; isVoted?: boolean }
+  /** The instructor opens the lab, which is another page. */
+  | { kind: 'lab' }
+  | QuestionCue
+)
+
+/** A question that the instructor prepared. Its vote opens when the lesson reaches it. */
+export type QuestionCue = { kind: 'question' } & Pick<Question, 'text' | 'options' | 'right'>
+
+export type RoundCue = Extract<Cue, { kind: 'round' }>
+
+export const CUE_KINDS = [
+  'card',
+  'sheet',
+  'puzzle',
+  'rules',
+  'round',
+  'result',
+  'demo',
+  'lab',
+  'code',
+  'blank',
+  'sentences',
+  'mistakes',
+  'terms',
+  'home',
+  'text',
+  'question',
+] as const satisfies readonly Cue['kind'][]
+
+/** Returns whether a cue shows, plays or reviews the lesson's mission. */
+export const needsMission = ({ kind }: Cue): boolean => ['rules', 'round', 'result', 'demo', 'mistakes'].includes(kind)
+
+/** The position of a cue in a plan. Both indices start at 0. */
+export interface CuePosition {
+  step: number
+  cue: number
+}
+
+/** For each cue of an edited plan, in order, its index among all cues before the edit. Null for a new cue. */
+export type CueOrigins = readonly (number | null)[]
+
+/** A session in progress. Times are Unix ms on the server's clock. */
+export interface RunningLesson {
+  plan: LessonPlan
+  at: CuePosition
+  beganMs: number
+  /** Read it with `earlierRoundsOf`: it is absent in a session that an earlier version began. */
+  earlierRounds?: number
+  /** When the current step began. */
+  sinceMs: number
+  /** Indices of the shortened steps. */
+  shortened: readonly number[]
+  /** The cue of each round that has started. Returning to one of them does not start another briefing. */
+  played: readonly CuePosition[]
+  /** A cue of `played` that is to be played again. It counts as unplayed until the next round starts. */
+  repeating?: CuePosition | undefined
+  /** The state of the class when the session was last synchronised with it. */
+  seen: { round: number; isPlaying: boolean }
+}
+
+/** Maximum number of lessons that are saved with one class. */
+export const SAVED_LESSONS_MAX = 50
+export const STEPS_MAX = 16
+export const CUES_MAX = 60
+export const STEP_MINUTES_MAX = 120
+/** The time for a worksheet, unless the instructor sets another. */
+export const SHEET_MINUTES_DEFAULT = 7
+/** Maximum length of an instructor's text for a step, in characters. */
+export const STEP_TEXT_LENGTH_MAX = 200
+/** Maximum size of a plan in bytes of UTF-8 JSON. A plan must fit in one message. */
+export const LESSON_BYTES_MAX = 60_000
+/** Maximum number of JSON values in a plan and its `CueOrigins`. The server decodes at most 2,048 in a message. */
+export const LESSON_VALUES_MAX = 2_000

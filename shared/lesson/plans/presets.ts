@@ -1,0 +1,179 @@
+// The built-in session plans. The first lesson and the mission lessons have one shape: break a puzzle, practise, play a
+// guided round, discuss the cause of a violation, learn the concept, play on your own, compare, and take the challenge.
+// A topic without a mission has a short lesson. The concepts lecture covers many ideas in one hour, with one round.
+
+import { LESSON_FORMAT } from '../../classroom/lesson/plan.ts'
+import type { Cue, LessonPlan, LessonStep, LateCuePolicy } from '../../classroom/lesson/plan.ts'
+import { RESULT_PARTS } from '../../classroom/lesson/slides.ts'
+import type { ResultPart } from '../../classroom/lesson/slides.ts'
+import { fail } from '../../sim/model/assert.ts'
+import type { ConceptCardId } from '../cards/ids.ts'
+import type { SheetId } from '../sheets/ids.ts'
+import { findTopic } from '../topics.ts'
+import type { Topic } from '../topics.ts'
+import { PUZZLE_MINUTES } from './puzzle-step.ts'
+
+const topicOf = (id: string): Topic => findTopic(id) ?? fail(`there is no topic ${id}`)
+
+const step = (kind: LessonStep['kind'], minutes: number, ...cues: Cue[]): LessonStep => ({ kind, minutes, cues })
+const whenLate = (how: LateCuePolicy, cue: Cue): Cue => ({ ...cue, late: how })
+const card = (id: ConceptCardId): Cue => ({ kind: 'card', card: id })
+const votedCard = (id: ConceptCardId): Cue => ({ kind: 'card', card: id, isVoted: true })
+const optionalCard = (id: ConceptCardId): Cue => whenLate('skip', card(id))
+const sheet = (id: SheetId, minutes: number, question?: number): Cue => ({
+  kind: 'sheet',
+  sheet: id,
+  minutes,
+  ...(question === undefined ? {} : { question }),
+})
+const result = (part: ResultPart): Cue => ({ kind: 'result', part })
+const home = (...sheets: SheetId[]): Cue => ({ kind: 'home', sheets })
+const puzzleStep = (puzzle: string): LessonStep => step('puzzle', PUZZLE_MINUTES, { kind: 'puzzle', puzzle })
+
+/** Returns the steps up to the first debrief. The step of round 1 has an extra minute, for its paused vote. */
+const untilFirstDebrief = (
+  { lessonPuzzle }: Topic,
+  minutes: { orient: number; practice: number; debrief: number },
+): LessonStep[] => [
+  step('orient', minutes.orient, { kind: 'code' }),
+  puzzleStep(lessonPuzzle),
+  step('brief', 1, { kind: 'rules' }),
+  step('practice', minutes.practice, { kind: 'round', minutes: minutes.practice, isPractice: true }),
+  step('play', 6, { kind: 'round', minutes: 5, isVoted: true }),
+  step('debrief', minutes.debrief, ...RESULT_PARTS.map(result)),
+]
+
+const unguidedStep = step('play', 5, { kind: 'round', minutes: 5, stage: 'unguided' })
+
+/** It follows the worksheet, which asks about the decisions of the latest round. */
+const challengeStep = (...parts: ResultPart[]): LessonStep =>
+  step(
+    'challenge',
+    7,
+    whenLate('skip', { kind: 'round', minutes: 5, stage: 'challenge' }),
+    ...parts.map(part => whenLate('skip', result(part))),
+  )
+
+/** The first hour of a course. */
+export const firstLesson: LessonPlan = {
+  format: LESSON_FORMAT,
+  ready: 'first',
+  mission: { missionId: 'quorum-store', faults: 'mission' },
+  steps: [
+    ...untilFirstDebrief(topicOf('quorum-store'), { orient: 3, practice: 3, debrief: 9 }),
+    step('concepts', 7, optionalCard('silence'), card('quorum'), { kind: 'rules' }),
+    unguidedStep,
+    step('compare', 5, result('chart'), card('cap')),
+    step('worksheet', 6, whenLate('skip', sheet('partition-table', 6))),
+    challengeStep('chart', 'story'),
+    step('slack', 3, { kind: 'mistakes' }, home('reflection')),
+  ],
+}
+
+/** Where a lesson differs from its topic's row. It may borrow the cards of other topics. */
+interface LessonContents {
+  /** One card between the rounds, one after the comparison, and optionally one before the close. */
+  cards?: readonly ConceptCardId[]
+  /** The number of the worksheet question to use. */
+  question?: number
+  /** Set if the challenge has a start position, whose question then follows its outcome. */
+  hasClosingQuestion?: true
+}
+
+const CONTENTS: { readonly [missionId: string]: LessonContents } = {
+  'quorum-store': { cards: ['quorum', 'replication-sharding'] },
+  heartbeat: { cards: ['slow-or-dead', 'measure-first'] },
+  'logical-clocks': { cards: ['vectors', 'dynamo'] },
+  cap: { cards: ['cap', 'ladder'], question: 3 },
+  crdt: { cards: ['or-set', 'crdt', 'ladder'], question: 3, hasClosingQuestion: true },
+  election: { cards: ['silence', 'lease', 'loop'] },
+  lease: { cards: ['fencing', 'compared', 'truetime'], question: 2 },
+  'exactly-once': { question: 4 },
+  sharding: { cards: ['copy-or-split', 'crdt'] },
+  'latency-budget': { cards: ['tail', 'circuit-breaker'] },
+  'replicated-log': { cards: ['raft', 'ladder', 'idempotency'], question: 5, hasClosingQuestion: true },
+  byzantine: { cards: ['byzantine', 'failures'], hasClosingQuestion: true },
+  paxos: { cards: ['paxos', 'quorum', 'compared'], question: 1 },
+  truetime: { cards: ['truetime', 'snapshots', 'clocks'] },
+}
+
+/** Returns a mission's lesson of 50 minutes. */
+export function missionLesson(missionId: string): LessonPlan {
+  const topic = topicOf(missionId)
+  const { cards = topic.cards, question, hasClosingQuestion } = CONTENTS[missionId] ?? {}
+  const lab = topic.hasLab ? [whenLate('skip', { kind: 'lab' })] : []
+  return {
+    format: LESSON_FORMAT,
+    ready: 'mission',
+    mission: { missionId, faults: 'mission' },
+    steps: [
+      ...untilFirstDebrief(topic, { orient: 2, practice: 2, debrief: 6 }),
+      step('concepts', 3, ...cards.slice(0, 1).map(card), { kind: 'rules' }),
+      unguidedStep,
+      step('compare', 4, result('chart'), ...cards.slice(1, 2).map(optionalCard), ...lab),
+      step('worksheet', 6, whenLate('skip', sheet(topic.sheet ?? 'reflection', 6, question))),
+      hasClosingQuestion ? challengeStep(...RESULT_PARTS) : challengeStep('chart', 'story'),
+      step('slack', 3, ...cards.slice(2).map(optionalCard), { kind: 'mistakes' }, home()),
+    ],
+  }
+}
+
+/** Returns a lesson without a round: a topic's puzzles, and a vote on each of its cards. */
+const shortLesson = ({ id, lessonPuzzle, laterLessonPuzzles = [], cards }: Topic): LessonPlan => ({
+  format: LESSON_FORMAT,
+  ready: 'short',
+  mission: { missionId: id, faults: 'none' },
+  steps: [
+    step('orient', 2, { kind: 'code' }),
+    ...[lessonPuzzle, ...laterLessonPuzzles].map(puzzleStep),
+    ...cards.map(cardId => step('concepts', 6, votedCard(cardId))),
+    step('slack', 2, home()),
+  ],
+})
+
+/** Returns a topic's ready lesson. */
+export const topicLesson = (topic: Topic): LessonPlan =>
+  topic.hasMission ? missionLesson(topic.id) : shortLesson(topic)
+
+/** Like `topicLesson`, but the course begins with the first lesson. */
+export const lessonOfClass = (topic: Topic): LessonPlan =>
+  topic.id === firstLesson.mission.missionId ? firstLesson : topicLesson(topic)
+
+/** A lecture on replication, sharding, clocks and failures. */
+export const conceptsLecture: LessonPlan = {
+  format: LESSON_FORMAT,
+  ready: 'lesson',
+  mission: { missionId: 'quorum-store', faults: 'cut' },
+  steps: [
+    step('orient', 5, { kind: 'code' }, optionalCard('definition')),
+    step(
+      'concepts',
+      10,
+      whenLate('skip', votedCard('illusions')),
+      votedCard('silence'),
+      votedCard('replication-sharding'),
+      votedCard('quorum'),
+    ),
+    step('play', 5, { kind: 'round', minutes: 4 }),
+    step('debrief', 4, ...RESULT_PARTS.map(result)),
+    step('worksheet', 5, whenLate('short', sheet('partition-table', 5))),
+    step(
+      'concepts',
+      14,
+      card('clocks'),
+      card('lamport'),
+      optionalCard('vectors'),
+      card('failures'),
+      card('slow-or-dead'),
+    ),
+    step('discuss', 8, card('cap'), optionalCard('degrade'), { kind: 'blank' }),
+    step('close', 5, whenLate('short', { kind: 'sentences' }), sheet('reflection', 3)),
+    step(
+      'slack',
+      4,
+      whenLate('skip', { kind: 'terms' }),
+      { kind: 'mistakes' },
+      home('time-budget', 'explain', 'reflection'),
+    ),
+  ],
+}

@@ -1,0 +1,58 @@
+// Every cue has a script: what the students do, and one sentence for the instructor to say. It follows from the cue and
+// its place in the plan, so an instructor's own plan has scripts too. The texts are in
+// the catalogue `lesson-scripts.json`.
+
+import type { Cue, CuePosition, LessonPlan } from '../../classroom/lesson/plan.ts'
+import type { ResultPart } from '../../classroom/lesson/slides.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import { lacksMission } from '../topics.ts'
+import { cueAt, isChallengeCue, roundsBefore } from './cues.ts'
+
+export type ScriptId =
+  | Exclude<Cue['kind'], 'result'>
+  | ResultPart
+  | 'code-without-rounds'
+  | 'voted-card'
+  | 'practice'
+  | 'position'
+  | 'position-question'
+  /** The briefing between two rounds, in which each cluster agrees on a rule. */
+  | 'agree'
+  | 'round-again'
+  | 'unguided'
+  | 'compare'
+  /** The comparison of a round on one's own with the easier, guided one before it. */
+  | 'compare-stages'
+  | 'challenge'
+  | 'challenge-outcome'
+
+/** Returns the id of the script of the cue at `position`, or null if there is none. `mission` is the plan's. */
+export function scriptIdAt(plan: LessonPlan, position: CuePosition, mission: Mission | null): ScriptId | null {
+  const cue = cueAt(plan, position)
+  if (cue === undefined) return null
+  const earlierRounds = roundsBefore(plan, position)
+  switch (cue.kind) {
+    case 'code':
+      return lacksMission(plan.mission.missionId) ? 'code-without-rounds' : 'code'
+    case 'card':
+      return cue.isVoted === true ? 'voted-card' : 'card'
+    case 'rules':
+      return earlierRounds.length > 0 ? 'agree' : 'rules'
+    case 'round':
+      if (cue.isPractice === true) return 'practice'
+      if (cue.stage === 'challenge') return 'challenge'
+      if (cue.position !== undefined) return 'position'
+      if (cue.stage === 'unguided') return 'unguided'
+      return earlierRounds.length > 0 ? 'round-again' : 'round'
+    case 'result': {
+      const [last, beforeLast] = earlierRounds.toReversed()
+      if (isChallengeCue(last) && cue.part === 'chart') return 'challenge-outcome'
+      const startPosition = isChallengeCue(last) ? mission?.stages.challenge.position : last?.position
+      if (startPosition !== undefined) return cue.part === 'cause' ? 'position-question' : cue.part
+      if (cue.part !== 'chart' || beforeLast === undefined) return cue.part
+      return last?.stage === 'unguided' && beforeLast.stage !== 'unguided' ? 'compare-stages' : 'compare'
+    }
+    default:
+      return cue.kind
+  }
+}

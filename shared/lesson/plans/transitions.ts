@@ -1,0 +1,467 @@
+// The session plan, the position in it and the current slide are stored in the class record, so that all screens agree,
+// including after a restart. Each key press of the instructor is a single change of that record, even if it also sets
+// up a round.
+
+import { startBriefing, setFaultPlan, configureRound } from '../../classroom/class-phases.ts'
+import { rejectChange, acceptChange } from '../../classroom/class-record.ts'
+import type { ClassChange, ClassRecord, RoundSetup } from '../../classroom/class-record.ts'
+import { isPracticeRound, roundNumberOf } from '../../classroom/practice.ts'
+import { openQuestion } from '../../classroom/questions/questions.ts'
+import type {
+  Cue,
+  CueOrigins,
+  QuestionCue,
+  CuePosition,
+  RoundCue,
+  RunningLesson,
+  LessonMission,
+  LessonPlan,
+  LessonFaults,
+} from '../../classroom/lesson/plan.ts'
+import { SUMMARY_SENTENCE_COUNT } from '../../classroom/lesson/slides.ts'
+import type { Slide } from '../../classroom/lesson/slides.ts'
+import { ROUND_MINUTES_DEFAULT } from '../../classroom/round-length.ts'
+import { countedSummariesOf, withProjectedStory } from '../../classroom/round-results.ts'
+import { lacksMission } from '../topics.ts'
+import { lessonTrends } from '../mistakes/trends.ts'
+import {
+  cueAt,
+  earlierRoundsOf,
+  isAtQuestion,
+  isSameCue,
+  isSkipped,
+  cuePositionsFrom,
+  cuePositionsOf,
+  isPracticeNext,
+  roundCueAt,
+  roundsBefore,
+  nextUnplayedRound,
+  shortenedCueMinutes,
+  stageOfCue,
+  wasPlayed,
+} from './cues.ts'
+import { endLesson, lessonsOf } from './ending.ts'
+import { findUnknownIdInPlan, findUnknownId } from './unknown-ids.ts'
+import type { ServerError } from '../../wire/errors.ts'
+import { fitClusterSize } from '../../classroom/cluster-size.ts'
+import { findMission } from '../../sim/model/missions-by-id.ts'
+import type { MissionsById } from '../../sim/model/missions-by-id.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import { setupOfStage } from '../../classroom/stage-setup.ts'
+import { PLAN_FORMAT } from '../../chaos/plan.ts'
+import type { FaultPlan } from '../../chaos/plan.ts'
+import type { PlannedFault } from '../../sim/model/plan.ts'
+import { NODE_IDS } from '../../sim/model/types.ts'
+
+/** `connected` holds the ids of the connected students. `nowMs` is Unix ms on the server's clock. */
+export interface LessonContext {
+  missions: MissionsById
+  connected: readonly string[]
+  nowMs: number
+}
+
+const ROUND_IN_PROGRESS: ServerError = { code: 'round-in-progress' }
+const NO_LESSON: ServerError = { code: 'no-session-plan' }
+const NO_CUE: ServerError = { code: 'step-not-found' }
+const UNKNOWN_ID: ServerError = { code: 'content-not-found' }
+
+/** Number of summary sentences shown when time is short. */
+const SENTENCE_COUNT_SHORT = 2
+
+/** Shows a slide between rounds, and ends any blanking. Null clears it. */
+export function showSlide(record: ClassRecord, slide: Slide | null, nowMs: number): ClassChange {
+  const { shown: _before, isProjectorBlank: _blank, ...rest } = record
+  if (slide === null) return acceptChange(rest)
+  if (record.phase === 'round') return rejectChange(ROUND_IN_PROGRESS)
+  if (findUnknownId(slide) !== null) return rejectChange(UNKNOWN_ID)
+  const { playing } = record
+  const story = slide.kind === 'result' ? (slide.story ?? playing?.chosenStory) : undefined
+  if (slide.kind !== 'result' || story === undefined || playing === null)
+    return acceptChange({ ...rest, shown: { slide, sinceMs: nowMs } })
+  const shown = { slide: { ...slide, story }, sinceMs: nowMs }
+  const changed = { ...rest, playing: { ...playing, chosenStory: story }, shown }
+  // Beside the chart, only the instructor sees the story.
+  return acceptChange(slide.part === 'chart' ? changed : withProjectedStory(changed, story))
+}
+
+/** Blanks or restores the projector view. */
+export function blankProjector({ isProjectorBlank: _before, ...record }: ClassRecord, isOn: boolean): ClassChange {
+  return acceptChange(isOn ? { ...record, isProjectorBlank: true } : record)
+}
+
+/**
+ * Starts a session at its first cue. A round in progress counts as its first round after the practice. A null plan ends
+ * the session.
+ */
+export function beginLesson(record: ClassRecord, plan: LessonPlan | null, context: LessonContext): ClassChange {
+  const { missions, nowMs } = context
+  if (plan === null) return acceptChange(endLesson(missions, record))
+  const error = validateLessonPlan(missions, record, plan)
+  if (error !== null) return rejectChange(error)
+  const firstRound = cuePositionsOf(plan).find(at => {
+    const cue = roundCueAt(plan, at)
+    return cue !== undefined && cue.isPractice !== true
+  })
+  const isPlayingForResult = record.phase === 'round' && !isPracticeRound(record, record.round)
+  const position = isPlayingForResult && firstRound !== undefined ? firstRound : { step: 0, cue: 0 }
+  const lastSynced = { round: record.round, isPlaying: false }
+  const earlierRounds = roundNumberOf(record, record.round) - Number(isPlayingForResult)
+  const { puzzleWins: _wins, ...cleared } = withoutPreparedQuestion(record)
+  const started = {
+    ...(cueAt(plan, position)?.kind === 'code' ? openLobby(missions, cleared, plan) : cleared),
+    lessons: lessonsOf(record, earlierRounds),
+    session: {
+      plan,
+      at: position,
+      beganMs: nowMs,
+      earlierRounds,
+      sinceMs: nowMs,
+      shortened: [],
+      played: [],
+      seen: lastSynced,
+    },
+  }
+  return record.phase === 'round'
+    ? acceptChange(syncLesson(missions, started, nowMs))
+    : goToCue(started, position, context)
+}
+
+/** Prepares the step in which students join: it leaves an earlier debrief, and announces the plan's mission. */
+function openLobby(missions: MissionsById, record: ClassRecord, { mission }: LessonPlan): ClassRecord {
+  if (lacksMission(mission.missionId)) return endLesson(missions, record)
+  const idle = record.phase === 'debrief' ? endLesson(missions, record) : record
+  if (idle.setup.missionId === mission.missionId) return idle
+  const configured = configureCue(missions, idle, mission, { kind: 'round', minutes: ROUND_MINUTES_DEFAULT })
+  return configured.ok ? configured.record : idle
+}
+
+/**
+ * Replaces the plan of the running session. The position, the played rounds and the shortened steps follow their cues.
+ * If the current cue was removed, the position is the closest earlier one that remains. The screens change only if the
+ * current cue or the briefed round did.
+ */
+export function editLesson(
+  record: ClassRecord,
+  { plan, origins }: { plan: LessonPlan; origins: CueOrigins },
+  context: LessonContext,
+): ClassChange {
+  const before = record.session
+  if (before === undefined) return rejectChange(NO_LESSON)
+  const error = validateLessonPlan(context.missions, record, plan)
+  if (error !== null) return rejectChange(error)
+  const oldPositions = cuePositionsOf(before.plan)
+  const byOrigin = new Map(cuePositionsOf(plan).map((position, index) => [origins[index], position]))
+  const follow = (isWanted: (old: CuePosition, index: number) => boolean): CuePosition[] =>
+    oldPositions.flatMap((old, index) => (isWanted(old, index) ? (byOrigin.get(index) ?? []) : []))
+  const currentIndex = oldPositions.findIndex(old => isSameCue(old, before.at))
+  const shortenedCues = follow(
+    old => before.shortened.includes(old.step) && cueAt(before.plan, old)?.late !== undefined,
+  )
+  const session = {
+    ...before,
+    plan,
+    at: follow((_, index) => index <= currentIndex).at(-1) ?? { step: 0, cue: 0 },
+    played: before.played.flatMap(round => follow(old => isSameCue(old, round))),
+    repeating: follow(old => before.repeating !== undefined && isSameCue(old, before.repeating))[0],
+    shortened: [...new Set(shortenedCues.map(({ step }) => step))],
+  }
+  const isBriefing = record.phase === 'briefing' && record.shown === undefined
+  const onScreens = (running: RunningLesson): string =>
+    JSON.stringify([
+      cueAt(running.plan, running.at),
+      isBriefing && [running.plan.mission, roundCueAt(running.plan, nextUnplayedRound(running, running.at))],
+    ])
+  return record.phase === 'round' || onScreens(session) === onScreens(before)
+    ? acceptChange({ ...record, session })
+    : goToCue({ ...withoutPreparedQuestion(record), session }, session.at, context)
+}
+
+/** Removes the question from all screens if it belongs to the current cue. */
+function withoutPreparedQuestion(record: ClassRecord): ClassRecord {
+  const { question: _question, ...rest } = record
+  const isOfCue =
+    record.question?.puzzle !== undefined || (record.session !== undefined && isAtQuestion(record.session))
+  return record.phase !== 'round' && isOfCue ? rest : record
+}
+
+/** Opens the vote on a prepared question, in place of any other. */
+function askPrepared(
+  { question: _before, ...record }: ClassRecord,
+  { text, options, right }: QuestionCue,
+): ClassChange {
+  return openQuestion(record, { n: (record.questions ?? 0) + 1, text, options, ...(right && { right }) })
+}
+
+/**
+ * Sets up a round of a plan with the settings of its stage, unless the plan names others. The cluster size is the
+ * class's, or the closest one that the round allows. The instructor's parameters are retained if the mission and the
+ * size are unchanged.
+ */
+function configureCue(
+  missions: MissionsById,
+  record: ClassRecord,
+  { missionId, level }: LessonMission,
+  cue: RoundCue,
+): ClassChange {
+  const mission = findMission(missions, missionId)
+  if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
+  const before = record.setup
+  const stage = stageOfCue(cue)
+  const position = cue.position ?? mission.stages[stage].position
+  const clusterSize = fitClusterSize(mission, position, before.clusterSize)
+  const preset = setupOfStage(mission, stage, clusterSize)
+  const isSameCluster = before.missionId === missionId && before.clusterSize === clusterSize
+  const chosen = { ...preset.chosen, ...(isSameCluster && instructorsParameters(mission, before)) }
+  const setup = {
+    ...preset,
+    level: level ?? preset.level,
+    minutes: cue.minutes,
+    clusterSize,
+    position,
+    chosen,
+  }
+  return configureRound(missions, record, setup)
+}
+
+/** Returns the parameters of a setup that its stage did not preset. */
+function instructorsParameters(
+  mission: Mission,
+  { stage, clusterSize, chosen = {} }: RoundSetup,
+): RoundSetup['chosen'] {
+  const preset = stage === undefined ? {} : setupOfStage(mission, stage, clusterSize).chosen
+  return Object.fromEntries(Object.entries(chosen).filter(([name, value]) => preset[name] !== value))
+}
+
+/**
+ * Returns why the plan or one of its rounds cannot be played, or null, so that the error appears before the lesson and
+ * not during it.
+ */
+function validateLessonPlan(missions: MissionsById, record: ClassRecord, plan: LessonPlan): ServerError | null {
+  if (findUnknownIdInPlan(plan) !== null) return UNKNOWN_ID
+  const { mission, steps } = plan
+  if (lacksMission(mission.missionId)) return record.phase === 'round' ? ROUND_IN_PROGRESS : null
+  const rounds = steps.flatMap(({ cues }) => cues.filter(cue => cue.kind === 'round'))
+  for (const cue of [{ kind: 'round', minutes: 1 } as const, ...rounds]) {
+    const configured = configureCue(missions, { ...record, phase: 'lobby' }, mission, cue)
+    if (!configured.ok) return configured.reason
+  }
+  return mission.faults === 'leader-paused' && missions[mission.missionId]?.faults.leaderTracker === undefined
+    ? { code: 'mission-has-no-leader' }
+    : null
+}
+
+const movedTo = (running: RunningLesson, position: CuePosition, nowMs: number): RunningLesson => ({
+  ...running,
+  at: position,
+  sinceMs: position.step === running.at.step ? running.sinceMs : nowMs,
+})
+
+/** Moves to a cue between rounds and performs it: shows its slide, asks its question, or briefs its round. */
+export function goToCue(
+  record: ClassRecord,
+  position: CuePosition,
+  { missions, connected, nowMs }: LessonContext,
+): ClassChange {
+  if (record.session === undefined) return rejectChange(NO_LESSON)
+  if (record.phase === 'round') return rejectChange(ROUND_IN_PROGRESS)
+  const session = movedTo(record.session, position, nowMs)
+  const cue = cueAt(session.plan, position)
+  const moved = { ...withoutPreparedQuestion(record), session }
+  if (cue === undefined) return rejectChange(NO_CUE)
+  const round = nextUnplayedRound(session, position)
+  // Paging back through a finished round leaves its results on all screens.
+  const isOver =
+    cue.kind === 'round'
+      ? wasPlayed(session, position)
+      : cuePositionsFrom(session, position, 1).some(later => wasPlayed(session, later))
+  if ((cue.kind === 'rules' || cue.kind === 'round') && !isOver)
+    return briefRound(missions, moved, session, round, connected)
+  const change = showSlide(moved, slideOf(record, session, cue), nowMs)
+  return change.ok && cue.kind === 'question' ? askPrepared(change.record, cue) : change
+}
+
+/** Returns to the briefing of the session's latest round, so that the class plays it again. */
+export function repeatRound(record: ClassRecord, context: LessonContext): ClassChange {
+  if (record.session === undefined) return rejectChange(NO_LESSON)
+  const repeating = record.session.played.at(-1)
+  if (repeating === undefined) return rejectChange(NO_CUE)
+  return goToCue({ ...record, session: { ...record.session, repeating } }, repeating, context)
+}
+
+function slideOf(record: ClassRecord, running: RunningLesson, cue: Cue): Slide | null {
+  const { late, ...slide } = cue
+  const isShort = late === 'short' && running.shortened.includes(running.at.step)
+  switch (slide.kind) {
+    case 'rules':
+    case 'round':
+    case 'lab':
+      return null
+    case 'card':
+      return { kind: 'card', card: slide.card }
+    case 'question':
+      // Every page receives the slide, so it must not hold the right answer.
+      return { kind: 'text', title: slide.text, markdown: '' }
+    case 'demo':
+      return { kind: 'demo', missionId: running.plan.mission.missionId }
+    case 'sentences':
+      return { kind: 'sentences', count: isShort ? SENTENCE_COUNT_SHORT : SUMMARY_SENTENCE_COUNT }
+    case 'sheet':
+      return isShort ? { ...slide, minutes: shortenedCueMinutes(slide) } : slide
+    case 'mistakes':
+      return mistakesSlideOf(record, running)
+    case 'home':
+      return { kind: 'home' }
+    default:
+      return slide
+  }
+}
+
+function mistakesSlideOf(record: ClassRecord, running: RunningLesson): Slide {
+  const earlierRounds = earlierRoundsOf(running, roundNumberOf(record, record.round))
+  const summaries = countedSummariesOf(record).filter(({ round }) => round > earlierRounds)
+  return { kind: 'mistakes', trends: lessonTrends(summaries) }
+}
+
+/** Computes the slide of the lesson's mistakes again if it is shown, after a change of the rounds that count. */
+export function refreshMistakesSlide(record: ClassRecord): ClassRecord {
+  const { session, shown } = record
+  if (session === undefined || shown?.slide.kind !== 'mistakes') return record
+  return { ...record, shown: { ...shown, slide: mistakesSlideOf(record, session) } }
+}
+
+/** Sets up a round of the plan and starts its briefing. */
+function briefRound(
+  missions: MissionsById,
+  record: ClassRecord,
+  running: RunningLesson,
+  cuePosition: CuePosition | undefined,
+  connected: readonly string[],
+): ClassChange {
+  const { mission } = running.plan
+  const cue = roundCueAt(running.plan, cuePosition)
+  const isShort = cuePosition !== undefined && cue?.late === 'short' && running.shortened.includes(cuePosition.step)
+  const minutes = isShort ? shortenedCueMinutes(cue) : (cue?.minutes ?? ROUND_MINUTES_DEFAULT)
+  const configured = configureCue(missions, record, mission, { kind: 'round', ...cue, minutes })
+  if (!configured.ok) return configured
+  const { stage, clusterSize, position: startPosition } = configured.record.setup
+  const faults = stage === 'challenge' ? 'mission' : mission.faults
+  const earlierRounds = roundsBefore(running.plan, cuePosition ?? running.at).length
+  const faultPlan = faultPlanFor(cue?.isPractice === true ? 'none' : faults, { clusterSize, earlierRounds })
+  const planned = setFaultPlan(configured.record, faultPlan)
+  if (!planned.ok) return planned
+  // A class that is already in a briefing retains its seating, which the instructor may have changed.
+  return record.phase === 'briefing' &&
+    planned.record.clusters[0]?.seats.length === clusterSize &&
+    startPosition === record.setup.position
+    ? showSlide({ ...planned.record, phase: 'briefing' }, null, 0)
+    : startBriefing(missions, planned.record, connected)
+}
+
+/** Shortens a step as its plan specifies, or undoes that. The current slide is updated immediately. */
+export function shortenStep(record: ClassRecord, step: number, isOn: boolean, context: LessonContext): ClassChange {
+  if (record.session === undefined) return rejectChange(NO_LESSON)
+  if (record.session.plan.steps[step] === undefined) return rejectChange(NO_CUE)
+  const others = record.session.shortened.filter(index => index !== step)
+  const session = { ...record.session, shortened: isOn ? [...others, step] : others }
+  const changed = { ...record, session }
+  const { at: position, plan } = session
+  if (record.phase === 'round' || position.step !== step || cueAt(plan, position)?.late === undefined)
+    return acceptChange(changed)
+  if (isSkipped(session, position))
+    return goToCue(changed, cuePositionsFrom(session, position, 1)[0] ?? position, context)
+  // A worksheet in progress retains its start time.
+  return goToCue(changed, position, { ...context, nowMs: record.shown?.sinceMs ?? context.nowMs })
+}
+
+/**
+ * Synchronises the session with the class. Any round that starts counts as the plan's next one, and when it ends, the
+ * following result slide is shown. After a practice round, any following cue is. Returns the same record if nothing
+ * changed.
+ */
+export function syncLesson(missions: MissionsById, record: ClassRecord, nowMs: number): ClassRecord {
+  const { session, round } = record
+  const isPlaying = record.phase === 'round'
+  if (session === undefined || (session.seen.round === round && session.seen.isPlaying === isPlaying)) return record
+  const running = { ...session, seen: { round, isPlaying } }
+  if (isPlaying) {
+    const position = nextUnplayedRound(running, running.at)
+    const isNewPractice = session.seen.round !== round && isPracticeNext(running)
+    return {
+      ...record,
+      ...(isNewPractice ? { practiceRounds: [...(record.practiceRounds ?? []), round] } : {}),
+      session:
+        position === undefined
+          ? running
+          : { ...movedTo(running, position, nowMs), played: [...running.played, position], repeating: undefined },
+    }
+  }
+  const [next] = cuePositionsFrom(running, running.at, 1)
+  const last = running.played.at(-1)
+  const synced = { ...record, session: running }
+  if (last === undefined || !isSameCue(last, running.at) || next === undefined) return synced
+  if (cueAt(running.plan, next)?.kind !== 'result' && !isPracticeRound(record, round)) return synced
+  const seated = record.clusters.flatMap(({ seats }) => seats.filter(student => student !== null))
+  const advanced = goToCue(synced, next, { missions, connected: seated, nowMs })
+  return advanced.ok ? advanced.record : synced
+}
+
+// The fault plans that a session plan can choose for its rounds.
+
+/** The round for which faults are planned. `earlierRounds` counts the plan's rounds before it, without practice. */
+interface PlannedRound {
+  clusterSize: number
+  earlierRounds: number
+}
+
+const afterOneMinute = { do: 'fault', atMs: 60_000 } as const
+
+/**
+ * Partitions a minority, crashes a node, and partitions another minority. The nodes are named, so that all clusters
+ * meet the same faults, and each round starts further along the ring of nodes, so that no round repeats the last.
+ */
+function partitionsAndCrash({ clusterSize, earlierRounds }: PlannedRound): PlannedFault[] {
+  const minoritySize = Math.floor((clusterSize - 1) / 2)
+  const ring = NODE_IDS.slice(0, clusterSize)
+  const nodesFrom = (offset: number, count: number): string[] => {
+    const first = (offset + earlierRounds * minoritySize) % clusterSize
+    return [...ring, ...ring].slice(first, first + count).toSorted()
+  }
+  return [
+    { do: 'fault', atMs: 115_000, type: 'partition', params: { side: nodesFrom(0, minoritySize) }, durationMs: 60_000 },
+    {
+      do: 'fault',
+      atMs: 270_000,
+      type: 'crash',
+      params: { nodes: nodesFrom(2 * minoritySize, 1) },
+      durationMs: 30_000,
+    },
+    {
+      do: 'fault',
+      atMs: 360_000,
+      type: 'partition',
+      params: { side: nodesFrom(minoritySize, minoritySize) },
+      durationMs: 90_000,
+    },
+  ]
+}
+
+const FAULTS: { readonly [F in Exclude<LessonFaults, 'mission'>]: (round: PlannedRound) => PlannedFault[] } = {
+  'partitions-and-crash': partitionsAndCrash,
+  cut: () => [{ ...afterOneMinute, type: 'partition', params: { side: ['half'] }, durationMs: 90_000 }],
+  'leader-paused': () => [
+    {
+      ...afterOneMinute,
+      type: 'pause',
+      params: { nodes: ['leader'] },
+      durationMs: 45_000,
+      when: { kind: 'leader', forMs: 5_000 },
+    },
+  ],
+  none: () => [],
+}
+
+/** Returns the fault plan for a round of a session, titled with its id. Null means the mission's default. */
+export const faultPlanFor = (faults: LessonFaults, round: PlannedRound): FaultPlan | null =>
+  faults === 'mission'
+    ? null
+    : { format: PLAN_FORMAT, title: faults, missionId: null, seed: null, steps: FAULTS[faults](round) }
