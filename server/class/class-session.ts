@@ -12,7 +12,7 @@ import type { BrowserMessage } from '#shared/wire/parse.ts'
 import { KeyedQueues } from '../infra/keyed-queues.ts'
 import { PUBLIC_LINK_NETWORK } from '../infra/networks.ts'
 import { ClassLog } from '../round/class-log.ts'
-import type { Page } from '../round/connection.ts'
+import type { Connection } from '../round/connection.ts'
 import type { Round } from '../round/round.ts'
 import { readInBatches } from '../store/read-in-batches.ts'
 import { StoreError } from '../store/types.ts'
@@ -83,7 +83,7 @@ export interface ClassEvents {
 
 /**
  * The live state of one class: its connected users, the instructor's commands and the current round. It communicates
- * through `Page` objects and does not depend on the socket layer.
+ * through `Connection` objects and does not depend on the socket layer.
  */
 export class ClassSession implements CommandContext {
   readonly id: string
@@ -207,22 +207,22 @@ export class ClassSession implements CommandContext {
   }
 
   /** Admits a page and sends it the current state. Throws `JoinRefused`. */
-  join(options: JoinOptions, page: Page): Promise<Identity> {
-    const admit = (): Promise<Identity> => this.#admit(this.newcomers.withIssuedToken(options), page)
-    return page.load === undefined ? admit() : this.#joinQueues.run(page.load, admit)
+  join(options: JoinOptions, connection: Connection): Promise<Identity> {
+    const admit = (): Promise<Identity> => this.#admit(this.newcomers.withIssuedToken(options), connection)
+    return connection.load === undefined ? admit() : this.#joinQueues.run(connection.load, admit)
   }
 
-  async #admit(options: JoinOptions, page: Page): Promise<Identity> {
+  async #admit(options: JoinOptions, connection: Connection): Promise<Identity> {
     const ending = this.lessonTimeout.check()
     if (ending !== null) await Promise.race([ending, sleep(JOIN_WAIT_MS_MAX)])
     if (this.record.round > 0 && this.checkAdmission(options).ok) await this.#prepareFor(options.role)
     // The page gave up while it waited, and has probably started another join.
-    if (page.isClosed?.() === true) throw new JoinRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
+    if (connection.isClosed?.() === true) throw new JoinRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
     const who = this.#requireAdmission(options)
-    this.network ||= page.network ?? ''
-    if (who.role === 'instructor') await this.#admitInstructor(who, page, options)
-    else if (who.role === 'student') await this.#admitStudent(who.id, page, options)
-    else return this.#admitNewcomer(who.name, page, options.role === 'student' && options.namesake === 'claim')
+    this.network ||= connection.network ?? ''
+    if (who.role === 'instructor') await this.#admitInstructor(who, connection, options)
+    else if (who.role === 'student') await this.#admitStudent(who.id, connection, options)
+    else return this.#admitNewcomer(who.name, connection, options.role === 'student' && options.namesake === 'claim')
     return who
   }
 
@@ -261,7 +261,7 @@ export class ClassSession implements CommandContext {
 
   async #admitInstructor(
     who: Extract<Identity, { role: 'instructor' }>,
-    page: Page,
+    connection: Connection,
     options: JoinOptions,
   ): Promise<void> {
     const links = who.rank === 'primary' && options.role === 'instructor' ? deriveKeys(options.secret) : null
@@ -277,30 +277,30 @@ export class ClassSession implements CommandContext {
     this.#requireAdmission(options)
     const before = this.connections.instructors.get(who.device)
     if (before !== undefined) this.round?.instructorFeed.unsubscribe(before)
-    this.connections.register(who, page)
-    page.send('instructorWelcome', {
+    this.connections.register(who, connection)
+    connection.send('instructorWelcome', {
       nextSeq: this.commandDeduplicator.nextSeq(instructorAuthor(who.device)),
       title: this.record.title,
       links,
     })
     this.#sendInstructorCount()
-    this.#sendPlans([page])
+    this.#sendPlans([connection])
     this.connections.flushNotices()
-    this.round?.subscribeInstructor(page)
-    this.questions.sendToInstructor(page)
-    page.send('idle', this.idle.report)
-    this.rounds.sendRecordings(page)
+    this.round?.subscribeInstructor(connection)
+    this.questions.sendToInstructor(connection)
+    connection.send('idle', this.idle.report)
+    this.rounds.sendRecordings(connection)
   }
 
   /**
    * Sends instructors the progress of the session plan, with the fault plan that its step may set. Students see only
    * the current slide, never the plan.
    */
-  #sendPlans(pages: Iterable<Page>): void {
+  #sendPlans(connections: Iterable<Connection>): void {
     const progress = { running: this.record.session ?? null, nowMs: this.recordStore.wallMs() }
-    for (const page of pages) {
-      page.send('plan', { plan: this.record.plan ?? null })
-      page.send('session', progress)
+    for (const connection of connections) {
+      connection.send('plan', { plan: this.record.plan ?? null })
+      connection.send('session', progress)
     }
   }
 
@@ -308,8 +308,8 @@ export class ClassSession implements CommandContext {
     this.connections.sendToInstructors('instructors', { pages: this.connections.instructors.size })
   }
 
-  async #admitNewcomer(name: string, page: Page, isClaim: boolean): Promise<Identity> {
-    const result = await this.newcomers.add({ name, joinedBy: 'game', isClaim }, page.load)
+  async #admitNewcomer(name: string, connection: Connection, isClaim: boolean): Promise<Identity> {
+    const result = await this.newcomers.add({ name, joinedBy: 'game', isClaim }, connection.load)
     if (!result.ok) {
       // Another student may have taken the last seat in the meantime. Otherwise the write failed.
       const now = this.checkAdmission({ role: 'student', name })
@@ -320,11 +320,11 @@ export class ClassSession implements CommandContext {
       throw new JoinRefused(now.ok ? writeCode : now.code, result.reason)
     }
     const { id, token } = result
-    await this.#admitStudent(id, page, { role: 'student', name, token }, true)
+    await this.#admitStudent(id, connection, { role: 'student', name, token }, true)
     return { role: 'student', id }
   }
 
-  async #admitStudent(id: string, page: Page, options: JoinOptions, isNewcomer = false): Promise<void> {
+  async #admitStudent(id: string, connection: Connection, options: JoinOptions, isNewcomer = false): Promise<void> {
     const token = options.role === 'student' ? (options.token ?? '') : ''
     if (isFirstLinkUse(this.record, id))
       await this.recordStore.changeInBatch('return', record => recordLinkUse(record, id))
@@ -339,11 +339,11 @@ export class ClassSession implements CommandContext {
     if (who.role !== 'student' || who.id !== id)
       throw new JoinRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
     // A join from before a reload must not replace the reloaded page.
-    if (page.isClosed?.() === true && this.connections.students.has(id))
+    if (connection.isClosed?.() === true && this.connections.students.has(id))
       throw new JoinRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
-    this.connections.register({ role: 'student', id }, page)
+    this.connections.register({ role: 'student', id }, connection)
     this.newcomers.recordConnect(id)
-    page.send('welcome', {
+    connection.send('welcome', {
       token,
       student: id,
       nextSeq: this.log.nextSeq(studentAuthor(id)),
@@ -352,7 +352,7 @@ export class ClassSession implements CommandContext {
     this.seats.sendSnapshot(id)
     if (this.record.question !== undefined) this.questions.sendToStudent(id)
     // In a debrief, the recordings tell the page to which round the scores belong.
-    this.rounds.sendRecordings(page)
+    this.rounds.sendRecordings(connection)
     this.scores.resendTo(id)
     this.changed('soon')
     this.seats.handleConnect(id, isNewcomer || !hadSeat)
@@ -373,22 +373,22 @@ export class ClassSession implements CommandContext {
       record => {
         const place = seatOf(record, id)
         if (displacedId === null || place === null) return
-        this.round?.seatPages.leave(place.cluster, place.seat)
+        this.round?.seatViews.leave(place.cluster, place.seat)
         this.connections.students.get(displacedId)?.close(CLOSE_CODES.unseated, { code: 'no-free-seat' })
       },
     )
   }
 
-  /** Handles a disconnect. Does nothing if a newer page has replaced this one. */
-  leave(who: Identity, page: Page): void {
-    if (!this.connections.unregister(who, page)) return
+  /** Handles a disconnect. Does nothing if a newer connection has replaced this one. */
+  leave(who: Identity, connection: Connection): void {
+    if (!this.connections.unregister(who, connection)) return
     if (who.role === 'instructor') {
-      this.round?.instructorFeed.unsubscribe(page)
+      this.round?.instructorFeed.unsubscribe(connection)
       return this.#sendInstructorCount()
     }
     this.newcomers.recordDisconnect(who.id)
     this.seats.handleDisconnect(who.id)
-    if (page.network === PUBLIC_LINK_NETWORK) this.autoResume.pauseIfLinkIsCut()
+    if (connection.network === PUBLIC_LINK_NETWORK) this.autoResume.pauseIfLinkIsCut()
     this.changed('soon')
   }
 
@@ -414,16 +414,16 @@ export class ClassSession implements CommandContext {
    * never acknowledges the close.
    */
   signOut(id: string, closeCode: number, reason: ServerError): void {
-    const page = this.connections.students.get(id)
-    if (page === undefined) return
-    page.close(closeCode, reason)
-    this.leave({ role: 'student', id }, page)
+    const connection = this.connections.students.get(id)
+    if (connection === undefined) return
+    connection.close(closeCode, reason)
+    this.leave({ role: 'student', id }, connection)
   }
 
   /** Handles a message from a page and replies to it. */
-  receive(who: Identity, page: Page, message: BrowserMessage): Promise<void> {
+  receive(who: Identity, connection: Connection, message: BrowserMessage): Promise<void> {
     if (message.type === 'command') this.lessonTimeout.recordCommand()
-    return handleMessage(this, who, page, message)
+    return handleMessage(this, who, connection, message)
   }
 
   /** Creates a new round, paused, and makes it the current one. */

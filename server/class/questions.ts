@@ -19,7 +19,7 @@ import { inputsOf } from '#shared/recording/format.ts'
 import { applyChange, applyChangeSilently } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
 import { NotStoredError } from '../round/class-log.ts'
-import type { Page } from '../round/connection.ts'
+import type { Connection } from '../round/connection.ts'
 import type { IdempotencyKey, ClusterLog } from '../round/class-log.ts'
 
 /** Minimum interval between tally updates to instructors, in wall-clock ms. */
@@ -282,12 +282,12 @@ export class Questions {
   sendToAll(): void {
     this.#sendToInstructors()
     const viewFor = this.#countVotes()
-    for (const [id, page] of this.#context.connections.students)
-      page.send('question', { question: viewFor({ role: 'student', id }) })
+    for (const [id, connection] of this.#context.connections.students)
+      connection.send('question', { question: viewFor({ role: 'student', id }) })
   }
 
-  sendToInstructor(page: Page): void {
-    page.send('question', { question: this.viewFor({ role: 'instructor' }) })
+  sendToInstructor(connection: Connection): void {
+    connection.send('question', { question: this.viewFor({ role: 'instructor' }) })
   }
 
   /** Sends the question to a student who has joined or answered, and updates the instructors' counts. */

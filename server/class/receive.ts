@@ -2,7 +2,7 @@ import { inputsCounter } from '#platform'
 import { chooseTable, seatOf } from '#shared/classroom/seats.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
-import type { Page } from '../round/connection.ts'
+import type { Connection } from '../round/connection.ts'
 import type { Identity } from './attendance/admission.ts'
 import type { CommandDeduplicator } from './commands/command-deduplicator.ts'
 import type { IdleStudents } from './attendance/idle-students.ts'
@@ -67,47 +67,47 @@ const UNCHECKED = 'a forbidden message was let through'
 export async function handleMessage(
   session: ReceiveContext,
   who: Identity,
-  page: Page,
+  connection: Connection,
   message: BrowserMessage,
 ): Promise<void> {
   switch (message.type) {
     case 'ping':
-      page.send('pong', { n: message.body.n })
+      connection.send('pong', { n: message.body.n })
       // A page that stays open overnight does not join again.
       void session.lessonTimeout.check()
       return
     case 'resync':
       session.roundLoader.request(who.role)
-      if (who.role === 'instructor') session.round?.subscribeInstructor(page)
+      if (who.role === 'instructor') session.round?.subscribeInstructor(connection)
       else session.seats.sendSnapshot(who.id)
       return
     case 'act':
       assert(who.role === 'student', UNCHECKED)
-      return replyWith(page, message.body.seq, () => submitAction(session, who.id, message.body))
+      return replyWith(connection, message.body.seq, () => submitAction(session, who.id, message.body))
     case 'play': {
       const { seq } = message.body
       assert(who.role === 'student', UNCHECKED)
       session.idle.recordAction(who.id)
       session.seats.returnToStudent(who.id)
-      return replyWith(page, seq, () => Promise.resolve(null))
+      return replyWith(connection, seq, () => Promise.resolve(null))
     }
     case 'table': {
       const { seq, table } = message.body
       assert(who.role === 'student', UNCHECKED)
-      return replyWith(page, seq, () => changeTable(session, who.id, table))
+      return replyWith(connection, seq, () => changeTable(session, who.id, table))
     }
     case 'watch':
-      return session.round?.instructorFeed.watch(page, message.body.cluster)
+      return session.round?.instructorFeed.watch(connection, message.body.cluster)
     case 'look': {
       const { cluster, seat } = message.body
-      const snapshot = who.role === 'instructor' ? (session.round?.seatPages.snapshotOf(cluster, seat) ?? null) : null
-      if (snapshot !== null) page.send('looked', { cluster, seat, snapshot })
+      const snapshot = who.role === 'instructor' ? (session.round?.seatViews.snapshotOf(cluster, seat) ?? null) : null
+      if (snapshot !== null) connection.send('looked', { cluster, seat, snapshot })
       return
     }
     case 'answer': {
       const { seq, ...response } = message.body
       assert(who.role === 'student', UNCHECKED)
-      return replyWith(page, seq, async () =>
+      return replyWith(connection, seq, async () =>
         session.record.phase !== 'round' || session.rateLimits.takeInput('answer', who.id, session.clock.now())
           ? session.questions.answer(who.id, { author: studentAuthor(who.id), seq }, response)
           : { code: 'too-many-messages' },
@@ -116,18 +116,18 @@ export async function handleMessage(
     case 'bet': {
       const { seq, ...bet } = message.body
       assert(who.role === 'student', UNCHECKED)
-      return replyWith(page, seq, () => placeBet(session, who.id, seq, bet))
+      return replyWith(connection, seq, () => placeBet(session, who.id, seq, bet))
     }
     case 'attack':
       assert(who.role === 'student', UNCHECKED)
-      return replyWith(page, message.body.seq, () => submitAttack(session, who.id, message.body))
+      return replyWith(connection, message.body.seq, () => submitAttack(session, who.id, message.body))
     case 'command': {
       const { seq, command } = message.body
       assert(who.role === 'instructor', UNCHECKED)
       if (who.rank === 'co' && command.kind === 'close')
-        return page.send('nack', { seq, error: { code: 'only-owner-ends-class' } })
+        return connection.send('nack', { seq, error: { code: 'only-owner-ends-class' } })
       const commandId = { author: instructorAuthor(who.device), seq }
-      return replyWith(page, seq, () =>
+      return replyWith(connection, seq, () =>
         session.commandDeduplicator.runOnce(commandId, () => runCommand(session, commandId, command)),
       )
     }
@@ -177,7 +177,7 @@ async function submitAction(
  * Rethrows every error except `NotStoredError`.
  */
 export async function replyWith(
-  page: Page,
+  connection: Connection,
   seq: number,
   work: () => Promise<ServerError | Rejection | null>,
 ): Promise<void> {
@@ -187,7 +187,7 @@ export async function replyWith(
   } catch (error) {
     if (!(error instanceof NotStoredError)) {
       inputsCounter.inc({ outcome: 'failed' })
-      page.send('nack', {
+      connection.send('nack', {
         seq,
         error: { code: 'internal-error' },
       })
@@ -196,6 +196,6 @@ export async function replyWith(
     reason = error.reason
   }
   inputsCounter.inc({ outcome: reason === null ? 'acknowledged' : 'refused' })
-  if (reason === null) page.send('ack', { seq })
-  else page.send('nack', isServerReason(reason) ? { seq, error: reason } : { seq, rejection: reason })
+  if (reason === null) connection.send('ack', { seq })
+  else connection.send('nack', isServerReason(reason) ? { seq, error: reason } : { seq, rejection: reason })
 }

@@ -9,7 +9,7 @@ import { ABANDONED_AFTER_MS } from '#shared/lesson/plans/clock.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { ServerReason } from '#shared/wire/errors.ts'
 import { runInSlices } from '../infra/time-slices.ts'
-import type { Page } from '../round/connection.ts'
+import type { Connection } from '../round/connection.ts'
 import { createRecordings, cacheFacts, recordingHeadersOf, storeResults } from '../round/recordings.ts'
 import type { OwnedClass } from '../round/recordings.ts'
 import { Round } from '../round/round.ts'
@@ -74,7 +74,7 @@ export class RoundLifecycle {
     const ports: RoundDependencies = {
       log: this.#class.log,
       clock: this.#class.clock,
-      pageAt: (cluster, seat) => {
+      connectionAt: (cluster, seat) => {
         const student = this.#class.record.clusters[cluster]?.seats[seat] ?? null
         return student === null ? null : (this.#class.connections.students.get(student) ?? null)
       },
@@ -142,7 +142,7 @@ export class RoundLifecycle {
   /** Sends the current round to the connected pages, and yields after each. */
   *#sendSnapshots(): Generator<void, void, void> {
     const { connections, seats } = this.#class
-    for (const page of connections.instructors.values()) yield this.current?.subscribeInstructor(page)
+    for (const connection of connections.instructors.values()) yield this.current?.subscribeInstructor(connection)
     for (const id of connections.students.keys()) yield seats.sendSnapshot(id)
   }
 
@@ -261,7 +261,7 @@ export class RoundLifecycle {
    * Sends the ids of the finished round's recordings to all pages, or `only` to one. A student receives just the id for
    * their own cluster.
    */
-  sendRecordings(only?: Page): void {
+  sendRecordings(only?: Connection): void {
     const { phase, playing } = this.#class.record
     if (phase !== 'debrief' || playing === null) return
     const all = playing.clusters.map(({ name, recordingId }, cluster) => ({ cluster, name, id: recordingId }))
@@ -272,13 +272,13 @@ export class RoundLifecycle {
       ...(stage && { stage }),
       ...(position === undefined ? {} : { position }),
     }
-    const isRecipient = (page: Page): boolean => only === undefined || page === only
-    for (const page of [...this.#class.connections.instructors.values()].filter(isRecipient))
-      page.send('recordings', { ...roundInfo, recordings: all })
-    for (const [id, page] of this.#class.connections.students) {
-      if (!isRecipient(page)) continue
+    const isRecipient = (connection: Connection): boolean => only === undefined || connection === only
+    for (const connection of [...this.#class.connections.instructors.values()].filter(isRecipient))
+      connection.send('recordings', { ...roundInfo, recordings: all })
+    for (const [id, connection] of this.#class.connections.students) {
+      if (!isRecipient(connection)) continue
       const place = seatOf(this.#class.record, id)
-      page.send('recordings', {
+      connection.send('recordings', {
         ...roundInfo,
         recordings: all.filter(recording => recording.cluster === place?.cluster),
       })

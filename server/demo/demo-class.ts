@@ -23,12 +23,12 @@ import { MemoryBudget } from '../class/resources/memory-budget.ts'
 import { historyOf, roundsFor } from '../http/played-rounds.ts'
 import { buildProjectorView } from '../http/projector.ts'
 import { runInSlices } from '../infra/time-slices.ts'
-import type { Page } from '../round/connection.ts'
+import type { Connection } from '../round/connection.ts'
 import { runStoryJob } from '../stories/jobs.ts'
 import { StoryService } from '../stories/story-service.ts'
 import type { ManualClock } from './clock.ts'
 import { MemoryStore } from './memory-store.ts'
-import { createUnseenPage, SimulatedStudent } from './students.ts'
+import { createSilentConnection, SimulatedStudent } from './students.ts'
 
 export interface DemoClassOptions {
   /** Its timers must be installed. */
@@ -92,10 +92,10 @@ export class DemoClass {
     const index = this.students.length
     const name = suggestName(draw(seed, 'name', index, 0))
     let token = ''
-    const send: Page['send'] = (_type, body) => {
+    const send: Connection['send'] = (_type, body) => {
       if ('token' in body) token = body.token
     }
-    const who = await this.session.join({ role: 'student', name }, { ...createUnseenPage(), send })
+    const who = await this.session.join({ role: 'student', name }, { ...createSilentConnection(), send })
     assert(who.role === 'student', 'a student joins as a student')
     this.students.push(new SimulatedStudent(this.session, who.id, index, seed))
     return { name, token }
@@ -111,12 +111,12 @@ export class DemoClass {
   /** Runs a command as a second page of the instructor would. Throws if the class refuses it. */
   async command(command: InstructorCommand): Promise<void> {
     let refusal: unknown = null
-    const send: Page['send'] = (type, body) => {
+    const send: Connection['send'] = (type, body) => {
       if (type === 'nack') refusal = body
     }
     await this.session.receive(
       { role: 'instructor', device: 'tour', rank: 'primary' },
-      { ...createUnseenPage(), send },
+      { ...createSilentConnection(), send },
       { type: 'command', body: { seq: ++this.#commandCount, command } },
     )
     assert(refusal === null, `the demo class refused ${command.kind}: ${JSON.stringify(refusal)}`)

@@ -11,7 +11,7 @@ import { DEMO_MISSION_ID } from '#shared/wire/demo.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
-import type { Page } from '../round/connection.ts'
+import type { Connection } from '../round/connection.ts'
 
 /**
  * `careful` students follow the protocol. An `impatient` one stops waiting for a quorum, a `slipping` one now and then
@@ -50,7 +50,7 @@ const VOTE_DELAY_MS = { min: 1_000, max: 12_000 }
 const RIGHT_PERCENT = { first: 25, second: 70 }
 
 /** A page that nobody looks at. */
-export const createUnseenPage = (): Page => ({ send() {}, close() {} })
+export const createSilentConnection = (): Connection => ({ send() {}, close() {} })
 
 /** Goes ahead with each request of `quorum-store` that has waited too long for its quorum. */
 class Impatience {
@@ -86,7 +86,7 @@ export class SimulatedStudent {
   readonly #session: ClassSession
   readonly #index: number
   readonly #seed: Seed
-  readonly #page = createUnseenPage()
+  readonly #connection = createSilentConnection()
   /** Counts down from -1, so that it cannot collide with the numbers of the visitor's page in the same seat. */
   #seq = 0
   #part: Part | null = null
@@ -112,7 +112,7 @@ export class SimulatedStudent {
 
   #send(message: BrowserMessage): void {
     this.#session
-      .receive({ role: 'student', id: this.id }, this.#page, message)
+      .receive({ role: 'student', id: this.id }, this.#connection, message)
       .catch((error: unknown) => this.#session.failures.reportBug('A simulated student', error))
   }
 

@@ -10,7 +10,7 @@ import { JoinRefused, checkPermission } from '../class/attendance/admission.ts'
 import type { Identity } from '../class/attendance/admission.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { writeLobby } from '../class/lobby.ts'
-import type { Page } from '../round/connection.ts'
+import type { Connection } from '../round/connection.ts'
 import { SerialQueue } from '../infra/serial-queue.ts'
 
 const parseMessage = createMessageParser(missions)
@@ -18,16 +18,17 @@ const parseMessage = createMessageParser(missions)
 /** Decides whether the class gets a page's message: calls `deliver`, or else the message is only acknowledged. */
 export type Interceptor = (message: BrowserMessage, deliver: () => Promise<void>) => Promise<'delivered' | 'taken'>
 
-interface Connection {
+/** A frame of the demo page, which shows one view. */
+interface Frame {
   readonly options: JoinOptions
   readonly port: MessagePort
   /** Null until the page has joined, and while the views are suspended. */
-  member: { who: Identity; page: Page } | null
-  /** The page whose messages are passed on. Earlier pages of this connection are ignored. */
-  page: Page | null
+  member: { who: Identity; connection: Connection } | null
+  /** The connection whose messages are passed on. Earlier connections of this frame are ignored. */
+  connection: Connection | null
 }
 
-const post = ({ port }: Connection, message: PortMessageToClient): void => port.postMessage(message)
+const post = ({ port }: Frame, message: PortMessageToClient): void => port.postMessage(message)
 
 /** Loads the mission that a message chooses, if any. A visitor who leaves the tour may play any of them. */
 async function loadChosenMission(message: BrowserMessage): Promise<void> {
@@ -43,8 +44,8 @@ export class Views {
   readonly #lobby = new Lobby()
   /** Keeps messages in order while one of them waits for its mission. */
   readonly #arrivals = new SerialQueue()
-  /** The latest connection of each role. */
-  readonly #connections = new Map<JoinOptions['role'], Connection>()
+  /** The latest frame of each role. */
+  readonly #frames = new Map<JoinOptions['role'], Frame>()
   /** Resolves once the views are not suspended. */
   resumed: Promise<void> = Promise.resolve()
   #endSuspension: (() => void) | null = null
@@ -57,16 +58,16 @@ export class Views {
 
   /** Whether the instructor view and the student's screen have both connected. */
   get areConnected(): boolean {
-    return this.#connections.has('instructor') && this.#connections.has('student')
+    return this.#frames.has('instructor') && this.#frames.has('student')
   }
 
   connect(options: JoinOptions, port: MessagePort): void {
-    const before = this.#connections.get(options.role)
+    const before = this.#frames.get(options.role)
     if (before !== undefined) this.#detach(before)
-    const connection: Connection = { options, port, member: null, page: null }
-    this.#connections.set(options.role, connection)
-    port.onmessage = ({ data }: MessageEvent<PortMessageToServer>) => this.#guard(this.#receive(connection, data))
-    if (this.#endSuspension === null) this.#guard(this.#join(connection))
+    const frame: Frame = { options, port, member: null, connection: null }
+    this.#frames.set(options.role, frame)
+    port.onmessage = ({ data }: MessageEvent<PortMessageToServer>) => this.#guard(this.#receive(frame, data))
+    if (this.#endSuspension === null) this.#guard(this.#join(frame))
   }
 
   /** Stops all updates, which would arrive faster during a jump than the pages could draw them. */
@@ -74,7 +75,7 @@ export class Views {
     this.resumed = new Promise(resolve => {
       this.#endSuspension = resolve
     })
-    for (const connection of this.#connections.values()) this.#detach(connection)
+    for (const frame of this.#frames.values()) this.#detach(frame)
   }
 
   /** Lets suspended pages join again, which sends them the whole state. */
@@ -82,41 +83,42 @@ export class Views {
     if (this.#endSuspension === null) return
     this.#endSuspension()
     this.#endSuspension = null
-    for (const connection of this.#connections.values()) this.#guard(this.#join(connection))
+    for (const frame of this.#frames.values()) this.#guard(this.#join(frame))
   }
 
   #guard(work: Promise<void>): void {
     work.catch((error: unknown) => this.#session.failures.reportBug('A view', error))
   }
 
-  #detach(connection: Connection): void {
-    const { member } = connection
-    connection.member = connection.page = null
+  #detach(frame: Frame): void {
+    const { member } = frame
+    frame.member = frame.connection = null
     // The student stays in the class, or a bot would get the seat.
-    if (member?.who.role === 'instructor') this.#session.leave(member.who, member.page)
+    if (member?.who.role === 'instructor') this.#session.leave(member.who, member.connection)
   }
 
-  async #join(connection: Connection): Promise<void> {
+  async #join(frame: Frame): Promise<void> {
     const postIfCurrent = (message: PortMessageToClient): void => {
-      if (connection.page === page) post(connection, message)
+      if (frame.connection === connection) post(frame, message)
     }
-    const page: Page = {
+    const connection: Connection = {
       send: (type, body) => postIfCurrent({ kind: 'message', type, body }),
       close: code => postIfCurrent({ kind: 'closed', code }),
     }
-    connection.page = page
+    frame.connection = connection
     this.#sendLobby(true)
     try {
-      const who = await this.#session.join(connection.options, page)
-      if (connection.page === page) connection.member = { who, page }
+      const who = await this.#session.join(frame.options, connection)
+      if (frame.connection === connection) frame.member = { who, connection }
     } catch (error) {
       if (!(error instanceof JoinRefused)) throw error
-      page.close(error.code, error.reason)
+      connection.close(error.code, error.reason)
     }
   }
 
-  async #receive(connection: Connection, { type, body }: PortMessageToServer): Promise<void> {
-    const send: Page['send'] = (replyType, reply) => post(connection, { kind: 'message', type: replyType, body: reply })
+  async #receive(frame: Frame, { type, body }: PortMessageToServer): Promise<void> {
+    const send: Connection['send'] = (replyType, reply) =>
+      post(frame, { kind: 'message', type: replyType, body: reply })
     const seq = extractSeq(body)
     const parsed = await this.#arrivals.run(async () => {
       const result = parseMessage(type, body)
@@ -127,11 +129,11 @@ export class Views {
     const message = parsed.value
     if (message.type === 'ping') return send('pong', message.body)
     // The page repeats its request when it has joined again.
-    if (connection.member === null) return
-    const { who, page } = connection.member
+    if (frame.member === null) return
+    const { who, connection } = frame.member
     const refusal = checkPermission(who, type)
     if (refusal !== null) return send('nack', { seq, error: refusal })
-    const outcome = await this.#intercept(message, () => this.#session.receive(who, page, message))
+    const outcome = await this.#intercept(message, () => this.#session.receive(who, connection, message))
     if (outcome === 'taken') send('ack', { seq })
   }
 
@@ -139,6 +141,6 @@ export class Views {
     if (this.#endSuspension !== null) return
     writeLobby(this.#lobby, this.#session, forceTime)
     const state = this.#lobby.toJSON()
-    for (const connection of this.#connections.values()) post(connection, { kind: 'lobby', state })
+    for (const frame of this.#frames.values()) post(frame, { kind: 'lobby', state })
   }
 }

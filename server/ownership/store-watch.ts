@@ -13,7 +13,7 @@ import type { StorageUsage, Store } from '../store/types.ts'
 import type { ClassRegistry } from './class-registry.ts'
 import type { ServerCluster } from './server-cluster.ts'
 import { scaleTimeout } from '../infra/timeouts.ts'
-import type { Page } from '../round/connection.ts'
+import type { Connection } from '../round/connection.ts'
 import { MB } from '../store/limits.ts'
 
 const POLL_INTERVAL_MS = scaleTimeout(1_000)
@@ -91,7 +91,7 @@ function warningFor({ bytes, bytesMax }: StorageUsage): ServerReason | null {
 /** Checks the total storage now, and then periodically. Returns a function that stops it. */
 export function watchStorage(classes: ClassRegistry, store: Store, clock: Clock): () => void {
   /** The last warning that each instructor's page has received. */
-  const warnings = new WeakMap<Page, ServerReason['code']>()
+  const warnings = new WeakMap<Connection, ServerReason['code']>()
   let lastLogged: string | null = null
 
   function report(usage: StorageUsage): void {
@@ -110,9 +110,9 @@ export function watchStorage(classes: ClassRegistry, store: Store, clock: Clock)
     if (reason === null) return
     for (const session of classes.sessions) {
       if (bytes >= END_ROUNDS_SHARE * bytesMax) session.rounds.endEarly(reason)
-      for (const page of session.connections.instructors.values()) {
-        if (warnings.get(page) !== reason.code) page.send('notice', { reason, kind: 'warning' })
-        warnings.set(page, reason.code)
+      for (const connection of session.connections.instructors.values()) {
+        if (warnings.get(connection) !== reason.code) connection.send('notice', { reason, kind: 'warning' })
+        warnings.set(connection, reason.code)
       }
     }
   }

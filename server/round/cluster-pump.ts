@@ -2,7 +2,7 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import { getOrInsert } from '#shared/util/collections.ts'
 import { LoopShare } from '../infra/loop-share.ts'
 import type { Cluster } from './cluster/cluster.ts'
-import type { SeatPages } from './seat-views.ts'
+import type { SeatViews } from './seat-views.ts'
 import type { CancelTimer, Clock } from '../infra/clock.ts'
 
 /** Maximum timer delay. When such a timer fires, the next wake-up is computed again. */
@@ -21,7 +21,7 @@ export interface PumpEvents {
 
 /** Advances each cluster when an event is due, using one timer per cluster, and updates its students immediately. */
 export class ClusterPump {
-  readonly #seats: SeatPages
+  readonly #seats: SeatViews
   readonly #events: PumpEvents
   readonly #clock: Clock
   /** Deliveries have their own turns, so that they do not queue behind the round's periodic checks. */
@@ -36,7 +36,7 @@ export class ClusterPump {
    */
   readonly #stepTargets = new Map<Cluster, SimMs>()
 
-  constructor(seats: SeatPages, clock: Clock, events: PumpEvents) {
+  constructor(seats: SeatViews, clock: Clock, events: PumpEvents) {
     this.#clock = clock
     this.#share = new LoopShare(() => clock.now())
     this.#seats = seats

@@ -4,7 +4,7 @@ import type { ServerError } from '#shared/wire/errors.ts'
 /**
  * One browser tab's WebSocket connection. Code outside `server/socket` sees a WebSocket only through this interface.
  */
-export interface Page {
+export interface Connection {
   /** The network that the connection comes from, as `networkOf` returns it, if known. */
   readonly network?: string
   /** The id that the browser tab generated when it loaded, if known. It stays the same across reconnects. */

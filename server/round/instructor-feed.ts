@@ -7,7 +7,7 @@ import type { InstructorCluster, ActivePlan, ClusterSummary, MessagesToClient } 
 import type { LoopShare } from '../infra/loop-share.ts'
 import type { Cluster } from './cluster/cluster.ts'
 import { LiveIncidents } from './live-incidents.ts'
-import type { Page } from './connection.ts'
+import type { Connection } from './connection.ts'
 import type { CancelTimer, Clock } from '../infra/clock.ts'
 
 /**
@@ -54,7 +54,7 @@ interface Subscription {
  * message is computed and encoded once.
  */
 interface Cursor {
-  readonly pages: Set<Page>
+  readonly connections: Set<Connection>
   readonly packer: FactPacker
   next: number
   plans: readonly ActivePlan[]
@@ -72,7 +72,7 @@ const packFacts = (facts: readonly Fact[], packer: FactPacker): PackedFact[] => 
 export class InstructorFeed {
   readonly #clusters: Cluster[] = []
   readonly #round: RoundInfo
-  readonly #subscriptions = new Map<Page, Subscription>()
+  readonly #subscriptions = new Map<Connection, Subscription>()
   /** By cluster index. */
   readonly #cursors: Set<Cursor>[] = []
   readonly #clock: Clock
@@ -113,21 +113,21 @@ export class InstructorFeed {
   }
 
   /** Sends a full snapshot to a page that has connected or requested one. A repeat that comes too soon is deferred. */
-  sendSnapshot(page: Page, wallMs: number): void {
-    const before = this.#subscriptions.get(page)
+  sendSnapshot(connection: Connection, wallMs: number): void {
+    const before = this.#subscriptions.get(connection)
     const remainingMs = before === undefined ? 0 : before.snapshotAtMs + SNAPSHOT_INTERVAL_MS - wallMs
     if (before !== undefined && remainingMs > 0) {
       before.again ??= this.#clock.after(remainingMs, () => {
-        if (this.#subscriptions.get(page) === before) this.sendSnapshot(page, wallMs + remainingMs)
+        if (this.#subscriptions.get(connection) === before) this.sendSnapshot(connection, wallMs + remainingMs)
       })
       return
     }
-    this.unsubscribe(page)
-    this.#subscriptions.set(page, { snapshotAtMs: wallMs, again: null, watched: 0 })
+    this.unsubscribe(connection)
+    this.#subscriptions.set(connection, { snapshotAtMs: wallMs, again: null, watched: 0 })
     const clusters = this.#clusters.map((cluster): InstructorCluster => {
       const facts = cluster.facts.slice(0, Math.floor(FACTS_PER_MESSAGE / this.#clusters.length))
       const cursor: Cursor = {
-        pages: new Set([page]),
+        connections: new Set([connection]),
         packer: new FactPacker(),
         next: facts.length,
         // A fault plan can take 30 kB, so those of background clusters follow with their first update.
@@ -150,13 +150,13 @@ export class InstructorFeed {
         ...cursor.summary,
       }
     })
-    page.send('instructorView', { ...this.#round, clusters })
+    connection.send('instructorView', { ...this.#round, clusters })
     for (const cluster of this.#clusters) this.scheduleUpdate(cluster)
   }
 
   /** Notes which cluster a page shows on its stage. A snapshot resets that to the first. */
-  watch(page: Page, cluster: number): void {
-    const subscription = this.#subscriptions.get(page)
+  watch(connection: Connection, cluster: number): void {
+    const subscription = this.#subscriptions.get(connection)
     if (subscription !== undefined) subscription.watched = cluster
     const watched = this.#clusters[cluster]
     if (watched !== undefined) this.scheduleUpdate(watched)
@@ -164,14 +164,15 @@ export class InstructorFeed {
 
   /** Stops sending to all pages. */
   dispose(): void {
-    for (const page of this.#subscriptions.keys()) this.unsubscribe(page)
+    for (const connection of this.#subscriptions.keys()) this.unsubscribe(connection)
   }
 
   /** Stops sending to a page. */
-  unsubscribe(page: Page): void {
-    this.#subscriptions.delete(page)
+  unsubscribe(connection: Connection): void {
+    this.#subscriptions.delete(connection)
     for (const cursors of this.#cursors)
-      for (const cursor of cursors) if (cursor.pages.delete(page) && cursor.pages.size === 0) cursors.delete(cursor)
+      for (const cursor of cursors)
+        if (cursor.connections.delete(connection) && cursor.connections.size === 0) cursors.delete(cursor)
   }
 
   #summaryOf(cluster: Cluster): ClusterSummary {
@@ -234,8 +235,9 @@ export class InstructorFeed {
     const cursors = this.#cursors[cluster.index]
     if (cursors?.has(cursor) !== true) return
     if (this.#waitsForTick(cluster) && !this.#isBatchDue(cluster, cursor)) return
-    const isBehind = (page: Page): boolean => (page.unreadBytes?.() ?? 0) > BACKGROUND_UNREAD_BYTES_MAX
-    if (this.#isInBackground(cluster) && [...cursor.pages].every(isBehind))
+    const isBehind = (connection: Connection): boolean =>
+      (connection.unreadBytes?.() ?? 0) > BACKGROUND_UNREAD_BYTES_MAX
+    if (this.#isInBackground(cluster) && [...cursor.connections].every(isBehind))
       return this.#flushAfter(cluster, UNREAD_RETRY_MS)
     this.#sendUpdate(cluster, cursor)
     for (const other of cursors) {
@@ -245,15 +247,15 @@ export class InstructorFeed {
         other.summary.result === cursor.summary.result &&
         other.summary.incidents === cursor.summary.incidents
       if (other === cursor || !isSamePosition) continue
-      for (const page of other.pages) cursor.pages.add(page)
+      for (const connection of other.connections) cursor.connections.add(connection)
       cursors.delete(other)
     }
   }
 
   /** Sends a cluster's updates to the pages of a cursor. If they exceed one message, schedules the rest. */
   #sendUpdate(cluster: Cluster, cursor: Cursor): void {
-    const send: Page['send'] = (type, body) => {
-      for (const page of cursor.pages) page.send(type, body)
+    const send: Connection['send'] = (type, body) => {
+      for (const connection of cursor.connections) connection.send(type, body)
     }
     if (cursor.plans !== cluster.plans) {
       cursor.plans = cluster.plans
@@ -293,7 +295,8 @@ export class InstructorFeed {
     }
     this.#flushDue()
     const nowMs = this.#clusters.map(cluster => cluster.displayMs(wallMs))
-    for (const page of this.#subscriptions.keys()) page.send('times', { nowMs, ...(isOverloaded && { isOverloaded }) })
+    for (const connection of this.#subscriptions.keys())
+      connection.send('times', { nowMs, ...(isOverloaded && { isOverloaded }) })
   }
 }
 

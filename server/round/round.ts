@@ -12,10 +12,10 @@ import type { ClusterEvents, Replayer } from './cluster/cluster.ts'
 import type { InitialFaultPlan } from './cluster/planned-inputs.ts'
 import { ClusterPump } from './cluster-pump.ts'
 import { InstructorFeed, TICK_INTERVAL_MS } from './instructor-feed.ts'
-import type { Page } from './connection.ts'
+import type { Connection } from './connection.ts'
 import * as state from './round-state.ts'
 import type { RoundState } from './round-state.ts'
-import { SeatPages } from './seat-views.ts'
+import { SeatViews } from './seat-views.ts'
 import { WatermarkWriter } from './watermarks.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { ServerError, PauseReason } from '#shared/wire/errors.ts'
@@ -39,8 +39,8 @@ type InputFactory = (atMs: SimMs, cluster: Cluster) => Input
 export interface RoundDependencies {
   log: ClassLog
   clock: Clock
-  /** Returns the page of the student in this seat, or null if none is connected. */
-  pageAt(cluster: number, seat: number): Page | null
+  /** Returns the connection of the student in this seat, or null if none is connected. */
+  connectionAt(cluster: number, seat: number): Connection | null
   /** Called when something that the lobby shows has changed. With `soon`, pages may learn of it a moment later. */
   changed(when?: 'soon'): void
   /** Called when only the elapsed time has changed. */
@@ -59,7 +59,7 @@ export class Round {
   readonly clusters: readonly Cluster[] = this.#clusters
   readonly number: number
   /** Sends each student the updates of their own node. */
-  readonly seatPages: SeatPages
+  readonly seatViews: SeatViews
   /** The share of the event loop for all of the round's work but advancing its clusters. */
   readonly share: LoopShare
   readonly #ports: RoundDependencies
@@ -93,11 +93,11 @@ export class Round {
     const { round, missionId: mission, settings } = logged[0].header
     this.number = round
     this.#log = new RoundLog(ports.log, this.number)
-    this.seatPages = new SeatPages((cluster, seat) => ports.pageAt(cluster, seat))
+    this.seatViews = new SeatViews((cluster, seat) => ports.connectionAt(cluster, seat))
     this.#speed = speed
     this.share = new LoopShare(() => ports.clock.now(), 'background')
     this.instructorFeed = new InstructorFeed(this.share, ports.clock, { round, mission, level: settings.level })
-    this.#pump = new ClusterPump(this.seatPages, ports.clock, {
+    this.#pump = new ClusterPump(this.seatViews, ports.clock, {
       mayAdvance: () => this.#state.is === 'running' || this.#state.is === 'still',
       advanced: cluster => {
         this.#notifySeatChange()
@@ -121,7 +121,7 @@ export class Round {
       const events: ClusterEvents = {
         fact: (fact, source) => {
           if (fact.kind === 'seat-changed') this.#hasSeatChanged = true
-          this.seatPages.take(fact, source)
+          this.seatViews.take(fact, source)
         },
         entry: entry => this.#log.appendBestEffort(index, entry),
         due: input => {
@@ -132,7 +132,7 @@ export class Round {
       const cluster = new Cluster(index, header, entries, this.#speed, plan, events, steps => (replay = steps))
       this.#clusters.push(cluster)
       this.instructorFeed.add(cluster)
-      this.seatPages.open(cluster)
+      this.seatViews.open(cluster)
       yield* replay
       if (!entries.some(entry => entry.t === 'closed')) continue
       this.#closing.add(cluster)
@@ -176,8 +176,8 @@ export class Round {
 
   // Instructor view.
 
-  subscribeInstructor(page: Page): void {
-    this.instructorFeed.sendSnapshot(page, this.#ports.clock.now())
+  subscribeInstructor(connection: Connection): void {
+    this.instructorFeed.sendSnapshot(connection, this.#ports.clock.now())
   }
 
   // Inputs. Each is queued in order, then persisted, and only then applied.

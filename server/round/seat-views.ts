@@ -2,17 +2,17 @@ import { SeatView } from '#shared/seat/seat-view.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { SelfSnapshot } from '#shared/seat/messages.ts'
 import type { Cluster } from './cluster/cluster.ts'
-import type { Page } from './connection.ts'
+import type { Connection } from './connection.ts'
 
 /** Holds the `SeatView` of every seat in a round, and sends each student the updates of their own node. */
-export class SeatPages {
+export class SeatViews {
   /** Indexed by cluster, then by seat. */
   readonly #views: SeatView[][] = []
-  readonly #pageAt: (cluster: number, seat: number) => Page | null
+  readonly #connectionAt: (cluster: number, seat: number) => Connection | null
 
-  /** `pageAt` returns the page of the student in a seat, or null if none is connected. */
-  constructor(pageAt: (cluster: number, seat: number) => Page | null) {
-    this.#pageAt = pageAt
+  /** `connectionAt` returns the connection of the student in a seat, or null if none is connected. */
+  constructor(connectionAt: (cluster: number, seat: number) => Connection | null) {
+    this.#connectionAt = connectionAt
   }
 
   /**
@@ -30,17 +30,18 @@ export class SeatPages {
   /** Sends the pending updates of a cluster's nodes to their students. */
   flush(cluster: number): void {
     for (const [seat, view] of (this.#views[cluster] ?? []).entries())
-      if (view.hasUpdates) view.flush(this.#pageAt(cluster, seat))
+      if (view.hasUpdates) view.flush(this.#connectionAt(cluster, seat))
   }
 
   /** Notifies the students of a cluster that time has jumped. */
   notifyTimeJump(cluster: number): void {
-    for (const [seat, view] of (this.#views[cluster] ?? []).entries()) view.resyncClock(this.#pageAt(cluster, seat))
+    for (const [seat, view] of (this.#views[cluster] ?? []).entries())
+      view.resyncClock(this.#connectionAt(cluster, seat))
   }
 
-  /** Sends a page the full state of its node. */
-  sendSnapshot(cluster: number, seat: number, page: Page): void {
-    this.#views[cluster]?.[seat]?.sendSnapshot(page)
+  /** Sends a connection the full state of its node. */
+  sendSnapshot(cluster: number, seat: number, connection: Connection): void {
+    this.#views[cluster]?.[seat]?.sendSnapshot(connection)
   }
 
   /** Resets a seat's view after its student has disconnected or moved to another seat. */

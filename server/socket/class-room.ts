@@ -25,7 +25,7 @@ import { LoopShare } from '../infra/loop-share.ts'
 import { inputsCounter } from '../infra/metrics.ts'
 import type { ClassRegistry } from '../ownership/class-registry.ts'
 import type { ClassRoomOptions } from '../ownership/restore.ts'
-import type { Page } from '../round/connection.ts'
+import type { Connection } from '../round/connection.ts'
 import { scaleTimeout } from '../infra/timeouts.ts'
 
 const parseMessage = createMessageParser(missions)
@@ -65,13 +65,13 @@ type MessageHandlers = { [Type in keyof MessagesToServer]: (client: Client, body
 }
 
 interface Member {
-  page: Page
+  connection: Connection
   who: Identity
   excess: number
 }
 
 /**
- * The Colyseus room of one class. It validates and rate-limits WebSocket messages, wraps each connection as a `Page`,
+ * The Colyseus room of one class. It validates and rate-limits WebSocket messages, wraps each socket as a `Connection`,
  * and leaves all other decisions to the `ClassSession`.
  */
 export class ClassRoom extends Room<{ state: Lobby }> {
@@ -171,20 +171,20 @@ export class ClassRoom extends Room<{ state: Lobby }> {
 
   override async onJoin(client: Client, _options: unknown, join: JoinOptions): Promise<void> {
     const session = this.#requireSession()
-    const page = createPage(
+    const connection = createConnection(
       client,
       UNREAD_BYTES_MAX[join.role],
       () => this.#closeConnection(client, 'slow-consumer', RECONNECT_CODE, TOO_SLOW),
       join.role === 'student' ? join.pageLoadId : join.device,
     )
     try {
-      const admit = (): Promise<Identity> => session.join(join, page)
+      const admit = (): Promise<Identity> => session.join(join, connection)
       const isAbandoned = (): boolean => socketOf(client).readyState !== WebSocket.OPEN
       // Everybody waits for the instructor, whose joins have their own rate limit.
       const who = await (join.role === 'instructor' ? admit() : this.#joinTurns.run(isAbandoned, admit))
       if (who === null) throw new JoinRefused(JOIN_ERROR_CODES.unavailable, { code: 'unavailable' })
       socketOf(client).on('malformed', () => this.#runInTurn(client, () => this.#closeMalformed(client)))
-      this.#joined.set(client.sessionId, { page, who, excess: 0 })
+      this.#joined.set(client.sessionId, { connection, who, excess: 0 })
       this.#patchSoon(session, true)
       setTimeout(() => {
         if (client.state === ClientState.JOINING)
@@ -199,7 +199,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     const joined = this.#joined.get(client.sessionId)
     this.#joined.delete(client.sessionId)
     if (joined === undefined) return
-    this.#session?.leave(joined.who, joined.page)
+    this.#session?.leave(joined.who, joined.connection)
     // The replaced connection echoed the close code, so it was still alive, and the new connection is warned that it
     // displaced another. A laptop that wakes from sleep replaces only its own dead connection, and gets no warning.
     if (code === CLOSE_CODES.replaced) this.#session?.connections.notifyOfReplacement(joined.who)
@@ -261,7 +261,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     const joined = this.#joined.get(client.sessionId)
     const session = this.#session
     if (joined === undefined || session === null) return
-    const { page, who } = joined
+    const { connection, who } = joined
     // A lesson counts as several messages, so that it does not raise the bytes that a page may send per second.
     const cost = Math.ceil(sizeBytes / MESSAGE_BYTES_MAX)
     if (!session.rateLimits.takeMessage(who, performance.now(), cost)) {
@@ -269,16 +269,16 @@ export class ClassRoom extends Room<{ state: Lobby }> {
       inputsCounter.inc({ outcome: 'refused' })
       if (joined.excess > EXCESS_MAX)
         this.#closeConnection(client, 'flood', CLOSE_CODES.flood, { code: 'message-flood' })
-      else page.send('nack', { seq: extractSeq(body), error: { code: 'too-many-messages' } })
+      else connection.send('nack', { seq: extractSeq(body), error: { code: 'too-many-messages' } })
       return
     }
     const reason = checkPermission(who, type)
     const message = reason === null ? parseMessage(type, body) : ({ ok: false, reason } as const)
     if (!message.ok) {
       inputsCounter.inc({ outcome: 'refused' })
-      return page.send('nack', { seq: extractSeq(body), error: message.reason })
+      return connection.send('nack', { seq: extractSeq(body), error: message.reason })
     }
-    await session.receive(who, page, message.value)
+    await session.receive(who, connection, message.value)
   }
 
   #closeMalformed(client: Client, code: number = CLOSE_CODES.flood): void {
@@ -319,7 +319,12 @@ function encodeShared(type: string, body: unknown): Uint8Array {
   return lastShared.frame
 }
 
-function createPage(client: Client, unreadBytesMax: number, onTooSlow: () => void, load: string | undefined): Page {
+function createConnection(
+  client: Client,
+  unreadBytesMax: number,
+  onTooSlow: () => void,
+  load: string | undefined,
+): Connection {
   return {
     network: socketOf(client).network,
     load,

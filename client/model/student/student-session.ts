@@ -9,7 +9,6 @@ import { preload } from '../../loader/lazy-import.ts'
 import { connectToRoom } from '../../room/connection.ts'
 import type { RoomConnection } from '../../room/connection.ts'
 import {
-  playUrl,
   deleteSeat,
   saveSeat,
   saveTheme,
@@ -18,6 +17,7 @@ import {
   parseSeatHash,
   formatSeatHash,
 } from '../../storage/seats.ts'
+import { playUrl } from '../../navigation/seat-urls.ts'
 import type { SavedSeat, Theme } from '../../storage/seats.ts'
 import { withPrerequisites } from '../../room/ordered-handlers.ts'
 import { waitForMission } from '../../loader/missions.ts'

@@ -2,7 +2,7 @@ import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import type { Identity } from './admission.ts'
-import type { Page } from '../../round/connection.ts'
+import type { Connection } from '../../round/connection.ts'
 import type { CancelTimer, Clock } from '../../infra/clock.ts'
 
 /** Maximum number of notices buffered while no instructor is connected. The oldest are dropped. */
@@ -15,13 +15,13 @@ export const REMOVAL_REASONS = {
 } as const
 
 /**
- * The open connections (`Page` objects) of a class: one per student and one per instructor device. A newer connection
+ * The open connections of a class: one per student and one per instructor device. A newer connection
  * replaces an older one.
  */
 export class Connections {
-  readonly #students = new Map<string, Page>()
+  readonly #students = new Map<string, Connection>()
   readonly #graceTimers = new Map<string, CancelTimer>()
-  readonly #instructors = new Map<string, Page>()
+  readonly #instructors = new Map<string, Connection>()
   #bufferedNotices: MessagesToClient['notice'][] = []
   readonly #clock: Clock
 
@@ -29,11 +29,11 @@ export class Connections {
     this.#clock = clock
   }
 
-  /** The instructors' pages, by device name. */
-  get instructors(): ReadonlyMap<string, Page> {
+  /** The instructors' connections, by device name. */
+  get instructors(): ReadonlyMap<string, Connection> {
     return this.#instructors
   }
-  get students(): ReadonlyMap<string, Page> {
+  get students(): ReadonlyMap<string, Connection> {
     return this.#students
   }
   get isEmpty(): boolean {
@@ -45,35 +45,38 @@ export class Connections {
    * another tab or from before a reload. A half-open earlier connection with the same id does not count.
    */
   isConnectedElsewhere(student: string, load: string | undefined): boolean {
-    const page = this.#students.get(student)
-    return page !== undefined && page.load !== load
+    const connection = this.#students.get(student)
+    return connection !== undefined && connection.load !== load
   }
 
-  /** Registers a page. A page that it replaces is closed, and stays closed only if it is another tab. */
-  register(who: Identity, page: Page): void {
-    const [pages, key] = this.#entryOf(who)
-    const previous = pages.get(key) ?? null
-    pages.set(key, page)
+  /** Registers a connection. One that it replaces is closed, and stays closed only if it is another tab's. */
+  register(who: Identity, connection: Connection): void {
+    const [connections, key] = this.#entryOf(who)
+    const previous = connections.get(key) ?? null
+    connections.set(key, connection)
     if (who.role === 'student') this.cancelGracePeriod(who.id)
-    closeReplaced(previous, page, { code: who.role === 'instructor' ? 'instructor-page-replaced' : 'seat-replaced' })
+    closeReplaced(previous, connection, {
+      code: who.role === 'instructor' ? 'instructor-page-replaced' : 'seat-replaced',
+    })
   }
 
-  #entryOf(who: Identity): [pages: Map<string, Page>, key: string] {
+  #entryOf(who: Identity): [connections: Map<string, Connection>, key: string] {
     return who.role === 'instructor' ? [this.#instructors, who.device] : [this.#students, who.id]
   }
 
   /** Notifies the user's current page that it replaced another one, which may have belonged to a different person. */
   notifyOfReplacement(who: Identity): void {
-    const [pages, key] = this.#entryOf(who)
-    const page = pages.get(key)
-    if (who.role === 'student') page?.send('notice', { reason: { code: 'other-seat-page-closed' }, kind: 'warning' })
-    else page?.send('notice', { reason: { code: 'other-instructor-page-closed' }, kind: 'info' })
+    const [connections, key] = this.#entryOf(who)
+    const connection = connections.get(key)
+    if (who.role === 'student')
+      connection?.send('notice', { reason: { code: 'other-seat-page-closed' }, kind: 'warning' })
+    else connection?.send('notice', { reason: { code: 'other-instructor-page-closed' }, kind: 'info' })
   }
 
-  /** Unregisters a page. Returns false if a newer page has already replaced it. */
-  unregister(who: Identity, page: Page): boolean {
-    const [pages, key] = this.#entryOf(who)
-    return pages.get(key) === page && pages.delete(key)
+  /** Unregisters a connection. Returns false if a newer one has already replaced it. */
+  unregister(who: Identity, connection: Connection): boolean {
+    const [connections, key] = this.#entryOf(who)
+    return connections.get(key) === connection && connections.delete(key)
   }
 
   /**
@@ -102,10 +105,10 @@ export class Connections {
 
   /** Disconnects a student who has been removed from the roster. */
   disconnectStudent(student: string, why: keyof typeof REMOVAL_REASONS): void {
-    const page = this.#students.get(student)
+    const connection = this.#students.get(student)
     this.#students.delete(student)
     this.cancelGracePeriod(student)
-    page?.close(CLOSE_CODES[why], REMOVAL_REASONS[why])
+    connection?.close(CLOSE_CODES[why], REMOVAL_REASONS[why])
   }
 
   /** Sends a notice to all instructors, or buffers it until one connects. */
@@ -117,7 +120,7 @@ export class Connections {
 
   /** Sends a message to all instructor pages. */
   sendToInstructors<K extends keyof MessagesToClient>(type: K, body: MessagesToClient[K]): void {
-    for (const page of this.#instructors.values()) page.send(type, body)
+    for (const connection of this.#instructors.values()) connection.send(type, body)
   }
 
   /** Sends the notices that were buffered while no instructor was connected. */
@@ -128,16 +131,16 @@ export class Connections {
   }
 
   notifyStudents(notice: MessagesToClient['notice']): void {
-    for (const page of this.#students.values()) page.send('notice', notice)
+    for (const connection of this.#students.values()) connection.send('notice', notice)
   }
 
   closeAll(): void {
-    for (const page of [...this.#instructors.values(), ...this.#students.values()])
-      page.close(CLOSE_CODES.ended, { code: 'class-ended' })
+    for (const connection of [...this.#instructors.values(), ...this.#students.values()])
+      connection.close(CLOSE_CODES.ended, { code: 'class-ended' })
   }
 }
 
-function closeReplaced(previous: Page | null, { load }: Page, reason: ServerError): void {
+function closeReplaced(previous: Connection | null, { load }: Connection, reason: ServerError): void {
   if (previous === null) return
   if (load !== undefined && load === previous.load)
     return previous.close(CLOSE_CODES.duplicate, { code: 'unavailable' })

@@ -82,7 +82,7 @@ export class Seats {
   /** Handles a student's disconnect: stops sending the seat's updates and starts the grace period. */
   handleDisconnect(student: string): void {
     const place = seatOf(this.#context.record, student)
-    if (place !== null) this.#context.round?.seatPages.leave(place.cluster, place.seat)
+    if (place !== null) this.#context.round?.seatViews.leave(place.cluster, place.seat)
     this.startGracePeriod(student)
   }
 
@@ -157,9 +157,9 @@ export class Seats {
   /** Sends a student's page a snapshot of their node, if a round is in progress. */
   sendSnapshot(student: string): void {
     const { record, round, connections } = this.#context
-    const page = connections.students.get(student)
+    const connection = connections.students.get(student)
     const place = seatOf(record, student)
-    if (page !== undefined && place !== null && record.phase === 'round')
-      round?.seatPages.sendSnapshot(place.cluster, place.seat, page)
+    if (connection !== undefined && place !== null && record.phase === 'round')
+      round?.seatViews.sendSnapshot(place.cluster, place.seat, connection)
   }
 }

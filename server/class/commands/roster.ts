@@ -39,7 +39,7 @@ async function reassignSeats(context: RosterContext, vacated: readonly SeatLocat
     if (round === null || context.record.phase !== 'round') continue
     // A latecomer may have taken the seat in the meantime.
     if (context.record.clusters[place.cluster]?.seats[place.seat] === null)
-      round.seatPages.leave(place.cluster, place.seat)
+      round.seatViews.leave(place.cluster, place.seat)
     await context.seats.syncPlayer(place)
   }
   await context.seats.seatWaitingStudents()
@@ -76,7 +76,7 @@ export async function moveToSeat(
     () => {
       // Runs synchronously with the record change, so that no step of the new node can precede its snapshot.
       for (const place of from === null ? [to] : [from, to]) {
-        context.round?.seatPages.leave(place.cluster, place.seat)
+        context.round?.seatViews.leave(place.cluster, place.seat)
         const occupant = context.record.clusters[place.cluster]?.seats[place.seat] ?? null
         if (occupant !== null) context.seats.sendSnapshot(occupant)
       }
@@ -119,8 +119,8 @@ export function sendInstructorMessage(
     context.connections.notifyStudents(notice)
     return null
   }
-  const page = context.connections.students.get(student)
-  if (page === undefined) return { code: 'student-not-connected' }
-  page.send('notice', notice)
+  const connection = context.connections.students.get(student)
+  if (connection === undefined) return { code: 'student-not-connected' }
+  connection.send('notice', notice)
   return null
 }

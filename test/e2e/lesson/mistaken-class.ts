@@ -15,7 +15,7 @@ import { firstLesson } from '#shared/lesson/plans/presets.ts'
 import { activeRequests, responseCount, upToDateCount } from '#shared/missions/quorum-store/protocol.ts'
 import type { ActiveRequest, Self } from '#shared/missions/quorum-store/state.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
-import { createTestSession, FakePage } from '../../server/harness/session.ts'
+import { createTestSession, FakeConnection } from '../../server/harness/session.ts'
 import { systemClock } from '#server/infra/clock.ts'
 
 const STUDENT_COUNT = 20
@@ -50,7 +50,7 @@ function buttonsFor({ request, coordination }: ActiveRequest): { right: string; 
 }
 
 /** Returns a function with which a student looks at their screen, and answers a card that they have thought about. */
-function createStudent(page: FakePage, index: number, holders: (typeof HOLDERS)[number], tally: Tally) {
+function createStudent(page: FakeConnection, index: number, holders: (typeof HOLDERS)[number], tally: Tally) {
   let nowMs = 0
   let thoughtMs = 0
   const cards = createDecisionCardController({
@@ -90,8 +90,8 @@ export async function playMistakenClass(store: Store): Promise<Tally[]> {
   vi.useFakeTimers()
   const options = { clock: systemClock, gracePeriodMs: 10_000, newSeed: () => 7 }
   let session = await createTestSession({ store, ...options })
-  let instructor = await FakePage.instructor(session, 'before')
-  const pages: FakePage[] = []
+  let instructor = await FakeConnection.instructor(session, 'before')
+  const pages: FakeConnection[] = []
   const tallies: Tally[] = []
   /** Lets fake time pass until the promise settles. */
   async function settle<T>(promise: Promise<T>): Promise<T> {
@@ -107,7 +107,7 @@ export async function playMistakenClass(store: Store): Promise<Tally[]> {
     const resources = { memory: new MemoryBudget() }
     const { ownerEpoch } = await store.claim(session.id, session.ownerEpoch, 'restarted')
     session = (await restoreClass(store, session.id, ownerEpoch, { ...options, ...resources }))!.session
-    instructor = await settle(FakePage.instructor(session, 'after'))
+    instructor = await settle(FakeConnection.instructor(session, 'after'))
     await settle(Promise.resolve(session.roundLoader.loading))
     for (const page of pages) await settle(page.rejoin(session))
     expect(before).not.toEqual([])
@@ -117,7 +117,7 @@ export async function playMistakenClass(store: Store): Promise<Tally[]> {
   }
 
   try {
-    for (let n = 1; n <= STUDENT_COUNT; n++) pages.push(await settle(FakePage.student(session, `Student ${n}`)))
+    for (let n = 1; n <= STUDENT_COUNT; n++) pages.push(await settle(FakeConnection.student(session, `Student ${n}`)))
     await command({ kind: 'session', plan: firstLesson })
     const playSteps = firstLesson.steps.flatMap(({ kind }, step) => (kind === 'play' ? [step] : []))
     for (const [round, holders] of HOLDERS.entries()) {

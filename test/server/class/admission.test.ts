@@ -2,19 +2,19 @@ import { afterEach, beforeEach, describe, expect, test } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { createTestSession, FakePage, removeStudent } from '../harness/session.ts'
+import { createTestSession, FakeConnection, removeStudent } from '../harness/session.ts'
 import { systemClock } from '#server/infra/clock.ts'
 import type { Store } from '#server/store/types.ts'
 import { holdNext } from '../store/hold.ts'
 
 let session: ClassSession
-let instructor: FakePage
-let eve: FakePage
+let instructor: FakeConnection
+let eve: FakeConnection
 beforeEach(async () => {
   session = await createTestSession({ clock: { ...systemClock, now: () => 0 } })
-  instructor = await FakePage.instructor(session)
-  await FakePage.student(session, 'Ada')
-  eve = await FakePage.student(session, 'Eve')
+  instructor = await FakeConnection.instructor(session)
+  await FakeConnection.student(session, 'Ada')
+  eve = await FakeConnection.student(session, 'Eve')
   eve.leave()
   await instructor.command({ kind: 'brief' })
 })

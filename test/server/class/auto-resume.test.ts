@@ -6,7 +6,7 @@ import { restoreClass } from '#server/ownership/restore.ts'
 import { StoreError } from '#server/store/types.ts'
 import type { StoreErrorCode } from '#server/store/types.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
-import { createTestSession, FakePage } from '../harness/session.ts'
+import { createTestSession, FakeConnection } from '../harness/session.ts'
 import { memoryStore } from '../store/memory.ts'
 import { systemClock } from '#server/infra/clock.ts'
 
@@ -25,9 +25,9 @@ async function startClass() {
   const timing = { clock: { ...systemClock, now: () => Date.now() }, gracePeriodMs: GRACE_PERIOD_MS }
   let session: ClassSession = await createTestSession({ store, ...timing })
   onTestFinished(() => session.dispose())
-  let instructor = await FakePage.instructor(session)
-  const students: FakePage[] = []
-  for (let n = 1; n <= 10; n++) students.push(await FakePage.student(session, `Student ${n}`))
+  let instructor = await FakeConnection.instructor(session)
+  const students: FakeConnection[] = []
+  for (let n = 1; n <= 10; n++) students.push(await FakeConnection.student(session, `Student ${n}`))
   const command = async (sent: InstructorCommand) => expect(await instructor.command(sent)).toBeNull()
   await command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 5, minutes: 10 })
   await command({ kind: 'brief' })
@@ -54,11 +54,11 @@ async function startClass() {
       const { ownerEpoch } = await store.claim(session.id, session.ownerEpoch, 'restarted')
       const options = { ...timing, memory: new MemoryBudget() }
       session = (await restoreClass(store, session.id, ownerEpoch, options))!.session
-      instructor = await FakePage.instructor(session, `epoch-${ownerEpoch}`)
+      instructor = await FakeConnection.instructor(session, `epoch-${ownerEpoch}`)
       await pass(0)
     },
 
-    async rejoin(pages: readonly FakePage[]): Promise<void> {
+    async rejoin(pages: readonly FakeConnection[]): Promise<void> {
       for (const page of pages) await page.rejoin(session)
       await pass(0)
     },

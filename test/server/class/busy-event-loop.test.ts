@@ -6,7 +6,7 @@ import type { Round } from '#server/round/round.ts'
 import { LoopShare } from '#server/infra/loop-share.ts'
 import { runInSlices } from '#server/infra/time-slices.ts'
 import { nextTurn } from '#platform'
-import { createTestSession, FakePage } from '../harness/session.ts'
+import { createTestSession, FakeConnection } from '../harness/session.ts'
 import { closeLater } from '../../helpers/cleanup.ts'
 import { createTestClass, joinAt, until } from '../harness/classroom.ts'
 import { startHeldServer } from '../harness/held-server.ts'
@@ -14,8 +14,8 @@ import { createClassWithListedAna } from '../../attack/cases/work/fixtures.ts'
 
 describe('a round on a busy event loop', () => {
   let session: ClassSession
-  let instructor: FakePage
-  let students: FakePage[]
+  let instructor: FakeConnection
+  let students: FakeConnection[]
   let round: Round
   const queuedTasks: (() => void)[] = []
   const takeTurn = (): void => {
@@ -25,8 +25,8 @@ describe('a round on a busy event loop', () => {
   beforeEach(async () => {
     vi.useFakeTimers()
     session = await createTestSession({ newSeed: () => 7 })
-    instructor = await FakePage.instructor(session)
-    students = await Promise.all(['Ann', 'Ben', 'Cho'].map(name => FakePage.student(session, name)))
+    instructor = await FakeConnection.instructor(session)
+    students = await Promise.all(['Ann', 'Ben', 'Cho'].map(name => FakeConnection.student(session, name)))
     await instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 3 })
     await instructor.command({ kind: 'brief' })
     await instructor.command({ kind: 'start', chaos: false })
@@ -146,8 +146,8 @@ test('a burst of votes takes one write of the class record', async () => {
   closeLater(() => vi.useRealTimers())
   const session = await createTestSession()
   closeLater(() => session.dispose())
-  const instructor = await FakePage.instructor(session)
-  const students = await Promise.all(['Ann', 'Ben', 'Cho'].map(name => FakePage.student(session, name)))
+  const instructor = await FakeConnection.instructor(session)
+  const students = await Promise.all(['Ann', 'Ben', 'Cho'].map(name => FakeConnection.student(session, name)))
   await instructor.command({ kind: 'ask', text: 'Who led?', options: ['A', 'B'] })
   const write = vi.spyOn(session.store, 'updateBody')
   expect(await Promise.all(students.map(student => student.vote(1, 0)))).toEqual([null, null, null])

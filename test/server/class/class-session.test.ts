@@ -5,7 +5,7 @@ import type { ClassRecord, Student } from '#shared/classroom/class-record.ts'
 import { TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
 import { mergeStudents } from '#shared/classroom/students.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
-import { CODE, FakePage, SECRET } from '../harness/session.ts'
+import { CODE, FakeConnection, SECRET } from '../harness/session.ts'
 import { holdNext } from '../store/hold.ts'
 import { ACTION, openSmallClass, OVERLOADED, spyPage } from './small-class.ts'
 
@@ -85,7 +85,7 @@ describe('a join', () => {
     const { session, instructor } = await openSmallClass(phase)
     instructor.leave()
     session.connections.notifyInstructors({ text: 'Missed', kind: 'info' })
-    const { received } = await FakePage.instructor(session)
+    const { received } = await FakeConnection.instructor(session)
     expect(Object.keys(received)).toEqual(
       expect.arrayContaining([
         'instructors',
@@ -103,7 +103,7 @@ describe('a join', () => {
   test('of a student in the debrief brings their recording and the open question', async () => {
     const { session, run } = await openSmallClass('debrief')
     await run({ kind: 'ask', text: 'Who led?', options: ['A', 'B'] })
-    expect((await FakePage.student(session, 'Cy')).received).toMatchObject({
+    expect((await FakeConnection.student(session, 'Cy')).received).toMatchObject({
       recordings: [{}],
       question: [{ question: { open: true } }],
     })
@@ -112,7 +112,7 @@ describe('a join', () => {
   test('of an instructor is refused beyond the limit on openings', async () => {
     const { session } = await openSmallClass('lobby')
     vi.spyOn(session.rateLimits, 'takeOpening').mockResolvedValue(false)
-    await expect(FakePage.instructor(session)).rejects.toThrow('too-many-joins')
+    await expect(FakeConnection.instructor(session)).rejects.toThrow('too-many-joins')
   })
 
   test.each([true, false])(
@@ -133,7 +133,7 @@ describe('a page that is gone', () => {
   test.each(['left', 'been replaced'])("gets no more of the round once the instructor's has %s", async how => {
     const { session, clock, instructor } = await openSmallClass('round')
     if (how === 'left') instructor.leave()
-    else await FakePage.instructor(session)
+    else await FakeConnection.instructor(session)
     const before = structuredClone(instructor.received)
     await clock.advance(600)
     expect(instructor.received).toEqual(before)

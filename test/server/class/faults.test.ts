@@ -6,7 +6,7 @@ import { FAULTS_MAX } from '#shared/sim/model/limits.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { endedFaultIds, makePlan, partitionStep, startedFaults } from '../harness/chaos.ts'
 import { createTestClass, expectOk, joinAt, startRound, textOf, until } from '../harness/classroom.ts'
-import { createTestSession, FakePage } from '../harness/session.ts'
+import { createTestSession, FakeConnection } from '../harness/session.ts'
 import { startHeldServer } from '../harness/held-server.ts'
 
 const CRASH = {
@@ -22,10 +22,10 @@ const CRASH = {
 async function startPausedRound(clusterCount: number, missionId = 'quorum-store') {
   const session = await createTestSession()
   onTestFinished(() => session.dispose())
-  const instructor = await FakePage.instructor(session)
+  const instructor = await FakeConnection.instructor(session)
   const run = async (command: InstructorCommand) => expect(await instructor.command(command)).toBeNull()
-  const students: FakePage[] = []
-  for (let n = 0; n < 3 * clusterCount; n++) students.push(await FakePage.student(session, `Student ${n}`))
+  const students: FakeConnection[] = []
+  for (let n = 0; n < 3 * clusterCount; n++) students.push(await FakeConnection.student(session, `Student ${n}`))
   await run({ kind: 'set-up', missionId, level: 'L2', clusterSize: 3 })
   await run({ kind: 'brief' })
   await run({ kind: 'start', chaos: false })

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest'
-import type { Page } from '#server/round/connection.ts'
+import type { Connection } from '#server/round/connection.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { createTestSession } from '../harness/session.ts'
 
 /** Returns a page without a socket that records the replies to its commands. */
-function quietPage(): Page & { answers: string[] } {
+function quietPage(): Connection & { answers: string[] } {
   const answers: string[] = []
   return {
     answers,

@@ -2,17 +2,17 @@ import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
-import { createTestSession, FakePage, removeStudent } from '../harness/session.ts'
+import { createTestSession, FakeConnection, removeStudent } from '../harness/session.ts'
 
 /** Tests how idle students are reported, replaced by a bot and given their node back. */
 
 describe('idle students', () => {
   let session: ClassSession
-  let instructor: FakePage
+  let instructor: FakeConnection
   beforeEach(async () => {
     vi.useFakeTimers()
     session = await createTestSession({ newSeed: () => 7 })
-    instructor = await FakePage.instructor(session)
+    instructor = await FakeConnection.instructor(session)
   })
   afterEach(async () => {
     vi.useRealTimers()
@@ -21,9 +21,9 @@ describe('idle students', () => {
 
   const expectCommandOk = async (command: InstructorCommand): Promise<void> =>
     expect(await instructor.command(command)).toBeNull()
-  async function play(names: readonly string[], clusterSize = 3): Promise<FakePage[]> {
-    const students: FakePage[] = []
-    for (const name of names) students.push(await FakePage.student(session, name))
+  async function play(names: readonly string[], clusterSize = 3): Promise<FakeConnection[]> {
+    const students: FakeConnection[] = []
+    for (const name of names) students.push(await FakeConnection.student(session, name))
     await expectCommandOk({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize })
     await expectCommandOk({ kind: 'brief' })
     await expectCommandOk({ kind: 'start', chaos: false })
@@ -67,7 +67,7 @@ describe('idle students', () => {
   })
 
   test("replaces idle students after 15 s while a start position's plan waits, unless stand-ins are off", async () => {
-    for (const name of ['Ann', 'Ben', 'Cho', 'Dev', 'Eve']) await FakePage.student(session, name)
+    for (const name of ['Ann', 'Ben', 'Cho', 'Dev', 'Eve']) await FakeConnection.student(session, name)
     const isHealed = (): boolean => session.round?.clusters[0]?.sim.hasReached('new-term-on-majority') === true
     for (const afterS of [120, 0]) {
       await expectCommandOk({ kind: 'stand-in', afterS })
@@ -142,7 +142,7 @@ describe('idle students', () => {
     const [ann] = await play(['Ann', 'Ben', 'Cho'])
     ann?.leave()
     await advanceSeconds(awayS)
-    const dan = await FakePage.student(session, 'Dan')
+    const dan = await FakeConnection.student(session, 'Dan')
     await ann?.rejoin()
     await advanceSeconds(1)
     expect(players()).toMatch(/^student/)
@@ -153,7 +153,7 @@ describe('idle students', () => {
   test('seats a waiting student when a practice round ends', async () => {
     await play(['Ann', 'Ben', 'Cho'])
     await session.recordStore.change(record => ({ ok: true, record: { ...record, practiceRounds: [1] } }))
-    const dan = await FakePage.student(session, 'Dan')
+    const dan = await FakeConnection.student(session, 'Dan')
     await expectCommandOk({ kind: 'end' })
     await until('the briefing', () => session.record.phase === 'briefing')
     await session.recordStore.settled()
@@ -161,10 +161,10 @@ describe('idle students', () => {
   })
 
   test('seats a student who joins during the briefing, in a new cluster if necessary', async () => {
-    for (const name of ['Ann', 'Ben', 'Cho']) await FakePage.student(session, name)
+    for (const name of ['Ann', 'Ben', 'Cho']) await FakeConnection.student(session, name)
     await expectCommandOk({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 3 })
     await expectCommandOk({ kind: 'brief' })
-    const dan = await FakePage.student(session, 'Dan')
+    const dan = await FakeConnection.student(session, 'Dan')
     expect(session.record.clusters.map(({ seats }) => seats.includes(dan.id))).toEqual([false, true])
   })
 
@@ -227,7 +227,7 @@ describe('idle students', () => {
     const [ann] = await play(['Ann', 'Ben', 'Cho'])
     const decisionCount = (): number => session.round?.clusters[0]?.results.quality.result()[0]?.decisions.length ?? 0
     await until('a decision', () => decisionCount() > 0)
-    const dan = await FakePage.student(session, 'Dan')
+    const dan = await FakeConnection.student(session, 'Dan')
     await removeStudent(session, ann!.id)
     await advanceSeconds(1)
     expect(dan.received.self?.[0]?.self.id).toBe('A')

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import type { ClassSession } from '#server/class/class-session.ts'
 import { writeLobby } from '#server/class/lobby.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
-import { FakePage } from '../harness/session.ts'
+import { FakeConnection } from '../harness/session.ts'
 import { openSmallClass } from './small-class.ts'
 
 /** Writes the lobby of a class, and returns it with all its seats. */
@@ -44,7 +44,7 @@ describe('the lobby', () => {
 
   test('lists the students who wait for a seat', async () => {
     const { session } = await openSmallClass('round', { studentCount: 3 })
-    await FakePage.student(session, 'Cy')
+    await FakeConnection.student(session, 'Cy')
     expect([...write(session).lobby.waiting].map(({ name }) => name)).toEqual(['Cy'])
   })
 

@@ -128,7 +128,7 @@ async function createRound(
   return new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, NO_FAULT_PLAN, {
     log: new ClassLog(store, 'K7QX2M', ownerEpoch, { failed() {}, recovered() {}, lost() {} }),
     clock,
-    pageAt: () => null,
+    connectionAt: () => null,
     timeAdvanced() {},
     playerChanged() {},
     over() {},

@@ -3,14 +3,14 @@ import type { ClassSession } from '#server/class/class-session.ts'
 import { runCommand } from '#server/class/commands/run-command.ts'
 import type { Identity } from '#server/class/attendance/admission.ts'
 import { lobbyClusters } from '#server/class/lobby.ts'
-import type { Page } from '#server/round/connection.ts'
+import type { Connection } from '#server/round/connection.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import { nameFields } from '#shared/classroom/distinct-name.ts'
 import { STUDENTS_MAX, TYPED_NAMES_MAX } from '#shared/classroom/limits.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { isProvisional } from '#shared/classroom/typed-names.ts'
 import { assert } from '#shared/sim/model/assert.ts'
-import { createTestSession, FakePage } from '../harness/session.ts'
+import { createTestSession, FakeConnection } from '../harness/session.ts'
 import { systemClock } from '#server/infra/clock.ts'
 
 /**
@@ -23,9 +23,9 @@ const EVE = '10.0.0.66'
 test('a join whose connection has closed does not replace the reloaded page', async () => {
   const session = await createTestSession()
   onTestFinished(() => session.dispose())
-  const reloaded = await FakePage.student(session, 'Ann')
+  const reloaded = await FakeConnection.student(session, 'Ann')
   const token = reloaded.received.welcome?.[0]?.token ?? ''
-  const abandoned: Page = { load: 'old', isClosed: () => true, send() {}, close() {} }
+  const abandoned: Connection = { load: 'old', isClosed: () => true, send() {}, close() {} }
   await expect(session.join({ role: 'student', name: '', token }, abandoned)).rejects.toThrow('unavailable')
   expect(reloaded.closed).toBeNull()
 })
@@ -33,7 +33,7 @@ test('a join whose connection has closed does not replace the reloaded page', as
 describe('a class with a full roster', () => {
   let session: ClassSession
   let nowMs: number
-  const connected = new Map<string, { who: Identity; page: Page }>()
+  const connected = new Map<string, { who: Identity; page: Connection }>()
   const closed = new Map<string, number>()
   beforeEach(async () => {
     nowMs = 0
@@ -45,7 +45,7 @@ describe('a class with a full roster', () => {
   afterEach(() => session.dispose())
 
   async function join(name: string, network: string): Promise<void> {
-    const page: Page = {
+    const page: Connection = {
       network,
       send() {},
       close: code => {
@@ -76,7 +76,7 @@ describe('a class with a full roster', () => {
   }
 
   test('admits exactly a full class of those who join at once, and warns the instructor once', async () => {
-    const instructor = await FakePage.instructor(session)
+    const instructor = await FakeConnection.instructor(session)
     await Promise.allSettled(Array.from({ length: STUDENTS_MAX + 5 }, (_, n) => join(`Name ${n}`, SCHOOL)))
     await expect(join('Late', SCHOOL)).rejects.toThrow('no-free-seat')
     expect([names().length, connected.size]).toEqual([STUDENTS_MAX, STUDENTS_MAX])

@@ -3,15 +3,17 @@ import { describe, expect, onTestFinished, test, vi } from 'vitest'
 import { buildProjectorView } from '#server/http/projector.ts'
 import { InstructorFeed } from '#server/round/instructor-feed.ts'
 import { TestClock } from '../harness/clock.ts'
-import { createTestSession, FakePage } from '../harness/session.ts'
+import { createTestSession, FakeConnection } from '../harness/session.ts'
 
 /** Briefs three clusters on a machine so slow that every step fills a time slice. */
 async function briefClass() {
   const clock = new TestClock()
   const session = await createTestSession({ clock })
   onTestFinished(() => session.dispose())
-  const instructor = await FakePage.instructor(session)
-  const students = await Promise.all(Array.from({ length: 9 }, (_, n) => FakePage.student(session, `Student ${n}`)))
+  const instructor = await FakeConnection.instructor(session)
+  const students = await Promise.all(
+    Array.from({ length: 9 }, (_, n) => FakeConnection.student(session, `Student ${n}`)),
+  )
   await instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 3 })
   await instructor.command({ kind: 'brief' })
   let nowMs = performance.now()

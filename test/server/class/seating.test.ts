@@ -3,14 +3,14 @@ import { ROSTER_SIZE_MAX } from '#shared/classroom/limits.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
 import { TABLE_LIFETIME_MS, tablesOf } from '#shared/classroom/tables.ts'
 import { textOf } from '../harness/classroom.ts'
-import { createTestSession, FakePage, removeStudent } from '../harness/session.ts'
+import { createTestSession, FakeConnection, removeStudent } from '../harness/session.ts'
 
 /** Creates a class whose three students fill one cluster. */
 async function createClass(options: Parameters<typeof createTestSession>[0] = {}) {
   const session = await createTestSession(options)
   onTestFinished(() => session.dispose())
-  const instructor = await FakePage.instructor(session)
-  const join = (name: string) => FakePage.student(session, name)
+  const instructor = await FakeConnection.instructor(session)
+  const join = (name: string) => FakeConnection.student(session, name)
   const students = { ana: await join('Ana'), ben: await join('Ben'), chen: await join('Chen') }
   const startRound = async (): Promise<void> => {
     await instructor.command({ kind: 'set-up', missionId: 'election', level: 'L0', clusterSize: 3 })

@@ -4,7 +4,7 @@ import type { NodeWorld } from '#shared/sim/model/world.ts'
 import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import { partial } from '../../helpers/partial.ts'
 import { createTinyMission, requestOf, selfOf } from '../../shared/analysis/tiny-mission.ts'
-import { CODE, FakePage, removeStudent } from '../harness/session.ts'
+import { CODE, FakeConnection, removeStudent } from '../harness/session.ts'
 import { holdNext } from '../store/hold.ts'
 import { aPiece } from '../store/work-contract.ts'
 import { noticesOf, openSmallClass, OVERLOADED, spyPage } from './small-class.ts'
@@ -85,7 +85,7 @@ describe('the handover of a seat', () => {
 
   test("to a waiting student starts a new score, even before the removed student's bot has taken over", async () => {
     const { session, ada, logged } = await openSmallClass('round', { studentCount: 3 })
-    const waiting = await FakePage.student(session, 'Cy')
+    const waiting = await FakeConnection.student(session, 'Cy')
     await removeStudent(session, ada.id)
     expect(await logged('seat')).toMatchObject([TO_BOT, { ...TO_STUDENT, reason: 'latecomer' }])
     expect(waiting.received.self).toHaveLength(1)

@@ -5,7 +5,7 @@ import type { ClassSessionOptions } from '#server/class/class-session.ts'
 import { recordOf } from '#server/class/record-store.ts'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
 import type { Cluster } from '#server/round/cluster/cluster.ts'
-import type { Page } from '#server/round/connection.ts'
+import type { Connection } from '#server/round/connection.ts'
 import { storeErrors } from '#server/store/errors.ts'
 import type { RoundSetup } from '#shared/classroom/class-record.ts'
 import { inputsOf } from '#shared/recording/format.ts'
@@ -14,7 +14,7 @@ import type { InstructorCommand, MessagesToClient } from '#shared/wire/messages.
 import type { BrowserMessage } from '#shared/wire/parse.ts'
 import { closeLater } from '../../helpers/cleanup.ts'
 import { TestClock } from '../harness/clock.ts'
-import { CODE, createTestSession, FakePage } from '../harness/session.ts'
+import { CODE, createTestSession, FakeConnection } from '../harness/session.ts'
 import { memoryStore } from '../store/memory.ts'
 
 /** An action that a student of the class can always submit. */
@@ -24,15 +24,15 @@ export const ACTION = { kind: 'start-election' }
 export const OVERLOADED = storeErrors.overloaded()
 
 /** Returns a page that has joined nothing. `sent` returns the messages of one type. */
-export function spyPage(fields: Pick<Page, 'load' | 'isClosed' | 'network'> = {}) {
-  const send = vi.fn<Page['send']>()
+export function spyPage(fields: Pick<Connection, 'load' | 'isClosed' | 'network'> = {}) {
+  const send = vi.fn<Connection['send']>()
   const sent = <K extends keyof MessagesToClient>(type: K) =>
     send.mock.calls.flatMap(([other, body]) => (other === type ? [body as MessagesToClient[K]] : []))
-  return { ...fields, send, sent, close: vi.fn<Page['close']>() }
+  return { ...fields, send, sent, close: vi.fn<Connection['close']>() }
 }
 
 /** Returns the code or text of each notice that a page has received. */
-export const noticesOf = ({ received }: FakePage): string[] =>
+export const noticesOf = ({ received }: FakeConnection): string[] =>
   (received.notice ?? []).map(notice => ('text' in notice ? notice.text : notice.reason.code))
 
 /** Gives a cluster `count` facts without advancing its time, by changing the help level of node C. */
@@ -65,14 +65,14 @@ export async function openSmallClass(
   }
   const session = await createTestSession(options)
   closeLater(() => session.dispose())
-  const instructor = await FakePage.instructor(session)
+  const instructor = await FakeConnection.instructor(session)
   const students = await Promise.all(
-    Array.from({ length: studentCount }, (_, n) => FakePage.student(session, `Student ${n}`)),
+    Array.from({ length: studentCount }, (_, n) => FakeConnection.student(session, `Student ${n}`)),
   )
   let seq = 0
 
   /** Sends a message, and resolves to null or to the code of the refusal. */
-  async function request(page: FakePage, message: BrowserMessage): Promise<string | null> {
+  async function request(page: FakeConnection, message: BrowserMessage): Promise<string | null> {
     const replies = spyPage()
     await session.receive(
       page.id === '' ? { role: 'instructor', rank: 'primary', device: '' } : { role: 'student', id: page.id },

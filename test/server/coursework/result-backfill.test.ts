@@ -13,7 +13,7 @@ import { closeLater } from '../../helpers/cleanup.ts'
 import { play } from '../../shared/analysis/scripted-students.ts'
 import { until } from '../harness/classroom.ts'
 import { TestClock } from '../harness/clock.ts'
-import { CODE, createTestSession, FakePage } from '../harness/session.ts'
+import { CODE, createTestSession, FakeConnection } from '../harness/session.ts'
 import { holdNext } from '../store/hold.ts'
 import { memoryStore } from '../store/memory.ts'
 
@@ -24,8 +24,8 @@ async function startClass() {
   const onResultsMissing = vi.fn<(classId: string) => void>()
   const session = await createTestSession({ store, clock, onResultsMissing, gracePeriodMs: 1_000, newSeed: () => 1 })
   closeLater(() => session.dispose())
-  const instructor = await FakePage.instructor(session)
-  const [ana, ben] = [await FakePage.student(session, 'Ana'), await FakePage.student(session, 'Ben')]
+  const instructor = await FakeConnection.instructor(session)
+  const [ana, ben] = [await FakeConnection.student(session, 'Ana'), await FakeConnection.student(session, 'Ben')]
   await instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 3 })
   await instructor.command({ kind: 'brief' })
   await instructor.command({ kind: 'start', chaos: false })

@@ -5,7 +5,7 @@ import type { Identity } from '#server/class/attendance/admission.ts'
 import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
 import { hashSecret } from '#server/infra/secrets.ts'
 import type { ClassRegistry } from '#server/ownership/class-registry.ts'
-import type { Page } from '#server/round/connection.ts'
+import type { Connection } from '#server/round/connection.ts'
 import { Roster } from '#server/coursework/roster.ts'
 import type { WorkContext } from '#server/coursework/roster.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
@@ -56,7 +56,7 @@ export function removeStudent(session: ClassSession, id: string): Promise<void> 
 }
 
 /** A page without a socket that records the messages it receives. */
-export class FakePage implements Page {
+export class FakeConnection implements Connection {
   readonly network: string
   closed: number | null = null
   readonly received: { [K in keyof MessagesToClient]?: MessagesToClient[K][] } = {}
@@ -69,13 +69,13 @@ export class FakePage implements Page {
     this.network = network
   }
 
-  static async student(session: ClassSession, name: string, network = ''): Promise<FakePage> {
-    const page = new FakePage(session, network)
+  static async student(session: ClassSession, name: string, network = ''): Promise<FakeConnection> {
+    const page = new FakeConnection(session, network)
     page.#who = await session.join({ role: 'student', name }, page)
     return page
   }
-  static async instructor(session: ClassSession, device?: string): Promise<FakePage> {
-    const page = new FakePage(session, '')
+  static async instructor(session: ClassSession, device?: string): Promise<FakeConnection> {
+    const page = new FakeConnection(session, '')
     page.#who = await session.join({ role: 'instructor', secret: SECRET, ...(device && { device }) }, page)
     return page
   }

@@ -13,7 +13,7 @@ import { CLOSE_CODES } from '#shared/wire/messages.ts'
 import { partial } from '../../helpers/partial.ts'
 import { OVERLOADED } from '../class/small-class.ts'
 import { TestClock } from '../harness/clock.ts'
-import { FakePage } from '../harness/session.ts'
+import { FakeConnection } from '../harness/session.ts'
 import { holdNext } from '../store/hold.ts'
 import { memoryStore } from '../store/memory.ts'
 import { aClass } from '../store/samples.ts'
@@ -151,7 +151,7 @@ describe.each([eraseClass, erasePersonalData].map(erase => [erase.name, erase] a
   test('stops the class and disconnects its pages, even if the store then fails', async () => {
     const { store, classes } = await setUp()
     const session = await classes.load(STORED)
-    const ada = await FakePage.student(session, 'Ada')
+    const ada = await FakeConnection.student(session, 'Ada')
     holdNext(store, 'acquire').release(OVERLOADED)
     await expect(erase({ classes, store }, 'C')).rejects.toBe(OVERLOADED)
     expect([session.isServed, ada.closed]).toEqual([false, CLOSE_CODES.ended])

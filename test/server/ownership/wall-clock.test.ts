@@ -4,7 +4,7 @@ import { MemoryBudget } from '#server/class/resources/memory-budget.ts'
 import { restoreClass } from '#server/ownership/restore.ts'
 import type { ClockHistory } from '#server/store/types.ts'
 import { DAY_MS, updateClockHistory, formatClockWarning, WallClock } from '#server/ownership/wall-clock.ts'
-import { createTestSession, FakePage } from '../harness/session.ts'
+import { createTestSession, FakeConnection } from '../harness/session.ts'
 import { memoryStore } from '../store/memory.ts'
 import { aClass } from '../store/samples.ts'
 import { systemClock } from '#server/infra/clock.ts'
@@ -109,7 +109,7 @@ describe("the closing time of a class comes from the server's wall clock", () =>
   test('when the instructor closes it', async () => {
     const store = memoryStore()
     const session = await createTestSession({ store, wallMs })
-    const instructor = await FakePage.instructor(session)
+    const instructor = await FakeConnection.instructor(session)
     expect(await instructor.command({ kind: 'close' })).toBeNull()
     expect((await store.readClass(session.id))?.closedAtMs).toBe(wallMs())
   })

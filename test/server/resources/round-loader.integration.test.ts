@@ -11,7 +11,7 @@ import { RECORDS_PER_READ } from '#server/store/limits.ts'
 import { storeErrors } from '#server/store/errors.ts'
 import { textOf, until } from '../harness/classroom.ts'
 import { LONG_PLAN } from '../harness/long-plan.ts'
-import { createTestSession, FakePage } from '../harness/session.ts'
+import { createTestSession, FakeConnection } from '../harness/session.ts'
 import { memoryStore } from '../store/memory.ts'
 import { systemClock } from '#server/infra/clock.ts'
 
@@ -24,8 +24,8 @@ async function startRunningClass(diskBytesMax?: number) {
   const parts = { memory, diskBytesMax, clock: { ...systemClock, now: () => nowMs }, gracePeriodMs: 10_000 }
   const store = memoryStore()
   const session = await createTestSession({ ...parts, store })
-  const instructor = await FakePage.instructor(session)
-  const ana = await FakePage.student(session, 'Ana')
+  const instructor = await FakeConnection.instructor(session)
+  const ana = await FakeConnection.student(session, 'Ana')
   onTestFinished(() => session.dispose())
   await instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 5 })
   await instructor.command({ kind: 'brief' })
@@ -112,7 +112,7 @@ test('unloads a finished round, retains its scores, and reloads it for an instru
     null,
   ])
   expect(ana.received.result).toEqual([result, result])
-  const instructorView = await FakePage.instructor(session)
+  const instructorView = await FakeConnection.instructor(session)
   await session.roundLoader.loading
   expect([factsIn(session), instructorView.received.instructorView?.length]).toEqual([facts, 1])
 })
@@ -197,6 +197,6 @@ test('warns near the disk quota, then ends the round and refuses new ones, even 
     textOf({ code: 'class-quota-exceeded', maxMb: 0.1 }),
   )
   const again = await restart()
-  await FakePage.instructor(again)
+  await FakeConnection.instructor(again)
   expect(again.quota.refusal).toEqual({ code: 'class-quota-exceeded', maxMb: 0.1 })
 })

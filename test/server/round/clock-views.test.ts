@@ -2,7 +2,7 @@ import { expect, test } from 'vitest'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { NO_FAULT_PLAN } from '#server/round/cluster/planned-inputs.ts'
 import { ClassLog } from '#server/round/class-log.ts'
-import type { Page } from '#server/round/connection.ts'
+import type { Connection } from '#server/round/connection.ts'
 import { Round } from '#server/round/round.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
@@ -183,7 +183,7 @@ test('timestamps past facts with the clock at that time when a round is restored
     const round = new Round([{ header, entries }], 1, NO_FAULT_PLAN, {
       log,
       clock: { ...systemClock, now: () => 0 },
-      pageAt: () => null,
+      connectionAt: () => null,
       changed() {},
       timeAdvanced() {},
       playerChanged() {},
@@ -193,13 +193,13 @@ test('timestamps past facts with the clock at that time when a round is restored
       },
     })
     const sent: unknown[] = []
-    const page: Page = {
+    const page: Connection = {
       close() {},
       send: (type, body) => {
         if (type === 'self') sent.push(body)
       },
     }
-    round.seatPages.sendSnapshot(0, 0, page)
+    round.seatViews.sendSnapshot(0, 0, page)
     expect(live[0]?.snapshot().visibleFacts.length).toBeGreaterThan(5)
     expect(sent).toEqual([live[0]?.snapshot()])
     round.dispose()

@@ -131,7 +131,7 @@ function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, d
     {
       log,
       clock: systemClock,
-      pageAt: () => null,
+      connectionAt: () => null,
       changed() {},
       timeAdvanced() {},
       playerChanged() {},

@@ -14,7 +14,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { textOf, until } from '../harness/classroom.ts'
-import { createTestSession, FakePage } from '../harness/session.ts'
+import { createTestSession, FakeConnection } from '../harness/session.ts'
 import { parseRecording, replay } from '../../helpers/recordings.ts'
 import { systemClock } from '#server/infra/clock.ts'
 import { forkRound } from '../../shared/recording/fork/fork-round.ts'
@@ -24,17 +24,19 @@ const settings = createSettings(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot
 const EXTENDED: Input = { kind: 'extend', atMs: 50_000, toMs: 120_000 }
 
 /** Creates a round of two clusters, paused at its start. */
-async function pausedRound(minutes: number): Promise<{ session: ClassSession; instructor: FakePage; round: Round }> {
+async function pausedRound(
+  minutes: number,
+): Promise<{ session: ClassSession; instructor: FakeConnection; round: Round }> {
   const session = await createTestSession({ newSeed: () => 1, clock: { ...systemClock, now: () => 0 } })
-  const instructor = await FakePage.instructor(session)
-  for (const name of ['Ada', 'Ben', 'Cy', 'Di']) await FakePage.student(session, name)
+  const instructor = await FakeConnection.instructor(session)
+  for (const name of ['Ada', 'Ben', 'Cy', 'Di']) await FakeConnection.student(session, name)
   await instructor.command({ kind: 'set-up', missionId: mission.id, level: 'L2', clusterSize: 3, minutes })
   for (const kind of ['brief', 'start', 'pause'] as const)
     expect(await instructor.command(kind === 'start' ? { kind, chaos: false } : { kind })).toBeNull()
   return { session, instructor, round: session.round as Round }
 }
 
-async function stepTo(instructor: FakePage, round: Round, atMs: number): Promise<void> {
+async function stepTo(instructor: FakeConnection, round: Round, atMs: number): Promise<void> {
   while (round.elapsedMs < atMs && !round.over) await instructor.command({ kind: 'step', cluster: null })
 }
 

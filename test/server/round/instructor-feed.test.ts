@@ -3,7 +3,7 @@ import { LoopShare } from '#server/infra/loop-share.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import type { InitialFaultPlan } from '#server/round/cluster/planned-inputs.ts'
 import { BACKGROUND_BATCH_MS, InstructorFeed, TICK_INTERVAL_MS } from '#server/round/instructor-feed.ts'
-import type { Page } from '#server/round/connection.ts'
+import type { Connection } from '#server/round/connection.ts'
 import { missions } from '#shared/missions/index.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
@@ -27,7 +27,7 @@ test('sends at most one snapshot every 5 s, and none after the page has left', (
     send: (kind: string) => {
       if (kind === 'instructorView') snapshotTimes.push(performance.now())
     },
-  } as unknown as Page
+  } as unknown as Connection
   const beganMs = performance.now()
   const requestSnapshot = (): void => view.sendSnapshot(page, performance.now())
   for (let n = 0; n < 60; n++) {
@@ -57,10 +57,10 @@ function followRound(clusterCount: number, unreadBytes = (): number => 0) {
   const feed = new InstructorFeed(share, systemClock, { round: 1, mission: 'election', level: 'L2' })
   for (const cluster of clusters) feed.add(cluster)
   const updated = new Set<number>()
-  const send: Page['send'] = (type, body) => {
+  const send: Connection['send'] = (type, body) => {
     if (type === 'facts') updated.add((body as MessagesToClient['facts']).cluster)
   }
-  const page: Page = { send, unreadBytes, close() {} }
+  const page: Connection = { send, unreadBytes, close() {} }
   feed.sendSnapshot(page, 0)
   feed.watch(page, 3)
   vi.advanceTimersByTime(1)
@@ -100,7 +100,7 @@ test('holds the other clusters back until a slow page has read what it was sent'
 
 test('spreads the history of a large class over ticks for a page that opens late', () => {
   const { feed } = followRound(20)
-  const send = vi.fn<Page['send']>()
+  const send = vi.fn<Connection['send']>()
   const updatedCount = () =>
     new Set(send.mock.calls.flatMap(([, body]) => ('badges' in body ? [body.cluster] : []))).size
   feed.sendSnapshot({ send, close() {} }, 0)
@@ -115,7 +115,7 @@ test('spreads the history of a large class over ticks for a page that opens late
 test("sends the background clusters' fault plans after the snapshot", () => {
   const { feed } = followRound(20)
   const clustersWithPlan: number[] = []
-  const send: Page['send'] = (_type, body) => {
+  const send: Connection['send'] = (_type, body) => {
     const parts = (body as Partial<MessagesToClient['instructorView']>).clusters ?? [body as MessagesToClient['plans']]
     for (const part of parts) if ('plans' in part && part.plans.length > 0) clustersWithPlan.push(part.cluster)
   }

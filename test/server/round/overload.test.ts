@@ -4,7 +4,7 @@ import { LoopShare } from '#server/infra/loop-share.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { InstructorFeed } from '#server/round/instructor-feed.ts'
 import { OverloadDetector } from '#server/round/cluster-pump.ts'
-import type { Page } from '#server/round/connection.ts'
+import type { Connection } from '#server/round/connection.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
 import { missionOf } from '#shared/missions/index.ts'
@@ -41,7 +41,7 @@ test('an instructor view that opens late gets every fact, and then the same mess
   feed.add(cluster)
   const openPage = (): unknown[] => {
     const bodies: unknown[] = []
-    const page: Page = { send: (_type, body) => void bodies.push(body), close: () => {} }
+    const page: Connection = { send: (_type, body) => void bodies.push(body), close: () => {} }
     feed.sendSnapshot(page, 0)
     return bodies
   }

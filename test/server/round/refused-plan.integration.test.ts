@@ -56,7 +56,7 @@ async function startRound(isFull: () => boolean): Promise<{ log: ClassLog; round
   const created = new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, initialPlan, {
     log,
     clock,
-    pageAt: () => null,
+    connectionAt: () => null,
     changed() {},
     timeAdvanced() {},
     playerChanged() {},

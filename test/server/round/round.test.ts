@@ -9,7 +9,7 @@ import { partial } from '../../helpers/partial.ts'
 import { INITIAL_RESULT } from '../../shared/analysis/results.ts'
 import { addFacts, noticesOf, openSmallClass, OVERLOADED, spyPage } from '../class/small-class.ts'
 import { TestClock } from '../harness/clock.ts'
-import { CODE, FakePage } from '../harness/session.ts'
+import { CODE, FakeConnection } from '../harness/session.ts'
 import { holdNext } from '../store/hold.ts'
 
 async function setUp() {
@@ -65,7 +65,7 @@ describe('a round whose write fails', () => {
     write.release(OVERLOADED)
     const restored = await restart()
     expect(restored.record.phase).toBe('round')
-    await FakePage.instructor(restored)
+    await FakeConnection.instructor(restored)
     await expect.poll(() => restored.record.phase, { interval: 1 }).toBe('debrief')
     expect(await store.lastSeq(CODE)).toBe(session.log.lastSeq)
   })
@@ -190,7 +190,7 @@ describe('a round', () => {
     const { run, restart } = await setUp()
     await run({ kind: 'speed', speed: 0.5 })
     const restored = await restart()
-    await FakePage.instructor(restored)
+    await FakeConnection.instructor(restored)
     await restored.roundLoader.loading
     expect(restored.round?.speed).toBe(0.5)
   })
@@ -245,7 +245,7 @@ describe('an instructor view', () => {
 
   test('gets a changed result once, at the next tick, also after another view has left', async () => {
     const { session, round, clock, instructor } = await setUp()
-    const other = await FakePage.instructor(session, 'phone')
+    const other = await FakeConnection.instructor(session, 'phone')
     await clock.advance(100)
     other.leave()
     vi.spyOn(round.clusters[0]!, 'result').mockReturnValue(INITIAL_RESULT)

@@ -3,7 +3,7 @@ import type { InitialFaultPlan } from '#server/round/cluster/planned-inputs.ts'
 import { NO_FAULT_PLAN } from '#server/round/cluster/planned-inputs.ts'
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { ClassLog } from '#server/round/class-log.ts'
-import type { Page } from '#server/round/connection.ts'
+import type { Connection } from '#server/round/connection.ts'
 import { Round } from '#server/round/round.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { RecordingEntry } from '#shared/recording/format.ts'
@@ -42,7 +42,7 @@ test("a step reaches its target and updates the student's clock even if a plan's
     hasClients: false,
   }
   const clocks: number[] = []
-  const page: Page = {
+  const page: Connection = {
     close() {},
     send: (type, body) => {
       if (type === 'step') clocks.push((body as MessagesToClient['step']).clockMs)
@@ -51,7 +51,7 @@ test("a step reaches its target and updates the student's clock even if a plan's
   const round = new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, initialPlan, {
     log,
     clock: systemClock,
-    pageAt: (_cluster, seat) => (seat === 0 ? page : null),
+    connectionAt: (_cluster, seat) => (seat === 0 ? page : null),
     changed() {},
     timeAdvanced() {},
     playerChanged() {},
@@ -61,7 +61,7 @@ test("a step reaches its target and updates the student's clock even if a plan's
     },
   })
   const cluster = round.clusters[0]!
-  round.seatPages.sendSnapshot(0, 0, page)
+  round.seatViews.sendSnapshot(0, 0, page)
   const toMs = cluster.stepMs()
   expect([cluster.nowMs, toMs > 1_500]).toEqual([0, true])
   await round.step(round.clusters, null)

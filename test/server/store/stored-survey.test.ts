@@ -5,7 +5,7 @@ import { openSqliteStore } from '#server/store/sqlite.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import { firstMission } from '#shared/missions/index.ts'
 import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
-import { CODE, createTestSession, FakePage } from '../harness/session.ts'
+import { CODE, createTestSession, FakeConnection } from '../harness/session.ts'
 
 async function openStore(folder: string) {
   const store = await openSqliteStore({ folder })
@@ -18,8 +18,8 @@ test('the survey totals of version 1.1 survive changes to their class, a backup 
   const [folder, restoredFolder] = [temporaryFolder(), temporaryFolder()]
   const record = { ...createClassRecord(firstMission, 'Thursday group'), survey }
   const session = await createTestSession({ store: await openStore(folder), record })
-  const instructor = await FakePage.instructor(session)
-  await FakePage.student(session, 'Ana')
+  const instructor = await FakeConnection.instructor(session)
+  await FakeConnection.student(session, 'Ana')
   await instructor.command({ kind: 'brief' })
   await instructor.command({ kind: 'close' })
   await session.dispose()

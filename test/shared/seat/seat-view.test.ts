@@ -28,7 +28,7 @@ const overTheWire = <T>(value: T): T => JSON.parse(JSON.stringify(value)) as T
 /** Zeroes the clock, which advances between steps. */
 const withoutClock = (self: Self): Self => ({ ...overTheWire(self), clockMs: 0 })
 
-class FakePage implements SeatUpdateSink {
+class FakeConnection implements SeatUpdateSink {
   readonly view: SeatView
   isOpen = false
   isRecording = false
@@ -81,7 +81,7 @@ for (const [id, mission] of Object.entries(missions)) {
         seed,
         settings,
       )
-      const seats = sim.ids.map((_, seat) => new FakePage(sim, seat))
+      const seats = sim.ids.map((_, seat) => new FakeConnection(sim, seat))
       const checkPages = (): void => {
         for (const [index, seat] of seats.entries()) {
           if (rng(0, 3) > 0) seat.view.flush(seat.isOpen ? seat : null)
@@ -124,13 +124,13 @@ test.each([['exactly-once', 'purchase', 'amount']])('%s: no frame holds the fiel
     faults: false,
     level: 'L3',
   })
-  const pages: FakePage[] = []
+  const pages: FakeConnection[] = []
   const sim = startSimulation(
     { mission, faults, sink: fact => pages.forEach(({ view }) => view.observe(fact)) },
     1,
     settings,
   )
-  pages.push(...sim.ids.map((_, seat) => Object.assign(new FakePage(sim, seat), { isRecording: true })))
+  pages.push(...sim.ids.map((_, seat) => Object.assign(new FakeConnection(sim, seat), { isRecording: true })))
   for (let atMs = 0; atMs < 60_000; atMs += 500) {
     sim.runUntil(atMs)
     for (const page of pages) {

@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest'
-import { createTestSession, FakePage, removeStudent } from '../../harness/session.ts'
+import { createTestSession, FakeConnection, removeStudent } from '../../harness/session.ts'
 
 test("drops a removed student's answers from both votes on a question", async () => {
   const session = await createTestSession()
-  const instructor = await FakePage.instructor(session)
-  const students = [await FakePage.student(session, 'Ana'), await FakePage.student(session, 'Ben')]
+  const instructor = await FakeConnection.instructor(session)
+  const students = [await FakeConnection.student(session, 'Ana'), await FakeConnection.student(session, 'Ben')]
   const allVote = async (question: number): Promise<void> => {
     for (const [option, page] of students.entries()) {
       const body = { seq: question, question, option, confidence: 75 }

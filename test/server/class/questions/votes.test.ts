@@ -1,12 +1,12 @@
 import { afterEach, describe, expect, test, vi } from 'vitest'
-import type { FakePage } from '../../harness/session.ts'
+import type { FakeConnection } from '../../harness/session.ts'
 import { holdNext } from '../../store/hold.ts'
 import { openSmallClass, OVERLOADED } from '../small-class.ts'
 
 const RIGHT = { option: 1, why: 'Because.' }
 const ASK = { kind: 'ask', text: 'Who leads?', options: ['A', 'B'], right: RIGHT } as const
 
-const viewOf = ({ received }: FakePage) => received.question?.at(-1)?.question
+const viewOf = ({ received }: FakeConnection) => received.question?.at(-1)?.question
 const answer = (seq: number, option: number, question = 1) =>
   ({ type: 'answer', body: { seq, question, option, confidence: null } }) as const
 
