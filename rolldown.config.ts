@@ -4,6 +4,7 @@ import { dirname, join } from 'node:path'
 import { defineConfig } from 'rolldown'
 import type { Plugin, RolldownOptions } from 'rolldown'
 import manifest from './package.json' with { type: 'json' }
+import { requireReservedSeats } from './scripts/vite/dependency-plugins.ts'
 import { formatLicenses, LICENSE_FILE, packagesIn } from './scripts/vite/license-plugin.ts'
 
 /** Compiles each worker thread's module as an entry point, and points its `new URL(...)` at the result. */
@@ -47,7 +48,7 @@ export default defineConfig(async (): Promise<RolldownOptions> => {
   return {
     ...common,
     input: { ...library, netsplit: 'server/bin.js' },
-    plugins: [workerThreads, licenses],
+    plugins: [workerThreads, requireReservedSeats(), licenses],
     transform: { target: 'node20' },
     output: { dir: 'lib', cleanDir: true, comments: false },
   }

@@ -4,7 +4,7 @@ import { defineConfig } from 'vite'
 import { compression } from 'vite-plugin-compression2'
 import { BROWSER_VERSIONS_MIN } from './client/boot/browser-versions.ts'
 import { readLocales } from './scripts/text/locales.ts'
-import { codeSplitting, isBarrelFile } from './scripts/vite/chunks.ts'
+import { checkChunkGroups, codeSplitting, isBarrelFile } from './scripts/vite/chunks.ts'
 import { localizeUplot, trimPhaser, withoutSdkStorage } from './scripts/vite/dependency-plugins.ts'
 import { injectBootScripts, loadLazyFiles, loadWorkerFiles } from './scripts/vite/loader-plugin.ts'
 import { listLicenses } from './scripts/vite/license-plugin.ts'
@@ -38,6 +38,7 @@ export default defineConfig(({ command }) => {
       watchCatalogues(),
       loadLazyFiles(),
       localizeUplot(),
+      checkChunkGroups(),
       listLicenses(),
       // Browsers accept nothing better than gzip over plain HTTP. A file's own size in bytes decides whether it gets a
       // gzipped copy. Its compressed size must not, because that depends on the zlib in the user's Node.

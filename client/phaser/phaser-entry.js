@@ -1,13 +1,13 @@
-// The parts of Phaser that the stage draws with, and no more: the whole of it is more than twice the size. The stage has
-// images and graphics; `interactive/phaser-plugins.js` adds input and tweens.
-// `import Phaser from 'phaser'` arrives here by an alias of `trimPhaser`; its types stay those of the package.
+// The parts of Phaser that the scenes use: images and graphics. The whole package is more than twice as large.
+// `interactive/phaser-plugins.js` adds input and tweens. In a build, `trimPhaser` resolves imports of `phaser` to this
+// file. The types remain those of the package.
 
-// Phaser's modules require each other in circles, which only come right in the package's own order: animations first.
+// Phaser's modules have import cycles, and work only if they load in the package's own order. Animations come first.
 import 'phaser/src/animations'
-// The game asks for its renderer only when it starts, which is too late for the circle in there: whole, and before that.
+// The renderer has a cycle too. It must load through its index file, before the game requires a single module of it.
 import 'phaser/src/renderer'
 
-// Scene plugins put themselves into Phaser's own registry when they are loaded; a scene boots with those it finds there.
+// Each scene plugin registers itself with Phaser when it loads. A scene starts with the plugins that are registered.
 import 'phaser/src/events/EventEmitter'
 import 'phaser/src/cameras/2d/CameraManager'
 import 'phaser/src/gameobjects/DisplayList'

@@ -2,15 +2,18 @@
 
 import { existsSync, readdirSync } from 'node:fs'
 import { join } from 'node:path'
-import type { Rolldown } from 'vite'
+import type { Plugin, Rolldown } from 'vite'
 
 const top = join(import.meta.dirname, '../../')
 
-/**
- * The index files of invariants and components have no side effects, so importing one export need not load the rest.
- */
-export const isBarrelFile = (id: string): boolean =>
-  /[\\/](shared[\\/]invariants|client[\\/]components)[\\/]index\.ts$/.test(id)
+const topPrefix = top.replaceAll('\\', '/')
+/** Returns a module's path within the project. Grouping calls it very often, so it avoids `path.relative`. */
+const pathOf = (id: string): string => id.replaceAll('\\', '/').replace(topPrefix, '')
+
+/** These index files have no side effects, so importing one export need not load the rest. */
+const BARREL_FILES = ['shared/invariants/index.ts', 'client/components/index.ts']
+
+export const isBarrelFile = (id: string): boolean => BARREL_FILES.includes(pathOf(id))
 
 /** The modules that one of `roots` imports statically, and whose path matches `only` but not `except`. */
 interface Selection {
@@ -39,8 +42,17 @@ const MISSIONS = readdirSync(join(top, 'shared/missions'))
   .map(name => `shared/missions/${name}/index.ts`)
   .filter(file => existsSync(join(top, file)))
 
-/** The code of a student's round, which most other pages do not show. */
-const ROUND_CODE = /^client\/(screens|solo|model\/student|sound|phaser\/board|components\/stage\/(live-)?board)/
+/** How the paths of a student's round begin. Most other pages do not show a round. */
+const ROUND_PATHS = [
+  'client/screens/',
+  'client/solo/',
+  'client/model/student/',
+  'client/sound/',
+  'client/phaser/board/',
+  'client/components/stage/board',
+  'client/components/stage/live-board',
+]
+const ROUND_CODE = new RegExp(`^(${ROUND_PATHS.join('|')})`)
 
 /** What a student loads, in order. A module belongs to the first group that selects it or one of its importers. */
 const CHUNK_GROUPS: readonly ChunkGroup[] = [
@@ -72,11 +84,9 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
   { name: 'debrief', selections: [{ roots: DEBRIEF, only: ROUND_CODE }], isWithoutImports: true },
 ]
 
-const topPrefix = top.replaceAll('\\', '/')
-/** Returns a module's path within the project. Grouping calls it very often, so it avoids `path.relative`. */
-const pathOf = (id: string): string => id.replaceAll('\\', '/').replace(topPrefix, '')
+type ModuleGraph = Pick<Rolldown.ChunkingContext, 'getModuleInfo'>
 
-function isSelected(id: string, { roots, only, except }: Selection, context: Rolldown.ChunkingContext): boolean {
+function isSelected(id: string, { roots, only, except }: Selection, context: ModuleGraph): boolean {
   if (only?.test(pathOf(id)) === false || except?.test(pathOf(id)) === true) return false
   // A set also iterates over what is added to it meanwhile.
   const importers = new Set([id])
@@ -97,4 +107,26 @@ export const codeSplitting: Rolldown.CodeSplittingOptions = {
   // worksheets use parts of it. The copies share their state. A second copy of a style sheet would change the cascade,
   // and Zod is too large.
   inlineChunks: { maxSize: Infinity, maxDuplicatedSize: Infinity, exclude: /\.css$|[\\/]zod[\\/]/ },
+}
+
+/** Fails the build if this file names a path that the pages do not import, or has a selection without a module. */
+export function checkChunkGroups(): Plugin {
+  return {
+    name: 'check-chunk-groups',
+    apply: 'build',
+    buildEnd(error) {
+      if (error !== undefined) return
+      const ids = [...this.getModuleIds()]
+      const paths = ids.map(pathOf)
+      const roots = CHUNK_GROUPS.flatMap(({ selections }) => selections.flatMap(selection => selection.roots))
+      const missing = [...new Set([...BARREL_FILES, ...ROUND_PATHS, ...roots])].filter(
+        start => !paths.some(path => path.startsWith(start)),
+      )
+      if (missing.length > 0) this.error(`Expected the pages to import ${missing.join(', ')}, as chunks.ts says.`)
+      for (const { name, selections } of CHUNK_GROUPS)
+        for (const [index, selection] of selections.entries())
+          if (!ids.some(id => isSelected(id, selection, this)))
+            this.error(`Expected a module in selection ${index + 1} of the group "${name}" in chunks.ts.`)
+    },
+  }
 }

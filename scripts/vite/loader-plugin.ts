@@ -4,6 +4,7 @@
 import { join, posix } from 'node:path'
 import { build, normalizePath } from 'vite'
 import type { Plugin, Rolldown } from 'vite'
+import { PatchTargets } from './patch-targets.ts'
 import { textFileOf } from './text-plugin.ts'
 
 const client = join(import.meta.dirname, '../../client')
@@ -34,10 +35,15 @@ function chunksToLoad(graph: ImportGraph, chunk: string, importer: string): stri
   return evaluationOrder(graph, chunk).filter(file => !finished.includes(file))
 }
 
+const PRELOAD_HELPER = 'vite/preload-helper.js'
+/** The attributes with which Vite links a page to the chunks that its script imports. */
+const PRELOAD_LINK = '"modulepreload" crossorigin'
+
 /** Routes every `import()` of the pages through `lazyImport`, which takes the place of Vite's preload helper. */
 export function loadLazyFiles(): Plugin {
   let graph: ImportGraph = new Map()
   let textFiles = new Set<string | undefined>()
+  const targets = new PatchTargets(PRELOAD_HELPER, PRELOAD_LINK)
   return {
     name: 'load-lazy-files',
     apply: 'build',
@@ -58,8 +64,11 @@ export function loadLazyFiles(): Plugin {
     }),
     load: {
       filter: { id: /vite\/preload-helper\.js$/ },
-      handler: () =>
-        `export { lazyImport as __vitePreload } from ${JSON.stringify(normalizePath(join(client, 'loader/lazy-import.ts')))}`,
+      handler() {
+        targets.markFound(PRELOAD_HELPER)
+        const loader = normalizePath(join(client, 'loader/lazy-import.ts'))
+        return `export { lazyImport as __vitePreload } from ${JSON.stringify(loader)}`
+      },
     },
     generateBundle(_options, bundle) {
       graph = graphOf(Object.values(bundle))
@@ -72,27 +81,32 @@ export function loadLazyFiles(): Plugin {
         const textLinks = evaluationOrder(graph, chunk?.fileName ?? '')
           .filter(file => textFiles.has(file))
           .map(file => `<link rel="text" href="./${file}">`)
+        if (html.includes(PRELOAD_LINK)) targets.markFound(PRELOAD_LINK)
         // WebKit never repeats a failed `modulepreload`, not even after a reload
         // (https://bugs.webkit.org/show_bug.cgi?id=270357). Browsers ignore the renamed links, which the loader reads.
-        return html
-          .replace('<title>', `${textLinks.join('')}<title>`)
-          .replaceAll('"modulepreload" crossorigin', '"chunk"')
+        return html.replace('<title>', `${textLinks.join('')}<title>`).replaceAll(PRELOAD_LINK, '"chunk"')
       },
     },
+    // The pages are written after `generateBundle`.
+    writeBundle: () => targets.assertAllFound(),
   }
 }
 
 /** Makes every `import()` of a worker call `loadChunks` of `client/workers/worker.ts` first. */
 export function loadWorkerFiles(): Plugin {
+  const target = `import("./FILE") in a worker's chunks`
+  const targets = new PatchTargets(target)
   return {
     name: 'load-worker-files',
     renderChunk(code, { fileName }, _options, { chunks }) {
       const graph = graphOf(Object.values(chunks))
       return code.replaceAll(/\bimport\("(\.\/[^"]+)"\)/g, (call, path: string) => {
+        targets.markFound(target)
         const files = chunksToLoad(graph, posix.join(fileName, '..', path), fileName)
         return `loadChunks(${JSON.stringify(files.map(file => posix.basename(file)))}).then(() => ${call})`
       })
     },
+    generateBundle: () => targets.assertAllFound(),
   }
 }
 

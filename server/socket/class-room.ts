@@ -5,6 +5,7 @@ import { unpack } from 'msgpackr/unpack-no-eval'
 import { WebSocket } from 'ws'
 import { z } from 'zod'
 import { seatOf } from '#shared/classroom/seats.ts'
+import { assert } from '#shared/sim/model/assert.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES, MESSAGE_BYTES_MAX } from '#shared/wire/messages.ts'
 import type { JoinOptions, MessagesToClient, MessagesToServer } from '#shared/wire/messages.ts'
 import { Lobby } from '#shared/wire/lobby.ts'
@@ -105,6 +106,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
 
   /** `classes` comes from the room's definition on this server. The other options may come from another server. */
   override async onCreate(options: { classes: ClassRegistry }): Promise<void> {
+    assert(Object.hasOwn(this, '_reservedSeats'), "Expected Colyseus's field that `disconnect` resets.")
     // The cast is safe because only `ClassRegistry` creates rooms.
     const { classes, ...roomOptions } = options as typeof options & ClassRoomOptions
     const session = await classes.load(roomOptions)
@@ -207,7 +209,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
 
   /**
    * Also cancels the reservations that no browser has used yet. Colyseus would otherwise keep the room until they
-   * expire, which takes longer than a shutdown may.
+   * expire, which takes longer than a shutdown may. No public method does that, so this resets a private field.
    */
   override disconnect(closeCode?: number): Promise<unknown> {
     this['_reservedSeats'] = {}

@@ -1,5 +1,5 @@
 // The parts of Phaser that only an interactive stage needs, so that a student's round does not load them.
-// In a build, `import '#phaser-plugins'` arrives here by an alias of `trimPhaser`. Elsewhere it is the whole package.
+// In a build, `trimPhaser` resolves `#phaser-plugins` to this file. Elsewhere that import loads the whole package.
 
 import 'phaser'
 import 'phaser/src/gameobjects/zone/ZoneFactory'
