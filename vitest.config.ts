@@ -1,15 +1,17 @@
-// Four modes, described in docs/contributors/testing.md: `check`, `test` (the fast tier), `integration` and `soak`.
+// The modes are `check`, `unit`, `fast`, `integration` and `soak`: see docs/contributors/testing.md. Without a mode, a
+// run is the fast tier, unless it names paths, titles or missions. Then it has their tests from every tier.
 import { readFileSync } from 'node:fs'
 import { availableParallelism } from 'node:os'
-import { join } from 'node:path'
+import { basename, dirname, join } from 'node:path'
 import { globSync } from 'tinyglobby'
 import { normalizePath } from 'vite'
 import { defineConfig } from 'vitest/config'
 import type { TestProjectInlineConfiguration, TestUserConfig } from 'vitest/config'
-import { BaseSequencer } from 'vitest/node'
+import { BaseSequencer, parseCLI } from 'vitest/node'
 import type { TestSpecification } from 'vitest/node'
 import { OUTSIDE_HISTORIES } from './test/server/cli/checker/parse/outside.ts'
 import { SummaryReporter } from './test/tools/summary-reporter.ts'
+import { NAMED_MISSIONS } from './test/helpers/named-missions.ts'
 import { WAIT_MS } from './test/helpers/wait-limit.ts'
 
 const find = (...patterns: string[]): string[] => globSync(patterns).toSorted()
@@ -24,6 +26,17 @@ const tests = without(find('test/**/*.test.{ts,tsx}'), checks)
 const journeys = find('test/e2e/journeys/**/*.test.ts')
 const integration = without(find('test/{attack,e2e,engines}/**/*.test.ts', 'test/**/*.integration.test.ts'), journeys)
 const fast = without(tests, integration)
+/** Tests that need no build, server or browser. */
+const unit = find('test/{client,helpers,scripts,shared,tools}/**/*.test.{ts,tsx}')
+
+const commandLine = parseCLI(['vitest', ...process.argv.slice(2)], { allowUnknownOptions: true })
+/** Whether the command line names paths, or titles with `-t`. */
+const namesTests = commandLine.filter.length > 0 || commandLine.options.testNamePattern !== undefined
+
+const filesOfMissions = (ids: readonly string[]): string[] => find(...ids.map(id => `test/shared/missions/${id}/**`))
+const ofNamedMissions = filesOfMissions(NAMED_MISSIONS ?? [])
+const allMissions = find('test/shared/missions/*/contract.test.ts').map(file => basename(dirname(file)))
+const ofOtherMissions = NAMED_MISSIONS === null ? [] : without(filesOfMissions(allMissions), ofNamedMissions)
 
 /** Files of the fast tier with tests that have the tag `slow`. The integration tier runs only those tests. */
 const withSlowTests = (files: string[]): string[] =>
@@ -81,7 +94,10 @@ const common: TestUserConfig = {
   // Node 22 and later keep compiled code there, for the workers and their child processes.
   env: { NODE_ENV: 'test', LOG_LEVEL: 'warn', NODE_COMPILE_CACHE: join(import.meta.dirname, '.cache', 'compiled') },
   experimental: { fsModuleCache: true },
-  tags: [{ name: 'slow', description: 'Runs in the integration tier instead of the fast tier' }],
+  tags: [
+    { name: 'slow', description: 'Runs in the integration tier instead of the fast tier' },
+    { name: 'other-mission', description: 'Plays a mission that MISSIONS leaves out' },
+  ],
   setupFiles: ['test/tools/capture-logs.ts', 'test/tools/setup-file.ts'],
   // Timeouts only end a test that hangs. They are long so that a slow or busy machine passes too.
   testTimeout: 300_000,
@@ -103,10 +119,16 @@ const reporters = (maySkip: (name: string) => boolean): TestUserConfig => ({
 
 // Each project has its own workers, and each worker loads the simulation and the server anew, so there are few projects.
 function configFor(mode: string): TestUserConfig {
-  function project(name: string, include: string[], options: TestUserConfig = {}): TestProjectInlineConfiguration {
-    const tagsFilter = mode === 'test' ? { tagsFilter: ['!slow'] } : {}
+  /** `tags` must all match for a test to run. */
+  function project(
+    name: string,
+    files: string[],
+    tags: string[] = [],
+    options: TestUserConfig = {},
+  ): TestProjectInlineConfiguration {
+    const include = without(files, ofOtherMissions)
     // A project does not inherit the mode, by which the tests choose their sample sizes.
-    return { extends: true, mode, test: { name, include, ...tagsFilter, ...options } }
+    return { extends: true, mode, test: { name, include, tagsFilter: [...tags, '!other-mission'], ...options } }
   }
 
   if (mode === 'check') return { ...sharedWorkers, ...reporters(() => false), projects: [project('check', checks)] }
@@ -121,15 +143,27 @@ function configFor(mode: string): TestUserConfig {
     return {
       ...sharedWorkers,
       ...reporters(maySkipInTier),
-      projects: [project('integration', integration), project('slow', withSlowTests(fast), { tagsFilter: ['slow'] })],
+      projects: [project('integration', integration), project('slow', withSlowTests(fast), ['slow'])],
     }
+
+  const files = mode === 'unit' ? unit : [...tests, ...checks]
+  const runsWhole = (file: string): boolean => mode !== 'fast' && (namesTests || ofNamedMissions.includes(file))
+  const whole = files.filter(runsWhole)
+  const fastPart = files.filter(file => fast.includes(file) && !runsWhole(file))
+  const withBrowser = mode === 'unit' ? {} : { globalSetup: 'test/tools/setup-browser.ts' }
+  const projects = (name: string, selected: string[], tags: string[]): TestProjectInlineConfiguration[] => [
+    project(name, without(selected, isolated), tags, withBrowser),
+    project(
+      `${name}, isolated`,
+      selected.filter(file => isolated.includes(file)),
+      tags,
+      { isolate: true },
+    ),
+  ]
   return {
     ...sharedWorkers,
     ...reporters(maySkipInTier),
-    projects: [
-      project('fast', without(fast, isolated), { globalSetup: 'test/tools/setup-browser.ts' }),
-      project('isolated', isolated, { isolate: true }),
-    ],
+    projects: [...projects('fast', fastPart, ['!slow']), ...projects('named', whole, [])],
   }
 }
 

@@ -1,6 +1,6 @@
 // `npm run setup`: installs the packages and builds, each only if its inputs have changed since the last time. It runs
 // before anything is installed, so it uses no packages. It writes only to stderr, because stdout belongs to the command
-// that follows.
+// that follows. With `--text-only`, it builds only the catalogues, which is all that the unit tests need.
 import '#server/infra/node-version.js'
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
@@ -77,10 +77,8 @@ if (!['node_modules/.pnpm', 'yarn.lock'].some(path => fs.existsSync(path)))
     inputs: MANIFESTS,
     outputs: ['node_modules'],
   })
-const hasBuilt = runIfChanged({
-  title: 'Building',
-  command: 'npm run --silent build',
-  inputs: SOURCES,
-  outputs: ['dist', 'lib', GENERATED],
-})
+const build = process.argv.includes('--text-only')
+  ? { title: 'Building the text', command: 'npm run --silent build:text', outputs: [GENERATED] }
+  : { title: 'Building', command: 'npm run --silent build', outputs: ['dist', 'lib', GENERATED] }
+const hasBuilt = runIfChanged({ ...build, inputs: SOURCES })
 if (!hasBuilt && isReadable(TRANSLATION_WARNING)) process.stderr.write(fs.readFileSync(TRANSLATION_WARNING))

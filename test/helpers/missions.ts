@@ -4,12 +4,12 @@ import { findTopic, topics } from '#shared/lesson/topics.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level } from '#shared/sim/model/types.ts'
+import { NAMED_MISSIONS } from './named-missions.ts'
 
 /** The mission that the fast tier plays. It has leaders, timers and state on disk, and its rounds cost the least. */
 const FAST_TIER_ID = 'election'
 
-const namedIds = process.env['MISSIONS'] ? process.env['MISSIONS'].split(',') : null
-for (const id of namedIds ?? [])
+for (const id of NAMED_MISSIONS ?? [])
   if (findTopic(id) === undefined)
     throw new Error(`MISSIONS must list some of ${topics.map(topic => topic.id).join()}, not "${id}".`)
 
@@ -17,19 +17,17 @@ for (const id of namedIds ?? [])
  * Returns the options that put a test or a `describe` into the tier that plays a mission. If `MISSIONS` is set, the
  * current run plays those missions and no others, whatever its tier.
  */
-export function tierOf(mission: string | Pick<Mission, 'id'>): { tags: string[]; skip?: boolean } {
+export function tierOf(mission: string | Pick<Mission, 'id'>): { tags: string[] } {
   const id = typeof mission === 'string' ? mission : mission.id
-  if (namedIds === null) return { tags: id === FAST_TIER_ID ? [] : ['slow'] }
-  const isNamed = namedIds.includes(id)
-  if (import.meta.env.MODE === 'soak') return { tags: [], skip: !isNamed }
-  const isSlow = import.meta.env.MODE === 'integration' ? isNamed : !isNamed
-  return { tags: isSlow ? ['slow'] : [] }
+  if (NAMED_MISSIONS === null) return { tags: id === FAST_TIER_ID ? [] : ['slow'] }
+  if (!NAMED_MISSIONS.includes(id)) return { tags: ['other-mission'] }
+  return { tags: import.meta.env.MODE === 'integration' ? ['slow'] : [] }
 }
 
 /** Returns the missions for a test of code that ignores missions: the given ones in the gate, and all in the soak. */
 export const sampleMissions = (...ids: string[]): Mission[] =>
   Object.values(missions).filter(({ id }) =>
-    import.meta.env.MODE === 'soak' ? (namedIds?.includes(id) ?? true) : ids.includes(id),
+    import.meta.env.MODE === 'soak' ? (NAMED_MISSIONS?.includes(id) ?? true) : ids.includes(id),
   )
 
 /**

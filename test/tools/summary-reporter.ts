@@ -58,8 +58,9 @@ export class SummaryReporter implements Reporter {
     // A file fails without a failed test when it cannot be loaded, or when one of its hooks throws.
     const brokenFiles = files.filter(file => !file.ok() && [...file.children.allTests('failed')].length === 0)
     const failed = testsThat('failed').length + brokenFiles.length + unhandledErrors.length
-    const ofOtherTier = testsThat('skipped').filter(isOfOtherTier)
-    const skipped = testsThat('skipped').filter(test => !isOfOtherTier(test))
+    const notRun = testsThat('skipped').filter(({ tags }) => !tags.includes('other-mission'))
+    const ofOtherTier = notRun.filter(isOfOtherTier)
+    const skipped = notRun.filter(test => !isOfOtherTier(test))
 
     if (files.length > 0) reportTimes(files)
     for (const { fullName, project } of skipped) {

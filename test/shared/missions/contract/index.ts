@@ -5,6 +5,7 @@ import { describe } from 'vitest'
 import { tierOf } from '../../../helpers/missions.ts'
 import { boardContract } from './board.contract.ts'
 import { botsContract } from './bots.contract.ts'
+import { coverageContract } from './coverage.contract.ts'
 import { debriefContract } from './debrief.contract.ts'
 import { misconceptionsContract } from './misconceptions.contract.ts'
 import { mistakesContract } from './mistakes.contract.ts'
@@ -18,6 +19,7 @@ import { storyContract } from './story.contract.ts'
 const CONTRACTS = {
   bots: botsContract,
   misconceptions: misconceptionsContract,
+  coverage: coverageContract,
   stages: stagesContract,
   play: playContract,
   board: boardContract,
