@@ -10,9 +10,10 @@ export interface SourceFile {
   text: string
 }
 
-/** Reads the source files that match a glob pattern, relative to the repository root. */
+/** Lists the paths of the files that match a glob pattern, relative to the repository root. */
+export const listFiles = (...patterns: string[]): string[] =>
+  globSync(patterns, { cwd: REPO_ROOT, ignore: 'shared/i18n/generated/**' }).map(normalizePath)
+
+/** Reads the files of `listFiles`. */
 export const readFiles = (...patterns: string[]): SourceFile[] =>
-  globSync(patterns, { cwd: REPO_ROOT, ignore: 'shared/i18n/generated/**' }).map(path => ({
-    path: normalizePath(path),
-    text: readFileSync(join(REPO_ROOT, path), 'utf8'),
-  }))
+  listFiles(...patterns).map(path => ({ path, text: readFileSync(join(REPO_ROOT, path), 'utf8') }))
