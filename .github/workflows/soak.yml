@@ -1,4 +1,5 @@
-# Runs the soak every night, the least recently run files first. See docs/contributors/testing.md.
+# Runs the soak every night with ten times the samples, the least recently run files first. See
+# docs/contributors/testing.md.
 name: Soak
 
 on:
@@ -33,7 +34,7 @@ jobs:
           path: .cache/soak
           key: soak-${{ github.run_id }}-${{ github.run_attempt }}
           restore-keys: soak-
-      - run: npm run soak -- --minutes 90
+      - run: npm run soak -- --scale 10 --minutes 90
         env:
           # Firefox refuses to run as root in a home directory that another user owns.
           HOME: /root

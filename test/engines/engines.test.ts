@@ -5,7 +5,7 @@ import { promisify } from 'node:util'
 import { beforeAll, describe, expect, test } from 'vitest'
 import { temporaryFolder } from '../helpers/cleanup.ts'
 import { launch } from '../e2e/browser.ts'
-import { sampleSize } from '../helpers/sample-sizes.ts'
+import { byTier } from '../helpers/sample-sizes.ts'
 import { isMissing } from '../helpers/needs.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { engineResultSchema } from './protocol.ts'
@@ -25,7 +25,7 @@ import { FAULT_MODES, MINUTES, recordRounds, ROUNDS, allTestRounds } from './rec
 
 const ENGINE_MS_MAX = 120_000
 const allRounds = allTestRounds()
-const selectedRounds = allRounds.slice(0, sampleSize({ test: 40, soak: ROUNDS }))
+const selectedRounds = allRounds.slice(0, byTier({ test: 40, soak: ROUNDS }))
 let work: ReplayJob[] = []
 let expected: ExpectedResult = { tables: {}, rounds: [] }
 let bundled: Bundle = { folder: '', shell: '', page: '' }

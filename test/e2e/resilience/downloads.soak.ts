@@ -1,5 +1,6 @@
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
+import { soakCases } from '../../helpers/sample-sizes.ts'
 import { isMissing } from '../../helpers/needs.ts'
 import { startTestServer } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
@@ -15,7 +16,7 @@ describe.each(['chromium', 'webkit'] as const)("each script request of a student
   const clock = new TestClock()
   const app = setUpApp('downloads', () => ({ clock, dist: (dist = buildWatchedDist()) }))
 
-  test.skipIf(isMissing(engine)).each(RESPONSE_FAULTS)('can be %s, and the round appears within 20 s', async fault => {
+  test.skipIf(isMissing(engine)).each(soakCases(RESPONSE_FAULTS, 1))('can be %s, and the round appears within 20 s', async fault => {
     const times = new Map<string, number>()
     // Each visit spoils the first request that no earlier visit has spoiled, until there is none.
     for (;;) {

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
+import { soakSize } from '../../helpers/sample-sizes.ts'
 import { runKillTest } from './kills.ts'
 import { ServerProcesses } from '../harness/server-process.ts'
 
-const KILLS = 100
+const KILLS = soakSize(25)
 
 const programs = new ServerProcesses()
 

@@ -1,8 +1,9 @@
 import { expect, test } from 'vitest'
+import { soakSize } from '../../helpers/sample-sizes.ts'
 import { runChurnTest } from './churn.ts'
 
-/** The duration. `NETSPLIT_CHURN_MINUTES` overrides it, up to 9, so that the test ends before the round does. */
-const MINUTES = Number(process.env['NETSPLIT_CHURN_MINUTES'] ?? 9)
+/** After more than 9 minutes, the round would end before the test does. */
+const MINUTES = Math.min(soakSize(2), 9)
 /** Eight departures a minute, which is 20% of forty students. */
 const EVERY_MS = 7_500
 const CLICK_MS = 2_000

@@ -7,7 +7,7 @@ import { IDS } from './contract.ts'
 import { definitions } from './definitions/index.ts'
 import { outcomesByLink, NODES } from './traffic.ts'
 import { randomIntegers, createTestNetwork } from './test-network.ts'
-import { sampleSize } from '../../helpers/sample-sizes.ts'
+import { byTier, sampleSize } from '../../helpers/sample-sizes.ts'
 
 /**
  * Overlapping faults must give the same outcomes regardless of their start order, and apply their effects in the order
@@ -84,7 +84,7 @@ function outcomesOf(
 
 const types = Object.keys(faults)
 /** Each fault is paired with one in every `STEP` of the others, so only the soak covers all pairs. */
-const STEP = sampleSize({ test: 4, soak: 1 })
+const STEP = byTier({ test: 4, soak: 1 })
 const FIVE_FAULT_RUNS = sampleSize({ test: 15, soak: 60 })
 
 test.each(types)(

@@ -1,4 +1,4 @@
-import { sampleSize } from '../../helpers/sample-sizes.ts'
+import { byTier } from '../../helpers/sample-sizes.ts'
 
 /** Thrown by a check when a measurement differs from the definition. Any other error is a bug in the test. */
 export class Deviation extends Error {
@@ -10,7 +10,7 @@ export function ensure(condition: boolean, description: string): asserts conditi
 }
 
 /** The sample size of a statistical test. */
-export const DRAWS = sampleSize({ test: 25_000, soak: 100_000 })
+export const DRAWS = byTier({ test: 25_000, soak: 100_000 })
 
 /** Compares two values as JSON. The error shows the first position at which they differ. */
 export function ensureEqual(actual: unknown, expected: unknown, description: string): void {

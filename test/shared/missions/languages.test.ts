@@ -7,7 +7,7 @@ import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { resolveText } from '#shared/describe/resolve-text.ts'
 import { inLanguage } from '../../helpers/in-language.ts'
-import { sampleSize } from '../../helpers/sample-sizes.ts'
+import { byTier } from '../../helpers/sample-sizes.ts'
 import { spanishMissions } from './spanish-missions.ts'
 import type { Refusal } from '#shared/sim/model/refusals.ts'
 import type { TimedText } from '#shared/sim/model/view/screen.ts'
@@ -43,7 +43,7 @@ function screenTexts(mission: Mission, self: Self): string[] {
 }
 
 /** How often the screens are sampled. */
-const SAMPLE_INTERVAL_MS = sampleSize({ test: 5_000, soak: 500 })
+const SAMPLE_INTERVAL_MS = byTier({ test: 5_000, soak: 500 })
 
 describe.each(Object.keys(missions))('%s in two languages', id => {
   const english = missions[id]!

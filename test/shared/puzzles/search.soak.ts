@@ -4,11 +4,12 @@ import { describe, expect, test } from 'vitest'
 import { encodeMove } from '#shared/puzzles/moves.ts'
 import { drawAttack } from '#shared/puzzles/picture.ts'
 import { isOffered, runAttack } from '#shared/puzzles/run.ts'
+import { soakCases } from '../../helpers/sample-sizes.ts'
 import { findDisagreements } from './disagreements.ts'
 import { puzzleCases } from './games.ts'
 import { findAllWins, findShortestAttacks } from './solver.ts'
 
-describe.each(puzzleCases)('the puzzle $id', ({ game, fixed, previous }) => {
+describe.each(soakCases(puzzleCases, 12))('the puzzle $id', ({ game, fixed, previous }) => {
   const { attack, budget } = game.puzzle
 
   test('has no shorter attack than the stored one', () =>

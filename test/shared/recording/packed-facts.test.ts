@@ -5,7 +5,7 @@ import type { PackedFact } from '#shared/recording/packed-facts.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { sampleSize } from '../../helpers/sample-sizes.ts'
+import { byTier } from '../../helpers/sample-sizes.ts'
 import { sampleMissions } from '../../helpers/missions.ts'
 import { packFacts } from './pack-facts.ts'
 
@@ -33,7 +33,7 @@ test.each(sampleMissions('replicated-log'))(
 )
 
 test('the packed size of a fact stays constant while a log grows', { tags: 'slow' }, () => {
-  const facts = factsOfRound(missions['logical-clocks'] as Mission, sampleSize({ test: 20, soak: 50 }), 'none')
+  const facts = factsOfRound(missions['logical-clocks'] as Mission, byTier({ test: 20, soak: 50 }), 'none')
   const third = Math.floor(facts.length / 3)
   const bytes = (slice: readonly PackedFact[]): number => JSON.stringify(slice).length / slice.length
   const packed = packFacts(facts)

@@ -8,6 +8,7 @@ export type Outcome = 'passed' | 'failed' | 'stopped'
 
 /** What `runInTurns` needs. */
 export interface Schedule {
+  /** Files that have never run start in this order. */
   files: readonly string[]
   lastRuns: LastRuns
   /** The number of files that run at once. */
@@ -35,7 +36,7 @@ export async function runInTurns({
   save,
 }: Schedule): Promise<Map<string, Outcome | 'too long'>> {
   const record = { ...lastRuns }
-  const queue = files.toSorted((a, b) => (record[a] ?? 0) - (record[b] ?? 0) || a.localeCompare(b)).entries()
+  const queue = files.toSorted((a, b) => (record[a] ?? 0) - (record[b] ?? 0)).entries()
   const outcomes = new Map<string, Outcome | 'too long'>()
 
   async function work(): Promise<void> {

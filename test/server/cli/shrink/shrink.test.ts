@@ -17,7 +17,7 @@ import {
 import type { ShrinkResult } from '#server/cli/shrink/shrink.ts'
 import { playFuzzed } from '../../../shared/sim/fuzz.ts'
 import { failuresOf, firstFailing, randomFaultRun, shrinkErrors } from './failing-runs.ts'
-import { sampleCases, sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
+import { byTier, sampleCases, sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 
 const election = missions['election'] as Mission
 const fullBudget = { runsMax: SHRINK_RUNS_MAX }
@@ -140,7 +140,7 @@ test('shrinks runs of every cluster size and many seeds correctly', { tags: 'slo
 test('shrinks runs with random student actions, seat changes and level changes', { tags: 'slow' }, () => {
   // About one round in five has a violation, and which ones depends on the fault registry. Continue with further seeds
   // until enough rounds have been shrunk.
-  const roundsMin = sampleSize({ test: 2, soak: 26 })
+  const roundsMin = byTier({ test: 2, soak: 26 })
   let shrunkCount = 0
   for (const [index, seed] of seedsUpTo(100, [21]).entries()) {
     if (index >= roundsMin && shrunkCount > 5) break

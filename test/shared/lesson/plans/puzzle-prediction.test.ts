@@ -5,13 +5,13 @@ import { encodeMove } from '#shared/puzzles/moves.ts'
 import { drawAttack } from '#shared/puzzles/picture.ts'
 import { puzzles } from '#shared/puzzles/registry.ts'
 import type { SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
-import { sampleSize } from '../../../helpers/sample-sizes.ts'
+import { byTier } from '../../../helpers/sample-sizes.ts'
 import { attackOf, gameWith } from '../../puzzles/games.ts'
 import { findAllWins } from '../../puzzles/solver.ts'
 
 const DROP_TO_B = 'drop A>B store A1 #1'
 const DROP_TO_C = 'drop A>C store A1 #1'
-const TRIES_ALL_SHORTEST_WINS = sampleSize({ test: 0, soak: 1 }) > 0
+const TRIES_ALL_SHORTEST_WINS = byTier({ test: false, soak: true })
 
 async function predict(id: string, codes?: readonly string[], seed = 1) {
   const games = (await loadPuzzleGames(id))!

@@ -4,12 +4,12 @@ import { firstLesson } from '#shared/lesson/plans/presets.ts'
 import { faultPlanFor } from '#shared/lesson/plans/transitions.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { sampleSize } from '../../../helpers/sample-sizes.ts'
+import { byTier } from '../../../helpers/sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 
 const NODES = 5
 const CLUSTERS = 10
-const CONTROL_CLUSTERS = sampleSize({ test: 3, soak: CLUSTERS })
+const CONTROL_CLUSTERS = byTier({ test: 3, soak: CLUSTERS })
 
 /** Counts the clusters in which a client sees a violation, if one student in each plays `strategy` at a human pace. */
 function countClustersWithWrongReplies(strategy: string, faults: LessonFaults, count = CLUSTERS): number {

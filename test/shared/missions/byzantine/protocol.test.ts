@@ -17,7 +17,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { tierOf } from '../../../helpers/missions.ts'
-import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
+import { byTier, sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { violationErrors } from '../../invariants/contract.ts'
 import { runMission } from '../../invariants/missions.ts'
 import { violationTextErrors } from '../violation-text.ts'
@@ -79,7 +79,7 @@ function violationsOfEveryPlan(nodes: number, position?: string) {
 }
 
 describe('one traitor', tierOf(mission), () => {
-  test.each([4, 5, 6, 7].slice(0, sampleSize({ test: 2, soak: 4 })))('cannot split %i generals with any plan', nodes =>
+  test.each([4, 5, 6, 7].slice(0, byTier({ test: 2, soak: 4 })))('cannot split %i generals with any plan', nodes =>
     expect(violationsOfEveryPlan(nodes)).toEqual([]),
   )
 

@@ -11,7 +11,7 @@ import { extractInterpolatedValues, findEnglishWord } from '../../../helpers/eng
 import { inLanguage } from '../../../helpers/in-language.ts'
 import { memoize } from '../../../helpers/memoize.ts'
 import { thresholds } from '../../../helpers/missions.ts'
-import { sampleSize } from '../../../helpers/sample-sizes.ts'
+import { byTier } from '../../../helpers/sample-sizes.ts'
 import { contractErrors } from '../../invariants/contract.ts'
 import type { RunFacts } from '../../invariants/scripted-run.ts'
 import { possibleFactKinds } from '../fact-kinds.ts'
@@ -22,7 +22,7 @@ import type { RoundSet } from './round-set.ts'
 import { linearizabilityOf, reproCommand } from './rounds.ts'
 
 /** One round in this many also checks the invariants that were not violated. */
-const FULL_CHECK_INTERVAL = sampleSize({ test: 4, soak: 20 })
+const FULL_CHECK_INTERVAL = byTier({ test: 4, soak: 20 })
 
 /**
  * Returns a run's errors against the invariant contract. For an invariant that was not violated, only its state can be
@@ -72,7 +72,7 @@ export function findUnexercised(mission: Mission, plan: HeadlessOptions, { facts
 }
 
 /** How many facts of one kind, with one kind of message or action, are described in each round. */
-const SIMILAR_FACTS_MAX = sampleSize({ test: 40, soak: Infinity })
+const SIMILAR_FACTS_MAX = byTier({ test: 40, soak: Infinity })
 
 /** Returns every violation and rare fact of a round, and an even sample of the others. */
 function sampleFacts(facts: readonly Fact[]): Fact[] {

@@ -7,10 +7,10 @@ import { add, correctVerdict, merge, nextTag, remove, tagName } from '#shared/mi
 import type { Difference, ItemState, Verdict } from '#shared/missions/crdt/or-set.ts'
 import { NEVER_ADDED } from '#shared/missions/crdt/state.ts'
 import { tierOf } from '../../../helpers/missions.ts'
-import { sampleSize } from '../../../helpers/sample-sizes.ts'
+import { byTier } from '../../../helpers/sample-sizes.ts'
 
 const NODES = ['A', 'B', 'C']
-const STEPS = sampleSize({ test: 4, soak: 6 })
+const STEPS = byTier({ test: 4, soak: 6 })
 
 interface Update {
   isAdd: boolean

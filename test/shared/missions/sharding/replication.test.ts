@@ -10,7 +10,7 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ReplyCounts } from '#shared/sim/model/view/screen.ts'
 import { tierOf } from '../../../helpers/missions.ts'
-import { sampleSize } from '../../../helpers/sample-sizes.ts'
+import { byTier } from '../../../helpers/sample-sizes.ts'
 import { playWithStudents } from '../../review/debrief/students.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { playTestRound, recordTestRound } from '../test-rounds.ts'
@@ -20,7 +20,7 @@ const replication = await sharding.play.counterfactual!.load()
 const plan: HeadlessOptions = {
   seed: 1,
   nodes: 5,
-  durationMs: sampleSize({ test: 150_000, soak: 300_000 }),
+  durationMs: byTier({ test: 150_000, soak: 300_000 }),
   rules: 'good',
   chaos: 'default',
 }

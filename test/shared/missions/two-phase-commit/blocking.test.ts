@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { encodeMove } from '#shared/puzzles/moves.ts'
 import { AttackedSimulation } from '#shared/puzzles/run.ts'
 import { memoize } from '../../../helpers/memoize.ts'
-import { sampleSize } from '../../../helpers/sample-sizes.ts'
+import { byTier } from '../../../helpers/sample-sizes.ts'
 import { attackOf, gameWith } from '../../puzzles/games.ts'
 import { findAllWins } from '../../puzzles/solver.ts'
 
@@ -12,7 +12,7 @@ const LONG_RUN_MS = 100_000
 const game = gameWith('in-doubt', { invariant: 'atomicity' })
 
 const wins = memoize(() =>
-  [...findAllWins(game, sampleSize({ test: 1, soak: game.puzzle.budget }))].map(({ attack }) => ({
+  [...findAllWins(game, byTier({ test: 1, soak: game.puzzle.budget }))].map(({ attack }) => ({
     moves: attack.map(encodeMove).join(', '),
     ...new AttackedSimulation(game, attack).runUntil(LONG_RUN_MS).toRun(),
   })),

@@ -22,7 +22,7 @@ import {
   stateAt,
   queueDepthAt,
 } from './brute-force.ts'
-import { sampleCases, sampleSize } from '../../../helpers/sample-sizes.ts'
+import { byTier, sampleCases } from '../../../helpers/sample-sizes.ts'
 import { describeEachMission, sampleMissions } from '../../../helpers/missions.ts'
 import { replay } from '../../../helpers/recordings.ts'
 import { recordTestRound } from '../../missions/test-rounds.ts'
@@ -37,7 +37,7 @@ const ROUNDS = sampleCases(
 )
 
 /** Short, because the brute-force reference takes quadratic time. */
-const MINUTES = sampleSize({ test: 2, soak: 3 })
+const MINUTES = byTier({ test: 2, soak: 3 })
 
 function playAndReport(
   id: string,

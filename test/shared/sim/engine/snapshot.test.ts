@@ -6,7 +6,7 @@ import type { Self } from '#shared/sim/model/types.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import { cloneChanges, cloneJson } from '#shared/util/json.ts'
 import { describeEachMission } from '../../../helpers/missions.ts'
-import { sampleSize } from '../../../helpers/sample-sizes.ts'
+import { byTier } from '../../../helpers/sample-sizes.ts'
 import { answerCarelessly, runDecisionCards, settingsOf } from '../../missions/card-students.ts'
 
 describe('cloneChanges', () => {
@@ -55,7 +55,7 @@ describe("a node's snapshot", () => {
         seed: 1,
         stage: 'guided',
         strategy: answerCarelessly(20),
-        untilMs: sampleSize({ test: 60_000, soak: 180_000 }),
+        untilMs: byTier({ test: 60_000, soak: 180_000 }),
         extraSteps: [{ do: 'fault', atMs: 30_000, type: 'crash', params: { nodes: ['A'] }, durationMs: 5_000 }],
         onFact({ node }, sim) {
           const seat = sim.ids.indexOf(node ?? 'A')
