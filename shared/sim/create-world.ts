@@ -218,7 +218,7 @@ export function createWorld(mission: MissionModel, seed: Seed, settings: Setting
   for (let client = 0; client < clientCount; client++) {
     // Clients start their round-robin evenly spread over the nodes, so that every node soon gets a request.
     const roundRobinIndex = firstSeat + Math.floor((client * settings.nodes) / clientCount)
-    world.clients.push({ n: 0, lastFact: -1, preferredSeat: null, roundRobinIndex, history: [], pending: null })
+    world.clients.push({ n: 0, lastFact: -1, roundRobinIndex, history: [], pending: null })
     if (workload.script !== undefined) {
       schedule({ world }, 0, { kind: 'run-script', client })
       continue

@@ -25,8 +25,6 @@ export interface RandomClients<S extends MissionTypes> {
   schedule?(client: number, nodes: number, level: Level): { firstAtMs: number; periodMs: number } | null
   /** Returns the seat to which a client sends all its requests. Absent or null: it contacts the nodes in turn. */
   homeSeat?(client: number, nodes: number, level: Level, roles: Roles): number | null
-  /** The chance that a client that has tried every node returns to the last one that answered. Default: 0. */
-  stickyPercent?: number
   /**
    * Returns a client's `n`-th operation. `session` is the latest non-null result of `sessionFrom`. `timings` holds the
    * current cluster-wide parameters. `roles` is empty in a mission without roles. `sharedRng` gives all clients the

@@ -219,12 +219,7 @@ export interface SimulatedClient {
   n: number
   /** The last fact of its session, which happens before its next request, or -1 if there is none. */
   lastFact: FactNo
-  /** The seat that it may return to, from its last reply or redirect, or null. */
-  preferredSeat: number | null
-  /**
-   * The round-robin counter. Modulo the number of nodes that clients contact, it selects the next node, unless the
-   * client returns to `preferredSeat`.
-   */
+  /** The round-robin counter. Modulo the number of nodes that clients contact, it selects the next node. */
   roundRobinIndex: number
   /** Its latest requests that have ended, oldest first. */
   history: FinishedRequest[]

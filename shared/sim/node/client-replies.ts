@@ -108,7 +108,6 @@ export function abandonRequest(run: Run, request: RequestId, seat: number, becau
   const state = run.world.clients[client] as SimulatedClient
   const before = state.lastFact < 0 ? [] : [state.lastFact]
   emitGlobal(run, { kind: 'unreachable', request, client, to: run.ids[seat] as NodeId }, because, before)
-  state.preferredSeat = null
   finishRequest(run, client)
 }
 
@@ -136,14 +135,12 @@ export function sendToClient(run: Run, seat: number, out: Exclude<OutgoingMessag
       reply: out.reply,
       tookMs: run.world.nowMs - pending.startedMs,
     })
-    state.preferredSeat = seat
     const session = run.mission.workload.sessionFrom?.(out.reply) ?? null
     if (session !== null) state.session = session
     finishRequest(run, client, out.reply)
     return
   }
   state.lastFact = emitAtNode(run, node, { ...common, kind: 'redirected', to: run.ids[out.to] as NodeId })
-  state.preferredSeat = out.to
   pending.seat = null
   pending.localNumber = null
   pending.hop++

@@ -1,8 +1,7 @@
 // Simulated clients. Each sends one request at a time, follows redirects, waits for the reply until its deadline, and
-// pauses before the next request. A client first tries every node once. After that it returns to the node that last
-// answered with probability `stickyPercent`, and otherwise continues round-robin. Fully sticky clients would never
-// notice a stale leader, and a random choice would leave some nodes without a request for minutes. A
-// mission may instead script every request; see `ScriptedClients`.
+// pauses before the next request. A client contacts the nodes round-robin: one that stayed with a node would never
+// notice a stale leader, and a random choice would leave some nodes without a request for minutes. A mission may
+// instead script every request; see `ScriptedClients`.
 
 import { requestIdOf } from '../model/clients.ts'
 import {
@@ -34,7 +33,7 @@ function contactSeats({ ids, mission, cluster, seatById }: Run): readonly number
     : contactNodes(cluster.roles ?? {}).flatMap(id => seatById.get(id) ?? [])
 }
 
-/** Draws a request for the client's home seat, the node that last answered or the next in turn. */
+/** Draws a request for the client's home seat, or else for the next node in turn. */
 function drawRequest(run: Run, client: number, state: SimulatedClient): NextRequest {
   const { workload } = run.mission
   assert(workload.script === undefined, 'a scripted client draws no requests')
@@ -43,16 +42,12 @@ function drawRequest(run: Run, client: number, state: SimulatedClient): NextRequ
   const roles = run.cluster.roles ?? {}
   const rng = clientRng(run, client)
   const seats = contactSeats(run)
-  const isSticky = n > seats.length && rng.between('sticky', String(n), 1, 100) <= (workload.stickyPercent ?? 0)
-  // The round-robin position depends only on the random draws, so it advances identically in a fork.
-  const roundRobinIndex = isSticky ? state.roundRobinIndex : state.roundRobinIndex++
+  // The round-robin position does not depend on the replies, so it advances identically in a fork.
+  const roundRobinIndex = state.roundRobinIndex++
   const first = n === 1 ? findStartPosition(run.mission, settings.position)?.firstRequests?.[client] : undefined
   if (first !== undefined) return first
   const seat =
-    workload.homeSeat?.(client, run.ids.length, settings.level, roles) ??
-    (isSticky ? state.preferredSeat : null) ??
-    seats[roundRobinIndex % seats.length] ??
-    0
+    workload.homeSeat?.(client, run.ids.length, settings.level, roles) ?? seats[roundRobinIndex % seats.length] ?? 0
   const { timings } = nodeAt(run, 0).self
   return {
     node: run.ids[seat] as NodeId,
@@ -85,7 +80,7 @@ export function startRequest(run: Run, client: number, scripted: NextRequest | u
   deliverRequest(run, client, n, run.ids.indexOf(node))
 }
 
-/** Delivers a request to a node. If the node is down or full, the client gives up and tries another node next time. */
+/** Delivers a request to a node. If the node is down or full, the client gives up. */
 export function deliverRequest(run: Run, client: number, n: number, seat: number, fromBacklog = false): void {
   const state = run.world.clients[client] as SimulatedClient
   const pending = state.pending
@@ -157,7 +152,6 @@ export function expireRequest(run: Run, client: number, n: number): void {
     const before = startFact === null ? [] : [startFact]
     emitGlobal(run, { kind: 'expired', request: requestIdOf(client, n), client, local: null }, [], before)
   }
-  state.preferredSeat = null
   finishRequest(run, client)
 }
 

@@ -16,7 +16,7 @@ const all = { key: null }
 const { jepsen } = exportFormats
 
 const seeds = Array.from({ length: 30 }, (_, index) => index + 1)
-const text = exportText(jepsen.write(randomRound(shop, 3, 60_000), all))
+const text = exportText(jepsen.write(randomRound(shop, 4, 60_000), all))
 const lines = text.trimEnd().split('\n')
 const parsedOps = lines.map(readEdn).map(item => item as Map<string, Edn>)
 const typeOf = (op: Map<string, Edn>): string => (op.get(':type') as Keyword).name
@@ -164,7 +164,7 @@ describe('Jepsen export satisfies jepsen.history and Knossos', () => {
 
 describe('Jepsen export contents', () => {
   test('marks a compare-and-set as ok if it matched, and as failed otherwise', () => {
-    const round = randomRound(shop, 3, 60_000)
+    const round = randomRound(shop, 4, 60_000)
     const swapped = round.facts.flatMap(fact =>
       fact.kind === 'replied' && fact.reply.kind === 'swapped'
         ? [(fact.reply as unknown as { done: boolean }).done]
@@ -314,7 +314,7 @@ describe('Jepsen export contents', () => {
   ])('%s', (_what, model, init, operation, expected) => expect(linesOf(model, init, [operation])).toEqual(expected))
 
   test('exports the same operations for one key as the full export has for it', () => {
-    const round = randomRound(shop, 3, 60_000)
+    const round = randomRound(shop, 4, 60_000)
     const shape = (op: Map<string, Edn>, value: Edn): string =>
       `${typeOf(op)} ${ednText(op.get(':f') ?? null)} ${ednText(value)} ${String(op.get(':time'))}`
     const clients = (ops: Map<string, Edn>[]): Map<string, Edn>[] =>

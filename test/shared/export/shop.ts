@@ -142,7 +142,6 @@ const overrides: MissionOverrides<Shop> = {
     thinkTimeMs: () => [200, 900],
     deadlineMs: 3_000,
     redirectMs: 50,
-    stickyPercent: 50,
     operation: defaultOperation,
     history: {
       model: 'cas-register',

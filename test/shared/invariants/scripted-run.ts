@@ -111,7 +111,6 @@ function scriptedMission(
       thinkTimeMs: () => [1_000, 1_000],
       deadlineMs: 3_600_000,
       redirectMs: 50,
-      stickyPercent: 100,
       operation: (client, n) => ({ kind: 'asks', payload: requests[client]?.[n - 1] ?? null }),
     },
     setup: {

@@ -76,7 +76,6 @@ export const probe: Mission<Probe> = {
     findAnomaly: () => null,
     guarantee: { name: '', invariants: [] },
     redirectMs: 50,
-    stickyPercent: 100,
     operation: (_client, n) => ({ kind: 'ask', n }),
   },
   setup: {

@@ -355,7 +355,6 @@ function replicatedRegister(primary: boolean): Mission {
     workload: {
       clientCount: () => 4,
       thinkTimeMs: () => [500, 2_000],
-      stickyPercent: 0,
       operation: (client, n, rng) =>
         ({ kind: 'ask', put: rng.between('put', String(n), 0, 1) * (100 * n + client) }) as unknown as {
           kind: string

@@ -49,7 +49,7 @@ describe('a cluster', () => {
 
   test('receives requests at the nodes that the mission names, or at all by default', () => {
     const contactedNodes = (contactNodes?: Mission['workload']['contactNodes']) => {
-      const workload = { stickyPercent: 0, ...(contactNodes === undefined ? {} : { contactNodes }) }
+      const workload = contactNodes === undefined ? {} : { contactNodes }
       const harness = createHarness({
         hasClients: true,
         mission: { setup: { assignRoles: cast }, workload },

@@ -4,10 +4,7 @@ import type { ScriptContext, ScriptedRequest } from '#shared/sim/model/workload.
 import { createHarness } from '../probe.ts'
 import type { Harness, MissionOverrides } from '../probe.ts'
 
-/**
- * The probe's client sends a request one second after the last one ended, and times out after 5 s. Once it has tried
- * every node, it returns to the one that last answered.
- */
+/** The probe's client sends a request one second after the last one ended, and times out after 5 s. */
 const lastRequest = (harness: Harness): string => {
   const fact = harness.factsOfKind('requested').at(-1)
   if (fact === undefined) throw new Error('nobody asked')
@@ -23,13 +20,13 @@ test('an unanswered request expires exactly at its deadline and is removed from 
   expect(harness.sim.world.nodes.map(node => node.self.requests.length)).toEqual([0, 0, 0])
 })
 
-test('a reply ends the request, and after trying every node the client stays with the last', () => {
+test('a reply ends the request, and the client goes on to the next node', () => {
   const harness = createHarness({ hasClients: true, player: 'bot' })
   harness.sim.runUntil(60_000)
   const replied = harness.factsOfKind('replied')
   expect(replied.length).toBeGreaterThan(10)
   expect(new Set(replied.slice(0, 3).map(fact => fact.node))).toEqual(new Set(harness.sim.ids))
-  expect(new Set(replied.slice(2).map(fact => fact.node)).size).toBe(1)
+  expect(replied.slice(3).map(fact => fact.node)).toEqual(replied.slice(0, -3).map(fact => fact.node))
   expect(replied.every(fact => fact.tookMs === 0)).toBe(true)
   expect(harness.factsOfKind('expired')).toEqual([])
   expect(new Set(replied.map(fact => fact.request)).size).toBe(replied.length)
@@ -37,21 +34,13 @@ test('a reply ends the request, and after trying every node the client stays wit
 
 test('the round-robin order does not depend on whether requests were answered', () => {
   const request = (player: 'bot' | 'student'): string[] => {
-    const harness = createHarness({
-      hasClients: true,
-      player,
-      nodes: 5,
-      mission: { workload: { stickyPercent: 50 } },
-    })
+    const harness = createHarness({ hasClients: true, player, nodes: 5 })
     harness.sim.runUntil(300_000)
     return harness.factsOfKind('requested').map(({ node }) => node)
   }
   const [answered, ignored] = [request('bot'), request('student')]
-  const both = Math.min(answered.length, ignored.length)
-  expect(both).toBeGreaterThan(40)
-  const moved = Array.from({ length: both }, (_, n) => n).filter(n => answered[n] !== answered[n - 1])
-  expect(moved.map(n => answered[n])).toEqual(moved.map(n => ignored[n]))
-  expect(answered.filter((node, n) => node === answered[n - 1]).length).toBeGreaterThan(both / 4)
+  expect(ignored.length).toBeGreaterThan(40)
+  expect(answered.slice(0, ignored.length)).toEqual(ignored)
 })
 
 test('a reply that waits for an fsync beyond the deadline is never delivered', () => {
@@ -333,17 +322,6 @@ describe('a client of node A that sends its first request at 1 s', () => {
       expect(factsOfKind('complaint-received')).toMatchObject([{ wasServedHere: false }])
     })
   })
-})
-
-test.each([
-  ['crash', 'unreachable'],
-  ['pause', 'expired'],
-] as const)('a client leaves its preferred node after a %s has cost it one request', (type, failure) => {
-  const { sim, fault, factsOfKind } = createHarness({ hasClients: true, player: 'bot' })
-  sim.runUntil(5_500)
-  fault(5_500, 'f', type, { nodes: [factsOfKind('replied').at(-1)?.node ?? ''] }, 30_000)
-  sim.runUntil(30_000)
-  expect(factsOfKind(failure)).toHaveLength(1)
 })
 
 describe('a scripted client', () => {
