@@ -15,5 +15,3 @@ export const workloads = {
   'pn-counter': pnCounter,
   'lin-kv': linKv,
 } satisfies Record<string, Workload>
-
-export type WorkloadId = keyof typeof workloads

@@ -7,13 +7,6 @@ import type { ConceptCardShape } from './picture.ts'
 import type { ConceptCardTable } from './table.ts'
 import { comparisonTable } from './table.ts'
 
-/**
- * Maximum characters in a line of a card's main idea, and in its question, so that the back row can read them when
- * projected.
- */
-export const IDEA_LENGTH_MAX = 48
-export const CONCEPT_CARD_QUESTION_LENGTH_MAX = 72
-
 /** The multiple-choice form of a card's question. */
 interface Vote {
   /** Two to four options. */

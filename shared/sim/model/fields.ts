@@ -23,7 +23,6 @@ export const messageField = (...kinds: string[]): Field => ({ type: 'message', k
 export const requestField = (): Field => ({ type: 'request' })
 export const peerField = (): Field => ({ type: 'peer' })
 export const durableField = (): Field => ({ type: 'durable' })
-export const choiceField = (label: string, options: readonly string[]): Field => ({ type: 'choice', options, label })
 /** Declares an integer from `min` to `max`, inclusive. */
 export const integerField = (
   label: string,

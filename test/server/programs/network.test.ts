@@ -10,9 +10,9 @@ import type { Body } from '#server/programs/protocol.ts'
 import { scheduleFaults } from '#server/programs/schedule.ts'
 import type { ProgramFault } from '#server/programs/schedule.ts'
 import { workloads } from '#server/programs/workloads/index.ts'
-import type { WorkloadId } from '#server/programs/workloads/index.ts'
 import type { Json } from '#shared/util/json.ts'
 import { FINAL_MS, historyOf, served } from './histories.ts'
+import type { WorkloadId } from './programs.ts'
 
 const ids = ['n0', 'n1', 'n2']
 let clock: RunClock

@@ -6,11 +6,12 @@ import type { RunSettings } from '#server/programs/cluster.ts'
 import type { Timing } from '#server/programs/limits.ts'
 import { runProgram } from '#server/programs/run.ts'
 import { workloads } from '#server/programs/workloads/index.ts'
-import type { WorkloadId } from '#server/programs/workloads/index.ts'
 import { STARTERS } from '#shared/lesson/exercises.ts'
 import type { StarterLanguage } from '#shared/lesson/exercises.ts'
 import { temporaryFolder } from '../../helpers/cleanup.ts'
 import { REPO_ROOT } from '../../helpers/repo-root.ts'
+
+export type WorkloadId = keyof typeof workloads
 
 /** Returns the command of a starter to which `code` has been added. */
 export function starterWith(code: string, language: StarterLanguage = 'javascript'): string[] {

@@ -5,7 +5,7 @@ import type { Extractor } from '#shared/invariants/common/extractors.ts'
 import type { Invariant, InvariantCheck, ClusterInfo } from '#shared/sim/model/invariant.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
-import { choiceField, durableField, peerField, requestField } from '#shared/sim/model/fields.ts'
+import { durableField, peerField, requestField } from '#shared/sim/model/fields.ts'
 import type { Input, RecordedAction } from '#shared/sim/model/inputs.ts'
 import type { MissionModel } from '#shared/sim/model/mission-model.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
@@ -102,7 +102,7 @@ function scriptedMission(
   options: ScriptOptions = {},
 ): MissionModel {
   const { requests = [], timings = {}, latencyMs = 100 } = options
-  const text = choiceField('Text', textsOf(steps))
+  const text = { type: 'choice', label: 'Text', options: textsOf(steps) } as const
   const mission: MissionModel<ScriptedShape> = {
     id: 'puppets',
     version: 1,

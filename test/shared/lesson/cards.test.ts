@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { missionsIn } from '../missions/spanish-missions.ts'
-import { CONCEPT_CARD_QUESTION_LENGTH_MAX, IDEA_LENGTH_MAX, getConceptCard } from '#shared/lesson/cards/card.ts'
+import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { pictureOf } from '#shared/lesson/cards/deck/pictures.ts'
 import { CONCEPT_CARD_IDS, isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
@@ -18,6 +18,10 @@ import { textsIn as cardsIn } from '#text/lesson/cards'
 import { textsIn as lessonTermsIn } from '#text/lesson/glossary'
 import { textsIn as readingIn } from '#text/lesson/reading'
 import { REPO_ROOT } from '../../helpers/repo-root.ts'
+
+/** The most characters in a line of a card's idea, and in its question, that the back row can read when projected. */
+const IDEA_LENGTH_MAX = 48
+const QUESTION_LENGTH_MAX = 72
 
 function glossaryIn(language: 'en' | 'es') {
   const missionGlossaries = Object.values(missionsIn[language]).map(({ id, lesson }) => [id, lesson.glossary])
@@ -50,9 +54,7 @@ describe.each(['en', 'es'] as const)('concept cards in %s', language => {
     expect(
       all.flatMap(({ idea }) => idea).filter(line => line.length > IDEA_LENGTH_MAX || line.split(' ').length > 12),
     ).toEqual([])
-    expect(
-      all.map(({ question }) => question).filter(question => question.length > CONCEPT_CARD_QUESTION_LENGTH_MAX),
-    ).toEqual([])
+    expect(all.map(({ question }) => question).filter(question => question.length > QUESTION_LENGTH_MAX)).toEqual([])
   })
 
   test('each vote has two to four distinct, short options and a valid correct one', () => {

@@ -1,11 +1,4 @@
-import {
-  choiceField,
-  durableField,
-  integerField,
-  messageField,
-  peerField,
-  requestField,
-} from '#shared/sim/model/fields.ts'
+import { durableField, integerField, messageField, peerField, requestField } from '#shared/sim/model/fields.ts'
 import { faults } from '#shared/faults/index.ts'
 import type { Level, MissionTypes, PlayedBy, Seed, Settings } from '#shared/sim/model/types.ts'
 import type { MissionWorkload } from '#shared/sim/model/workload.ts'
@@ -93,7 +86,7 @@ export const probe: Mission<Probe> = {
     },
     actions: {
       say: {
-        fields: { to: peerField(), text: choiceField('Text', ['x', 'y', 'z', 're']) },
+        fields: { to: peerField(), text: { type: 'choice', label: 'Text', options: ['x', 'y', 'z', 're'] } },
         label: () => 'Say',
         isOffered: () => true,
         perform: (_self, action, out) => out.send(action.to, { kind: 'note', text: action.text }),
