@@ -2,7 +2,7 @@ import type { OperationStatus } from '#shared/consistency/history.ts'
 import type { RunClock } from './clock.ts'
 import { excerpt, RunFailure } from './failure.ts'
 import type { Message, Network } from './network.ts'
-import { DEFINITE_ERRORS, parseBody } from './protocol.ts'
+import { DEFINITE_ERRORS, parseMessage } from './protocol.ts'
 import type { Body } from './protocol.ts'
 
 /** A client's request that has ended, with or without a reply. */
@@ -84,7 +84,7 @@ export class Client {
   private receive({ id, from, line }: Message): void {
     const malformed = (advice: string): RunFailure =>
       new RunFailure('malformed-reply', `${from} sent a client \`${excerpt(line)}\`. ${advice}`, from)
-    const body = parseBody(from, line)
+    const { body } = parseMessage(from, line)
     const inReplyTo = body['in_reply_to']
     if (typeof inReplyTo !== 'number' || inReplyTo < 1 || inReplyTo > this.messageId)
       throw malformed('Send clients only replies, with the msg_id of their request as in_reply_to.')

@@ -14,7 +14,7 @@ import type { RunClock } from './clock.ts'
 import { excerpt, RunFailure } from './failure.ts'
 import type { FailureCode } from './failure.ts'
 import { BYTES_MAX, LINES_MAX, MEGABYTE, UNREAD_BYTES_MAX } from './limits.ts'
-import { parseBody, parseEnvelope } from './protocol.ts'
+import { parseEnvelope, parseMessage } from './protocol.ts'
 import type { Body } from './protocol.ts'
 import type { AppliedFault } from './schedule.ts'
 import { createServices } from './services.ts'
@@ -192,9 +192,8 @@ export class Network {
 
   private answer(service: Service, message: Message): void {
     const { from, to, line } = message
-    const request = parseBody(from, line)
+    const { src, body: request } = parseMessage(from, line)
     // A node can forward a request, and the reply then goes to the original sender.
-    const { src } = parseEnvelope(from, line)
     const receiver = this.clients.has(src) || this.options.ids.includes(src) ? src : from
     const { reply, missedId = -1 } = service(message, request)
     message.handled = {

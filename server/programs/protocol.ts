@@ -20,8 +20,8 @@ export const DEFINITE_ERRORS: ReadonlySet<Json | undefined> = new Set([1, 10, 11
 
 const TYPE_LENGTH_MAX = 24
 
-/** Reads the addresses of a line that `node` has printed, and its type as a label. Throws `RunFailure` if it is bad. */
-export function parseEnvelope(node: string, line: string): { src: string; dest: string; type: string } {
+/** Reads the `dest` of a line that `node` has printed, and its type as a label. Throws `RunFailure` if it is bad. */
+export function parseEnvelope(node: string, line: string): { dest: string; type: string } {
   let message: Json
   try {
     message = JSON.parse(line) as Json
@@ -42,7 +42,7 @@ export function parseEnvelope(node: string, line: string): { src: string; dest: 
       `${node} printed \`${excerpt(line)}\`. Give each message the strings src and dest and a body, and print logs to stderr.`,
       node,
     )
-  return { src, dest, type: isBody(body) ? excerpt(body.type, TYPE_LENGTH_MAX) : 'message' }
+  return { dest, type: isBody(body) ? excerpt(body.type, TYPE_LENGTH_MAX) : 'message' }
 }
 
 const isBody = (value: Json | undefined): value is Body => isObject(value) && typeof value['type'] === 'string'
@@ -53,20 +53,22 @@ const isDeeperThan = (value: Json | undefined, depth: number): boolean =>
   (depth === 0 || Object.values(value).some(item => isDeeperThan(item, depth - 1)))
 
 /**
- * Reads the body of a line that has passed `parseEnvelope`. A number that a double would round, such as a 64-bit id,
- * becomes an `ednLiteral`, which `jsonKey` compares and `formatJson` prints digit by digit. Throws `RunFailure` if the
- * body has no type or is nested too deeply.
+ * Reads the `src` and the body of a line that has passed `parseEnvelope`. A number that a double would round, such as a
+ * 64-bit id, becomes an `ednLiteral`, which `jsonKey` compares and `formatJson` prints digit by digit. Throws
+ * `RunFailure` if the body has no type or is nested too deeply.
  */
-export function parseBody(node: string, line: string): Body {
+export function parseMessage(node: string, line: string): { src: string; body: Body } {
   const malformed = (advice: string): RunFailure =>
     new RunFailure('malformed-message', `${node} printed \`${excerpt(line)}\`. ${advice}`, node)
-  if (isDeeperThan(JSON.parse(line) as Json, DEPTH_MAX)) throw malformed(`Nest at most ${DEPTH_MAX} levels.`)
+  // The lossless parser is recursive, so a line that is too deep must not reach it.
+  const message = JSON.parse(line) as JsonObject & { src: string }
+  if (isDeeperThan(message, DEPTH_MAX)) throw malformed(`Nest at most ${DEPTH_MAX} levels.`)
   const { body } = parse(line, null, {
     parseNumber: text => (isSafeNumber(text) ? Number(text) : ednLiteral(text)),
     onDuplicateKey: ({ newValue }) => newValue,
   }) as JsonObject
   if (!isBody(body)) throw malformed('Make the body an object with a type.')
-  return body
+  return { src: message.src, body }
 }
 
 /** Formats a value of a message for a sentence. */

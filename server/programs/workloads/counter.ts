@@ -9,7 +9,7 @@ import { formatCount } from '../../cli/print.ts'
 import type { ClientRequest } from '../client.ts'
 import { isDuplicate } from '../network.ts'
 import type { Message } from '../network.ts'
-import { parseBody } from '../protocol.ts'
+import { parseMessage } from '../protocol.ts'
 import { numbersIn } from './trace.ts'
 import { crashesBetween, READ_EVERY_NODE, responderOf } from './workload.ts'
 import type { Evidence, RunHistory, Violation, Workload } from './workload.ts'
@@ -111,7 +111,7 @@ function matchStore({ messages }: RunHistory, read: ClientRequest, isSumIntact: 
 function matchRefusedCas({ messages }: RunHistory, acknowledged: readonly ClientRequest[]): Finding | null {
   const attempts = messages.filter(({ type, handled }) => type === 'cas' && handled)
   const byDelta = groupBy(attempts, message => {
-    const { from, to } = parseBody(message.from, message.line)
+    const { from, to } = parseMessage(message.from, message.line).body
     return typeof from === 'number' && typeof to === 'number' ? to - from : null
   })
   const isRefused = ({ handled }: Message): boolean => handled?.reply.type === 'error'
