@@ -148,7 +148,7 @@ export class ClassSession implements CommandContext {
       lost: why => this.stopServing(why),
     })
     this.seats = new Seats(this, config.gracePeriodMs, error => this.failures.reportBug('A seat', error))
-    this.roundLoader = new RoundLoader(this, this.rounds, config.memory, config.interruptedAtMs)
+    this.roundLoader = new RoundLoader(this, config.memory, config.interruptedAtMs)
   }
 
   get record(): ClassRecord {

@@ -128,6 +128,7 @@ interface Dependencies extends ClassContext, OwnedClass {
   readonly failures: FailureHandler
   readonly autoResume: AutoResume
   readonly scores: Scores
+  readonly rounds: RoundLifecycle
   /** Resolves once the existing log has been read, after which appending is safe. */
   loadLog(): Promise<void>
 }
@@ -139,7 +140,6 @@ interface Dependencies extends ClassContext, OwnedClass {
  */
 export class RoundLoader implements MemoryTenant {
   readonly #class: Dependencies
-  readonly #rounds: RoundLifecycle
   readonly #budget: MemoryBudget
   #state: LoadState = { is: 'stored' }
   #whyPaused: PauseReason = { code: 'paused-by-restart' }
@@ -149,10 +149,9 @@ export class RoundLoader implements MemoryTenant {
   readonly #interruptedAtMs: number
 
   /** `interruptedAtMs` is when the previous owner of the class last wrote to its log, on the class's clock. */
-  constructor(context: Dependencies, rounds: RoundLifecycle, budget: MemoryBudget, interruptedAtMs = -Infinity) {
+  constructor(context: Dependencies, budget: MemoryBudget, interruptedAtMs = -Infinity) {
     this.#interruptedAtMs = interruptedAtMs
     this.#class = context
-    this.#rounds = rounds
     this.#budget = budget
   }
 
@@ -173,7 +172,7 @@ export class RoundLoader implements MemoryTenant {
   get heapBytes(): number {
     const state = this.#state
     if (state.is === 'reading') return state.entriesBytes + (state.round?.heapBytes ?? 0)
-    return this.#rounds.isClosing ? 0 : (this.#rounds.current?.heapBytes ?? 0)
+    return this.#class.rounds.isClosing ? 0 : (this.#class.rounds.current?.heapBytes ?? 0)
   }
   get isInUse(): boolean {
     return !this.#class.connections.isEmpty && !this.#isFinished
@@ -208,7 +207,11 @@ export class RoundLoader implements MemoryTenant {
   check(): void {
     const state = this.#state
     const nowMs = this.#class.clock.now()
-    if (this.isInUse || this.#rounds.isClosing || this.#rounds.current?.instructorFeed.hasUnsentFacts === true)
+    if (
+      this.isInUse ||
+      this.#class.rounds.isClosing ||
+      this.#class.rounds.current?.instructorFeed.hasUnsentFacts === true
+    )
       this.#lastUsedMs = nowMs
     const unusedMs = nowMs - this.#lastUsedMs
     if (state.is !== 'held' && this.#displayedRound === null) this.#setState({ is: 'stored' })
@@ -254,7 +257,7 @@ export class RoundLoader implements MemoryTenant {
     } finally {
       this.#setState(before)
     }
-    this.#rounds.notifyEnded()
+    this.#class.rounds.notifyEnded()
     return null
   }
 
@@ -275,7 +278,7 @@ export class RoundLoader implements MemoryTenant {
 
   #unload(next: LoadState, why: PauseReason): void {
     if (this.#state.is === 'held') this.#whyPaused = why
-    this.#rounds.unload()
+    this.#class.rounds.unload()
     this.#setState(next)
   }
 
@@ -289,7 +292,7 @@ export class RoundLoader implements MemoryTenant {
         if (this.#state !== loading || error instanceof StoreError || error instanceof NotStoredError) throw error
         // This is a bug that would recur on every retry, so the class continues without the round.
         logger.error({ class: this.#class.id, err: error }, 'Failed to restore the round.')
-        this.#rounds.unload()
+        this.#class.rounds.unload()
         return this.#markUnreadable(playing, loading, 'round-closed-by-bug')
       })
       .catch((error: unknown) => {
@@ -314,12 +317,12 @@ export class RoundLoader implements MemoryTenant {
       for (const record of batch) loading.entriesBytes += estimateRecordBytes(record) * PARSED_PER_STORED
       for (const [cluster, { entries }] of logged.entries()) entries.push(...entriesOf(batch, playing.round, cluster))
     }
-    const { round, steps } = this.#rounds.create(playing, logged)
+    const { round, steps } = this.#class.rounds.create(playing, logged)
     loading.round = round
     await runInSlices(steps, signal)
     await runInSlices(context.scores.foldAhead(round), signal)
     signal.throwIfAborted()
-    this.#rounds.reactivate(round, logged)
+    this.#class.rounds.reactivate(round, logged)
     if (context.record.phase === 'round') this.#resumeOrExplain(logged)
     this.markLoaded()
   }
@@ -344,7 +347,7 @@ export class RoundLoader implements MemoryTenant {
         reason: { code, round: playing.roundNumber ?? playing.round, time: formatClock(endMs, 'mm:ss') },
         kind: 'warning',
       })
-      this.#rounds.notifyEnded()
+      this.#class.rounds.notifyEnded()
     }
     if (this.#state === loading) this.#setState({ is: 'unreadable', simVersions })
   }
