@@ -104,8 +104,7 @@ export class RoundLifecycle {
     }
     const { missionId: mission, level } = playing.setup
     const speed = missions[mission]?.setup.speed(level) ?? 1
-    let steps: Iterator<void> = [].values()
-    const round = new Round(logged, speed, initialPlanOf(playing), ports, restore => (steps = restore))
+    const { round, steps } = Round.restore(logged, speed, initialPlanOf(playing), ports)
     return { round, steps }
   }
 

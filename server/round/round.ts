@@ -1,6 +1,5 @@
 import type { PlayedBy, SeatReason, SimMs } from '#shared/sim/model/types.ts'
 import { assert } from '#shared/sim/model/assert.ts'
-import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { SentAction } from '#shared/seat/action.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
@@ -8,7 +7,7 @@ import { LoopShare } from '../infra/loop-share.ts'
 import { ignoreNotStored, NotStoredError, RoundLog } from './class-log.ts'
 import type { ClassLog, ClusterLog, IdempotencyKey } from './class-log.ts'
 import { Cluster } from './cluster/cluster.ts'
-import type { ClusterEvents, Replayer } from './cluster/cluster.ts'
+import type { ClusterEvents } from './cluster/cluster.ts'
 import type { InitialFaultPlan } from './cluster/planned-inputs.ts'
 import { ClusterPump } from './cluster-pump.ts'
 import { InstructorFeed, TICK_INTERVAL_MS } from './instructor-feed.ts'
@@ -78,16 +77,20 @@ export class Round {
   #speed: number
 
   /**
-   * Restores a round from its log, in the paused state. For a new round, the entries are empty. With a `replayer`, the
-   * round has its clusters only once all steps have run.
+   * Restores a round from its log, in the paused state. For a new round, the entries are empty. The round has its
+   * clusters only once all `steps` have run.
    */
-  constructor(
+  static restore(
     logged: readonly ClusterLog[],
     speed: number,
     plan: InitialFaultPlan,
     ports: RoundDependencies,
-    replayer: Replayer = runToCompletion,
-  ) {
+  ): { round: Round; steps: Generator<void, void, void> } {
+    const round = new Round(logged, speed, ports)
+    return { round, steps: round.#restoreClusters(logged, plan) }
+  }
+
+  private constructor(logged: readonly ClusterLog[], speed: number, ports: RoundDependencies) {
     this.#ports = ports
     assert(logged[0] !== undefined, 'a round has a cluster')
     const { round, missionId: mission, settings } = logged[0].header
@@ -112,11 +115,10 @@ export class Round {
         this.#log.append(watermarks.map(({ cluster, toMs }) => ({ cluster, entry: { t: 'watermark', toMs } }))),
       cluster => this.#pump.runInTurn(cluster),
     )
-    replayer(this.#restore(logged, plan))
   }
 
   /** Creates and replays one cluster after the other. */
-  *#restore(logged: readonly ClusterLog[], plan: InitialFaultPlan): Generator<void, void, void> {
+  *#restoreClusters(logged: readonly ClusterLog[], plan: InitialFaultPlan): Generator<void, void, void> {
     for (const [index, { header, entries }] of logged.entries()) {
       const events: ClusterEvents = {
         fact: (fact, source) => {
@@ -128,12 +130,11 @@ export class Round {
           this.#submitPlanned(cluster, input).catch((error: unknown) => this.#fail(cluster, error))
         },
       }
-      let replay: Iterable<void> = []
-      const cluster = new Cluster(index, header, entries, this.#speed, plan, events, steps => (replay = steps))
+      const { cluster, steps } = Cluster.restore(index, header, entries, this.#speed, plan, events)
       this.#clusters.push(cluster)
       this.instructorFeed.add(cluster)
       this.seatViews.open(cluster)
-      yield* replay
+      yield* steps
       if (!entries.some(entry => entry.t === 'closed')) continue
       this.#closing.add(cluster)
       this.#closed++

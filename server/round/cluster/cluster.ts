@@ -21,7 +21,6 @@ import type { Simulation } from '#shared/sim/simulation.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { InitialFaultPlan } from './planned-inputs.ts'
-import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { PlannedInputs } from './planned-inputs.ts'
 import { hasUsedFactShare } from './fact-budget.ts'
 import { ArrivalDelays } from './arrival-delay.ts'
@@ -43,9 +42,6 @@ const REPLAY_STEP_MS = 1_000
 const CATCH_UP_WALL_MS_MAX = 1_000
 /** Maximum simulated time that one call of `advance` catches up on, so that a fast round cannot block the server. */
 const CATCH_UP_STEP_MS = 2_000
-
-/** Drives the steps that replay a cluster's log. The cluster must not be used until all steps have run. */
-export type Replayer = (steps: Generator<void, void, void>) => void
 
 interface QueuedInput {
   readonly input: Input
@@ -140,17 +136,28 @@ export class Cluster {
 
   /**
    * Restores a cluster from its log entries, in the paused state. A new round has no entries. Replayed facts are passed
-   * to `events.fact` too. Throws if a logged digest does not match, because losing the round is better than
-   * contradicting what users saw. Pass a `replayer` to replay a long log incrementally; its steps then throw instead.
+   * to `events.fact` too. The cluster must not be used until all `steps` have run. They throw if a logged digest does
+   * not match, because losing the round is better than contradicting what users saw.
    */
-  constructor(
+  static restore(
     index: number,
     header: RecordingHeader,
     entries: readonly RecordingEntry[],
     speed: number,
     plan: InitialFaultPlan,
     events: ClusterEvents,
-    replayer: Replayer = runToCompletion,
+  ): { cluster: Cluster; steps: Generator<void, void, void> } {
+    const cluster = new Cluster(index, header, entries, speed, plan, events)
+    return { cluster, steps: cluster.#replay(inputsOf({ entries })) }
+  }
+
+  private constructor(
+    index: number,
+    header: RecordingHeader,
+    entries: readonly RecordingEntry[],
+    speed: number,
+    plan: InitialFaultPlan,
+    events: ClusterEvents,
   ) {
     const mission = missions[header.missionId]
     assert(mission !== undefined, `there is no mission ${header.missionId}`)
@@ -168,11 +175,9 @@ export class Cluster {
     this.results = watchResult(mission, header, () => this.sim)
     this.facts = this.results.trace.facts
     this.sim = startSimulation({ mission, faults, sink: fact => this.#onFact(fact) }, header.seed, header.settings)
-    const inputs = inputsOf({ entries })
-    this.pace = new SimClock(0, inputs.findLast(input => input.kind === 'speed')?.speed ?? speed)
+    this.pace = new SimClock(0, inputsOf({ entries }).findLast(input => input.kind === 'speed')?.speed ?? speed)
     for (const entry of entries) if (entry.t === 'watermark') this.durableMs = Math.max(this.durableMs, entry.toMs)
     this.durableMs = Math.min(this.durableMs, plannedDurationMs({ header, entries }))
-    replayer(this.#replay(inputs))
   }
 
   *#replay(inputs: readonly Input[]): Generator<void, void, void> {

@@ -8,7 +8,7 @@ import type { ClassSession } from '#server/class/class-session.ts'
 import { NO_FAULT_PLAN } from '#server/round/cluster/planned-inputs.ts'
 import { writeLobby } from '#server/class/lobby.ts'
 import { ClassLog } from '#server/round/class-log.ts'
-import { Round } from '#server/round/round.ts'
+import type { Round } from '#server/round/round.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { missions, firstMission } from '#shared/missions/index.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
@@ -16,6 +16,7 @@ import { Lobby } from '#shared/wire/lobby.ts'
 import { createTestSession } from '../harness/session.ts'
 import { memoryStore } from '../store/memory.ts'
 import { TestClock } from '../harness/clock.ts'
+import { restoreRound } from '../harness/restore.ts'
 
 const clock = new TestClock()
 
@@ -125,7 +126,7 @@ async function createRound(
   })
   const mission = missions['election']!
   const settings = createSettings(mission, 1, 3, 60_000, 'L2', [playedBy, playedBy, playedBy])
-  return new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, NO_FAULT_PLAN, {
+  return restoreRound([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, NO_FAULT_PLAN, {
     log: new ClassLog(store, 'K7QX2M', ownerEpoch, { failed() {}, recovered() {}, lost() {} }),
     clock,
     connectionAt: () => null,

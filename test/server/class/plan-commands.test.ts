@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Cluster } from '#server/round/cluster/cluster.ts'
+import type { Cluster } from '#server/round/cluster/cluster.ts'
 import type { InitialFaultPlan } from '#server/round/cluster/planned-inputs.ts'
 import { initialPlanOf } from '#server/class/commands/plan-commands.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
@@ -13,6 +13,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MissionStep, PlanStep } from '#shared/sim/model/plan.ts'
 import { testPlanOf } from '../../shared/missions/test-plans.ts'
 import { withPlan } from '../../shared/missions/test-rounds.ts'
+import { restoreCluster } from '../harness/restore.ts'
 
 /**
  * Tests one cluster's fault plans with a fake clock and disk. The disk can be slow, and the cluster can be killed at
@@ -44,7 +45,7 @@ class ClusterRun {
     durationMs = 300_000,
   ) {
     this.log = [...log]
-    this.cluster = new Cluster(0, header(seed, durationMs), log, 1, initialPlan, {
+    this.cluster = restoreCluster(0, header(seed, durationMs), log, 1, initialPlan, {
       fact: fact => {
         this.facts.push(fact)
       },

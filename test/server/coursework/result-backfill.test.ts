@@ -1,6 +1,5 @@
 import { describe, expect, test, vi } from 'vitest'
 import { logger } from '#server/infra/logger.ts'
-import { Cluster } from '#server/round/cluster/cluster.ts'
 import { NO_FAULT_PLAN } from '#server/round/cluster/planned-inputs.ts'
 import { storeErrors } from '#server/store/errors.ts'
 import type { ReplayPool } from '#server/coursework/replay/pool.ts'
@@ -16,6 +15,7 @@ import { TestClock } from '../harness/clock.ts'
 import { CODE, createTestSession, FakeConnection } from '../harness/session.ts'
 import { holdNext } from '../store/hold.ts'
 import { memoryStore } from '../store/memory.ts'
+import { restoreCluster } from '../harness/restore.ts'
 
 /** Plays until Ana has led without votes and a bot has replaced Ben. The backfill runs only when a test calls it. */
 async function startClass() {
@@ -87,7 +87,7 @@ describe('the end of a round', () => {
     const strategy = Object.keys(mission.protocol.misconceptions)[0]!
     const { recording } = play(mission, { seed: 2, level: 'L1', strategy, allStudents: true, minutes: 2 })
     const events = { fact() {}, entry() {}, due() {} }
-    const cluster = new Cluster(0, recording.header, recording.entries, 1, NO_FAULT_PLAN, events)
+    const cluster = restoreCluster(0, recording.header, recording.entries, 1, NO_FAULT_PLAN, events)
     expect(cluster.finalMetrics()).toEqual(computeRoundMetrics(mission, encodeRecording(recording)))
   })
 })

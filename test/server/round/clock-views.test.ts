@@ -1,9 +1,8 @@
 import { expect, test } from 'vitest'
-import { Cluster } from '#server/round/cluster/cluster.ts'
+import type { Cluster } from '#server/round/cluster/cluster.ts'
 import { NO_FAULT_PLAN } from '#server/round/cluster/planned-inputs.ts'
 import { ClassLog } from '#server/round/class-log.ts'
 import type { Connection } from '#server/round/connection.ts'
-import { Round } from '#server/round/round.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { election } from '#shared/missions/election/index.ts'
@@ -14,6 +13,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
 import { memoryStore } from '../store/memory.ts'
 import { systemClock } from '#server/infra/clock.ts'
+import { restoreCluster, restoreRound } from '../harness/restore.ts'
 
 type SentMessage = { [K in keyof MessagesToClient]: { type: K; body: MessagesToClient[K] } }[keyof MessagesToClient]
 
@@ -34,7 +34,7 @@ function createQuietCluster(): { submit(input: Input): SentMessage[]; sent: Sent
     hasClients: false,
   }
   const views: SeatView[] = []
-  const cluster = new Cluster(0, createHeader(bendable, 3, settings, 'Heron', 1), [], 1, NO_FAULT_PLAN, {
+  const cluster = restoreCluster(0, createHeader(bendable, 3, settings, 'Heron', 1), [], 1, NO_FAULT_PLAN, {
     fact: fact => views.forEach(view => view.observe(fact)),
     entry() {},
     due() {},
@@ -171,7 +171,7 @@ test('timestamps past facts with the clock at that time when a round is restored
       { t: 'watermark', toMs: 50_000 },
     ]
     const live: SeatView[] = []
-    const cluster = new Cluster(0, header, [], 1, NO_FAULT_PLAN, {
+    const cluster = restoreCluster(0, header, [], 1, NO_FAULT_PLAN, {
       fact: fact => live.forEach(view => view.observe(fact)),
       entry() {},
       due() {},
@@ -180,7 +180,7 @@ test('timestamps past facts with the clock at that time when a round is restored
     cluster.sim.submit(bump(40_000, 25_000))
     cluster.sim.runUntil(50_000)
     const log = new ClassLog(memoryStore(), 'K7QX2M', 1, { failed() {}, recovered() {}, lost() {} })
-    const round = new Round([{ header, entries }], 1, NO_FAULT_PLAN, {
+    const round = restoreRound([{ header, entries }], 1, NO_FAULT_PLAN, {
       log,
       clock: { ...systemClock, now: () => 0 },
       connectionAt: () => null,

@@ -12,13 +12,15 @@ import type { RecordingEntry } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { factOf } from '../../shared/analysis/facts.ts'
+import { restoreCluster } from '../harness/restore.ts'
 
 const mission = missions['election']!
 const DURATION_MS = 60_000
 const header = createHeader(mission, 1, createSettings(mission, 1, 3, DURATION_MS, 'L2', ['bot', 'bot', 'bot']), '', 1)
 const EVENTS = { fact() {}, entry() {}, due() {} }
 
-const restore = (entries: RecordingEntry[], index = 0) => new Cluster(index, header, entries, 1, NO_FAULT_PLAN, EVENTS)
+const restore = (entries: RecordingEntry[], index = 0) =>
+  restoreCluster(index, header, entries, 1, NO_FAULT_PLAN, EVENTS)
 const partition = (atMs: number): Input => ({
   kind: 'fault',
   atMs,
@@ -144,11 +146,9 @@ describe('a restored cluster', () => {
   })
 
   test('replays at most a second in each step', () => {
-    const replays: Iterable<void>[] = []
-    const cluster = new Cluster(0, header, [{ t: 'watermark', toMs: 3_000 }], 1, NO_FAULT_PLAN, EVENTS, steps =>
-      replays.push(steps),
-    )
-    expect(Array.from(replays[0]!, () => cluster.nowMs)).toEqual([0, 1_000, 2_000])
+    const entries = [{ t: 'watermark', toMs: 3_000 }] as const
+    const { cluster, steps } = Cluster.restore(0, header, entries, 1, NO_FAULT_PLAN, EVENTS)
+    expect(Array.from(steps, () => cluster.nowMs)).toEqual([0, 1_000, 2_000])
   })
 
   test('logs no digest a second time', () => {

@@ -1,6 +1,6 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { ClassLog } from '#server/round/class-log.ts'
-import { Round } from '#server/round/round.ts'
+import type { Round } from '#server/round/round.ts'
 import { StoreError } from '#server/store/types.ts'
 import type { NewRecord, Store, StoredRecord } from '#server/store/types.ts'
 import { entriesOf } from '#server/class/resources/round-loader.ts'
@@ -16,6 +16,7 @@ import { seedsUpTo } from '../../helpers/sample-sizes.ts'
 import { systemClock } from '#server/infra/clock.ts'
 import { testPlanOf } from '../../shared/missions/test-plans.ts'
 import { testSteps } from '../../shared/missions/test-rounds.ts'
+import { restoreRound } from '../harness/restore.ts'
 
 /**
  * Tests that nothing is displayed or acknowledged before it is durable, with a disk that can be slower than the
@@ -124,7 +125,7 @@ afterEach(() => {
 })
 
 function roundOn(log: ClassLog, stored: readonly StoredRecord[], seed: number, displayed: Fact[]): Round {
-  const round = new Round(
+  const round = restoreRound(
     [{ header: header(seed), entries: entriesOf(stored, 1, 0) }],
     1,
     { steps: testPlanOf({ id: 'election' }), name: '', seed: null },

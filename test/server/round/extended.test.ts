@@ -3,7 +3,7 @@ import { extendRound } from '#server/class/commands/round-commands.ts'
 import type { ClassSession } from '#server/class/class-session.ts'
 import { lobbyFields } from '#server/class/lobby.ts'
 import { entriesOf } from '#server/class/resources/round-loader.ts'
-import { Cluster } from '#server/round/cluster/cluster.ts'
+import type { Cluster } from '#server/round/cluster/cluster.ts'
 import { NO_FAULT_PLAN } from '#server/round/cluster/planned-inputs.ts'
 import type { Round } from '#server/round/round.ts'
 import { encodeRecording, inputsOf, plannedDurationMs, REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
@@ -18,6 +18,7 @@ import { createTestSession, FakeConnection } from '../harness/session.ts'
 import { parseRecording, replay } from '../../helpers/recordings.ts'
 import { systemClock } from '#server/infra/clock.ts'
 import { forkRound } from '../../shared/recording/fork/fork-round.ts'
+import { restoreCluster } from '../harness/restore.ts'
 
 const mission = missions['quorum-store'] as Mission
 const settings = createSettings(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
@@ -44,7 +45,7 @@ async function stepTo(instructor: FakeConnection, round: Round, atMs: number): P
 function restored(...entries: RecordingEntry[]): { cluster: Cluster; due: Input[] } {
   const due: Input[] = []
   const events = { fact() {}, entry() {}, due: (input: Input) => void due.push(input) }
-  const cluster = new Cluster(0, createHeader(mission, 1, settings, 'Heron', 1), entries, 1, NO_FAULT_PLAN, events)
+  const cluster = restoreCluster(0, createHeader(mission, 1, settings, 'Heron', 1), entries, 1, NO_FAULT_PLAN, events)
   cluster.advance(0)
   return { cluster, due }
 }

@@ -1,6 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import { LoopShare } from '#server/infra/loop-share.ts'
-import { Cluster } from '#server/round/cluster/cluster.ts'
 import type { InitialFaultPlan } from '#server/round/cluster/planned-inputs.ts'
 import { BACKGROUND_BATCH_MS, InstructorFeed, TICK_INTERVAL_MS } from '#server/round/instructor-feed.ts'
 import type { Connection } from '#server/round/connection.ts'
@@ -8,6 +7,7 @@ import { missions } from '#shared/missions/index.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
 import { systemClock } from '#server/infra/clock.ts'
+import { restoreCluster } from '../harness/restore.ts'
 
 beforeEach(() => {
   vi.useFakeTimers()
@@ -52,7 +52,7 @@ function followRound(clusterCount: number, unreadBytes = (): number => 0) {
   const mission = missions['election']!
   const header = createHeader(mission, 1, createSettings(mission, 1, 3, 90_000, 'L2', ['bot', 'bot', 'bot']), '', 1)
   const events = { fact() {}, entry() {}, due() {} }
-  const clusters = Array.from({ length: clusterCount }, (_, n) => new Cluster(n, header, [], 1, PLAN, events))
+  const clusters = Array.from({ length: clusterCount }, (_, n) => restoreCluster(n, header, [], 1, PLAN, events))
   const share = { run: (task: () => void) => task() } as LoopShare
   const feed = new InstructorFeed(share, systemClock, { round: 1, mission: 'election', level: 'L2' })
   for (const cluster of clusters) feed.add(cluster)

@@ -1,9 +1,9 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { LoopShare } from '#server/infra/loop-share.ts'
-import { Cluster } from '#server/round/cluster/cluster.ts'
 import { LiveIncidents, SEARCH_INTERVAL_MS } from '#server/round/live-incidents.ts'
 import { missions } from '#shared/missions/index.ts'
 import { answerCarelessly, playDecisionCards } from '../../shared/missions/card-students.ts'
+import { restoreCluster } from '../harness/restore.ts'
 
 describe('the live incidents of a restored cluster', () => {
   const options = { seed: 3, stage: 'unguided', strategy: answerCarelessly(50), untilMs: 90_000 } as const
@@ -13,7 +13,7 @@ describe('the live incidents of a restored cluster', () => {
 
   function restore() {
     const log = entries.filter(entry => entry.t === 'input' && entry.input.kind !== 'end')
-    const cluster = new Cluster(
+    const cluster = restoreCluster(
       0,
       header,
       log,

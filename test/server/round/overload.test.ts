@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, test } from 'vitest'
 import { LoopShare } from '#server/infra/loop-share.ts'
-import { Cluster } from '#server/round/cluster/cluster.ts'
+import type { Cluster } from '#server/round/cluster/cluster.ts'
 import { InstructorFeed } from '#server/round/instructor-feed.ts'
 import { OverloadDetector } from '#server/round/cluster-pump.ts'
 import type { Connection } from '#server/round/connection.ts'
@@ -9,6 +9,7 @@ import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
 import { missionOf } from '#shared/missions/index.ts'
 import { systemClock } from '#server/infra/clock.ts'
+import { restoreCluster } from '../harness/restore.ts'
 
 const DURATION_MS = 300_000
 
@@ -18,7 +19,7 @@ function startCluster(steps: readonly MissionStep[]): Cluster {
   const settings = createSettings(mission, 1, 5, DURATION_MS, 'L3', ['bot', 'bot', 'bot', 'bot', 'bot'])
   const events = { fact: () => {}, entry: () => {}, due: () => {} }
   const header = createHeader(mission, 1, settings, 'Busy', 1)
-  const cluster = new Cluster(0, header, [], 10, { steps, name: '', seed: null }, events)
+  const cluster = restoreCluster(0, header, [], 10, { steps, name: '', seed: null }, events)
   cluster.durableMs = DURATION_MS
   cluster.pace.run(0)
   return cluster

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
 import type { InitialFaultPlan } from '#server/round/cluster/planned-inputs.ts'
 import { ClassLog } from '#server/round/class-log.ts'
-import { Round } from '#server/round/round.ts'
+import type { Round } from '#server/round/round.ts'
 import { StoreError } from '#server/store/types.ts'
 import type { Store } from '#server/store/types.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
@@ -10,6 +10,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { memoryStore } from '../store/memory.ts'
 import { TestClock } from '../harness/clock.ts'
+import { restoreRound } from '../harness/restore.ts'
 
 /**
  * Tests planned inputs that fall due while the store refuses writes. The server must retry them, because no user will.
@@ -53,18 +54,23 @@ async function startRound(isFull: () => boolean): Promise<{ log: ClassLog; round
   const { ownerEpoch } = await store.createClass({ classId: ID, createdAtMs: 1, instructorSecretHash: '', body: {} })
   const log = new ClassLog(store, ID, ownerEpoch, { failed() {}, recovered() {}, lost() {} })
   const settings = createSettings(mission, 1, 3, 60_000, 'L2', ['bot', 'bot', 'bot'])
-  const created = new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, initialPlan, {
-    log,
-    clock,
-    connectionAt: () => null,
-    changed() {},
-    timeAdvanced() {},
-    playerChanged() {},
-    over() {},
-    failed: (_cluster, error) => {
-      throw error
+  const created = restoreRound(
+    [{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }],
+    1,
+    initialPlan,
+    {
+      log,
+      clock,
+      connectionAt: () => null,
+      changed() {},
+      timeAdvanced() {},
+      playerChanged() {},
+      over() {},
+      failed: (_cluster, error) => {
+        throw error
+      },
     },
-  })
+  )
   round = created
   await created.run(null)
   return { log, round: created, attempts: () => attempts }

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { Cluster } from '#server/round/cluster/cluster.ts'
+import type { Cluster } from '#server/round/cluster/cluster.ts'
 import { NO_FAULT_PLAN } from '#server/round/cluster/planned-inputs.ts'
 import type { RecordingEntry } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
@@ -7,6 +7,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { PlannedFault } from '#shared/sim/model/plan.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { restoreCluster } from '../harness/restore.ts'
 
 /** Watermarks are written up to one second ahead, which is four simulated seconds at speed 4. */
 const WATERMARK: RecordingEntry = { t: 'watermark', toMs: 10_000 }
@@ -31,7 +32,7 @@ const planEntry = (...steps: PlannedFault[]): RecordingEntry => ({
 /** Restores a paused cluster from these entries, and collects the planned inputs that are due. */
 function restoreFrom(...entries: RecordingEntry[]): { cluster: Cluster; due: Input[] } {
   const due: Input[] = []
-  const cluster = new Cluster(0, createHeader(mission, 1, settings, 'Heron', 1), entries, 1, NO_FAULT_PLAN, {
+  const cluster = restoreCluster(0, createHeader(mission, 1, settings, 'Heron', 1), entries, 1, NO_FAULT_PLAN, {
     fact() {},
     entry() {},
     due: input => due.push(input),

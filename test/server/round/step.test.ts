@@ -1,10 +1,8 @@
 import { expect, test } from 'vitest'
 import type { InitialFaultPlan } from '#server/round/cluster/planned-inputs.ts'
 import { NO_FAULT_PLAN } from '#server/round/cluster/planned-inputs.ts'
-import { Cluster } from '#server/round/cluster/cluster.ts'
 import { ClassLog } from '#server/round/class-log.ts'
 import type { Connection } from '#server/round/connection.ts'
-import { Round } from '#server/round/round.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import type { RecordingEntry } from '#shared/recording/format.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -13,6 +11,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
 import { memoryStore } from '../store/memory.ts'
 import { systemClock } from '#server/infra/clock.ts'
+import { restoreCluster, restoreRound } from '../harness/restore.ts'
 
 const mission = missions['election'] as Mission
 const ID = 'K7QX2M'
@@ -48,18 +47,23 @@ test("a step reaches its target and updates the student's clock even if a plan's
       if (type === 'step') clocks.push((body as MessagesToClient['step']).clockMs)
     },
   }
-  const round = new Round([{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }], 1, initialPlan, {
-    log,
-    clock: systemClock,
-    connectionAt: (_cluster, seat) => (seat === 0 ? page : null),
-    changed() {},
-    timeAdvanced() {},
-    playerChanged() {},
-    over() {},
-    failed: (_cluster, error) => {
-      throw error
+  const round = restoreRound(
+    [{ header: createHeader(mission, 1, settings, 'Heron', 1), entries: [] }],
+    1,
+    initialPlan,
+    {
+      log,
+      clock: systemClock,
+      connectionAt: (_cluster, seat) => (seat === 0 ? page : null),
+      changed() {},
+      timeAdvanced() {},
+      playerChanged() {},
+      over() {},
+      failed: (_cluster, error) => {
+        throw error
+      },
     },
-  })
+  )
   const cluster = round.clusters[0]!
   round.seatViews.sendSnapshot(0, 0, page)
   const toMs = cluster.stepMs()
@@ -102,7 +106,7 @@ test('healing a hold while paused delivers its messages at once, and the next st
     entry() {},
     due() {},
   }
-  const cluster = new Cluster(0, header, entries, 1, NO_FAULT_PLAN, events)
+  const cluster = restoreCluster(0, header, entries, 1, NO_FAULT_PLAN, events)
   const heal = { t: 'input', input: { kind: 'heal', atMs: cluster.nextTimestamp(0), id: 'h1' } } as const
   cluster.enqueue(heal.input).settle(true)
   cluster.advance(0)
@@ -110,6 +114,6 @@ test('healing a hold while paused delivers its messages at once, and the next st
   expect(cluster.stepMs()).toBeGreaterThan(3_000)
   // A cluster restored at this point has the same deliveries.
   const factsBefore = facts.splice(0)
-  expect(new Cluster(0, header, [...entries, heal], 1, NO_FAULT_PLAN, events).nowMs).toBe(3_000)
+  expect(restoreCluster(0, header, [...entries, heal], 1, NO_FAULT_PLAN, events).nowMs).toBe(3_000)
   expect(facts).toEqual(factsBefore)
 })

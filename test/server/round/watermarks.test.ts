@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
 import { HOLD_WALL_MS_MAX } from '#server/round/cluster/arrival-delay.ts'
-import { Cluster } from '#server/round/cluster/cluster.ts'
+import type { Cluster } from '#server/round/cluster/cluster.ts'
 import { NO_FAULT_PLAN } from '#server/round/cluster/planned-inputs.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -8,6 +8,7 @@ import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { GRACE_MS } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { restoreCluster } from '../harness/restore.ts'
 
 const mission = missions['election'] as Mission
 const SECONDS = 240
@@ -33,7 +34,7 @@ function runWithStalls(
   const fresh: Fact[] = []
   let wallMs = 0
   let stalls = 0
-  const cluster = new Cluster(0, createHeader(mission, seed, settings, 'Heron', 1), [], speed, NO_FAULT_PLAN, {
+  const cluster = restoreCluster(0, createHeader(mission, seed, settings, 'Heron', 1), [], speed, NO_FAULT_PLAN, {
     fact: fact => {
       fresh.push(fact)
     },
@@ -105,7 +106,7 @@ function createQuietCluster(latencyMs: number): { cluster: Cluster; timesOf(kind
     latency: { shape: 'constant', ms: latencyMs },
   } as const
   const facts: Fact[] = []
-  const cluster = new Cluster(0, createHeader(mission, 1, settings, 'Heron', 1), [], 1, NO_FAULT_PLAN, {
+  const cluster = restoreCluster(0, createHeader(mission, 1, settings, 'Heron', 1), [], 1, NO_FAULT_PLAN, {
     fact: fact => {
       facts.push(fact)
     },
