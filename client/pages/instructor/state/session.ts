@@ -45,9 +45,6 @@ export type SheetName =
 
 /** The instructor page's connection to one class, and the state received through it. */
 export class InstructorSession {
-  readonly code: string
-  readonly secret: string
-  /** The code and the secret, as HTTP requests take them. */
   readonly access: ClassAccess
   readonly link: RoomConnection
   /** The round that the lobby names, or null until its data and its mission have arrived. */
@@ -83,8 +80,6 @@ export class InstructorSession {
 
   /** Connects to a class as an instructor. The caller must call `close`. */
   constructor(code: string, secret: string) {
-    this.code = code
-    this.secret = secret
     this.access = { code, key: secret }
     const tracker = createRoundTracker(
       () => this.link.lobby.value,
@@ -120,6 +115,13 @@ export class InstructorSession {
     this.#stopWatching = guardedEffect(() => {
       if (this.round.value?.classView.value) this.link.watchCluster(this.round.value.selected.value)
     })
+  }
+
+  get code(): string {
+    return this.access.code
+  }
+  get secret(): string {
+    return this.access.key
   }
 
   /** Returns the server's clock, in ms since the Unix epoch. */
