@@ -1,6 +1,6 @@
 // The dialog "Students cannot connect?". It leads from the commands of a tunnel to a public link that has been checked.
 
-import { useState } from 'preact/hooks'
+import { useEffect, useState } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
 import { formatByCode } from '#shared/i18n/message.ts'
 import { PUBLIC_LINK_HOURS } from '#shared/wire/public-link.ts'
@@ -11,10 +11,9 @@ import { texts as common } from '#text/common'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { Button, Dialog, NewTabLink, Notice, Checkbox, SegmentedControl } from '../../../components/index.ts'
 import { getJoinBaseUrl, publicLinkStatus, serverUrls, stripProtocol } from '../../../api/origins.ts'
-import { readLinkSecret, setPublicLinkOpen } from '../../../api/public-link.ts'
+import { linkSecret, setPublicLinkOpen } from '../../../api/public-link.ts'
 import { pathTo } from '../../../navigation/paths.ts'
 import type { SessionProps } from '../state/session.ts'
-import { useWindowEvent } from '../../../components/hooks/use-window-event.ts'
 import { copyText } from '../../../components/class/instructor-link.tsx'
 import '../../../components/roster/lists.css'
 import './join-help.css'
@@ -55,21 +54,15 @@ interface LinkControlsProps extends SessionProps {
 /** Opens and closes the link, and says what its latest check found. */
 function LinkControls({ session, lobby, status, link: { url, open, isTaken, isPermanent } }: LinkControlsProps) {
   const [errorText, setErrorText] = useState<string | null>(null)
-  const [hasSecret, setHasSecret] = useState(readLinkSecret() !== '')
   const [isConfirming, setConfirming] = useState(false)
-  // The instructor may open the address with the secret, in this tab or another, while the dialog is open.
-  const update = (): void => {
-    setErrorText(null)
-    setHasSecret(readLinkSecret() !== '')
-  }
-  useWindowEvent('hashchange', update)
-  useWindowEvent('storage', update)
+  const secret = linkSecret.value
+  useEffect(() => setErrorText(null), [secret])
   async function toggle(): Promise<void> {
     const mustAsk = open !== null && !isConfirming && (lobby.here > 0 || lobby.phase === 'round')
     setConfirming(mustAsk)
     if (!mustAsk) setErrorText(await setPublicLinkOpen(session.access, open === null))
   }
-  if (open === null && !hasSecret) return <p role="status">{texts.secretRequired}</p>
+  if (open === null && secret === '') return <p role="status">{texts.secretRequired}</p>
   const values = { hostname: stripProtocol(url), port: String(status.port) }
   return (
     <>
