@@ -2,6 +2,7 @@ import { useRef, useState } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
 import { texts } from '#text/common'
 import { Button } from '../controls.tsx'
+import { copyText } from '../copy-text.ts'
 
 export interface CopyableLinkProps {
   label: string
@@ -11,20 +12,10 @@ export interface CopyableLinkProps {
   children?: ComponentChildren
 }
 
-/**
- * Copies a field's value and returns a status text. The Clipboard API needs HTTPS, so this falls back to selecting the
- * text and calling `execCommand`.
- */
-async function copyToClipboard(field: HTMLInputElement | HTMLTextAreaElement | null): Promise<string> {
+/** Copies a field's value and returns a status text. The value is selected, so that it can also be copied by hand. */
+async function copyField(field: HTMLInputElement | HTMLTextAreaElement | null): Promise<string> {
   field?.select()
-  const isCopied =
-    navigator.clipboard === undefined
-      ? document.execCommand('copy')
-      : await navigator.clipboard.writeText(field?.value ?? '').then(
-          () => true,
-          () => document.execCommand('copy'),
-        )
-  return isCopied ? texts.copyLink.copied : texts.copyLink.select
+  return (await copyText(field?.value ?? '')) ? texts.copyLink.copied : texts.copyLink.select
 }
 
 /** A URL with a copy button. */
@@ -46,7 +37,7 @@ export function CopyableLink({ label, url, onCopied, children }: CopyableLinkPro
       </label>
       <Button
         onClick={() => {
-          void copyToClipboard(field.current).then(text => {
+          void copyField(field.current).then(text => {
             if (text === texts.copyLink.copied) onCopied?.()
             setStatusText(text)
           })
@@ -89,7 +80,7 @@ export function CopyableText({
       <div>
         <Button
           onClick={() => {
-            void copyToClipboard(field.current).then(setStatusText)
+            void copyField(field.current).then(setStatusText)
           }}
         >
           {buttonLabel}

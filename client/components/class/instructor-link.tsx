@@ -8,26 +8,10 @@ import { findSavedClass, removeSavedClass, saveClass } from '../../storage/saved
 import type { SavedClass } from '../../storage/saved-classes.ts'
 import { texts } from '#text/instructor-link'
 import { Button, LinkButton } from '../controls.tsx'
+import { copyText } from '../copy-text.ts'
 import { Dialog } from '../dialog.tsx'
 import { useWindowEvent } from '../hooks/use-window-event.ts'
 import './instructor-link.css'
-
-/** Copies text that is in no field. The Clipboard API needs HTTPS, and the `copy` event does not. */
-export async function copyText(text: string): Promise<boolean> {
-  const controller = new AbortController()
-  const onCopy = (event: ClipboardEvent): void => {
-    event.clipboardData?.setData('text/plain', text)
-    event.preventDefault()
-  }
-  document.addEventListener('copy', onCopy, { signal: controller.signal })
-  const isCopied = document.execCommand('copy')
-  controller.abort()
-  if (isCopied || navigator.clipboard === undefined) return isCopied
-  return navigator.clipboard.writeText(text).then(
-    () => true,
-    () => false,
-  )
-}
 
 /** Returns whether the instructor has copied or downloaded the link with this key, in any tab of this browser. */
 export function useIsLinkSaved(code: string, secret: string): boolean {

@@ -1,6 +1,6 @@
 import { useId } from 'preact/hooks'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
-import { copyText } from '../../../components/class/instructor-link.tsx'
+import { copyText } from '../../../components/copy-text.ts'
 import { StorageWarning } from '../../../components/class/saved-class-list.tsx'
 import { Button, formatClassCode, QrCode, LinkButton } from '../../../components/index.ts'
 import { getJoinBaseUrl, joinUrl, stripProtocol } from '../../../api/origins.ts'

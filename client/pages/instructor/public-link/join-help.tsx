@@ -14,7 +14,7 @@ import { getJoinBaseUrl, publicLinkStatus, serverUrls, stripProtocol } from '../
 import { linkSecret, setPublicLinkOpen } from '../../../api/public-link.ts'
 import { pathTo } from '../../../navigation/paths.ts'
 import type { SessionProps } from '../state/session.ts'
-import { copyText } from '../../../components/class/instructor-link.tsx'
+import { copyText } from '../../../components/copy-text.ts'
 import '../../../components/roster/lists.css'
 import './join-help.css'
 
