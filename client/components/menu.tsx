@@ -7,12 +7,18 @@ import './menu.css'
 interface MenuProps {
   /** The contents of the button that opens the menu. */
   label: ComponentChildren
+  /** Names the button and the list if the label is only an icon. Such a button has no arrow. */
+  name?: string
+  class?: string
+  buttonClass?: string
   /** Buttons and links. Choosing one closes the menu. */
   children: ComponentChildren
 }
 
+const isChoice = ({ target }: Event): boolean => target instanceof Element && target.closest('button, a') !== null
+
 /** A button that discloses a list of actions below it. Escape, or a click or the focus elsewhere, closes the list. */
-export function Menu({ label, children }: MenuProps) {
+export function Menu({ label, name, class: className, buttonClass = 'button button-quiet', children }: MenuProps) {
   const [isOpen, setIsOpen] = useState(false)
   const root = useRef<HTMLDivElement>(null)
   const opener = useRef<HTMLButtonElement>(null)
@@ -26,6 +32,8 @@ export function Menu({ label, children }: MenuProps) {
     const closeOnEscape = (event: KeyboardEvent): void => {
       if (readKey(event) !== 'Escape') return
       event.preventDefault()
+      // The page's own shortcut would also close a drawer or cancel a form.
+      event.stopPropagation()
       setIsOpen(false)
       opener.current?.focus()
     }
@@ -34,26 +42,38 @@ export function Menu({ label, children }: MenuProps) {
     addEventListener('keydown', closeOnEscape, options)
     return () => listeners.abort()
   }, [isOpen])
-  const closeAfterChoice = (event: MouseEvent): void => {
-    if (!(event.target instanceof Element) || event.target.closest('button, a') === null) return
-    setIsOpen(false)
+  // This precedes the item's own handler, so that a dialog which it opens returns the focus to the button.
+  const returnFocus = (event: MouseEvent): void => {
     const isKeyboard = event.detail === 0
-    if (isKeyboard) opener.current?.focus()
+    if (isKeyboard && isChoice(event)) opener.current?.focus()
   }
   return (
-    <div class="menu" ref={root}>
+    <div class={className === undefined ? 'menu' : `menu ${className}`} ref={root}>
       <button
         type="button"
-        class="button button-quiet"
+        class={buttonClass}
         ref={opener}
+        aria-label={name}
         aria-expanded={isOpen}
         onClick={() => setIsOpen(!isOpen)}
       >
-        <span>{label}</span>
-        <Icon name="down" sizePx={14} />
+        {name === undefined ? (
+          <>
+            <span>{label}</span>
+            <Icon name="down" sizePx={14} />
+          </>
+        ) : (
+          label
+        )}
       </button>
       {isOpen && (
-        <div class="menu-items" onClick={closeAfterChoice}>
+        <div
+          class="menu-items"
+          role={name === undefined ? undefined : 'group'}
+          aria-label={name}
+          onClickCapture={returnFocus}
+          onClick={event => isChoice(event) && setIsOpen(false)}
+        >
           {children}
         </div>
       )}

@@ -41,7 +41,6 @@ export const unscrolled = (screen: Screen): Screen => ({ ...screen, forbidScroll
 
 /** What covers a page by design, until it is closed or its cause ends. Its own content is checked. */
 const OVERLAYS = [
-  '.play-menu-items',
   '.drawer',
   '.play-notices',
   '.play-banner',

@@ -49,7 +49,7 @@ const activate = (page: Page, selector: string): Promise<void> => page.locator(s
 
 async function endRound(page: Page, label: string): Promise<void> {
   await activate(page, '.play-menu > button')
-  await activate(page, `.play-menu-items button:has-text("${label}")`)
+  await activate(page, `.play-menu > .menu-items button:has-text("${label}")`)
   await waitForDebrief(page)
 }
 

@@ -123,7 +123,7 @@ describe.skipIf(isMissing('chromium'))('on a phone', () => {
     })
 
     test('opens a menu to find that it is narrower than its labels', async () => {
-      await addStyle(page, '.play-menu-items { width: auto; white-space: nowrap }')
+      await addStyle(page, '.play-menu > .menu-items { width: auto; white-space: nowrap }')
       const faulty: string[] = []
       await forEachOverlay(page, new Set(), async label => {
         if ((await findLayoutProblems(page)).length > 0) faulty.push(label)
