@@ -245,15 +245,16 @@ export function defineSeries<S extends MissionTypes>({
   puzzles,
   ...series
 }: SeriesEntry<S>): Series {
-  const build = (
-    { id, attack, explain, text, ...changes }: PuzzleEntry<S>,
-    fixChanges: Partial<PuzzleSetup<S>> | null,
-  ): Puzzle => ({
+  const build = ({ id, attack, explain, text, ...changes }: PuzzleEntry<S>, unfixed?: Puzzle): Puzzle => ({
     id,
-    isFixed: fixChanges !== null,
+    isFixed: unfixed !== undefined,
+    ...(unfixed && { unfixed }),
     missionId: series.missionId,
     model: (model ?? null) as MissionModel | null,
-    setup: applyChanges(applyChanges({ ...DEFAULTS, ...setup }, changes), fixChanges ?? {}) as unknown as PuzzleSetup,
+    setup: applyChanges(
+      applyChanges({ ...DEFAULTS, ...setup }, changes),
+      unfixed ? { misconceptions: [], ...fix } : {},
+    ) as unknown as PuzzleSetup,
     attack: attack.map(code => decodeMove(code) ?? fail(`the attack on ${id} has the malformed move "${code}"`)),
     budget: attack.length + 1,
     explain: explain as Puzzle['explain'],
@@ -261,11 +262,8 @@ export function defineSeries<S extends MissionTypes>({
   })
   return {
     ...series,
-    puzzles: puzzles.map(entry => build(entry, null)),
-    fixed:
-      fix === null
-        ? []
-        : puzzles.map(entry => ({ ...build(entry, { misconceptions: [], ...fix }), unfixed: build(entry, null) })),
+    puzzles: puzzles.map(entry => build(entry)),
+    fixed: fix === null ? [] : puzzles.map(entry => build(entry, build(entry))),
   }
 }
 

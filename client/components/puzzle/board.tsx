@@ -10,6 +10,7 @@ import { formatPuzzleText, rulesOf } from '#shared/puzzles/puzzle.ts'
 import type { Puzzle } from '#shared/puzzles/puzzle.ts'
 import { puzzles } from '#shared/puzzles/registry.ts'
 import { runAttack } from '#shared/puzzles/run.ts'
+import { wholeOf } from '#shared/sim/model/view/sequence.ts'
 import { texts } from '#text/puzzles/page'
 import { loadPuzzleProgress } from '../../storage/progress.ts'
 import type { Attempt } from '../../model/puzzle/attempt.ts'
@@ -244,7 +245,7 @@ export function PuzzleBoard({ attempt, previous, change, outcome, children }: Pu
       </header>
       <div class={isPhone && showsPanels ? 'puzzle-figure is-covered' : 'puzzle-figure'} onClick={onFigureClick}>
         <SequenceFigure
-          view={{ diagram, untilMs: diagram.toMs, focus: [], covered: [] }}
+          view={wholeOf(diagram)}
           isOverview={isPhone && isOverview}
           messageCount={messageCount}
           renderControls={layout => (

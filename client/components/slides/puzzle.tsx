@@ -13,7 +13,8 @@ import type { AttackPicture } from '#shared/puzzles/picture.ts'
 import { formatPuzzleText, rulesOf } from '#shared/puzzles/puzzle.ts'
 import type { Puzzle } from '#shared/puzzles/puzzle.ts'
 import { decodeOffered } from '#shared/puzzles/run.ts'
-import type { DiagramView, SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
+import { wholeOf } from '#shared/sim/model/view/sequence.ts'
+import type { DiagramView } from '#shared/sim/model/view/sequence.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { texts } from '#text/puzzle-step'
 import { useFittedText } from '../hooks/use-fitted-text.ts'
@@ -29,8 +30,6 @@ export function WithPuzzle({ id, children }: { id: string; children: (games: Puz
   if (!hasPuzzle(id)) return <h2>{texts.unknown}</h2>
   return games ? <>{children(games)}</> : <div class="puzzle-screen" />
 }
-
-const wholeOf = (diagram: SequenceDiagram): DiagramView => ({ diagram, untilMs: diagram.toMs, focus: [], covered: [] })
 
 /** Without codes, draws the puzzle's stored attack. */
 const usePicture = (game: Game, codes: readonly string[] | undefined): AttackPicture =>

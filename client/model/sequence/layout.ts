@@ -466,7 +466,7 @@ function placeToScale(
   )
 }
 
-/** The scale depends only on the size and the duration, never on an edit. On a phone the figure scrolls. */
+/** An edit changes the scale only if it changes the duration of the run. On a phone the figure scrolls. */
 function layoutToScale(diagram: SequenceDiagram, size: Size): SequenceLayout {
   const isPhone = size.width < FITTED_WIDTH_MIN
   const forMessages = isPhone ? MESSAGE_WIDTH_MIN * (size.messageCount ?? 0) : 0

@@ -4,6 +4,7 @@ import { useMemo } from 'preact/hooks'
 import { drawAttack } from '#shared/puzzles/picture.ts'
 import type { Puzzle } from '#shared/puzzles/puzzle.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { wholeOf } from '#shared/sim/model/view/sequence.ts'
 import { formatBound, listGoalRows } from '../../components/mission-stage/challenge-goal.tsx'
 import { SampleBoard } from '../../components/mission-stage/sample-board.tsx'
 import { useGame } from '../../components/puzzle/use-game.ts'
@@ -20,7 +21,7 @@ function UnsolvedDiagram({ puzzle }: { puzzle: Puzzle }) {
   return useMemo(() => {
     if (game === null) return null
     const { diagram } = drawAttack(game, [])
-    const view = { diagram, untilMs: diagram.toMs, focus: [], covered: [] }
+    const view = wholeOf(diagram)
     return <SequenceDrawing layout={layoutOverview(diagram, DIAGRAM_SIZE)} view={view} ownNode={null} />
   }, [game])
 }

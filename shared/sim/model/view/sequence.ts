@@ -134,3 +134,11 @@ export interface DiagramView {
   /** The ids of marks, and of requests whose replies, stay covered although their time has come. */
   covered: readonly string[]
 }
+
+/** Returns the view that shows all of a diagram, and emphasizes nothing. */
+export const wholeOf = (diagram: SequenceDiagram): DiagramView => ({
+  diagram,
+  untilMs: diagram.toMs,
+  focus: [],
+  covered: [],
+})
