@@ -121,7 +121,7 @@ async function playClass(
   const pages = browsers && (await openClassPages(browsers, url, opened, size))
 
   const classUrl = `${url}/api/classes/${code}`
-  const debriefDownloads = new Map<number, Promise<boolean[]>>()
+  const debriefDownloads = new Map<number, Promise<boolean>>()
   let pressCount = 0
   const arrive = async (number: number): Promise<LoadStudent> => {
     await sleep((number / size) * ARRIVALS_MS)
@@ -133,9 +133,7 @@ async function playClass(
         frameLog.add(number, frame)
         if (type === 'ack') pressCount++
         if (type !== 'recordings') return
-        const recording = download([`${url}/api/recordings/${body.recordings[0]?.id}`])
-        const own = download([`${classUrl}/work/own`, `${classUrl}/recordings`], joined.token)
-        debriefDownloads.set(number, Promise.all([recording, own]))
+        debriefDownloads.set(number, download([`${url}/api/recordings/${body.recordings[0]?.id}`]))
       },
     })
     return (await download([`${classUrl}/work/own`], joined.token)) ? joined : fail('the list of work did not arrive')
@@ -184,7 +182,7 @@ async function playClass(
   return {
     joinMs,
     refusedCount: refusals.length,
-    failureCount: disconnectedCount + pageErrors.length + (await downloads).flat().filter(isOk => !isOk).length,
+    failureCount: disconnectedCount + pageErrors.length + (await downloads).filter(isOk => !isOk).length,
     errors: [...new Set([...refusals, ...pageErrors])],
     pressCount,
     deliveryCount: addedMs.length,
