@@ -1,4 +1,5 @@
 import type { ComponentChild } from 'preact'
+import { sumBy } from '#shared/util/arithmetic.ts'
 
 export interface TallyChartProps {
   label: string
@@ -9,7 +10,7 @@ export interface TallyChartProps {
 export function TallyChart({ label, options }: TallyChartProps) {
   const total = Math.max(
     1,
-    options.reduce((sum, option) => sum + option.count, 0),
+    sumBy(options, option => option.count),
   )
   return (
     <ol class="tally" aria-label={label}>

@@ -3,6 +3,7 @@
 // ring, gets a short line of its own.
 
 import type { NodePosition, NodePositions, Point, StagePartition, StageScene } from './scene.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 
 /** More groups than this do not fit side by side. */
 const GROUPS_MAX = 3
@@ -79,7 +80,7 @@ export function findGrouping(
   if (members.length < 2 || members.length > GROUPS_MAX || others.length > 0) return null
   // A group with two columns is a little wider.
   const weightOf = (group: readonly string[]): number => (group.length > 2 ? 5 : 4)
-  const unitPx = width / members.reduce((sum, group) => sum + weightOf(group), 0)
+  const unitPx = width / sumBy(members, weightOf)
   let right = 0
   const groups = members
     .toSorted((a, b) => a.length - b.length || a.join().localeCompare(b.join()))

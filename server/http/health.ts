@@ -10,6 +10,7 @@ import { readSingleKey } from './bearer-keys.ts'
 import { sendError } from './errors.ts'
 import { createKeyCheck } from './server-access.ts'
 import type { Store } from '../store/types.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 
 /** Timeout for the store's readiness check, in ms. Results are cached briefly so that frequent probes are cheap. */
 const STORE_TIMEOUT_MS = 2_000
@@ -87,8 +88,7 @@ function createGauges(classes: ClassRegistry): Registry {
       },
     })
   }
-  const sum = (count: (session: ClassRegistry['sessions'][number]) => number): number =>
-    classes.sessions.reduce((all, session) => all + count(session), 0)
+  const sum = (count: (session: ClassRegistry['sessions'][number]) => number): number => sumBy(classes.sessions, count)
   gauge('netsplit_classes', 'Classes that are open.', () => classes.sessions.length)
   gauge('netsplit_students', 'Connected students.', () => sum(({ connections }) => connections.students.size))
   gauge('netsplit_instructors', 'Connected instructor pages.', () =>

@@ -18,6 +18,7 @@ import { SeatViews } from './seat-views.ts'
 import { WatermarkWriter } from './watermarks.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { ServerError, PauseReason } from '#shared/wire/errors.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 import type { Clock, CancelTimer } from '../infra/clock.ts'
 
 /** Interval at which the lobby state is refreshed in full while a round runs, even if nothing reported a change. */
@@ -165,7 +166,7 @@ export class Round {
   }
   /** An estimate of the round's memory use. */
   get heapBytes(): number {
-    return this.clusters.reduce((sum, { footprint }) => sum + footprint.bytes, 0)
+    return sumBy(this.clusters, ({ footprint }) => footprint.bytes)
   }
   get over(): boolean {
     return this.clusters.every(cluster => cluster.ended)

@@ -13,6 +13,7 @@ import { parseJoinOptions, createMessageParser, extractSeq } from '#shared/wire/
 import type { ServerError } from '#shared/wire/errors.ts'
 import { encodeReason } from '#shared/wire/errors.ts'
 import { missions } from '#shared/missions/index.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 import type { ClassSession } from '../class/class-session.ts'
 import { recordDisconnect } from './transport.ts'
 import type { DisconnectReason } from './transport.ts'
@@ -152,7 +153,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
   }
 
   #patchSoon(session: ClassSession, renewsTime = false): void {
-    const seatCount = session.record.clusters.reduce((sum, { seats }) => sum + seats.length, 0)
+    const seatCount = sumBy(session.record.clusters, ({ seats }) => seats.length)
     const sizeMax = SMALL_ROOM_SIZE_MAX[session.record.phase === 'round' ? 'inRound' : 'betweenRounds']
     if (Math.max(this.clients.length, seatCount) <= sizeMax) this.#patchNow(renewsTime)
     else this.#pendingChange = { renewsTime: true }

@@ -18,6 +18,7 @@ import { getMessageBytes, Protocol } from '@colyseus/core'
 import { Encoder, Reflection } from '@colyseus/schema'
 import { Lobby } from '#shared/wire/lobby.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
+import { sum } from '#shared/util/arithmetic.ts'
 
 /** Maximum lifetime of a test join's connection. */
 const TEST_JOIN_MS_MAX = 10_000
@@ -89,7 +90,7 @@ export class PreflightConnections {
   handleUpgrade({ request, socket, head }: Upgrade): void {
     const network = networkOf(requesterAddress(request, this.#trust))
     // Connections that are being closed as busy do not count, or one network could make the server busy for all.
-    const openTotal = [...this.#open.values()].reduce((sum, count) => sum + count, 0)
+    const openTotal = sum([...this.#open.values()])
     const isBusy = openTotal >= CONNECTIONS_MAX || (this.#open.get(network) ?? 0) >= CONNECTIONS_PER_NETWORK_MAX
     if (isBusy && isPublicRequest(request)) this.#onPublicLinkFull()
     // A hard limit that includes those connections. Beyond it, drop the socket without a reply.

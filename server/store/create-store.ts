@@ -4,6 +4,7 @@ import { sqlCalls } from './sql/all-calls.ts'
 import type { ClassRow, JsonValue, NewRecord, NewRecording, Store, StoredRecord } from './types.ts'
 import { logger } from '../infra/logger.ts'
 import { StoreError } from './types.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 
 const parse = (text: string): JsonValue => JSON.parse(text) as JsonValue
 const toRecord = (record: StoredRecordText): StoredRecord => ({ ...record, body: parse(record.body) })
@@ -128,7 +129,7 @@ export function createStore(committer: GroupCommitter, release: () => void = () 
     readBinned: async classId => toRow(await groups.submit({ name: 'readBinned', args: [classId] })),
     async append(classId, ownerEpoch, firstSeq, records) {
       const texts = records.map(toText)
-      const bytes = texts.reduce((sum, { body }) => sum + body.length, 0)
+      const bytes = sumBy(texts, ({ body }) => body.length)
       return groups.submit({ name: 'append', args: [classId, ownerEpoch, firstSeq, texts] }, bytes)
     },
     read: async (classId, filter = {}) =>

@@ -4,4 +4,5 @@ export const clamp = (value: number, min: number, max: number): number => Math.m
 export const sum = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
 
 /** Adds up the number that `valueOf` returns for each item. */
-export const sumBy = <T>(items: readonly T[], valueOf: (item: T) => number): number => sum(items.map(valueOf))
+export const sumBy = <T>(items: readonly T[], valueOf: (item: T) => number): number =>
+  items.reduce((total, item) => total + valueOf(item), 0)

@@ -1,4 +1,5 @@
 import type { QuestionView, Votes } from '#shared/wire/question.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 import { texts } from '#text/vote'
 import { Icon } from '../icon.tsx'
 import { InstructorText } from '../slides/instructor-text.tsx'
@@ -81,7 +82,7 @@ interface BarProps {
 /** Shows an option's share of one vote. The two votes can have different totals. */
 function Bar({ name, tally, option, isOwn, withConfidence }: BarProps) {
   const { count = 0, confidence = null } = tally[option] ?? {}
-  const total = tally.reduce((sum, entry) => sum + entry.count, 0)
+  const total = sumBy(tally, entry => entry.count)
   const percent = total === 0 ? 0 : Math.round((100 * count) / total)
   return (
     <span class={isOwn ? 'vote-cell is-own' : 'vote-cell'}>

@@ -22,6 +22,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
 import type { Level, NodeId, MissionTypes, SimMs } from '#shared/sim/model/types.ts'
 import type { InstructorCluster, ActivePlan, MessagesToClient } from '#shared/wire/messages.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 import { createClusterObserver } from './observer.ts'
 import type { ClusterObserver } from './observer.ts'
 import { badgesOfSubject } from './subject-badges.ts'
@@ -245,7 +246,7 @@ export function createInstructorModel(
       clusters[cluster]?.updateShownIncident(incident)
       version.value++
     },
-    violationCount: () => clusters.reduce((sum, { result }) => sum + result.safety.violations, 0),
+    violationCount: () => sumBy(clusters, ({ result }) => result.safety.violations),
     close() {
       if (timer !== null) clearTimeout(timer)
     },

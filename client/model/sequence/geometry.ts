@@ -3,6 +3,7 @@
 
 import type { MessageArrow, RequestBar } from '#shared/sim/model/view/sequence.ts'
 import type { Bounds, Point } from '#shared/sim/model/view/board.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 import { texts } from '#text/sequence'
 
 export const FONT = 15
@@ -33,7 +34,7 @@ const EM_BY_CHARACTER = new Map(
 
 /** Returns a width that the text does not exceed. An unknown character counts as a full em. */
 export const textWidth = (text: string, font = FONT): number =>
-  Array.from(text).reduce((width, character) => width + font * (EM_BY_CHARACTER.get(character) ?? 1), 0)
+  sumBy(Array.from(text), character => font * (EM_BY_CHARACTER.get(character) ?? 1))
 
 /** Returns the width of a box around the text. */
 export const paddedWidth = (text: string, font = FONT): number => textWidth(text, font) + 2 * PADDING

@@ -13,6 +13,7 @@ import type {
   MessageArrow,
   SequenceDiagram,
 } from '#shared/sim/model/view/sequence.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 import { placeRequest } from './requests.ts'
 import type { PlacedRequest } from './requests.ts'
 import { placeTimers } from './timers.ts'
@@ -427,7 +428,7 @@ function rate(layout: SequenceLayout): number {
   const { scale, lanes, broadcasts, marks } = layout
   const states = lanes.flatMap(lane => lane.states)
   const blankShare = states.filter(({ labelBox }) => labelBox === null).length / Math.max(1, states.length)
-  const cost = [...broadcasts, ...marks].reduce((total, { label }) => total + (label?.cost ?? 0), 0)
+  const cost = sumBy([...broadcasts, ...marks], ({ label }) => label?.cost ?? 0)
   return scale * 0.5 ** (findUnlabelled(layout).length + cost / HALVING_COST + 2 * blankShare)
 }
 

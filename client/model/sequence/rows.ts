@@ -3,6 +3,7 @@
 import { fail } from '#shared/sim/model/assert.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { FaultSpan, MessageArrow, RequestBar, SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 import { BAR_HEIGHT, LABEL_HEIGHT, TIMER_HEIGHT } from './geometry.ts'
 
 /** A horizontal strip of the figure. */
@@ -102,7 +103,7 @@ export function layoutRows(diagram: SequenceDiagram, height: number): Rows {
     (sum, part) => sum + part,
     requestsHeight + AXIS_HEIGHT,
   )
-  const growth = Math.max(0, height - heightMin) / needs.reduce((sum, { weight }) => sum + weight, 0)
+  const growth = Math.max(0, height - heightMin) / sumBy(needs, ({ weight }) => weight)
   let bottom = requestsHeight
   const gaps = needs.map(({ min, weight }, gap) => {
     const top = bottom + (laneHeights[gap - 1] ?? 0)

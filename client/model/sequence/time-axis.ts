@@ -2,6 +2,7 @@
 // of events but not their proportions: it gives room to what must be drawn, and shares the rest by duration.
 
 import type { SimMs } from '#shared/sim/model/types.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 
 /** A stretch of time, and the width that it needs. */
 export interface Demand {
@@ -20,8 +21,7 @@ const QUIET_WIDTH = 56
 /** A longer stretch without events gets no larger share of the room. */
 const WEIGHED_MS_MAX = 2_000
 
-const totalOf = (values: readonly number[]): number => values.reduce((total, value) => total + value, 0)
-const widthOf = (steps: readonly Demand[]): number => totalOf(steps.map(step => step.width))
+const widthOf = (steps: readonly Demand[]): number => sumBy(steps, step => step.width)
 const durationOf = ({ fromMs, toMs }: Demand): number => toMs - fromMs
 const weightOf = (step: Demand): number => Math.sqrt(Math.min(durationOf(step), WEIGHED_MS_MAX))
 
@@ -30,7 +30,7 @@ function widen(steps: readonly Demand[], { fromMs, toMs, width }: Demand, budget
   const within = steps.filter(step => step.fromMs >= fromMs && step.toMs <= toMs)
   const missing = width - widthOf(within)
   if (missing <= 0 || missing > budget) return
-  const weight = totalOf(within.map(weightOf))
+  const weight = sumBy(within, weightOf)
   for (const step of within) step.width += (missing * weightOf(step)) / weight
 }
 
@@ -79,6 +79,6 @@ export function findCompressed(axis: TimeAxis): Demand[] {
     return next === undefined ? [] : { fromMs: atMs, toMs: next.atMs, width: next.x - x }
   })
   const busy = steps.filter(step => durationOf(step) < QUIET_MS)
-  const busyScale = widthOf(busy) / totalOf(busy.map(durationOf))
+  const busyScale = widthOf(busy) / sumBy(busy, durationOf)
   return steps.filter(step => durationOf(step) >= QUIET_MS && step.width / durationOf(step) < busyScale / 2)
 }

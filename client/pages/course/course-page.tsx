@@ -7,6 +7,7 @@ import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { findTopic, topics } from '#shared/lesson/topics.ts'
 import type { Topic } from '#shared/lesson/topics.ts'
 import { fail } from '#shared/sim/model/assert.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 import { texts } from '#text/course'
 import { texts as cardIndex } from '#text/lesson/card-index'
 import { currentFragment } from '../../boot/query-copy.ts'
@@ -140,7 +141,7 @@ export function CoursePage() {
           <p class="course-end">
             <b>{next === null ? texts.end.complete : texts.end.reached}</b>{' '}
             {texts.end.stars({
-              count: scoredItems.reduce((sum, item) => sum + starsOf(item, progress), 0),
+              count: sumBy(scoredItems, item => starsOf(item, progress)),
               total: 3 * scoredItems.length,
             })}{' '}
             {next !== null && texts.end.rest}

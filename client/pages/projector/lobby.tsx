@@ -2,6 +2,7 @@ import { useMemo, useRef } from 'preact/hooks'
 import { NodeGlyph, QrCode, Wordmark, formatClassCode } from '../../components/index.ts'
 import { stripProtocol, joinUrl, getJoinBaseUrl } from '../../api/origins.ts'
 import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 import { Emphasis } from '../../components/emphasis.tsx'
 import { texts } from '#text/projector'
 import { isLargeClass, layOutGrid, layOutRing } from './layout.ts'
@@ -15,7 +16,7 @@ import { AddressNotice } from '../../components/class/address-notice.tsx'
  * names.
  */
 export function ProjectorLobby({ view }: { view: ProjectorView }) {
-  const seats = view.clusters.reduce((sum, { seats: clusterSeats }) => sum + clusterSeats.length, 0)
+  const seats = sumBy(view.clusters, ({ seats: clusterSeats }) => clusterSeats.length)
   const here = view.connectedCount
   return (
     <main class="projector projector-lobby">

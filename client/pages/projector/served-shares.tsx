@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { formatSafety } from '#shared/describe/results.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 import { texts } from '#text/projector'
 import { Stars } from '../../components/stars.tsx'
 import { hasBrokenAssumption, isSafe, percentServed } from './chart-layout.ts'
@@ -17,8 +18,7 @@ const percentOf = (availability: ProjectorCluster['availability']): number | nul
   availability === null || availability.ended === 0 ? null : percentServed(availability)
 
 function sumUp(clusters: readonly ProjectorCluster[]): Share[] {
-  const sum = (count: 'served' | 'ended'): number =>
-    clusters.reduce((total, { availability }) => total + (availability?.[count] ?? 0), 0)
+  const sum = (count: 'served' | 'ended'): number => sumBy(clusters, ({ availability }) => availability?.[count] ?? 0)
   const percents = clusters.flatMap(({ availability }) => percentOf(availability) ?? []).toSorted((a, b) => a - b)
   const results = clusters.flatMap(({ result }) => result ?? [])
   const safe = results.filter(result => isSafe(result) && !hasBrokenAssumption(result))

@@ -14,6 +14,7 @@ import type { FaultParams } from '#shared/sim/model/fault.ts'
 import type { Fields } from '#shared/sim/model/fields.ts'
 import { isFaultParams, validateFaultParams } from '#shared/sim/validate-fault.ts'
 import type { Json, NodeId, SimMs } from '#shared/sim/model/types.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 
 /** The size of a run. `ms` is the simulated time at which it ends. */
 export interface RunSize {
@@ -213,7 +214,7 @@ export function faultComplexity(input: FaultInput): FaultComplexity {
   return {
     // Finite, so that giving one of two endless faults an end reduces the sum.
     durationMs: input.durationMs ?? TIME_MS_MAX,
-    nodeCount: values.reduce((nodeCount, [, value]) => nodeCount + (Array.isArray(value) ? value.length : 0), 0),
+    nodeCount: sumBy(values, ([, value]) => (Array.isArray(value) ? value.length : 0)),
     randomParamCount: values.filter(([name, value]) => isRandomParam(name, value)).length,
   }
 }
@@ -250,8 +251,7 @@ export function simplerVariants(input: FaultInput, ids: readonly NodeId[]): Faul
 /** Returns a run's size as a tuple to compare lexicographically. Each step must reduce it, so the search terminates. */
 function weightOf({ settings, inputs }: RunSpec): number[] {
   const complexities = inputs.flatMap(input => (input.kind === 'fault' ? [faultComplexity(input)] : []))
-  const sum = (of: (item: (typeof complexities)[number]) => number): number =>
-    complexities.reduce((total, item) => total + of(item), 0)
+  const sum = (of: (item: (typeof complexities)[number]) => number): number => sumBy(complexities, of)
   return [
     inputs.length,
     settings.nodes,

@@ -8,6 +8,7 @@ import type { SwarmTotals } from './tally.ts'
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import { nearestRank } from '#shared/review/report/watch.ts'
 import { mapValues } from '#shared/util/map-values.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 
 /** The result of running many seeds with one rule set. */
 export interface SwarmResult {
@@ -49,9 +50,9 @@ function percentilesOf(values: readonly number[]) {
 
 /** Formats the throughput, e.g. `10,000 seeds in 61.2 s on 2 threads: 163 seeds a second, ...`. */
 function speedText({ minutes, jobs }: SimRequest, results: readonly SwarmResult[]): string {
-  const seeds = results.reduce((sum, { totals }) => sum + totals.seeds, 0)
-  const facts = results.reduce((sum, { totals }) => sum + totals.facts, 0)
-  const seconds = Math.max(0.001, results.reduce((sum, { elapsedMs }) => sum + elapsedMs, 0) / 1_000)
+  const seeds = sumBy(results, ({ totals }) => totals.seeds)
+  const facts = sumBy(results, ({ totals }) => totals.facts)
+  const seconds = Math.max(0.001, sumBy(results, ({ elapsedMs }) => elapsedMs) / 1_000)
   const rate = (value: number): string => formatInteger(Math.round(value / seconds))
   return `${formatCount(seeds, 'seed')} in ${formatSecondsWithUnit(seconds * 1_000, 'tenths')} on ${formatCount(jobs, 'thread')}: ${rate(seeds)} seeds a second, ${rate(facts)} facts a second, ${rate(seeds * minutes * 60)} times real time.`
 }

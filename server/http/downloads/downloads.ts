@@ -1,5 +1,6 @@
 import type { Writable } from 'node:stream'
 import type { RecordingHeader } from '#shared/recording/format.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 import { KeyedQueues, ParallelQueues } from '../../infra/keyed-queues.ts'
 import { readInBatches } from '../../store/read-in-batches.ts'
 import { StoreError } from '../../store/types.ts'
@@ -143,10 +144,7 @@ export class RecordingDownloads {
 
   #hasRoom(classId: string): boolean {
     const held = [...this.#texts.values(), ...this.#facts.values()].filter(({ heldBytes }) => heldBytes > 0)
-    return (
-      held.every(item => item.classId !== classId) ||
-      held.reduce((sum, item) => sum + item.heldBytes, 0) < this.#heldBytesMax
-    )
+    return held.every(item => item.classId !== classId) || sumBy(held, item => item.heldBytes) < this.#heldBytesMax
   }
 
   #enqueue<T>(classId: string, work: () => Promise<T>): Promise<T> {

@@ -3,6 +3,7 @@
 
 import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
+import { sum } from '#shared/util/arithmetic.ts'
 
 /** Facts reserved for each remaining simulated ms: about the rate of seven nodes with frequent heartbeats. */
 const FACTS_PER_MS = 0.05
@@ -26,7 +27,7 @@ export interface FactUsage {
  */
 export function hasUsedFactShare({ facts, actionCounts, leftMs }: FactUsage, seat: number): boolean {
   const own = actionCounts[seat] ?? 0
-  const mean = actionCounts.reduce((sum, count) => sum + count, 0) / actionCounts.length
+  const mean = sum(actionCounts) / actionCounts.length
   const spare = REPLAY_FACTS_MAX - facts - leftMs * FACTS_PER_MS
   return own >= FREE_ACTIONS && spare < SPARE_FACTS_MIN[own > mean ? 'busiest' : 'all']
 }

@@ -12,6 +12,7 @@ import type { Statement } from '../../sim/model/view/story.ts'
 import { groupBy } from '../../util/group-by.ts'
 import { harmOf, isSameSubject } from '../../sim/model/incident.ts'
 import type { Exposure, HarmDetail, IncidentContext, IncidentOutline } from '../../sim/model/incident.ts'
+import { sumBy } from '../../util/arithmetic.ts'
 import { withoutAttempt } from '../round-trace.ts'
 import type { RoundTrace, TracedFault, TracedMessage, TracedRequest } from '../round-trace.ts'
 
@@ -256,7 +257,7 @@ export function evidenceOf(
   return {
     ...drawn,
     ...interval,
-    arrowCount: drawn.messages.reduce((count, message) => count + Math.max(1, copiesOf(message)), 0),
+    arrowCount: sumBy(drawn.messages, message => Math.max(1, copiesOf(message))),
     context,
     harmDetail: detail && { code: detail.code, values: detail.values },
     violationFacts,

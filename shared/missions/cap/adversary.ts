@@ -6,6 +6,7 @@ import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { ScriptContext } from '../../sim/model/workload.ts'
+import { sumBy } from '../../util/arithmetic.ts'
 import { observeNode, pickOne } from '../kit/stages.ts'
 import { heardAndSilentShares } from './protocol.ts'
 import { COIN_VALUE, INITIAL_SHARE, ledgerOf, localShare, shareOf } from './state.ts'
@@ -56,8 +57,7 @@ const drawCoins = ({ rng, n }: Context, min: number, max: number): number =>
 
 const trueShare = ({ id, disk }: Self): number => shareOf(disk.ledgers, id)
 
-const sumOfShares = ({ nodes }: ObservedCluster<CapTypes>): number =>
-  nodes.reduce((sum, { self }) => sum + trueShare(self), 0)
+const sumOfShares = ({ nodes }: ObservedCluster<CapTypes>): number => sumBy(nodes, ({ self }) => trueShare(self))
 
 /** Returns the poorest running peer of `home`, across a partition if there is one. Deposits there level the shares. */
 function distantNode({ cluster, reachableFrom }: Context, home: NodeId): NodeId {

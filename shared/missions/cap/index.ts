@@ -6,6 +6,7 @@ import { texts as kitTexts } from '#text/missions/kit'
 import type { KitText } from '#text/missions/kit'
 import type { ClusterParameter, Mission } from '../../sim/model/mission.ts'
 import type { LatencyDistribution } from '../../sim/model/types.ts'
+import { sum } from '../../util/arithmetic.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
@@ -76,7 +77,7 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
       exposedBy: { unconfirmedBalance: [{ missed: missedMessages }], replyBeforePost: [{ missed: missedMessages }] },
       replicationProgress: {
         unit: t.progressUnit,
-        of: ({ ledgers }) => Object.values(versionVectorOf(ledgers)).reduce((sum, version) => sum + version, 0),
+        of: ({ ledgers }) => sum(Object.values(versionVectorOf(ledgers))),
       },
     },
     buttons: createButtons(t.buttons),

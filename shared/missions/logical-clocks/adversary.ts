@@ -11,6 +11,7 @@ import { CLIENT_HISTORY_MAX } from '../../sim/model/limits.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { ScriptContext } from '../../sim/model/workload.ts'
+import { sumBy } from '../../util/arithmetic.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { delayBy, observeNode, pickOne, studentNodes } from '../kit/stages.ts'
 import { dependsOn, findEntry, hasApplied, heldMessage, isDeliverable, missingCount, seatOf } from './protocol.ts'
@@ -172,7 +173,7 @@ function placeAndCompare(context: Context, home: NodeId): NextStep {
       ? rng.between('rest', String(n), ...REST_MS) + (playedBy === 'student' ? 0 : BOT_REST_MS)
       : 0
   if (idleMs < restMs) return { decideAtMs: previous.endedMs + restMs }
-  const isCongested = cluster.nodes.reduce((sum, node) => sum + node.self.disk.outbox.length, 0) >= UNACKNOWLEDGED_MAX
+  const isCongested = sumBy(cluster.nodes, node => node.self.disk.outbox.length) >= UNACKNOWLEDGED_MAX
   // If the new batch is slow to arrive, the client asks about an older one.
   const pair =
     pickOne(context, 'pair', questions.filter(isAnswerable)) ??

@@ -6,6 +6,7 @@ import { texts } from '#text/missions/quorum-store'
 import type { QuorumStoreText } from '#text/missions/quorum-store'
 import type { Mission } from '../../sim/model/mission.ts'
 import { majorityOf } from '../../sim/model/types.ts'
+import { sumBy } from '../../util/arithmetic.ts'
 import { FAULT_LIMITS_WITH_CLOCKS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
 import { adversary } from './adversary.ts'
@@ -81,7 +82,7 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
       },
       replicationProgress: {
         unit: t.progressUnit,
-        of: disk => Object.values(disk.registers).reduce((sum, { version: [counter] }) => sum + counter, 0),
+        of: disk => sumBy(Object.values(disk.registers), ({ version: [counter] }) => counter),
       },
     },
     buttons: createButtons(t.buttons),

@@ -7,6 +7,7 @@ import { fail } from '../../sim/model/assert.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import type { LaneState } from '../../sim/model/view/sequence.ts'
 import type { ScriptedRequest } from '../../sim/model/workload.ts'
+import { sum } from '../../util/arithmetic.ts'
 import type { Evidence } from '../evidence.ts'
 import { NEVER_MS, defineSeries } from '../puzzle.ts'
 import type { Explanation, PuzzleLabels, PuzzleSetup } from '../puzzle.ts'
@@ -70,12 +71,10 @@ const labelsWith = (formatClock: (counts: readonly number[]) => string): PuzzleL
   hides: ({ body }) => body.kind === 'ack',
 })
 
-const total = (counts: readonly number[]): number => counts.reduce((sum, count) => sum + count, 0)
-
 /** Hides from a rule every operation whose origin had applied more operations than this node has. */
 const withoutHeld = (self: Self): Self => ({
   ...self,
-  inbox: self.inbox.filter(({ body }) => body.kind === 'ack' || total(body.entry.dependencies) <= self.disk.log.length),
+  inbox: self.inbox.filter(({ body }) => body.kind === 'ack' || sum(body.entry.dependencies) <= self.disk.log.length),
 })
 
 const holdByCount: NonNullable<PuzzleSetup<LogicalClocksTypes>['replaces']> = ({ misconceptions }) => {
@@ -111,7 +110,7 @@ function explainOvertaking(win: Evidence<LogicalClocksTypes>): Explanation | und
 /** The sender had applied only the order's creation, and the receiver only the other order's. */
 function explainEqualCounts(win: Evidence<LogicalClocksTypes>): Explanation | undefined {
   const at = findAppliedOnArrival(win, 'pay')
-  if (at === undefined || total(at.body.entry.dependencies) !== 1) return undefined
+  if (at === undefined || sum(at.body.entry.dependencies) !== 1) return undefined
   const { log } = win.stateBefore(at).disk
   if (log.length !== 1 || log[0]?.order === ORDER) return undefined
   return { at, flaw: t.rules.holdByCount, text: t.oneCounter, values: { sender: at.from } }
@@ -161,7 +160,7 @@ export const causalOrder = defineSeries<LogicalClocksTypes>({
       ],
       rules: [...commonRules, t.rules.count, t.rules.holdByCount],
       legend: t.legends.count,
-      labels: labelsWith(counts => `(${total(counts)})`),
+      labels: labelsWith(counts => `(${sum(counts)})`),
       attack: ['delay A>C op A1 #1', 'delay C>B op C1 #1'],
       explain: explainEqualCounts,
       text: t.oneCounter,

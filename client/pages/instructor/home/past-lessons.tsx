@@ -7,6 +7,7 @@ import { texts as common } from '#text/common'
 import { texts as stageTexts } from '#text/stages'
 import type { PastVote } from '#shared/classroom/questions/question.ts'
 import { ballotOf } from '#shared/review/story/vote.ts'
+import { sum } from '#shared/util/arithmetic.ts'
 import { ClusterLinks } from '../../../components/class/round-list.tsx'
 import { useStoredStories } from '../../../components/hooks/use-class-stories.ts'
 import { IncidentSummary } from '../../../components/incident.tsx'
@@ -128,7 +129,7 @@ function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound
 
 function Result({ summary }: { summary: RoundSummary }) {
   const { stars, unsafeClusters, isTooShort } = summary
-  const average = stars.reduce((sum, count) => sum + count, 0) / stars.length
+  const average = sum(stars) / stars.length
   return (
     <>
       <p>
@@ -145,7 +146,7 @@ function Result({ summary }: { summary: RoundSummary }) {
 
 function describeResult({ counts, right }: PastVote): string {
   const [first = '', second] = counts.map(vote => {
-    const total = vote.reduce((sum, count) => sum + count, 0)
+    const total = sum(vote)
     return right === null ? t.total({ total }) : t.right({ right: vote[right] ?? 0, total })
   })
   return second === undefined ? first : t.twice({ first, second })

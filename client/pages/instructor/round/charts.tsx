@@ -5,6 +5,7 @@ import { texts as all } from '#text/instructor-view'
 import { ERROR_CAUSES } from '#shared/analysis/load.ts'
 import type { ErrorCause } from '#shared/analysis/load.ts'
 import type { LoadTimeSeries } from '#shared/analysis/metrics.ts'
+import { sum, sumBy } from '#shared/util/arithmetic.ts'
 import { subscribeToClusters } from '../state/session.ts'
 import type { ClusterProps } from '../state/session.ts'
 import { Chart } from '../../../components/timeline/chart.tsx'
@@ -164,14 +165,11 @@ function LatencyChart({ metrics: { latencyMs, timesMs }, faultTimesMs }: TimeSer
 
 /** Charts failed requests as stacked bars, one per time bucket. The fill shows the cause. */
 function ErrorsChart({ metrics: { errors, timesMs } }: { metrics: LoadTimeSeries }) {
-  const totals = Object.fromEntries(
-    ERROR_CAUSES.map(cause => [cause, errors[cause].reduce((sum, count) => sum + count, 0)]),
-  ) as { [C in ErrorCause]: number }
-  const total = ERROR_CAUSES.reduce((sum, cause) => sum + totals[cause], 0)
-  const maxCount = Math.max(
-    3,
-    ...timesMs.map((_, bucket) => ERROR_CAUSES.reduce((sum, cause) => sum + (errors[cause][bucket] ?? 0), 0)),
-  )
+  const totals = Object.fromEntries(ERROR_CAUSES.map(cause => [cause, sum(errors[cause])])) as {
+    [C in ErrorCause]: number
+  }
+  const total = sumBy(ERROR_CAUSES, cause => totals[cause])
+  const maxCount = Math.max(3, ...timesMs.map((_, bucket) => sumBy(ERROR_CAUSES, cause => errors[cause][bucket] ?? 0)))
   const width = BARS_WIDTH / Math.max(1, timesMs.length)
   return (
     <ChartCell title={texts.errors} value={total}>

@@ -5,6 +5,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { SPEEDS } from '#shared/wire/messages.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
+import { sumBy } from '#shared/util/arithmetic.ts'
 import { Announcer } from '../../../components/announcer.tsx'
 import { findAttentionItems } from '../../../model/cluster/attention.ts'
 import type { AttentionItem } from '../../../model/cluster/attention.ts'
@@ -155,7 +156,7 @@ function formatAdviceWithTables(alert: AttentionItem, mission: Mission, lobby: S
 /** Returns what the instructor should say or do. */
 function formatAdvice(alert: AttentionItem, mission: Mission, { level, clusters }: SessionProps['lobby']): string {
   const { name, idle } = alert
-  const sum = (field: 'messages' | 'requests'): number => idle.reduce((total, item) => total + item[field], 0)
+  const sum = (field: 'messages' | 'requests'): number => sumBy(idle, item => item[field])
   // Prefer student names, but use node ids when there are more than two, to save space.
   const idleNames = idle.map(
     ({ cluster, seat }) => clusters[cluster]?.seats[seat]?.[idle.length > 2 ? 'node' : 'name'] ?? '',

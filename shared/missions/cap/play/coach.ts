@@ -3,6 +3,7 @@
 import type { PlayText } from '#text/missions/cap'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
+import { sumBy } from '../../../util/arithmetic.ts'
 import { INITIAL_SHARE, emptyLedger } from '../state.ts'
 import type { CapTypes, Post } from '../state.ts'
 import { drawPicture } from './board.ts'
@@ -37,7 +38,7 @@ const gossipsPost = (from: NodeId, post: Post): Step => ({
 const confirms = (from: NodeId): Step => ({ from, message: { kind: 'ledgers', request: 1, attempt: 1, ...NO_UPDATES } })
 
 const paidOut = (share: Share, amount: number): Share => ({ ...share, amount: share.amount - amount })
-const totalOf = (shares: readonly Share[]): number => shares.reduce((sum, { amount }) => sum + amount, 0)
+const totalOf = (shares: readonly Share[]): number => sumBy(shares, ({ amount }) => amount)
 
 /** Returns a function that draws what the node knows, with the changes that `risks` gives for the chosen option. */
 const riskOf =

@@ -6,6 +6,7 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { PartialAction } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
+import { sumBy } from '../../../util/arithmetic.ts'
 import { requestOnCard } from '../../kit/play.ts'
 import {
   balanceToReport,
@@ -142,7 +143,7 @@ function withSilentSharesSpent(picture: Picture, { board: t }: PlayText): Pictur
   return {
     ...picture,
     shares,
-    balance: t.unconfirmedBalance({ amount: shares.reduce((sum, { amount }) => sum + amount, 0) }),
+    balance: t.unconfirmedBalance({ amount: sumBy(shares, ({ amount }) => amount) }),
   }
 }
 

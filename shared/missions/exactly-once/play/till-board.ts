@@ -8,6 +8,7 @@ import { estimateTextWidth } from '../../../sim/model/view/board.ts'
 import type { Board, BoardMark, Point } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
 import { centredRect, circle, client, mark, polygon, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import { sum } from '../../../util/arithmetic.ts'
 import { requestOnCard } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { bankId, confirmedKeys, freshKey, purchaseId, retryTimeoutMs } from '../protocol.ts'
@@ -132,7 +133,7 @@ function timeoutMarks(self: Self, attempts: ChargeAttempts, frame: PictureContex
   const timeoutsMs = attempts.keys
     .map((_, index) => retryTimeoutMs(self.disk, { ...attempts, keys: attempts.keys.slice(0, index + 1) }))
     .slice(-TIMEOUT_COUNT_MAX)
-  const sumMs = (count: number): number => timeoutsMs.slice(0, count).reduce((sum, ms) => sum + ms, 0)
+  const sumMs = (count: number): number => sum(timeoutsMs.slice(0, count))
   const pxPerMs = rows.width / Math.max(spanMsMin, sumMs(timeoutsMs.length))
   const last = timeoutsMs.length - 1
   const bars = timeoutsMs.map((timeoutMs, index) => {

@@ -5,6 +5,7 @@ import { formatText, messageOrOther } from '../../../i18n/message.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardContext, DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import { sumBy } from '../../../util/arithmetic.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { findNode, kindOf, subjectOfDecision } from '../../kit/play.ts'
 import {
@@ -79,7 +80,7 @@ function createPanels({ self, truth }: Decision, context: BoardContext<LatencyBu
 type Panels = ReturnType<typeof createPanels>
 
 const countQueued = ({ truth }: Decision): number =>
-  truth.nodes.reduce((sum, { self, state }) => sum + (state === 'crashed' ? 0 : self.memory.queue.length), 0)
+  sumBy(truth.nodes, ({ self, state }) => (state === 'crashed' ? 0 : self.memory.queue.length))
 
 // A page
 

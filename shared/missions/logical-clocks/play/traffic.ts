@@ -9,6 +9,7 @@ import type { Board } from '../../../sim/model/view/board.ts'
 import type { Chart } from '../../../sim/model/view/screen.ts'
 import { line, mark, nodeMark, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { cloneJson } from '../../../util/json.ts'
+import { sumBy } from '../../../util/arithmetic.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import type { LogicalClocksTypes, Self } from '../state.ts'
 import { eventOf } from '../tracking.ts'
@@ -67,7 +68,7 @@ export function countTransfers(operations: Traffic['operations']) {
   return {
     lost: transfers.filter(({ status }) => status === 'lost').length,
     held: transfers.filter(({ status }) => status === 'held').length,
-    duplicates: transfers.reduce((sum, { duplicates }) => sum + duplicates, 0),
+    duplicates: sumBy(transfers, ({ duplicates }) => duplicates),
   }
 }
 

@@ -3,6 +3,7 @@
 import type { ButtonsText, PlayText } from '#text/missions/sharding'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
+import { sumBy } from '../../../util/arithmetic.ts'
 import { aboutMessage, aboutTimer, actionOption, waitOption } from '../../kit/play.ts'
 import { slider } from '../../kit/view.ts'
 import type { ActionButtons } from '../../kit/view.ts'
@@ -90,7 +91,7 @@ function describeRecipient(self: Self, peer: NodeId, t: CardText): string {
 
 /** Returns the percentage of the node's recent requests that were for a shard. */
 function loadPercent(self: Self, shardId: ShardId): number {
-  const total = self.disk.shards.reduce((sum, shard) => sum + shardLoad(self, shard.shardId), 0)
+  const total = sumBy(self.disk.shards, shard => shardLoad(self, shard.shardId))
   return total === 0 ? 0 : Math.round((100 * shardLoad(self, shardId)) / total)
 }
 
