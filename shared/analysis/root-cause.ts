@@ -13,7 +13,7 @@
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { brokenAssumptionOf } from '../sim/model/results.ts'
-import type { Blame, RootCause } from '../sim/model/results.ts'
+import type { Mistake } from '../sim/model/mistake.ts'
 import type { FactNo, NodeId } from '../sim/model/types.ts'
 import { VectorClocks } from './causality/vector-clocks.ts'
 import { isLate, isWrongMove } from './decisions/decision-quality.ts'
@@ -34,16 +34,27 @@ const requestOf = (fact: Fact) => ('request' in fact ? fact.request : null)
 
 const isSentBy = (fact: Fact, move: FactOf<'acted'>): boolean => fact.kind === 'sent' && fact.before.includes(move.n)
 
-type WrongMove = Extract<Blame, { kind: 'wrong-move' }> & { blamed: NodeDecision }
+interface WrongMove {
+  blamed: NodeDecision
+  move: FactOf<'acted'>
+  mistake: Mistake
+}
 
 /** A violation, and what it is attributed to. */
 export interface TracedViolation {
   effect: Violation
-  decision: Blame
-  /** The student's or bot's decision behind `decision`. Null if no node is to blame. */
+  /** A wrong move or a late decision. Null if none was found, or if a fault broke an assumption of the algorithm. */
   blamed: NodeDecision | null
   /** The latest wrong moves that could have caused it. */
   suspects: readonly FactNo[]
+}
+
+/** Violations that the result counts as one cause. Screens explain them as incidents. */
+export interface RootCause {
+  /** The decision that is blamed for the first of them, if any. */
+  blamed: NodeDecision | null
+  /** All violations with this cause, in order. */
+  violations: readonly Violation[]
 }
 
 /** Finds the root causes of one cluster's violations. */
@@ -53,7 +64,7 @@ export class RootCauseFinder {
   readonly #facts: readonly Fact[]
   readonly #clocks: VectorClocks
   readonly #untraced: Violation[] = []
-  readonly #causes = new Map<string, { decision: Blame; violations: Violation[] }>()
+  readonly #causes = new Map<string, { blamed: NodeDecision | null; violations: Violation[] }>()
   readonly #traced: TracedViolation[] = []
 
   constructor(mission: Mission, trace: RoundTrace) {
@@ -80,13 +91,13 @@ export class RootCauseFinder {
         const { fact, mistake } = blamed
         const move = this.#facts[fact]
         if (move?.kind !== 'acted' || mistake === null) return []
-        return [{ kind: 'wrong-move', node: move.node, atMs: move.atMs, move, mistake, blamed }]
+        return [{ blamed, move, mistake }]
       })
     const lateDecisions = decisions.filter(isLate)
     for (const violation of this.#untraced.splice(0)) {
       const traced = { effect: violation, ...this.#trace(violation, wrongMoves, lateDecisions) }
-      const key = groupKeyOf(violation, traced.decision)
-      const cause = this.#causes.get(key) ?? { decision: traced.decision, violations: [] }
+      const key = groupKeyOf(traced)
+      const cause = this.#causes.get(key) ?? { blamed: traced.blamed, violations: [] }
       cause.violations.push(violation)
       this.#traced.push(traced)
       this.#causes.set(key, cause)
@@ -114,7 +125,7 @@ export class RootCauseFinder {
     wrongMoves: readonly WrongMove[],
     lateDecisions: readonly NodeDecision[],
   ): Omit<TracedViolation, 'effect'> {
-    if (isExcused(violation)) return { decision: { kind: 'assumption' }, blamed: null, suspects: [] }
+    if (isExcused(violation)) return { blamed: null, suspects: [] }
     const witness = this.#witnessOf(violation)
     const candidates = wrongMoves
       .filter(({ mistake }) => mistake.severity === 'unsafe' || !isUnsafe(violation))
@@ -123,27 +134,23 @@ export class RootCauseFinder {
     const wrongMove =
       candidates.find(({ move }) => witness.some(fact => fact === move || isSentBy(fact, move))) ??
       candidates.find(({ move }) => move.request !== null && witness.some(fact => requestOf(fact) === move.request)) ??
-      candidates.findLast(({ node }) => witness.some(fact => fact.node === node)) ??
+      candidates.findLast(({ move }) => witness.some(fact => fact.node === move.node)) ??
       candidates.at(-1)
     const suspects = candidates.slice(-SUSPECTS_MAX).map(({ move }) => move.n)
-    if (wrongMove !== undefined) {
-      const { blamed, ...decision } = wrongMove
-      return { decision, blamed, suspects }
-    }
+    if (wrongMove !== undefined) return { blamed: wrongMove.blamed, suspects }
     for (const blamed of lateDecisions.toReversed()) {
       const { node, atMs, fact, mistake } = blamed
       const trigger = this.#facts[fact]
       if (node !== violation.values['node'] || atMs > violation.atMs || mistake === null || trigger === undefined)
         continue
       if (this.#mission.scoring.couldDelayCause?.(trigger, violation, this.#facts, mistake) ?? true)
-        return { decision: { kind: 'late', node, atMs, trigger, mistake }, blamed, suspects }
+        return { blamed, suspects }
     }
-    return { decision: { kind: 'unknown' }, blamed: null, suspects }
+    return { blamed: null, suspects }
   }
 }
 
-function groupKeyOf(violation: Violation, blame: Blame): string {
-  if (blame.kind === 'wrong-move') return `${blame.node} ${blame.move.action.kind}`
-  if (blame.kind === 'late') return `${blame.node} late`
-  return `${brokenAssumptionOf(violation) ?? blame.kind} ${violation.invariant}`
+function groupKeyOf({ effect, blamed }: TracedViolation): string {
+  if (blamed === null) return `${brokenAssumptionOf(effect) ?? 'unknown'} ${effect.invariant}`
+  return `${blamed.node} ${isLate(blamed) ? 'late' : blamed.choice}`
 }

@@ -18,9 +18,9 @@ import type { NodeDecision } from './decisions/decision.ts'
 import { IncidentBuilder } from './incidents/builder.ts'
 import { watchCoverage } from './invariant-coverage.ts'
 import { brokenAssumptionOf } from '../sim/model/results.ts'
-import type { ChallengeOutcome, RoundResult, RootCause, StudentScore } from '../sim/model/results.ts'
+import type { ChallengeOutcome, RoundResult, StudentScore } from '../sim/model/results.ts'
 import { isUnsafe, RootCauseFinder } from './root-cause.ts'
-import type { TracedViolation } from './root-cause.ts'
+import type { RootCause, TracedViolation } from './root-cause.ts'
 import { RoundTrace } from './round-trace.ts'
 import { isServed } from './served.ts'
 import { watchReplayInSteps } from './watch-replay.ts'
@@ -249,8 +249,8 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
       const { decisions, attendance } = own
       const cluster = inputs()
       if (!isScoredByAnswers(cluster)) return { ...scoreOf({ ...cluster, attendance }), moves: countMoves(decisions) }
-      const isByClassmate = ({ decision }: RootCause): boolean =>
-        'node' in decision && students.some(student => student !== own && student.node === decision.node)
+      const isByClassmate = ({ blamed }: RootCause): boolean =>
+        students.some(student => student !== own && student.node === blamed?.node)
       return scoreOf({ ...cluster, decisions, attendance, causes: causes().filter(cause => !isByClassmate(cause)) })
     },
   }

@@ -1,8 +1,6 @@
 // The results of a round, which `shared/analysis` computes and `shared/describe` puts into words.
 
-import type { Fact, FactOf } from './facts.ts'
-import type { Mistake } from './mistake.ts'
-import type { NodeId, SimMs } from './types.ts'
+import type { FactOf } from './facts.ts'
 
 /**
  * A count of answers. One is `right` if a correct node with the same knowledge could have given it, and `wrong`
@@ -79,28 +77,11 @@ export interface StudentScore extends Pick<RoundResult, 'stars' | 'shortfall' | 
 }
 
 /**
- * What a violation is attributed to. `late`: the node did not respond to `trigger` by `atMs`. `assumption`: a fault
- * broke an assumption of the algorithm, so nobody is at fault. `unknown`: no wrong move was found.
- */
-export type Blame =
-  | { kind: 'wrong-move'; node: NodeId; atMs: SimMs; move: FactOf<'acted'>; mistake: Mistake }
-  | { kind: 'late'; node: NodeId; atMs: SimMs; trigger: Fact; mistake: Mistake }
-  | { kind: 'assumption' | 'unknown' }
-
-/**
  * Returns the code of the broken assumption from which a violation follows, such as a clock that left its bound. An
  * invariant reports it in `values.assumption`.
  */
 export const brokenAssumptionOf = ({ values }: Pick<FactOf<'violated'>, 'values'>): string | undefined =>
   typeof values['assumption'] === 'string' ? values['assumption'] : undefined
-
-/** Violations that the result counts as one cause. Screens explain them as incidents. */
-export interface RootCause {
-  /** The blame for the first of them. */
-  decision: Blame
-  /** All violations with this cause, in order. */
-  violations: readonly FactOf<'violated'>[]
-}
 
 /** How a round stands against the goal of its challenge. A metric without a value has not met its objective. */
 export interface ChallengeOutcome {

@@ -68,8 +68,14 @@ describe('a root cause', () => {
     for (const fact of facts) finder.onFact(fact)
     const decisions = facts
       .filter(({ kind }) => kind === 'acted' || kind === 'timer')
-      .map(({ kind, n, node, atMs }) =>
-        partial<NodeDecision>({ kind: kind === 'acted' ? 'move' : 'late', fact: n, node: node!, atMs, mistake }),
+      .map(fact =>
+        partial<NodeDecision>({
+          ...(fact.kind === 'acted' ? { kind: 'move', choice: fact.action.kind } : { kind: 'late' }),
+          fact: fact.n,
+          node: fact.node!,
+          atMs: fact.atMs,
+          mistake,
+        }),
       )
     return { finder, causes: finder.causes(() => decisions.toReversed()), traced: finder.occurrences() }
   }
@@ -77,25 +83,25 @@ describe('a root cause', () => {
   test('is the first wrong move that sent a message of the witness', () => {
     const move = history.act('A')
     history.violate(history.send('A', 'B', { before: [move.n] }), history.act('B'))
-    expect(trace().traced).toMatchObject([{ decision: { move } }])
+    expect(trace().traced).toMatchObject([{ blamed: { fact: move.n } }])
   })
 
   test('is the latest wrong move if none is at a node of the witness', () => {
     const moves = [history.act('A'), history.act('B')]
     history.violate(history.add('paused', { node: 'C', before: moves.map(({ n }) => n) }))
-    expect(trace().traced).toMatchObject([{ decision: { node: 'B' } }])
+    expect(trace().traced).toMatchObject([{ blamed: { node: 'B' } }])
   })
 
   test('is no move that the mission rules out', () => {
     history.violate(history.act('A'))
-    expect(trace(missionWith({ couldCause: () => false })).traced).toMatchObject([{ decision: { kind: 'unknown' } }])
+    expect(trace(missionWith({ couldCause: () => false })).traced).toMatchObject([{ blamed: null }])
   })
 
   test('is the latest late decision up to the violation', () => {
     for (const atMs of [1, 2]) history.add('timer', { atMs })
     history.add('violated', { atMs: 2, values: { node: 'A' } })
     history.add('timer', { atMs: 3 })
-    expect(trace().traced).toMatchObject([{ decision: { kind: 'late', atMs: 2 } }])
+    expect(trace().traced).toMatchObject([{ blamed: { kind: 'late', atMs: 2 } }])
   })
 
   test('is separate for each kind of action, and for each invariant if nobody is to blame', () => {
@@ -116,7 +122,7 @@ describe('a root cause', () => {
     const move = history.act('A', { before: [other.n] })
     const step = history.add('paused', { before: [move.n] })
     history.violate(history.send('A', 'B', { before: [step.n] }))
-    expect(trace().traced).toMatchObject([{ decision: { move } }])
+    expect(trace().traced).toMatchObject([{ blamed: { fact: move.n } }])
   })
 
   test('is separate for each node that was late', () => {

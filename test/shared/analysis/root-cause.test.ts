@@ -61,9 +61,8 @@ function createHistory(scoring: Partial<Scoring> = {}) {
     violate: (because: FactNo[], fields: object = {}) =>
       add(null, { kind: 'violated', invariant: 'linearizable', severity: 'severe', values: {}, because, ...fields }),
     causes: () => finder.causes(() => decisions),
-    /** Returns the fact of each cause's wrong move, or else the kind of its decision. */
-    blamed: () =>
-      finder.causes(() => decisions).map(({ decision }) => ('move' in decision ? decision.move.n : decision.kind)),
+    /** Returns the fact of each cause's decision, or null if nobody is to blame. */
+    blamed: () => finder.causes(() => decisions).map(({ blamed }) => blamed?.fact ?? null),
   }
 }
 
@@ -100,19 +99,19 @@ describe('the root cause of a violation', () => {
   })
 
   test.each([
-    ['severe', { kind: 'unknown' }],
-    ['liveness', { kind: 'wrong-move', mistake: NEEDLESS }],
-  ])('is a wasteful move only if liveness was violated: %s', (severity, decision) => {
+    ['severe', null],
+    ['liveness', { kind: 'move', mistake: NEEDLESS }],
+  ])('is a wasteful move only if liveness was violated: %s', (severity, blamed) => {
     const history = createHistory()
     history.violate([history.wasteful('A')], { severity })
-    expect(history.causes()).toMatchObject([{ decision }])
+    expect(history.causes()).toMatchObject([{ blamed }])
   })
 
   test('is never a concurrent move or a refusal', () => {
     const history = createHistory()
     history.wrong('C')
     history.violate([history.wrong('A', 'reply-fail')])
-    expect(history.blamed()).toEqual(['unknown'])
+    expect(history.blamed()).toEqual([null])
   })
 
   test('is the late decision of the node that it names, if there is no wrong move', () => {
@@ -120,7 +119,7 @@ describe('the root cause of a violation', () => {
     history.late('A')
     history.late('B')
     history.violate([history.event('C')], { values: { node: 'A' } })
-    expect(history.causes()).toMatchObject([{ decision: { kind: 'late', node: 'A' } }])
+    expect(history.causes()).toMatchObject([{ blamed: { kind: 'late', node: 'A' } }])
   })
 
   test('is not a late decision that the mission rules out', () => {
@@ -128,13 +127,13 @@ describe('the root cause of a violation', () => {
     history.late('A')
     history.late('A')
     history.violate([history.event('C')], { values: { node: 'A' } })
-    expect(history.causes()).toMatchObject([{ decision: { kind: 'late', trigger: { n: 0 } } }])
+    expect(history.causes()).toMatchObject([{ blamed: { kind: 'late', fact: 0 } }])
   })
 
   test('is nobody if an assumption was broken', () => {
     const history = createHistory()
     history.violate([history.wrong('A')], { values: { assumption: 'clock-drift' } })
-    expect(history.blamed()).toEqual(['assumption'])
+    expect(history.blamed()).toEqual([null])
   })
 })
 

@@ -150,7 +150,7 @@ describe('a Wait', () => {
       values: { node: 'A' },
       because: [round.watcher.trace.facts.length - 1],
     })
-    expect(round.watcher.causes()).toMatchObject([{ decision: { kind: 'late' } }])
+    expect(round.watcher.causes()).toMatchObject([{ blamed: { kind: 'wait' } }])
   })
 
   test('is not excused by another card on which waiting was right', () => {
@@ -187,7 +187,7 @@ describe('a warned press', () => {
     const round = withCard(false)
     round.meetWarning()
     round.emit('violated', { severity: 'severe', values: {}, because: [round.watcher.trace.facts.length - 1] })
-    expect(round.watcher.causes()).toMatchObject([{ decision: { kind: 'unknown' } }])
+    expect(round.watcher.causes()).toMatchObject([{ blamed: null }])
   })
 
   test('stays wrong if the same move is right later, and voids only that press', () => {

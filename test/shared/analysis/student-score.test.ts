@@ -86,7 +86,7 @@ describe("a student's score", () => {
     round.request()
     round.node.processingMs = 1
     violate(round, round.press({ kind: 'accept', request: 2 }))
-    expect(round.watcher.occurrences()).toMatchObject([{ decision: { node: 'A' } }])
+    expect(round.watcher.occurrences()).toMatchObject([{ blamed: { node: 'A' } }])
     expect(round.watcher.studentScore(0)).toMatchObject({ stars: 2, shortfall: 'violated' })
   })
 

@@ -150,7 +150,7 @@ describe('replicated-log', () => {
 
   test('a stale read is traced to the early commit of the entry that it missed', { tags: 'slow' }, () => {
     const results = runToCompletion(computeResultInSteps(sampleRound(replicatedLog, 31, 'violation'), replicatedLog))
-    expect(results.occurrences().find(({ effect }) => effect.invariant === 'linearizable')?.decision).toMatchObject({
+    expect(results.occurrences().find(({ effect }) => effect.invariant === 'linearizable')?.blamed).toMatchObject({
       node: 'A',
       mistake: { code: 'tooFewReplicas', values: { index: 5 } },
     })

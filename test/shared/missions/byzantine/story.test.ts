@@ -46,7 +46,7 @@ describe('the story', tierOf(mission), () => {
     ['its own', 44, 'D'],
   ])('does not blame an early decision if %s false relay had settled it', (_whose, seed, node) => {
     const { results } = analyse(mission, sampleRound(mission, seed, 'violation'))
-    expect(results.causes()[0]?.decision).toMatchObject({ node, move: { action: { kind: 'relay' } } })
+    expect(results.causes()[0]?.blamed).toMatchObject({ node, choice: 'relay' })
   })
 
   test('draws a guessed relay that misled only its sender', () => {

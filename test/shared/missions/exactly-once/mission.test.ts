@@ -171,7 +171,7 @@ describe('each role', tierOf(mission), () => {
         const bank = recording.header.nodes[specialSeatOf(roundStartOf(roundOptions(seed, misconception)))]
         return runToCompletion(computeResultInSteps(recording, variant))
           .causes()
-          .map(({ decision }) => ('node' in decision ? (decision.node === bank ? 'bank' : 'till') : 'nobody'))
+          .map(({ blamed }) => (blamed === null ? 'nobody' : blamed.node === bank ? 'bank' : 'till'))
       }),
     )
   }
@@ -230,7 +230,7 @@ describe('the root cause', tierOf(mission), () => {
     const { watcher, facts } = playPacedClass(mission, { seed: 1, paceMs: 1_000, strategyOf: () => misconception })
     const cause = watcher.occurrences()[0]!
     return {
-      decision: cause.decision,
+      decision: cause.blamed && { ...cause.blamed, move: facts[cause.blamed.fact] },
       witness: cause.effect.because.map(n => describeFact(facts[n]!, mission, cause.effect)).join(' '),
     }
   }

@@ -70,7 +70,7 @@ describe('root causes', () => {
     act(0, { kind: 'hedge', request })
     act(0, { kind: 'reply-complete', request })
     expect(watcher.result().moves.wrong).toBe(2)
-    expect(watcher.causes()[0]?.decision).toMatchObject({
+    expect(watcher.causes()[0]?.blamed).toMatchObject({
       node: 'A',
       mistake: { code: 'incompletePage', values: { count: 0, missing: 'picture-text-prices' } },
     })
@@ -83,7 +83,7 @@ describe('root causes', () => {
     sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: 'slow', type: 'slow-node', params, durationMs: 20_000 })
     act(0, { kind: 'reply-complete', request })
     after(5_000)
-    expect(watcher.causes()).toMatchObject([{ decision: { kind: 'wrong-move', node: 'A' } }])
+    expect(watcher.causes()).toMatchObject([{ blamed: { kind: 'move', node: 'A' } }])
     expect(watcher.result().moves.wrong).toBe(0)
   })
 

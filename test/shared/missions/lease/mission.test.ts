@@ -97,7 +97,7 @@ function startCluster(students: readonly string[]) {
     until,
     result: () => watcher.result(),
     account: () => describeIncident(watcher.incidents.best()!, mission),
-    blame: () => watcher.causes()[0]?.decision,
+    blame: () => watcher.causes()[0]?.blamed,
     linearizability: () =>
       checkHistory(historyOf(facts, mission.workload.history!), 'linearizable', { steps: DEFAULT_STEP_BUDGET }).verdict,
     isStudent: (id: string) => students.includes(id),
@@ -135,7 +135,7 @@ function startCluster(students: readonly string[]) {
     hasReceived: (id: string, kind: Message['kind']) => self(id).inbox.some(({ body }) => body.kind === kind),
     replyCount: () => facts.filter(({ kind }) => kind === 'replied').length,
     violated: () => [...new Set(facts.flatMap(fact => (fact.kind === 'violated' ? fact.invariant : [])))],
-    isBlamed: (id: string) => watcher.causes().some(({ decision }) => 'node' in decision && decision.node === id),
+    isBlamed: (id: string) => watcher.causes().some(({ blamed }) => blamed?.node === id),
   }
 }
 type Cluster = ReturnType<typeof startCluster>

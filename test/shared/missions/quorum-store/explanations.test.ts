@@ -29,7 +29,7 @@ describe('a student who does not persist', tierOf('quorum-store'), () => {
     const strategyOf = (seat: number): string => (seat === 1 ? 'ack-volatile' : 'slipping')
     const { watcher, facts } = playPacedClass(store, { seed: 12, paceMs: 3_000, strategyOf })
     const cause = watcher.occurrences()[0]!
-    expect(cause.decision).toMatchObject({ node: 'B', mistake: { code: 'notPersisted' } })
+    expect(cause.blamed).toMatchObject({ node: 'B', mistake: { code: 'notPersisted' } })
     const steps = cause.effect.because.map(n => describeFact(facts[n]!, store, cause.effect))
     expect(steps).toContainEqual(expect.stringMatching(/^Node [A-E] has persisted [xy] = \d+ \(version \d+\)\.$/))
   })
@@ -43,7 +43,7 @@ test.each([1, 2])(
     const causes = playPacedClass(store, { seed, paceMs: 3_000, strategyOf }).watcher.causes()
     expect(causes.length).toBeGreaterThan(0)
     for (const cause of causes)
-      expect(cause.decision).toMatchObject({ node: 'B', mistake: { severity: 'unsafe', values: { count: 1 } } })
+      expect(cause.blamed).toMatchObject({ node: 'B', mistake: { severity: 'unsafe', values: { count: 1 } } })
   },
 )
 

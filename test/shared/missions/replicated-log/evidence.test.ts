@@ -70,5 +70,5 @@ test('the violations of a leader who commits alone have one cause, which is its 
   const causes = playPacedClass(mission, { seed: 5, paceMs: 3_000, strategyOf }).watcher.causes()
   expect(causes).toHaveLength(1)
   expect(causes[0]!.violations.length).toBeGreaterThan(3)
-  expect(causes[0]!.decision).toMatchObject({ node: 'A', mistake: { code: 'tooFewReplicas' } })
+  expect(causes[0]!.blamed).toMatchObject({ node: 'A', mistake: { code: 'tooFewReplicas' } })
 })

@@ -45,7 +45,7 @@ describe('the root cause of a lost shard', tierOf('sharding'), () => {
         mistake: expect.objectContaining({ code: 'offerWhileOverloaded' }),
       }),
     )
-    expect(watcher.causes()[0]?.decision).toMatchObject({
+    expect(watcher.causes()[0]?.blamed).toMatchObject({
       node: 'E',
       mistake: { code: 'ackWithoutInstall', values: { shardId: 3, epoch: 2 } },
     })
@@ -64,7 +64,7 @@ test('a lost write is traced to the missing forwarding for the shard of its key'
   expect(causes).not.toEqual([])
   for (const cause of causes) {
     const { object, shardId } = cause.effect.values
-    expect(cause.decision).toMatchObject({
+    expect(cause.blamed).toMatchObject({
       mistake: { code: 'servedAfterMove', values: { shardId: Number(String(object ?? shardId)[0]) } },
     })
   }

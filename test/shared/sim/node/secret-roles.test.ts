@@ -105,6 +105,6 @@ describe('secret roles', { tags: 'slow' }, () => {
     const watcher = runToCompletion(computeResultInSteps(recording, mission))
     expect(watcher.causes()).not.toEqual([])
     expect(watcher.quality.decisions().length > 0).toBe(isGraded)
-    expect(watcher.causes().some(({ decision }) => 'node' in decision)).toBe(isGraded)
+    expect(watcher.causes().some(({ blamed }) => blamed !== null)).toBe(isGraded)
   })
 })
