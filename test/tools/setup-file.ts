@@ -1,5 +1,6 @@
 // Vitest setup file: what happens around every test and every test file.
 import { afterAll, afterEach, beforeEach, vi } from 'vitest'
+import '../helpers/fresh-connections.ts'
 import { openCleanupScope } from '../helpers/cleanup.ts'
 import { clearConsole, savePages } from '../e2e/watch-pages.ts'
 import { reportedProblems, takeProblems } from '../helpers/screen-problems.ts'

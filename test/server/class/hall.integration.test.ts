@@ -32,16 +32,6 @@ function stretchTimeouts(): void {
   )
 }
 
-/** A busy thread may reuse a connection just as the server closes it. A browser retries, but Node does not. */
-function disableKeepAlive(): void {
-  const realFetch = fetch
-  vi.stubGlobal('fetch', (url: string, init?: RequestInit) => {
-    const headers = new Headers(init?.headers)
-    headers.set('connection', 'close')
-    return realFetch(url, { ...init, headers })
-  })
-}
-
 function request(page: TestPage, type: string, seq: number, body: object): Promise<void> {
   page.room.send(type, { seq, ...body })
   return expectOk(page.answer(seq))
@@ -49,7 +39,6 @@ function request(page: TestPage, type: string, seq: number, body: object): Promi
 
 test('300 students join, vote, play through a restart, get their debriefs and hand in', async () => {
   stretchTimeouts()
-  disableKeepAlive()
   const store = await openSqliteStore({ folder: temporaryFolder() })
   closeLater(() => store.close())
   const server = await startHeldServer({ store })

@@ -87,7 +87,7 @@ export function rawRequest(
   return new Promise((resolve, reject) => {
     const content = body === undefined ? '' : JSON.stringify(body)
     const contentHeaders = body && { 'content-type': 'application/json', 'content-length': Buffer.byteLength(content) }
-    request(url, { method, headers: { ...contentHeaders, ...headers }, agent: false })
+    request(url, { method, headers: { ...contentHeaders, ...headers } })
       .on('upgrade', (_response, socket) => {
         socket.destroy()
         resolve({ status: 101, text: '', reason: undefined, location: undefined })

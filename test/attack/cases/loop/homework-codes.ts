@@ -79,8 +79,6 @@ export const costlyHomework: Attack = {
     const timeHonestSubmission = async (level: Exercise['level']): Promise<number> => {
       const { task, ada, handIn } = await openHomeworkClass(url, { mission: 'election', level })
       const code = encodeAttempt(task, solve(task).solution)
-      // Solving can block this process until the server has closed its idle connections. Let `fetch` discard them.
-      await sleep(100)
       const startMs = performance.now()
       const status = await handIn(ada, code, AbortSignal.timeout(HUNG_MS))
       assertBlocked(status === 200, `an honest round at ${level} was answered ${status ?? 'too late'}`)
