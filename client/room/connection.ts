@@ -11,6 +11,7 @@ import { describeReason, loadErrorText } from '../api/server-errors.ts'
 import { createRequestQueue } from './requests.ts'
 import type { RequestBodies, RequestResult, RequestType } from './requests.ts'
 import { onWake } from './wake-events.ts'
+import { classTimeMs } from './class-time.ts'
 
 /** The reasons why a page cannot reconnect automatically. */
 type RefusalCause =
@@ -261,7 +262,7 @@ export function connectToRoom(
       {
         message: (type, message) => runOrQueue(() => receive(type, message)),
         lobby: live => {
-          if (isCurrent()) lobby.value = toLobbyView(live, performance.now(), lobby.value)
+          if (isCurrent()) lobby.value = toLobbyView(live, classTimeMs(), lobby.value)
         },
         closed: (closeCode, reason) => {
           if (isCurrent()) scheduleReconnect(closeCode, reason)

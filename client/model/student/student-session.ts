@@ -36,6 +36,7 @@ import { deleteStudentWork } from '../../storage/student-data.ts'
 import { setTabItem } from '../../storage/tab-storage.ts'
 import { setUrlCredential, takeUrlCredential } from '../../storage/url-credential.ts'
 import { guardedEffect } from '../../boot/report-errors.ts'
+import { classTimeMs } from '../../room/class-time.ts'
 
 interface OwnSeating {
   cluster: string
@@ -68,7 +69,7 @@ export interface StudentSession {
   resumeControl(): void
   /** Whether this is solo practice, without a class or a server. */
   readonly isSolo: boolean
-  /** Returns the page time in ms: `performance.now()`, unless the session was given another clock. */
+  /** Returns the page time in ms by which the round is extrapolated: `performance.now()`, or the session's clock. */
   now(): number
   /** Disposes of all effects and closes the connection. */
   close(): void
@@ -152,7 +153,7 @@ export function createStudentSession({
     const onActivity = (): void => void link.request('play', {})
     return {
       actions,
-      cards: createDecisionCardController({ now, actions, onActivity, ruleUses }),
+      cards: createDecisionCardController({ now: () => performance.now(), actions, onActivity, ruleUses }),
       sliders: createSliderController({ actions, isLive, warn, metrics: () => round.recentMetrics.value }),
     }
   }
@@ -239,6 +240,7 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
   }
   const session = createStudentSession({
     code,
+    now: classTimeMs,
     ownName: () => seat.name,
     token: () => seat.token,
     link: handlers =>

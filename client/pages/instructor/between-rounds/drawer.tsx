@@ -36,6 +36,7 @@ import { describeEvidence } from '../../../model/replay/evidence.ts'
 import { subscribeToClusters } from '../state/session.ts'
 import { clustersByStars, recordingIdOf } from './results.tsx'
 import { conceptCardName, sheetName } from '../lesson/names.ts'
+import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = allTexts.drawer
 const t = lessonPlanText.choose
@@ -182,7 +183,7 @@ function DiscussionQuestions({ session, mission }: { session: InstructorSession;
             {describeEvidence(
               facts,
               session.classView.value?.clusters ?? [],
-              cluster => cluster.clock.at(performance.now()),
+              cluster => cluster.clock.at(classTimeMs()),
               metric => formatMetric(metric, instructorViewTexts.none),
             )}
           </small>
@@ -210,7 +211,7 @@ const LazyPositionSummary = lazyComponent(
 
 function MetricsTable({ session }: { session: InstructorSession }) {
   const clusters = clustersByStars(session)
-  const metricColumns = clusters[0]?.missionMetrics(clusters[0].clock.at(performance.now())) ?? []
+  const metricColumns = clusters[0]?.missionMetrics(clusters[0].clock.at(classTimeMs())) ?? []
   return (
     <table class="debrief-metrics">
       <thead>
@@ -247,7 +248,7 @@ function MetricsTable({ session }: { session: InstructorSession }) {
               <td>{formatSafety(result.safety)}</td>
               <td>{resultText.availability(result.availability)}</td>
               <td>{p99Ms === null ? debriefTexts.none : common.seconds.tenths({ ms: p99Ms })}</td>
-              {cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => (
+              {cluster.missionMetrics(cluster.clock.at(classTimeMs())).map(metric => (
                 <td key={metric.id}>
                   {formatMetric(metric, debriefTexts.none)}{' '}
                   <ObjectiveVerdict objective={metric.objective} value={metric.value} missedOnly />

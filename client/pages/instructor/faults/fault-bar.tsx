@@ -27,6 +27,7 @@ import { upcomingSteps } from './plan-draft.ts'
 import { describeCondition } from './timeline.tsx'
 import { groupByFaultGroup, disallowedReason } from '../../../model/faults/form.ts'
 import { useKeyboardFocus } from '../round/keyboard-focus.ts'
+import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = all.faults
 
@@ -98,7 +99,7 @@ function NextPresetFault({ session, lobby, cluster }: ClusterProps) {
   subscribeToClusters(session)
   const next = upcomingSteps({ session, lobby, cluster }).find(({ step }) => step.do === 'fault')
   if (next?.step.do !== 'fault') return null
-  const remainingMs = next.atMs - cluster.clock.at(performance.now())
+  const remainingMs = next.atMs - cluster.clock.at(classTimeMs())
   const { type, when } = next.step
   const timing =
     when !== undefined && remainingMs <= 0

@@ -17,12 +17,13 @@ import { targetOf } from './fault-commands.ts'
 import type { ClusterProps, InstructorSession } from '../state/session.ts'
 import type { PlanDraft } from '../state/round.ts'
 import { requireRound } from '../state/session.ts'
+import { classTimeMs } from '../../../room/class-time.ts'
 
 /** Edits within this wall-clock interval are sent as one change. */
 const DEBOUNCE_MS = 450
 const UNDO_DEPTH_MAX = 20
 
-const nowOf = (cluster: ObservedCluster): number => cluster.clock.at(performance.now())
+const nowOf = (cluster: ObservedCluster): number => cluster.clock.at(classTimeMs())
 
 /** Returns the steps that have not yet started in a cluster, including pending edits. */
 export function upcomingSteps({ session, lobby, cluster }: ClusterProps): readonly PendingStep[] {

@@ -24,6 +24,7 @@ import { readPlan } from '../../../model/faults/read-plan.ts'
 import { timelineTicks } from '../../../model/timeline-layout.ts'
 import { describeFaultStats, describeFaultState } from '../../../model/cluster/fault-effects.ts'
 import { formatOffset } from '../../../model/cluster/format-metric.ts'
+import { classTimeMs } from '../../../room/class-time.ts'
 
 const t = texts.plans.edit
 
@@ -37,7 +38,7 @@ const VIOLATIONS_MAX = 40
 export function FaultTimeline(props: ClusterProps) {
   const { session, lobby, cluster } = props
   subscribeToClusters(session)
-  const nowMs = cluster.clock.at(performance.now())
+  const nowMs = cluster.clock.at(classTimeMs())
   const { plans } = cluster
   const { mission, selectedStep } = requireRound(session)
   const sectionRef = useRef<HTMLElement>(null)
@@ -230,7 +231,7 @@ function PlanBar({ focusStep, ...target }: ClusterProps & { focusStep: (stepInde
 export function ActiveFaults({ session, cluster }: { session: InstructorSession; cluster: ObservedCluster }) {
   subscribeToClusters(session)
   const { observer, nodes } = cluster
-  const atMs = cluster.clock.at(performance.now())
+  const atMs = cluster.clock.at(classTimeMs())
   const active = observer.faultsAt(atMs)
   return (
     <div class="active-faults">

@@ -18,6 +18,7 @@ import { missionStepsOf } from '../setup/round-setup.ts'
 import { TableBody, TableHead } from '../../../components/index.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
 import { elapsedMsAt } from '../../../room/lobby-view.ts'
+import { classTimeMs } from '../../../room/class-time.ts'
 
 /** Returns whether the next round has planned faults. A lesson's challenge always has. */
 function runsFaultPlan(session: InstructorSession, { stage }: LobbyView): boolean {
@@ -57,7 +58,7 @@ function runbookOf(session: InstructorSession, lobby: LobbyView): Runbook {
 /** Returns the cue that is true of a cluster now, if any, and how long ago cues came up, in simulated ms. */
 export function currentRunbookState(session: InstructorSession, lobby: LobbyView, cluster = selectedCluster(session)) {
   const runbook = runbookOf(session, lobby)
-  const nowMs = elapsedMsAt(lobby, performance.now())
+  const nowMs = elapsedMsAt(lobby, classTimeMs())
   const played: PlayedFaults = {
     plans: cluster?.plans ?? [],
     faults: cluster?.observer.faults ?? [],

@@ -17,6 +17,7 @@ import { subscribeToClusters } from '../state/session.ts'
 import { SafetyPanel } from './safety-panel.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 import { ClusterCharts } from './charts.tsx'
+import { classTimeMs } from '../../../room/class-time.ts'
 
 const SECTIONS = ['invariants', 'faults', 'metrics', 'lesson', 'class', 'shortcuts'] as const
 type Section = (typeof SECTIONS)[number]
@@ -143,7 +144,7 @@ function MetricValues({ session, cluster }: ClusterProps) {
           </dd>
         </div>
       ))}
-      {cluster.missionMetrics(cluster.clock.at(performance.now())).map(metric => {
+      {cluster.missionMetrics(cluster.clock.at(classTimeMs())).map(metric => {
         const objective = formatObjective(metric)
         return (
           <div key={metric.id} title={objective === null ? metric.title : `${metric.title}: ${objective}`}>

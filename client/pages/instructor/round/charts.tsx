@@ -10,6 +10,7 @@ import { subscribeToClusters } from '../state/session.ts'
 import type { ClusterProps } from '../state/session.ts'
 import { Chart } from '../../../components/timeline/chart.tsx'
 import { theme } from '../../../model/theme.ts'
+import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = all.metrics
 
@@ -73,7 +74,7 @@ function ClockSkewChart({ nodes, offsetsMs }: { nodes: readonly string[]; offset
 export function ClusterCharts({ session, cluster }: ClusterProps) {
   subscribeToClusters(session)
   const metrics = cluster.metrics()
-  const nowMs = cluster.clock.at(performance.now())
+  const nowMs = cluster.clock.at(classTimeMs())
   const { nodes } = cluster
   const faultTimesMs = cluster.observer.faults
     .map(({ startedMs }) => startedMs)

@@ -34,6 +34,7 @@ import { describeIdleSeat } from './headline.tsx'
 import { StageMenu } from './stage-menu.tsx'
 import type { MenuAnchor } from './stage-menu.tsx'
 import { stepToNextEvent } from './time-controls.tsx'
+import { classTimeMs } from '../../../room/class-time.ts'
 
 /** Stage height below which only one line of text fits under a node. */
 const SHORT_STAGE_PX = 360
@@ -73,7 +74,7 @@ export function ClusterStage(props: ClusterStageProps) {
   const [draggedSide, setDraggedSide] = useState<readonly string[] | null>(null)
   usePartitionSound(session, cluster)
   const currentScene = (): StageScene => ({
-    ...cluster.observer.sceneAt(cluster.clock.at(performance.now()), cluster.badges, sceneOptions),
+    ...cluster.observer.sceneAt(cluster.clock.at(classTimeMs()), cluster.badges, sceneOptions),
     key: cluster.name,
     faultPreview: menu?.target.kind === 'link' ? highlightLink(...menu.target.nodes) : stageHighlight.peek(),
   })
@@ -138,7 +139,7 @@ const highlightLink = (one: string, other: string): FaultPreview => ({
 /** Names the cluster and its time, and says why it is paused. */
 function StageStatus({ session, lobby, cluster }: ClusterProps) {
   subscribeToClusters(session)
-  const nowMs = cluster.clock.at(performance.now())
+  const nowMs = cluster.clock.at(classTimeMs())
   return (
     <p class="stage-status">
       <span>

@@ -12,6 +12,7 @@ import { subscribeToClusters } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import { currentAlerts, isAway } from './headline.tsx'
 import { servedPercent } from './safety-panel.tsx'
+import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = all.clusters
 
@@ -52,7 +53,7 @@ export function LiveClusterList(props: LiveClusterListProps) {
   }
 
   function renderDetails(cluster: ObservedCluster) {
-    const nowMs = cluster.clock.at(performance.now())
+    const nowMs = cluster.clock.at(classTimeMs())
     const percent = servedPercent(cluster.result)
     // The violations take the place of the need in the first line.
     const need = isViolated(cluster) ? needOf(cluster) : null

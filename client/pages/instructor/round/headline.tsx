@@ -14,6 +14,7 @@ import { formatNames, formatTables } from '../class/seat-text.ts'
 import { selectedCluster, subscribeToClusters } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import { isWaitingToRun } from './time-controls.tsx'
+import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = all.attention
 
@@ -31,7 +32,7 @@ export function currentAlerts({ session, lobby }: SessionProps): AttentionItem[]
   const awayCounts = lobby.clusters.map(
     ({ seats }) => seats.filter(seat => isAway(seat) && seat.playedBy === 'bot').length,
   )
-  const wallMs = performance.now()
+  const wallMs = classTimeMs()
   return mission === null
     ? []
     : findAttentionItems(

@@ -9,6 +9,7 @@ import '../../../screens/style/round-screen.css'
 import type { ClusterProps } from '../state/session.ts'
 import { theme } from '../../../model/theme.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
+import { classTimeMs } from '../../../room/class-time.ts'
 
 const POLL_INTERVAL_MS = 500
 /** Stands for the student at the viewed seat, which a bot may be playing. */
@@ -38,7 +39,7 @@ export function NodeScreen({ session, lobby, mission, cluster: { cluster, nodes 
   const seat = nodes.indexOf(node)
   const game = useMemo(() => {
     const seated = computed(() => withViewedSeat(session.link.lobby.value ?? lobby, cluster, node))
-    return createReadOnlySession(mission, seated, VIEWED_STUDENT_ID, () => performance.now())
+    return createReadOnlySession(mission, seated, VIEWED_STUDENT_ID, classTimeMs)
   }, [cluster, seat])
   useEffect(() => {
     const poll = (): void => session.link.inspectNode(cluster, seat)

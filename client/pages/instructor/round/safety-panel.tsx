@@ -12,6 +12,7 @@ import type { InvariantStatusView } from '../../../model/cluster/instructor-mode
 import { texts as all } from '#text/instructor-view'
 import { subscribeToClusters } from '../state/session.ts'
 import type { ClusterProps } from '../state/session.ts'
+import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = all.safety
 
@@ -34,7 +35,7 @@ interface SafetyPanelProps extends ClusterProps {
 /** Shows the selected cluster's incident, its invariants, its liveness and its availability. */
 export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPanelProps) {
   subscribeToClusters(session)
-  const nowMs = cluster.clock.at(performance.now())
+  const nowMs = cluster.clock.at(classTimeMs())
   const { shownIncident, incidents } = cluster
   const statuses = cluster.invariantStatuses(nowMs)
   const isLiveness = ({ invariant }: InvariantStatusView): boolean =>

@@ -12,6 +12,7 @@ import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import { texts as stageTexts } from '#text/stages'
 import { remainingMsAt } from '../../../room/lobby-view.ts'
+import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = all.bar
 /** How long End round waits for the second press. */
@@ -69,7 +70,7 @@ function TimeLeft({ session, lobby }: SessionProps) {
   subscribeToTicks(session)
   return (
     <span class="time-left" role="timer">
-      <b class="mono">{formatDuration(remainingMsAt(lobby, performance.now()))}</b> {texts.left}
+      <b class="mono">{formatDuration(remainingMsAt(lobby, classTimeMs()))}</b> {texts.left}
     </span>
   )
 }

@@ -13,6 +13,7 @@ import { createInstructorModel } from '../../../model/cluster/instructor-model.t
 import type { InstructorModel } from '../../../model/cluster/instructor-model.ts'
 import type { FormValues } from '../../../model/faults/form.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
+import { classTimeMs } from '../../../room/class-time.ts'
 
 /** The steps of a cluster's fault plan that had not started at the round time `atMs`. */
 interface PlanVersion {
@@ -104,16 +105,16 @@ export function createRoundTracker(
     handlers: {
       instructorView: message =>
         updateRound(message, ({ mission, classView }) => {
-          classView.value = createInstructorModel(mission, message.level, message, performance.now())
+          classView.value = createInstructorModel(mission, message.level, message, classTimeMs())
         }),
       recordings: message => updateRound(message, ({ recordings }) => (recordings.value = message)),
       facts: message =>
         updateView(view => {
-          if (view.applyFacts(message, performance.now()) === 'gap') resync()
+          if (view.applyFacts(message, classTimeMs()) === 'gap') resync()
         }),
       plans: message => updateView(view => view.plans(message)),
       clusterResult: message => updateView(view => view.applyResult(message)),
-      times: message => latest.value?.classView.value?.applyTimes(message, performance.now()),
+      times: message => latest.value?.classView.value?.applyTimes(message, classTimeMs()),
       looked: message => {
         if (latest.value?.number === message.snapshot.round) latest.value.inspectedNode.value = message
       },
@@ -125,7 +126,7 @@ export function createRoundTracker(
       const stop = guardedEffect(() => {
         const lobby = getLobby()
         const speed = lobby?.phase === 'round' && !lobby.paused ? lobby.speed : 0
-        latest.value?.classView.value?.setSpeed(speed, performance.now())
+        latest.value?.classView.value?.setSpeed(speed, classTimeMs())
       })
       return () => {
         stop()
