@@ -1,4 +1,5 @@
 import type { Browser, BrowserContext, BrowserContextOptions, Page } from 'playwright-core'
+import { HOLD_CLASS_CLOCK } from '../helpers/held-pages.ts'
 import { WAIT_MS } from '../helpers/wait-limit.ts'
 import { watchContext } from './watch-pages.ts'
 
@@ -91,6 +92,7 @@ function throttleRendering(tickMs: number): void {
 export async function newContext(browser: Browser, options: BrowserContextOptions = {}): Promise<BrowserContext> {
   const context = await browser.newContext({ viewport: LAPTOP_VIEWPORT, ...options })
   context.setDefaultTimeout(WAIT_MS)
+  await context.addInitScript(HOLD_CLASS_CLOCK)
   if (!drawing.everyFrame) await context.addInitScript(throttleRendering, TICK_MS)
   return watchContext(context)
 }

@@ -26,6 +26,8 @@ export async function visitWithFakeClock(browser: Browser, url: string, options:
   context.on('requestfailed', request => pending.delete(request))
   context.on('page', page => page.on('close', () => pending.clear()))
   await context.clock.pauseAt(Date.now())
+  // The test advances this clock together with the server's, so the countdowns follow it.
+  await context.addInitScript(() => void (globalThis.classClock = undefined))
   const page = await context.newPage()
   await page.goto(url)
   return page

@@ -88,9 +88,6 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
     await startRound(instructor, 5, false, { level: 'L2' })
     await expectOk(students[0]!.act({ kind: 'start-election' }))
     await clock.advance(100)
-    // In a running round, the page's countdown would follow real time and get ahead of the server's test clock.
-    await expectOk(instructor.command({ kind: 'pause' }))
-    await clock.advance(100)
     const { token } = await students[0]!.first('welcome')
     const page = await app.visit(`/play?code=${opened.code}#name=Ann&seat=${token}`)
     await page.getByRole('button', { name: /^Yes, I am/ }).click()
@@ -101,6 +98,8 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
         .locator('.live-board .sr-only, .decision-head, .decision-options, .situation-queue, .rules-list')
         .allTextContents()
     await page.evaluate(simulateTranslator)
+    await expectOk(instructor.command({ kind: 'pause' }))
+    await clock.advance(100)
     while (factsOf(instructor, 0).filter(({ kind, node }) => kind === 'delivered' && node === 'A').length < 2)
       await expectOk(instructor.command({ kind: 'step', cluster: 0 }))
     await waitForBoard(page, /[2-5] of 5 votes/)

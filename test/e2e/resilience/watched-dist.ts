@@ -5,6 +5,7 @@ import { cpSync, readFileSync, writeFileSync } from 'node:fs'
 import { join } from 'node:path'
 import { globSync } from 'tinyglobby'
 import { temporaryFolder } from '../../helpers/cleanup.ts'
+import { HOLD_CLASS_CLOCK } from '../../helpers/held-pages.ts'
 import { checkScreenText, reportProblem, watchScreen } from '../../helpers/screen-problems.ts'
 import { REPO_ROOT } from '../../helpers/repo-root.ts'
 
@@ -26,7 +27,7 @@ function collectProblems(watch: typeof watchScreen): void {
 export function buildWatchedDist(): string {
   const dist = temporaryFolder('dist')
   cpSync(join(REPO_ROOT, 'dist'), dist, { recursive: true })
-  const script = `(${String(collectProblems)})(${String(watchScreen)});`
+  const script = `(${String(collectProblems)})(${String(watchScreen)});${HOLD_CLASS_CLOCK}`
   for (const page of globSync('*.html', { cwd: dist, absolute: true }))
     writeFileSync(
       page,

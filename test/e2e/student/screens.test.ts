@@ -103,6 +103,16 @@ describe.skipIf(isMissing('chromium'))("a student's screens", () => {
     await expect.poll(() => page.locator('.debrief-questions li').count()).toBe(3)
   })
 
+  test("show the time of the server's test clock, however much real time passes", async () => {
+    const { page, start } = await joinClass('election')
+    await start()
+    const timer = page.getByRole('timer')
+    await page.waitForTimeout(2_500)
+    expect(await timer.textContent()).toMatch(/^0:00 /)
+    await clock.advance(10_000)
+    await timer.filter({ hasNotText: /^0:00 / }).waitFor()
+  })
+
   test('show a lost connection above a crash, without covering it', async () => {
     const { page, command, start } = await joinClass('election')
     await start()

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { takeProblems } from '../../helpers/screen-problems.ts'
+import { startRound } from '../../server/harness/classroom.ts'
+import { openClass } from '../instructor/steps.ts'
 import { setUpSite } from './site.ts'
 import type { PageWindow } from './window.ts'
 
@@ -18,6 +20,20 @@ describe('a tab', () => {
   ])('reports %s', async (_name, provoke) => {
     provoke((await site.visit('/privacy')).window)
     await expect.poll(takeProblems).toEqual([expect.stringContaining('planted')])
+  })
+
+  test("lets a class's round advance only in `advance`, while the page's timers follow real time", async () => {
+    const { instructor, command, join, openView } = await openClass(site)
+    const student = await join()
+    await startRound(instructor, 3, false, { level: 'L2' })
+    await command({ kind: 'speed', speed: 1 })
+    const view = await openView()
+    const [elapsed, left] = [await student.find('.round-timer'), await view.find('b.mono', ':')]
+    const leftAtStart = left.textContent
+    await new Promise(resolve => void view.window.setTimeout(resolve, 2_000))
+    expect([elapsed.textContent.slice(0, 4), left.textContent]).toEqual(['0:00', leftAtStart])
+    await student.advance(3_000)
+    await student.find('.round-timer', '0:03')
   })
 
   test('shares local storage only with the tabs of its profile', async () => {

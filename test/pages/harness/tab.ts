@@ -7,6 +7,7 @@ import { userEvent } from '@testing-library/user-event'
 import type { UserEvent } from '@testing-library/user-event'
 import { Storage as HappyStorage } from 'happy-dom'
 import { closeLater } from '../../helpers/cleanup.ts'
+import { isFromHeldServer } from '../../helpers/held-pages.ts'
 import { reportProblem } from '../../helpers/screen-problems.ts'
 import { WAIT_MS } from '../../helpers/wait-limit.ts'
 import { SessionHistory } from './history.ts'
@@ -91,7 +92,7 @@ export class Tab extends WithQueries {
   readonly downloads: File[] = []
   /** The text of the page at each call of `print`. */
   readonly printouts: string[] = []
-  /** Whether the page's time passes only in `advance`. */
+  /** Whether the page's timers run only in `advance`. The countdowns of a class with a held clock always do. */
   isClockHeld = false
   #current: (LoadedPage & { user: UserEvent }) | undefined
   #loading = Promise.resolve()
@@ -133,10 +134,11 @@ export class Tab extends WithQueries {
   }
 
   async #load(): Promise<void> {
-    const html = await (await fetch(this.url, { headers: { 'accept-encoding': 'identity' } })).text()
+    const response = await fetch(this.url, { headers: { 'accept-encoding': 'identity' } })
+    const html = await response.text()
     if (!this.profile.tabs.includes(this)) return
     this.#unload()
-    const page = loadPage(this, html)
+    const page = loadPage(this, html, isFromHeldServer(response))
     this.#current = { ...page, user: userEvent.setup({ document: page.window.document, pointerEventsCheck: 0 }) }
     this.profile.prepare?.(page.window)
     // A script may wait for the answer to a dialog before it renders its page.

@@ -164,8 +164,8 @@ const watchWindow = compileFunction(
   ['window', 'report'],
 )
 
-/** Parses the server's `html` into a new window of `tab`. */
-export function loadPage(tab: HostTab, html: string): LoadedPage {
+/** Parses the server's `html` into a new window of `tab`. `isServerHeld` says whether the server has a `TestClock`. */
+export function loadPage(tab: HostTab, html: string, isServerHeld: boolean): LoadedPage {
   const happyWindow = new HappyWindow({
     url: tab.url.href,
     ...tab.profile.viewport,
@@ -181,9 +181,16 @@ export function loadPage(tab: HostTab, html: string): LoadedPage {
   const stopWatching: () => void = watchWindow(window, checkScreenText)
 
   const clock = createClock(Date.now())
+  // The class's clock leaves out the real time that the page's clock has followed, and so stands still during a tick.
+  let followedMs = 0
+  let classMs = 0
+  const classClock = { now: () => Math.max(classMs, clock.performance.now() - followedMs) }
   const ticker = setInterval(() => {
+    const stepMs = tab.isClockHeld ? 0 : TICK_MS
+    classMs = classClock.now()
+    followedMs += stepMs
     try {
-      clock.tick(tab.isClockHeld ? 0 : TICK_MS)
+      clock.tick(stepMs)
     } catch (error) {
       reportError(error)
     }
@@ -212,6 +219,7 @@ export function loadPage(tab: HostTab, html: string): LoadedPage {
     ...common,
     requestAnimationFrame: (callback: FrameRequestCallback) => setTimeout(() => callback(performance.now()), FRAME_MS),
     cancelAnimationFrame: clearTimeout,
+    classClock: isServerHeld ? classClock : undefined,
     history: tab.history,
     localStorage: localStorageOf(tab),
     sessionStorage: tab.sessionStorage,

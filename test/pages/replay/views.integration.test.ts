@@ -162,7 +162,6 @@ describe("a replay of a class's round", () => {
     const student = await join()
     await startRound(instructor, 3, false, { mission: 'heartbeat', level: 'L2' })
     await student.find('.play-screen')
-    student.isClockHeld = true
     // The student is isolated, so that the card shows a decision.
     await command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null })
     await site.clock.advance(5_000)
@@ -172,7 +171,6 @@ describe("a replay of a class's round", () => {
     await student.find('[data-option="suspect"]')
     const live = readScreen(student)
     expect(live).not.toContainEqual([])
-    student.isClockHeld = false
     await command({ kind: 'end' })
     await waitForDebrief(student)
     await student.click('button', texts.title)

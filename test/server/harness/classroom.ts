@@ -16,6 +16,7 @@ import type { ServerReason } from '#shared/wire/errors.ts'
 import { decodeReason } from '#shared/wire/errors.ts'
 import { formatServerReason } from '#shared/wire/error-text.ts'
 import { deleteFolder, temporaryFolder } from '../../helpers/cleanup.ts'
+import { heldPorts } from '../../helpers/held-pages.ts'
 import { WAIT_MS } from '../../helpers/wait-limit.ts'
 import { TestClock } from './clock.ts'
 
@@ -224,12 +225,15 @@ export async function startTestServer(options: Partial<StartOptions> = {}): Prom
       hasDefaultStore && { store: clock.waitForWrites(await openSqliteStore({ folder })) }),
     ...options,
   })
+  if (clock instanceof TestClock) heldPorts.add(running.port)
+  else heldPorts.delete(running.port)
   return {
     url: `http://127.0.0.1:${running.port}`,
     running,
     folder,
     stop: async () => {
       await running.close()
+      heldPorts.delete(running.port)
       if (options.folder === undefined) deleteFolder(folder)
     },
   }

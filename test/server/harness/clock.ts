@@ -7,7 +7,8 @@ const ADVANCE_MS_MAX = 40 * 60_000
 
 /**
  * The time of a test's classes, which stands still unless the test advances it. A round therefore takes the same course
- * on a machine of any speed. Sockets, rate limits and pages keep real time.
+ * on a machine of any speed. The countdowns of its pages stand still too. Sockets, rate limits and the pages' timers
+ * keep real time.
  */
 export class TestClock extends ManualClock {
   readonly #pending = new Set<Promise<unknown>>()
