@@ -10,47 +10,10 @@ import type { TestPage } from '../../server/harness/classroom.ts'
 import type { TestClock } from '../../server/harness/clock.ts'
 import type { BlockingProxy } from '../student/blocking-proxy.ts'
 import { waitForCanvas, waitForDebrief, waitForRound } from '../student/steps.ts'
+import { passTime, waitUntilIdle, withInstantNetwork } from './instant-network.ts'
 
-/** A page that sends no request for this long has finished loading. A slow machine can only count too few. */
-const QUIET_MS = 300
 /** How much of a round the server simulates. The page's timers get the whole planned time. */
 const PLAYED_MS = 30_000
-
-declare global {
-  /** Runs the page's long timers as if that many ms had passed. */
-  var passTime: (ms: number) => Promise<void>
-}
-
-/**
- * Runs in the page, and defines `passTime`. Timers of up to 3 s keep real time, because they watch the connection and
- * the downloads.
- */
-function holdLongTimers(): void {
-  const SHORT_MS_MAX = 3_000
-  const { setTimeout, setInterval, clearInterval } = window
-  const timers = new Map<number, { run: () => void; dueAtMs: number; periodMs: number }>()
-  let nowMs = 0
-  const hold = (start: Window['setTimeout'], isRepeated: boolean) =>
-    function (run: () => void, ms = 0, ...values: []): number {
-      if (ms <= SHORT_MS_MAX) return start(run, ms, ...values)
-      const id = setTimeout(() => {})
-      timers.set(id, { run, dueAtMs: nowMs + ms, periodMs: isRepeated ? ms : Infinity })
-      return id
-    }
-  // `clearInterval` clears timeouts too, but `clearTimeout` misses the intervals of `throttleRendering`.
-  const clear = (id: number): void => void (timers.delete(id), clearInterval(id))
-  Object.assign(window, { setTimeout: hold(setTimeout, false), setInterval: hold(setInterval, true) })
-  Object.assign(window, { clearTimeout: clear, clearInterval: clear })
-  window.passTime = async ms => {
-    for (const endMs = nowMs + ms; nowMs < endMs; nowMs += SHORT_MS_MAX)
-      for (const timer of [...timers.values()].filter(({ dueAtMs }) => dueAtMs <= nowMs)) {
-        timer.dueAtMs += timer.periodMs
-        timer.run()
-        // A poll's request must finish before its own timeout is due.
-        await new Promise(resolve => void setTimeout(resolve, 100))
-      }
-  }
-}
 
 interface Lesson {
   plan: LessonPlan
@@ -88,21 +51,11 @@ export async function countLesson(lesson: Lesson): Promise<LessonRequests> {
   const { requests } = proxy
   const afterRounds: string[][] = []
   const firstRequest = requests.length
-  await page.addInitScript(holdLongTimers)
+  await withInstantNetwork(page)
   const command = (body: InstructorCommand): Promise<void> => expectOk(instructor.command(body))
   let hasJoined = false
   let roundEndsAt: number | undefined
 
-  async function waitUntilQuiet(): Promise<void> {
-    for (let count = -1; count < requests.length;) {
-      count = requests.length
-      await page.waitForTimeout(QUIET_MS)
-    }
-  }
-  async function stay(minutes: number): Promise<void> {
-    await waitUntilQuiet()
-    await page.evaluate(ms => passTime(ms), minutes * 60_000)
-  }
   async function join(): Promise<void> {
     await lesson.join()
     await page.locator('.play, .play-screen').first().waitFor()
@@ -132,9 +85,9 @@ export async function countLesson(lesson: Lesson): Promise<LessonRequests> {
     if (hasJoined) {
       await waitForRound(page)
       await waitForCanvas(page)
-      await stay(minutes)
+      await passTime(page, minutes * 60_000)
       if (isVoted) await askAndVote()
-      await waitUntilQuiet()
+      await waitUntilIdle(page)
       roundEndsAt = requests.length
     }
     await command({ kind: 'end' })
@@ -167,9 +120,9 @@ export async function countLesson(lesson: Lesson): Promise<LessonRequests> {
     const { minutes, cues } = plan.steps[position.step]!
     await command({ kind: 'session-go', ...position })
     await follow(cueAt(plan, position)!)
-    if (hasJoined) await stay(minutes / cues.length)
+    if (hasJoined) await passTime(page, (minutes * 60_000) / cues.length)
   }
-  await waitUntilQuiet()
+  await waitUntilIdle(page)
   closeRound()
   await page.close()
   return { all: requests.slice(firstRequest), afterRounds }

@@ -17,6 +17,7 @@ import { setUpApp } from '../browser.ts'
 import { newContext, PHONE_VIEWPORT } from '../page-pool.ts'
 import { BlockingProxy } from '../student/blocking-proxy.ts'
 import { countLesson } from './counted-lesson.ts'
+import { waitUntilIdle } from './instant-network.ts'
 
 const REQUESTS_MAX = { firstVisit: 30, laterVisit: 10, roundEnd: 5 }
 const LESSON_MS_MAX = 5 * 60_000
@@ -24,9 +25,16 @@ const LESSON_MS_MAX = 5 * 60_000
 /** `url` is the student's address of the server, and `serverUrl` the instructor's. */
 type Entrance = (page: Page, where: CreatedClass & { url: string; serverUrl: string }) => Promise<void>
 
+/** Leaves a page once it has loaded. The next page would repeat a download that the navigation had cancelled. */
+async function leaveBy(page: Page, selector: string): Promise<void> {
+  await page.locator(selector).waitFor()
+  await waitUntilIdle(page)
+  await page.locator(selector).click()
+}
+
 async function submitJoinForm(page: Page): Promise<void> {
   await page.locator('.join-found b').waitFor()
-  await page.locator('[type="submit"]').click()
+  await leaveBy(page, '[type="submit"]')
 }
 
 const ENTRANCES = {
@@ -48,7 +56,7 @@ const ENTRANCES = {
     await httpRequest(serverUrl, `${path}/list`, { keys, method: 'POST', body: { people } })
     const { links } = (await httpRequest<PersonalLinks>(serverUrl, `${path}/links`, { keys })).body
     await page.goto(`${url}/sheet?class=${code}#name=Ana&seat=${links[0]?.token}`)
-    await page.locator('.identity-home .button-primary').click()
+    await leaveBy(page, '.identity-home .button-primary')
   },
 } satisfies Record<string, Entrance>
 
