@@ -8,6 +8,7 @@ import { texts as soloText, textsIn as soloTextIn } from '#text/solo'
 import { PHONE_VIEWPORT, SHORT_VIEWPORT, TABLET_VIEWPORT } from '../e2e/page-pool.ts'
 import { savedSoloRound } from '../e2e/student/resume-solo.ts'
 import { skipCoachButton, waitForCanvas, waitForDebrief } from '../e2e/student/steps.ts'
+import type { StudentSetup } from '../shared/review/debrief/students.ts'
 import { LARGE_FONT_PHONE, SIDEWAYS_PHONE, STUDENT_SCREENS, unscrolled, UPRIGHT_PHONE } from './layout-problems.ts'
 import { playSoloRound, situationsBySecond } from './solo-rounds.ts'
 import type { TourContext } from './tour-context.ts'
@@ -32,9 +33,14 @@ async function restartSolo(page: Page, start: { search: string; saved?: string }
     sessionStorage.clear()
     if (saved !== undefined) sessionStorage.setItem('netsplit-practice', saved)
     history.replaceState(null, '', search)
+    document.title = ''
   }, start)
   // Vitest would rewrite an `import` in a function.
   await page.evaluate(`import(document.querySelector('script[type=module]').src + '?${++restartCount}').then(() => {})`)
+  // The old screen stays until the mission has loaded, and may look like the new one. The title is set with the new.
+  await page.evaluate(async () => {
+    while (document.title === '') await new Promise(resolve => void setTimeout(resolve, 10))
+  })
 }
 
 async function showRound(page: Page, mission: Mission, recording: Recording, atMs: number): Promise<void> {
@@ -42,6 +48,12 @@ async function showRound(page: Page, mission: Mission, recording: Recording, atM
   await waitForCanvas(page)
   // A resumed round is paused. The notice that says so would cover a part of the board.
   await page.locator('.play-notices').evaluate(notices => notices.toggleAttribute('hidden'))
+}
+
+/** Shows a moment of a round, and simulates no more of it than that needs. */
+function showRoundAt(page: Page, mission: Mission, setup: Pick<StudentSetup, 'seed' | 'level'>, atMs: number) {
+  const { recording } = playSoloRound(mission, { ...setup, durationMs: ROUND_MS, endAtMs: atMs + 1_000 })
+  return showRound(page, mission, recording, atMs)
 }
 
 /** Presses a button without the pointer, which a new screen ignores at first. */
@@ -95,8 +107,7 @@ async function tourInSpanish({ capture, captureLayout }: TourContext, page: Page
     await captureLayout(`${name}-debrief-${number}`, page, NARROWEST)
   }
 
-  const withSliders = playSoloRound(mission, { seed: 7, level: 'L3', durationMs: ROUND_MS, mistakePercent: 0 })
-  await showRound(page, mission, withSliders.recording, ROUND_MS / 2)
+  await showRoundAt(page, mission, { seed: 7, level: 'L3' }, ROUND_MS / 2)
   await captureLayout(`${name}-sliders`, page, NARROWEST)
 }
 
@@ -106,7 +117,7 @@ async function tourInEnglish({ captureLayout }: TourContext, page: Page, mission
   await showBriefing(page, mission)
   await showPractice(page)
   await captureLayout(`${name}-practice`, page, NARROWEST)
-  await showRound(page, mission, playSoloRound(mission, { seed: 1, durationMs: ROUND_MS }).recording, 50_000)
+  await showRoundAt(page, mission, { seed: 1 }, 50_000)
   await captureLayout(`${name}-round`, page, [...NARROWEST, ...ROOMY_SCREENS])
   await endRound(page, soloText.end)
   await captureLayout(`${name}-debrief`, page, [...NARROWEST, ...ROOMY_SCREENS])
@@ -143,12 +154,7 @@ export async function tourSolo({ url, visit, capture, captureLight }: TourContex
   await skipCoachButton(page).click()
   await activate(page, '[data-ready] [data-option="store"]')
   await stop('mistake', '[data-option="continue"]', NARROWEST)
-  await showRound(
-    page,
-    mission,
-    playSoloRound(mission, { seed: 1, level: 'L3', durationMs: ROUND_MS }).recording,
-    60_000,
-  )
+  await showRoundAt(page, mission, { seed: 1, level: 'L3' }, 60_000)
   await stop('sliders', '.policy', [unscrolled(SHORT_VIEWPORT)])
 
   const { recording } = playSoloRound(mission, { seed: 1, durationMs: ROUND_MS, mistakePercent: 10 })

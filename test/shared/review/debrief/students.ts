@@ -28,6 +28,8 @@ export interface StudentSetup {
   /** The students' seats. Bots play the other nodes, of five by default. */
   seats: readonly number[]
   durationMs?: number
+  /** Ends the round early, with the fault plan of its full length. */
+  endAtMs?: SimMs
   /** The percentage of checks at which they take a random action, or `idle` for never acting. */
   mistakePercent?: number | 'idle'
   /** A start position, which sets the number of nodes and the fault plan. */
@@ -92,6 +94,7 @@ export function playWithStudents(
     level = 'L2',
     seats,
     durationMs = 300_000,
+    endAtMs = durationMs,
     mistakePercent = 0,
     position,
     turn,
@@ -172,12 +175,12 @@ export function playWithStudents(
     const parsed = action === null ? null : parseAction({ mission, sim }, seat, action as never)
     if (parsed?.ok === true) submit({ kind: 'act', atMs, seat, action: parsed.action })
   }
-  for (let atMs = 1_000; atMs < durationMs; atMs += 1_000) {
+  for (let atMs = 1_000; atMs < endAtMs; atMs += 1_000) {
     runPlanUntil(sim, leaders, plan, atMs + 1, submit)
     sim.runUntil(atMs)
     for (const student of students) takeTurn(student, atMs)
   }
-  submit({ kind: 'end', atMs: durationMs })
+  submit({ kind: 'end', atMs: endAtMs })
   return {
     recording: {
       header: createHeader(mission, seed, settings, 'Test', 1),
