@@ -262,9 +262,16 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       }
     })
 
+    /** Opens a window that is too narrow for the start page's picture, which would simulate a round after each load. */
+    async function openNarrowWindow(): Promise<Page> {
+      const page = await visit('about:blank', 'allow')
+      await page.setViewportSize({ width: 800, height: 600 })
+      return page
+    }
+
     async function storeSite() {
       const host = Object.assign(await startHost(), { version: 'old' })
-      const page = await visit('about:blank', 'allow')
+      const page = await openNarrowWindow()
       await visitUntilStored(page, host.url)
       return { host, page }
     }
@@ -293,7 +300,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
 
     test('opens without a host that has removed its trailing slash', async () => {
       const host = await startHost(removeSlashes('old'))
-      const page = await visit('about:blank', 'allow')
+      const page = await openNarrowWindow()
       await visitUntilStored(page, `${host.url}/netsplit/`)
       host.intercept = disconnect
       await page.reload()
@@ -332,8 +339,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
         .use('/b', express.static(join(folder, 'old')))
         .use('/a', (...args) => express.static(join(folder, version))(...args))
       const { url: origin } = await startHost(deployments)
-      const page = await visit('about:blank', 'allow')
-      await page.setViewportSize({ width: 800, height: 600 })
+      const page = await openNarrowWindow()
       await visitUntilStored(page, `${origin}/b/`)
       await visitUntilStored(page, `${origin}/a/`)
       const oldUrls = await cachedUrls(page)
