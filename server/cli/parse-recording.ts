@@ -4,12 +4,9 @@ import type { ParseRecordingResult } from '#shared/recording/replay.ts'
 import { readText } from './files.ts'
 import { UsageError } from './usage.ts'
 
-/** Parses the recording of a round of any mission. */
-export const parseAnyRecording = (text: string): ParseRecordingResult => parseRecording(missions, text)
-
 /** Reads a recording from a file. Throws `UsageError` if the file is unreadable or no recording. */
 export function readRecording(file: string): Extract<ParseRecordingResult, { ok: true }> {
-  const parsed = parseAnyRecording(readText(file))
+  const parsed = parseRecording(missions, readText(file))
   if (!parsed.ok) throw new UsageError(`${file}: ${parsed.error}`)
   return parsed
 }

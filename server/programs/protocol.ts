@@ -2,7 +2,7 @@
 // See https://github.com/jepsen-io/maelstrom/blob/main/doc/protocol.md
 
 import { isSafeNumber, parse } from 'lossless-json'
-import { ednLiteral, formatJson, isObject } from '#shared/consistency/json.ts'
+import { formatJson, isObject, numberLiteral } from '#shared/consistency/json.ts'
 import type { JsonObject } from '#shared/consistency/json.ts'
 import type { Json } from '#shared/util/json.ts'
 import { excerpt, RunFailure } from './failure.ts'
@@ -54,7 +54,7 @@ const isDeeperThan = (value: Json | undefined, depth: number): boolean =>
 
 /**
  * Reads the `src` and the body of a line that has passed `parseEnvelope`. A number that a double would round, such as a
- * 64-bit id, becomes an `ednLiteral`, which `jsonKey` compares and `formatJson` prints digit by digit. Throws
+ * 64-bit id, becomes a `numberLiteral`, which `jsonKey` compares and `formatJson` prints digit by digit. Throws
  * `RunFailure` if the body has no type or is nested too deeply.
  */
 export function parseMessage(node: string, line: string): { src: string; body: Body } {
@@ -64,7 +64,7 @@ export function parseMessage(node: string, line: string): { src: string; body: B
   const message = JSON.parse(line) as JsonObject & { src: string }
   if (isDeeperThan(message, DEPTH_MAX)) throw malformed(`Nest at most ${DEPTH_MAX} levels.`)
   const { body } = parse(line, null, {
-    parseNumber: text => (isSafeNumber(text) ? Number(text) : ednLiteral(text)),
+    parseNumber: text => (isSafeNumber(text) ? Number(text) : numberLiteral(text)),
     onDuplicateKey: ({ newValue }) => newValue,
   }) as JsonObject
   if (!isBody(body)) throw malformed('Make the body an object with a type.')

@@ -28,11 +28,6 @@ export interface Operation {
   result: Json | undefined
   /** Call and return times in ms, if known. Used in explanations and diagrams, never for the verdict. */
   atMs?: readonly [call: number, ret: number | null]
-  /**
-   * The `call` and `ret` of the source file as digit strings, if they were timestamps rather than positions. Used only
-   * in tables.
-   */
-  timestamps?: readonly [call: string, ret: string | null]
 }
 
 /** Operations in call order, with the name and initial state of the object's model. */
@@ -41,5 +36,5 @@ export interface History {
   operations: readonly Operation[]
 }
 
-/** The value of a history file's `format` member. */
-export const HISTORY_FORMAT = 'history/1'
+/** Real-time order: returns whether `a` returned before `b` was called. An indeterminate operation precedes nothing. */
+export const precedes = (a: Operation, b: Operation): boolean => a.status === 'ok' && a.ret !== null && a.ret < b.call

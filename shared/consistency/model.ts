@@ -3,12 +3,6 @@ import { sameJson } from '../util/json.ts'
 import type { Operation } from './history.ts'
 import { hashOf } from './json.ts'
 
-/** An interval of positions in a history. An infinite `begin` means that the event never happens. */
-export interface Span {
-  begin: number
-  end: number
-}
-
 /**
  * The sequential specification of an object. States are immutable plain JSON, so that an online check can be stored,
  * cloned and forked.
@@ -23,10 +17,6 @@ export interface Model<S extends Json = Json> {
   equal(a: S, b: S): boolean
   /** Returns a 32-bit integer that is the same for equal states. */
   hash(state: S): number
-  /**
-   * Returns a short label such as `write 4` or `read 3`. For an operation without a result, describes only the request.
-   */
-  describe(operation: Operation): string
   /**
    * Returns the operation's partition, usually its key. Operations in different partitions never affect each other, so
    * each partition is checked separately (Herlihy and Wing's locality; Horn and Kroening's P-compositionality, 2015).
@@ -51,7 +41,7 @@ export interface Model<S extends Json = Json> {
   sets?(operation: Operation): { state: S; always: boolean } | undefined
   /**
    * Returns true if `state` cannot lead to a state that satisfies `read` (a read-only operation with a result), except
-   * through an operation for which `sets` is defined. An example is an append-only string that is not a prefix of the
+   * through an operation for which `sets` is defined. An example is a register that holds another value than the
    * result. This only prunes the search, so it is always safe to return false or to omit the method.
    */
   cannotSatisfy?(state: S, read: Operation): boolean
@@ -63,35 +53,10 @@ export interface Model<S extends Json = Json> {
   synthesize?(state: S, operation: Operation): Pick<Operation, 'f' | 'arg'> | null
   /**
    * True if every operation that is not read-only is possible in every state, and `sets` always reports `always`.
-   * States that are never read again are then interchangeable. Does not cover updates that return the previous value.
+   * States that are never read again are then interchangeable.
    */
   readonly total?: boolean
-  /**
-   * Lets the search derive ordering constraints from later responses. Takes all operations of a partition and returns,
-   * for each, the interval of the operation that reveals its place in the order, or null. For an enqueue on a FIFO
-   * queue, that is the interval of its item's dequeue, since the item that left first was enqueued first. An operation
-   * must be linearized before another if its interval ends before the other's begins. `from` lists the possible initial
-   * states.
-   */
-  spans?(operations: readonly Operation[], from: readonly S[]): readonly (Span | null)[]
 }
 
 /** The members that all built-in models share: states are compared as JSON, and each key is a separate object. */
 export const jsonStatePerKey = { equal: sameJson, hash: hashOf, partition: ({ key }: Operation) => key ?? '' }
-
-/**
- * An entry of the model registry: creates the model, and validates a history file's initial state and operations
- * against it.
- */
-export interface ModelKind {
-  /** The default `init` for a file that gives none. */
-  defaultInit: Json
-  /** Creates the model with an initial state. Does not throw: `init` must already have been validated. */
-  create(init: Json): Model
-  /** Returns the default `arg` for an operation that gives none. Without this method, the default is null. */
-  defaultArg?(operation: Operation): Json
-  /** Returns an error message if `init` is invalid, otherwise null. */
-  validateInit(init: Json): string | null
-  /** Returns an error message if the operation is invalid for this model, otherwise null. */
-  validate(operation: Pick<Operation, 'f' | 'arg' | 'result' | 'status' | 'key'>): string | null
-}

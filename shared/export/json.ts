@@ -1,12 +1,11 @@
 import type { Operation } from '../consistency/history.ts'
-import { HISTORY_FORMAT } from '../consistency/history.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import { faultEventOf, arrayLines, NS_PER_MS, toChunks, terminalSafeJson } from './format.ts'
 import type { ExportFormat, RoundToExport } from './format.ts'
 import { historyOf } from './history.ts'
 
-/** The value of the `format` member in an export of facts. */
-
+/** The values of the `format` member in an export of operations, and in one of facts. */
+const HISTORY_FORMAT = 'history/1'
 const FACTS_FORMAT = 'netsplit-facts/1'
 
 const sourceOf = ({ header, endMs, damage }: RoundToExport): object => ({
@@ -94,7 +93,7 @@ export const factsFormat: ExportFormat = {
 
 /** Exports `history/1` if the mission has a history model, and otherwise the facts. The `format` member says which. */
 export const jsonFormat: ExportFormat = {
-  title: 'client operations for `check` (history/1), or all facts if the mission has no such history',
+  title: 'client operations (history/1), or all facts if the mission has no such history',
   supportsKey: false,
   write: (round, options) => {
     const { history } = round.mission.workload

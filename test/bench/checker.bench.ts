@@ -1,13 +1,6 @@
 import { loadFixtures, measureSlowestHistories } from './checker/single-history.ts'
 import { measureOnline, onlineWorkloads } from './checker/online.ts'
-import {
-  decideAll,
-  externalFixtures,
-  checkAll,
-  largestOfModel,
-  generateKeyValue,
-  generateRegisterHistories,
-} from './checker/histories.ts'
+import { decideAll, externalFixtures, checkAll, generateRegisterHistories } from './checker/histories.ts'
 import { NOISE } from './baseline.ts'
 import { benchCommand, report } from './command.ts'
 import { formatCompact, hashLoop, median, medianCpuMs, rateOf, runInterleaved, timed } from './measure.ts'
@@ -27,8 +20,6 @@ const fixtures = hasExternal ? external : loadFixtures()
 /** Time of the first check of each history, in sequence. */
 const firstRunMs = fixtures.map(item => timed(() => checkAll([item])).ms)
 const etcd = hasExternal ? fixtures.filter(({ name }) => name.includes('etcd_')) : fixtures
-const [kv] = largestOfModel(fixtures, 'kv')
-const large = generateKeyValue()
 const millionOps = generateRegisterHistories(1_000_000)
 
 const runs = runInterleaved(
@@ -36,9 +27,6 @@ const runs = runInterleaved(
     reference: hashLoop,
     decided: () => decideAll(etcd),
     etcd: () => checkAll(etcd),
-    kv: () => checkAll(kv === undefined ? [] : [kv]),
-    large: () => checkAll([large.right]),
-    largeWrong: () => checkAll([large.wrong]),
     million: () => checkAll([millionOps.right]),
     millionWrong: () => checkAll([millionOps.wrong]),
   },
@@ -53,11 +41,6 @@ const batchResults = (
   [
     ['decided', `${corpusLabel}, verdicts alone`],
     ['etcd', `${corpusLabel}, with witnesses`],
-    ...(kv === undefined
-      ? []
-      : [['kv', `largest key-value history, ${kv.history.operations.length} operations`] as const]),
-    ['large', `made: 50 clients, 10 texts, ${large.right.history.operations.length} operations`],
-    ['largeWrong', 'the same with one wrong answer, and its witness'],
     ['million', 'a million operations on a register'],
     ['millionWrong', 'the same with one wrong answer, and its witness'],
   ] as const

@@ -12,7 +12,6 @@ const firstBlock = (path: string, language: string): string =>
   codeBlocks(documentAt(path)).find(block => block.language === language)?.code ?? ''
 
 const plan = firstBlock('docs/instructors/faults.md', 'json')
-const history = firstBlock('docs/contributors/command-line.md', 'clojure')
 
 const commandsIn = (text: string): string[] =>
   codeBlocks(text).flatMap(({ code }) =>
@@ -24,9 +23,8 @@ const isSearch = (command: string): boolean => command.includes('--seeds')
 let folder = ''
 beforeEach(async () => {
   folder = temporaryFolder('docs')
-  // The documents tell the reader to save these examples under these names.
+  // The documents tell the reader to save this example under this name.
   writeFileSync(join(folder, 'plan.json'), plan)
-  writeFileSync(join(folder, 'history.edn'), history)
   // The operator's commands need the data of a server.
   vi.stubEnv('DATABASE_URL', '')
   vi.stubEnv('NETSPLIT_DATA', join(folder, 'data'))
@@ -60,20 +58,5 @@ describe('the example fault plan', () => {
 
   test('injects both faults into a round', async () => {
     expect((await netsplit(['sim', '--chaos', 'plan.json', '--seed', '7'], folder)).out).toContain(', 2 faults')
-  })
-})
-
-describe('the example history', () => {
-  test('is not linearizable, because of its two reads', async () => {
-    const { status, out } = await netsplit(['check', 'history.edn'], folder)
-    expect(status).toBe(1)
-    expect(out).toMatch(
-      /Client 1 read 2, and after that client 2 read 1, .*\n(?:.*\n)*.*read 2 .*line 4\n.*read 1 .*line 6\n/,
-    )
-  })
-
-  test('is linearizable without the second read', async () => {
-    writeFileSync(join(folder, 'history.edn'), history.replaceAll(/^.*process 2.*\n/gm, ''))
-    expect((await netsplit(['check', 'history.edn'], folder)).status).toBe(0)
   })
 })

@@ -1,6 +1,6 @@
 import { existsSync } from 'node:fs'
 import which from 'which'
-import { outsideFolder } from '../server/cli/checker/parse/outside.ts'
+import { outsideFolder } from '../shared/consistency/outside.ts'
 import { browsers, findBrowser } from './browsers.ts'
 import { findPgBouncer, findPostgres } from './postgres.ts'
 

@@ -1,17 +1,10 @@
 import { describe, expect, test } from 'vitest'
-import { checkHistory, InputError, replayRecording, runMission, VERSION } from '#server/library.ts'
-import type { CheckOptions, RunOptions } from '#server/library.ts'
+import { InputError, replayRecording, runMission, VERSION } from '#server/library.ts'
+import type { RunOptions } from '#server/library.ts'
 import { runCommandLine } from '#server/cli/command.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { parseRecording } from '../helpers/recordings.ts'
 import manifest from '../../package.json' with { type: 'json' }
-
-const STALE_READ = `{:process 0, :type :invoke, :f :write, :value 1}
-{:process 0, :type :ok, :f :write, :value 1}
-{:process 0, :type :invoke, :f :write, :value 2}
-{:process 0, :type :ok, :f :write, :value 2}
-{:process 1, :type :invoke, :f :read, :value nil}
-{:process 1, :type :ok, :f :read, :value 1}`
 
 const output = async (...args: string[]): Promise<string> => [...((await runCommandLine(args))?.out ?? [])].join('')
 const inputError = (message: RegExp) =>
@@ -87,24 +80,5 @@ describe('replayRecording', () => {
     ['bytes', Buffer.from('hello'), /as a string/],
   ])('rejects %s', (_name, text, message) => {
     expect(() => replayRecording(text as string)).toThrow(inputError(message))
-  })
-})
-
-describe('checkHistory', () => {
-  test('checks linearizability by default, and gives the lines of the witness', () => {
-    const witness = expect.arrayContaining([expect.objectContaining({ f: 'read', line: 5 })])
-    expect(checkHistory(STALE_READ)).toMatchObject({ verdict: 'violated', shape: 'stale-read', witness })
-  })
-
-  test('checks the chosen consistency model', () => {
-    expect(checkHistory(STALE_READ, { check: 'sequential' }).verdict).toBe('fine')
-  })
-
-  test.each<[string, CheckOptions, RegExp]>([
-    [`${STALE_READ}\n{:process`, {}, /^Line 7: /],
-    [STALE_READ, { check: 'strict' }, /^check: .*"linearizable"/],
-    [STALE_READ, { init: '{' }, /^init: expected JSON or EDN/],
-  ])('rejects invalid input %#', (text, options, message) => {
-    expect(() => checkHistory(text, options)).toThrow(inputError(message))
   })
 })

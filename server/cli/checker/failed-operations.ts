@@ -4,10 +4,9 @@ import { groupBy } from '#shared/util/group-by.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { sameJson } from '#shared/util/json.ts'
 import { decidePartition } from './linearizable/decide/index.ts'
-import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
 import { toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
 import { observedValue, writtenValue, relaxationRulesFor } from '#shared/consistency/linearizable/relaxation-rules.ts'
-import { models } from '#shared/consistency/models/index.ts'
+import { createModel } from '#shared/consistency/models/index.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import type { Witness } from '#shared/consistency/verdict.ts'
 
@@ -19,9 +18,6 @@ const CANDIDATES_MAX = 50
 const STEPS_PER_ATTEMPT = 10_000
 const LISTED_MAX = 3
 
-/** Anomaly names that the checks use for a read of a value that was never written. */
-const THIN_AIR_ANOMALIES: readonly string[] = ['thin-air', 'thin-air-read']
-
 /**
  * Returns a minimal set of failed operations that would make the witness linearizable if they had taken effect. Returns
  * an empty list if none is found.
@@ -32,7 +28,7 @@ function findExplainingFailures(
   history: History,
 ): readonly Operation[] {
   const { type, init } = history.model
-  const model = models[type]!.create(init)
+  const model = createModel(type, init)
   // A long history has failed writes of every value. Only those around the conflicting responses are informative.
   const since = completed.at(-2)?.call ?? -Infinity
   const failed = history.operations.filter(({ status, ret }) => status === 'fail' && ret! > since)
@@ -41,7 +37,7 @@ function findExplainingFailures(
     // The witness of a thin-air read (a read of a value that was never written) omits the value that a compare-and-set
     // would have had to find, so treat the compare-and-set as a plain write.
     return op.f === 'cas' &&
-      THIN_AIR_ANOMALIES.includes(witness.anomaly) &&
+      witness.anomaly === 'thin-air' &&
       written !== undefined &&
       sameJson(written, observedValue(completed[0]!))
       ? { ...toIndeterminate(op), f: 'write', arg: written }
@@ -52,15 +48,11 @@ function findExplainingFailures(
       partitionOps =>
         witness.from.some(
           state =>
-            decidePartition(type, model, partitionOps, new StepMeter({ steps: STEPS_PER_ATTEMPT }), state).outcome ===
-            'fine',
+            decidePartition(type, model, partitionOps, new StepMeter(STEPS_PER_ATTEMPT), state).outcome === 'fine',
         ),
     )
 
-  const helpful = relaxationRulesFor(type, model, realTimeOrder).dropUseless([
-    ...witness.operations,
-    ...failed.map(asIndeterminate),
-  ])
+  const helpful = relaxationRulesFor(type, model).dropUseless([...witness.operations, ...failed.map(asIndeterminate)])
   const ids = new Set(helpful.map(({ id }) => id))
   const candidates = failed.filter(({ id }) => ids.has(id)).slice(-CANDIDATES_MAX)
   if (candidates.length === 0 || !explains(candidates)) return []
@@ -71,12 +63,12 @@ function findExplainingFailures(
 }
 
 /**
- * Extends a witness of any check with the failed operations that would explain it, and names them in its sentence.
+ * Extends a witness with the failed operations that would explain it, and names them in its sentence.
  * Returns the witness unchanged if there are none.
  *
- * The checks ignore failed operations, but a store that reports failure and still applies the write is a common fault:
- * Adya's aborted read, G1a ("Weak consistency", 1999). The added operations keep their status, so the witness still
- * violates the check.
+ * The checker ignores failed operations, but a store that reports failure and still applies the write is a common
+ * fault: Adya's aborted read, G1a ("Weak consistency", 1999). The added operations keep their status, so the witness
+ * still violates the check.
  */
 export function withFailedOperations(witness: Witness, history: History): Witness {
   const completed = witness.operations.filter(({ status }) => status === 'ok')
@@ -89,7 +81,7 @@ export function withFailedOperations(witness: Witness, history: History): Witnes
       .map(op => `${describeOperation(op)}${formatCallTime(op)}, and was told that it failed`),
     ...(failed.length > LISTED_MAX ? [`and ${failed.length - LISTED_MAX} more`] : []),
   ].join('; ')
-  if (!THIN_AIR_ANOMALIES.includes(witness.anomaly))
+  if (witness.anomaly !== 'thin-air')
     return {
       ...witness,
       operations,

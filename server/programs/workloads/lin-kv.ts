@@ -1,11 +1,11 @@
-// A linearizable key-value store, judged by the checker of `netsplit check`. Each key is used for a short time only.
-// That keeps the search small, and no later write hides a lost one from the final reads.
+// A linearizable key-value store. Each key is used for a short time only. That keeps the search small, and no later
+// write hides a lost one from the final reads.
 
 import type { Operation } from '#shared/consistency/history.ts'
 import { observedValue, writtenValue } from '#shared/consistency/linearizable/relaxation-rules.ts'
 import type { Verdict, Witness } from '#shared/consistency/verdict.ts'
 import { withFailedOperations } from '../../cli/checker/failed-operations.ts'
-import { linearizable } from '../../cli/checker/linearizable/index.ts'
+import { checkCompleteHistory } from '../../cli/checker/linearizable/index.ts'
 import type { ClientRequest } from '../client.ts'
 import { excerpt, RunFailure } from '../failure.ts'
 import { KEY_MISSING, PRECONDITION_FAILED, quoteValue } from '../protocol.ts'
@@ -39,7 +39,7 @@ function toOperation({ id, client, body, status, reply }: ClientRequest): Operat
 }
 
 const checkOperations = (operations: readonly Operation[]): Verdict =>
-  linearizable.run({ model: MODEL, operations }, { steps: CHECK_STEPS_MAX })
+  checkCompleteHistory({ model: MODEL, operations }, CHECK_STEPS_MAX)
 
 /** Returns whether a served read was answered with error 20. The checker treats that as a read of null. */
 const isKeyMissing = ({ body, reply }: ClientRequest): boolean => body.type === 'read' && reply?.body.type === 'error'

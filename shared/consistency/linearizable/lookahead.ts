@@ -1,7 +1,6 @@
 import { getOrInsert } from '../../util/collections.ts'
 import type { Operation } from '../history.ts'
 import type { Model } from '../model.ts'
-import { returnsPrevious } from '../models/previous-value.ts'
 import type { SearchProblem } from './problem.ts'
 import { SetterIndex } from './setter-index.ts'
 import type { StateTable } from './states.ts'
@@ -50,7 +49,7 @@ export class Lookahead {
   private readonly readers: Int32Array
   /**
    * For each completed operation, the position by which it has certainly set the state: its return, or infinity. Null
-   * if pruning by dead states (see `isDead`) is not valid for this model or history.
+   * if pruning by dead states (see `isDead`) is not valid for this model.
    */
   private readonly setBy: Float64Array | null
   /** The suffix minima of `setBy`. */
@@ -111,8 +110,15 @@ export class Lookahead {
       if (setters.length > SETTERS_MAX) return null
       start[i + 1] = setters.length
     }
-    const total = model.total === true && !problem.kinds.some(returnsPrevious)
-    return new Lookahead(problem, setterIndex, states, nextRead, start, setters, total ? setterIndex.setBy() : null)
+    return new Lookahead(
+      problem,
+      setterIndex,
+      states,
+      nextRead,
+      start,
+      setters,
+      model.total === true ? setterIndex.setBy() : null,
+    )
   }
 
   private groupsOf(kind: number): readonly number[] {

@@ -18,10 +18,6 @@ export interface SearchProblem {
   /** 1 for each operation that is read-only given its result. */
   readOnly: Uint8Array
   /**
-   * The interval from `Model.spans` for each operation, unbounded where there is none. Null if no operation has one.
-   */
-  spans: { begin: Float64Array; end: Float64Array } | null
-  /**
    * A pseudo-random 32-bit key for each completed operation. The hash of a set of operations is the XOR of their keys
    * (Zobrist, 1970).
    */
@@ -44,15 +40,6 @@ interface IndeterminateGroups {
   dependent: readonly number[]
   /** The call position of each operation, group by group, ascending within a group. */
   call: Float64Array
-}
-
-function spansOf(model: Model, operations: readonly Operation[], from: readonly Json[]): SearchProblem['spans'] {
-  const spans = model.spans?.(operations, from)?.filter((_, i) => operations[i]?.status === 'ok')
-  if (spans === undefined || spans.every(span => span === null)) return null
-  return {
-    begin: Float64Array.from(spans, span => span?.begin ?? -Infinity),
-    end: Float64Array.from(spans, span => span?.end ?? Infinity),
-  }
 }
 
 /** Numbers the kinds of operations in order of first appearance. */
@@ -109,11 +96,8 @@ function toIndeterminateGroups(
   }
 }
 
-/**
- * Builds the search problem from operations in any order. Takes O(n) if they are already in call order. `from` lists
- * the possible initial states.
- */
-export function buildProblem(model: Model, operations: readonly Operation[], from: readonly Json[]): SearchProblem {
+/** Builds the search problem from operations in any order. Takes O(n) if they are already in call order. */
+export function buildProblem(model: Model, operations: readonly Operation[]): SearchProblem {
   let inOrder = true
   for (let i = 1; i < operations.length && inOrder; i++)
     inOrder = (operations[i - 1] as Operation).call < (operations[i] as Operation).call
@@ -156,7 +140,6 @@ export function buildProblem(model: Model, operations: readonly Operation[], fro
     ret,
     readOnly,
     word: zobristKeys,
-    spans: spansOf(model, sorted, from),
     indeterminate,
   }
 }

@@ -116,7 +116,7 @@ export function relaxSelected(
  *
  * A linearization of the history, truncated after the last operation that had returned by then, contains no later call
  * and so explains this prefix. All longer prefixes are therefore violations too, and a binary search finds the first
- * with O(log n) calls to `violates`. Not valid for checks that ignore real time, such as sequential consistency.
+ * with O(log n) calls to `violates`.
  */
 export function firstViolatingPrefix(
   operations: readonly Operation[],

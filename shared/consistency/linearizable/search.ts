@@ -44,7 +44,7 @@ export function findLinearization(
   meter: StepMeter,
   from: readonly Json[] = [model.init],
 ): { outcome: SearchOutcome; linearization: Linearization | null } {
-  const problem = buildProblem(model, operations, from)
+  const problem = buildProblem(model, operations)
   const states = new StateTable(model, problem.kinds)
   const search = new Search(problem, states, Lookahead.create(model, problem, states), meter)
   for (const state of from) {
@@ -219,7 +219,6 @@ class Search {
           this.hasEarlierCandidate(kind, problem.ret[operation] as number)
         )
           continue
-        if (problem.spans !== null && this.isOvertaking(problem.spans, operation)) continue
         const state = this.tryKind(kind)
         if (state === IMPOSSIBLE) continue
         this.push(NONE)
@@ -270,14 +269,6 @@ class Search {
     for (let i = this.choicesStart[depth] as number; i < (this.choicesEnd[depth] as number); i++) {
       const other = this.choices[i] as number
       if (problem.kind[other] === kind && (problem.ret[other] as number) < ret) return true
-    }
-    return false
-  }
-
-  /** Returns whether `Model.spans` requires another candidate to precede `operation`. */
-  private isOvertaking({ begin, end }: NonNullable<SearchProblem['spans']>, operation: number): boolean {
-    for (let i = this.choicesStart[this.depth] as number; i < (this.choicesEnd[this.depth] as number); i++) {
-      if ((end[this.choices[i] as number] as number) < (begin[operation] as number)) return true
     }
     return false
   }

@@ -1,39 +1,32 @@
 import type { Json } from '../../util/json.ts'
-import { formatJson } from '../json.ts'
 import { sameJson } from '../../util/json.ts'
-import type { Model, ModelKind } from '../model.ts'
+import type { Model } from '../model.ts'
 import { jsonStatePerKey } from '../model.ts'
 import type { Operation } from '../history.ts'
-import { unknownOperationError, validateNoArg } from './validation.ts'
-import { describeAccess } from './register.ts'
 
 /** Returns the `[from, to]` argument of a compare-and-set. */
 const pairOf = (arg: Json): readonly [from: Json, to: Json] => arg as readonly [Json, Json]
-
-function describe(operation: Operation): string {
-  const { f, arg, result } = operation
-  if (f !== 'cas') return describeAccess(operation)
-  const [from, to] = pairOf(arg)
-  const request = `cas ${formatJson(from)} to ${formatJson(to)}`
-  return result === undefined ? request : `${request} (${result === true ? 'done' : 'refused'})`
-}
 
 /** Treats a compare-and-set from a value to itself as read-only, whether or not it succeeds. */
 const isReadOnly = ({ f, arg }: Operation): boolean =>
   f === 'read' || (f === 'cas' && sameJson(pairOf(arg)[0], pairOf(arg)[1]))
 
-const create: ModelKind['create'] = (init): Model => ({
+/**
+ * A register with atomic compare-and-set (Herlihy, "Wait-free synchronization", 1991). `cas [from, to]` writes `to` and
+ * returns true if the register holds `from`, and returns false otherwise. A read with the result null found the value
+ * null. A read or cas without a result may have found any value.
+ */
+export const casRegister = (init: Json): Model => ({
   ...jsonStatePerKey,
   init,
   step(state, { f, arg, result }) {
-    if (f === 'write') return result === undefined || sameJson(state, result) ? arg : undefined
+    if (f === 'write') return arg
     if (f === 'read') return result === undefined || sameJson(state, result) ? state : undefined
     const [from, to] = pairOf(arg)
     const matches = sameJson(state, from)
     if (result !== undefined && result !== matches) return undefined
     return matches ? to : state
   },
-  describe,
   isReadOnly,
   isReadOnlyGivenResult: operation => isReadOnly(operation) || (operation.f === 'cas' && operation.result === false),
   sets({ f, arg, result }) {
@@ -51,25 +44,3 @@ const create: ModelKind['create'] = (init): Model => ({
         ? { f: 'write', arg: pairOf(arg)[0] }
         : null,
 })
-
-const validate: ModelKind['validate'] = ({ f, arg, result }) => {
-  if (f === 'read') return validateNoArg('a read', arg)
-  if (f === 'write') return null
-  if (f !== 'cas') return unknownOperationError('read', 'write', 'cas')
-  if (!Array.isArray(arg) || arg.length !== 2) return 'the arg of a cas must be [from, to]'
-  return result === undefined || typeof result === 'boolean'
-    ? null
-    : 'the result of a cas must be true (done) or false (refused), or left out'
-}
-
-/**
- * A register with atomic compare-and-set (Herlihy, "Wait-free synchronization", 1991). `cas [from, to]` writes `to` and
- * returns true if the register holds `from`, and returns false otherwise. A read with the result null found the value
- * null, which is the default initial state. A read or cas without a result may have found any value.
- */
-export const casRegister: ModelKind = {
-  defaultInit: null,
-  create,
-  validateInit: () => null,
-  validate,
-}

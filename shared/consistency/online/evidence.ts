@@ -37,7 +37,7 @@ export function collectEvidence(object: ObjectState, model: Model, response: Ope
   const retainedIds = new Set(all.map(({ id }) => id))
   retained.excused = retained.excused.filter(id => retainedIds.has(id))
   const violates = (operations: readonly Operation[]): boolean =>
-    checkLinearizability(model, operations, new StepMeter({ steps: SEARCH_STEPS_MAX }), from) === 'violated'
+    checkLinearizability(model, operations, new StepMeter(SEARCH_STEPS_MAX), from) === 'violated'
   const violatesBy = (end: number): boolean => violates(prefixAt(all, end, retained.excused, model))
   const earlier = all
     .filter(({ id, status }) => status === 'ok' && id !== response.id && !retained.excused.includes(id))

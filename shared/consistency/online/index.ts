@@ -41,17 +41,6 @@ export function createOnlineChecker(limits: OnlineLimits = ONLINE_LIMITS): Onlin
   return { limits, objects: {}, pending: [] }
 }
 
-/** Returns the verdict on all events so far: `violated` if any object is, otherwise `unknown` if any object is. */
-export function onlineVerdict(state: OnlineCheckerState): 'fine' | 'violated' | 'unknown' {
-  let verdict: 'fine' | 'unknown' = 'fine'
-  for (const name in state.objects) {
-    const object = state.objects[name] as ObjectState
-    if (object.verdict === 'violated') return 'violated'
-    if (object.verdict === 'unknown') verdict = 'unknown'
-  }
-  return verdict
-}
-
 /**
  * Records the call of an operation, ignoring its response fields. Its `call` must be later than all previous events.
  */

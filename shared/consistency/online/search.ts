@@ -43,7 +43,7 @@ function searchRetained(object: ObjectState, model: Model, steps: number): Searc
   const { outcome, linearization } = findLinearization(
     model,
     retainedHistory(object, model),
-    new StepMeter({ steps }),
+    new StepMeter(steps),
     object.retained.start.from,
   )
   if (linearization === null || !isRetentionExact(object)) return outcome

@@ -6,19 +6,17 @@
 import type { Operation } from '../../consistency/history.ts'
 import { explainViolation } from '../../consistency/linearizable/explain/anomalies.ts'
 import { findWitness } from '../../consistency/linearizable/explain/witness.ts'
-import { realTimeOrder } from '../../consistency/linearizable/order.ts'
 import { relax, relaxSelected } from '../../consistency/linearizable/relax.ts'
 import type { RelaxationRules } from '../../consistency/linearizable/relax.ts'
 import { relaxationRulesFor } from '../../consistency/linearizable/relaxation-rules.ts'
 import { checkLinearizability } from '../../consistency/linearizable/search.ts'
 import type { Model } from '../../consistency/model.ts'
-import { models } from '../../consistency/models/index.ts'
+import { createModel } from '../../consistency/models/index.ts'
 import { recordResponse, recordCall, createOnlineChecker } from '../../consistency/online/index.ts'
 import type { ViolationEvidence, EventOutcome } from '../../consistency/online/index.ts'
 import { ONLINE_LIMITS } from '../../consistency/online/state.ts'
 import type { OnlineLimits, OnlineCheckerState } from '../../consistency/online/state.ts'
 import { createSharedBudget } from '../../consistency/verdict.ts'
-import { fail } from '../../sim/model/assert.ts'
 import type { InvariantCheck, InvariantContext, InvariantCoverage } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, MissionTypes } from '../../sim/model/types.ts'
 import type { HistorySpec } from '../../sim/model/workload.ts'
@@ -84,9 +82,7 @@ export function linearizable<S extends MissionTypes>(
   spec: HistorySpec<S>,
   limits: OnlineLimits = ONLINE_LIMITS,
 ): InvariantCheck<LinearizableState> {
-  const kind = Object.hasOwn(models, spec.model) ? models[spec.model] : undefined
-  if (kind === undefined) fail(`there is no model ${spec.model}`)
-  const model = kind.create(spec.init)
+  const model = createModel(spec.model, spec.init)
 
   const onCallFact = (state: LinearizableState, fact: CallFact, checker: InvariantContext): void => {
     const event = trackCall(state.pending, fact)
@@ -135,7 +131,7 @@ function report(
   const violates = createViolationTest(model)
   const hasWitness = violates(evidence.operations, evidence.from) === true
   const minimise = (): SmallWitness => {
-    const rules = relaxationRulesFor(type, model, realTimeOrder)
+    const rules = relaxationRulesFor(type, model)
     const recent = narrowToRecent(evidence.operations, rules, subset => violates(subset, evidence.from))
     const latest = { ...evidence, operations: [...recent] }
     return (
@@ -144,7 +140,7 @@ function report(
     )
   }
   const { operations, from } = hasWitness ? minimise() : { operations: [evidence.response], from: [] }
-  const shape = hasWitness ? explainViolation(type, { operations, from, before: realTimeOrder }).anomaly : TOO_FAR
+  const shape = hasWitness ? explainViolation(type, { operations, from }).anomaly : TOO_FAR
   const last = lastToReturn(operations)
   const witness = operations.flatMap(({ call, ret }) => (ret === null ? [call] : [call, ret])).sort((a, b) => a - b)
   checker.reportViolation(
@@ -158,7 +154,7 @@ function report(
 
 /** Returns a test for whether operations violate linearizability. All calls to it share one step budget. */
 function createViolationTest(model: Model): ViolationTest {
-  const spend = createSharedBudget({ steps: MINIMISE_STEPS_MAX })
+  const spend = createSharedBudget(MINIMISE_STEPS_MAX)
   return (subset, from) => {
     const outcome = spend(CANDIDATE_STEPS_MAX, meter => checkLinearizability(model, subset, meter, from))
     return outcome === 'unknown' ? 'unknown' : outcome === 'violated'
@@ -177,12 +173,12 @@ export const lastToReturn = (operations: readonly Operation[]): Operation =>
 function reproducibleWitness(
   type: string,
   model: Model,
-  { partition, operations: all, from }: ViolationEvidence,
+  { operations: all, from }: ViolationEvidence,
   limits: OnlineLimits,
 ): SmallWitness | null {
   const [start] = from
   if (start === undefined || from.length > 1 || !model.equal(start, model.init)) return null
-  const rules = relaxationRulesFor(type, model, realTimeOrder)
+  const rules = relaxationRulesFor(type, model)
   const holdsForRun = (candidate: readonly Operation[]): boolean => {
     const completedIds = new Set(candidate.filter(({ status }) => status === 'ok').map(({ id }) => id))
     const relaxed = relaxSelected(all, ({ id }) => !completedIds.has(id), rules)
@@ -204,10 +200,8 @@ function reproducibleWitness(
         findWitness({
           type,
           model,
-          partition,
           operations,
           from,
-          before: realTimeOrder,
           violates: createViolationTest(model),
           fromStart: true,
         }).operations,
@@ -266,22 +260,18 @@ function recheck(model: Model, operations: readonly Operation[], limits: OnlineL
 function smallestWitness(
   type: string,
   model: Model,
-  { partition, operations, from }: ViolationEvidence,
+  { operations, from }: ViolationEvidence,
   violates: ViolationTest,
 ): SmallWitness {
   const start = [model.init]
-  const small = findWitness({ type, model, partition, operations, from, before: realTimeOrder, violates })
+  const small = findWitness({ type, model, operations, from, violates })
   const last = lastToReturn(small.operations)
   const earlier = small.operations.filter(op => op !== last)
   if (violates(small.operations, start) === true && violates(earlier, start) === false) return small
   // The discarded history may have left any state in `from`, so the violation must hold from those states too.
   const startStates = from.some(state => model.equal(state, model.init)) ? from : [...start, ...from]
   if (violates(operations, startStates) !== true) return small
-  const relaxedOps = relax(
-    operations,
-    subset => violates(subset, startStates),
-    relaxationRulesFor(type, model, realTimeOrder),
-  )
+  const relaxedOps = relax(operations, subset => violates(subset, startStates), relaxationRulesFor(type, model))
   return relaxedOps.length <= FROM_START_MAX ? { operations: relaxedOps, from: startStates } : small
 }
 

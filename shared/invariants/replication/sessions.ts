@@ -1,6 +1,6 @@
 // The session guarantees of Terry et al. ("Session guarantees for weakly consistent replicated data", 1994). They apply
 // to missions whose replies carry the version that was read or written, with a total order of versions per object.
-// Anomalies that the versions do not reveal, such as a lost write, are left to the checkers of complete histories.
+// Anomalies that the versions do not reveal, such as a lost write, are left to the linearizability checker.
 
 import type { InvariantCheck, InvariantContext } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, SimMs } from '../../sim/model/types.ts'

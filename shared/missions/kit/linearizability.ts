@@ -2,7 +2,7 @@
 
 import type { KitText } from '#text/missions/kit'
 import type { Operation } from '../../consistency/history.ts'
-import { realTimeOrder } from '../../consistency/linearizable/order.ts'
+import { precedes } from '../../consistency/history.ts'
 import { lastToReturn, TOO_FAR } from '../../invariants/replication/linearizable.ts'
 import type { NonLinearizable } from '../../invariants/replication/linearizable.ts'
 import type { InvariantEntry } from './define-mission.ts'
@@ -29,8 +29,8 @@ function describeAnomaly({ object: key, shape, operations, from }: NonLinearizab
 
   const hasValue = (operation: Operation): boolean => valueOf(operation) === value
   const followsValue = (operation: Operation): boolean =>
-    from.map(formatValue).includes(value) || completed.some(other => hasValue(other) && realTimeOrder(other, operation))
-  const newer = completed.filter(other => !hasValue(other) && followsValue(other) && realTimeOrder(other, read))
+    from.map(formatValue).includes(value) || completed.some(other => hasValue(other) && precedes(other, operation))
+  const newer = completed.filter(other => !hasValue(other) && followsValue(other) && precedes(other, read))
   const missed = newer.findLast(isWrite) ?? newer.at(-1)
   if (missed !== undefined) return (isWrite(missed) ? t.stale : t.nonMonotonic)({ ...got, newer: valueOf(missed) })
 

@@ -1,13 +1,12 @@
 import { groupBy } from '#shared/util/group-by.ts'
 import type { History, Operation } from '#shared/consistency/history.ts'
 import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
-import { models } from '#shared/consistency/models/index.ts'
+import { createModel } from '#shared/consistency/models/index.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import { largeHistory } from '../../shared/consistency/large.ts'
-import { loadHistory } from '../../shared/consistency/load.ts'
+import { loadHistory, outsideHistories } from '../../shared/consistency/load.ts'
 import { operationsOf, generateTraffic } from '../../shared/consistency/online/events.ts'
-import { outsideHistories } from '../../server/cli/checker/parse/outside.ts'
-import { checkHistory, DEFAULT_STEP_BUDGET } from '../../shared/consistency/check-history.ts'
+import { DEFAULT_STEP_BUDGET, verdictOf } from '../../shared/consistency/verdict-of.ts'
 
 /** A history and its expected verdict. */
 export interface HistoryFixture {
@@ -30,8 +29,6 @@ export const externalFixtures = (): HistoryFixture[] =>
  */
 const GENERATED_COUNT = 100
 const ETCD_LIKE = { type: 'cas-register', clients: 5, operations: 85, keys: 0, values: 5, lostPerMille: 125 }
-/** 50 clients on 10 string keys, as large as the largest published history of this kind. */
-const KV_LIKE = { type: 'kv', clients: 50, operations: 2_024, keys: 10, values: 0, lostPerMille: 0 }
 
 /**
  * Generates histories like etcd's. In two of every three, a late read returns the result of another read. An unbounded
@@ -47,47 +44,19 @@ export function generateEtcdLike(): HistoryFixture[] {
       seed % 3 === 0 || other === undefined
         ? operations
         : operations.map(operation => (operation === wrong ? { ...operation, result: other.result } : operation))
-    const model = models[ETCD_LIKE.type]!.create(init)
+    const model = createModel(ETCD_LIKE.type, init)
     return {
       name: `seed ${seed}`,
       history: { model: { type: ETCD_LIKE.type, init }, operations: observed },
-      linearizable: checkLinearizability(model, observed, new StepMeter({ steps: Infinity })) === 'fine',
+      linearizable: checkLinearizability(model, observed, new StepMeter(Infinity)) === 'fine',
     }
   })
 }
 
-/**
- * Generates a large linearizable key-value history, and a variant in which one get in the second half lacks its last
- * character.
- */
-export function generateKeyValue(): { right: HistoryFixture; wrong: HistoryFixture } {
-  const { init, operations } = largeHistory(KV_LIKE, 1)
-  const model = { type: KV_LIKE.type, init }
-  const get = operations.find(
-    ({ f, status, result }, index) =>
-      index > operations.length / 2 &&
-      f === 'get' &&
-      status === 'ok' &&
-      typeof result === 'string' &&
-      result.length > 1,
-  )
-  if (get === undefined) throw new Error('a large history without a get')
-  const corrupted = operations.map(operation =>
-    operation === get ? { ...operation, result: String(operation.result).slice(0, -1) } : operation,
-  )
-  return {
-    right: { name: 'right', history: { model, operations }, linearizable: true },
-    wrong: { name: 'wrong', history: { model, operations: corrupted }, linearizable: false },
-  }
-}
-
-/**
- * Checks histories through the public API, including witnesses, and returns their count. Throws on an unexpected
- * verdict.
- */
+/** Checks histories, including witnesses, and returns their count. Throws on an unexpected verdict. */
 export function checkAll(fixtures: readonly HistoryFixture[]): number {
   for (const { name, history, linearizable } of fixtures) {
-    const { verdict } = checkHistory(history, 'linearizable', { steps: DEFAULT_STEP_BUDGET })
+    const verdict = verdictOf(history)
     if (verdict !== (linearizable ? 'fine' : 'violated')) throw new Error(`${name} is ${verdict}`)
   }
   return fixtures.length
@@ -103,21 +72,14 @@ export function decideAll(fixtures: readonly HistoryFixture[]): number {
     },
     linearizable,
   } of fixtures) {
-    const model = models[type]!.create(init)
-    const meter = new StepMeter({ steps: DEFAULT_STEP_BUDGET })
+    const model = createModel(type, init)
+    const meter = new StepMeter(DEFAULT_STEP_BUDGET)
     const parts = [...groupBy(operations, operation => model.partition(operation)).values()]
     if (parts.every(part => checkLinearizability(model, part, meter) === 'fine') !== linearizable)
       throw new Error(`${name} was decided wrongly`)
   }
   return fixtures.length
 }
-
-/** Returns the history of a model with the most operations, as an array of at most one. */
-export const largestOfModel = (fixtures: readonly HistoryFixture[], type: string): HistoryFixture[] =>
-  fixtures
-    .filter(({ history }) => history.model.type === type)
-    .sort((a, b) => b.history.operations.length - a.history.operations.length)
-    .slice(0, 1)
 
 /**
  * Generates `count` answered operations by 30 clients on one register, with unique written values. In the `wrong`

@@ -1,6 +1,6 @@
-import { models } from '#shared/consistency/models/index.ts'
-import { createOnlineChecker, onlineVerdict } from '#shared/consistency/online/index.ts'
-import { feedEvent, generateTraffic } from '../../shared/consistency/online/events.ts'
+import { createModel } from '#shared/consistency/models/index.ts'
+import { createOnlineChecker } from '#shared/consistency/online/index.ts'
+import { feedEvent, generateTraffic, onlineVerdict } from '../../shared/consistency/online/events.ts'
 import type { TrafficSpec } from '../../shared/consistency/online/events.ts'
 
 /** Cost of checking a history incrementally: microseconds per event, and the size of the checker's state as JSON. */
@@ -43,7 +43,7 @@ export const onlineWorkloads: { readonly [id: string]: { title: string; traffic:
 
 /** Feeds a history of about 300,000 events to the checker and times each event. */
 export function measureOnline(title: string, workload: TrafficSpec): OnlineCost {
-  const model = models['register']!.create(null)
+  const model = createModel('register', null)
   const events = generateTraffic(1, workload)
   const state = createOnlineChecker()
   const us = new Float64Array(events.length)

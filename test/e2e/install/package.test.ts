@@ -124,11 +124,11 @@ describe('the npm package', () => {
     expect(await netsplit('--version')).toMatchObject({ status: 0, stdout: `${VERSION}\n` })
   })
 
-  test('simulates a round, and checks the history in its recording', async () => {
+  test('simulates a round, and exports the history in its recording', async () => {
     const sim = await netsplit('sim', '--mission', 'quorum-store', '--minutes', '1', '--out', 'round.jsonl')
     expect(sim).toMatchObject({ status: 0, stdout: expect.stringContaining('or: netsplit replay round.jsonl') })
-    const check = await netsplit('check', 'round.jsonl')
-    expect(check).toMatchObject({ status: 0, stdout: expect.stringContaining('round.jsonl: fine.') })
+    const exported = await netsplit('export', 'round.jsonl', '--format', 'jepsen')
+    expect(exported).toMatchObject({ status: 0, stdout: expect.stringContaining(':type :invoke') })
   })
 
   test('writes a starter, names its guide, and reports a bug that was put into the starter', async () => {

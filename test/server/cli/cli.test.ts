@@ -326,7 +326,6 @@ describe('netsplit', () => {
     'plan',
     'replay',
     'report',
-    'check',
     'lab',
     'export',
     'strip',
@@ -357,11 +356,11 @@ describe('netsplit', () => {
     expect((await netsplit(['strip', '--', '--out'])).err).toContain('Cannot read --out')
   })
 
-  test('an unknown command: exit 2 and one clear line', async () => {
-    const { status, err } = await netsplit(['fly'])
+  test.each(['fly', 'check'])('the unknown command %s: exit 2 and one clear line', async name => {
+    const { status, err } = await netsplit([name])
     expect(status).toBe(2)
     expect(err).toBe(
-      'netsplit: There is no command "fly"; the commands are serve, backup, restore, classes, run, sim, plan, replay, report, check, lab, export, strip.\n',
+      `netsplit: There is no command "${name}"; the commands are serve, backup, restore, classes, run, sim, plan, replay, report, lab, export, strip.\n`,
     )
   })
 

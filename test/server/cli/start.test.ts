@@ -25,15 +25,8 @@ describe('lazy loading of commands', () => {
   test('the entry point imports no command statically', () => {
     expect(
       staticImportsOf('server/cli.ts').filter(path =>
-        /^shared\/(consistency|missions)|cli\/commands\/(check|export|plan|replay|serve|sim)\.ts$/.test(path),
+        /^shared\/(consistency|missions)|cli\/commands\/(export|plan|replay|serve|sim)\.ts$/.test(path),
       ),
-    ).toEqual([])
-  })
-  test('check imports no mission or simulation statically', () => {
-    const read = staticImportsOf('server/cli/commands/check.ts')
-    expect(read).toContain('shared/consistency/linearizable/search.ts')
-    expect(
-      read.filter(path => /^shared\/(missions|faults|recording\/replay\.ts|sim\/simulation\.ts)/.test(path)),
     ).toEqual([])
   })
   test('sim imports the simulation, which shows that the import scan works', () =>

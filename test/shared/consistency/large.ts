@@ -16,18 +16,8 @@ export interface LargeHistorySpec {
   lostPerMille: number
 }
 
-function randomRequest(
-  type: string,
-  random: Random,
-  values: number,
-  client: number,
-  serial: number,
-): Pick<Operation, 'f' | 'arg'> {
+function randomRequest(type: string, random: Random, values: number): Pick<Operation, 'f' | 'arg'> {
   switch (type) {
-    case 'kv': {
-      const f = random(100) < 48 ? 'get' : random(100) < 90 ? 'append' : 'put'
-      return { f, arg: f === 'get' ? null : `x ${client} ${serial} y` }
-    }
     case 'cas-register': {
       const kind = random(100)
       return kind < 40
@@ -38,11 +28,6 @@ function randomRequest(
     }
     case 'register':
       return random(2) === 0 ? { f: 'read', arg: null } : { f: 'write', arg: random(values) }
-    case 'set':
-      return random(values) === 0 ? { f: 'read', arg: null } : { f: 'add', arg: serial }
-    case 'unordered-queue':
-    case 'queue':
-      return random(2) === 0 ? { f: 'dequeue', arg: null } : { f: 'enqueue', arg: random(values) }
     default: {
       const reference = referenceObjects[type]
       if (reference === undefined) throw new Error(`no toy for the model ${type}`)
@@ -78,7 +63,7 @@ export function largeHistory(
     if (actor.pending === null) {
       if (operations.length === count) continue
       const key = keys === 0 ? null : String(random(keys))
-      const request = randomRequest(type, random, values, actor.client, operations.length)
+      const request = randomRequest(type, random, values)
       const operation: Operation = {
         id: operations.length,
         client: actor.client,
@@ -101,13 +86,6 @@ export function largeHistory(
       actor.pending = null
     } else if (!pending.applied) {
       const outcome = reference.apply(states.get(operation.key ?? '') ?? init, operation)
-      if (outcome === null) {
-        // Sometimes reject the operation, so that clients do not all wait for a lock forever.
-        if (random(4) > 0) continue
-        Object.assign(operation, { status: 'fail', ret: now++ })
-        actor.pending = null
-        continue
-      }
       states.set(operation.key ?? '', outcome.state)
       pending.applied = true
       pending.result = outcome.result

@@ -1,18 +1,11 @@
 import { describe, expect, test } from 'vitest'
 import type { Operation } from '#shared/consistency/history.ts'
-import type { Model, ModelKind } from '#shared/consistency/model.ts'
-import { models } from '#shared/consistency/models/index.ts'
+import type { Model } from '#shared/consistency/model.ts'
+import { createModel, models } from '#shared/consistency/models/index.ts'
 import type { Json } from '#shared/util/json.ts'
-import { createRandom, referenceObjects } from './random.ts'
+import { createRandom, defaultInit, referenceObjects } from './random.ts'
 
-// An unordered queue's results are not determined by its state, so `collections.test.ts` tests it instead.
-const types = Object.keys(models).filter(type => type !== 'unordered-queue')
-const kindOf = (type: string): ModelKind => {
-  const kind = models[type]
-  if (kind === undefined) throw new Error(`no model ${type}`)
-  return kind
-}
-const frozen = (value: Json): Json => (Array.isArray(value) ? Object.freeze([...value]) : value)
+const types = Object.keys(models)
 
 /**
  * Lists the ways in which a model violates the `Model` contract. Applies random operations with correct, wrong and
@@ -25,31 +18,28 @@ function contractErrors(type: string, model: Model): string[] {
   const errors = new Set<string>()
   const operation = (state: Json): Operation => {
     const request = reference.randomRequest(random)
-    const correctResult = reference.apply(state, request)?.result
+    const correctResult = reference.apply(state, request).result
     const result = [correctResult, reference.randomResult(random, request), undefined][random(3)]
     return { id: 0, client: 0, key: 'x', ...request, status: 'ok', call: 0, ret: 1, result }
   }
-  const states: Json[] = [frozen(model.init)]
+  const states: Json[] = [model.init]
   for (let i = 0; i < 4000; i++) {
     const state = states[random(states.length)] as Json
     const op = operation(state)
     const real = reference.apply(state, op)
     const after = model.step(state, op)
     const withoutResult = model.step(state, { ...op, result: undefined })
-    if ((real === null) !== (withoutResult === undefined))
-      errors.add(`${op.f} happens where it cannot, or the other way round`)
-    if (real !== null && withoutResult !== undefined && !model.equal(real.state, withoutResult))
-      errors.add(`${op.f} leads elsewhere`)
+    if (withoutResult === undefined) errors.add(`${op.f} is impossible without an answer`)
+    if (withoutResult !== undefined && !model.equal(real.state, withoutResult)) errors.add(`${op.f} leads elsewhere`)
     if (
-      real?.result !== undefined &&
+      real.result !== undefined &&
       op.result !== undefined &&
       model.equal(real.result, op.result) !== (after !== undefined)
     )
       errors.add(`${op.f} takes a wrong answer, or refuses a right one`)
     if (after !== undefined && withoutResult !== undefined && !model.equal(after, withoutResult))
       errors.add(`what ${op.f} does depends on its answer`)
-    if (model.describe(op) === '' || model.partition(op) !== 'x')
-      errors.add(`${op.f} has no name, or another partition`)
+    if (model.partition(op) !== 'x') errors.add(`${op.f} has another partition`)
     const changes = (next: Json | undefined): boolean => next !== undefined && !model.equal(next, state)
     if (model.isReadOnly(op) !== model.isReadOnly({ ...op, result: undefined }))
       errors.add(`whether ${op.f} is pure depends on its answer`)
@@ -73,7 +63,7 @@ function contractErrors(type: string, model: Model): string[] {
     }
     if (after === undefined || states.length >= 40) continue
     const known = states.find(other => model.equal(other, after))
-    if (known === undefined) states.push(frozen(after))
+    if (known === undefined) states.push(after)
     else if (model.hash(known) !== model.hash(after)) errors.add('equal states have other hashes')
   }
   return [...errors]
@@ -81,12 +71,7 @@ function contractErrors(type: string, model: Model): string[] {
 
 describe('models satisfy the Model contract', () => {
   test.each(types)('%s', { tags: 'slow' }, type => {
-    const kind = kindOf(type)
-    for (const init of referenceObjects[type]?.inits ?? []) {
-      expect(kind.validateInit(init)).toBeNull()
-      expect(contractErrors(type, kind.create(init))).toEqual([])
-    }
-    expect(kind.validateInit(kind.defaultInit)).toBeNull()
+    for (const init of referenceObjects[type]!.inits) expect(contractErrors(type, createModel(type, init))).toEqual([])
   })
 
   const mutants: [string, (model: Model) => Partial<Model>, string][] = [
@@ -99,7 +84,7 @@ describe('models satisfy the Model contract', () => {
       model => ({ sets: op => (op.f === 'cas' ? undefined : model.sets?.(op)) }),
       'read is not hopeless',
     ],
-    ['kv', () => ({ cannotSatisfy: (state, { result }) => state !== result }), 'get is not hopeless'],
+    ['counter', () => ({ cannotSatisfy: (state, { result }) => state !== result }), 'read is not hopeless'],
     [
       'counter',
       () => ({ step: (state, { f }) => (f === 'read' ? state : Number(state) + 1) }),
@@ -107,78 +92,16 @@ describe('models satisfy the Model contract', () => {
     ],
     ['counter', () => ({ hash: () => Math.floor(random()) }), 'equal states have other hashes'],
     [
-      'mutex',
-      () => ({ step: (_, { f }) => f === 'acquire' }),
-      'acquire happens where it cannot, or the other way round',
+      'write-once',
+      model => ({ step: (state, op) => (state === null ? model.step(state, op) : undefined) }),
+      'propose is impossible without an answer',
     ],
-    [
-      'queue',
-      () => ({ step: (state, { f, arg }) => (f === 'enqueue' ? [arg, ...(state as readonly Json[])] : state) }),
-      'enqueue leads elsewhere',
-    ],
+    ['write-once', () => ({ step: (state, { f, arg }) => (f === 'propose' ? arg : state) }), 'propose leads elsewhere'],
   ]
   let draws = 0
   const random = (): number => draws++
   test.each(mutants)('detects a faulty %s', (type, mutate, error) => {
-    const model = kindOf(type).create(kindOf(type).defaultInit)
+    const model = createModel(type, defaultInit(type))
     expect(contractErrors(type, { ...model, ...mutate(model) })).toContain(error)
-  })
-})
-
-describe('model validation says what was expected', () => {
-  const request = (
-    f: string,
-    arg: Json,
-    result?: Json,
-    key: string | null = null,
-  ): Parameters<ModelKind['validate']>[0] => ({ f, arg, result, status: 'ok', key })
-  test.each([
-    ['register', request('get', null), 'f must be "read" or "write"'],
-    ['register', request('read', 1), 'a read takes no arg'],
-    ['cas-register', request('swap', 1), 'f must be "read", "write" or "cas"'],
-    ['cas-register', request('cas', [1]), 'the arg of a cas must be [from, to]'],
-    [
-      'cas-register',
-      request('cas', [1, 2], 'ok'),
-      'the result of a cas must be true (done) or false (refused), or left out',
-    ],
-    ['kv', request('read', null), 'f must be "get", "put" or "append"'],
-    ['kv', request('get', null), 'get needs a key'],
-    ['kv', request('get', null, 3, 'x'), 'the result of get must be a string, or left out'],
-    ['kv', request('append', 3, undefined, 'x'), 'the arg of append must be a string'],
-    ['mutex', request('lock', null), 'f must be "acquire" or "release"'],
-    ['mutex', request('acquire', null, false), 'acquire returns nothing: leave result out'],
-    ['counter', request('add', 1), 'f must be "increment", "decrement" or "read"'],
-    ['counter', request('increment', 1.5), 'the arg of increment must be a whole number, or left out for 1'],
-    ['counter', request('increment', 1, '3'), 'the result of increment must be the new value, or left out'],
-    ['counter', request('read', null, '3'), 'the result of a read must be a whole number, or left out'],
-    ['owned-mutex', request('acquire', [1]), 'the arg of acquire must be the owner, a number or a string, or left out'],
-    ['set', request('remove', 1), 'f must be "add" or "read"'],
-    ['set', request('read', null, 1), 'the result of a read must be an array of all elements, or left out'],
-    ['queue', request('pop', null), 'f must be "enqueue" or "dequeue"'],
-    ['queue', request('enqueue', null), 'enqueue needs an arg: a value, not null, which stands for an empty queue'],
-    ['queue', request('dequeue', 1), 'dequeue takes no arg'],
-  ])('%s: %o', (type, operation, errorText) => expect(kindOf(type).validate(operation)).toBe(errorText))
-
-  test.each([
-    ['kv', null, 'init must be a string, which every key holds at the start'],
-    ['mutex', 0, 'init must be true (locked) or false (free)'],
-    ['counter', '0', 'init must be a whole number'],
-    ['queue', [null], 'init must be an array of values, none of them null: the initial contents'],
-  ])('initial state of a %s: %o', (type, init, errorText) => expect(kindOf(type).validateInit(init)).toBe(errorText))
-
-  test('accepts valid operations', () => {
-    const valid: [string, ReturnType<typeof request>][] = [
-      ['register', request('write', 3, null)],
-      ['register', request('read', null, 3)],
-      ['cas-register', request('cas', [1, null], false)],
-      ['kv', request('append', 'a', undefined, 'x')],
-      ['mutex', request('release', null)],
-      ['counter', request('decrement', null)],
-      ['counter', request('increment', 1, 7)],
-      ['counter', request('read', null, -1)],
-      ['queue', request('dequeue', null, null)],
-    ]
-    expect(valid.map(([type, operation]) => kindOf(type).validate(operation))).toEqual(valid.map(() => null))
   })
 })

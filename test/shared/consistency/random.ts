@@ -22,15 +22,14 @@ type OperationRequest = Pick<Operation, 'f' | 'arg'>
 export interface ReferenceObject {
   inits: readonly Json[]
   randomRequest(random: Random): OperationRequest
-  /** Returns the next state and the result, or null if the operation is not possible in this state. */
-  apply(state: Json, request: OperationRequest): { state: Json; result?: Json } | null
+  /** Returns the next state and the result. */
+  apply(state: Json, request: OperationRequest): { state: Json; result?: Json }
   /** Returns a random result, which may be wrong. */
   randomResult(random: Random, request: OperationRequest): Json | undefined
 }
 
 const values: readonly Json[] = [0, 1, 2]
 const pick = <T>(random: Random, options: readonly T[]): T => options[random(options.length)] as T
-const strings = ['a', 'b', 'ab']
 
 /** One reference object per model in the registry. */
 export const referenceObjects: { readonly [type: string]: ReferenceObject } = {
@@ -65,22 +64,6 @@ export const referenceObjects: { readonly [type: string]: ReferenceObject } = {
       f === 'propose' && state === null ? { state: arg, result: arg } : { state, result: state },
     randomResult: (random, { f }) => pick(random, f === 'read' ? [null, ...values] : values),
   },
-  kv: {
-    inits: [''],
-    randomRequest(random) {
-      const f = pick(random, ['get', 'get', 'append', 'append', 'put'])
-      return { f, arg: f === 'get' ? null : pick(random, strings) }
-    },
-    apply: (state, { f, arg }) =>
-      f === 'get' ? { state, result: state } : { state: f === 'put' ? arg : `${String(state)}${String(arg)}` },
-    randomResult: (random, { f }) => (f === 'get' ? pick(random, ['', 'a', 'b', 'ab', 'ba', 'aa', 'abb']) : undefined),
-  },
-  mutex: {
-    inits: [false, false, true],
-    randomRequest: random => ({ f: pick(random, ['acquire', 'release']), arg: null }),
-    apply: (locked, { f }) => (locked === (f === 'acquire') ? null : { state: f === 'acquire' }),
-    randomResult: () => undefined,
-  },
   counter: {
     inits: [0, 1],
     randomRequest(random) {
@@ -94,53 +77,16 @@ export const referenceObjects: { readonly [type: string]: ReferenceObject } = {
     },
     randomResult: (random, { f }) => (f === 'read' ? random(5) - 1 : undefined),
   },
-  queue: {
-    inits: [[], [], [1]],
-    randomRequest: random =>
-      random(2) === 0 ? { f: 'dequeue', arg: null } : { f: 'enqueue', arg: pick(random, values) },
-    apply(state, { f, arg }) {
-      const waiting = state as readonly Json[]
-      if (f === 'enqueue') return { state: [...waiting, arg] }
-      return waiting.length === 0 ? { state, result: null } : { state: waiting.slice(1), result: waiting[0] as Json }
-    },
-    randomResult: (random, { f }) => (f === 'dequeue' ? pick(random, [null, ...values]) : undefined),
-  },
-  'owned-mutex': {
-    inits: [null, null, 0],
-    randomRequest: random => ({ f: pick(random, ['acquire', 'release']), arg: random(2) }),
-    apply: (holder, { f, arg }) =>
-      holder === (f === 'acquire' ? null : arg) ? { state: f === 'acquire' ? arg : null } : null,
-    randomResult: () => undefined,
-  },
-  'unordered-queue': {
-    inits: [[], [], [1]],
-    randomRequest: random =>
-      random(2) === 0 ? { f: 'dequeue', arg: null } : { f: 'enqueue', arg: pick(random, values) },
-    apply(state, { f, arg }) {
-      const waiting = state as readonly Json[]
-      const middle = waiting.length >> 1
-      return f === 'enqueue'
-        ? { state: [...waiting, arg] }
-        : { state: waiting.toSpliced(middle, 1), result: waiting[middle] ?? null }
-    },
-    randomResult: (random, { f }) => (f === 'dequeue' ? pick(random, [null, ...values]) : undefined),
-  },
-  set: {
-    inits: [[], [], [1]],
-    randomRequest: random => (random(2) === 0 ? { f: 'read', arg: null } : { f: 'add', arg: pick(random, values) }),
-    apply: (state, { f, arg }) =>
-      f === 'read'
-        ? { state, result: state }
-        : { state: [...new Set([...(state as readonly number[]), Number(arg)])].sort((a, b) => a - b) },
-    randomResult: (random, { f }) => (f === 'read' ? values.filter(() => random(2) === 0) : undefined),
-  },
 }
+
+/** Returns the first initial state of a model's reference object. */
+export const defaultInit = (type: string): Json => referenceObjects[type]!.inits[0]!
 
 /** A counter whose updates return the new value, as Redis's INCR does. */
 export const returningCounter: ReferenceObject = {
   ...referenceObjects['counter']!,
   apply(state, request) {
-    const next = referenceObjects['counter']!.apply(state, request)!.state
+    const next = referenceObjects['counter']!.apply(state, request).state
     return { state: next, result: next }
   },
   randomResult: random => random(5) - 1,
@@ -172,7 +118,7 @@ export function randomHistory(
   const random = createRandom(seed)
   const clientCount = 2 + random(sizes.clientsMax - 1)
   const count = sizes.operationsMin + random(sizes.operationsMax - sizes.operationsMin + 1)
-  const keys = type === 'kv' || random(4) === 0 ? ['x', 'y', 'z'].slice(0, 1 + random(sizes.keysMax)) : [null]
+  const keys = random(4) === 0 ? ['x', 'y', 'z'].slice(0, 1 + random(sizes.keysMax)) : [null]
   const init = pick(random, reference.inits)
   const state = new Map<string | null, Json>(keys.map(key => [key, init]))
   const wrongPercent = random(3) === 0 ? 0 : 40
@@ -188,7 +134,6 @@ export function randomHistory(
   const operations: Operation[] = []
   let now = 0
   let nextClientId = clientCount
-  // Enough turns for all operations, even if some wait for a lock.
   for (let turn = 0; turn < 12 * count; turn++) {
     const actor = pick(random, clients)
     if (actor.pending === null) {
@@ -230,10 +175,9 @@ export function randomHistory(
       continue
     }
     const outcome = reference.apply(state.get(operation.key) as Json, operation)
-    if (outcome !== null) state.set(operation.key, outcome.state)
-    pending.result = outcome?.result
-    // Sometimes acknowledge an impossible operation, to cause violations in models that have no results.
-    pending.applied = outcome !== null || random(100) < wrongPercent
+    state.set(operation.key, outcome.state)
+    pending.result = outcome.result
+    pending.applied = true
   }
   return { model: { type, init }, operations }
 }

@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import type { Operation } from '#shared/consistency/history.ts'
-import { models } from '#shared/consistency/models/index.ts'
 import { exportFormats } from '#shared/export/index.ts'
 import { historyOf } from '#shared/export/history.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -167,6 +166,11 @@ describe('historyOf', () => {
   })
 })
 
+function fitsCasRegister({ f, arg, result }: Operation): boolean {
+  if (f === 'cas') return Array.isArray(arg) && arg.length === 2 && typeof (result ?? true) === 'boolean'
+  return f === 'read' ? arg === null : f === 'write' && result === undefined
+}
+
 test(
   'histories of 30 random rounds fit their model, with unique positions and sequential clients',
   { tags: 'slow' },
@@ -176,7 +180,7 @@ test(
       const { model, operations } = historyOf(round.facts, spec)
       expect(model).toEqual({ type: 'cas-register', init: null })
       expect(
-        operations.map(item => models[model.type]?.validate(item) ?? null).filter(error => error !== null),
+        operations.filter(operation => !fitsCasRegister(operation)),
         `seed ${seed}`,
       ).toEqual([])
       const positions = operations.flatMap(({ call, ret }) => (ret === null ? [call] : [call, ret]))

@@ -1,8 +1,5 @@
-import { writeFileSync } from 'node:fs'
-import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import type { History } from '#shared/consistency/history.ts'
-import { parseHistory } from '#server/cli/checker/parse/index.ts'
+import type { History, Operation } from '#shared/consistency/history.ts'
 import { historyOf } from '#shared/export/history.ts'
 import { exportFormats } from '#shared/export/index.ts'
 import type { RoundToExport } from '#shared/export/format.ts'
@@ -11,21 +8,21 @@ import { linearizable } from '#shared/invariants/replication/linearizable.ts'
 import type { ClusterInfo, InvariantContext } from '#shared/sim/model/invariant.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Rule, Mission } from '#shared/sim/model/mission.ts'
-import type { MissionTypes } from '#shared/sim/model/types.ts'
+import type { Json, MissionTypes } from '#shared/sim/model/types.ts'
 import type { HistorySpec, RandomClients } from '#shared/sim/model/workload.ts'
-import type { CheckReport } from '#server/cli/commands/check.ts'
-import { temporaryFolder } from '../../helpers/cleanup.ts'
-import { netsplit } from '../../server/cli/run.ts'
 import { roundOf, shop, exportText } from './shop.ts'
 import type { Shop, ShopOperation } from './shop.ts'
 import { sampleSize } from '../../helpers/sample-sizes.ts'
 import { randomWorkloadOf } from '../sim/probe.ts'
-import { checkHistory } from '../consistency/check-history.ts'
+import { loadHistory } from '../consistency/load.ts'
+import { verdictOf } from '../consistency/verdict-of.ts'
+import { readEdn } from './edn-reader.ts'
+import type { Edn, Keyword } from './edn-reader.ts'
 import { withPlaceholderText } from '../invariants/scripted-run.ts'
 
 /**
  * A round must get the same verdict from the online invariant, from the checker of its whole history, and from
- * `netsplit check` on every export format.
+ * that checker on the exported history.
  */
 
 const spec = shop.workload.history as HistorySpec<MissionTypes>
@@ -147,7 +144,6 @@ const rounds = (['careful', 'careless', 'alone'] as const).flatMap(mode =>
   ),
 )
 
-const verdictOf = (history: History): string => checkHistory(history, 'linearizable', { steps: 2_000_000 }).verdict
 /** Drops what Jepsen's format cannot express: a compare-and-set that did not match carries no information. */
 const asJepsenSeesIt = (history: History): History => ({
   ...history,
@@ -158,18 +154,47 @@ const asJepsenSeesIt = (history: History): History => ({
   ),
 })
 
-const folder = temporaryFolder()
+/** Converts a value of the export, in which the only keyword is `:null`. */
+const toJson = (value: Edn | undefined): Json =>
+  Array.isArray(value) ? value.map(toJson) : typeof value === 'number' || typeof value === 'string' ? value : null
 
-/** Writes each round to a file and returns the verdicts of `netsplit check`, in order. */
-async function checkExports(exportRound: (round: RoundToExport) => string, extension: string): Promise<string[]> {
-  const files = rounds.map(({ name, round }) => {
-    writeFileSync(join(folder, `${name}.${extension}`), exportRound(round))
-    return `${name}.${extension}`
-  })
-  const { out, err } = await netsplit(['check', '--json', ...files], folder)
-  expect(err).toBe('')
-  return (JSON.parse(out) as CheckReport).files.map(({ verdict }) => verdict)
+/** Exports a round for Jepsen, and returns the verdict on that text as a history of compare-and-set registers. */
+function jepsenVerdict(round: RoundToExport, selectedKey: string | null): string {
+  const lines = exportText(exportFormats.jepsen.write(round, { key: selectedKey }))
+    .trimEnd()
+    .split('\n')
+  const operations: Operation[] = []
+  for (const [position, line] of lines.entries()) {
+    const entry = readEdn(line) as Map<string, Edn>
+    const client = entry.get(':process')
+    if (typeof client !== 'number') continue
+    const type = (entry.get(':type') as Keyword).name
+    const f = (entry.get(':f') as Keyword).name
+    const json = toJson(entry.get(':value'))
+    const [key, value] = selectedKey === null ? (json as [string, Json]) : [selectedKey, json]
+    if (type === 'invoke')
+      operations.push({
+        id: position,
+        client,
+        f,
+        key,
+        arg: value,
+        status: 'info',
+        call: position,
+        ret: null,
+        result: undefined,
+      })
+    else if (type !== 'info') {
+      const result = f === 'read' ? value : f === 'cas' ? true : undefined
+      Object.assign(
+        operations.findLast(operation => operation.client === client)!,
+        { status: type, ret: position, result },
+      )
+    }
+  }
+  return verdictOf({ model: { type: 'cas-register', init: null }, operations })
 }
+
 const withRunNames = (verdicts: readonly string[]): string[] =>
   verdicts.map((verdict, index) => `${rounds[index]?.name}: ${verdict}`)
 
@@ -216,13 +241,7 @@ describe('verdicts on a round agree', () => {
     addOperation('c1/2', { kind: 'put', key: 'x', value: 6 }, { kind: 'done' })
     addOperation('c2/1', { kind: 'look', key: 'x' }, { kind: 'seen', value: 5 })
     expect(verdictOf(historyOf(facts, spec))).toBe('violated')
-    const parsed = parseHistory(exportText(exportFormats.jepsen.write({ ...round.round, facts }, { key: 'x' })), {
-      model: null,
-      init: undefined,
-      keyed: false,
-      nil: 'unknown',
-    })
-    expect(parsed.ok && verdictOf(parsed.history)).toBe('violated')
+    expect(jepsenVerdict({ ...round.round, facts }, 'x')).toBe('violated')
     const reduced: string[] = []
     const invariant = linearizable(spec)
     const checker: InvariantContext = {
@@ -243,19 +262,19 @@ describe('verdicts on a round agree', () => {
     expect(reduced).toEqual(['x 6'])
   })
 
-  test('after an export as JSON', async () => {
+  test('after an export as JSON', () => {
     expect(
-      withRunNames(await checkExports(round => exportText(exportFormats.json.write(round, { key: null })), 'json')),
+      withRunNames(
+        rounds.map(({ round }) => verdictOf(loadHistory(exportText(exportFormats.json.write(round, { key: null }))))),
+      ),
     ).toEqual(withRunNames(rounds.map(({ violatedOnline }) => (violatedOnline ? 'violated' : 'fine'))))
   })
 
-  test('after an export for Jepsen, with all keys or key by key', async () => {
+  test('after an export for Jepsen, with all keys or key by key', () => {
     const expected = withRunNames(rounds.map(({ facts }) => verdictOf(asJepsenSeesIt(historyOf(facts, spec)))))
-    expect(
-      withRunNames(await checkExports(round => exportText(exportFormats.jepsen.write(round, { key: null })), 'edn')),
-    ).toEqual(expected)
-    const x = await checkExports(round => exportText(exportFormats.jepsen.write(round, { key: 'x' })), 'x.edn')
-    const y = await checkExports(round => exportText(exportFormats.jepsen.write(round, { key: 'y' })), 'y.edn')
+    expect(withRunNames(rounds.map(({ round }) => jepsenVerdict(round, null)))).toEqual(expected)
+    const x = rounds.map(({ round }) => jepsenVerdict(round, 'x'))
+    const y = rounds.map(({ round }) => jepsenVerdict(round, 'y'))
     expect(withRunNames(x.map((verdict, index) => (y[index] === 'violated' ? 'violated' : verdict)))).toEqual(expected)
   })
 })

@@ -1,20 +1,16 @@
 import type { Json } from '../../../util/json.ts'
 import type { Operation } from '../../history.ts'
-import type { Precedes } from '../order.ts'
 
-/** Everything that an explanation may rely on: a witness's operations in call order, initial states and ordering. */
+/** Everything that an explanation may rely on: a witness's operations in call order, and initial states. */
 export interface Subhistory {
   operations: readonly Operation[]
   /** The possible initial states. */
   from: readonly Json[]
-  before: Precedes
 }
 
 /** The explanation of an anomaly. `mentioned` lists the operations that the sentence mentions. */
 export interface AnomalyExplanation {
   mentioned: readonly Operation[]
-  /** Keeps `findAnomaly` from capitalising the sentence, which would change the value. */
-  startsWithValue?: true
   sentence: string
 }
 

@@ -2,6 +2,7 @@
 // that the register held that value. A *writer* of a value is any operation that may have left it in the register.
 
 import type { Json } from '../../../util/json.ts'
+import { precedes } from '../../history.ts'
 import type { Operation } from '../../history.ts'
 import { sameJson } from '../../../util/json.ts'
 import { ValueNumbering } from '../numbering.ts'
@@ -74,7 +75,7 @@ function canHoldValue(
   until: Operation,
 ): boolean {
   if (start.some(op => sameJson(op, value))) return true
-  const isBetween = (op: Operation): boolean => op !== until && !isPast(op) && !history.before(until, op)
+  const isBetween = (op: Operation): boolean => op !== until && !isPast(op) && !precedes(until, op)
   // Usually there is a plain write or no writer at all. Only compare-and-sets need the slower search below.
   const candidates = writersOf(history, value).filter(isBetween)
   if (candidates.length === 0 || candidates.some(({ f }) => f !== 'cas')) return candidates.length > 0
@@ -84,7 +85,7 @@ function canHoldValue(
     if (update.f !== 'cas') return true
     const [needed] = update.arg as readonly [Json, Json]
     if (start.some(op => sameJson(op, needed))) return true
-    for (const op of writersOf(history, needed)) if (isBetween(op) && !history.before(update, op)) chainOps.add(op)
+    for (const op of writersOf(history, needed)) if (isBetween(op) && !precedes(update, op)) chainOps.add(op)
   }
   return false
 }
@@ -111,8 +112,7 @@ export const readBeforeWrite: AnomalyDetector = history => {
   return firstNonNull(observations(history), ({ op, value }) => {
     const all = writersOf(history, value)
     const first = all[0]
-    if (first === undefined || isInitialValue(history, value) || !all.every(writer => history.before(op, writer)))
-      return null
+    if (first === undefined || isInitialValue(history, value) || !all.every(writer => precedes(op, writer))) return null
     return {
       mentioned: [op, first],
       sentence: `${describeOperation(op)}${formatReturnTime(op)} before anybody began to write ${formatValue(value)}: the first to do so was ${formatClient(first)}${formatCallTime(first)}.`,
@@ -126,7 +126,7 @@ export const readBeforeWrite: AnomalyDetector = history => {
  */
 function lastWriter(history: Subhistory, value: Json, ...later: readonly Operation[]): Operation | null {
   const all = writersOf(history, value)
-  return all.length === 0 || !all.every(op => later.every(other => history.before(op, other)))
+  return all.length === 0 || !all.every(op => later.every(other => precedes(op, other)))
     ? null
     : all.reduce((last, op) => (op.ret! > last.ret! ? op : last))
 }
@@ -136,14 +136,8 @@ export const staleRead: AnomalyDetector = history => {
   return firstNonNull(observations(history), ({ op, value }) =>
     firstNonNull(certainWrites(history), newer => {
       if (
-        !history.before(newer, op) ||
-        canHoldValue(
-          history,
-          value,
-          [writtenValue(newer)!],
-          writer => writer === newer || history.before(writer, newer),
-          op,
-        )
+        !precedes(newer, op) ||
+        canHoldValue(history, value, [writtenValue(newer)!], writer => writer === newer || precedes(writer, newer), op)
       )
         return null
       const older = lastWriter(history, value, newer)
@@ -164,13 +158,13 @@ export const newOldInversion: AnomalyDetector = history => {
   const all = observations(history)
   return firstNonNull(all, ({ op, value }) =>
     firstNonNull(all, ({ op: earlier, value: newer }) => {
-      if (sameJson(newer, value) || !history.before(earlier, op)) return null
+      if (sameJson(newer, value) || !precedes(earlier, op)) return null
       // An operation that precedes all writers of the newer value also precedes its observation.
       const newerWriters = isInitialValue(history, newer) ? [] : writersOf(history, newer)
       const isPast = (writer: Operation): boolean =>
         writer === earlier ||
-        history.before(writer, earlier) ||
-        (newerWriters.length > 0 && newerWriters.every(other => history.before(writer, other)))
+        precedes(writer, earlier) ||
+        (newerWriters.length > 0 && newerWriters.every(other => precedes(writer, other)))
       if (canHoldValue(history, value, [valueAfter(earlier)!], isPast, op)) return null
       const older = lastWriter(history, value, earlier)
       const olderStill =
@@ -199,12 +193,12 @@ export const readsDisagree: AnomalyDetector = history => {
   return firstNonNull(all, ({ op, value }) =>
     firstNonNull(all, ({ op: other, value: otherValue }) => {
       const after = (first: Operation, until: Operation, wanted: Json): boolean =>
-        !history.before(until, first) &&
+        !precedes(until, first) &&
         canHoldValue(
           history,
           wanted,
           [valueAfter(first)!],
-          writer => writer === first || history.before(writer, first),
+          writer => writer === first || precedes(writer, first),
           until,
         )
       if (
@@ -229,11 +223,11 @@ export const readsDisagree: AnomalyDetector = history => {
 export const rejectedThenObserved: AnomalyDetector = history => {
   return firstNonNull(rejections(history), rejected =>
     firstNonNull(observations(history), ({ op, value }) => {
-      if (!sameJson((rejected.arg as readonly [Json, Json])[0], value) || !history.before(rejected, op)) return null
+      if (!sameJson((rejected.arg as readonly [Json, Json])[0], value) || !precedes(rejected, op)) return null
       // The values that the register may have held at the rejection.
-      const earlier = history.operations.filter(other => !history.before(rejected, other))
+      const earlier = history.operations.filter(other => !precedes(rejected, other))
       const others = [...history.from, ...writtenValues(earlier)].filter(other => !sameJson(other, value))
-      if (canHoldValue(history, value, others, writer => history.before(writer, rejected), op)) return null
+      if (canHoldValue(history, value, others, writer => precedes(writer, rejected), op)) return null
       return {
         mentioned: [rejected, op],
         sentence: `${describeOperation(rejected)}${formatReturnTime(rejected)}, so it did not hold ${formatValue(value)}; and after that ${describeOperation(op)}${formatCallTime(op)}, but nobody can have written ${formatValue(value)} in between.`,
@@ -269,7 +263,7 @@ function longestAlternation(history: Subhistory, value: Json): Alternation | nul
     for (const [other, { writeCount, chain }] of others) {
       if (writeCount + addedWrites <= best.writeCount) continue
       if (other === op) best = { writeCount: writeCount + addedWrites, chain }
-      else if (history.before(other, op)) best = { writeCount: writeCount + addedWrites, chain: [...chain, op] }
+      else if (precedes(other, op)) best = { writeCount: writeCount + addedWrites, chain: [...chain, op] }
     }
     return best
   }
@@ -304,8 +298,8 @@ export const valueReappeared: AnomalyDetector = history => {
     // A value held at the start of the chain may have been written before it. All other writes lie within it.
     const includesEarlierWrites = fromStart && !isInitialValue(history, value)
     const candidates = writersOf(history, value)
-      .filter(op => op === last || !history.before(last, op))
-      .filter(op => includesEarlierWrites || op === first || !history.before(op, first))
+      .filter(op => op === last || !precedes(last, op))
+      .filter(op => includesEarlierWrites || op === first || !precedes(op, first))
     if (writeCount <= candidates.length) return null
     return {
       mentioned: [...chain, ...candidates],
@@ -324,9 +318,7 @@ export const casTwice: AnomalyDetector = history => {
     const successes = certainWrites(history).filter(op => op.f === 'cas' && sameJson(observedValue(op), value))
     // The first compare-and-set may find the initial value.
     const start = isInitialValue(history, value)
-    const writes = writersOf(history, value).filter(
-      op => !start || !successes.every(other => history.before(op, other)),
-    )
+    const writes = writersOf(history, value).filter(op => !start || !successes.every(other => precedes(op, other)))
     if (successes.length <= writes.length + (start ? 1 : 0)) return null
     return {
       mentioned: [...successes, ...writes],
@@ -348,15 +340,15 @@ export const casRejected: AnomalyDetector = history => {
       return written !== undefined && !sameJson(written, value)
     })
     const ending = (held: string): string => `, though it held ${held} all the time`
-    if (history.from.every(state => sameJson(state, value)) && others.every(other => history.before(rejected, other))) {
+    if (history.from.every(state => sameJson(state, value)) && others.every(other => precedes(rejected, other))) {
       return {
         mentioned: [rejected],
         sentence: `${describeOperation(rejected)}${formatCallTime(rejected)}${ending(`${formatValue(value)}, the initial value,`)}.`,
       }
     }
     return firstNonNull(completedOperations(history), evidence => {
-      if (!sameJson(valueAfter(evidence), value) || !history.before(evidence, rejected)) return null
-      if (!others.every(other => history.before(other, evidence) || history.before(rejected, other))) return null
+      if (!sameJson(valueAfter(evidence), value) || !precedes(evidence, rejected)) return null
+      if (!others.every(other => precedes(other, evidence) || precedes(rejected, other))) return null
       return {
         mentioned: [evidence, rejected],
         sentence: `${describeOperation(evidence)}${formatReturnTime(evidence)}, and after that ${describeOperation(rejected)}${formatCallTime(rejected)}${ending(formatValue(value))}: nobody can have changed it in between.`,

@@ -1,11 +1,10 @@
 import type { Json } from '../../../util/json.ts'
+import { precedes } from '../../history.ts'
 import type { Operation } from '../../history.ts'
 import type { Model } from '../../model.ts'
 import type { Witness } from '../../verdict.ts'
 import { findViolatingSuffix } from '../suffix.ts'
 import type { ViolatesFrom } from '../suffix.ts'
-import { realTimeOrder } from '../order.ts'
-import type { Precedes } from '../order.ts'
 import { firstViolatingPrefix, relax, relaxSelected, toIndeterminate } from '../relax.ts'
 import type { RelaxationRules } from '../relax.ts'
 import type { Subhistory } from './detector.ts'
@@ -18,14 +17,10 @@ export interface WitnessRequest {
   /** The model's registry name. */
   type: string
   model: Model
-  /** Null if the operations span several partitions. */
-  partition: string | null
-  /** Operations that violate the check. */
+  /** Operations of one partition that violate linearizability. */
   operations: readonly Operation[]
-  /** The possible initial states of each partition. */
+  /** The possible initial states. */
   from: readonly Json[]
-  /** The order that the check enforces: `realTimeOrder` or `programOrder`. */
-  before: Precedes
   /**
    * Tests whether a subset of the operations violates the check from all the given initial states. The results
    * `unknown` and `stopped` may leave unnecessary operations in the witness.
@@ -58,12 +53,11 @@ const SHORT_HISTORY_MAX = 100
  * operations, or O(log n) for a named anomaly.
  */
 export function findWitness(request: WitnessRequest): Witness {
-  const { type, model, from, before, violates, operations } = request
-  const rules = relaxationRulesFor(type, model, before)
+  const { type, model, from, violates, operations } = request
+  const rules = relaxationRulesFor(type, model)
   const toSubhistory = (subset: readonly Operation[], states: readonly Json[]): Subhistory => ({
     operations: sortByCall(subset),
     from: states,
-    before,
   })
   const toWitnessAs = (history: Subhistory, classification: AnomalyClassification): Witness => {
     const extended = classification.anomaly === 'thin-air' ? withLaterWrite(request, history) : null
@@ -77,21 +71,11 @@ export function findWitness(request: WitnessRequest): Witness {
     return classification.anomaly === 'no-order' ? null : toWitnessAs(history, classification)
   }
 
-  const all = toSubhistory(
-    operations.filter(({ status }) => status !== 'fail'),
+  const prefix = toSubhistory(
+    firstViolatingPrefix(operations, subset => violates(subset, from), rules),
     from,
   )
-  // A string or set that was read shows which updates produced it, so an anomaly is often visible directly. Look for
-  // one before the slower search for the first violation.
-  const direct = type === 'kv' || type === 'set' ? toNamedWitness(all) : null
-  const prefix =
-    direct !== null || before !== realTimeOrder
-      ? all
-      : toSubhistory(
-          firstViolatingPrefix(operations, subset => violates(subset, from), rules),
-          from,
-        )
-  const named = direct ?? toNamedWitness(prefix)
+  const named = toNamedWitness(prefix)
   if (named !== null && named.operations.length <= SHORT_WITNESS_MAX) return named
 
   const minimise = (history: Subhistory, tries?: number): Subhistory =>
@@ -99,17 +83,10 @@ export function findWitness(request: WitnessRequest): Witness {
       relax(history.operations, reduced => violates(reduced, history.from), rules, tries),
       history.from,
     )
-  const fromInitial =
-    named ??
-    (prefix.operations.length <= SHORT_HISTORY_MAX || before !== realTimeOrder
-      ? toWitness(minimise(prefix, before === realTimeOrder ? 1 : undefined))
-      : null)
+  const fromInitial = named ?? (prefix.operations.length <= SHORT_HISTORY_MAX ? toWitness(minimise(prefix, 1)) : null)
   if (fromInitial !== null && fromInitial.anomaly !== 'no-order' && fromInitial.operations.length <= SHORT_WITNESS_MAX)
     return fromInitial
-  const suffix =
-    before === realTimeOrder && request.fromStart !== true
-      ? findViolatingSuffix(type, prefix.operations, from, violates, rules)
-      : null
+  const suffix = request.fromStart !== true ? findViolatingSuffix(type, prefix.operations, from, violates, rules) : null
   if (suffix === null) return fromInitial ?? toWitness(minimise(prefix))
   const rest = toSubhistory(suffix.operations, suffix.from)
   const short = toNamedWitness(rest) ?? toWitness(minimise(rest))
@@ -131,8 +108,8 @@ function pickSimpler(fromInitial: Witness, suffix: Witness): Witness {
 
 /** Extends a thin-air read with the later writes of its value. Returns null if there are none. */
 function withLaterWrite({ type, model, operations, violates }: WitnessRequest, history: Subhistory): Subhistory | null {
-  const { from, before } = history
-  const { isReadOnly } = relaxationRulesFor(type, model, before)
+  const { from } = history
+  const { isReadOnly } = relaxationRulesFor(type, model)
   const completed = history.operations.filter(({ status }) => status === 'ok')
   const later = operations
     .filter(
@@ -140,7 +117,7 @@ function withLaterWrite({ type, model, operations, violates }: WitnessRequest, h
         op.status !== 'fail' &&
         !isReadOnly(op) &&
         !history.operations.some(({ id }) => id === op.id) &&
-        completed.every(other => before(other, op)),
+        completed.every(other => precedes(other, op)),
     )
     .map(toIndeterminate)
   // Keep only the writes that would explain the read if they had come in time.
@@ -163,14 +140,13 @@ function withLaterWrite({ type, model, operations, violates }: WitnessRequest, h
  * explains the subhistory would also explain the witness.
  */
 export function buildExplainedWitness(
-  { type, model, partition }: Pick<WitnessRequest, 'type' | 'model' | 'partition'>,
+  { type, model }: Pick<WitnessRequest, 'type' | 'model'>,
   history: Subhistory,
   classification: AnomalyClassification = explainViolation(type, history),
 ): Witness {
   const { anomaly, sentence, mentioned } = classification
-  const { isReadOnly, dropUseless } = relaxationRulesFor(type, model, history.before)
-  if (anomaly === 'no-order')
-    return { operations: history.operations, partition, from: history.from, edges: [], anomaly, sentence }
+  const { isReadOnly, dropUseless } = relaxationRulesFor(type, model)
+  if (anomaly === 'no-order') return { operations: history.operations, from: history.from, anomaly, sentence }
   // Keep the operations that the sentence mentions even if they explain nothing, such as a write that came too late.
   const rules: RelaxationRules = {
     isReadOnly,
@@ -196,7 +172,7 @@ export function buildExplainedWitness(
     const reduced = relaxSelected(operations, other => other === op, nonDroppingRules)
     if (op.status === 'ok' && hasSameSentence(reduced)) operations = reduced
   }
-  return { operations: sortByCall(operations), partition, from: history.from, edges: [], anomaly, sentence }
+  return { operations: sortByCall(operations), from: history.from, anomaly, sentence }
 }
 
 const sortByCall = (operations: readonly Operation[]): readonly Operation[] =>

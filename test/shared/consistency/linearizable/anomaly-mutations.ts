@@ -1,8 +1,7 @@
 import type { Mutation } from './mutation.ts'
 
 const register = 'linearizable/explain/register.ts'
-const text = 'linearizable/explain/text.ts'
-const objects = 'linearizable/explain/mutex-counter-queue.ts'
+const counter = 'linearizable/explain/counter.ts'
 /** Mutations of the anomaly detectors: the model that exposes each, a description, and the source edits. */
 export const anomalyMutations: [string, string, Mutation[]][] = [
   [
@@ -22,8 +21,8 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
     [
       {
         file: register,
-        from: '!all.every(writer => history.before(op, writer))',
-        to: '!all.some(writer => history.before(op, writer))',
+        from: '!all.every(writer => precedes(op, writer))',
+        to: '!all.some(writer => precedes(op, writer))',
       },
     ],
   ],
@@ -33,8 +32,8 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
     [
       {
         file: register,
-        from: '&& !isPast(op) && !history.before(until, op)',
-        to: `&& op.status === 'ok' && !isPast(op) && !history.before(until, op)`,
+        from: '&& !isPast(op) && !precedes(until, op)',
+        to: `&& op.status === 'ok' && !isPast(op) && !precedes(until, op)`,
       },
     ],
   ],
@@ -76,68 +75,8 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
     [
       {
         file: register,
-        from: 'if (!others.every(other => history.before(other, evidence) || history.before(rejected, other))) return null',
+        from: 'if (!others.every(other => precedes(other, evidence) || precedes(rejected, other))) return null',
         to: '',
-      },
-    ],
-  ],
-  [
-    'kv',
-    'a text is not made of pieces',
-    [
-      {
-        file: 'linearizable/explain/string-prefixes.ts',
-        from: 'if (buildable[offset] === 1) for',
-        to: 'if (buildable[offset] === 2) for',
-      },
-    ],
-  ],
-  [
-    'kv',
-    'nobody puts a new text after an append',
-    [{ file: text, from: ' || putCanIntervene(history, append, get, text)', to: '' }],
-  ],
-  [
-    'kv',
-    'nobody puts a new text between gets',
-    [
-      {
-        file: text,
-        from: 'if (putCanIntervene(history, op, other, otherText) || putCanIntervene(history, other, op, text)) return null',
-        to: 'if (putCanIntervene(history, op, other, otherText)) return null',
-      },
-    ],
-  ],
-  [
-    'kv',
-    'what was appended before cannot be the rest',
-    [
-      {
-        file: text,
-        from: `op.f === 'append' && !before(op, first)`,
-        to: `op.f === 'append' && before(first, op)`,
-      },
-    ],
-  ],
-  [
-    'mutex',
-    'what is under way does not come between',
-    [
-      {
-        file: objects,
-        from: '(history.before(op, between) && history.before(other, between))',
-        to: 'history.before(op, between)',
-      },
-    ],
-  ],
-  [
-    'mutex',
-    'one acquire more than can be',
-    [
-      {
-        file: objects,
-        from: 'excess.length > opposites.length + (fromStart ? 0 : 1)',
-        to: 'excess.length >= opposites.length + (fromStart ? 0 : 1)',
       },
     ],
   ],
@@ -155,43 +94,6 @@ export const anomalyMutations: [string, string, Mutation[]][] = [
   [
     'counter',
     'nothing else lies between',
-    [{ file: objects, from: "(history.before(earlier, op) ? op : { ...op, status: 'info' as const })", to: 'op' }],
-  ],
-  [
-    'mutex',
-    'a lock that was free can be released at once',
-    [{ file: objects, from: `state === (f === 'acquire')`, to: `state !== (f === 'acquire')` }],
-  ],
-  [
-    'queue',
-    'nobody takes an item without an answer',
-    [
-      {
-        file: objects,
-        from: 'removers = others.filter(({ result }) => result === undefined)',
-        to: 'removers = others.slice(0, 0)',
-      },
-    ],
-  ],
-  [
-    'queue',
-    'an item is not taken by those who say so',
-    [{ file: objects, from: 'removers.push(...dequeuesOfValue)', to: '' }],
-  ],
-  [
-    'kv',
-    'a put of the beginning explains nothing',
-    [
-      {
-        file: text,
-        from: 'text.startsWith(textOf(put)) && !before(put, first)',
-        to: 'text === textOf(put) && !before(put, first)',
-      },
-    ],
-  ],
-  [
-    'queue',
-    'an item that was put in later came later',
-    [{ file: objects, from: 'all.every(later => history.before(op, later))', to: 'true' }],
+    [{ file: counter, from: "(precedes(earlier, op) ? op : { ...op, status: 'info' as const })", to: 'op' }],
   ],
 ]

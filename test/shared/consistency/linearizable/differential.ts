@@ -1,13 +1,13 @@
 import type { Model } from '#shared/consistency/model.ts'
 import type { Operation } from '#shared/consistency/history.ts'
 import type { Json } from '#shared/util/json.ts'
-import { models } from '#shared/consistency/models/index.ts'
+import { createModel } from '#shared/consistency/models/index.ts'
 import type { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import { bruteLinearizable } from './brute-force.ts'
 import type { Sizes } from '../random.ts'
 import { randomHistory, SMALL_SIZES, referenceObjects } from '../random.ts'
-import type { ConsistencyCheck } from '#shared/consistency/verdict.ts'
+import type { checkCompleteHistory } from '#server/cli/checker/linearizable/index.ts'
 
 /** Far more than small histories need. */
 const STEPS = 1_000_000
@@ -39,8 +39,7 @@ function compare(
       model: { init },
       operations,
     } = randomHistory(type, seed, sizes)
-    const model = models[type]?.create(init)
-    if (model === undefined) throw new Error(`no model ${type}`)
+    const model = createModel(type, init)
     const from = severalStartStates && seed % 4 === 0 ? (referenceObjects[type]?.inits ?? []) : [init]
     const expected = bruteLinearizable(model, operations, from) ? 'fine' : 'violated'
     result[expected]++
@@ -64,7 +63,7 @@ export function compareSearch(
         search(
           model,
           operations.filter(operation => model.partition(operation) === name),
-          new StepMeter({ steps: STEPS }),
+          new StepMeter(STEPS),
           from,
         ),
       )
@@ -77,14 +76,14 @@ export function compareSearch(
 
 /** Compares a whole-history check, which creates its own models, with brute force. */
 export function compareCheck(
-  check: ConsistencyCheck,
+  check: typeof checkCompleteHistory,
   type: string,
   seeds: readonly number[],
   sizes?: Sizes,
 ): ComparisonResult {
   return compare(
     type,
-    ({ init }, operations) => check.run({ model: { type, init }, operations }, { steps: STEPS }).verdict,
+    ({ init }, operations) => check({ model: { type, init }, operations }, STEPS).verdict,
     seeds,
     sizes,
     false,

@@ -1,17 +1,17 @@
 import { describe, expect, test } from 'vitest'
-import type { Operation } from '#shared/consistency/history.ts'
+import type { History, Operation } from '#shared/consistency/history.ts'
 import { relax } from '#shared/consistency/linearizable/relax.ts'
 import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
-import { models } from '#shared/consistency/models/index.ts'
+import { createModel, models } from '#shared/consistency/models/index.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import type { Json } from '#shared/util/json.ts'
 import type { Mutation } from './mutation.ts'
 import { withMutations } from './mutation.ts'
 import { largeHistory } from '../large.ts'
 import type { LargeHistorySpec } from '../large.ts'
-import { randomHistory, MEDIUM_SIZES } from '../random.ts'
+import { defaultInit, randomHistory, MEDIUM_SIZES } from '../random.ts'
 import { sampleSize } from '../../../helpers/sample-sizes.ts'
-import { checkHistory } from '../check-history.ts'
+import { checkCompleteHistory } from '#server/cli/checker/linearizable/index.ts'
 
 /** Builds operations from rows of [f, arg, result, call, ret]. A row without a return is indeterminate. */
 const operationsOf = (
@@ -30,10 +30,8 @@ const operationsOf = (
   }))
 
 function search(type: string, operations: readonly Operation[], steps: number): { outcome: string; used: number } {
-  const kind = models[type]
-  if (kind === undefined) throw new Error(`no model ${type}`)
-  const meter = new StepMeter({ steps })
-  return { outcome: checkLinearizability(kind.create(kind.defaultInit), operations, meter), used: meter.used }
+  const meter = new StepMeter(steps)
+  return { outcome: checkLinearizability(createModel(type, defaultInit(type)), operations, meter), used: meter.used }
 }
 
 const upTo = (count: number): number[] => [...Array(count).keys()]
@@ -83,12 +81,12 @@ describe('decides hard histories in few steps', () => {
   const largeCases: [string, LargeHistorySpec, number][] = [
     [
       '2,000 operations of 50 clients on 10 keys',
-      { type: 'kv', clients: 50, operations: 2000, keys: 10, values: 0, lostPerMille: 0 },
+      { type: 'cas-register', clients: 50, operations: 2000, keys: 10, values: 5, lostPerMille: 0 },
       10_000,
     ],
     [
       '2,000 operations of 50 clients on 10 keys, some lost',
-      { type: 'kv', clients: 50, operations: 2000, keys: 10, values: 0, lostPerMille: 4 },
+      { type: 'cas-register', clients: 50, operations: 2000, keys: 10, values: 5, lostPerMille: 4 },
       20_000,
     ],
     [
@@ -107,16 +105,6 @@ describe('decides hard histories in few steps', () => {
       200_000,
     ],
     [
-      '1,000 turns of a lock',
-      { type: 'mutex', clients: 20, operations: 1000, keys: 0, values: 0, lostPerMille: 5 },
-      20_000,
-    ],
-    [
-      '200 turns of a queue',
-      { type: 'queue', clients: 5, operations: 200, keys: 0, values: 100_000, lostPerMille: 0 },
-      200_000,
-    ],
-    [
       '1,000 turns of a counter',
       { type: 'counter', clients: 10, operations: 1000, keys: 0, values: 0, lostPerMille: 5 },
       200_000,
@@ -126,20 +114,15 @@ describe('decides hard histories in few steps', () => {
     for (let seed = 1; seed <= sampleSize({ test: 2, soak: 8 }); seed++) {
       const { init, operations } = largeHistory(large, seed)
       expect(
-        checkHistory({ model: { type: large.type, init }, operations }, 'linearizable', { steps }).verdict,
+        checkCompleteHistory({ model: { type: large.type, init }, operations }, steps).verdict,
         `seed ${seed}`,
       ).toBe('fine')
       // Make the last read return a value that was never written.
-      const read = operations.findLast(({ f, status }) => status === 'ok' && (f === 'read' || f === 'get'))
+      const read = operations.findLast(({ f, status }) => status === 'ok' && f === 'read')
       if (read === undefined) continue
-      const wrongResult: Json = large.type === 'kv' ? `${String(read.result)}z` : -1000
-      const corrupted = operations.map(operation =>
-        operation === read ? { ...operation, result: wrongResult } : operation,
-      )
+      const corrupted = operations.map(operation => (operation === read ? { ...operation, result: -1000 } : operation))
       expect(
-        checkHistory({ model: { type: large.type, init }, operations: corrupted }, 'linearizable', {
-          steps: 20 * steps,
-        }).verdict,
+        checkCompleteHistory({ model: { type: large.type, init }, operations: corrupted }, 20 * steps).verdict,
         `seed ${seed}`,
       ).toBe('violated')
     }
@@ -156,17 +139,16 @@ describe("a model's optional pruning hints change no verdict", () => {
         model: { init },
         operations,
       } = randomHistory(type, seed, { clientsMax: 6, operationsMin: 14, operationsMax: 28, keysMax: 1 })
-      const model = models[type]?.create(init)
-      if (model === undefined) throw new Error(`no model ${type}`)
-      const { step, equal, hash, describe: describeOp, partition, isReadOnly } = model
+      const model = createModel(type, init)
+      const { step, equal, hash, partition, isReadOnly } = model
       const partitionOps = operations.filter(
         operation => model.partition(operation) === model.partition(operations[0] as Operation),
       )
-      const verdict = checkLinearizability(model, partitionOps, new StepMeter({ steps: 1_000_000 }))
+      const verdict = checkLinearizability(model, partitionOps, new StepMeter(1_000_000))
       const plain = checkLinearizability(
-        { init, step, equal, hash, describe: describeOp, partition, isReadOnly },
+        { init, step, equal, hash, partition, isReadOnly },
         partitionOps,
-        new StepMeter({ steps: 1_000_000 }),
+        new StepMeter(1_000_000),
       )
       count[verdict]++
       if (plain !== verdict) disagreeing.push(seed)
@@ -178,17 +160,16 @@ describe("a model's optional pruning hints change no verdict", () => {
 })
 
 describe('an exhausted budget gives unknown, never a wrong verdict', () => {
-  // The set checker consumes no steps.
-  test.each(Object.keys(models).filter(type => type !== 'set'))('%s: for every budget from 0 to 12 steps', type => {
+  test.each(Object.keys(models))('%s: for every budget from 0 to 12 steps', type => {
     const COUNT = sampleSize({ test: 50, soak: 200 })
     let unknowns = 0
     const wrong: string[] = []
     for (let seed = 1; seed <= COUNT; seed++) {
       const history = randomHistory(type, seed, MEDIUM_SIZES)
-      const verdict = checkHistory(history, 'linearizable', { steps: 100_000 }).verdict
+      const verdict = checkCompleteHistory(history, 100_000).verdict
       expect(verdict, `seed ${seed}`).not.toBe('unknown')
       for (let steps = 0; steps <= 12; steps++) {
-        const limited = checkHistory(history, 'linearizable', { steps }).verdict
+        const limited = checkCompleteHistory(history, steps).verdict
         if (limited === 'unknown') unknowns++
         else if (limited !== verdict) wrong.push(`seed ${seed}, ${steps} steps: ${limited}`)
       }
@@ -197,33 +178,23 @@ describe('an exhausted budget gives unknown, never a wrong verdict', () => {
     expect(unknowns).toBeGreaterThan(COUNT)
   })
 
-  test('stops when the caller asks it to', () => {
-    const { init, operations } = largeHistory(
-      { type: 'kv', clients: 50, operations: 4000, keys: 1, values: 0, lostPerMille: 0 },
-      1,
-    )
-    expect(
-      checkHistory({ model: { type: 'kv', init }, operations }, 'linearizable', {
-        steps: Infinity,
-        shouldStop: () => true,
-      }).verdict,
-    ).toBe('unknown')
-  })
-
   test('stops at the memory limit, long before its steps run out', async () => {
-    const operations = operationsOf(
-      ...upTo(12).map(i => ['enqueue', i, undefined, i, 100 + i] as const),
-      ...upTo(12).map(i => ['dequeue', null, i === 11 ? 99 : undefined, 200 + 2 * i, 201 + 2 * i] as const),
-    )
+    const operations = operationsOf(...upTo(20).map(i => ['increment', 2 ** i, undefined, i, 100 + i] as const), [
+      'read',
+      null,
+      -1,
+      200,
+      201,
+    ])
     const lowMemory: Mutation[] = [
-      { file: 'linearizable/states.ts', from: 'BYTES_MAX = 1 << 28', to: 'BYTES_MAX = 1 << 20' },
+      { file: 'linearizable/states.ts', from: 'BYTES_MAX = 1 << 28', to: 'BYTES_MAX = 1 << 16' },
     ]
     const [outcome, used] = await withMutations(
       'linearizable/search.ts',
       lowMemory,
       (mutant: { checkLinearizability: typeof checkLinearizability }) => {
-        const meter = new StepMeter({ steps: 1_000_000 })
-        return [mutant.checkLinearizability(models['queue']!.create([]), operations, meter), meter.used] as const
+        const meter = new StepMeter(1_000_000)
+        return [mutant.checkLinearizability(createModel('counter', 0), operations, meter), meter.used] as const
       },
     )
     expect(outcome).toBe('unknown')
@@ -231,7 +202,7 @@ describe('an exhausted budget gives unknown, never a wrong verdict', () => {
   })
 
   /** Returns a register history of 8,000 operations with one stale read, 70% of the way through. */
-  const staleHistory = (): Parameters<typeof checkHistory>[0] => {
+  const staleHistory = (): History => {
     const { init, operations } = largeHistory(
       { type: 'register', clients: 10, operations: 8000, keys: 0, values: 50, lostPerMille: 0 },
       1,
@@ -245,18 +216,8 @@ describe('an exhausted budget gives unknown, never a wrong verdict', () => {
   }
 
   test('a violation among 8,000 operations of one object has a small witness', () => {
-    const verdict = checkHistory(staleHistory(), 'linearizable', { steps: 20_000 })
+    const verdict = checkCompleteHistory(staleHistory(), 20_000)
     expect(verdict.verdict === 'violated' && verdict.witness.operations.length).toBeLessThanOrEqual(6)
-  })
-
-  test('reports a violation with an unminimised witness if the caller stops the check', () => {
-    const history = staleHistory()
-    let polls = 0
-    // The caller's stop takes effect during minimisation, after the violation has been found.
-    const verdict = checkHistory(history, 'linearizable', { steps: 20_000, shouldStop: () => ++polls > 12 })
-    expect(verdict.verdict).toBe('violated')
-    expect(verdict.verdict === 'violated' && verdict.witness.operations.length).toBeGreaterThan(1000)
-    expect(polls).toBeLessThan(100)
   })
 
   test('minimisation ends when the violation test reports that it has stopped', () => {
@@ -275,24 +236,26 @@ describe('an exhausted budget gives unknown, never a wrong verdict', () => {
   })
 
   test('one hard key does not hide a violation of another', () => {
-    const hard = largeHistory(
-      { type: 'kv', clients: 40, operations: 2000, keys: 1, values: 0, lostPerMille: 0 },
-      1,
-    ).operations
-    const end = 2 * hard.length
-    const second = operationsOf(['get', null, 'never', end, end + 1]).map(operation => ({
+    const hard = operationsOf(...upTo(20).map(i => ['increment', 2 ** i, undefined, i, 100 + i] as const), [
+      'read',
+      null,
+      -1,
+      200,
+      201,
+    ])
+    const second = operationsOf(['read', null, 1, 300, 301]).map(operation => ({
       ...operation,
       id: hard.length,
       key: 'second',
     }))
     const verdict = (operations: readonly Operation[]): string =>
-      checkHistory({ model: { type: 'kv', init: '' }, operations }, 'linearizable', { steps: 50_000 }).verdict
+      checkCompleteHistory({ model: { type: 'counter', init: 0 }, operations }, 50_000).verdict
     expect([verdict(hard), verdict([...hard, ...second])]).toEqual(['unknown', 'violated'])
   })
+})
 
-  test('reports an unknown model by name', () => {
-    expect(
-      checkHistory({ model: { type: 'constructor', init: null }, operations: [] }, 'linearizable', { steps: 9 }),
-    ).toEqual({ verdict: 'unknown', why: 'There is no model called "constructor".' })
-  })
+test('refuses an unknown model by name', () => {
+  expect(() => checkCompleteHistory({ model: { type: 'constructor', init: null }, operations: [] }, 9)).toThrow(
+    'there is no model constructor',
+  )
 })

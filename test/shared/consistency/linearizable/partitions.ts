@@ -1,17 +1,9 @@
 import type { Operation } from '#shared/consistency/history.ts'
-import { realTimeOrder, programOrder } from '#shared/consistency/linearizable/order.ts'
-import type { Precedes } from '#shared/consistency/linearizable/order.ts'
 import { toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
 import type { Model } from '#shared/consistency/model.ts'
-import { models } from '#shared/consistency/models/index.ts'
+import { createModel } from '#shared/consistency/models/index.ts'
 import { randomHistory, MEDIUM_SIZES } from '../random.ts'
 import type { Random, ReferenceObject } from '../random.ts'
-
-/** The orders that checks enforce, each with its name for test titles. */
-export const orders: readonly (readonly [string, Precedes])[] = [
-  ['in real time', realTimeOrder],
-  ['of each client', programOrder],
-]
 
 /** Seeds of histories that exposed rare witness bugs. */
 export const REGRESSION_SEEDS: readonly number[] = [362, 624, 2202]
@@ -26,7 +18,7 @@ export function randomPartition(
     model: { init },
     operations,
   } = randomHistory(type, seed, seed % 4 === 0 ? MEDIUM_SIZES : undefined, reference)
-  const model = models[type]!.create(init)
+  const model = createModel(type, init)
   return {
     model,
     operations: operations.filter(op => model.partition(op) === model.partition(operations[0]!)).slice(0, 8),

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { checks } from '#server/cli/checker/index.ts'
+import type { checkCompleteHistory } from '#server/cli/checker/linearizable/index.ts'
 import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { compareCheck, compareSearch } from './differential.ts'
@@ -13,8 +13,7 @@ interface Search {
 }
 const types = Object.keys(models)
 const COUNT = sampleSize({ test: 1_000, soak: 300_000 })
-/** The two extra seeds expose rare queue bugs: a dequeue without a result, and items in the initial state. */
-const SEEDS = seedsUpTo(COUNT, [3658, 754])
+const SEEDS = seedsUpTo(COUNT)
 
 /**
  * Returns the first history on which a search disagrees with brute force. Alternates between the models, because each
@@ -121,14 +120,8 @@ describe('comparison with brute force detects mutations of the search', () => {
       [{ file: future, from: 'if (reader === readersStart[operation + 1]) return', to: 'return' }],
     ],
     [
-      'treats states that a later read observes as dead',
-      [
-        {
-          file: future,
-          from: 'else if (!states.cannotSatisfy(state, kind[operation] as number)) return false',
-          to: '',
-        },
-      ],
+      'treats states that a compare-and-set observes as dead',
+      [{ file: future, from: 'model.total === true ? setterIndex.setBy() : null', to: 'setterIndex.setBy()' }],
     ],
     [
       'prunes a result that a remaining write can produce',
@@ -157,25 +150,6 @@ describe('comparison with brute force detects mutations of the search', () => {
 
   const modelMutations: [string, string, Mutation][] = [
     [
-      'an indeterminate dequeue removes nothing',
-      'queue',
-      {
-        file: 'models/queue.ts',
-        from: 'dequeueSpans.get(item) ?? (hasUnknownDequeue ? null : NEVER)',
-        to: 'dequeueSpans.get(item) ?? NEVER',
-      },
-    ],
-    [
-      'treats duplicate enqueued values as unique',
-      'queue',
-      { file: 'models/queue.ts', from: 'enqueueCounts.get(item) !== 1 || ', to: '' },
-    ],
-    [
-      'ignores items in the initial state',
-      'queue',
-      { file: 'models/queue.ts', from: ' || initialItems.has(item)', to: '' },
-    ],
-    [
       'a compare-and-set without a result must succeed',
       'cas-register',
       { file: 'models/cas-register.ts', from: 'always: result === true', to: 'always: true' },
@@ -189,15 +163,13 @@ describe('comparison with brute force detects mutations of the search', () => {
         to: `f === 'cas' && result === true ?`,
       },
     ],
-    [
-      'ignores that appends can extend a string',
-      'kv',
-      { file: 'models/kv.ts', from: '!textOf(result).startsWith(state)', to: 'textOf(result) !== state' },
-    ],
   ]
   test.each(modelMutations)('in a model: %s (%s)', async (_, type, change) => {
-    const compared = await withMutations('index.ts', [change], (mutant: { checks: typeof checks }) =>
-      compareCheck(mutant.checks['linearizable']!, type, SEEDS, MEDIUM_SIZES),
+    const compared = await withMutations(
+      'linearizable/index.ts',
+      [change],
+      (mutant: { checkCompleteHistory: typeof checkCompleteHistory }) =>
+        compareCheck(mutant.checkCompleteHistory, type, SEEDS, MEDIUM_SIZES),
     )
     expect(compared.seed).not.toBeNull()
   })

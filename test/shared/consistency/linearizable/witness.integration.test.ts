@@ -1,19 +1,17 @@
 import { describe, expect, test } from 'vitest'
 import type { Operation } from '#shared/consistency/history.ts'
 import { findViolatingSuffix } from '#shared/consistency/linearizable/suffix.ts'
-import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
-import type { Precedes } from '#shared/consistency/linearizable/order.ts'
 import { firstViolatingPrefix, toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
-import { showsAnomaly } from '#shared/consistency/linearizable/explain/anomalies.ts'
 import { relaxationRulesFor } from '#shared/consistency/linearizable/relaxation-rules.ts'
 import { buildExplainedWitness } from '#shared/consistency/linearizable/explain/witness.ts'
-import { models } from '#shared/consistency/models/index.ts'
+import { createModel, models } from '#shared/consistency/models/index.ts'
 import { largeHistory } from '../large.ts'
-import { hasOrder } from '../../../server/cli/checker/orders/has-order.ts'
+import { hasOrder } from './has-order.ts'
 import { returningCounter } from '../random.ts'
-import { orders, randomPartition } from './partitions.ts'
+import { randomPartition } from './partitions.ts'
 import type { Mutation } from './mutation.ts'
 import { withMutations } from './mutation.ts'
+import { showsAnomaly } from './shows-anomaly.ts'
 import { isSentenceTrue } from '../sentence-oracle.ts'
 import {
   corruptedHistory,
@@ -24,7 +22,7 @@ import {
 } from './witnesses.ts'
 import type { SuffixModule, RulesModule } from './witnesses.ts'
 import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
-import { checkHistory } from '../check-history.ts'
+import { checkCompleteHistory } from '#server/cli/checker/linearizable/index.ts'
 
 const types = Object.keys(models)
 const COUNT = sampleSize({ test: 500, soak: 100_000 })
@@ -33,12 +31,10 @@ const WITNESSES = sampleSize({ test: 150, soak: 100_000 })
 const LONG = sampleSize({ test: 60, soak: 1_000 })
 
 describe('operations dropped from a witness explain no response', () => {
-  describe.each(orders)('with %s', (_, before) => {
-    test.each(types)('dropping useless operations does not change the brute-force verdict: %s', type => {
-      const compared = compareRelaxation(relaxationRulesFor, type, before, COUNT)
-      expect(compared).toMatchObject({ seed: null })
-      expect(Math.min(compared.dropped, compared.violated)).toBeGreaterThan(COUNT / 30)
-    })
+  test.each(types)('dropping useless operations does not change the brute-force verdict: %s', type => {
+    const compared = compareRelaxation(relaxationRulesFor, type, COUNT)
+    expect(compared).toMatchObject({ seed: null })
+    expect(Math.min(compared.dropped, compared.violated)).toBeGreaterThan(COUNT / 30)
   })
 
   const file = 'linearizable/relaxation-rules.ts'
@@ -73,27 +69,6 @@ describe('operations dropped from a witness explain no response', () => {
       ],
     ],
     [
-      'kv',
-      'a get observes an append only as a suffix',
-      [{ file, from: 'get.result.includes(', to: 'get.result.endsWith(' }],
-    ],
-    [
-      'kv',
-      'a get observes a put only as the whole string',
-      [{ file, from: 'get.result.startsWith(op.arg as string)', to: 'get.result === op.arg' }],
-    ],
-    [
-      'mutex',
-      'a release enables no acquire',
-      [
-        {
-          file,
-          from: 'other.f !== op.f && !before(other, op)',
-          to: `op.f !== 'release' && other.f !== op.f && !before(other, op)`,
-        },
-      ],
-    ],
-    [
       'counter',
       'only reads called after an increment can observe it',
       [
@@ -104,35 +79,20 @@ describe('operations dropped from a witness explain no response', () => {
         },
       ],
     ],
-    [
-      'queue',
-      'an enqueue does not explain the dequeue of its item',
-      [{ file, from: ' || sameJson(other.result, op.arg)', to: '' }],
-    ],
-    [
-      'queue',
-      'a dequeue explains no response',
-      [{ file, from: `op.f === 'dequeue' || other.result`, to: 'other.result' }],
-    ],
-    [
-      'queue',
-      'treats every dequeue as read-only',
-      [{ file, from: `f === 'dequeue' && result === null`, to: `f === 'dequeue'` }],
-    ],
   ]
   test.each(mutations)('the comparison detects a mutation: %s: %s', async (type, _, changes) => {
     expect(
       await withMutations(
         file,
         changes,
-        (mutant: RulesModule) => compareRelaxation(mutant.relaxationRulesFor, type, realTimeOrder, COUNT).seed,
+        (mutant: RulesModule) => compareRelaxation(mutant.relaxationRulesFor, type, COUNT).seed,
       ),
     ).not.toBeNull()
   })
 })
 
 describe('a suffix is a violation only if the whole history is', () => {
-  const suffixModels = types.filter(type => !['queue', 'unordered-queue', 'set', 'write-once'].includes(type))
+  const suffixModels = types.filter(type => type !== 'write-once')
   test.each(suffixModels)('according to brute force: %s', type => {
     const compared = compareSuffixes(findViolatingSuffix, type, COUNT)
     expect(compared).toMatchObject({ seed: null })
@@ -168,12 +128,6 @@ describe('a suffix is a violation only if the whole history is', () => {
         },
       ],
     ],
-    ['mutex', 'assumes that the mutex is free at the split', [{ file, from: '[false, true]', to: '[false]' }]],
-    [
-      'kv',
-      'ignores proper prefixes of results as start states',
-      [{ file, from: 'buildablePrefixes(text, operations, from)', to: '[text]' }],
-    ],
     [
       'register',
       'an operation pending at the split must take effect in the suffix',
@@ -192,8 +146,8 @@ describe('a suffix is a violation only if the whole history is', () => {
 })
 
 describe('a counter whose updates return the new value', () => {
-  test.each(orders)('dropping useless operations does not change the brute-force verdict: %s', (_, before) => {
-    const compared = compareRelaxation(relaxationRulesFor, 'counter', before, COUNT, returningCounter)
+  test('dropping useless operations does not change the brute-force verdict', () => {
+    const compared = compareRelaxation(relaxationRulesFor, 'counter', COUNT, returningCounter)
     expect(compared).toMatchObject({ seed: null })
     expect(Math.min(compared.dropped, compared.violated)).toBeGreaterThan(COUNT / 30)
   })
@@ -204,8 +158,7 @@ describe('a counter whose updates return the new value', () => {
       await withMutations(
         file,
         [{ file, from: `typeof other.result === 'number'`, to: `other.f === 'read' && other.result !== undefined` }],
-        (mutant: RulesModule) =>
-          compareRelaxation(mutant.relaxationRulesFor, 'counter', realTimeOrder, COUNT, returningCounter).seed,
+        (mutant: RulesModule) => compareRelaxation(mutant.relaxationRulesFor, 'counter', COUNT, returningCounter).seed,
       ),
     ).not.toBeNull()
   })
@@ -216,19 +169,17 @@ describe('a counter whose updates return the new value', () => {
 })
 
 describe('a witness is a minimal part of the history and a violation on its own', () => {
-  describe.each(orders)('with %s', (name, before) => {
-    test.each(types)('in random histories: %s', type => {
-      const anomalyCounts = new Map<string, number>()
-      for (const seed of seedsUpTo(WITNESSES, [5616])) {
-        const { model, operations } = randomPartition(type, seed)
-        if (hasOrder(model, operations, [model.init], before)) continue
-        const witness = bruteForceWitness(type, model, operations, before)
-        const fault = validateWitness(witness, type, model, operations, before)
-        if (fault !== null) throw new Error(`${type} ${name} ${seed}: ${fault}: ${JSON.stringify(witness)}`)
-        anomalyCounts.set(witness.anomaly, (anomalyCounts.get(witness.anomaly) ?? 0) + 1)
-      }
-      expect(anomalyCounts.size).toBeGreaterThan(1)
-    })
+  test.each(types)('in random histories: %s', type => {
+    const anomalyCounts = new Map<string, number>()
+    for (const seed of seedsUpTo(WITNESSES, [5616])) {
+      const { model, operations } = randomPartition(type, seed)
+      if (hasOrder(model, operations, [model.init])) continue
+      const witness = bruteForceWitness(type, model, operations)
+      const fault = validateWitness(witness, type, model, operations)
+      if (fault !== null) throw new Error(`${type} ${seed}: ${fault}: ${JSON.stringify(witness)}`)
+      anomalyCounts.set(witness.anomaly, (anomalyCounts.get(witness.anomaly) ?? 0) + 1)
+    }
+    expect(anomalyCounts.size).toBeGreaterThan(1)
   })
 
   // Anomalies that count operations or refer to the initial state hold only for the suffix in the witness.
@@ -240,40 +191,19 @@ describe('a witness is a minimal part of the history and a violation on its own'
     'reads-disagree',
     'cas-refused',
     'refused-then-met',
-    'lost-append',
-    'text-shrank',
-    'append-order',
-    'texts-disagree',
-    'double-acquire',
-    'double-release',
-    'lost-item',
-    'out-of-order',
     'two-values',
   ]
-  const stringAnomalies = {
-    'thin-air': 0,
-    'read-before-write': 0,
-    'lost-append': 0,
-    'text-shrank': 0,
-    'append-order': 0,
-    'texts-disagree': 0,
-  }
   test.each(types)('its anomaly also holds for the whole history: %s', type => {
     let explained = 0
     for (const seed of seedsUpTo(COUNT, [9480, 13_241, 82_633])) {
-      const { model, operations: all } = randomPartition(type, seed)
-      // A put that is no prefix of any result is omitted from the witness, but a detector would have to consider it.
-      const operations = all.filter(({ f }) => f !== 'put')
-      if (hasOrder(model, operations, [model.init], realTimeOrder)) continue
-      const { anomaly } = bruteForceWitness(type, model, operations, realTimeOrder)
-      // Useless appends are omitted from the witness, and the string is then explained as a register.
-      if (!wholeHistoryAnomalies.includes(anomaly) || (type === 'kv' && !Object.hasOwn(stringAnomalies, anomaly)))
-        continue
+      const { model, operations } = randomPartition(type, seed)
+      if (hasOrder(model, operations, [model.init])) continue
+      const { anomaly } = bruteForceWitness(type, model, operations)
+      if (!wholeHistoryAnomalies.includes(anomaly)) continue
       explained++
       const history = {
         operations: operations.filter(({ status }) => status !== 'fail'),
         from: [model.init],
-        before: realTimeOrder,
       }
       if (!showsAnomaly(anomaly, type, history))
         throw new Error(`${anomaly} of ${type} ${seed} does not hold in the history`)
@@ -283,7 +213,7 @@ describe('a witness is a minimal part of the history and a violation on its own'
 
   test.each([9480, 13_241, 82_633])('a compare-and-set cannot observe a value written after its response: %i', seed => {
     const { model, operations } = randomPartition('cas-register', seed)
-    const witness = bruteForceWitness('cas-register', model, operations, realTimeOrder)
+    const witness = bruteForceWitness('cas-register', model, operations)
     expect(isSentenceTrue(witness, model.init, operations)).toBe(true)
     const late = operations.map(op => (op.f === 'cas' && op.status === 'ok' ? { ...op, ret: 100 } : op))
     expect(isSentenceTrue(witness, model.init, late)).toBe(false)
@@ -299,7 +229,7 @@ describe('a witness is a minimal part of the history and a violation on its own'
     let suffixCount = 0
     for (let seed = 1; seed <= count; seed++) {
       const { init, operations } = corruptedHistory(type, seed)
-      const verdict = checkHistory({ model: { type, init }, operations }, 'linearizable', { steps: 1_000_000 })
+      const verdict = checkCompleteHistory({ model: { type, init }, operations }, 1_000_000)
       if (verdict.verdict !== 'violated' || verdict.witness.anomaly === 'no-order') continue
       const { witness } = verdict
       const sentence = change(witness.sentence)
@@ -311,8 +241,7 @@ describe('a witness is a minimal part of the history and a violation on its own'
     return { explained, suffixCount, wrong }
   }
   test.each(types)('its sentence is true of the whole history, for up to 45 operations: %s', type => {
-    // Queue witnesses are the slowest to minimise.
-    const { explained, wrong } = checkSentences(type, type.endsWith('queue') ? LONG / 4 : LONG)
+    const { explained, wrong } = checkSentences(type, LONG)
     expect(wrong).toEqual([])
     expect(explained).toBeGreaterThan(LONG / 20)
   })
@@ -321,16 +250,16 @@ describe('a witness is a minimal part of the history and a violation on its own'
     const { suffixCount, wrong: none } = checkSentences('cas-register', sampleSize({ test: 125, soak: 1_000 }))
     expect(none).toEqual([])
     expect(suffixCount).toBeGreaterThan(0)
-    const { wrong } = checkSentences('mutex', 100, sentence => sentence.replace('only 3 times', 'only twice'))
+    const { wrong } = checkSentences('counter', 100, sentence => sentence.replace(/at least -?\d+/, 'at least 1000'))
     expect(wrong.length).toBeGreaterThan(0)
   })
 
   test('the first violating prefix is the shortest one', () => {
     for (let seed = 1; seed <= WITNESSES; seed++) {
       const { model, operations } = randomPartition('register', seed)
-      const violates = (subset: readonly Operation[]): boolean => !hasOrder(model, subset, [model.init], realTimeOrder)
+      const violates = (subset: readonly Operation[]): boolean => !hasOrder(model, subset, [model.init])
       if (!violates(operations)) continue
-      const ends = firstViolatingPrefix(operations, violates, relaxationRulesFor('register', model, realTimeOrder))
+      const ends = firstViolatingPrefix(operations, violates, relaxationRulesFor('register', model))
         .filter(({ status }) => status === 'ok')
         .map(({ ret }) => ret!)
       const shorter = operations
@@ -355,22 +284,19 @@ describe('a witness is a minimal part of the history and a violation on its own'
     })
     const read: Operation = { ...write(3, 0, 6), f: 'read', arg: null, result: 1 }
     const history = [write(1, 1, 0), write(2, 2, 2), read]
-    const correct = bruteForceWitness('register', model, history, realTimeOrder)
-    expect(validateWitness(correct, 'register', model, history, realTimeOrder)).toBeNull()
+    const correct = bruteForceWitness('register', model, history)
+    expect(validateWitness(correct, 'register', model, history)).toBeNull()
     expect(correct.operations).toEqual(history)
     expect(
-      validateWitness(
-        { ...correct, operations: [...history, write(4, 5, 8)] },
-        'register',
-        model,
-        [...history, write(4, 5, 8)],
-        realTimeOrder,
-      ),
+      validateWitness({ ...correct, operations: [...history, write(4, 5, 8)] }, 'register', model, [
+        ...history,
+        write(4, 5, 8),
+      ]),
     ).toBe('4 could be relaxed')
-    expect(
-      validateWitness({ ...correct, operations: history.slice(0, 2) }, 'register', model, history, realTimeOrder),
-    ).toBe('an order explains it')
-    expect(validateWitness({ ...correct, anomaly: 'thin-air' }, 'register', model, history, realTimeOrder)).toBe(
+    expect(validateWitness({ ...correct, operations: history.slice(0, 2) }, 'register', model, history)).toBe(
+      'an order explains it',
+    )
+    expect(validateWitness({ ...correct, anomaly: 'thin-air' }, 'register', model, history)).toBe(
       'thin-air does not hold',
     )
   })
@@ -383,13 +309,12 @@ test('uses a shorter suffix if the search gives up on a long one', () => {
       seed,
     )
     const read = operations.findLast(({ f, status }) => status === 'ok' && f === 'read')
-    const verdict = checkHistory(
+    const verdict = checkCompleteHistory(
       {
         model: { type: 'counter', init },
         operations: operations.map(op => (op === read ? { ...op, result: -1000 } : op)),
       },
-      'linearizable',
-      { steps: 1_000_000 },
+      1_000_000,
     )
     // Operations concurrent with the read may or may not precede it, so they stay in the witness.
     expect(verdict.verdict === 'violated' ? verdict.witness.operations.length : verdict, `seed ${seed}`).toBeLessThan(
@@ -399,7 +324,7 @@ test('uses a shorter suffix if the search gives up on a long one', () => {
 })
 
 test('explains a violation of hundreds of operations with a bounded number of comparisons', () => {
-  const model = models['counter']!.create(0)
+  const model = createModel('counter', 0)
   // Sequential increments, each followed by a read. The last read returns far too little.
   const operations = Array.from({ length: 1_201 }, (_, id): Operation => {
     const isRead = id % 2 === 1 || id === 1_200
@@ -416,10 +341,17 @@ test('explains a violation of hundreds of operations with a bounded number of co
     }
   }).slice(1_201 - 901)
   let compared = 0
-  const before: Precedes = (a, b) => (compared++, realTimeOrder(a, b))
+  // Every comparison reads the return position of its first operation.
+  const counting = operations.map((op): Operation => ({
+    ...op,
+    get ret() {
+      compared++
+      return op.ret
+    },
+  }))
   const { anomaly, operations: witnessOps } = buildExplainedWitness(
-    { type: 'counter', model, partition: null },
-    { operations, from: [300 / 2], before },
+    { type: 'counter', model },
+    { operations: counting, from: [300 / 2] },
   )
   expect(anomaly).toBe('count-too-low')
   expect(witnessOps.length).toBeLessThan(500)

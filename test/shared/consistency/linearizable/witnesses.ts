@@ -1,9 +1,7 @@
 import type { Operation } from '#shared/consistency/history.ts'
 import type { findViolatingSuffix } from '#shared/consistency/linearizable/suffix.ts'
-import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
-import type { Precedes } from '#shared/consistency/linearizable/order.ts'
 import { toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
-import { findAnomaly, showsAnomaly } from '#shared/consistency/linearizable/explain/anomalies.ts'
+import { findAnomaly } from '#shared/consistency/linearizable/explain/anomalies.ts'
 import type { anomalyDetectors } from '#shared/consistency/linearizable/explain/anomalies.ts'
 import { relaxationRulesFor } from '#shared/consistency/linearizable/relaxation-rules.ts'
 import { findWitness } from '#shared/consistency/linearizable/explain/witness.ts'
@@ -12,8 +10,9 @@ import type { Witness } from '#shared/consistency/verdict.ts'
 import type { Json } from '#shared/util/json.ts'
 import { seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { largeHistory } from '../large.ts'
-import { hasOrder } from '../../../server/cli/checker/orders/has-order.ts'
+import { hasOrder } from './has-order.ts'
 import { REGRESSION_SEEDS, randomPartition, relaxRandomly } from './partitions.ts'
+import { showsAnomaly } from './shows-anomaly.ts'
 import { createRandom } from '../random.ts'
 import type { ReferenceObject } from '../random.ts'
 
@@ -35,7 +34,6 @@ export interface AnomaliesModule {
 export function compareRelaxation(
   rules: RulesModule['relaxationRulesFor'],
   type: string,
-  before: Precedes,
   count: number,
   reference?: ReferenceObject,
 ): { seed: number | null; dropped: number; violated: number } {
@@ -44,14 +42,11 @@ export function compareRelaxation(
   for (const seed of seedsUpTo(count, REGRESSION_SEEDS)) {
     const { model, operations } = randomPartition(type, seed, reference)
     const random = createRandom(seed)
-    const { isReadOnly, dropUseless } = rules(type, model, before)
+    const { isReadOnly, dropUseless } = rules(type, model)
     const subset = relaxRandomly(operations, random, isReadOnly, 1 + random(6))
     const reduced = dropUseless(subset)
-    const fine = hasOrder(model, subset, [model.init], before)
-    if (
-      hasOrder(model, reduced, [model.init], before) !== fine ||
-      (!fine && hasOrder(model, operations, [model.init], before))
-    )
+    const fine = hasOrder(model, subset, [model.init])
+    if (hasOrder(model, reduced, [model.init]) !== fine || (!fine && hasOrder(model, operations, [model.init])))
       return { seed, dropped, violated }
     dropped += subset.length - reduced.length
     if (!fine) violated++
@@ -77,10 +72,10 @@ export function compareSuffixes(
       type,
       operations,
       [model.init],
-      (subset, from) => !hasOrder(model, subset, from, realTimeOrder),
-      relaxationRulesFor(type, model, realTimeOrder),
+      (subset, from) => !hasOrder(model, subset, from),
+      relaxationRulesFor(type, model),
     )
-    if (hasOrder(model, operations, [model.init], realTimeOrder)) {
+    if (hasOrder(model, operations, [model.init])) {
       fine++
       if (suffix !== null) return { seed, suffixes, fine }
     } else if (suffix !== null) suffixes++
@@ -93,20 +88,13 @@ const extraStartStates: { readonly [type: string]: readonly Json[] } = {
   register: [0, 1, 2],
   'cas-register': [0, 1, 2],
   'write-once': [0, 1, 2],
-  kv: ['', 'a', 'ab'],
-  mutex: [false, true],
   counter: [0, 1, 3],
-  queue: [[], [0], [1, 2]],
-  'owned-mutex': [null, 0, 1],
-  'unordered-queue': [[], [0], [1, 2]],
-  set: [[], [0], [1, 2]],
 }
 
 /** Reports the first anomaly that is detected although brute force finds an order, and counts the matches of each. */
 export function compareDetectors(
   all: AnomaliesModule['anomalyDetectors'],
   type: string,
-  before: Precedes,
   count: number,
 ): { fault: string | null; matchCounts: Map<string, number> } {
   const matchCounts = new Map<string, number>(Object.keys(all[type]!).map(name => [name, 0]))
@@ -117,11 +105,11 @@ export function compareDetectors(
       model.init,
       ...extraStartStates[type]!.filter(state => !model.equal(state, model.init) && random(4) === 0),
     ]
-    const history = { operations: relaxRandomly(operations, random, () => false, random(4)), from, before }
+    const history = { operations: relaxRandomly(operations, random, () => false, random(4)), from }
     let fine: boolean | null = null
     for (const [name, find] of Object.entries(all[type]!)) {
       if (find(history) === null) continue
-      fine ??= hasOrder(model, history.operations, from, before)
+      fine ??= hasOrder(model, history.operations, from)
       if (fine) return { fault: `${name} of seed ${seed}`, matchCounts }
       matchCounts.set(name, matchCounts.get(name)! + 1)
     }
@@ -131,7 +119,7 @@ export function compareDetectors(
 
 /**
  * Generates a history of up to 45 operations on one object, in which two results are swapped or one replaces another.
- * For a mutex, one operation is marked as failed instead. The history may still be linearizable.
+ * The history may still be linearizable.
  */
 export function corruptedHistory(type: string, seed: number): { init: Json; operations: readonly Operation[] } {
   const random = createRandom(seed)
@@ -146,57 +134,34 @@ export function corruptedHistory(type: string, seed: number): { init: Json; oper
     },
     seed,
   )
-  const completed = operations.filter(
-    ({ status, result }) => status === 'ok' && (type.endsWith('mutex') || result !== undefined),
-  )
+  const completed = operations.filter(({ status, result }) => status === 'ok' && result !== undefined)
   const op = completed[random(completed.length)]
   const others = completed.filter(({ f }) => f === op?.f)
   const other = others[random(others.length)]
   const both = random(2) === 0
-  // Replace each generated string with one unique character.
-  const short = (text: string): string =>
-    text.replace(/x \d+ (\d+) y/g, (_, serial) => String.fromCharCode(0x4e00 + Number(serial)))
-  const shortened = (operation: Operation): Operation =>
-    type !== 'kv'
-      ? operation
-      : {
-          ...operation,
-          arg: typeof operation.arg === 'string' ? short(operation.arg) : operation.arg,
-          result: typeof operation.result === 'string' ? short(operation.result) : operation.result,
-        }
   return {
     init,
-    operations: operations
-      .map((operation): Operation => {
-        if (op === undefined || other === undefined) return operation
-        if (type.endsWith('mutex')) return operation === op ? { ...operation, status: 'fail' } : operation
-        // All proposals have the same result, so swapping two would change nothing.
-        if (op.f === 'propose') return operation === op ? { ...operation, result: op.arg } : operation
-        return operation === op
-          ? { ...operation, result: other.result }
-          : operation === other && both
-            ? { ...operation, result: op.result }
-            : operation
-      })
-      .map(shortened),
+    operations: operations.map((operation): Operation => {
+      if (op === undefined || other === undefined) return operation
+      // All proposals have the same result, so swapping two would change nothing.
+      if (op.f === 'propose') return operation === op ? { ...operation, result: op.arg } : operation
+      return operation === op
+        ? { ...operation, result: other.result }
+        : operation === other && both
+          ? { ...operation, result: op.result }
+          : operation
+    }),
   }
 }
 
 /** Finds a witness using brute force as the violation test. */
-export const bruteForceWitness = (
-  type: string,
-  model: Model,
-  operations: readonly Operation[],
-  before: Precedes,
-): Witness =>
+export const bruteForceWitness = (type: string, model: Model, operations: readonly Operation[]): Witness =>
   findWitness({
     type,
     model,
-    partition: null,
     operations,
     from: [model.init],
-    before,
-    violates: (subset, from) => !hasOrder(model, subset, from, before),
+    violates: (subset, from) => !hasOrder(model, subset, from),
   })
 
 /** Returns what is wrong with the witness of a violating history, or null. */
@@ -205,10 +170,9 @@ export function validateWitness(
   type: string,
   model: Model,
   operations: readonly Operation[],
-  before: Precedes,
 ): string | null {
   const { operations: witnessOps, from, anomaly, sentence } = witness
-  if (hasOrder(model, witnessOps, from, before)) return 'an order explains it'
+  if (hasOrder(model, witnessOps, from)) return 'an order explains it'
   if (!from.some(state => model.equal(state, model.init))) return 'it does not begin as the history does'
   const byId = new Map(operations.map(op => [op.id, op]))
   for (const op of witnessOps) {
@@ -219,17 +183,16 @@ export function validateWitness(
     )
       return `${op.id} is not of the history`
     if (original.status === 'fail') return `${op.id} failed`
-    const { isReadOnly } = relaxationRulesFor(type, model, before)
+    const { isReadOnly } = relaxationRulesFor(type, model)
     const reduced = witnessOps.flatMap(other => (other !== op ? [other] : isReadOnly(op) ? [] : [toIndeterminate(op)]))
     if (
       op.status === 'ok' &&
-      !hasOrder(model, reduced, from, before) &&
-      (anomaly === 'no-order' ||
-        findAnomaly(anomaly, type, { operations: reduced, from, before })?.sentence === sentence)
+      !hasOrder(model, reduced, from) &&
+      (anomaly === 'no-order' || findAnomaly(anomaly, type, { operations: reduced, from })?.sentence === sentence)
     )
       return `${op.id} could be relaxed`
   }
   if (witnessOps.some((op, index) => index > 0 && witnessOps[index - 1]!.call > op.call))
     return 'it is not in the order of calls'
-  return showsAnomaly(anomaly, type, { operations: witnessOps, from, before }) ? null : `${anomaly} does not hold`
+  return showsAnomaly(anomaly, type, { operations: witnessOps, from }) ? null : `${anomaly} does not hold`
 }

@@ -1,10 +1,9 @@
 import { describe, expect, test } from 'vitest'
 import type { Operation } from '#shared/consistency/history.ts'
-import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
 import { decideByZones } from '#server/cli/checker/linearizable/zones.ts'
-import { models } from '#shared/consistency/models/index.ts'
+import { createModel } from '#shared/consistency/models/index.ts'
 import type { Json } from '#shared/util/json.ts'
-import { hasOrder } from '../../../server/cli/checker/orders/has-order.ts'
+import { hasOrder } from './has-order.ts'
 import type { Mutation } from './mutation.ts'
 import { withMutations } from './mutation.ts'
 import type { Random } from '../random.ts'
@@ -14,7 +13,6 @@ import { sampleSize } from '../../../helpers/sample-sizes.ts'
 interface Zones {
   decideByZones: typeof decideByZones
 }
-const register = models['register']!
 const COUNT = sampleSize({ test: 10_000, soak: 100_000 })
 
 /**
@@ -66,13 +64,13 @@ function compareZones(
   const sizes = Array.from({ length: 7 }, () => 0)
   for (let seed = 1; seed <= count; seed++) {
     const { init, operations } = uniqueHistory(createRandom(seed))
-    const model = register.create(init)
+    const model = createModel('register', init)
     const zones = decide(operations, init)
-    const fine = hasOrder(model, operations, [init], realTimeOrder)
+    const fine = hasOrder(model, operations, [init])
     if (zones?.verdict !== (fine ? 'fine' : 'violated')) return { seed, ...counts, sizes }
     counts[zones.verdict]++
     if (zones.verdict === 'fine') continue
-    if (hasOrder(model, zones.operations, [init], realTimeOrder)) return { seed, ...counts, sizes }
+    if (hasOrder(model, zones.operations, [init])) return { seed, ...counts, sizes }
     sizes[zones.operations.length]!++
   }
   return { seed: null, ...counts, sizes }

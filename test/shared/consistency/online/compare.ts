@@ -1,19 +1,16 @@
 import type { Operation } from '#shared/consistency/history.ts'
 import type { Model } from '#shared/consistency/model.ts'
-import { models } from '#shared/consistency/models/index.ts'
+import { createModel } from '#shared/consistency/models/index.ts'
 import type * as online from '#shared/consistency/online/index.ts'
 import { bruteLinearizable } from '../linearizable/brute-force.ts'
 import type { ComparisonResult } from '../linearizable/differential.ts'
-import { eventsOf } from './events.ts'
+import { eventsOf, onlineVerdict } from './events.ts'
 import type { HistoryEvent } from './events.ts'
 import { randomHistory, SMALL_SIZES } from '../random.ts'
 import type { Sizes } from '../random.ts'
 
 /** The online checker, either the original or a mutant. */
-export type OnlineChecker = Pick<
-  typeof online,
-  'createOnlineChecker' | 'recordCall' | 'recordResponse' | 'onlineVerdict'
->
+export type OnlineChecker = Pick<typeof online, 'createOnlineChecker' | 'recordCall' | 'recordResponse'>
 
 /**
  * Compares the online checker with brute force on random histories: the final verdict of each, and the outcome of every
@@ -33,7 +30,7 @@ export function compareOnline(
       model: { init },
       operations,
     } = randomHistory(type, seed, sizes)
-    const model = models[type]!.create(init)
+    const model = createModel(type, init)
     const expected = bruteLinearizable(model, operations) ? 'fine' : 'violated'
     result[expected]++
     try {
@@ -74,5 +71,5 @@ function verdict(
     known.set(operation.id, before)
     if (outcome.synthetic !== null) synthetic.push(outcome.synthetic)
   }
-  return check.onlineVerdict(state)
+  return onlineVerdict(state)
 }

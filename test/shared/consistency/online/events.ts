@@ -2,7 +2,7 @@ import type { Operation, OperationStatus } from '#shared/consistency/history.ts'
 import type { Model } from '#shared/consistency/model.ts'
 import { recordResponse, recordCall, createOnlineChecker } from '#shared/consistency/online/index.ts'
 import type { EventOutcome } from '#shared/consistency/online/index.ts'
-import type { OnlineCheckerState } from '#shared/consistency/online/state.ts'
+import type { ObjectState, OnlineCheckerState } from '#shared/consistency/online/state.ts'
 import type { Json } from '#shared/util/json.ts'
 import { createRandom } from '../random.ts'
 
@@ -42,6 +42,12 @@ export function operationsOf(events: readonly HistoryEvent[]): Operation[] {
       })
   }
   return [...operations.values()]
+}
+
+/** Returns the verdict on all events so far: `violated` if any object is, otherwise `unknown` if any object is. */
+export function onlineVerdict({ objects }: OnlineCheckerState): ObjectState['verdict'] {
+  const verdicts = new Set(Object.values(objects).map(({ verdict }) => verdict))
+  return verdicts.has('violated') ? 'violated' : verdicts.has('unknown') ? 'unknown' : 'fine'
 }
 
 export function feedEvent(state: OnlineCheckerState, model: Model, event: HistoryEvent): EventOutcome {

@@ -1,11 +1,11 @@
 import { expect, test } from 'vitest'
 import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
-import { models } from '#shared/consistency/models/index.ts'
+import { createModel, models } from '#shared/consistency/models/index.ts'
 import * as online from '#shared/consistency/online/index.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import { seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { compareOnline } from './compare.ts'
-import { eventsOf, feedEvents } from './events.ts'
+import { eventsOf, feedEvents, onlineVerdict } from './events.ts'
 import { randomHistory, MEDIUM_SIZES } from '../random.ts'
 
 /** Numbers of histories. The longer ones are too slow for `npm test`. */
@@ -25,18 +25,18 @@ test.each(types)('the online and offline checkers agree on histories too long fo
       model: { init },
       operations,
     } = randomHistory(type, seed, { clientsMax: 6, operationsMin: 8, operationsMax: 24, keysMax: 2 })
-    const model = models[type]!.create(init)
+    const model = createModel(type, init)
     const keys = new Set(operations.map(({ key }) => key))
     const outcomes = new Set(
       [...keys].map(key =>
         checkLinearizability(
           model,
           operations.filter(op => op.key === key),
-          new StepMeter({ steps: 100_000 }),
+          new StepMeter(100_000),
         ),
       ),
     )
-    const verdict = online.onlineVerdict(feedEvents(model, eventsOf(operations, seed)))
+    const verdict = onlineVerdict(feedEvents(model, eventsOf(operations, seed)))
     if (verdict === 'unknown' || outcomes.has('unknown')) continue
     decided++
     if (verdict !== (outcomes.has('violated') ? 'violated' : 'fine')) disagree.push(seed)

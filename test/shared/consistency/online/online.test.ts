@@ -35,11 +35,11 @@ describe('the comparison detects mutations of the online checker', { tags: 'slow
       'register',
     ],
     [
-      'an indeterminate operation must take effect',
+      'an indeterminate operation never takes effect',
       'search.ts',
       'if (!waiting.readOnly) entries.push(toEntry(waiting, false))',
-      'if (!waiting.readOnly) entries.push({ ...toEntry(waiting, !waiting.pending), deadline: waiting.operation.ret ?? 1e9 })',
-      'mutex',
+      'if (!waiting.readOnly && waiting.pending) entries.push(toEntry(waiting, false))',
+      'counter',
     ],
     [
       'does not check a response against its speculative linearization',

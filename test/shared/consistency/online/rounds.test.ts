@@ -1,23 +1,23 @@
 import { describe, expect, test } from 'vitest'
 import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import type { Model } from '#shared/consistency/model.ts'
-import { models } from '#shared/consistency/models/index.ts'
-import { recordCall, createOnlineChecker, onlineVerdict } from '#shared/consistency/online/index.ts'
+import { createModel, models } from '#shared/consistency/models/index.ts'
+import { recordCall, createOnlineChecker } from '#shared/consistency/online/index.ts'
 import { ONLINE_LIMITS } from '#shared/consistency/online/state.ts'
 import type { OnlineLimits } from '#shared/consistency/online/state.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import { cloneJson } from '#shared/util/json.ts'
 import type { Json } from '#shared/util/json.ts'
 import { bruteLinearizable } from '../linearizable/brute-force.ts'
-import { eventsOf, operationsOf, feedEvent, feedEvents, generateTraffic } from './events.ts'
+import { eventsOf, operationsOf, feedEvent, feedEvents, generateTraffic, onlineVerdict } from './events.ts'
 import type { HistoryEvent, TrafficSpec } from './events.ts'
 import { classRound, generateRound } from './rounds.ts'
 import type { RoundSpec } from './rounds.ts'
-import { randomHistory, createRandom, SMALL_SIZES } from '../random.ts'
+import { randomHistory, createRandom, defaultInit, SMALL_SIZES } from '../random.ts'
 import { sampleSize } from '../../../helpers/sample-sizes.ts'
 
 const types = Object.keys(models)
-const register = models['register']!.create(null)
+const register = createModel('register', null)
 const ROUNDS = sampleSize({ test: 3, soak: 12 })
 const HISTORIES = sampleSize({ test: 500, soak: 4_000 })
 
@@ -48,7 +48,7 @@ describe('long histories', { tags: 'slow' }, () => {
           checkLinearizability(
             register,
             all.filter(item => item.key === key),
-            new StepMeter({ steps: 1_000_000 }),
+            new StepMeter(1_000_000),
           ),
         ),
       )
@@ -59,23 +59,19 @@ describe('long histories', { tags: 'slow' }, () => {
 })
 
 describe('rounds of a class in which a third of the requests expire', () => {
-  test.each(['register', 'cas-register', 'kv', 'counter', 'mutex'])(
-    'are accepted even if operations take effect minutes later: %s',
-    { tags: 'slow' },
-    type => {
-      const model = models[type]!.create(models[type]!.defaultInit)
-      const verdicts = Array.from({ length: ROUNDS }, (_, seed) =>
-        onlineVerdict(feedEvents(model, generateRound(type, seed + 1, classRound))),
-      )
-      expect(verdicts.filter(item => item !== 'fine')).toEqual([])
-    },
-  )
+  test.each(types)('are accepted even if operations take effect minutes later: %s', { tags: 'slow' }, type => {
+    const model = createModel(type, defaultInit(type))
+    const verdicts = Array.from({ length: ROUNDS }, (_, seed) =>
+      onlineVerdict(feedEvents(model, generateRound(type, seed + 1, classRound))),
+    )
+    expect(verdicts.filter(item => item !== 'fine')).toEqual([])
+  })
 
-  test.each(['register', 'kv'])(
+  test.each(['register', 'cas-register'])(
     'are accepted with 60 percent lost, and with a single key: %s',
     { tags: 'slow' },
     type => {
-      const model = models[type]!.create(models[type]!.defaultInit)
+      const model = createModel(type, defaultInit(type))
       const lost = { ...classRound, lostPercent: 60 }
       const hot: RoundSpec = { ...classRound, keys: 1, responseMs: [2_000, 12_000], deadlineMs: 20_000 }
       const verdicts = [lost, hot].flatMap(round =>
@@ -95,7 +91,7 @@ describe('checker state', () => {
         model: { init },
         operations,
       } = randomHistory(type, seed)
-      const model = models[type]!.create(init)
+      const model = createModel(type, init)
       const events = eventsOf(operations, seed)
       const random = createRandom(seed)
       const original = createOnlineChecker()
@@ -141,7 +137,7 @@ describe('evidence', { tags: 'slow' }, () => {
         model: { init },
         operations,
       } = randomHistory(type, seed, { ...SMALL_SIZES, operationsMin: 6, operationsMax: 9 })
-      const model = models[type]!.create(init)
+      const model = createModel(type, init)
       feedEvents(model, eventsOf(operations, seed), createOnlineChecker({ ...ONLINE_LIMITS, retained: 2 }), outcome => {
         if (outcome.verdict !== 'violated') return
         const { evidence } = outcome
@@ -162,7 +158,7 @@ describe('evidence', { tags: 'slow' }, () => {
         model: { init },
         operations,
       } = randomHistory(type, seed, { ...SMALL_SIZES, operationsMin: 6, operationsMax: 9 })
-      const model = models[type]!.create(init)
+      const model = createModel(type, init)
       const violatedPartitions = new Set<string>()
       feedEvents(model, eventsOf(operations, seed), createOnlineChecker({ ...ONLINE_LIMITS, retained: 2 }), outcome => {
         if (outcome.verdict !== 'violated') return
@@ -186,7 +182,7 @@ describe('evidence', { tags: 'slow' }, () => {
 })
 
 describe('accepts a response that is correct only if an earlier write was hidden', () => {
-  const cas = models['cas-register']!.create(null)
+  const cas = createModel('cas-register', null)
   const of = (id: number, f: string, arg: Json, call: number): HistoryEvent => ({
     kind: 'call',
     operation: { id, client: id, f, key: null, arg, status: 'info', call, ret: null, result: undefined },
@@ -232,7 +228,7 @@ test.each(types)('an unconditional setter succeeds in every state and sets the d
       model: { init },
       operations,
     } = randomHistory(type, seed)
-    const model = models[type]!.create(init)
+    const model = createModel(type, init)
     const states = operations.reduce<Json[]>(
       (all, item) => [
         ...all,
@@ -252,7 +248,7 @@ test.each(types)('an unconditional setter succeeds in every state and sets the d
           return after !== undefined && model.equal(after, set.state)
         })
       )
-        wrong.push(`seed ${seed}: ${model.describe(item)}`)
+        wrong.push(`seed ${seed}: ${JSON.stringify(item)}`)
     }
   }
   expect(wrong).toEqual([])
@@ -297,7 +293,7 @@ describe('limits', () => {
           model: { init },
           operations,
         } = randomHistory(type, seed, { ...SMALL_SIZES, operationsMin: 6, operationsMax: 9 })
-        const model = models[type]!.create(init)
+        const model = createModel(type, init)
         const verdict = onlineVerdict(
           feedEvents(model, eventsOf(operations, seed), createOnlineChecker({ ...ONLINE_LIMITS, ...limit })),
         )

@@ -1,8 +1,7 @@
-import type { Operation, OperationStatus } from '#shared/consistency/history.ts'
-import { models } from '#shared/consistency/models/index.ts'
+import type { Operation } from '#shared/consistency/history.ts'
 import type { Json } from '#shared/util/json.ts'
 import type { HistoryEvent } from './events.ts'
-import { createRandom, referenceObjects } from '../random.ts'
+import { createRandom, defaultInit, referenceObjects } from '../random.ts'
 
 /** The workload of a round: clients with one request at a time each, of which many expire. Times are in ms. */
 export interface RoundSpec {
@@ -37,7 +36,7 @@ export function generateRound(
 ): HistoryEvent[] {
   const random = createRandom(seed)
   const reference = referenceObjects[type]!
-  const states: Json[] = Array.from({ length: keys }, () => models[type]!.defaultInit)
+  const states: Json[] = Array.from({ length: keys }, () => defaultInit(type))
   const queue: { atMs: number; n: number; run: () => void }[] = []
   const events: HistoryEvent[] = []
   let position = 0
@@ -48,7 +47,7 @@ export function generateRound(
   }
   const randomRequest = (): Pick<Operation, 'f' | 'arg'> => {
     const { f, arg } = reference.randomRequest(random)
-    return { f, arg: f === 'write' || f === 'enqueue' ? id : f === 'put' || f === 'append' ? `${id},` : arg }
+    return { f, arg: f === 'write' ? id : arg }
   }
   const begin = (client: number, callMs: number): void =>
     schedule(callMs, () => {
@@ -68,16 +67,11 @@ export function generateRound(
         atMs: [callMs, null],
       }
       events.push({ kind: 'call', operation })
-      let status: OperationStatus = 'ok'
       let result: Json | undefined
       const effect = (): void => {
         const done = reference.apply(states[key] as Json, operation)
-        if (done === null) {
-          status = 'fail'
-          return
-        }
         states[key] = done.state
-        const stale = random(100) < wrongPercent ? reference.apply(models[type]!.defaultInit, operation) : null
+        const stale = random(100) < wrongPercent ? reference.apply(defaultInit(type), operation) : null
         result = stale === null ? done.result : stale.result
       }
       if (!lost) schedule(callMs + 1 + random(tookMs - 1), effect)
@@ -87,7 +81,7 @@ export function generateRound(
         events.push({
           kind: 'end',
           operation,
-          status: lost ? 'info' : status,
+          status: lost ? 'info' : 'ok',
           result: lost ? undefined : result,
           ret: position++,
         })

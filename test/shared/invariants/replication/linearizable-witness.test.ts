@@ -5,7 +5,7 @@ import type { Json } from '#shared/util/json.ts'
 import { eventsOf } from '../../consistency/online/events.ts'
 import type { HistoryEvent } from '../../consistency/online/events.ts'
 import { classRound, generateRound } from '../../consistency/online/rounds.ts'
-import { randomHistory, SMALL_SIZES } from '../../consistency/random.ts'
+import { defaultInit, randomHistory, SMALL_SIZES } from '../../consistency/random.ts'
 import { checkWitnesses, genericInvariant } from './linearizable-witness.ts'
 import { seedsUpTo } from '../../../helpers/sample-sizes.ts'
 
@@ -28,13 +28,13 @@ describe('every linearizability witness is minimal and reproduces its violation'
     expect(violations).toBeGreaterThan((SEEDS.length * 4) / 15)
   })
 
-  test.each(['register', 'cas-register', 'kv'])(
+  test.each(['register', 'cas-register'])(
     'in class-sized rounds, where witnesses are small: %s',
     { tags: 'slow' },
     type => {
       const rounds = [1, 2, 3, 4].map(seed =>
         checkWitnesses(
-          genericInvariant(type, models[type]!.defaultInit),
+          genericInvariant(type, defaultInit(type)),
           generateRound(type, seed, { ...classRound, lostPercent: 15 }, 8),
         ),
       )
@@ -60,7 +60,6 @@ describe('every linearizability witness is minimal and reproduces its violation'
 
 /** Builds the events of operations that run one after another. */
 function sequentialEvents(
-  type: string,
   steps: readonly (readonly [f: string, arg: Json, result?: Json, status?: OperationStatus])[],
 ): HistoryEvent[] {
   return steps.flatMap(([f, arg, result, status = 'ok'], id): HistoryEvent[] => {
@@ -68,7 +67,7 @@ function sequentialEvents(
       id,
       client: id % 3,
       f,
-      key: type === 'kv' ? 'x' : null,
+      key: null,
       arg,
       status: 'info',
       call: 2 * id,
@@ -85,21 +84,9 @@ function sequentialEvents(
 
 describe('reports the effects of one fault once', () => {
   const repeated = <T>(item: T): T[] => Array.from({ length: 20 }, () => item)
-  test.each<[string, Json, Parameters<typeof sequentialEvents>[1], number]>([
+  test.each<[string, Json, Parameters<typeof sequentialEvents>[0], number]>([
     ['register', 0, [['write', 1], ...repeated(['read', null, 0] as const)], 1],
     ['cas-register', 0, [['write', 1], ['cas', [0, 2], true], ...repeated(['read', null, 2] as const)], 1],
-    [
-      'kv',
-      '',
-      [
-        ['append', 'a'],
-        ['append', 'b'],
-        ...repeated(['get', null, 'b'] as const),
-        ['append', 'c'],
-        ...repeated(['get', null, 'bc'] as const),
-      ],
-      1,
-    ],
     [
       'counter',
       0,
@@ -112,30 +99,14 @@ describe('reports the effects of one fault once', () => {
       ],
       1,
     ],
-    [
-      'queue',
-      [],
-      [
-        ['enqueue', 1],
-        ['enqueue', 2],
-        ['enqueue', 3],
-        ['enqueue', 4],
-        ['dequeue', null, 2],
-        ['dequeue', null, 3],
-        ['dequeue', null, 4],
-      ],
-      1,
-    ],
   ])('a lost update: %s', (type, init, steps, violations) => {
-    expect(checkWitnesses(genericInvariant(type, init), sequentialEvents(type, steps)).sentences).toHaveLength(
-      violations,
-    )
+    expect(checkWitnesses(genericInvariant(type, init), sequentialEvents(steps)).sentences).toHaveLength(violations)
   })
 
   test('reports a second lost write, and a value that reappears, separately', () => {
     const { sentences, errors } = checkWitnesses(
       genericInvariant('register', 0),
-      sequentialEvents('register', [
+      sequentialEvents([
         ['write', 1],
         ...repeated(['read', null, 0] as const),
         ['write', 2],

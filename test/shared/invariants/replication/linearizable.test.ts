@@ -6,13 +6,12 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Json, MissionTypes } from '#shared/sim/model/types.ts'
 import type { HistorySpec } from '#shared/sim/model/workload.ts'
 import type { Operation } from '#shared/consistency/history.ts'
-import { realTimeOrder } from '#shared/consistency/linearizable/order.ts'
-import { showsAnomaly } from '#shared/consistency/linearizable/explain/anomalies.ts'
-import { models } from '#shared/consistency/models/index.ts'
+import { createModel, models } from '#shared/consistency/models/index.ts'
 import { linearizable } from '#shared/invariants/replication/linearizable.ts'
 import type { LinearizableState } from '#shared/invariants/replication/linearizable.ts'
 import { ONLINE_LIMITS } from '#shared/consistency/online/state.ts'
 import { bruteLinearizable } from '../../consistency/linearizable/brute-force.ts'
+import { showsAnomaly } from '../../consistency/linearizable/shows-anomaly.ts'
 import { eventsOf } from '../../consistency/online/events.ts'
 import { randomHistory, SMALL_SIZES } from '../../consistency/random.ts'
 import { createInvariantHarness as courtOf } from '../../missions/invariant-harness.ts'
@@ -259,7 +258,7 @@ describe('random client histories with minimal retention', { tags: 'slow' }, () 
         model: { init },
         operations,
       } = randomHistory(type, seed, { ...SMALL_SIZES, operationsMin: 6, operationsMax: 9 })
-      const model = models[type]!.create(init)
+      const model = createModel(type, init)
       const history: HistorySpec<GenericShape> = {
         model: type,
         init,
@@ -319,8 +318,7 @@ describe('random client histories with minimal retention', { tags: 'slow' }, () 
         else explained++
         if (
           shape !== 'too-far' &&
-          (bruteLinearizable(model, witness, from) ||
-            !showsAnomaly(shape, type, { operations: witness, from, before: realTimeOrder }))
+          (bruteLinearizable(model, witness, from) || !showsAnomaly(shape, type, { operations: witness, from }))
         )
           wrong.push(`seed ${seed}: the witness is not one`)
       }
@@ -422,13 +420,11 @@ describe('a round of a register with three replicas', { tags: 'slow' }, () => {
   })
 
   test('each witness reproduces its violation with the same key and anomaly', () => {
-    const model = models['register']!.create(0)
+    const model = createModel('register', 0)
     for (const { because, key, values } of stale.violations) {
       const { operations, from, shape } = values as unknown as { operations: Operation[]; from: Json[]; shape: string }
       expect(bruteLinearizable(model, operations, from), `violation ${key}`).toBe(false)
-      expect(showsAnomaly(shape, 'register', { operations, from, before: realTimeOrder }), `violation ${key}`).toBe(
-        true,
-      )
+      expect(showsAnomaly(shape, 'register', { operations, from }), `violation ${key}`).toBe(true)
       const keys: string[] = []
       const checker = {
         nowMs: 0,

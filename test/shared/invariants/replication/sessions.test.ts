@@ -3,7 +3,7 @@ import { monotonicReads, monotonicWrites, readYourWrites, writesFollowReads } fr
 import { compareVersions } from '#shared/invariants/replication/session-step.ts'
 import type { SessionStep, ObjectVersion } from '#shared/invariants/replication/session-step.ts'
 import type { InvariantCheck } from '#shared/sim/model/invariant.ts'
-import { createRng } from '../../consistency/oracles/small.ts'
+import { createRandom } from '../../consistency/random.ts'
 import { contractErrors, runInvariant } from '../contract.ts'
 import { syntheticRun, syntheticExtractor } from '../synthetic-run.ts'
 
@@ -134,7 +134,7 @@ describe.each(Object.keys(invariants) as Id[])('%s', id => {
   test('agrees with the definition on 1,000 random runs', { tags: 'slow' }, () => {
     let violatingRuns = 0
     for (let seed = 0; seed < 1_000; seed++) {
-      const random = createRng(seed)
+      const random = createRandom(seed)
       const round = Array.from({ length: 2 + random(9) }, () =>
         step(
           random(2),

@@ -12,7 +12,7 @@ import { tierOf } from '../../../helpers/missions.ts'
 import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { exportText, randomRound } from '../../export/shop.ts'
-import { checkHistory, DEFAULT_STEP_BUDGET } from '../../consistency/check-history.ts'
+import { verdictOf } from '../../consistency/verdict-of.ts'
 
 const cap = missions['cap']!
 
@@ -34,11 +34,10 @@ const account = (nodes: number): HistorySpec<CapTypes> => ({
 function play(rules: string, seed: number, nodes = 5) {
   const facts: Fact[] = []
   playHeadlessRound(cap, { seed, nodes, durationMs: 300_000, rules, chaos: 'none' }, fact => facts.push(fact))
-  const verdictOf = (spec: Parameters<typeof historyOf>[1]) =>
-    checkHistory(historyOf(facts, spec), 'linearizable', { steps: DEFAULT_STEP_BUDGET }).verdict
+  const verdictOn = (spec: Parameters<typeof historyOf>[1]) => verdictOf(historyOf(facts, spec))
   return {
-    verdict: verdictOf(account(nodes)),
-    ownVerdict: () => verdictOf(cap.workload.history!),
+    verdict: verdictOn(account(nodes)),
+    ownVerdict: () => verdictOn(cap.workload.history!),
     violated: facts.flatMap(fact => (fact.kind === 'violated' ? fact.invariant : [])),
   }
 }

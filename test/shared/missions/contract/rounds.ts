@@ -14,7 +14,7 @@ import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
 import type { World } from '#shared/sim/model/world.ts'
-import { DEFAULT_STEP_BUDGET, checkHistory } from '../../consistency/check-history.ts'
+import { verdictOf } from '../../consistency/verdict-of.ts'
 import type { RunFacts } from '../../invariants/scripted-run.ts'
 import { createHistoryChecker } from '../../sim/history-checker.ts'
 import { hasTestPlan, playTestRound } from '../test-rounds.ts'
@@ -124,5 +124,5 @@ export function formatViolation(id: string, violation: FactOf<'violated'>): stri
 /** Returns the verdict of the linearizability checker on the history of a round's clients. */
 export function linearizabilityOf({ workload }: Mission, { facts }: RunFacts): string {
   const history = historyOf(facts, workload.history ?? fail('a linearizable mission needs a history'))
-  return checkHistory(history, 'linearizable', { steps: DEFAULT_STEP_BUDGET }).verdict
+  return verdictOf(history)
 }

@@ -27,7 +27,7 @@ import { tierOf } from '../../../helpers/missions.ts'
 import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { playWithStudents } from '../../review/debrief/students.ts'
 import { randomWorkloadOf } from '../../sim/probe.ts'
-import { checkHistory, DEFAULT_STEP_BUDGET } from '../../consistency/check-history.ts'
+import { verdictOf } from '../../consistency/verdict-of.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
 import { playTestRound } from '../test-rounds.ts'
 
@@ -98,8 +98,7 @@ function startCluster(students: readonly string[]) {
     result: () => watcher.result(),
     account: () => describeIncident(watcher.incidents.best()!, mission),
     blame: () => watcher.causes()[0]?.blamed,
-    linearizability: () =>
-      checkHistory(historyOf(facts, mission.workload.history!), 'linearizable', { steps: DEFAULT_STEP_BUDGET }).verdict,
+    linearizability: () => verdictOf(historyOf(facts, mission.workload.history!)),
     isStudent: (id: string) => students.includes(id),
     labels: (id: string) =>
       situationsOf(mission, 'L2', self(id)).flatMap(({ options }) => options.map(({ label }) => label)),

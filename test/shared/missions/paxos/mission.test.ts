@@ -19,7 +19,7 @@ import { playWithStudents } from '../../review/debrief/students.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { flight, judge, proposer } from './proposer.ts'
 import { randomWorkloadOf } from '../../sim/probe.ts'
-import { checkHistory, DEFAULT_STEP_BUDGET } from '../../consistency/check-history.ts'
+import { verdictOf } from '../../consistency/verdict-of.ts'
 import { playTestRound } from '../test-rounds.ts'
 
 const mission = missions['paxos']!
@@ -145,9 +145,7 @@ test('agreement is violated for every flight whose clients are told two gates, a
   expect(facts.filter(fact => fact.kind === 'violated' && fact.invariant === 'agreement')).toMatchObject([
     { values: { flight: 5 } },
   ])
-  expect(
-    checkHistory(historyOf(facts, mission.workload.history!), 'linearizable', { steps: DEFAULT_STEP_BUDGET }),
-  ).toMatchObject({ verdict: 'violated' })
+  expect(verdictOf(historyOf(facts, mission.workload.history!))).toBe('violated')
 })
 
 test.each([
