@@ -11,7 +11,7 @@ import { showsAnomaly } from './linearizable/shows-anomaly.ts'
 import { loadHistory, outsideHistories } from './load.ts'
 import type { OutsideFile } from './load.ts'
 import { eventsOf, feedEvents, onlineVerdict } from './online/events.ts'
-import { checkCompleteHistory } from '#server/cli/checker/linearizable/index.ts'
+import { checkCompleteHistory } from '#shared/consistency/linearizable/complete-history.ts'
 import { OUTSIDE_HISTORIES } from './outside.ts'
 
 const WITNESS_STEPS = 10_000_000

@@ -1,5 +1,5 @@
 import type { History } from '#shared/consistency/history.ts'
-import { checkCompleteHistory } from '#server/cli/checker/linearizable/index.ts'
+import { checkCompleteHistory } from '#shared/consistency/linearizable/complete-history.ts'
 import type { Verdict } from '#shared/consistency/verdict.ts'
 
 /** A step budget that suffices for any history from a classroom game. */

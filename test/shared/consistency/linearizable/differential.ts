@@ -7,7 +7,7 @@ import { StepMeter } from '#shared/consistency/verdict.ts'
 import { bruteLinearizable } from './brute-force.ts'
 import type { Sizes } from '../random.ts'
 import { randomHistory, SMALL_SIZES, referenceObjects } from '../random.ts'
-import type { checkCompleteHistory } from '#server/cli/checker/linearizable/index.ts'
+import type { checkCompleteHistory } from '#shared/consistency/linearizable/complete-history.ts'
 
 /** Far more than small histories need. */
 const STEPS = 1_000_000

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest'
-import { withFailedOperations } from '#server/cli/checker/failed-operations.ts'
-import { checkCompleteHistory } from '#server/cli/checker/linearizable/index.ts'
+import { withFailedOperations } from '#shared/consistency/linearizable/explain/failed-operations.ts'
+import { checkCompleteHistory } from '#shared/consistency/linearizable/complete-history.ts'
 import type { Operation } from '#shared/consistency/history.ts'
 import { toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
 import { createModel, models } from '#shared/consistency/models/index.ts'

@@ -11,7 +11,7 @@ import { largeHistory } from '../large.ts'
 import type { LargeHistorySpec } from '../large.ts'
 import { defaultInit, randomHistory, MEDIUM_SIZES } from '../random.ts'
 import { sampleSize } from '../../../helpers/sample-sizes.ts'
-import { checkCompleteHistory } from '#server/cli/checker/linearizable/index.ts'
+import { checkCompleteHistory } from '#shared/consistency/linearizable/complete-history.ts'
 
 /** Builds operations from rows of [f, arg, result, call, ret]. A row without a return is indeterminate. */
 const operationsOf = (

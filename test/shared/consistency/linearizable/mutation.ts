@@ -1,13 +1,10 @@
-import { existsSync, readFileSync, writeFileSync } from 'node:fs'
+import { readFileSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 import { pathToFileURL } from 'node:url'
 import { temporaryFolder } from '../../../helpers/cleanup.ts'
 import { REPO_ROOT } from '../../../helpers/repo-root.ts'
 
-/**
- * A source edit in a file of `shared/consistency` or `server/cli/checker`. `from` must occur exactly once, ignoring
- * whitespace, and is replaced by `to`.
- */
+/** A source edit in `shared/consistency`. `from` must occur exactly once, ignoring whitespace, and becomes `to`. */
 export interface Mutation {
   file: string
   from: string
@@ -15,10 +12,9 @@ export interface Mutation {
 }
 
 const SHARED = join(REPO_ROOT, 'shared', 'consistency')
-const STANDALONE = join(REPO_ROOT, 'server', 'cli', 'checker')
-const pathOf = (file: string): string => join(existsSync(join(SHARED, file)) ? SHARED : STANDALONE, file)
+const pathOf = (file: string): string => join(SHARED, file)
 /** Matches an import of values from a file of the project. */
-const PROJECT_IMPORT = /^((?:import|export) (?:\{[^}]*\}|\*(?: as \w+)?) from )'((?:\.|#shared\/)[^']+)'/gm
+const PROJECT_IMPORT = /^((?:import|export) (?:\{[^}]*\}|\*(?: as \w+)?) from )'(\.[^']+)'/gm
 
 /** Returns a pattern that matches `text` however it has been formatted. */
 const ignoringWhitespace = (text: string): RegExp =>
@@ -44,14 +40,11 @@ export async function withMutations<M, T>(
   /** The path from which each visited file is imported: its own, or that of its copy. */
   const paths = new Map<string, string>()
   function copyIfAffected(source: string): string {
-    if (paths.has(source) || ![SHARED, STANDALONE].some(root => source.startsWith(root)))
-      return paths.get(source) ?? source
+    if (paths.has(source) || !source.startsWith(SHARED)) return paths.get(source) ?? source
     const own = mutations.filter(mutation => pathOf(mutation.file) === source)
     let isAffected = own.length > 0
     const text = own.reduce(mutate, readFileSync(source, 'utf8')).replace(PROJECT_IMPORT, (_all, clause, specifier) => {
-      const imported = copyIfAffected(
-        specifier.startsWith('#') ? join(REPO_ROOT, specifier.slice(1)) : join(dirname(source), specifier),
-      )
+      const imported = copyIfAffected(join(dirname(source), specifier))
       isAffected ||= imported.startsWith(folder)
       return clause + JSON.stringify(pathToFileURL(imported).href)
     })

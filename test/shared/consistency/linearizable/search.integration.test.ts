@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import type { checkCompleteHistory } from '#server/cli/checker/linearizable/index.ts'
+import type { checkCompleteHistory } from '#shared/consistency/linearizable/complete-history.ts'
 import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import { models } from '#shared/consistency/models/index.ts'
 import { compareCheck, compareSearch } from './differential.ts'
@@ -166,7 +166,7 @@ describe('comparison with brute force detects mutations of the search', () => {
   ]
   test.each(modelMutations)('in a model: %s (%s)', async (_, type, change) => {
     const compared = await withMutations(
-      'linearizable/index.ts',
+      'linearizable/complete-history.ts',
       [change],
       (mutant: { checkCompleteHistory: typeof checkCompleteHistory }) =>
         compareCheck(mutant.checkCompleteHistory, type, SEEDS, MEDIUM_SIZES),

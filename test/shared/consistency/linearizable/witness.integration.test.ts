@@ -22,7 +22,7 @@ import {
 } from './witnesses.ts'
 import type { SuffixModule, RulesModule } from './witnesses.ts'
 import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
-import { checkCompleteHistory } from '#server/cli/checker/linearizable/index.ts'
+import { checkCompleteHistory } from '#shared/consistency/linearizable/complete-history.ts'
 
 const types = Object.keys(models)
 const COUNT = sampleSize({ test: 500, soak: 100_000 })

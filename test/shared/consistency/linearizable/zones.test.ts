@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import type { Operation } from '#shared/consistency/history.ts'
-import { decideByZones } from '#server/cli/checker/linearizable/zones.ts'
+import { decideByZones } from '#shared/consistency/linearizable/zones.ts'
 import { createModel } from '#shared/consistency/models/index.ts'
 import type { Json } from '#shared/util/json.ts'
 import { hasOrder } from './has-order.ts'

@@ -1,8 +1,8 @@
-import type { Json } from '#shared/util/json.ts'
-import type { Operation } from '#shared/consistency/history.ts'
-import { ValueNumbering } from '#shared/consistency/linearizable/numbering.ts'
-import { toIndeterminate } from '#shared/consistency/linearizable/relax.ts'
-import { partitionPoint } from '#shared/util/collections.ts'
+import { partitionPoint } from '../../util/collections.ts'
+import type { Json } from '../../util/json.ts'
+import type { Operation } from '../history.ts'
+import { ValueNumbering } from './numbering.ts'
+import { toIndeterminate } from './relax.ts'
 
 /**
  * The result of `decideByZones`. A violation lists at most six operations, in call order, that violate the check on

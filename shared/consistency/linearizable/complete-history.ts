@@ -1,12 +1,12 @@
-import { groupBy } from '#shared/util/group-by.ts'
-import type { History, Operation } from '#shared/consistency/history.ts'
-import type { Model } from '#shared/consistency/model.ts'
-import { createModel } from '#shared/consistency/models/index.ts'
-import type { Verdict, Witness } from '#shared/consistency/verdict.ts'
-import { StepMeter } from '#shared/consistency/verdict.ts'
-import { decidePartition } from './decide/index.ts'
-import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
-import { findWitness } from '#shared/consistency/linearizable/explain/witness.ts'
+import { groupBy } from '../../util/group-by.ts'
+import type { History, Operation } from '../history.ts'
+import type { Model } from '../model.ts'
+import { createModel } from '../models/index.ts'
+import { StepMeter } from '../verdict.ts'
+import type { Verdict, Witness } from '../verdict.ts'
+import { decidePartition } from './decide.ts'
+import { findWitness } from './explain/witness.ts'
+import { checkLinearizability } from './search.ts'
 
 /**
  * Step budget of each partition in the first pass, and its growth factor per pass. This keeps one hard partition from

@@ -1,10 +1,10 @@
-import type { Json } from '#shared/util/json.ts'
-import type { Operation } from '#shared/consistency/history.ts'
-import type { Model } from '#shared/consistency/model.ts'
-import type { StepMeter } from '#shared/consistency/verdict.ts'
-import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
-import type { SearchOutcome } from '#shared/consistency/linearizable/search.ts'
-import { decideByZones } from '../zones.ts'
+import type { Json } from '../../util/json.ts'
+import type { Operation } from '../history.ts'
+import type { Model } from '../model.ts'
+import type { StepMeter } from '../verdict.ts'
+import { checkLinearizability } from './search.ts'
+import type { SearchOutcome } from './search.ts'
+import { decideByZones } from './zones.ts'
 
 /**
  * On a violation, `violating` holds operations that show it, already narrowed down if the zone algorithm found it.
