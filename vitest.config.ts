@@ -46,7 +46,10 @@ const isolated = containing(fast, /\bresetModules\b/)
 /** Every `.soak.ts` file, and the tests that take their number of random cases from test/helpers/sample-sizes.ts. */
 const soak = [
   ...find('test/**/*.soak.ts'),
-  ...containing(tests, /\b(byTier|sample(Size|Cases|Missions)|propertyRuns|levelsOf|describeContract)\b|\.\/statistics\.ts/),
+  ...containing(
+    tests,
+    /\b(byTier|sample(Size|Cases|Missions)|propertyRuns|levelsOf|describeContract)\b|\.\/statistics\.ts/,
+  ),
 ]
 
 /** The longest files of both tiers, the longest first. */

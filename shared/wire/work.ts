@@ -100,8 +100,8 @@ export interface Submission {
   /** `instructor` if an instructor imported it from a file or a code. */
   by: 'student' | 'instructor'
   /**
-   * The result of the server's own check of the content (`server/coursework/work-service.ts`). The student does not supply
-   * it.
+   * The result of the server's own check of the content (`server/coursework/work-service.ts`). The student does not
+   * supply it.
    */
   found: Json
 }

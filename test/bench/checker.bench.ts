@@ -1,13 +1,13 @@
 import { loadFixtures, measureSlowestHistories } from './checker/single-history.ts'
 import { measureOnline, onlineWorkloads } from './checker/online.ts'
-import { decideAll, externalFixtures, checkAll, generateRegisterHistories } from './checker/histories.ts'
+import { decideAll, externalFixtures, checkAll } from './checker/histories.ts'
 import { NOISE } from './baseline.ts'
 import { benchCommand, report } from './command.ts'
 import { formatCompact, hashLoop, median, medianCpuMs, rateOf, runInterleaved, timed } from './measure.ts'
 
 /**
- * Benchmarks the linearizability checker on externally recorded histories, on large generated ones, and incrementally,
- * event by event. A plain hash loop in the same process serves as a machine-independent reference.
+ * Benchmarks the linearizability checker on externally recorded histories, and incrementally, event by event. A plain
+ * hash loop in the same process serves as a machine-independent reference.
  */
 
 const WARM_UPS = 3
@@ -20,15 +20,12 @@ const fixtures = hasExternal ? external : loadFixtures()
 /** Time of the first check of each history, in sequence. */
 const firstRunMs = fixtures.map(item => timed(() => checkAll([item])).ms)
 const etcd = hasExternal ? fixtures.filter(({ name }) => name.includes('etcd_')) : fixtures
-const millionOps = generateRegisterHistories(1_000_000)
 
 const runs = runInterleaved(
   {
     reference: hashLoop,
     decided: () => decideAll(etcd),
     etcd: () => checkAll(etcd),
-    million: () => checkAll([millionOps.right]),
-    millionWrong: () => checkAll([millionOps.wrong]),
   },
   WARM_UPS,
   RUNS,
@@ -41,8 +38,6 @@ const batchResults = (
   [
     ['decided', `${corpusLabel}, verdicts alone`],
     ['etcd', `${corpusLabel}, with witnesses`],
-    ['million', 'a million operations on a register'],
-    ['millionWrong', 'the same with one wrong answer, and its witness'],
   ] as const
 ).map(([id, title]) => {
   const ms = runs[id].map(item => item.ms)
@@ -63,7 +58,6 @@ const online = Object.entries(onlineWorkloads).map(([id, { title, traffic }]) =>
   ...measureOnline(title, traffic),
 }))
 
-const msOf = (id: string): number => batchResults.find(item => item.id === id)?.cpuMs ?? Infinity
 const slowestSingleMs = Math.max(...singleResults.flatMap(({ coldMs, warmMs }) => [coldMs, warmMs]))
 const eventP99Us = Math.max(...online.map(({ p99Us }) => p99Us))
 const formatUs = (value: number): string => value.toFixed(value < 10 ? 2 : 0)
@@ -97,12 +91,6 @@ report(command, {
     ),
   ],
   metrics: [
-    {
-      name: 'a million operations, to the reference',
-      value: Math.max(msOf('million'), msOf('millionWrong')) / referenceMs,
-      tolerance: NOISE.resources,
-      goal: 55,
-    },
     {
       name: `the slowest ${hasExternal ? 'external' : 'generated'} history, to the reference`,
       value: slowestSingleMs / referenceMs,

@@ -3,7 +3,7 @@ import { afterEach, describe, expect, test, vi } from 'vitest'
 afterEach(() => void vi.unstubAllEnvs())
 
 /** Loads the helpers as they are in a run with these variables. */
-function loadWith(variables: Record<string, string>): Promise<typeof import('./sample-sizes.ts')> {
+function loadWith(variables: Record<string, string>) {
   const all = { MODE: 'soak', SOAK_SEED: '1', SOAK_SCALE: '1', SOAK_WHOLE: '1', ...variables }
   for (const [name, value] of Object.entries(all)) vi.stubEnv(name, value)
   vi.resetModules()

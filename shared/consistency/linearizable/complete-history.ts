@@ -4,7 +4,6 @@ import type { Model } from '../model.ts'
 import { createModel } from '../models/index.ts'
 import { StepMeter } from '../verdict.ts'
 import type { Verdict, Witness } from '../verdict.ts'
-import { decidePartition } from './decide.ts'
 import { findWitness } from './explain/witness.ts'
 import { checkLinearizability } from './search.ts'
 
@@ -59,8 +58,8 @@ export function checkCompleteHistory({ model: { type, init }, operations }: Hist
     for (const partition of undecided) {
       const allotted = Math.min(steps, stepsLeft)
       const meter = new StepMeter(allotted)
-      const { outcome, violating } = decidePartition(type, model, partition, meter)
-      if (outcome === 'violated') return { verdict: 'violated', witness: witnessFor(type, model, violating) }
+      const outcome = checkLinearizability(model, partition, meter)
+      if (outcome === 'violated') return { verdict: 'violated', witness: witnessFor(type, model, partition) }
       // A search that stopped with steps left ran out of memory, and would do so again.
       if (outcome === 'unknown' && meter.used < allotted) tooLarge++
       else if (outcome === 'unknown') retry.push(partition)

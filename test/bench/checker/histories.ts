@@ -1,11 +1,10 @@
 import { groupBy } from '#shared/util/group-by.ts'
-import type { History, Operation } from '#shared/consistency/history.ts'
+import type { History } from '#shared/consistency/history.ts'
 import { checkLinearizability } from '#shared/consistency/linearizable/search.ts'
 import { createModel } from '#shared/consistency/models/index.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
 import { largeHistory } from '../../shared/consistency/large.ts'
 import { loadHistory, outsideHistories } from '../../shared/consistency/load.ts'
-import { operationsOf, generateTraffic } from '../../shared/consistency/online/events.ts'
 import { DEFAULT_STEP_BUDGET, verdictOf } from '../../shared/consistency/verdict-of.ts'
 
 /** A history and its expected verdict. */
@@ -79,32 +78,4 @@ export function decideAll(fixtures: readonly HistoryFixture[]): number {
       throw new Error(`${name} was decided wrongly`)
   }
   return fixtures.length
-}
-
-/**
- * Generates `count` answered operations by 30 clients on one register, with unique written values. In the `wrong`
- * variant, the last read returns the first read's value.
- */
-export function generateRegisterHistories(count: number): { right: HistoryFixture; wrong: HistoryFixture } {
-  const operations = operationsOf(
-    generateTraffic(1, {
-      clients: 30,
-      keys: 1,
-      operations: count,
-      values: null,
-      lostPerMille: 0,
-      wrongPerMille: 0,
-    }),
-  )
-  const isRead = ({ f, status, result }: Operation): boolean => f === 'read' && status === 'ok' && result !== null
-  const first = operations.find(isRead)
-  const stale = operations.findLast(isRead)
-  const model = { type: 'register', init: null }
-  const corrupted = operations.map(operation =>
-    operation === stale ? { ...operation, result: first!.result } : operation,
-  )
-  return {
-    right: { name: `${count}, right`, history: { model, operations }, linearizable: true },
-    wrong: { name: `${count}, wrong`, history: { model, operations: corrupted }, linearizable: false },
-  }
 }

@@ -16,34 +16,37 @@ describe.each(['chromium', 'webkit'] as const)("each script request of a student
   const clock = new TestClock()
   const app = setUpApp('downloads', () => ({ clock, dist: (dist = buildWatchedDist()) }))
 
-  test.skipIf(isMissing(engine)).each(soakCases(RESPONSE_FAULTS, 1))('can be %s, and the round appears within 20 s', async fault => {
-    const times = new Map<string, number>()
-    // Each visit spoils the first request that no earlier visit has spoiled, until there is none.
-    for (;;) {
-      // A server limits how many classes one address opens. The last server outlives this test, and so must its folder.
-      await app.served.stop()
-      app.served = await startTestServer({ clock, dist, folder: join(app.folder, `${fault}-${times.size}`) })
-      const paths: string[] = []
-      let spoiled: string | undefined
-      const roundMs = await visitThroughProxy(app, {
-        clock,
-        engine,
-        language: 'en',
-        spoil(path) {
-          paths.push(path)
-          const request = `${path}, request ${paths.filter(other => other === path).length}`
-          if (spoiled !== undefined || !path.endsWith('.js') || times.has(request)) return null
-          spoiled = request
-          return fault
-        },
-      }).catch((cause: unknown) => {
-        throw new Error(`The visit failed at ${spoiled}.`, { cause })
-      })
-      if (spoiled === undefined) break
-      times.set(spoiled, Math.round(roundMs))
-    }
-    process.stdout.write(`${engine}, ${fault}: ${times.size} requests, at most ${Math.max(...times.values())} ms\n`)
-    expect([...times.keys()].join()).toMatch(/first-.*common-.*paxos-.*debrief-/)
-    expect([...times].filter(([, ms]) => ms > ROUND_MS_MAX)).toEqual([])
-  })
+  test.skipIf(isMissing(engine)).each(soakCases(RESPONSE_FAULTS, 1))(
+    'can be %s, and the round appears within 20 s',
+    async fault => {
+      const times = new Map<string, number>()
+      // Each visit spoils the first request that no earlier visit has spoiled, until there is none.
+      for (;;) {
+        // A server limits how many classes one address opens. The last server outlives this test, and so must its folder.
+        await app.served.stop()
+        app.served = await startTestServer({ clock, dist, folder: join(app.folder, `${fault}-${times.size}`) })
+        const paths: string[] = []
+        let spoiled: string | undefined
+        const roundMs = await visitThroughProxy(app, {
+          clock,
+          engine,
+          language: 'en',
+          spoil(path) {
+            paths.push(path)
+            const request = `${path}, request ${paths.filter(other => other === path).length}`
+            if (spoiled !== undefined || !path.endsWith('.js') || times.has(request)) return null
+            spoiled = request
+            return fault
+          },
+        }).catch((cause: unknown) => {
+          throw new Error(`The visit failed at ${spoiled}.`, { cause })
+        })
+        if (spoiled === undefined) break
+        times.set(spoiled, Math.round(roundMs))
+      }
+      process.stdout.write(`${engine}, ${fault}: ${times.size} requests, at most ${Math.max(...times.values())} ms\n`)
+      expect([...times.keys()].join()).toMatch(/first-.*common-.*paxos-.*debrief-/)
+      expect([...times].filter(([, ms]) => ms > ROUND_MS_MAX)).toEqual([])
+    },
+  )
 })

@@ -111,7 +111,8 @@ const filesThat = (outcome: Outcome | 'too long'): string[] => files.filter(file
 const [passed, failed] = [filesThat('passed'), filesThat('failed')]
 for (const file of filesThat('too long')) console.log(`Needs more than ${minutes} minutes: ${file}`)
 for (const file of withSkippedTests) console.log(`Has skipped tests: ${file}`)
-for (const file of failed) console.log(`FAILED. Repeat it with: npm run soak -- --seed ${seed} --scale ${scale} ${file}`)
+for (const file of failed)
+  console.log(`FAILED. Repeat it with: npm run soak -- --seed ${seed} --scale ${scale} ${file}`)
 if (failed.length > 0) {
   console.log('Then pin the case: docs/contributors/testing.md#randomised-tests-and-the-soak')
   process.exitCode = 1

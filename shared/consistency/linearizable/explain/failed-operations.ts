@@ -5,9 +5,9 @@ import type { History, Operation } from '../../history.ts'
 import { createModel } from '../../models/index.ts'
 import { StepMeter } from '../../verdict.ts'
 import type { Witness } from '../../verdict.ts'
-import { decidePartition } from '../decide.ts'
 import { toIndeterminate } from '../relax.ts'
 import { observedValue, writtenValue, relaxationRulesFor } from '../relaxation-rules.ts'
+import { checkLinearizability } from '../search.ts'
 import { describeOperation, formatCallTime } from './format.ts'
 
 /**
@@ -47,8 +47,7 @@ function findExplainingFailures(
     [...groupBy([...witness.operations, ...subset.map(asIndeterminate)], op => model.partition(op)).values()].every(
       partitionOps =>
         witness.from.some(
-          state =>
-            decidePartition(type, model, partitionOps, new StepMeter(STEPS_PER_ATTEMPT), state).outcome === 'fine',
+          state => checkLinearizability(model, partitionOps, new StepMeter(STEPS_PER_ATTEMPT), [state]) === 'fine',
         ),
     )
 

@@ -13,7 +13,8 @@ const workerPool = createFileWorkerPool(availableParallelism())
 describeEachMission(({ id }) => {
   test(`correct rules violate no invariant in ${SEEDS} rounds of random faults`, () =>
     expectNoViolations(workerPool, id, SEEDS))
-  if (SHRUNK_MISSIONS.includes(id)) test(`random faults expose every misconception, and each shrinks to a third of its inputs or a few`, async () => {
-    console.log(formatSearchResults(await searchMisconceptions(workerPool, id)).join('\n'))
-  })
+  if (SHRUNK_MISSIONS.includes(id))
+    test(`random faults expose every misconception, and each shrinks to a third of its inputs or a few`, async () => {
+      console.log(formatSearchResults(await searchMisconceptions(workerPool, id)).join('\n'))
+    })
 })
