@@ -144,7 +144,7 @@ test('detects a mission that keeps state outside the world', () => {
   const act: Rule<MissionTypes>['act'] = (self, event, rng) => {
     const times = (callCounts.get(self.memory) ?? 0) + 1
     callCounts.set(self.memory, times)
-    return times === 5 ? [] : serve.act(self, event, rng)
+    return times === 2 ? [] : serve.act(self, event, rng)
   }
   const withHiddenState = {
     ...probeMission,
