@@ -13,6 +13,7 @@ export function createReadOnlySession(
   lobby: RoomConnection['lobby'],
   studentId: string,
   now: () => number,
+  animationNow = now,
 ): StudentSession {
   const session = createStudentSession({
     code: '',
@@ -20,6 +21,7 @@ export function createReadOnlySession(
     onWelcome: () => undefined,
     missionOf: () => mission,
     now,
+    animationNow,
     link: () => createNullConnection(lobby),
   })
   session.student.handlers.welcome?.({ student: studentId, token: '', nextSeq: 1 })

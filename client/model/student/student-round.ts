@@ -100,6 +100,7 @@ export type RoundMessage = 'step' | 'frozen' | 'crashed' | 'recordings' | 'resul
 /** See `createStudentModel`. */
 interface PageCallbacks {
   now: () => number
+  animationNow: () => number
   onGap: () => void
   onActionOutcome: (outcome: ActionOutcome) => void
 }
@@ -148,13 +149,13 @@ export class StudentRound {
     this.#page = page
   }
 
-  /** Returns the page time, frozen while the node is paused. */
+  /** Returns the time of the board's animations, frozen while the node is paused. */
   displayTimeMs(): number {
-    return this.isPaused.value ? this.#pausedAtMs : this.#page.now()
+    return this.isPaused.value ? this.#pausedAtMs : this.#page.animationNow()
   }
 
   clockMs(): ClockMs {
-    return this.#clock.at(this.displayTimeMs())
+    return this.#clock.at(this.#page.now())
   }
 
   /** Returns how long the node has been paused, in simulated ms, or null if it is running. */
@@ -184,7 +185,7 @@ export class StudentRound {
 
   #setPaused(shouldPause: boolean, forMs = 0): void {
     if (shouldPause === this.isPaused.value) return
-    if (shouldPause) this.#pausedAtMs = this.#page.now()
+    if (shouldPause) this.#pausedAtMs = this.#page.animationNow()
     this.#stopwatch.reset(0)
     this.#stopwatch.sync(forMs, this.#page.now())
     this.isPaused.value = shouldPause
@@ -220,7 +221,7 @@ export class StudentRound {
       }
       case 'sent':
       case 'delivered':
-        return isLive ? this.#packets.add(current, item, this.#page.now()) : undefined
+        return isLive ? this.#packets.add(current, item, this.#page.animationNow()) : undefined
       case 'replied':
         return this.#recordOutcome('replied', item.request, current.mission.view.describeReply(item.reply), item.atMs)
       case 'redirected':

@@ -77,7 +77,8 @@ export interface StudentSession {
 
 /**
  * Dependencies of a session, in a class or solo. `link` connects the given message handlers. `ownName` applies until
- * the server sends another name. `now` overrides the page clock.
+ * the server sends another name. `now` overrides the page clock, and `animationNow` overrides it again for animations
+ * and presses.
  */
 interface SessionOptions {
   code: string
@@ -88,6 +89,7 @@ interface SessionOptions {
   missionOf?: (id: string) => Mission | null
   isSolo?: true
   now?: () => number
+  animationNow?: () => number
 }
 
 /** Creates a session and wires its model and input state to the connection. */
@@ -100,6 +102,7 @@ export function createStudentSession({
   missionOf,
   isSolo,
   now = () => performance.now(),
+  animationNow = now,
 }: SessionOptions): StudentSession {
   const isListed = signal(false)
   const student = createStudentModel(
@@ -115,6 +118,7 @@ export function createStudentSession({
       cards.handleOutcome(outcome)
     },
     missionOf,
+    animationNow,
   )
   const link = connectLink(student.handlers)
   const ruleUses = new Map<string, number>()
@@ -153,7 +157,7 @@ export function createStudentSession({
     const onActivity = (): void => void link.request('play', {})
     return {
       actions,
-      cards: createDecisionCardController({ now: () => performance.now(), actions, onActivity, ruleUses }),
+      cards: createDecisionCardController({ now: animationNow, actions, onActivity, ruleUses }),
       sliders: createSliderController({ actions, isLive, warn, metrics: () => round.recentMetrics.value }),
     }
   }
@@ -241,6 +245,7 @@ export function joinClass(code: string, storedSeat: SavedSeat): StudentSession {
   const session = createStudentSession({
     code,
     now: classTimeMs,
+    animationNow: () => performance.now(),
     ownName: () => seat.name,
     token: () => seat.token,
     link: handlers =>

@@ -29,6 +29,7 @@ export interface StudentModel extends Pick<StudentRound, 'notify' | 'setSpeed'> 
  * Creates the student's model, which is built from server messages. `now` returns page time in ms. `onGap` is called
  * when a step cannot be applied, so that the page can resync. `onWelcome` receives the seat token, and
  * `onActionOutcome` the results of the student's actions. `missionOf` returns null for an unknown mission.
+ * Countdowns follow `now`, and animations `animationNow`.
  */
 export function createStudentModel(
   now: () => number,
@@ -36,8 +37,9 @@ export function createStudentModel(
   onWelcome: (token: string, isListed: boolean) => void,
   onActionOutcome: (outcome: ActionOutcome) => void,
   missionOf: (id: string) => Mission | null = getMissionIfLoaded,
+  animationNow = now,
 ): StudentModel {
-  const callbacks = { now, onGap, onActionOutcome }
+  const callbacks = { now, animationNow, onGap, onActionOutcome }
   const round = signal(new StudentRound(0, '', callbacks))
   const workVersion = signal(0)
   const studentId = signal<string | null>(null)

@@ -39,7 +39,7 @@ export function NodeScreen({ session, lobby, mission, cluster: { cluster, nodes 
   const seat = nodes.indexOf(node)
   const game = useMemo(() => {
     const seated = computed(() => withViewedSeat(session.link.lobby.value ?? lobby, cluster, node))
-    return createReadOnlySession(mission, seated, VIEWED_STUDENT_ID, classTimeMs)
+    return createReadOnlySession(mission, seated, VIEWED_STUDENT_ID, classTimeMs, () => performance.now())
   }, [cluster, seat])
   useEffect(() => {
     const poll = (): void => session.link.inspectNode(cluster, seat)
