@@ -5,6 +5,7 @@
 import { subscribe } from 'node:diagnostics_channel'
 import type { ServerResponse } from 'node:http'
 import type { Socket } from 'node:net'
+import type { Page } from 'playwright-core'
 
 /** An entry of `Server-Timing`, the one header of its own response that a page can read. */
 const MARK = 'held-clock'
@@ -27,3 +28,10 @@ function holdClassClock(mark: string): void {
 
 /** Runs in a browser before the page's own scripts. */
 export const HOLD_CLASS_CLOCK = `(${String(holdClassClock)})('${MARK}');`
+
+/** Advances the held countdowns of a browser's page, for a screen that appears without a message from the server. */
+export const advanceClassClock = (page: Page, ms: number): Promise<void> =>
+  page.evaluate(byMs => {
+    const nowMs = globalThis.classClock!.now() + byMs
+    globalThis.classClock = { now: () => nowMs }
+  }, ms)

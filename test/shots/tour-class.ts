@@ -11,6 +11,7 @@ import { textsIn as privacyTextIn } from '#text/privacy'
 import { textsIn as projectorTextIn } from '#text/projector'
 import { textsIn as replayTextIn } from '#text/replay'
 import { textsIn as voteTextIn } from '#text/vote'
+import { advanceClassClock } from '../helpers/held-pages.ts'
 import { httpRequest } from '../server/harness/played-class.ts'
 import { openFault, showSection } from '../e2e/instructor/round-steps.ts'
 import { hideAdvanced } from '../e2e/instructor/steps.ts'
@@ -27,7 +28,7 @@ import {
 import type { TourContext } from './tour-context.ts'
 import { PAGE_SCREENS, STUDENT_SCREENS, unscrolled } from './layout-problems.ts'
 import type { Screen } from './layout-problems.ts'
-import { SHORT_VIEWPORT } from '../e2e/page-pool.ts'
+import { SHORT_VIEWPORT, WAIT_MS } from '../e2e/page-pool.ts'
 import { showAllMessages } from '../e2e/replay/steps.ts'
 
 /** During a round, the instructor view fits these without scrolling. */
@@ -113,6 +114,11 @@ async function tourRound(tour: ClassTour): Promise<void> {
   await command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: 45_000 })
   await command({ kind: 'fault', cluster: 0, type: 'pause', params: { nodes: ['C'] }, durationMs: 45_000 })
   await clock.advance(1_000)
+  // The page counts a pause from the moment at which it learns of it.
+  for (let waitedMs = 0; waitedMs < WAIT_MS && !(await student.locator('.asleep').isVisible()); waitedMs += 500) {
+    await advanceClassClock(student, 500)
+    await student.waitForTimeout(500)
+  }
   await stop('student', 'asleep', '.asleep', [])
   await stop('instructor', 'running', '.fault-label', [])
   await stopInLight('instructor', 'running')
