@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises'
 import { INSTRUCTOR_PAGES_MAX } from '#shared/classroom/limits.ts'
-import { createTestClass, expectOk } from '../../../server/harness/classroom.ts'
+import { createTestClass, expectOk, retryUntilAdmitted } from '../../../server/harness/classroom.ts'
 import type { Attack } from '../../attack.ts'
 import { RawSocket } from '../../raw-socket.ts'
 import { assertBlocked } from '../../attack.ts'
@@ -40,8 +40,7 @@ export const resyncFlood: Attack = {
     const startMs = performance.now()
     let snapshots = 0
     const instructorViews: RawSocket[] = []
-    for (let n = 0; n < PAGES; n++)
-      instructorViews.push(await join({ role: 'instructor', secret, device: `cockpit${n}` }))
+    for (let n = 0; n < PAGES; n++) instructorViews.push(await join({ role: 'instructor', secret, device: `view${n}` }))
     for (let n = 0; n < RESYNCS; n++) {
       for (const socket of instructorViews) socket.send('resync', {})
       for (const socket of instructorViews) snapshots += socket.count('instructorView')
@@ -51,8 +50,9 @@ export const resyncFlood: Attack = {
     // Each view may get one snapshot when it opens, one for its first request, and one per interval.
     const allowed = PAGES * (2 + (performance.now() - startMs) / SNAPSHOT_INTERVAL_MS)
     assertBlocked(snapshots <= allowed, `${snapshots} snapshots were sent`)
-    await expectOk(instructor.command({ kind: 'end' }))
     for (const socket of sockets) socket.end()
+    // All instructor views share one limit on messages, which the flood has used up for a moment.
+    await retryUntilAdmitted('the round to end', () => expectOk(instructor.command({ kind: 'end' })))
     return `${PAGES * RESYNCS} times; each instructor view is shown everything once in five seconds`
   },
 }
