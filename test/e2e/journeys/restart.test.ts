@@ -35,8 +35,8 @@ describe.skipIf(isMissing('headless'))('a restart of the server', () => {
         token: (await student.first('welcome')).token,
       })
     await page.getByText(playText.waitingForStudents).waitFor({ state: 'detached' })
-    // The server sends the time of a quiet round this often.
-    await clock.advance(10_000)
+    // The server sends the time of a quiet round only every ten seconds.
+    await clock.advance(15_000)
     await expect.poll(timePlayed).not.toBe(before)
   })
 })

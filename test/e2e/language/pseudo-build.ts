@@ -57,7 +57,10 @@ function translateEntry(key: string, entry: unknown): unknown {
 
 /** Copies the sources to `folder`, adds the directory of the pseudo-language, and builds the pages there. */
 export async function buildWithPseudoLanguage(folder: string): Promise<void> {
-  const sources = globSync(['*', '{client,server,shared}/**'], { cwd: REPO_ROOT, ignore: 'shared/i18n/generated' })
+  const sources = globSync(['*', '{client,scripts,server,shared}/**'], {
+    cwd: REPO_ROOT,
+    ignore: 'shared/i18n/generated',
+  })
   for (const file of sources) cpSync(join(REPO_ROOT, file), join(folder, file))
   symlinkSync(join(REPO_ROOT, 'node_modules'), join(folder, 'node_modules'), 'junction')
 
