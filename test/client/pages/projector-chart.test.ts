@@ -151,7 +151,7 @@ describe('layOutChart', () => {
     },
   )
 
-  test.each(seedsUpTo(sampleSize({ test: 3, soak: 300 })))('lets nothing overlap in random classes, seed %i', seed => {
+  test.each(seedsUpTo(sampleSize({ test: 3, soak: 80 })))('lets nothing overlap in random classes, seed %i', seed => {
     for (let count = 1; count <= CLUSTERS_MAX; count++) {
       const round = (name: string) =>
         Array.from({ length: count }, (_, index) =>

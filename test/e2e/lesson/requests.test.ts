@@ -114,7 +114,7 @@ describe.skipIf(isMissing('chromium'))('a student with an empty cache', { timeou
     }
   }
 
-  for (const visit of sampleCases(visits, 2))
+  for (const visit of sampleCases(visits, 2, 4))
     test(`stays within the limits in ${titleOf(visit)}`, async () => {
       const attend = await createStudent(visit)
       await attend(visit, REQUESTS_MAX.firstVisit)

@@ -22,7 +22,7 @@ describe.each(['chromium', 'webkit'] as const)("each script request of a student
       const times = new Map<string, number>()
       // Each visit spoils the first request that no earlier visit has spoiled, until there is none.
       for (;;) {
-        // A server limits how many classes one address opens. The last server outlives this test, and so must its folder.
+        // A server limits how many classes one address opens. The last server and its folder outlive this test.
         await app.served.stop()
         app.served = await startTestServer({ clock, dist, folder: join(app.folder, `${fault}-${times.size}`) })
         const paths: string[] = []

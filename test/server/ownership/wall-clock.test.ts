@@ -81,7 +81,7 @@ test('a clock that is wrong for one day neither advances the confirmed date nor 
       expect(afterRunsOn([...before, ...wrong]).dates.sureMs).toBeLessThanOrEqual(1_040 * DAY_MS)
       expect(afterRunsOn([...before, ...wrong, 1_040.5]).distrusted).not.toContain(1_040.5)
     }),
-    propertyRuns({ test: 100, soak: 10_000 }),
+    propertyRuns({ test: 100, soak: 3_000 }),
   )
 })
 

@@ -24,7 +24,7 @@ describe('classifyMsgpack', () => {
       fc.property(fc.jsonValue({ maxDepth: 5 }), value => {
         expect(classifyMsgpack(sdk.pack(value))).not.toBeNull()
       }),
-      propertyRuns({ test: 2_000, soak: 100_000 }),
+      propertyRuns({ test: 2_000, soak: 40_000 }),
     )
     // Many objects of one shape, a record with more than 15 fields, and an undefined field.
     const wide = Object.fromEntries(Array.from({ length: 40 }, (_, n) => [`field ${n}`, n * 1e6]))

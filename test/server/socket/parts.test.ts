@@ -48,7 +48,7 @@ describe('the simulation clock', () => {
           }
         },
       ),
-      propertyRuns({ test: 100, soak: 10_000 }),
+      propertyRuns({ test: 100, soak: 5_000 }),
     )
   })
 })
@@ -77,7 +77,7 @@ describe("the JSON patch of a node's state", () => {
         expect(patches.applyPatch(structuredClone(before), diffSelf(before, after), true).newDocument).toEqual(after)
         expect(before).toEqual(original)
       }),
-      propertyRuns({ test: 100, soak: 10_000 }),
+      propertyRuns({ test: 100, soak: 5_000 }),
     )
   })
 

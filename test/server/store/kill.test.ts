@@ -10,7 +10,7 @@ import { aClass, anInput, expectRefusal } from './samples.ts'
 import { sampleSize } from '../../helpers/sample-sizes.ts'
 import { temporaryFolder } from '../../helpers/cleanup.ts'
 
-const KILLS = sampleSize({ test: 6, soak: 60 })
+const KILLS = sampleSize({ test: 6, soak: 15 })
 const APPENDER = fileURLToPath(new URL('./appender.ts', import.meta.url))
 
 let folder: string

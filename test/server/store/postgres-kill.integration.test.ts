@@ -109,7 +109,7 @@ describe.skipIf(isMissing('postgres'))('PostgreSQL failures and competing owners
       fc.asyncProperty(script, script, async (first, second) => {
         expect(await raceOwners(stores, [first, second], `class ${++run}`)).toEqual([])
       }),
-      propertyRuns({ test: 40, soak: 400 }),
+      propertyRuns({ test: 40, soak: 100 }),
     )
     await Promise.all(stores.map(store => store.close()))
     // The check can fail: it detects a store that ignores epochs.

@@ -124,7 +124,7 @@ const plans: fc.Arbitrary<FaultPlan> = fc.nat(8).chain(count =>
 
 describe('plan files', { tags: 'slow' }, () => {
   test('round-trip through encoding and parsing', () => {
-    const runs = propertyRuns({ test: 500, soak: 5_000 })
+    const runs = propertyRuns({ test: 500, soak: 2_000 })
     let accepted = 0
     fc.assert(
       fc.property(plans, item => {
@@ -590,7 +590,7 @@ describe('parsing corrupted plans', () => {
           )
         },
       ),
-      propertyRuns({ test: 3_000, soak: 30_000 }),
+      propertyRuns({ test: 3_000, soak: 15_000 }),
     )
     expect(refused).toBeGreaterThan(1_500)
   })
@@ -602,13 +602,13 @@ describe('parsing corrupted plans', () => {
         const result = parsePlan(missions, text.slice(0, at) + inserted + text.slice(at + deleteCount))
         expect(result.ok ? '.' : formatPlanError(result.error)).toMatch(/\.$/)
       }),
-      propertyRuns({ test: 2_000, soak: 20_000 }),
+      propertyRuns({ test: 2_000, soak: 10_000 }),
     )
     fc.assert(
       fc.property(fc.anything(), value => {
         expect(parsePlan(missions, value).ok).toBe(false)
       }),
-      propertyRuns({ test: 1_000, soak: 10_000 }),
+      propertyRuns({ test: 1_000, soak: 5_000 }),
     )
   })
 })

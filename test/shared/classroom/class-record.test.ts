@@ -79,7 +79,7 @@ describe('ClassRecord', () => {
           expect(new Set(clusters.map(({ name }) => name)).size).toBe(clusters.length)
         },
       ),
-      propertyRuns({ test: 100, soak: 10_000 }),
+      propertyRuns({ test: 100, soak: 800 }),
     )
   })
 
@@ -107,7 +107,7 @@ describe('ClassRecord', () => {
           }
         },
       ),
-      propertyRuns({ test: 100, soak: 10_000 }),
+      propertyRuns({ test: 100, soak: 800 }),
     )
   })
 

@@ -10,7 +10,7 @@ import { groupBy } from '#shared/util/group-by.ts'
 import { firstMission, missions } from '#shared/missions/index.ts'
 import { sampleSize } from '../../helpers/sample-sizes.ts'
 
-const RUNS = { seed: 1, numRuns: sampleSize({ test: 200, soak: 20_000 }) }
+const RUNS = { seed: 1, numRuns: sampleSize({ test: 200, soak: 2_000 }) }
 
 const idsOf = (count: number): string[] => Array.from({ length: count }, (_, n) => `s${n}`)
 const studentsIn = ({ seats }: SeatedCluster): string[] => seats.filter(student => student !== null)

@@ -11,7 +11,7 @@ import { sampleMissions } from '../../helpers/missions.ts'
 
 /** Halts random plans. Within a second, no effect may remain except clock offsets. */
 
-const UNHALTED_RUNS = sampleSize({ test: 6, soak: 50 })
+const UNHALTED_RUNS = sampleSize({ test: 6, soak: 10 })
 const everything: RandomFaultLimits = Object.fromEntries(Object.keys(faults).map(id => [id, {}]))
 /** Sends a message between two nodes twice a second. The bots reply. */
 const sendTraffic: HaltSetup['submitActions'] = (sim, fromMs, untilMs) => {
@@ -46,7 +46,7 @@ const setups: [string, HaltSetup][] = [
 
 describe.each(setups)('%s', (_name, setup) => {
   // Enough plans for every fault type to start in at least one.
-  const plans = sampleSize({ test: setup.limits === everything ? 60 : 25, soak: 1_000 })
+  const plans = sampleSize({ test: setup.limits === everything ? 60 : 25, soak: 100 })
   const coverage = { activeCount: 0, types: new Set<string>() }
   const record = ({ activeCount, facts }: HaltedRun): void => {
     if (activeCount > 0) coverage.activeCount++

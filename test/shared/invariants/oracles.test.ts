@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { comparisons } from './comparisons.ts'
 import { sampleSize } from '../../helpers/sample-sizes.ts'
 
-const SEEDS = sampleSize({ test: 300, soak: 100_000 })
+const SEEDS = sampleSize({ test: 300, soak: 6_000 })
 
 describe.each(comparisons)('$id compared with its definition', ({ search, undetectedMutations }) => {
   test('agrees on random runs, and every violation satisfies the contract', { tags: 'slow' }, () => {

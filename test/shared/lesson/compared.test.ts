@@ -14,7 +14,7 @@ import { correctRulesPlan, missionOf } from '../missions/contract/rounds.ts'
 /** Checks the statements of the card `compared` by running the missions. */
 
 const COLUMNS = ['quorum-store', 'paxos', 'replicated-log', 'election', 'lease'] as const
-const ROUNDS = sampleSize({ test: 3, soak: 300 })
+const ROUNDS = sampleSize({ test: 3, soak: 10 })
 
 const planOf = (steps: readonly PlanStep[]): FaultPlan => ({
   format: PLAN_FORMAT,

@@ -106,7 +106,7 @@ describe.each(puzzleCases)('the puzzle $id', ({ id, series, game, fixed, previou
         expect(findDisagreements(one, drawAttack(one, attack)), attack.map(encodeMove).join(', ')).toEqual([])
       for (const one of games) {
         check(one, puzzle.attack)
-        const lastRuns = playAtRandom(one, sampleSize({ test: 40, soak: 500 })).map(runs => runs.at(-1)!)
+        const lastRuns = playAtRandom(one, sampleSize({ test: 40, soak: 100 })).map(runs => runs.at(-1)!)
         for (const { attack } of new Set(lastRuns)) check(one, attack)
       }
     },

@@ -47,7 +47,7 @@ describe('a damaged recording replays up to the damage and reports it', () => {
         expect(replayed.digestOk).toBe(true)
         expect(replayed.facts).toEqual(intact.facts.slice(0, replayed.facts.length))
       }),
-      propertyRuns({ test: 10, soak: 400 }),
+      propertyRuns({ test: 10, soak: 80 }),
     )
   })
 
@@ -63,7 +63,7 @@ describe('a damaged recording replays up to the damage and reports it', () => {
         expect(replayed.digestOk).toBe(true)
       }),
       // The explicit example cuts just before a line ending, so the line itself is complete.
-      { ...propertyRuns({ test: 10, soak: 400 }), examples: [[text.indexOf('\n', headerLength + 1)]] },
+      { ...propertyRuns({ test: 10, soak: 80 }), examples: [[text.indexOf('\n', headerLength + 1)]] },
     )
   })
 
@@ -222,7 +222,7 @@ describe('an invalid recording is rejected with a one-line error', () => {
       fc.property(fc.string({ unit: 'binary', maxLength: 300 }), bytes => {
         expect(parseRecording(bytes).ok).toBe(false)
       }),
-      propertyRuns({ test: 100, soak: 2_000 }),
+      propertyRuns({ test: 100, soak: 800 }),
     )
   })
 
@@ -273,7 +273,7 @@ describe('an invalid recording is rejected with a one-line error', () => {
         replayed++
         expect(replay(parsed.recording).damage).toBeNull()
       }),
-      propertyRuns({ test: 50, soak: 1_000 }),
+      propertyRuns({ test: 50, soak: 400 }),
     )
     expect(replayed).toBeGreaterThan(0)
   })

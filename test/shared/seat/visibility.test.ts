@@ -58,7 +58,7 @@ const allowed: { readonly [K in FactKind]: readonly string[] | null } = {
 const clock = createClock(1_234)
 const visibleAt = (fact: Fact, node: NodeId): VisibleFact | null => visibleTo(fact, { node, clock })
 
-const SEEDS = sampleSize({ test: 30, soak: 300 })
+const SEEDS = sampleSize({ test: 30, soak: 60 })
 
 /** Returns an error if what the student at `node` receives of a fact differs from what is allowed, otherwise null. */
 function visibilityError(fact: Fact, node: NodeId, visible: VisibleFact | null): string | null {

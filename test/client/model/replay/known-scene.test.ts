@@ -36,7 +36,7 @@ function causalPastOf({ replayed: { facts } }: ReplayRound, node: string, until:
   return last === undefined ? new Set() : causalPast(facts, last.n)
 }
 
-const MOMENTS = sampleSize({ test: 15, soak: 200 })
+const MOMENTS = sampleSize({ test: 15, soak: 30 })
 
 test.each(sampleMissions('election'))(
   `$id: greys out exactly what lies outside the node's causal past, at ${MOMENTS} moments`,

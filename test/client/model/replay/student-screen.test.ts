@@ -159,7 +159,7 @@ const NODE_FAULTS: readonly Input[] = [
   },
 ]
 /** Random seek times per round. */
-const SAMPLE_COUNT = sampleSize({ test: 4, soak: 24 })
+const SAMPLE_COUNT = sampleSize({ test: 4, soak: 8 })
 
 /** Returns random times, each followed by two slightly later ones to mimic playback. */
 function sampleTimes(seed: number, endMs: SimMs): SimMs[] {

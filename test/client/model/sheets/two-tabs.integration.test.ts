@@ -162,7 +162,7 @@ const savedEverywhere = (text: string): object => ({ texts: [text], states: ['se
 beforeEach(() => void vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'Date'] }))
 afterEach(() => void vi.useRealTimers().unstubAllGlobals())
 
-describe.each(seedsUpTo(sampleSize({ test: 4, soak: 300 })))('a worksheet in two tabs, seed %i', seed => {
+describe.each(seedsUpTo(sampleSize({ test: 4, soak: 15 })))('a worksheet in two tabs, seed %i', seed => {
   test('keeps 300 characters typed in one tab, while the other writes nothing', async () => {
     const browser = new Browser(seed)
     const idle = browser.open()

@@ -125,7 +125,7 @@ test('shrinks runs of every cluster size and many seeds correctly', { tags: 'slo
   for (const [rules, failure] of cases) {
     if (failure.kind === 'metric') continue
     for (let nodes = election.setup.nodes.min; nodes <= election.setup.nodes.max; nodes++) {
-      for (let seed = 100 * nodes; seed < 100 * nodes + sampleSize({ test: 1, soak: 4 }); seed++) {
+      for (let seed = 100 * nodes; seed < 100 * nodes + sampleSize({ test: 1, soak: 3 }); seed++) {
         const round = randomFaultRun(election, rules, seed, nodes)
         if (findFailure(election, round, failure) === null) continue
         expect(

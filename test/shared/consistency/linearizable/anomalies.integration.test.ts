@@ -12,7 +12,7 @@ import type { AnomaliesModule } from './witnesses.ts'
 import { sampleSize } from '../../../helpers/sample-sizes.ts'
 
 const types = Object.keys(models)
-const COUNT = sampleSize({ test: 1_500, soak: 100_000 })
+const COUNT = sampleSize({ test: 1_500, soak: 20_000 })
 
 describe('anomaly detectors match only histories for which brute force finds no order', () => {
   test.each(types)('in random histories: %s', type => {

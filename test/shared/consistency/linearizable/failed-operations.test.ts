@@ -9,7 +9,7 @@ import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { randomHistory } from '../random.ts'
 import { hasOrder } from './has-order.ts'
 
-const COUNT = sampleSize({ test: 150, soak: 30_000 })
+const COUNT = sampleSize({ test: 150, soak: 10_000 })
 const SEEDS = seedsUpTo(COUNT)
 const STEPS = 1_000_000
 

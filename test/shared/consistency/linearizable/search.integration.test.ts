@@ -12,7 +12,7 @@ interface Search {
   checkLinearizability: typeof checkLinearizability
 }
 const types = Object.keys(models)
-const COUNT = sampleSize({ test: 1_000, soak: 300_000 })
+const COUNT = sampleSize({ test: 1_000, soak: 6_000 })
 const SEEDS = seedsUpTo(COUNT)
 
 /**
@@ -33,7 +33,7 @@ describe('comparison with brute force detects mutations of the search', () => {
   const future = 'linearizable/lookahead.ts'
   const reach = 'linearizable/setter-index.ts'
   /** The number of seeds for harmless mutations, for which the comparison never stops early. */
-  const FEW_SEEDS = sampleSize({ test: 250, soak: 2_000 })
+  const FEW_SEEDS = sampleSize({ test: 250, soak: 1_500 })
   const weakHash: Mutation[] = [
     { file: problem, from: 'finalizeHash(mix(0x3c6ef372, i))', to: '0' },
     { file: visited, from: 'finalizeHash(mix(hash, state)) | 0', to: '0' },

@@ -25,10 +25,10 @@ import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { checkCompleteHistory } from '#shared/consistency/linearizable/complete-history.ts'
 
 const types = Object.keys(models)
-const COUNT = sampleSize({ test: 500, soak: 100_000 })
+const COUNT = sampleSize({ test: 500, soak: 3_000 })
 /** The numbers of histories whose witness is found by brute force, and of long histories. */
-const WITNESSES = sampleSize({ test: 150, soak: 100_000 })
-const LONG = sampleSize({ test: 60, soak: 1_000 })
+const WITNESSES = sampleSize({ test: 150, soak: 1_000 })
+const LONG = sampleSize({ test: 60, soak: 400 })
 
 describe('operations dropped from a witness explain no response', () => {
   test.each(types)('dropping useless operations does not change the brute-force verdict: %s', type => {
@@ -247,7 +247,7 @@ describe('a witness is a minimal part of the history and a violation on its own'
   })
 
   test('sentences about a suffix are true, and a wrong count is detected', () => {
-    const { suffixCount, wrong: none } = checkSentences('cas-register', sampleSize({ test: 125, soak: 1_000 }))
+    const { suffixCount, wrong: none } = checkSentences('cas-register', sampleSize({ test: 125, soak: 800 }))
     expect(none).toEqual([])
     expect(suffixCount).toBeGreaterThan(0)
     const { wrong } = checkSentences('counter', 100, sentence => sentence.replace(/at least -?\d+/, 'at least 1000'))

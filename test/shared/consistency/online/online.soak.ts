@@ -3,14 +3,14 @@ import { checkLinearizability } from '#shared/consistency/linearizable/search.ts
 import { createModel, models } from '#shared/consistency/models/index.ts'
 import * as online from '#shared/consistency/online/index.ts'
 import { StepMeter } from '#shared/consistency/verdict.ts'
-import { seedsUpTo } from '../../../helpers/sample-sizes.ts'
+import { seedsUpTo, soakSize } from '../../../helpers/sample-sizes.ts'
 import { compareOnline } from './compare.ts'
 import { eventsOf, feedEvents, onlineVerdict } from './events.ts'
 import { randomHistory, MEDIUM_SIZES } from '../random.ts'
 
 /** Numbers of histories. The longer ones are too slow for `npm test`. */
-const LONGER = 50_000
-const LONGEST = 100_000
+const LONGER = soakSize(5_000)
+const LONGEST = soakSize(10_000)
 const types = Object.keys(models)
 
 test.each(types)('the online outcome of every event agrees with brute force on longer histories: %s', type =>

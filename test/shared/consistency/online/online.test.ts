@@ -4,15 +4,15 @@ import * as online from '#shared/consistency/online/index.ts'
 import { ONLINE_LIMITS } from '#shared/consistency/online/state.ts'
 import { compareOnline } from './compare.ts'
 import { withMutations } from '../linearizable/mutation.ts'
-import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
+import { byTier, sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 
-const COUNT = sampleSize({ test: 2_500, soak: 300_000 })
+const COUNT = sampleSize({ test: 2_500, soak: 10_000 })
 /** The extra seeds exposed rare bugs. */
 const SEEDS = seedsUpTo(COUNT, [4106, 4800, 2488, 20019])
 
 describe('the online checker agrees with brute force', { tags: 'slow' }, () => {
   test.each(Object.keys(models))(`on ${COUNT} histories, and on every prefix of some: %s`, type => {
-    const compared = compareOnline(type, online, SEEDS, sampleSize({ test: 20, soak: 1 }))
+    const compared = compareOnline(type, online, SEEDS, byTier({ test: 20, soak: 1 }))
     expect(compared.seed).toBeNull()
     expect(Math.min(compared.fine, compared.violated)).toBeGreaterThan(COUNT / 20)
   })

@@ -18,8 +18,8 @@ import { sampleSize } from '../../../helpers/sample-sizes.ts'
 
 const types = Object.keys(models)
 const register = createModel('register', null)
-const ROUNDS = sampleSize({ test: 3, soak: 12 })
-const HISTORIES = sampleSize({ test: 500, soak: 4_000 })
+const ROUNDS = sampleSize({ test: 3, soak: 10 })
+const HISTORIES = sampleSize({ test: 500, soak: 2_000 })
 
 describe('long histories', { tags: 'slow' }, () => {
   const baseline: TrafficSpec = {

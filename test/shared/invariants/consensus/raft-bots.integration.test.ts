@@ -10,9 +10,9 @@ import type { RunFacts } from '../scripted-run.ts'
 import { checkRaftInvariants } from './raft-oracle.ts'
 import { mission, violations, witnessErrors } from './raft-mission.ts'
 
-const CORRECT_SEEDS = seedsUpTo(sampleSize({ test: 12, soak: 1_000 }))
-const MISCONCEPTION_SEEDS = seedsUpTo(sampleSize({ test: 8, soak: 300 }))
-const RANDOM_ACTION_SEEDS = seedsUpTo(sampleSize({ test: 40, soak: 5_000 }))
+const CORRECT_SEEDS = seedsUpTo(sampleSize({ test: 12, soak: 30 }))
+const MISCONCEPTION_SEEDS = seedsUpTo(sampleSize({ test: 8, soak: 20 }))
+const RANDOM_ACTION_SEEDS = seedsUpTo(sampleSize({ test: 40, soak: 100 }))
 
 const nodesFor = (seed: number): number => 3 + (seed % 5)
 

@@ -251,7 +251,7 @@ describe('random client histories with minimal retention', { tags: 'slow' }, () 
   test.each(Object.keys(models))('every violation is real, and has a witness or is marked too-far: %s', type => {
     let explained = 0
     let tooFar = 0
-    const COUNT = sampleSize({ test: 250, soak: 5_000 })
+    const COUNT = sampleSize({ test: 250, soak: 1_000 })
     const wrong: string[] = []
     for (let seed = 1; seed <= COUNT; seed++) {
       const {

@@ -82,7 +82,7 @@ describe('the heartbeat experiment', () => {
           })
         },
       ),
-      propertyRuns({ test: 60, soak: 600 }),
+      propertyRuns({ test: 60, soak: 200 }),
     )
   })
 

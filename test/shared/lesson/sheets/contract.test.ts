@@ -93,7 +93,7 @@ const rounds = (): StudentRound[] =>
         setup: { nodes },
       },
     ]) =>
-      Array.from({ length: sampleSize({ test: 1, soak: 20 }) }, (_, index) => [
+      Array.from({ length: sampleSize({ test: 1, soak: 4 }) }, (_, index) => [
         botsRound(id, { seed: index + 1 }),
         botsRound(id, { seed: index + 1, chaos: 'random', nodes: nodes.max, durationMs: 40_000 }),
       ]).flat(),

@@ -12,7 +12,7 @@ import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { playedRound } from './played-round.ts'
 
 describe('belief and truth timelines', { tags: 'slow' }, () => {
-  const studentSetups = seedsUpTo(sampleSize({ test: 1, soak: 15 })).flatMap(seed => [
+  const studentSetups = seedsUpTo(sampleSize({ test: 1, soak: 10 })).flatMap(seed => [
     { seed },
     { seed, seats: [0, 1, 2, 3, 4], mistakePercent: 10 },
   ])

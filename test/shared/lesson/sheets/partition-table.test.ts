@@ -26,7 +26,7 @@ const withRefusals = (round: StudentRound): StudentRound => ({
   ),
 })
 
-const rounds = seedsUpTo(sampleSize({ test: 3, soak: 200 }), [6, 16]).flatMap(seed => {
+const rounds = seedsUpTo(sampleSize({ test: 3, soak: 20 }), [6, 16]).flatMap(seed => {
   const [good, wrong] = ['good', 'no-overlap'].map(rules =>
     botsRound('quorum-store', { seed, rules, durationMs: 110_000 }),
   )

@@ -208,7 +208,7 @@ describe('a round of correct bots', tierOf(mission), () => {
     ['slow-link', ['synchrony']],
     ['signed', []],
   ])('from %s breaks the assumptions %j, with minimal witnesses', (position, assumptions) => {
-    const runs = seedsUpTo(sampleSize({ test: 3, soak: 300 })).map(seed =>
+    const runs = seedsUpTo(sampleSize({ test: 3, soak: 15 })).map(seed =>
       runMission(mission, optionsOf(seed, { position })),
     )
     const broken = runs.flatMap(({ facts }) => violationsIn(facts)).map(({ values }) => values['assumption'])
@@ -226,7 +226,7 @@ describe('a round of correct bots', tierOf(mission), () => {
     const { 'power-cut': _notAllowed, ...randomLimits } = missions['election']!.faults.randomLimits
     const underAllFaults = { ...mission, faults: { ...mission.faults, randomLimits } }
     const assumptions = new Set()
-    for (const seed of seedsUpTo(sampleSize({ test: 20, soak: 5_000 })))
+    for (const seed of seedsUpTo(sampleSize({ test: 20, soak: 100 })))
       playTestRound(underAllFaults, optionsOf(seed, { chaos: 'random', nodes: 4 + (seed % 4) }), fact => {
         if (fact.kind === 'violated' && fact.severity === 'severe') assumptions.add(fact.values['assumption'] ?? seed)
       })

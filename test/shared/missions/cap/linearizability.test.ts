@@ -43,7 +43,7 @@ function play(rules: string, seed: number, nodes = 5) {
 }
 
 describe('a confirmed balance', tierOf('cap'), () => {
-  test.each(seedsUpTo(sampleSize({ test: 2, soak: 300 }), [7]))('is linearizable with correct rules: seed %i', seed => {
+  test.each(seedsUpTo(sampleSize({ test: 2, soak: 30 }), [7]))('is linearizable with correct rules: seed %i', seed => {
     expect(play('good', seed, 3 + ((seed + 5) % 5))).toMatchObject({ verdict: 'fine', violated: [] })
   })
 

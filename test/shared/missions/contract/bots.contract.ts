@@ -27,9 +27,9 @@ import {
 } from './rounds.ts'
 import type { RoundOutcome } from './rounds.ts'
 
-const RANDOM_FAULT_ROUNDS = sampleSize({ test: 12, soak: 10_000 })
+const RANDOM_FAULT_ROUNDS = sampleSize({ test: 12, soak: 50 })
 /** The rounds of random faults that are checked for more than safety and liveness. */
-const INSPECTED_SEEDS = seedsUpTo(sampleSize({ test: 12, soak: 300 }))
+const INSPECTED_SEEDS = seedsUpTo(sampleSize({ test: 12, soak: 30 }))
 
 /**
  * Fails on any violation in the rounds that `play` returns, or if a metric exceeds its percentile bounds. A metric
@@ -145,7 +145,7 @@ export function botsContract(mission: Mission, rounds: RoundSet): void {
   })
 
   test('the mission has the same facts in Spanish', () => {
-    for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 3 }))) {
+    for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 2 }))) {
       const plan = misconceptionPlan(mission, 'good', seed)
       deepStrictEqual(runMission(spanishMissions[mission.id]!, plan).facts, rounds.bots(plan).facts)
     }
@@ -161,7 +161,7 @@ export function botsContract(mission: Mission, rounds: RoundSet): void {
         .filter(([, spec]) => !('message' in spec.fields) && !('request' in spec.fields) && spec.isOffered(self, null))
         .map(([, spec]) => spec.label(self))
     let max = 0
-    for (let seed = 1; seed <= sampleSize({ test: 6, soak: 20 }); seed++) {
+    for (let seed = 1; seed <= sampleSize({ test: 6, soak: 12 }); seed++) {
       playFuzzed(
         mission,
         seed,

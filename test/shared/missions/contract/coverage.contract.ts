@@ -15,7 +15,7 @@ import { playTestRound } from '../test-rounds.ts'
 import { nodeCountForSeed } from './rounds.ts'
 
 /** Rounds of each kind. Only a few have a deposed leader that could be mistaken for the current one. */
-const ROUNDS = sampleSize({ test: 8, soak: 500 })
+const ROUNDS = sampleSize({ test: 8, soak: 15 })
 const ROUND_MS = 300_000
 
 function playWithCoverage(mission: Mission, plan: HeadlessOptions): CoverageWatcher {

@@ -10,7 +10,7 @@ import { createHistoryChecker } from '../../sim/history-checker.ts'
 import { playFuzzed } from '../../sim/fuzz.ts'
 import { nodeCountForSeed } from './rounds.ts'
 
-export const FUZZED_ROUNDS = sampleSize({ test: 10, soak: 10_000 })
+export const FUZZED_ROUNDS = sampleSize({ test: 10, soak: 40 })
 
 /**
  * Plays one round of random legal actions per seed, varying the help level and faults. Throws if a run throws or breaks

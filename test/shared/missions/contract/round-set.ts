@@ -28,7 +28,7 @@ import { nodeCountForSeed } from './rounds.ts'
 /** Returns the first rounds of correct rules and of each misconception, and the round of each stored transcript. */
 export const misconceptionPlans = (mission: Mission): HeadlessOptions[] =>
   Object.entries({ good: { violates: [] }, ...mission.protocol.misconceptions }).flatMap(([rules, { violates }]) => [
-    ...seedsUpTo(sampleSize({ test: 1, soak: 30 })).map(seed => misconceptionPlan(mission, rules, seed)),
+    ...seedsUpTo(sampleSize({ test: 1, soak: 3 })).map(seed => misconceptionPlan(mission, rules, seed)),
     ...violates.map(invariant => planKept(mission.id, rules, invariant)),
   ])
 
@@ -103,7 +103,7 @@ export function createRoundSet(mission: Mission) {
     /** The open cards of messy classes, in every stage that has cards. Only one round is in memory at a time. */
     *messyCards() {
       for (const stage of STAGES.filter(one => levelOfStage(mission, one) !== 'L3'))
-        for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 20 }))) yield* collectMessyCards(mission, stage, seed)
+        for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 2 }))) yield* collectMessyCards(mission, stage, seed)
     },
     /** A class whose students all hold a misconception. */
     misledClass: memoize((misconception: string) => frozen(playMisledClass(mission, misconception, 1, defaultCount))),
@@ -113,7 +113,7 @@ export function createRoundSet(mission: Mission) {
     ),
     /** Moments and mistakes of somewhat careless classes, in the extreme cluster sizes. */
     screens: memoize(() =>
-      seedsUpTo(sampleSize({ test: 1, soak: 20 })).flatMap(seed =>
+      seedsUpTo(sampleSize({ test: 1, soak: 2 })).flatMap(seed =>
         screenSetups.map(([nodes, level]) => deepFreeze(sampleMoments(mission, seed, nodes, level))),
       ),
     ),

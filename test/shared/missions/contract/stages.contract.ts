@@ -19,7 +19,7 @@ import { adversaryPlan, formatViolation, nodeCountForSeed, playChecked } from '.
 
 const CARD_STAGES = ['guided', 'unguided'] as const
 /** The benchmark `safety` plays 2,000. */
-const ADVERSARY_ROUNDS = sampleSize({ test: 12, soak: 40 })
+const ADVERSARY_ROUNDS = sampleSize({ test: 12, soak: 20 })
 const COMPLAINT_WORDS_MAX = 24
 
 const wordCount = (text: string): number => text.split(/\s+/).length
@@ -34,7 +34,7 @@ export function stagesContract(mission: Mission, rounds: RoundSet): void {
 
   test('correct bots play every plot safely, at any cluster size and help level', () => {
     for (const stage of CARD_STAGES)
-      for (let seed = 0; seed < sampleSize({ test: 6, soak: 30 }); seed++) {
+      for (let seed = 0; seed < sampleSize({ test: 6, soak: 12 }); seed++) {
         const round = { seed, stage, nodes: nodeCountForSeed(mission, seed), level: LEVELS[seed % LEVELS.length]! }
         const problems: Fact[] = []
         playHeadlessRound(

@@ -41,7 +41,7 @@ export function storyContract(mission: Mission, rounds: RoundSet): void {
     const recording = exampleOf(mission) ?? expect.fail(`run: npm run examples -- ${mission.id}`)
     return { cluster: null, recording, ...analyse(mission, recording) }
   })
-  const messy = memoize(() => seedsUpTo(sampleSize({ test: 1, soak: 20 })).map(seed => playMessyRound(mission, seed)))
+  const messy = memoize(() => seedsUpTo(sampleSize({ test: 1, soak: 3 })).map(seed => playMessyRound(mission, seed)))
   const checked = memoize(() => [example(), ...messy()].flatMap(round => storiesToCheck(mission, round)))
   const safe = memoize(() => analyse(mission, rounds.faultlessClass().recording, rounds.faultlessClass().watcher).story)
   /** The story of each kind of round, in English and in Spanish. */

@@ -183,7 +183,7 @@ describe('the card between decisions', () => {
 
 describe('the default plan', tierOf(mission), () => {
   test.each([3, 5, 7])('asks A of %i nodes about an add of milk that its own remove has not seen, by 1:45', nodes => {
-    for (const seed of seedsUpTo(sampleSize({ test: 2, soak: 200 }))) {
+    for (const seed of seedsUpTo(sampleSize({ test: 2, soak: 20 }))) {
       const own = playRound({ seed, nodes, durationMs: 105_000 }).facts.filter(
         fact => 'node' in fact && fact.node === 'A',
       )

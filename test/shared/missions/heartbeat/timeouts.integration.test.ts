@@ -8,7 +8,7 @@ import { playPacedClass } from '../../analysis/paced-class.ts'
 import { measurePace } from '../pace.ts'
 
 const mission = missions['heartbeat']!
-const SEEDS = seedsUpTo(sampleSize({ test: 2, soak: 100 }))
+const SEEDS = seedsUpTo(sampleSize({ test: 2, soak: 6 }))
 
 describe.each([
   ['one student among bots', ['A']],

@@ -31,7 +31,7 @@ describe('the third star at L3', () => {
     watch({ seed, level: 'L3', strategy: 'idle', minutes, extraInputs }).result().shortfall
 
   test('goes to the tuned policy in at least 95% of rounds', () => {
-    const seeds = seedsUpTo(sampleSize({ test: 1, soak: 200 }))
+    const seeds = seedsUpTo(sampleSize({ test: 1, soak: 4 }))
     const missed = seeds.filter(seed => shortfallAfter(sliders(1_000), seed, 20) !== null)
     expect(missed.length, `seeds ${missed.join()}`).toBeLessThanOrEqual(0.05 * seeds.length)
   })

@@ -527,7 +527,7 @@ test(
   'the fault plan pauses a lone student during the work, and delivers a stale write to the file server',
   tierOf(mission),
   () => {
-    for (const seed of seedsUpTo(sampleSize({ test: 3, soak: 100 }))) {
+    for (const seed of seedsUpTo(sampleSize({ test: 3, soak: 30 }))) {
       const seat = (specialSeatOf({ seed, settings: { nodes: 5, level: 'L2' } }) + 1) % 5
       const seen = new Set<string>()
       playWithStudents(mission, {

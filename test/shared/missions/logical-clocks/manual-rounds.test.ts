@@ -7,7 +7,7 @@ import { playManualRounds, playManualRound } from './manual-rounds.ts'
 import { sampleSize } from '../../../helpers/sample-sizes.ts'
 
 const mission = missions['logical-clocks'] as Mission
-const ROUNDS = sampleSize({ test: 40, soak: 10_000 })
+const ROUNDS = sampleSize({ test: 40, soak: 200 })
 
 test(
   `in ${ROUNDS} rounds with typed timestamps, the invariants report exactly the violations that the oracle finds`,

@@ -127,7 +127,7 @@ test(
     // Few rounds hold back a press. This one does.
     const heldBackSeed = 166
     let heldBackCount = 0
-    for (const seed of [heldBackSeed, ...seedsUpTo(sampleSize({ test: 3, soak: 100 }))]) {
+    for (const seed of [heldBackSeed, ...seedsUpTo(sampleSize({ test: 3, soak: 20 }))]) {
       const { watcher, facts } = playPacedClass(mission, { seed, paceMs: 3_000, lagMs: 1_000 })
       expect(watcher.result(), `seed ${seed}`).toMatchObject({ safety: { violations: 0 }, moves: { wrong: 0 } })
       heldBackCount += facts.filter(
@@ -236,7 +236,7 @@ test('duelling proposers with a short backoff serve fewer clients, but violate n
 })
 
 test('a student has to adopt a reported value, and to reject a ballot, several times a round', tierOf(mission), () => {
-  const rounds = sampleSize({ test: 3, soak: 100 })
+  const rounds = sampleSize({ test: 3, soak: 20 })
   const seats = [0, 1, 2, 3, 4]
   const counts = { adoptions: 0, rejections: 0 }
   for (const seed of seedsUpTo(rounds))

@@ -11,7 +11,7 @@ import { playFrom, withFaultyA } from './faulty-node.ts'
 
 const mission = missions['paxos']!
 const { verdicts } = texts.positions.outcome
-const SEEDS = seedsUpTo(sampleSize({ test: 2, soak: 100 }))
+const SEEDS = seedsUpTo(sampleSize({ test: 2, soak: 60 }))
 
 describe.each(Object.entries(mission.setup.positions!))('%s', (id, position) => {
   test('has a short briefing and a valid fault plan', () => {

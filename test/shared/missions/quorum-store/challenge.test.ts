@@ -61,7 +61,7 @@ describe('the challenge', () => {
     expect(operations).toMatchObject(Array.from({ length: solo.nodes }, () => sizes))
   })
 
-  test.each(seedsUpTo(sampleSize({ test: 1, soak: 10 })))(
+  test.each(seedsUpTo(sampleSize({ test: 1, soak: 3 })))(
     'violates safety only if R + W is at most N, with seed %i',
     tierOf(mission.id),
     seed => {

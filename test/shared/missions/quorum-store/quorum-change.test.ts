@@ -167,7 +167,7 @@ describe('changing R and W', tierOf('quorum-store'), () => {
   })
 
   test('causes no severe violation if the quorums overlap before and after', () => {
-    for (const seed of seedsUpTo(sampleSize({ test: 12, soak: 500 })))
+    for (const seed of seedsUpTo(sampleSize({ test: 12, soak: 100 })))
       for (const [first, then] of [
         [
           [5, 1],

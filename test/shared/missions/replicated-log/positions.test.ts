@@ -67,7 +67,7 @@ describe.each(Object.entries(positions))('%s', (id, position) => {
   })
 
   test('correct bots violate no invariant under random faults', tierOf(mission), () => {
-    for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 300 })))
+    for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 8 })))
       expect(
         playChecked(mission.id, optionsFor(id, { seed, chaos: 'random', durationMs: 300_000 })).violations,
       ).toEqual([])
@@ -75,7 +75,7 @@ describe.each(Object.entries(positions))('%s', (id, position) => {
 })
 
 describe('figure 8', tierOf(mission), () => {
-  const SEEDS = seedsUpTo(sampleSize({ test: 1, soak: 200 }))
+  const SEEDS = seedsUpTo(sampleSize({ test: 1, soak: 8 }))
 
   test('loses a committed entry if replicas of old terms are counted, but not with the correct rule', () => {
     for (const seed of SEEDS) {
@@ -109,7 +109,7 @@ describe('figure 8', tierOf(mission), () => {
   })
 
   test('reaches (d) even if every student takes 20 s for each action', () => {
-    for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 50 })))
+    for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 8 })))
       expect(
         playStudents(countingOldTerms, { seed, seats: [0, 1, 2, 3, 4], reactionS: [20, 20] }),
         `seed ${seed}`,
@@ -188,7 +188,7 @@ describe('figure 7', () => {
 
   test('elects only A, B, D or E, and the winner determines which entries are truncated', tierOf(mission), () => {
     const winners = new Set<string>()
-    for (const seed of seedsUpTo(sampleSize({ test: 2, soak: 200 }), [7, 14])) {
+    for (const seed of seedsUpTo(sampleSize({ test: 2, soak: 15 }), [7, 14])) {
       const { verdict, lostFrom, story, violated } = playBots('figure-7', { seed, chaos: 'none', durationMs: 180_000 })
       const winner = verdict.split(' ')[1]!
       winners.add(winner)

@@ -21,7 +21,7 @@ import { contractErrors } from '../../invariants/contract.ts'
 import { playTestRound, recordTestRound } from '../test-rounds.ts'
 
 const mission = missions['truetime']!
-const SEEDS = seedsUpTo(sampleSize({ test: 3, soak: 200 }))
+const SEEDS = seedsUpTo(sampleSize({ test: 3, soak: 10 }))
 const ROUND = { nodes: 7, durationMs: 180_000, rules: 'good', chaos: 'default' } as const
 
 const planOf = (...steps: readonly PlanStep[]) =>

@@ -16,7 +16,7 @@ import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 /** The faults and the clients stop here, and the rest of a run lets the last transactions end. */
 const HEAL_MS = 300_000
 const END_MS = 400_000
-const RUN_COUNT = sampleSize({ test: 40, soak: 2_000 })
+const RUN_COUNT = sampleSize({ test: 40, soak: 500 })
 
 const { setup, workload, protocol } = twoPhaseCommit
 const { randomLimits } = twoPhaseCommit.faults

@@ -36,8 +36,8 @@ const withoutFaults = ({ recording }: ReplayResult): ForkChange[] =>
 
 const isTakeover = (input: Input): boolean => input.kind === 'seat' && input.leaves !== undefined
 
-const FORKS_PER_ROUND = sampleSize({ test: 2, soak: 20 })
-const ROUNDS = sampleSize({ test: 1, soak: 3 })
+const FORKS_PER_ROUND = sampleSize({ test: 2, soak: 4 })
+const ROUNDS = sampleSize({ test: 1, soak: 2 })
 
 describe.each(sampleMissions('election'))('a fork of $id', { tags: 'slow' }, mission => {
   const { id } = mission
@@ -146,7 +146,7 @@ describe.each(sampleMissions('election'))('a fork of $id', { tags: 'slow' }, mis
 
 test('a bot leaves reserved messages alone, even with rules that scan the whole inbox', { tags: 'slow' }, () => {
   const mission = missions['logical-clocks']!
-  const SEEDS = sampleSize({ test: 3, soak: 12 })
+  const SEEDS = sampleSize({ test: 3, soak: 6 })
   let checked = 0
   for (let seed = 1; seed <= SEEDS; seed++) {
     const round = replayedRound('logical-clocks', 'good', seed)

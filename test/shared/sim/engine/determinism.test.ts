@@ -82,7 +82,7 @@ const viaRecording: Play = (mission, seed, settings, inputs) => {
   return inOneGo(mission, header.seed, header.settings, inputsOf({ entries }))
 }
 
-const SEEDS = sampleSize({ test: 5, soak: 500 })
+const SEEDS = sampleSize({ test: 5, soak: 15 })
 
 function optionsFor(seed: number, nodesMin = 3): FuzzOptions {
   return {

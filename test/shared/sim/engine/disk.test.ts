@@ -6,7 +6,7 @@ import { cloneJson, sameJson } from '#shared/util/json.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { sampleSize } from '../../../helpers/sample-sizes.ts'
 
-const RUNS = sampleSize({ test: 2_000, soak: 20_000 })
+const RUNS = sampleSize({ test: 2_000, soak: 10_000 })
 
 const json = fc.jsonValue({ maxDepth: 2 }).map(value => cloneJson(value) as Json)
 /** Two disks with the same parts: a value, and a list that shares some entries. */

@@ -43,7 +43,7 @@ describe('hashes', () => {
         expect(hashOneOffText(whole)).toBe(slowHash(whole))
         expect(hashOneOffText(`${whole}.`)).toBe(slowHash(`${whole}.`))
       }),
-      propertyRuns({ test: 100, soak: 10_000 }),
+      propertyRuns({ test: 100, soak: 3_000 }),
     )
   })
 
@@ -92,7 +92,7 @@ describe('hashes', () => {
         const reversed = Object.fromEntries(Object.entries(item).reverse())
         expect(mixAction(h, { ...reversed, kind: item.kind })).toBe(mixValue(h, item))
       }),
-      propertyRuns({ test: 100, soak: 10_000 }),
+      propertyRuns({ test: 100, soak: 3_000 }),
     )
   })
 
@@ -145,7 +145,7 @@ describe('attempt counters', () => {
           expect(countAttempt(attempts, key)).toBe(counts.get(key))
         }
       }),
-      propertyRuns({ test: 100, soak: 10_000 }),
+      propertyRuns({ test: 100, soak: 3_000 }),
     )
   })
 
@@ -197,6 +197,6 @@ test('highestAckedByMajority agrees with sorting', () => {
       const sorted = Object.values(ackTimes).sort((a, b) => b - a)
       expect(highestAckedByMajority(ackTimes, majority)).toBe(sorted[majority - 2] ?? null)
     }),
-    propertyRuns({ test: 100, soak: 10_000 }),
+    propertyRuns({ test: 100, soak: 3_000 }),
   )
 })

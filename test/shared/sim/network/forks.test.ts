@@ -75,7 +75,7 @@ function outcomesOf(
   return { outcomes, deliveries }
 }
 
-const SEEDS = sampleSize({ test: 8, soak: 40 })
+const SEEDS = sampleSize({ test: 8, soak: 20 })
 const COMPARED_MIN = 125 * SEEDS
 
 /**

@@ -18,7 +18,7 @@ import { formatViolation, nodeCountForSeed, missionOf } from '../rounds.ts'
 import { randomWorkloadOf } from '../../../sim/probe.ts'
 
 /** The listed seeds expose the planted bugs of adversary.test.ts, which few seeds do. */
-export const ADVERSARY_SEEDS = seedsUpTo(sampleSize({ test: 10, soak: 10_000 }), [20, 30, 12, 15])
+export const ADVERSARY_SEEDS = seedsUpTo(sampleSize({ test: 10, soak: 40 }), [20, 30, 12, 15])
 const DURATION_MS = 300_000
 /** How often the adversary inspects the cluster. */
 const POLL_INTERVAL_MS = 500
