@@ -18,7 +18,7 @@ import { listOptionalChallenges, pathOf } from '#client/model/course/items.ts'
 import { courseItems } from '#client/model/course/outline.ts'
 import { texts as homeworkTexts } from '#text/homework'
 import { isMissing } from '../../helpers/needs.ts'
-import { SOAK_SEED } from '../../helpers/sample-sizes.ts'
+import { SOAK_SEED, soakCases } from '../../helpers/sample-sizes.ts'
 import { openClassAt } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
@@ -173,7 +173,7 @@ describe.skipIf(isMissing('headless'))('a random user meets no error and no dead
     }
   })
 
-  describe.each(Object.values(missions))('alone in $id', mission => {
+  describe.each(soakCases(Object.values(missions), 4))('alone in $id', mission => {
     const visitRound = async (query: string, count = 0): Promise<Activity> =>
       endingAt(
         await visitAsStudent(`/solo?mission=${mission.id}&${query}&seed=${drawSeed(`round ${count}`)}`),

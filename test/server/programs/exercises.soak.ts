@@ -5,12 +5,12 @@ import { execa } from 'execa'
 import { describe, expect, test } from 'vitest'
 import type { RunOutput } from '#server/programs/command.ts'
 import { exercises } from '#shared/lesson/exercises.ts'
-import { SOAK_SEED } from '../../helpers/sample-sizes.ts'
+import { SOAK_SEED, soakCases } from '../../helpers/sample-sizes.ts'
 import { BUILT_PROGRAM, programEnvironment } from '../../helpers/built-program.ts'
 import { REPO_ROOT } from '../../helpers/repo-root.ts'
 import { solutionOf } from './programs.ts'
 
-describe.each(exercises)('the exercise $workload', ({ workload, runs }) => {
+describe.each(soakCases(exercises, 2))('the exercise $workload', ({ workload, runs }) => {
   async function runTenSeeds(hasBug: boolean): Promise<RunOutput['runs']> {
     const options = `${runs.at(-1)} --seeds 10 --seed ${SOAK_SEED} --json`.trim().split(' ')
     const out = join(REPO_ROOT, '.cache', 'programs', hasBug ? 'faulty' : 'correct')
