@@ -105,7 +105,7 @@ export class ClassSession implements CommandContext {
   /** The joins of one page load run in order, so that each sees the student whom an earlier one added. */
   readonly #joinQueues = new KeyedQueues()
   readonly #config: ClassSessionOptions
-  /** The progress of the session plan that the instructors were last sent. */
+  /** The progress of the lesson plan that the instructors were last sent. */
   #sentLesson: ClassRecord['session']
   readonly commandDeduplicator: CommandDeduplicator = new CommandDeduplicator(this)
   readonly rounds: RoundLifecycle = new RoundLifecycle(this)
@@ -293,7 +293,7 @@ export class ClassSession implements CommandContext {
   }
 
   /**
-   * Sends instructors the progress of the session plan, with the fault plan that its step may set. Students see only
+   * Sends instructors the progress of the lesson plan, with the fault plan that its step may set. Students see only
    * the current slide, never the plan.
    */
   #sendPlans(connections: Iterable<Connection>): void {

@@ -194,7 +194,7 @@ export class RecordStore {
   }
 
   async #persist(changed: ClassRecord): Promise<ClassChange> {
-    // A change that starts or ends a round advances the session plan in the same write.
+    // A change that starts or ends a round advances the lesson plan in the same write.
     const nowMs = this.wallMs()
     const record = syncLesson(missions, this.#reconcile(changed), nowMs)
     try {

@@ -86,7 +86,7 @@ export interface ClassRecord {
   shown?: ActiveSlide
   /** Set while the projector view is blank. The students' pages and all timers go on. */
   isProjectorBlank?: true
-  /** The session plan that the class follows. */
+  /** The lesson plan that the class follows. */
   session?: RunningLesson
   /** Present from when the class is given the public link with this origin until its lesson ends. Time in Unix ms. */
   publicLink?: { url: string; closesAtMs: number }

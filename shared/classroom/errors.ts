@@ -141,7 +141,7 @@ export type ServerError =
   | { code: 'correct-answer-required' }
   | { code: 'already-voted-twice' }
   | { code: 'answer-already-shown' }
-  // Session plans
+  // Lesson plans
   | { code: 'no-session-plan' }
   | { code: 'step-not-found' }
   | { code: 'too-many-lessons'; max: number }

@@ -1,4 +1,4 @@
-// Schemas for slides and session plans. `shared/lesson` checks that the ids in them exist.
+// Schemas for slides and lesson plans. `shared/lesson` checks that the ids in them exist.
 
 import { z } from 'zod'
 import { TITLE_LENGTH_MAX } from '../classroom/limits.ts'

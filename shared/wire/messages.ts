@@ -190,7 +190,7 @@ export interface MessagesToClient extends SeatMessages {
    * To instructors, on joining and on change: the fault plan for the next rounds, or null for the mission's default.
    */
   plan: { plan: FaultPlan | null }
-  /** To instructors, on joining and on change: the session plan that the class follows. */
+  /** To instructors, on joining and on change: the lesson plan that the class follows. */
   session: LessonUpdate
   /** To instructors: the full state and history of every cluster in the round. */
   instructorView: { round: number; mission: string; level: Level; clusters: InstructorCluster[] }
@@ -432,7 +432,7 @@ export const JOIN_ERROR_CODES = {
   unavailable: 503,
 } as const
 
-/** Instructor commands that control the session plan and the slides. */
+/** Instructor commands that control the lesson plan and the slides. */
 export type LessonCommand =
   /**
    * Shows a slide in the projector view and on student pages, between rounds. Null returns to the usual screen for the
@@ -442,7 +442,7 @@ export type LessonCommand =
   /** Blanks or restores the projector view. */
   | { kind: 'blank'; on: boolean }
   /**
-   * Starts a session plan at its first cue (a slide, round or other item of a step) and starts its clock. Null ends the
+   * Starts a lesson plan at its first cue (a slide, round or other item of a step) and starts its clock. Null ends the
    * session, and closes the public link unless a round goes on or the instructor only chooses another (`isChange`).
    */
   | { kind: 'session'; plan: LessonPlan | null; isChange?: true | undefined }

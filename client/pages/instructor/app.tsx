@@ -193,7 +193,7 @@ function Sheets({ session, lobby }: SessionProps) {
   }
 }
 
-/** Loads the session plans sheet on demand, to keep the plan parser and editor out of the initial bundle. */
+/** Loads the lesson plans sheet on demand, to keep the plan parser and editor out of the initial bundle. */
 const LazyPlansSheet = lazyComponent(async () => (await import('./lesson/plans/plans-sheet.tsx')).PlansSheet)
 
 const LazyGradingSetup = lazyComponent(async () => (await import('./students/grading-setup.tsx')).GradingSetupDialog)

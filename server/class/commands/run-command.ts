@@ -41,7 +41,7 @@ import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import type { RoundLifecycle } from '../round-lifecycle.ts'
 
 /**
- * Runs a command that starts, edits or moves through the session plan (the agenda of a lesson), or changes the slide
+ * Runs a command that starts, edits or moves through the lesson plan (the agenda of a lesson), or changes the slide
  * shown. Resolves to null once persisted, or to the reason for refusal.
  */
 async function runLessonCommand(

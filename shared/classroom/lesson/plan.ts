@@ -1,4 +1,4 @@
-// A session plan is the schedule of one lesson: a list of timed steps, each with cues that the instructor advances
+// A lesson plan is the schedule of one lesson: a list of timed steps, each with cues that the instructor advances
 // through. The built-in plans are in `shared/lesson/plans`.
 
 import type { Level, Stage } from '../../sim/model/types.ts'

@@ -1,4 +1,4 @@
-// Navigates a session plan: finds the next cue, and applies the shortening of steps. A cue is one item of a step, such
+// Navigates a lesson plan: finds the next cue, and applies the shortening of steps. A cue is one item of a step, such
 // as a slide or a round.
 
 import { roundMinutesOf } from '../../classroom/round-length.ts'

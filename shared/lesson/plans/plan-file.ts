@@ -1,4 +1,4 @@
-// Serialises and validates session plan files.
+// Serialises and validates lesson plan files.
 
 import type { z } from 'zod'
 import { CUE_KINDS, LESSON_BYTES_MAX, LESSON_FORMAT, LESSON_VALUES_MAX } from '../../classroom/lesson/plan.ts'

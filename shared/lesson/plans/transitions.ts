@@ -1,4 +1,4 @@
-// The session plan, the position in it and the current slide are stored in the class record, so that all screens agree,
+// The lesson plan, the position in it and the current slide are stored in the class record, so that all screens agree,
 // including after a restart. Each key press of the instructor is a single change of that record, even if it also sets
 // up a round.
 
@@ -405,7 +405,7 @@ export function syncLesson(missions: MissionsById, record: ClassRecord, nowMs: n
   return advanced.ok ? advanced.record : synced
 }
 
-// The fault plans that a session plan can choose for its rounds.
+// The fault plans that a lesson plan can choose for its rounds.
 
 /** The round for which faults are planned. `earlierRounds` counts the plan's rounds before it, without practice. */
 interface PlannedRound {

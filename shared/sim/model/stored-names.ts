@@ -75,13 +75,13 @@ const lessonStep: Upgrade = value => fields({ cues: each(cue) })(without('script
 /** Instructors used to choose whether clusters share a seed. */
 const lessonMission: Upgrade = value => without('sameSeed')(setup(value))
 
-/** Upgrades the parsed JSON of a session plan. */
+/** Upgrades the parsed JSON of a lesson plan. */
 export const upgradeLessonPlan = fields({ mission: lessonMission, steps: each(lessonStep) })
 
 /** Upgrades the parsed JSON of a lesson's unsaved draft. */
 export const upgradeLessonDraft = fields({ base: upgradeLessonPlan, plan: upgradeLessonPlan })
 
-/** Upgrades the result slides and session plan of a class record, which changed later without a database migration. */
+/** Upgrades the result slides and lesson plan of a class record, which changed later without a database migration. */
 export const upgradeResultSlides = fields({
   shown: fields({ slide: slide => without('subject')(resultSlide(slide)) }),
   session: fields({ plan: upgradeLessonPlan }),

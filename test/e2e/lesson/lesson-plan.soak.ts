@@ -4,7 +4,7 @@ import { openClassAt } from '../../server/harness/classroom.ts'
 import { setUpApp } from '../browser.ts'
 import { openLessonPlans } from '../instructor/steps.ts'
 
-describe.skipIf(isMissing('chromium'))('a session plan', () => {
+describe.skipIf(isMissing('chromium'))('a lesson plan', () => {
   const app = setUpApp('session-plan')
 
   test('is edited, shared as a file and run by keyboard on one screen, and an invalid file is rejected', async () => {

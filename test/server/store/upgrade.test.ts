@@ -123,7 +123,7 @@ describe('files and browser storage with the previous names', () => {
     expect(parsePlan(missions, JSON.stringify(oldPlan))).toEqual({ ok: true, plan: newPlan })
   })
 
-  test('upgrades a session plan', () => {
+  test('upgrades a lesson plan', () => {
     expect(parseLessonPlan(JSON.stringify(oldSession))).toEqual({ ok: true, plan: newSession })
   })
 
@@ -137,7 +137,7 @@ describe('files and browser storage with the previous names', () => {
   })
 })
 
-test('upgrades the result slides of a stored class and of its session plan', () => {
+test('upgrades the result slides of a stored class and of its lesson plan', () => {
   const recordWith = (part: string) => ({
     shown: { slide: { kind: 'result', part } },
     session: { plan: { steps: [{ cues: [{ kind: 'blank' }, { kind: 'result', part }] }] } },
@@ -147,7 +147,7 @@ test('upgrades the result slides of a stored class and of its session plan', () 
   )
 })
 
-test('turns the replay of a stored session plan into the story', () => {
+test('turns the replay of a stored lesson plan into the story', () => {
   const recordWith = (cue: object) => ({ session: { plan: { steps: [{ kind: 'replay', cues: [cue] }] } } })
   expect(upgradeResultSlides(recordWith({ kind: 'replay', late: 'short' }))).toEqual(
     recordWith({ kind: 'result', part: 'story', late: 'skip' }),

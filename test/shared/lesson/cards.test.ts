@@ -117,7 +117,7 @@ test('each comparison row spans all columns', () => {
 test.each([
   ['replicated-log', 'raft'],
   ['paxos', 'paxos'],
-])('the session plan of %s shows the card %s first', (missionId, card) => {
+])('the lesson plan of %s shows the card %s first', (missionId, card) => {
   const cues = missionLesson(missionId).steps.flatMap(step => step.cues)
   expect(cues.find(({ kind }) => kind === 'card')).toMatchObject({ card })
 })

@@ -107,7 +107,7 @@ export interface BottomBarProps extends SessionProps {
   skipStep?: NavAction | null
   /** Leaves out the vote that is due or running in a round. */
   skipVote?: NavAction
-  /** The session plan that is chosen but not yet running, whose steps are then counted. */
+  /** The lesson plan that is chosen but not yet running, whose steps are then counted. */
   previewedPlan?: LessonPlan | null
 }
 
@@ -198,7 +198,7 @@ function describePlanStep(running: RunningLesson, lobby: SessionProps['lobby'], 
   }
 }
 
-/** Without a session plan, the steps are the phases of a single round. */
+/** Without a lesson plan, the steps are the phases of a single round. */
 function describePhase(
   { phase, roundNumber }: SessionProps['lobby'],
   previewedPlan: LessonPlan | null,

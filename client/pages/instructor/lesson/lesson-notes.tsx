@@ -1,4 +1,4 @@
-// The notes of a session plan on one sheet of paper: when each step starts, what happens in it, and what to say. The
+// The notes of a lesson plan on one sheet of paper: when each step starts, what happens in it, and what to say. The
 // instructor's own slides and questions follow on further sheets.
 
 import { render } from 'preact'

@@ -1,4 +1,4 @@
-// Localised names and guidance for the parts of a session plan. A plan consists of steps, and each step of cues: single
+// Localised names and guidance for the parts of a lesson plan. A plan consists of steps, and each step of cues: single
 // items to show or run, such as a card, a worksheet or a round.
 
 import { roundMinutesOf } from '#shared/classroom/round-length.ts'

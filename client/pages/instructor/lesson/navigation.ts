@@ -1,4 +1,4 @@
-// Determines what Next and Back do outside a round. A session plan has its own order of cues. Without one, the order
+// Determines what Next and Back do outside a round. A lesson plan has its own order of cues. Without one, the order
 // is: lobby, briefing, round, chart, cause with its vote, answer, story, and the next briefing. A story takes one press
 // for each of its frames.
 
@@ -49,7 +49,7 @@ export interface Navigation {
   back: NavAction | null
   /** Omits the vote or the story, or the rest of it. Null if `next` leads to neither, or `skipStep` does the same. */
   skip: NavAction | null
-  /** Leaves the current step. Null without a session plan. */
+  /** Leaves the current step. Null without a lesson plan. */
   skipStep: NavAction | null
   played: PlayedRound | null
 }
@@ -107,7 +107,7 @@ const moveAction = (session: InstructorSession, label: string, command: Instruct
   run: () => void moveOn(session, command),
 })
 
-/** Goes to a cue: one item of the session plan, such as a card or a round. */
+/** Goes to a cue: one item of the lesson plan, such as a card or a round. */
 export const goToCue = (session: InstructorSession, position: CuePosition): Promise<void> =>
   moveOn(session, { kind: 'session-go', ...position })
 

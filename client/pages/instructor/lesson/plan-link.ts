@@ -2,10 +2,10 @@ import { signal } from '@preact/signals'
 import { replaceUrl } from '../../../storage/history-entry.ts'
 import { setTabItem, getTabItem } from '../../../storage/tab-storage.ts'
 
-/** URL fragment of the session plan that this tab was opened with. Stored until a class is open. */
+/** URL fragment of the lesson plan that this tab was opened with. Stored until a class is open. */
 export const linkedLessonFragment = signal(getTabItem('session-link'))
 
-/** Moves a session plan fragment, if there is one, from the URL into `linkedLessonFragment`. */
+/** Moves a lesson plan fragment, if there is one, from the URL into `linkedLessonFragment`. */
 export function takeLessonFragmentFromUrl(): void {
   if (!location.hash.startsWith('#session=')) return
   linkedLessonFragment.value = location.hash

@@ -39,7 +39,7 @@ export function LessonPlansButton({ session }: { session: InstructorSession }) {
 }
 
 /**
- * Shows the steps of the session plan in a row, with the time left in the current one. Between rounds, a click jumps to
+ * Shows the steps of the lesson plan in a row, with the time left in the current one. Between rounds, a click jumps to
  * a step.
  */
 export function LessonStrip({ session, lobby }: SessionProps) {

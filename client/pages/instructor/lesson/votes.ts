@@ -7,7 +7,7 @@ import type { SessionProps } from '../state/session.ts'
 import { getTabItem, setTabItem } from '../../../storage/tab-storage.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
 
-/** Keys of the cues (items of the session plan) whose poll has already run on this page. */
+/** Keys of the cues (items of the lesson plan) whose poll has already run on this page. */
 const votedCues = signal<readonly string[]>([])
 const cueKey = ({ beganMs, at }: RunningLesson): string => `${beganMs} ${at.step} ${at.cue}`
 

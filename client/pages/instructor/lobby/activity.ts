@@ -35,7 +35,7 @@ export function chooseActivity(activity: Activity): void {
 /** Returns the instructor's choice. The default is the first lesson, until the class has played. */
 export const chosenActivity = (lobby: LobbyView): Activity => choice.value ?? (lobby.round === 0 ? 'first' : 'single')
 
-/** Returns the session plan of an activity, or null for a single round. */
+/** Returns the lesson plan of an activity, or null for a single round. */
 export function planOf(activity: Activity, lobby: LobbyView): LessonPlan | null {
   if (activity === 'single') return null
   // A stored class may name a mission that this version lacks.

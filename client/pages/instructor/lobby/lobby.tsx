@@ -184,7 +184,7 @@ function PlanOutline({ plan: { steps } }: { plan: LessonPlan }) {
   )
 }
 
-/** Replaces the choices while a session plan is at the step in which students join. */
+/** Replaces the choices while a lesson plan is at the step in which students join. */
 function RunningPlanPanel({ session, lobby, running }: SessionProps & { running: RunningLesson }) {
   return (
     <section class="activity-panel">

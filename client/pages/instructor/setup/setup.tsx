@@ -204,7 +204,7 @@ export function describeFaultPlan(session: InstructorSession, lobby: LobbyView):
   const count = steps.filter(step => step.do === 'fault' && step.atMs < durationMs).length
   if (count === 0) return t.ofNobody
   const faultsText = t.faults({ count })
-  // A fault plan that comes from a session plan has an id in place of a title, so look up the localised name.
+  // A fault plan that comes from a lesson plan has an id in place of a title, so look up the localised name.
   const title = Object.entries(lessonPlanText.faults).find(([id]) => id === plan?.title)?.[1] ?? plan?.title ?? ''
   switch (faultSourceOf(session)) {
     case 'none':

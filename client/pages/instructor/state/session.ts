@@ -59,7 +59,7 @@ export class InstructorSession {
   readonly question = signal<QuestionView | null>(null)
   /** Secrets of the projector and co-instructor links. Null for a co-instructor, and until the server has sent them. */
   readonly links = signal<MessagesToClient['instructorWelcome']['links']>(null)
-  /** The session plan that the class is following, or null. */
+  /** The lesson plan that the class is following, or null. */
   readonly runningPlan = signal<RunningLesson | null>(null)
   /** Number of open instructor pages. */
   readonly instructorCount = signal(1)

@@ -26,7 +26,7 @@ function formatPlace({ step, cue }: LessonPlanError): string {
   return cue === undefined ? t.inStep({ step: step + 1 }) : t.inCue({ step: step + 1, cue: cue + 1 })
 }
 
-/** Describes a session plan's validation error: where it is and what was expected. */
+/** Describes a lesson plan's validation error: where it is and what was expected. */
 export function formatLessonPlanError(error: LessonPlanError): string {
   switch (error.code) {
     case 'not-json':

@@ -18,7 +18,7 @@ import './plans.css'
 
 const t = texts.choose
 
-/** Modal dialog for choosing, importing and editing session plans. */
+/** Modal dialog for choosing, importing and editing lesson plans. */
 export function PlansSheet({ session }: SessionProps) {
   const edited = editedLesson.value
   const setEdited = (plan: LessonPlan | null): void => void (editedLesson.value = plan)

@@ -38,7 +38,7 @@ interface StepProps {
   onChange(step: LessonStep): void
 }
 
-/** Edits one step of a session plan: its kind, duration and guidance text. */
+/** Edits one step of a lesson plan: its kind, duration and guidance text. */
 export function StepFields({ plan, step, stepIndex, onChange }: StepProps) {
   const builtIn = builtInGuidance(plan, { step: stepIndex, cue: 0 })
   const change = (patch: Partial<LessonStep>): void => onChange({ ...step, ...patch })
@@ -279,7 +279,7 @@ function SlideFields({ slide, onChange }: SlideFieldsProps) {
   )
 }
 
-// Form fields of the session plan editor.
+// Form fields of the lesson plan editor.
 
 /** Number input that passes its value on unchecked. Plan validation reports any error. */
 function MinutesField({ value, max, onChange }: { value: number; max: number; onChange(minutes: number): void }) {
