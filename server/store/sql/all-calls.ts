@@ -1,64 +1,17 @@
-import type { StoreCall, StoreCallName, ClassRowText, RecordingText, StoredRecordText } from '../calls.ts'
+// The SQL for classes, their logs and their saved lessons, joined with the calls of the other files in this folder.
+
+import type { StoreCall, StoreCallName, ClassRowText, StoredRecordText } from '../calls.ts'
 import { RECORDINGS_PER_DELETE, RECORDS_PER_DELETE, ROW_BYTES } from '../limits.ts'
 import { storeErrors } from '../errors.ts'
-import type { ClassOwner, RawRecord, ShareLink, LessonStore, ResultRow, ResultStore, StoryStore } from '../types.ts'
+import type { ClassOwner, LessonStore } from '../types.ts'
 import { requireKey, requireOpenClass, requireOwner } from './fence.ts'
 import { operatorCalls } from './operator.ts'
+import { recordingCalls, resultCalls, shareCalls, storyCalls } from './recordings.ts'
 import { SELECT_CLASS, retentionCalls } from './retention.ts'
 import { queryAll, executeWrite, queryOne, withStorableText } from './sql-program.ts'
 import type { SqlCallsOf, SqlProgram } from './sql-program.ts'
 import { ADD_USAGE, usageCalls, withUsageCount } from './usage.ts'
 import { deleteSomeStudentsWork, workCalls } from './work.ts'
-
-/** The store calls for the stories of finished rounds. */
-const storyCalls: SqlCallsOf<keyof StoryStore> = {
-  *saveStories({ classId, round }, batch, body) {
-    if ((yield* queryOne('SELECT 1 FROM classes WHERE class_id = ?', classId)) === null)
-      throw storeErrors.unknownClass(classId)
-    const sql = 'INSERT INTO stories (class_id, round, batch, body) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING'
-    yield* queryAll(sql, classId, round, batch, body)
-    return (yield* storyCalls.readStories({ classId, round }, batch)) ?? body
-  },
-  *readStories({ classId, round }, batch) {
-    const sql = 'SELECT body FROM stories WHERE class_id = ? AND round = ? AND batch = ?'
-    return (yield* queryOne<{ body: string }>(sql, classId, round, batch))?.body ?? null
-  },
-}
-
-/** The store calls for the results of finished rounds. */
-const resultCalls: SqlCallsOf<keyof ResultStore> = {
-  *saveResult({ recordingId, body }, isScored) {
-    if ((yield* queryOne('SELECT 1 FROM recordings WHERE recording_id = ?', recordingId)) === null)
-      throw storeErrors.unknownRecording(recordingId)
-    yield* queryAll(
-      `INSERT INTO results (recording_id, is_scored, body) VALUES (?, ?, ?)
-      ON CONFLICT (recording_id) DO UPDATE SET is_scored = excluded.is_scored, body = excluded.body
-      WHERE results.is_scored < excluded.is_scored`,
-      recordingId,
-      Number(isScored),
-      body,
-    )
-  },
-  replaceUnscoredResult: ({ recordingId, body }) =>
-    executeWrite(
-      'UPDATE results SET is_scored = 1, body = ? WHERE recording_id = ? AND is_scored = 0 RETURNING 1',
-      body,
-      recordingId,
-    ),
-  listResults: classId =>
-    queryAll<ResultRow>(
-      `SELECT recording_id AS "recordingId", body FROM results JOIN recordings USING (recording_id)
-      WHERE class_id = ? ORDER BY round, cluster`,
-      classId,
-    ),
-  *listClassesLackingResults() {
-    const rows = yield* queryAll<{ classId: string }>(
-      `SELECT DISTINCT class_id AS "classId" FROM recordings
-      WHERE NOT EXISTS (SELECT 1 FROM results WHERE results.recording_id = recordings.recording_id) ORDER BY class_id`,
-    )
-    return rows.map(({ classId }) => classId)
-  },
-}
 
 /** The store calls for the lessons that instructors save. */
 const lessonCalls: SqlCallsOf<keyof LessonStore> = {
@@ -93,14 +46,6 @@ const lessonCalls: SqlCallsOf<keyof LessonStore> = {
 const SELECT_OWNER =
   'SELECT class_id AS "classId", owner_epoch AS "ownerEpoch", server_id AS "processId" FROM classes WHERE closed_at_ms IS NULL'
 const SELECT_RECORD = 'SELECT seq, round, cluster, author, client_seq AS "clientSeq", body FROM records'
-const SELECT_RECORDING =
-  'SELECT recording_id AS "recordingId", class_id AS "classId", round, cluster, header, started_at_ms AS "startedAtMs" FROM recordings'
-const SELECT_SHARE =
-  'SELECT share_id AS "shareId", recording_id AS "recordingId", names, until_ms AS "untilMs" FROM shares'
-
-/** A share link as a table row. SQLite has no boolean type, so `names` is 0 or 1. */
-type ShareRow = Omit<ShareLink, 'names'> & { readonly names: 0 | 1 }
-const toShare = (row: ShareRow): ShareLink => ({ ...row, names: row.names === 1 })
 
 function* incrementEpoch(classId: string, processId: string | null): SqlProgram<{ ownerEpoch: number }> {
   const row = yield* queryOne<{ ownerEpoch: number }>(
@@ -170,13 +115,6 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
       runs: records.map(record => [record.body, classId, record.seq]),
     }
   },
-  ...lessonCalls,
-  ...operatorCalls,
-  ...resultCalls,
-  ...retentionCalls,
-  ...storyCalls,
-  ...usageCalls,
-  ...workCalls,
   *trimClass(classId, ownerEpoch) {
     yield* requireOwner(classId, ownerEpoch)
     if (yield* deleteSomeStudentsWork(classId, [])) return true
@@ -247,98 +185,15 @@ export const sqlCalls: SqlCallsOf<StoreCallName> = {
     const sql = 'SELECT now_ms() - stored_at_ms AS "ageMs" FROM records WHERE class_id = ? ORDER BY seq DESC LIMIT 1'
     return (yield* queryOne<{ ageMs: number | null }>(sql, classId))?.ageMs ?? null
   },
-  *createRecording({ recordingId, classId, round, cluster, header, startedAtMs }, ownerEpoch) {
-    yield* requireOpenClass(classId, ownerEpoch)
-    const created = yield* executeWrite(
-      `INSERT INTO recordings (recording_id, class_id, round, cluster, header, started_at_ms) VALUES (?, ?, ?, ?, ?, ?)
-      ON CONFLICT DO NOTHING RETURNING 1`,
-      recordingId,
-      classId,
-      round,
-      cluster,
-      header,
-      startedAtMs,
-    )
-    if (!created) throw storeErrors.recordingTaken(recordingId)
-  },
-  readRecording: recordingId =>
-    queryOne<RecordingText>(
-      `${SELECT_RECORDING} WHERE recording_id = ? AND class_id IN (SELECT class_id FROM classes WHERE binned_at_ms IS NULL)`,
-      recordingId,
-    ),
-  *readRecorded(recordingId, fromSeq, limit) {
-    const recording = yield* queryOne<RecordingText>(`${SELECT_RECORDING} WHERE recording_id = ?`, recordingId)
-    if (recording === null) throw storeErrors.unknownRecording(recordingId)
-    return yield* queryAll<RawRecord>(
-      `SELECT seq, body FROM records
-      WHERE class_id = ? AND round = ? AND (cluster IS NULL OR cluster = ?) AND seq >= ? ORDER BY seq LIMIT ?`,
-      recording.classId,
-      recording.round,
-      recording.cluster,
-      fromSeq,
-      limit,
-    )
-  },
-  *readFacts(recordingId) {
-    const row = yield* queryOne<{ facts: Uint8Array | null }>(
-      'SELECT facts FROM recordings WHERE recording_id = ?',
-      recordingId,
-    )
-    return row?.facts ?? null
-  },
-  *listRecordings(classId, places) {
-    if (places === null)
-      return yield* queryAll<RecordingText>(`${SELECT_RECORDING} WHERE class_id = ? ORDER BY round, cluster`, classId)
-    const rows = yield {
-      text: `${SELECT_RECORDING} WHERE class_id = ? AND round = ? AND cluster = ?`,
-      runs: places.map(({ round, cluster }) => [classId, round, cluster]),
-    }
-    return rows.flat() as RecordingText[]
-  },
-  *saveFacts(recordingId, facts) {
-    const saved = yield* executeWrite(
-      'UPDATE recordings SET facts = ? WHERE recording_id = ? RETURNING 1',
-      facts,
-      recordingId,
-    )
-    if (!saved) throw storeErrors.unknownRecording(recordingId)
-  },
-  *createShare({ shareId, recordingId, names, untilMs }, limit) {
-    if ((yield* queryOne('SELECT 1 FROM recordings WHERE recording_id = ?', recordingId)) === null)
-      throw storeErrors.unknownRecording(recordingId)
-    if (limit !== undefined) {
-      const active = yield* queryAll(
-        'SELECT 1 FROM shares WHERE recording_id = ? AND until_ms > ?',
-        recordingId,
-        limit.nowMs,
-      )
-      if (active.length >= limit.activeMax) return false
-      yield* retentionCalls.extendRetention(limit.classId, untilMs)
-    }
-    const created = yield* executeWrite(
-      'INSERT INTO shares (share_id, recording_id, names, until_ms) VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING RETURNING 1',
-      shareId,
-      recordingId,
-      Number(names),
-      untilMs,
-    )
-    if (!created) throw storeErrors.shareTaken()
-    return true
-  },
-  *readShare(shareId) {
-    const row = yield* queryOne<ShareRow>(`${SELECT_SHARE} WHERE share_id = ?`, shareId)
-    return row && toShare(row)
-  },
-  *listShares(recordingId) {
-    const sql = `${SELECT_SHARE} WHERE recording_id = ? ORDER BY until_ms, share_id`
-    return (yield* queryAll<ShareRow>(sql, recordingId)).map(toShare)
-  },
-  *removeShare(recordingId, shareId) {
-    yield* queryAll('DELETE FROM shares WHERE share_id = ? AND recording_id = ?', shareId, recordingId)
-  },
-  *removeSharesBefore(atMs) {
-    yield* queryAll('DELETE FROM shares WHERE until_ms < ?', atMs)
-  },
+  ...lessonCalls,
+  ...operatorCalls,
+  ...recordingCalls,
+  ...resultCalls,
+  ...retentionCalls,
+  ...shareCalls,
+  ...storyCalls,
+  ...usageCalls,
+  ...workCalls,
 }
 
 /** Returns the SQL program (a generator of statements) that executes a store call. */

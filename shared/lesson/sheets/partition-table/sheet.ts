@@ -6,7 +6,7 @@ import { atLeastCriterion } from '../worksheet.ts'
 import type { StudentRound, Worksheet } from '../worksheet.ts'
 import type { Answers, Prefill, ReplicaState } from './schema.ts'
 import { answersSchema, EMPTY_ROW, PREFILLED_ROWS, prefillSchema, STATE_KINDS } from './schema.ts'
-import { collectStates } from './states.ts'
+import { collectStates } from './replica-states.ts'
 
 /**
  * Builds a state with A, B and D on the far side of the partition and C and E on the near side. `values` are in that

@@ -3,7 +3,7 @@ import { describeState, formatVersion } from '#shared/lesson/sheets/partition-ta
 import { partitionTableWorksheet, PRACTICE_STATES } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { EMPTY_ROW, STATE_KINDS } from '#shared/lesson/sheets/partition-table/schema.ts'
 import type { ReplicaState, Row } from '#shared/lesson/sheets/partition-table/schema.ts'
-import { collectStates } from '#shared/lesson/sheets/partition-table/states.ts'
+import { collectStates } from '#shared/lesson/sheets/partition-table/replica-states.ts'
 import type { StudentRound } from '#shared/lesson/sheets/worksheet.ts'
 import { UNWRITTEN } from '#shared/missions/quorum-store/state.ts'
 import type { Message, Operation, QuorumStoreTypes, Reply } from '#shared/missions/quorum-store/state.ts'

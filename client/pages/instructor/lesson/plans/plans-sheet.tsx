@@ -4,7 +4,7 @@ import { conceptsLecture, firstLesson, topicLesson } from '#shared/lesson/plans/
 import { ownMaterialOf } from '#shared/lesson/plans/cues.ts'
 import { topics } from '#shared/lesson/topics.ts'
 import { Button, FilePicker, Notice, Dialog } from '../../../../components/index.ts'
-import { readLessonFile, decodeLessonFragment } from '../../../../storage/lesson-plans.ts'
+import { readLessonFile, decodeLessonFragment } from '../../../../storage/lesson-import.ts'
 import { lessonDrafts } from '../../../../storage/lesson-drafts.ts'
 import { texts } from '#text/lesson-plans'
 import type { SessionProps } from '../../state/session.ts'

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
 import { createInstructorModel } from '#client/model/cluster/instructor-model.ts'
 import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
-import { describeEvidence, LISTED_CLUSTERS_MAX } from '#client/model/replay/evidence.ts'
+import { describeEvidence, LISTED_CLUSTERS_MAX } from '#client/model/cluster/question-evidence.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'

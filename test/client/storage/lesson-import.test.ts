@@ -1,6 +1,6 @@
 import { deflateRawSync } from 'node:zlib'
 import { expect, test } from 'vitest'
-import { readLessonFile, decodeLessonFragment } from '#client/storage/lesson-plans.ts'
+import { readLessonFile, decodeLessonFragment } from '#client/storage/lesson-import.ts'
 import { formatLessonPlanError } from '#client/pages/instructor/lesson/plans/format-error.ts'
 import { CUES_MAX } from '#shared/classroom/lesson/plan.ts'
 import { encodeLessonPlan, parseLessonPlan } from '#shared/lesson/plans/plan-file.ts'

@@ -1,5 +1,5 @@
 import { texts } from '#text/instructor-view'
-import type { ObservedCluster, MetricReading } from '../cluster/instructor-model.ts'
+import type { ObservedCluster, MetricReading } from './instructor-model.ts'
 
 /** Most clusters listed under one question, highest values first. */
 export const LISTED_CLUSTERS_MAX = 3
