@@ -62,7 +62,7 @@ const paths = {
 export type IconName = keyof typeof paths
 
 /** Returns the attributes that name a picture for screen readers, or hide it from them if it has no label. */
-export const pictureRole = (label: string | undefined) =>
+export const imageAriaProps = (label: string | undefined) =>
   label ? ({ role: 'img', 'aria-label': label } as const) : ({ 'aria-hidden': 'true' } as const)
 
 export interface IconProps {
@@ -82,7 +82,7 @@ export function Icon({ name, sizePx = 18, label }: IconProps) {
       height={sizePx}
       style={{ '--icon-size': toRem(sizePx) }}
       viewBox="0 0 20 20"
-      {...pictureRole(label)}
+      {...imageAriaProps(label)}
     >
       <path
         d={paths[name]}

@@ -4,7 +4,7 @@
 import type {
   FactHandlers,
   Invariant,
-  InvariantContext,
+  InvariantReporter,
   InvariantCoverage,
   CoverageState,
 } from '../sim/model/invariant.ts'
@@ -50,7 +50,7 @@ export function watchCoverage(mission: MissionModel, round: RoundStart): Coverag
   const folds = new Map<string, ((fact: Fact) => void)[]>()
   let factMs = 0
   let ended = false
-  const checker: InvariantContext = {
+  const checker: InvariantReporter = {
     get nowMs() {
       return factMs
     },

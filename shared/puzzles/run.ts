@@ -58,7 +58,7 @@ export const isWantedReply = ({ reply: wanted, from }: ReplyCondition, { reply, 
   (from ?? node) === node && matches(reply, wanted)
 
 /** How long a run goes on without moves after the puzzle's duration. */
-export const RUN_ON_MS = 20_000
+export const OVERTIME_MS = 20_000
 /** The time that a lengthened diagram shows after the verdict is decided. */
 export const END_MARGIN_MS = 1_000
 
@@ -68,7 +68,7 @@ const canArriveBy = (setup: PuzzleSetup, { atMs, node, to }: FactOf<'sent'>, end
 /**
  * Returns whether a drawn message can be attacked: it is due within the duration, and no partition stops it at once.
  */
-export const isTarget = (setup: PuzzleSetup, sent: FactOf<'sent'>): boolean =>
+export const isAttackable = (setup: PuzzleSetup, sent: FactOf<'sent'>): boolean =>
   sent.arrivals.length > 0 && canArriveBy(setup, sent, setup.durationMs)
 
 /** Returns the content that a traitor sends in place of a message's own. */
@@ -179,7 +179,7 @@ export class AttackedSimulation {
     if (this.#setup.labels.hides?.(sent) === true) return
     this.#messages.push(sent)
     const move = this.#attack.find(other => !isNodeMove(other) && other.message === sent.message)
-    if (move === undefined || isNodeMove(move) || !isTarget(this.#setup, sent)) return
+    if (move === undefined || isNodeMove(move) || !isAttackable(this.#setup, sent)) return
     this.#applied.add(move)
     const { atMs, message } = sent
     if (move.tool !== 'lie') return this.#submit(interceptionOf(move, this.#setup.tools, atMs))
@@ -217,14 +217,14 @@ export class AttackedSimulation {
 
 /**
  * Runs a puzzle with an attack whose moves it offers: see `isOffered`. The end of the diagram must not decide the
- * verdict, so the run goes on for `RUN_ON_MS`. If that changes the verdict, the result is long enough to show why.
+ * verdict, so the run goes on for `OVERTIME_MS`. If that changes the verdict, the result is long enough to show why.
  */
 export function runAttack(game: Game, attack: Attack, endMsMin: SimMs = 0): AttackRun {
   const { durationMs } = game.puzzle.setup
   const attacked = new AttackedSimulation(game, attack).runUntil(Math.max(durationMs, endMsMin))
   const run = attacked.toRun()
   const wasWaiting = attacked.isWaiting
-  attacked.runUntil(durationMs + RUN_ON_MS, () => attacked.isDecided)
+  attacked.runUntil(durationMs + OVERTIME_MS, () => attacked.isDecided)
   if (attacked.isWon === run.isWon && attacked.isWaiting === wasWaiting)
     return { ...run, laterFacts: attacked.facts.slice(run.facts.length) }
   return new AttackedSimulation(game, attack).runUntil(attacked.changedAtMs + END_MARGIN_MS).toRun()

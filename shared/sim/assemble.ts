@@ -1,6 +1,6 @@
 import { schedule, emitGlobal } from './engine/context.ts'
 import { createRng } from './engine/rng.ts'
-import type { InvariantCheck, InvariantContext } from './model/invariant.ts'
+import type { InvariantCheck, InvariantReporter } from './model/invariant.ts'
 import type { Fact } from './model/facts.ts'
 import type { FaultRegistry } from './model/fault.ts'
 import type { MissionModel } from './model/mission-model.ts'
@@ -69,7 +69,7 @@ export function assembleRun(deps: SimulationDeps, world: World): Run {
 }
 
 /** Creates the interface through which an invariant reports violations, once per key, and schedules checks. */
-function createChecker(run: Run, id: string, invariant: InvariantCheck): InvariantContext {
+function createChecker(run: Run, id: string, invariant: InvariantCheck): InvariantReporter {
   const { world } = run
   return {
     get nowMs() {

@@ -5,7 +5,7 @@ import { useRef, useState } from 'preact/hooks'
 import { clamp } from '#shared/util/arithmetic.ts'
 import { durationOf, isNodeMove } from '#shared/puzzles/moves.ts'
 import type { MessageTool, NodeMove, NodeTool } from '#shared/puzzles/moves.ts'
-import { isTarget, startTimesOf } from '#shared/puzzles/run.ts'
+import { isAttackable, startTimesOf } from '#shared/puzzles/run.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { Bounds } from '#shared/sim/model/view/board.ts'
 import { texts } from '#text/puzzles/page'
@@ -63,7 +63,7 @@ function MessageButtons({ attempt, layout, tool }: ControlProps & { tool: Messag
     const id = sent.message
     const placed = layout.broadcasts.find(({ message }) => message.id === id)
     const line = placed?.arrows[0]?.line
-    if (placed === undefined || line === undefined || !isTarget(attempt.game.puzzle.setup, sent)) return []
+    if (placed === undefined || line === undefined || !isAttackable(attempt.game.puzzle.setup, sent)) return []
     const box = placed.label === null ? boxAround(pointAlong(line, 0.5), 0) : grow(placed.label.box, 1)
     return { ...placed.message, line, box, onClick: () => attempt.toggle({ tool, message: id }) }
   })

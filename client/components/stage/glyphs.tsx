@@ -1,5 +1,5 @@
 import { packetPaths } from '../../phaser/packet-paths.ts'
-import { Icon, pictureRole } from '../icon.tsx'
+import { Icon, imageAriaProps } from '../icon.tsx'
 import type { StageNode, StagePacket } from '../../phaser/scene.ts'
 import { texts } from '#text/common'
 
@@ -27,7 +27,7 @@ export function PacketGlyph({ family, content, hollow = false, sizePx = 24, labe
       width={sizePx * 1.5}
       height={sizePx * 1.5}
       viewBox="-.75 -.75 1.5 1.5"
-      {...pictureRole(label)}
+      {...imageAriaProps(label)}
     >
       <path
         d={packetPaths[family]}
@@ -97,7 +97,7 @@ export function NodeGlyph(props: NodeGlyphProps) {
       width={sizePx}
       height={sizePx}
       viewBox={small ? '-31 -31 62 62' : '-48 -54 96 102'}
-      {...pictureRole(props.label)}
+      {...imageAriaProps(props.label)}
     >
       {state === 'crashed' ? (
         <>

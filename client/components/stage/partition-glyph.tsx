@@ -1,4 +1,4 @@
-import { pictureRole } from '../icon.tsx'
+import { imageAriaProps } from '../icon.tsx'
 
 /** Draws a partition as two matching torn edges with a hatched gap. Its width is a third of its height. */
 export function PartitionGlyph({ heightPx = 90, label }: { heightPx?: number; label?: string }) {
@@ -11,7 +11,7 @@ export function PartitionGlyph({ heightPx = 90, label }: { heightPx?: number; la
       height={heightPx}
       viewBox="0 0 28 90"
       preserveAspectRatio="none"
-      {...pictureRole(label)}
+      {...imageAriaProps(label)}
     >
       <path d={left + right} fill="var(--void)" />
       <path

@@ -10,7 +10,7 @@ type MetricFormatter = (metric: MetricReading) => string
  * Summarises the round's evidence for a debrief question. `subjectId` is a metric, whose value in each cluster is
  * listed, or an invariant, whose violations are listed. Returns null if there is no evidence.
  */
-export function describeEvidence(
+export function describeQuestionEvidence(
   subjectId: string,
   clusters: readonly ObservedCluster[],
   nowMs: (cluster: ObservedCluster) => number,

@@ -24,12 +24,12 @@ export interface PreparedLesson {
 
 export interface LessonProgress {
   /** The options that were picked and undone, with the latest last. */
-  undoneIds: readonly string[]
+  wrongPickIds: readonly string[]
   /** The frame of the sequel that is shown. Null before the right pick, and the number of frames after the last. */
   frameIndex: number | null
 }
 
-export const NO_PROGRESS: LessonProgress = { undoneIds: [], frameIndex: null }
+export const NO_PROGRESS: LessonProgress = { wrongPickIds: [], frameIndex: null }
 
 /** Returns the step that performs an option, or none for waiting. Of nested options it prefers an allowed one. */
 function stepsOf(mission: Mission, { self }: ScriptedNode, { event, options }: Situation, id: string): ScriptStep[] {
@@ -41,7 +41,7 @@ function stepsOf(mission: Mission, { self }: ScriptedNode, { event, options }: S
 }
 
 /** Runs a lesson's script and the student's `drafts`, and computes what follows the right option. */
-export function prepareLesson(
+export function prepareCoachLesson(
   mission: Mission,
   role: string | undefined,
   lesson: CoachLesson,
@@ -64,10 +64,10 @@ export function prepareLesson(
 
 /** Returns the progress after the student has picked an option. */
 export function pickOption({ lesson }: PreparedLesson, progress: LessonProgress, id: string): LessonProgress {
-  if (progress.frameIndex !== null || progress.undoneIds.includes(id)) return progress
+  if (progress.frameIndex !== null || progress.wrongPickIds.includes(id)) return progress
   return id === lesson.rightOption
     ? { ...progress, frameIndex: 0 }
-    : { ...progress, undoneIds: [...progress.undoneIds, id] }
+    : { ...progress, wrongPickIds: [...progress.wrongPickIds, id] }
 }
 
 /** Returns the option that a handle's action is a shortcut for, if the card has one. */
@@ -94,7 +94,7 @@ function restrictHandle(handle: Handle, isOffered: (action: PartialAction) => bo
 
 function drawUnrestricted(
   { mission, lesson, node, situation, frames }: PreparedLesson,
-  { undoneIds, frameIndex }: LessonProgress,
+  { wrongPickIds, frameIndex }: LessonProgress,
   view: Pick<BoardContext, 'size' | 'explored'>,
 ): Board {
   const drawNode = ({ self }: ScriptedNode): Board => {
@@ -103,7 +103,7 @@ function drawUnrestricted(
     return mission.play.board(self, { ...view, situation: current, names: {} })
   }
   if (frameIndex !== null) return drawNode(frames[Math.min(frameIndex, frames.length - 1)]?.node ?? node)
-  const undoneId = undoneIds.at(-1)
+  const undoneId = wrongPickIds.at(-1)
   if (undoneId === undefined || lesson.otherOptions[undoneId]?.isDetour) return drawNode(node)
   return lesson.drawRisk(node.self, { ...view, situation, names: {} }, undoneId)
 }

@@ -73,7 +73,7 @@ export const percentServed = ({ served, ended }: ClusterResult['availability']):
 export const isSafe = ({ safety }: ClusterResult): boolean => safety.causes === 0 && !safety.isTooShort
 
 /** Returns how many added faults every cluster of a round got. */
-export const countSharedFaults = (results: readonly ClusterResult[]): number =>
+export const minAddedFaultCount = (results: readonly ClusterResult[]): number =>
   results.length === 0 ? 0 : Math.min(...results.map(({ addedFaultCount }) => addedFaultCount))
 
 export const rowOf = ({ safety }: ClusterResult): number => Math.min(ROW_COUNT - 1, safety.causes)
@@ -266,8 +266,8 @@ export function layOutChart(current: readonly ClusterResult[], previous: readonl
   const entryOf = (result: ClusterResult): Entry => {
     const earlier = earlierOf(result)
     const hasExtraFaults =
-      result.addedFaultCount > countSharedFaults(current) ||
-      (earlier !== undefined && earlier.addedFaultCount > countSharedFaults(previous))
+      result.addedFaultCount > minAddedFaultCount(current) ||
+      (earlier !== undefined && earlier.addedFaultCount > minAddedFaultCount(previous))
     return { ...placeOf(result), result, hasExtraFaults, previous: earlier === undefined ? null : placeOf(earlier) }
   }
   // An arrow that points to an end of the axis leaves only that side for the label, so the axis makes room.

@@ -13,7 +13,7 @@ import type { Point } from '../../phaser/scene.ts'
 import {
   CHART,
   chooseChartQuestion,
-  countSharedFaults,
+  minAddedFaultCount,
   hasBrokenAssumption,
   isSafe,
   layOutChart,
@@ -201,7 +201,7 @@ export function describeSafety({ clusters, round }: RoundResults): string {
 export function describeResults({ stage, clusters }: RoundResults, previous: RoundResults | null): string {
   if (isRoundTooShort(clusters)) return t.tooShort
   const untestedCount = clusters.filter(result => rowOf(result) === 0 && !result.safety.isExercised).length
-  const faultsDiffer = previous !== null && countSharedFaults(previous.clusters) !== countSharedFaults(clusters)
+  const faultsDiffer = previous !== null && minAddedFaultCount(previous.clusters) !== minAddedFaultCount(clusters)
   const isHarder = stage === 'unguided' && previous?.stage === 'guided'
   const remark = faultsDiffer ? t.faultsDiffer : t.starRules[clusters[0]?.scoredBy ?? 'earlier']
   return [
@@ -234,7 +234,7 @@ export function describeLargeClass(clusters: readonly ClusterResult[]): string {
 /** Says in which round all clusters got faults beyond the planned ones, if they did. */
 export function describeSharedFaults(current: RoundResults, previous: RoundResults | null): string | null {
   const [first, second] = [previous, current].filter(
-    results => results !== null && countSharedFaults(results.clusters) > 0,
+    results => results !== null && minAddedFaultCount(results.clusters) > 0,
   )
   if (second) return t.sharedFaultsInBoth
   return first ? t.sharedFaults({ round: first.round }) : null

@@ -13,7 +13,7 @@ import { Icon } from '../../components/icon.tsx'
 import type { IconName } from '../../components/icon.tsx'
 import { LiveBoard } from '../../components/stage/live-board.tsx'
 import { loadTheme } from '../../storage/seats.ts'
-import { drawLesson, NO_PROGRESS, optionOf, pickOption, prepareLesson } from '../../model/student/coach-lesson.ts'
+import { drawLesson, NO_PROGRESS, optionOf, pickOption, prepareCoachLesson } from '../../model/student/coach-lesson.ts'
 import type { LessonProgress, PreparedLesson } from '../../model/student/coach-lesson.ts'
 import { createPacketAnimations } from '../../model/student/packet-animations.ts'
 import { assignKeys } from '../../model/student/option-keys.ts'
@@ -31,11 +31,11 @@ interface Remark extends Explanation {
   isRisk?: boolean
 }
 
-function remarkOf(prepared: PreparedLesson, { undoneIds, frameIndex }: LessonProgress, isFirst: boolean): Remark {
+function remarkOf(prepared: PreparedLesson, { wrongPickIds, frameIndex }: LessonProgress, isFirst: boolean): Remark {
   const { mission, lesson, node, frames } = prepared
   if (frameIndex === frames.length) return { ...lesson.success, icon: 'check', prompt: texts.right }
   if (frameIndex !== null) return { title: texts.right, text: '', icon: 'play', prompt: texts.watch }
-  const undone = lesson.otherOptions[undoneIds.at(-1) ?? '']
+  const undone = lesson.otherOptions[wrongPickIds.at(-1) ?? '']
   if (undone !== undefined) return { ...undone, icon: 'undo', prompt: texts.undone, isRisk: !undone.isDetour }
   const introduction = isFirst
     ? { title: texts.youAre({ node: node.self.id }), text: texts.firstSituation }
@@ -43,9 +43,12 @@ function remarkOf(prepared: PreparedLesson, { undoneIds, frameIndex }: LessonPro
   return { ...(lesson.introduction ?? introduction), icon: 'down', prompt: texts.choose }
 }
 
-function optionsOf({ lesson, situation }: PreparedLesson, { undoneIds, frameIndex }: LessonProgress): DecisionButton[] {
+function optionsOf(
+  { lesson, situation }: PreparedLesson,
+  { wrongPickIds, frameIndex }: LessonProgress,
+): DecisionButton[] {
   const stateOf = (id: string): NonNullable<DecisionButton['state']> => {
-    if (undoneIds.includes(id)) return lesson.otherOptions[id]?.isDetour ? 'spent' : 'crossed'
+    if (wrongPickIds.includes(id)) return lesson.otherOptions[id]?.isDetour ? 'spent' : 'crossed'
     return frameIndex !== null && id === lesson.rightOption ? 'spent' : 'rest'
   }
   return assignKeys(situation.options).keyed.map(({ option: { id, label, note }, shortcut }) => ({
@@ -121,7 +124,7 @@ export function Coach({ mission, role, onDone }: CoachProps) {
   const [index, setIndex] = useState(0)
   const [drafts, setDrafts] = useState<readonly PartialAction[]>([])
   const prepared = useMemo(
-    () => prepareLesson(mission, role, lessons[index] ?? fail('the coach has a lesson'), drafts),
+    () => prepareCoachLesson(mission, role, lessons[index] ?? fail('the coach has a lesson'), drafts),
     [lessons, index, drafts],
   )
   const { progress, packets, pick } = useLessonProgress(prepared)
@@ -129,7 +132,7 @@ export function Coach({ mission, role, onDone }: CoachProps) {
   const isLast = index === lessons.length - 1
   const isSolved = progress.frameIndex === frames.length
   const isPlaying = progress.frameIndex !== null && !isSolved
-  const hasPicked = progress.frameIndex !== null || progress.undoneIds.length > 0
+  const hasPicked = progress.frameIndex !== null || progress.wrongPickIds.length > 0
   const rightLabel = situation.options.find(({ id }) => id === lesson.rightOption)?.label ?? ''
   // On a page that scrolls, each lesson starts with the board in view.
   useEffect(() => {

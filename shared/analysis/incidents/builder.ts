@@ -5,7 +5,7 @@
 
 import { fail } from '../../sim/model/assert.ts'
 import type { Fact, FactOf, Severity } from '../../sim/model/facts.ts'
-import { harmOf, isSameSubject } from '../../sim/model/incident.ts'
+import { harmOf, subjectsOverlap } from '../../sim/model/incident.ts'
 import type { Highlight, Incident, IncidentId, IncidentOutline, RelatedMistake } from '../../sim/model/incident.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import { DELAY } from '../../sim/model/mistake.ts'
@@ -253,7 +253,7 @@ export class IncidentBuilder {
     return this.wrongPresses()
       .filter(({ fact, atMs }) => fact !== decision.n && atMs <= toMs && (atMs >= fromMs || suspects.includes(fact)))
       .map(press => this.#outlineOf(press))
-      .filter(other => isDrawn(other) || (isSerious(other) && isSameSubject(subject, other.subject)))
+      .filter(other => isDrawn(other) || (isSerious(other) && subjectsOverlap(subject, other.subject)))
       .flatMap(({ node, mistake, decision: { n, atMs } }) =>
         node && mistake ? [{ fact: n, atMs, node, mistake }] : [],
       )

@@ -7,7 +7,7 @@
 
 import { requestIdOf } from '../../sim/model/clients.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import { isSameSubject } from '../../sim/model/incident.ts'
+import { subjectsOverlap } from '../../sim/model/incident.ts'
 import type { IncidentId, IncidentOutline } from '../../sim/model/incident.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { FactNo, RequestId } from '../../sim/model/types.ts'
@@ -111,7 +111,7 @@ export class ComplaintTracer {
     const subject = subjectOf(this.#mission, this.#trace, complaint)
     const possible = violations
       .filter(({ invariant, atMs }) => invariant === complaint.invariant && atMs <= complaint.atMs)
-      .filter(violation => isSameSubject(subject, subjectOf(this.#mission, this.#trace, violation)))
+      .filter(violation => subjectsOverlap(subject, subjectOf(this.#mission, this.#trace, violation)))
     return new Set(possible.map(outlineOf)).size === 1 ? possible.at(-1) : undefined
   }
 

@@ -10,7 +10,7 @@ import type { NodeId, RequestId, SimMs } from '../../sim/model/types.ts'
 import type { SequenceDiagram } from '../../sim/model/view/sequence.ts'
 import type { Statement } from '../../sim/model/view/story.ts'
 import { groupBy } from '../../util/group-by.ts'
-import { harmOf, isSameSubject } from '../../sim/model/incident.ts'
+import { harmOf, subjectsOverlap } from '../../sim/model/incident.ts'
 import type { Exposure, HarmDetail, IncidentContext, IncidentOutline } from '../../sim/model/incident.ts'
 import { sumBy } from '../../util/arithmetic.ts'
 import { withoutAttempt } from '../round-trace.ts'
@@ -115,7 +115,7 @@ export function involvementOf(mission: Mission, trace: RoundTrace, incident: Inc
   const news = own.some(({ n }) => n < decision.n) ? [] : lastSentTo(incident)
   const latestFirst = witness.toReversed()
   const facts = [decision, ...latestFirst, ...own, ...news, ...exchangesOf(trace, incident, latestFirst)]
-  const isOnSubject = (fact: Fact): boolean => isSameSubject(incident.subject, subjectOf(mission, trace, fact))
+  const isOnSubject = (fact: Fact): boolean => subjectsOverlap(incident.subject, subjectOf(mission, trace, fact))
   return itemsOf(trace, mission.scoring.involvedFacts(incident, facts).filter(isOnSubject))
 }
 

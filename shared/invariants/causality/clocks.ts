@@ -1,6 +1,6 @@
 // The invariants that relate logical timestamps to happened-before.
 
-import type { InvariantCheck, InvariantContext } from '../../sim/model/invariant.ts'
+import type { InvariantCheck, InvariantReporter } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
 import { createEventHandlers, defineCoverage } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
@@ -35,7 +35,7 @@ interface LamportState {
   named: JsonMap<LamportRecord>
 }
 
-function checkEdge(first: LamportRecord, second: LamportRecord, checker: InvariantContext): void {
+function checkEdge(first: LamportRecord, second: LamportRecord, checker: InvariantReporter): void {
   if (first.clock < second.clock) return
   checker.reportViolation(`${first.name} before ${second.name}`, [first.fact, second.fact], {
     first: first.name,

@@ -5,7 +5,7 @@ import type {
   ClusterInfo,
   CoverageState,
   FactHandlers,
-  InvariantContext,
+  InvariantReporter,
   InvariantCoverage,
 } from '../../sim/model/invariant.ts'
 import type { FactNo, MissionTypes, SimMs } from '../../sim/model/types.ts'
@@ -26,14 +26,14 @@ export type Extractor<E, S extends MissionTypes = MissionTypes> = {
  */
 export function createEventHandlers<T, E>(
   extractor: Extractor<E>,
-  handle: (state: T, event: E, fact: Fact, checker: InvariantContext, cluster: ClusterInfo) => void,
+  handle: (state: T, event: E, fact: Fact, checker: InvariantReporter, cluster: ClusterInfo) => void,
 ): FactHandlers<T> {
   return Object.fromEntries(
     Object.entries(extractor).map(([kind, extract]) => {
       const extractEvent = extract as (fact: Fact) => E | null
       return [
         kind,
-        (state: T, fact: Fact, checker: InvariantContext, cluster: ClusterInfo) => {
+        (state: T, fact: Fact, checker: InvariantReporter, cluster: ClusterInfo) => {
           const event = extractEvent(fact)
           if (event !== null) handle(state, event, fact, checker, cluster)
         },
@@ -46,7 +46,7 @@ export function createEventHandlers<T, E>(
 export function combineFactHandlers<T, S extends MissionTypes = MissionTypes>(
   ...all: readonly FactHandlers<T, S>[]
 ): FactHandlers<T, S> {
-  type Handler = (state: T, fact: Fact, checker: InvariantContext, cluster: ClusterInfo) => void
+  type Handler = (state: T, fact: Fact, checker: InvariantReporter, cluster: ClusterInfo) => void
   const merged: { [kind: string]: Handler } = {}
   for (const folds of all) {
     for (const [kind, fold] of Object.entries(folds) as [string, Handler][]) {

@@ -1,4 +1,4 @@
-import type { InvariantCheck, InvariantContext, InvariantCoverage } from '../../sim/model/invariant.ts'
+import type { InvariantCheck, InvariantReporter, InvariantCoverage } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import { combineFactHandlers, createEventHandlers, defineCoverage, sortWitness } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
@@ -31,7 +31,7 @@ interface State {
   commits: Commit[]
 }
 
-function checkLeaderHasCommit(state: State, commit: Commit, leader: LeaderRecord, checker: InvariantContext): void {
+function checkLeaderHasCommit(state: State, commit: Commit, leader: LeaderRecord, checker: InvariantReporter): void {
   const conflictingTerm = termAt(state.disks.tree, leader.log, commit.index)
   if (conflictingTerm === commit.term) return
   checker.reportViolation(

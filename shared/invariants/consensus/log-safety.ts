@@ -1,7 +1,7 @@
 // The invariants on the entries of a replicated log, as they are persisted, committed and applied.
 
 import type { Fact } from '../../sim/model/facts.ts'
-import type { ClusterInfo, FactHandlers, InvariantCheck, InvariantContext } from '../../sim/model/invariant.ts'
+import type { ClusterInfo, FactHandlers, InvariantCheck, InvariantReporter } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { sameJson } from '../../util/json.ts'
 import {
@@ -91,7 +91,7 @@ interface CommitState {
 function checkMajority(
   { disks: { tree, disks } }: CommitState,
   commit: Commit,
-  checker: InvariantContext,
+  checker: InvariantReporter,
   { nodes, majority }: ClusterInfo,
 ): void {
   const without = nodes.filter(node => {
@@ -169,7 +169,7 @@ type ApplyExtractor = Extractor<ApplyEvent | ApplyEvent[]>
 
 const foldApplied = <T>(
   applies: ApplyExtractor,
-  handle: (state: T, event: ApplyEvent, fact: Fact, checker: InvariantContext) => void,
+  handle: (state: T, event: ApplyEvent, fact: Fact, checker: InvariantReporter) => void,
 ): FactHandlers<T> =>
   createEventHandlers(applies, (state, extracted, fact, checker) => {
     for (const event of Array.isArray(extracted) ? extracted : [extracted]) handle(state, event, fact, checker)

@@ -2,7 +2,7 @@ import type {
   InvariantCheck,
   ClusterInfo,
   FactHandlers,
-  InvariantContext,
+  InvariantReporter,
   InvariantCoverage,
 } from '../../sim/model/invariant.ts'
 import type { FactNo, NodeId, SimMs } from '../../sim/model/types.ts'
@@ -39,7 +39,7 @@ function reportMissing(
   state: State,
   updates: readonly PendingUpdate[],
   withinMs: number,
-  checker: InvariantContext,
+  checker: InvariantReporter,
   cluster: ClusterInfo,
 ): void {
   const { healed, healedMs } = state

@@ -1,6 +1,6 @@
 import type { Operation, OperationStatus } from '../../consistency/history.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { InvariantContext } from '../../sim/model/invariant.ts'
+import type { InvariantReporter } from '../../sim/model/invariant.ts'
 import type { Json, MissionTypes, RequestId } from '../../sim/model/types.ts'
 import type { HistorySpec } from '../../sim/model/workload.ts'
 
@@ -82,7 +82,7 @@ export function completionOf<S extends MissionTypes>(
 }
 
 /** Returns fact handlers that pass every fact about a client's operation to `handle`. */
-export const onCallFacts = <T>(handle: (state: T, fact: CallFact, checker: InvariantContext) => void) => ({
+export const onCallFacts = <T>(handle: (state: T, fact: CallFact, checker: InvariantReporter) => void) => ({
   asked: handle,
   requested: handle,
   replied: handle,

@@ -17,7 +17,7 @@ import type { ViolationEvidence, EventOutcome } from '../../consistency/online/i
 import { ONLINE_LIMITS } from '../../consistency/online/state.ts'
 import type { OnlineLimits, OnlineCheckerState } from '../../consistency/online/state.ts'
 import { createSharedBudget } from '../../consistency/verdict.ts'
-import type { InvariantCheck, InvariantContext, InvariantCoverage } from '../../sim/model/invariant.ts'
+import type { InvariantCheck, InvariantReporter, InvariantCoverage } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, MissionTypes } from '../../sim/model/types.ts'
 import type { HistorySpec } from '../../sim/model/workload.ts'
 import { cloneJson, sameJson } from '../../util/json.ts'
@@ -84,7 +84,7 @@ export function linearizable<S extends MissionTypes>(
 ): InvariantCheck<LinearizableState> {
   const model = createModel(spec.model, spec.init)
 
-  const onCallFact = (state: LinearizableState, fact: CallFact, checker: InvariantContext): void => {
+  const onCallFact = (state: LinearizableState, fact: CallFact, checker: InvariantReporter): void => {
     const event = trackCall(state.pending, fact)
     if (event === null || spec.includes?.(event.invocation.operation) === false) return
     if (event.kind === 'called') {
@@ -122,7 +122,7 @@ interface SmallWitness {
  * operation, which has the last response in the witness.
  */
 function report(
-  checker: InvariantContext,
+  checker: InvariantReporter,
   type: string,
   model: Model,
   evidence: ViolationEvidence,

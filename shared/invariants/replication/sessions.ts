@@ -2,7 +2,7 @@
 // to missions whose replies carry the version that was read or written, with a total order of versions per object.
 // Anomalies that the versions do not reveal, such as a lost write, are left to the linearizability checker.
 
-import type { InvariantCheck, InvariantContext } from '../../sim/model/invariant.ts'
+import type { InvariantCheck, InvariantReporter } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, SimMs } from '../../sim/model/types.ts'
 import { createEventHandlers, defineCoverage } from '../common/extractors.ts'
 import type { Extractor } from '../common/extractors.ts'
@@ -22,7 +22,7 @@ interface State {
 }
 
 /** Reports the first chain whose reader saw the write but then missed its cause. */
-function checkChains(chains: readonly CrossObjectChain[], checker: InvariantContext): void {
+function checkChains(chains: readonly CrossObjectChain[], checker: InvariantReporter): void {
   const violating = chains.find(({ cause, readOfCause }) => compareVersions(readOfCause.version, cause.version) < 0)
   if (violating === undefined) return
   const { cause, write, readOfWrite, readOfCause } = violating

@@ -12,7 +12,7 @@ import { drawAttack } from '../../puzzles/picture.ts'
 import type { AttackPicture } from '../../puzzles/picture.ts'
 import { formatPuzzleText } from '../../puzzles/puzzle.ts'
 import type { Condition } from '../../puzzles/puzzle.ts'
-import { AttackedSimulation, END_MARGIN_MS, RUN_ON_MS, decodeOffered, replyTo, runAttack } from '../../puzzles/run.ts'
+import { AttackedSimulation, END_MARGIN_MS, OVERTIME_MS, decodeOffered, replyTo, runAttack } from '../../puzzles/run.ts'
 import { drawBetween } from '../../sim/engine/random.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { Seed, SimMs } from '../../sim/model/types.ts'
@@ -60,7 +60,7 @@ function readOption(runs: Runs, code: string): string {
 function drawWithLateReplies(game: Game, attack: Attack, minMs: SimMs): AttackPicture {
   const { setup } = game.puzzle
   const run = runAttack(game, attack)
-  const { facts } = new AttackedSimulation(game, attack).runUntil(setup.durationMs + RUN_ON_MS)
+  const { facts } = new AttackedSimulation(game, attack).runUntil(setup.durationMs + OVERTIME_MS)
   const lateMs = setup.conditions
     .flatMap(condition => ('client' in condition ? (replyTo(facts, condition.client)?.atMs ?? []) : []))
     .filter(atMs => atMs > run.endMs)

@@ -2,7 +2,7 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
 import { arrivedIn, historyOf, isAction, sentIn } from '../kit/incident-messages.ts'
 import { SCHEDULE } from './state.ts'
 import type { ByzantineFactTypes } from './state.ts'
@@ -66,7 +66,7 @@ export function couldCause(
 }
 
 /** Returns the battle that a fact concerns. Only a threshold outlasts its battle. */
-export function subjectOf({ fact, operation, message }: SubjectSource<ByzantineFactTypes>): string | undefined {
+export function subjectOf({ fact, operation, message }: SubjectQuery<ByzantineFactTypes>): string | undefined {
   if (isAction(fact, 'set-threshold')) return undefined
   return String((operation ?? message)?.battle ?? 1 + Math.floor(fact.atMs / SCHEDULE.battleMs))
 }

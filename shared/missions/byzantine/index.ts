@@ -15,7 +15,7 @@ import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeStatus, listSituations } from './play/cards.ts'
-import { createLessons } from './play/coach.ts'
+import { createCoachLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
 import { explainDecision } from './play/explain.ts'
 import { illustrateLimits } from './play/limits.ts'
@@ -105,7 +105,7 @@ export const createMission = (t: ByzantineText, kit: KitText): Mission<Byzantine
       idleStatus: self => describeStatus(self, t.play.status),
       tallyLabels: t.play.tally,
       resultLabels: t.play.result,
-      coach: () => createLessons(t.play),
+      coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
       reviewsBrokenAssumptions: true,
       illustrate: (facts, context) => [

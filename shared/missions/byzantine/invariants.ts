@@ -2,7 +2,7 @@
 // checked on what the armies are told, and concern only the loyal generals.
 
 import { exercisedByEach, sortWitness } from '../../invariants/common/extractors.ts'
-import type { FactHandlers, InvariantContext } from '../../sim/model/invariant.ts'
+import type { FactHandlers, InvariantReporter } from '../../sim/model/invariant.ts'
 import type { FactNo, Json, NodeId } from '../../sim/model/types.ts'
 import { defineInvariant } from '../kit/checks.ts'
 import { commanderIn } from './state.ts'
@@ -75,7 +75,7 @@ function findBrokenAssumption(battle: Battle, decisions: readonly Decision[]): [
 
 /** Reports the battle's violation. `facts` are those that it needs besides the roles and the decisions. */
 function report(
-  checker: InvariantContext,
+  checker: InvariantReporter,
   battle: Battle,
   { decisions, facts = [] }: { decisions: readonly Decision[]; facts?: readonly FactNo[] },
   values: { [name: string]: Json },

@@ -3,7 +3,7 @@
 import type { NodeId } from '../../sim/model/types.ts'
 import { battleOf, isCommander, LIES, notesOf, opposite, recipientsOf } from './state.ts'
 import type { Lie, Plan, Self } from './state.ts'
-import { majorityOfVotes, orderToRelay } from './votes.ts'
+import { majoritySizeOf, orderToRelay } from './votes.ts'
 
 const BITS_PER_LIE = 2
 const RECIPIENTS_MAX = 6
@@ -32,7 +32,7 @@ function strongestLies(self: Self): Lie[][] {
   const repeat = (lie: Lie, times: number): Lie[] => Array.from({ length: times }, () => lie)
   const filled = (first: readonly Lie[], rest: Lie): Lie[] => [...first, ...repeat(rest, count)].slice(0, count)
   if (isCommander(self)) {
-    const oneShort = repeat('attack', majorityOfVotes(self) - 1)
+    const oneShort = repeat('attack', majoritySizeOf(self) - 1)
     return [
       filled(oneShort, 'retreat'),
       filled([...oneShort, 'attack'], 'retreat'),
@@ -67,7 +67,7 @@ export function botPlans(self: Self): Plan[] {
   const misleading = plans.filter(plan => {
     const lies = liesOf(self, plan)
     const attackCount = Object.values(lies).filter(lie => lie === 'attack').length
-    return attackCount >= majorityOfVotes(self) ? lies[target] !== 'attack' : lies[target] === 'attack'
+    return attackCount >= majoritySizeOf(self) ? lies[target] !== 'attack' : lies[target] === 'attack'
   })
   return misleading.length > 0 ? misleading : plans
 }

@@ -46,8 +46,8 @@ import {
   decisionFrom,
   heldOrderOf,
   majorityDecision,
-  majorityOfVotes,
-  messageFrom,
+  majoritySizeOf,
+  voteFrom,
   orderToRelay,
   provenTraitorOf,
   tallyOf,
@@ -115,7 +115,7 @@ function recordMoves(self: Self, change: Partial<Self['disk']['moves']>): void {
 
 function onDelivery(self: Self, from: NodeId, { battle, order, isSigned }: Message): void {
   if (battle !== battleOf(self)) return
-  const isTimely = messageFrom(self, from).status === 'due'
+  const isTimely = voteFrom(self, from).status === 'due'
   self.memory.notes = notesOf(self)
   self.memory.notes.received[from] ??= { order, isSigned, isTimely }
 }
@@ -162,7 +162,7 @@ const actions: ActionDefinitions<ByzantineTypes> = {
     },
     extraFactFields: self => ({ ...battleField(self), ...tallyOf(self), basis: basisOf(self) }),
     perform(self, { request, order }, out) {
-      const missed = isCommander(self) ? [] : self.peers.filter(peer => messageFrom(self, peer).status === 'missing')
+      const missed = isCommander(self) ? [] : self.peers.filter(peer => voteFrom(self, peer).status === 'missing')
       const { battle } = request.operation
       recordMoves(self, { decision: order })
       const ending = { battle, decision: order, wasTraitor: isTraitor(self) }
@@ -365,7 +365,7 @@ function judge(self: Self, event: Event, action: Action | 'nothing') {
     case 'accuse':
       return null
     case 'set-threshold': {
-      const majority = majorityOfVotes(self)
+      const majority = majoritySizeOf(self)
       return action.votes === majority ? null : unsafe('wrongThreshold', { votes: action.votes, majority })
     }
     case 'draft':
@@ -381,7 +381,7 @@ export type Mistake = MistakeOf<typeof judge>
 
 /** Counts the commander's order whenever it arrives, and waits for it as long as for the relays. */
 function countLateOrder(self: Self): Order | null {
-  const { status, order } = messageFrom(self, commanderOf(self))
+  const { status, order } = voteFrom(self, commanderOf(self))
   if (status !== 'missing' || self.clockMs >= clockAtStep(self, 'relayDeadlineMs')) return decisionFrom(self)
   const from = self.id
   const own: Vote = order === null ? { from, status: 'due', order } : { from, status: 'counted', order }

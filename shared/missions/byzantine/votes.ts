@@ -16,7 +16,7 @@ export type Vote = { from: NodeId } & (
 )
 
 /** Returns the order or relay of another general. */
-export function messageFrom(self: Self, from: NodeId): Vote {
+export function voteFrom(self: Self, from: NodeId): Vote {
   const received = notesOf(self).received[from]
   if (received?.isTimely === true)
     return { from, status: usesSignatures(self) && !received.isSigned ? 'unsigned' : 'counted', order: received.order }
@@ -27,7 +27,7 @@ export function messageFrom(self: Self, from: NodeId): Vote {
 }
 
 export function heldOrderOf(self: Self): HeldOrder {
-  const { status, order } = messageFrom(self, commanderOf(self))
+  const { status, order } = voteFrom(self, commanderOf(self))
   return status === 'due' || status === 'missing' ? status : order
 }
 
@@ -42,17 +42,17 @@ export function orderToRelay(self: Self): Order | null {
 function ownVote(self: Self): Vote {
   const { sent } = movesOf(self)
   if (sent === null || sent === orderToRelay(self) || usesSignatures(self))
-    return { ...messageFrom(self, commanderOf(self)), from: self.id }
+    return { ...voteFrom(self, commanderOf(self)), from: self.id }
   return { from: self.id, status: 'counted', order: sent }
 }
 
 /** Returns one vote for each lieutenant, in the order of their names. */
 export const votesOf = (self: Self): Vote[] =>
-  lieutenantsOf(self).map(id => (id === self.id ? ownVote(self) : messageFrom(self, id)))
+  lieutenantsOf(self).map(id => (id === self.id ? ownVote(self) : voteFrom(self, id)))
 
-export const majorityOfVotes = ({ peers }: Self): number => majorityOf(peers.length)
+export const majoritySizeOf = ({ peers }: Self): number => majorityOf(peers.length)
 
-export const attackThresholdOf = (self: Self): number => self.disk.attackThreshold ?? majorityOfVotes(self)
+export const attackThresholdOf = (self: Self): number => self.disk.attackThreshold ?? majoritySizeOf(self)
 
 const countOf = (votes: readonly Vote[], order: Order): number =>
   votes.filter(vote => vote.status === 'counted' && vote.order === order).length
@@ -90,7 +90,7 @@ export function couldBeTraitor(self: Self, suspect: NodeId): boolean {
     if (status === 'unsigned') return suspect === commander && order === 'retreat'
     return suspect === commander || held === 'due' || order === held
   }
-  const relays = recipientsOf(self).map(id => messageFrom(self, id))
+  const relays = recipientsOf(self).map(id => voteFrom(self, id))
   if (suspect === commander) return relays.every(isHonest)
   const hasOtherSignedOrder = usesSignatures(self) && relays.some(vote => vote.status === 'counted' && !isHonest(vote))
   return held !== 'missing' && !hasOtherSignedOrder && relays.every(vote => vote.from === suspect || isHonest(vote))

@@ -1,7 +1,7 @@
 // Finds the updates that a node had missed in an incident, and the messages that should have brought them.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
 import {
   lastPerLink,
   ownRequestOf,
@@ -35,7 +35,7 @@ export function couldCause(
 }
 
 /** The account and the chat are independent. Gossip carries both. */
-export function subjectOf({ fact, operation, message }: SubjectSource<CapTypes>): 'account' | 'chat' | undefined {
+export function subjectOf({ fact, operation, message }: SubjectQuery<CapTypes>): 'account' | 'chat' | undefined {
   if (operation !== undefined) return operation.kind === 'read' || operation.kind === 'post' ? 'chat' : 'account'
   if (fact.kind === 'violated') return fact.invariant === 'no-overdraft' ? 'account' : undefined
   return message?.kind === 'request-loan' ? 'account' : undefined

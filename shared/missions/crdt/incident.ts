@@ -2,7 +2,7 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
 import { factsBefore, ownRequestOf, transmissionsOf } from '../kit/incident-messages.ts'
 import { covers, includesTag, isSameTag, tagName } from './or-set.ts'
 import type { ItemState } from './or-set.ts'
@@ -19,7 +19,7 @@ const questionOf = (fact: CrdtFact): Question | undefined =>
   isMove(fact) && fact.action.kind === 'decide' ? fact.action : undefined
 
 /** Returns the item that a fact concerns. Each item has its own tags and version vector. */
-export function subjectOf({ fact, mistake, operation, message }: SubjectSource<CrdtTypes>): string | undefined {
+export function subjectOf({ fact, mistake, operation, message }: SubjectQuery<CrdtTypes>): string | undefined {
   if (fact.kind === 'violated') return String(fact.values['item'] ?? 'booking')
   // An overdue merge may follow any gossip, also of another item.
   return (questionOf(fact) ?? operation ?? (mistake === null ? message : undefined))?.item

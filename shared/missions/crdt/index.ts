@@ -14,7 +14,7 @@ import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdleStatus, listSituations } from './play/cards.ts'
-import { createLessons } from './play/coach.ts'
+import { createCoachLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
 import { explainDecision } from './play/explain.ts'
 import { createPositions } from './play/positions.ts'
@@ -59,7 +59,7 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
       situations: self => listSituations(self, t.play),
       bets: createBets(t.debrief),
       idleStatus: self => describeIdleStatus(self, t.play),
-      coach: () => createLessons(t.play),
+      coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
       reviewsBrokenAssumptions: true,
     },

@@ -14,7 +14,7 @@ import { leaderTracker, metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
-import { createLessons } from './play/coach.ts'
+import { createCoachLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
 import { explainDecision } from './play/explain.ts'
 import { createStory } from './play/story.ts'
@@ -67,7 +67,7 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
       bets: createBets(t.debrief),
       idleStatus: self => describeIdle(self, t.play),
       tallyLabels: { declined: t.play.redirected },
-      coach: () => createLessons(t.play),
+      coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory({ ...t.story, raft: kit.raft.story }),

@@ -3,7 +3,7 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import { harmOf } from '../../sim/model/incident.ts'
-import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
 import { arrivalOfRequest, sendingOf, sentBefore, sentIn } from '../kit/incident-messages.ts'
 import type { invariants } from './invariants.ts'
 import { isPurchaseId, purchaseId } from './protocol.ts'
@@ -48,7 +48,7 @@ export function couldCause(
  * Returns the purchase that a fact concerns, or the queue. A message belongs to both, and a statement lists every
  * purchase, so neither has a subject. Nor has the bank's move on a made-up key, which does not name its purchase.
  */
-export function subjectOf({ fact, mistake, operation }: SubjectSource<ExactlyOnceFactTypes>): string | undefined {
+export function subjectOf({ fact, mistake, operation }: SubjectQuery<ExactlyOnceFactTypes>): string | undefined {
   if (operation?.kind === 'pay') return purchaseId(operation)
   if (fact.kind === 'violated') return String(fact.values['purchase'] ?? QUEUE)
   if (fact.kind === 'acted' && 'key' in fact.action) return isPurchaseId(fact.action.key) ? fact.action.key : undefined

@@ -5,7 +5,7 @@ import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { harmOf } from '../../sim/model/incident.ts'
-import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
 import { arrivalOfRequest, isAction, sentIn } from '../kit/incident-messages.ts'
 import { isNewerHeartbeat } from './state.ts'
 import type { HeartbeatId, HeartbeatTypes } from './state.ts'
@@ -29,7 +29,7 @@ export const isBeliefChange = (fact: HeartbeatFact, kind: 'suspect' | 'trust', {
   isAction(fact, kind) && fact.node === node && 'peer' in fact.action && fact.action.peer === peer
 
 /** Returns the watched peer or, for a reply without a result, the job. Otherwise a job can pass through any peer. */
-export function subjectOf({ fact, mistake, message }: SubjectSource<HeartbeatTypes>): string | undefined {
+export function subjectOf({ fact, mistake, message }: SubjectQuery<HeartbeatTypes>): string | undefined {
   const values = mistake?.values ?? (fact.kind === 'violated' ? fact.values : {})
   if ('peer' in values) return String(values['peer'])
   if ('job' in values) return `job ${String(values['job'])}`

@@ -20,7 +20,7 @@ import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
-import { createLessons } from './play/coach.ts'
+import { createCoachLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
 import { costOf, explainDecision } from './play/explain.ts'
 import { createStory } from './play/story.ts'
@@ -77,7 +77,7 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
       situations: self => listSituations(self, t.play),
       idleStatus: self => describeIdle(self, t.play),
       bets: createBets(t.debrief),
-      coach: () => createLessons(t.play),
+      coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play, t.debrief.actual),
       costOf,
     },

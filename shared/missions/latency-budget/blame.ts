@@ -3,7 +3,7 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import { harmOf } from '../../sim/model/incident.ts'
-import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
 import { arrivalOfRequest, sendingOf, sentBefore, sentIn } from '../kit/incident-messages.ts'
 import { PAGE_PARTS } from './state.ts'
 import type { LatencyBudgetTypes, PagePart } from './state.ts'
@@ -13,7 +13,7 @@ export type PageIncident = IncidentContext<LatencyBudgetTypes>
 export type Page = FactOf<'requested', LatencyBudgetTypes>
 
 /** Returns the page or the queue that a fact concerns. A message belongs to both, so it has no subject of its own. */
-export function subjectOf({ fact, operation, message }: SubjectSource<LatencyBudgetTypes>): string | undefined {
+export function subjectOf({ fact, operation, message }: SubjectQuery<LatencyBudgetTypes>): string | undefined {
   if (operation !== undefined) return `page ${operation.page}`
   return fact.kind !== 'sent' && message?.kind === 'get' ? `queue ${fact.node}` : undefined
 }

@@ -21,7 +21,7 @@ import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
-import { createLessons } from './play/coach.ts'
+import { createCoachLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
 import { explainDecision } from './play/explain.ts'
 import { createStory } from './play/story.ts'
@@ -81,7 +81,7 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
       situations: self => listSituations(self, t.play),
       idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
       bets: createBets(t.debrief),
-      coach: () => createLessons(t.play),
+      coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory(t),

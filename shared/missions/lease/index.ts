@@ -17,7 +17,7 @@ import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
-import { createLessons } from './play/coach.ts'
+import { createCoachLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
 import { costOf, explainDecision } from './play/explain.ts'
 import { createStory } from './play/story.ts'
@@ -129,7 +129,7 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
       situations: self => listSituations(self, t.play.cards),
       bets: createBets(t.debrief),
       idleStatus: self => describeIdle(self, t.play.idle),
-      coach: role => createLessons(parseRole(role), t.play),
+      coach: role => createCoachLessons(parseRole(role), t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
       costOf,
     },

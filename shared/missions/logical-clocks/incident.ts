@@ -2,7 +2,7 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
 import { arrivalOfRequest, isAction, replyTo, sendingOf, sentIn, transmissionsOf } from '../kit/incident-messages.ts'
 import type { Entry, LogicalClocksTypes } from './state.ts'
 import { eventOf } from './tracking.ts'
@@ -35,7 +35,7 @@ const delivery = (id: unknown, node: unknown): string => `${String(id)}@${String
  * Returns the question or the delivery that a fact concerns. Each is right or wrong by what its node has, whatever
  * happened to the others. A wrong timestamp spreads, so it concerns the whole cluster.
  */
-export function subjectOf({ fact, mistake, operation }: SubjectSource<LogicalClocksTypes>): string | undefined {
+export function subjectOf({ fact, mistake, operation }: SubjectQuery<LogicalClocksTypes>): string | undefined {
   if (operation?.kind === 'compare' && 'request' in fact) return fact.request ?? undefined
   if (mistake?.code === 'earlyDelivery') return delivery(mistake.values['id'], fact.node)
   if (fact.kind === 'complained') return delivery(fact.complaint.values['id'], fact.complaint.values['node'])

@@ -3,7 +3,7 @@
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
 import type { NodeId } from '../../sim/model/types.ts'
-import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
 import { arrivedIn, historyOf, replyTo, sentIn } from '../kit/incident-messages.ts'
 import { acceptorState } from './protocol.ts'
 import type { Decision, PaxosFactTypes, Proposal } from './state.ts'
@@ -52,7 +52,7 @@ export function causedComplaint(
 }
 
 /** Returns the flight that a fact concerns. Each is an instance of Paxos of its own. */
-export function subjectOf({ fact, operation, message }: SubjectSource<PaxosFactTypes>): string | undefined {
+export function subjectOf({ fact, operation, message }: SubjectQuery<PaxosFactTypes>): string | undefined {
   const flight = fact.kind === 'violated' ? fact.values['flight'] : (decisionIn(fact) ?? operation ?? message)?.flight
   return typeof flight === 'number' ? String(flight) : undefined
 }

@@ -14,7 +14,7 @@ import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
-import { createLessons } from './play/coach.ts'
+import { createCoachLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
 import { explainDecision } from './play/explain.ts'
 import { createPositions } from './play/positions.ts'
@@ -60,7 +60,7 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
       situations: self => listSituations(self, t.play),
       idleStatus: (self, situation = null) => describeIdle(self, situation, t.play),
       bets: createBets(t.debrief),
-      coach: () => createLessons(t.play),
+      coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory({ ...t.story, gates: t.play.gates }),

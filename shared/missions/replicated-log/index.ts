@@ -14,7 +14,7 @@ import { leaderTracker, metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
-import { createLessons } from './play/coach.ts'
+import { createCoachLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
 import { explainDecision } from './play/explain.ts'
 import { createPositions } from './play/positions.ts'
@@ -61,7 +61,7 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
       situations: (self, level) => listSituations(self, level, t.play),
       idleStatus: self => describeIdle(self, t.play.idle),
       bets: createBets(t.debrief),
-      coach: () => createLessons(t.play),
+      coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory({ ...t.story, command: t.view.command, raft: kit.raft.story }),

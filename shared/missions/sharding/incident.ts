@@ -1,8 +1,8 @@
 // Finds the move of a shard that an incident is about, and the messages of that move.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import { isSameSubject } from '../../sim/model/incident.ts'
-import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
+import { subjectsOverlap } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
 import { DELAY } from '../../sim/model/mistake.ts'
 import { factsBefore, historyOf, isAction, sentIn } from '../kit/incident-messages.ts'
 import { violatedShardId } from './invariants.ts'
@@ -20,7 +20,7 @@ const MESSAGES_PER_END = 4
 const isMove = (fact: ShardFact): fact is Move => fact.kind === 'sent' && fact.body.kind === 'move'
 
 /** Returns the shard that a fact concerns. */
-export function subjectOf({ fact, operation, message }: SubjectSource<ShardingTypes>): string | undefined {
+export function subjectOf({ fact, operation, message }: SubjectQuery<ShardingTypes>): string | undefined {
   if (fact.kind === 'violated') return String(violatedShardId(fact))
   if (fact.kind === 'acted' && 'shardId' in fact.action) return String(fact.action.shardId)
   if (operation !== undefined) return String(shardIdOf(operation))
@@ -47,7 +47,7 @@ function isAboutLoad({ decision, mistake }: ShardIncident): boolean {
 export function findMove(incident: ShardIncident): Move | undefined {
   const { facts, node, decision, subject } = incident
   if (isAboutLoad(incident)) return undefined
-  const moves = facts.filter(isMove).filter(({ body }) => isSameSubject(subject, String(body.shard.shardId)))
+  const moves = facts.filter(isMove).filter(({ body }) => subjectsOverlap(subject, String(body.shard.shardId)))
   if (node === null) return moves.findLast(({ n }) => n < decision.n)
   const received = moves.find(({ message }) => 'message' in decision && message === decision.message)
   // A shard leaves only after an fsync, and so possibly after the sender's next decision.

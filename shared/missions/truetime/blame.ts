@@ -2,7 +2,7 @@
 // the causal past of a violation may hold many wrong moves.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
-import type { IncidentContext, SubjectSource } from '../../sim/model/incident.ts'
+import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
 import { arrivalOfRequest, factsBefore } from '../kit/incident-messages.ts'
 import type { Mistake } from './protocol.ts'
 import type { AnswerDetails, TrueTimeFactTypes, TrueTimeTypes } from './state.ts'
@@ -43,7 +43,7 @@ export function couldCause(
 }
 
 /** Returns the key that a fact concerns. Only external consistency compares the requests for different keys. */
-export function subjectOf({ fact, operation, message }: SubjectSource<TrueTimeTypes>): string | null | undefined {
+export function subjectOf({ fact, operation, message }: SubjectQuery<TrueTimeTypes>): string | null | undefined {
   if (fact.kind === 'violated' && fact.invariant === 'external-consistency') return null
   return operation?.key ?? (message && 'key' in message ? message.key : undefined)
 }

@@ -18,7 +18,7 @@ import { metrics } from './metrics.ts'
 import { createBets } from './play/bets.ts'
 import { drawBoard, drawBriefing } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
-import { createLessons } from './play/coach.ts'
+import { createCoachLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
 import { explainBadClock, explainDecision } from './play/explain.ts'
 import { createPositions } from './play/positions.ts'
@@ -85,7 +85,7 @@ export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTy
       situations: self => listSituations(self, t.play.cards),
       idleStatus: self => describeIdle(self, t.play.idle),
       bets: createBets(t.debrief),
-      coach: () => createLessons(t.play),
+      coach: () => createCoachLessons(t.play),
       explain: ({ violation, ...decision }) =>
         violation !== null && decision.mistake === null
           ? explainBadClock({ ...decision, violation }, t.play)

@@ -2,7 +2,7 @@
 
 import { defineCoverage } from '../../invariants/common/extractors.ts'
 import type { JsonMap } from '../../invariants/common/json-map.ts'
-import type { InvariantContext } from '../../sim/model/invariant.ts'
+import type { InvariantReporter } from '../../sim/model/invariant.ts'
 import type { FactNo } from '../../sim/model/types.ts'
 import type { Workload } from '../../sim/model/workload.ts'
 import { defineInvariant } from '../kit/checks.ts'
@@ -23,7 +23,7 @@ function checkDecision(
   { decisions }: AtomicityState,
   { kind, transaction }: CommitTypes['reply'],
   fact: FactNo,
-  checker: InvariantContext,
+  checker: InvariantReporter,
 ): void {
   const first = (decisions[transaction] ??= { kind, fact })
   if (first.kind !== kind) checker.reportViolation(transaction, [first.fact, fact], { transaction })

@@ -20,7 +20,7 @@ import type { Fact } from '../../sim/model/facts.ts'
 import { isAdversary } from '../../sim/model/secret-roles.ts'
 import type { NodeId, Self } from '../../sim/model/types.ts'
 import type { Safeguard } from '../../sim/model/view/story.ts'
-import { isSameSubject } from '../../sim/model/incident.ts'
+import { subjectsOverlap } from '../../sim/model/incident.ts'
 import type { Exposure, IncidentContext } from '../../sim/model/incident.ts'
 import { isCardNote } from '../../sim/model/wait.ts'
 import type { Simulation } from '../../sim/simulation.ts'
@@ -78,7 +78,8 @@ export function evidenceOfCard({ mission, trace }: TracedRun, context: IncidentC
   const messages = trace.messages
     .filter(({ sent }) => sent.n < decision.n && sent.atMs >= decision.atMs - openForMs - CARD_LEAD_IN_MS)
     .filter(
-      ({ sent }) => (sent.node === node || sent.to === node) && isSameSubject(subject, subjectOf(mission, trace, sent)),
+      ({ sent }) =>
+        (sent.node === node || sent.to === node) && subjectsOverlap(subject, subjectOf(mission, trace, sent)),
     )
   const drawn =
     evidence.messages.length > 0

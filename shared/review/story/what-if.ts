@@ -17,7 +17,7 @@ import { adversariesAt } from '../../sim/model/secret-roles.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import type { SequenceDiagram } from '../../sim/model/view/sequence.ts'
 import type { Statement, StoryStep } from '../../sim/model/view/story.ts'
-import { isSameSubject } from '../../sim/model/incident.ts'
+import { subjectsOverlap } from '../../sim/model/incident.ts'
 import type { IncidentContext } from '../../sim/model/incident.ts'
 import { arrowIdsOf, drawInSteps, faultIdOf, labelEnding, requestIdOf } from './diagram.ts'
 import type { Scene, Steps, TracedRun } from './diagram.ts'
@@ -236,7 +236,7 @@ function isHarmToSubject({ mission, incident }: Reality, fork: RoundTrace, fact:
     )
   if (fact.kind !== 'violated') return false
   const isAlike = fact.invariant === violation?.invariant && fact.values['node'] === violation.values['node']
-  return (fact.severity !== 'liveness' || isAlike) && isSameSubject(subject, subjectOf(mission, fork, fact))
+  return (fact.severity !== 'liveness' || isAlike) && subjectsOverlap(subject, subjectOf(mission, fork, fact))
 }
 
 /** Returns whether the mistake made no difference to any client of the story. */

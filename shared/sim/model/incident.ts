@@ -124,7 +124,7 @@ export type ExposedBy<S extends MissionTypes = MissionTypes> =
   | { find(incident: IncidentContext<S>): Fact | undefined }
 
 /** A fact whose subject is wanted, with what it responds to. */
-export interface SubjectSource<S extends MissionTypes = MissionTypes> {
+export interface SubjectQuery<S extends MissionTypes = MissionTypes> {
   fact: Fact<S>
   /** Null unless the fact is a wrong decision. */
   mistake: Mistake | null
@@ -137,4 +137,4 @@ export const harmOf = ({ violation, complaint }: Pick<Incident, 'violation' | 'c
   complaint !== null && complaint.n > (violation?.n ?? -1) ? complaint : violation
 
 /** Returns whether two subjects overlap. Null overlaps with every subject. */
-export const isSameSubject = (a: string | null, b: string | null): boolean => a === null || b === null || a === b
+export const subjectsOverlap = (a: string | null, b: string | null): boolean => a === null || b === null || a === b

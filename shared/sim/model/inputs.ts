@@ -36,7 +36,7 @@ export type Input =
     }
   /**
    * Manually intercepts a message in flight. Has no effect if the message has arrived. `delayMs` is the time by which
-   * `hold` delays it, by default `INTERCEPT_DELAY_MS`.
+   * `hold` delays it, by default `HOLD_MS_DEFAULT`.
    */
   | { kind: 'catch'; atMs: SimMs; message: MessageId; copy: number; how: InterceptMode; delayMs?: number }
   /** Replaces the content of a message in flight, as if its sender had lied. Only puzzles do so, and no file may. */

@@ -2,7 +2,7 @@ import type { FactKind, FactOf, Severity } from './facts.ts'
 import type { FactNo, Json, MissionTypes, NodeId, Roles, SimMs, TimingsOf } from './types.ts'
 
 /** The interface through which an invariant reports violations and schedules checks. */
-export interface InvariantContext {
+export interface InvariantReporter {
   readonly nowMs: SimMs
   /**
    * Reports a violation, at most once per `key`. `witness` is the smallest set of facts found that still shows the
@@ -30,7 +30,7 @@ export interface ClusterInfo<S extends MissionTypes = MissionTypes> {
 export type FactHandlers<T, S extends MissionTypes = MissionTypes> = {
   // Method syntax makes the parameters bivariant, so a mission's typed handlers fit the engine without a cast.
   readonly [K in FactKind]?: {
-    handle(state: T, fact: FactOf<K, S>, checker: InvariantContext, cluster: ClusterInfo<S>): void
+    handle(state: T, fact: FactOf<K, S>, checker: InvariantReporter, cluster: ClusterInfo<S>): void
   }['handle']
 }
 
@@ -75,9 +75,9 @@ export interface InvariantCheck<T = unknown, S extends MissionTypes = MissionTyp
   /** The only start position in which it can be violated. Other rounds do not list it. Default: any round. */
   position?: string
   /** Returns the initial state. May schedule a check through `checker`. */
-  init(cluster: ClusterInfo<S>, checker: InvariantContext): T
+  init(cluster: ClusterInfo<S>, checker: InvariantReporter): T
   folds: FactHandlers<T, S>
-  onCheckDue?(state: T, key: string, checker: InvariantContext, cluster: ClusterInfo<S>): void
+  onCheckDue?(state: T, key: string, checker: InvariantReporter, cluster: ClusterInfo<S>): void
   coverage: InvariantCoverage
 }
 

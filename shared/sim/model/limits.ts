@@ -50,7 +50,7 @@ export const ADVERSARY_HOLD_MS_MAX = 60_000
 /** The number of its latest requests that a client remembers. */
 export const CLIENT_HISTORY_MAX = 12
 /** Extra delay of a message that is held manually. */
-export const INTERCEPT_DELAY_MS = 20_000
+export const HOLD_MS_DEFAULT = 20_000
 /** Minimum phase length of an intermittent fault, which therefore toggles at most five times a second. */
 export const PHASE_MS_MIN = 200
 

@@ -8,7 +8,7 @@ import type { Stages } from './stages.ts'
 import type { StartPosition } from './start-position.ts'
 import type { MissionPlay } from './view/play.ts'
 import type { MissionStory } from './view/story.ts'
-import type { ExposedBy, HarmDetail, IncidentContext, SubjectSource } from './incident.ts'
+import type { ExposedBy, HarmDetail, IncidentContext, SubjectQuery } from './incident.ts'
 import type { Metric } from './metric.ts'
 import type {
   ActionModel,
@@ -172,7 +172,7 @@ export interface Scoring<S extends MissionTypes = MissionTypes> {
    * affect each other. Undefined, the default, stands for the whole cluster. Null marks a violation that can span
    * subjects: its incident then concerns the whole cluster.
    */
-  subjectOf?(source: SubjectSource<S>): string | null | undefined
+  subjectOf?(source: SubjectQuery<S>): string | null | undefined
   /**
    * The rules that find the fault which exposed a mistake or broke an assumption, by its code. The first that finds
    * one applies. Without an entry no fault is named, as is right if the node knew enough.

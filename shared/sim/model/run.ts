@@ -1,7 +1,7 @@
 import type { World } from './world.ts'
 import type { RuleModel, MissionModel, Effects } from './mission-model.ts'
 import type { Fact } from './facts.ts'
-import type { InvariantCheck, InvariantContext, ClusterInfo } from './invariant.ts'
+import type { InvariantCheck, InvariantReporter, ClusterInfo } from './invariant.ts'
 import type { BurstLoss, RateLimit, FaultRegistry } from './fault.ts'
 import type { FactNo, LatencyDistribution, MissionTypes, NodeId, Rng, Seed, Self, SimMs } from './types.ts'
 
@@ -55,14 +55,14 @@ export type MessageIdPrefixCache = Map<string, MessageIdPrefix>[]
 /** An invariant with the interface through which it reports violations. */
 export interface BoundInvariant {
   invariant: InvariantCheck
-  checker: InvariantContext
+  checker: InvariantReporter
 }
 
 /** An invariant's handler for one kind of fact, with the state that it updates. */
 export interface BoundFactHandler {
-  fold(state: unknown, fact: Fact, checker: InvariantContext, cluster: ClusterInfo): void
+  fold(state: unknown, fact: Fact, checker: InvariantReporter, cluster: ClusterInfo): void
   state: unknown
-  checker: InvariantContext
+  checker: InvariantReporter
 }
 
 type RuleEntries = readonly { id: string; rule: RuleModel<never> }[]

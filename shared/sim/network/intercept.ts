@@ -2,7 +2,7 @@
 
 import { schedule, emitGlobal } from '../engine/context.ts'
 import { heapRemove } from '../engine/event-queue.ts'
-import { INTERCEPT_DELAY_MS, COPIES_MAX } from '../model/limits.ts'
+import { HOLD_MS_DEFAULT, COPIES_MAX } from '../model/limits.ts'
 import type { InterceptMode } from '../model/inputs.ts'
 import type { Run } from '../model/run.ts'
 import type { MessageId } from '../model/types.ts'
@@ -43,7 +43,7 @@ export function interceptMessage(
   message: MessageId,
   copy: number,
   how: InterceptMode,
-  delayMs = INTERCEPT_DELAY_MS,
+  delayMs = HOLD_MS_DEFAULT,
 ): void {
   const { world } = run
   const delivery = findInFlight(world, message, copy)

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import {
   CHART,
   chooseChartQuestion,
-  countSharedFaults,
+  minAddedFaultCount,
   layOutChart,
   PREVIOUS_RADIUS,
 } from '#client/pages/projector/chart-layout.ts'
@@ -104,7 +104,7 @@ describe('layOutChart', () => {
       [result(0, 90, 0, 1), result(1, 80, 0, 1)],
     ]
     expect(layOutChart(now, before).marks.map(({ hasExtraFaults }) => hasExtraFaults)).toEqual([false, false])
-    expect([now, before].map(countSharedFaults)).toEqual([0, 1])
+    expect([now, before].map(minAddedFaultCount)).toEqual([0, 1])
   })
 
   test.each([

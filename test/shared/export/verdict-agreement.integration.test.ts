@@ -5,7 +5,7 @@ import { exportFormats } from '#shared/export/index.ts'
 import type { RoundToExport } from '#shared/export/format.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { linearizable } from '#shared/invariants/replication/linearizable.ts'
-import type { ClusterInfo, InvariantContext } from '#shared/sim/model/invariant.ts'
+import type { ClusterInfo, InvariantReporter } from '#shared/sim/model/invariant.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Rule, Mission } from '#shared/sim/model/mission.ts'
 import type { Json, MissionTypes } from '#shared/sim/model/types.ts'
@@ -244,7 +244,7 @@ describe('verdicts on a round agree', () => {
     expect(jepsenVerdict({ ...round.round, facts }, 'x')).toBe('violated')
     const reduced: string[] = []
     const invariant = linearizable(spec)
-    const checker: InvariantContext = {
+    const checker: InvariantReporter = {
       nowMs: 0,
       reportViolation: key => {
         reduced.push(key)
@@ -256,7 +256,7 @@ describe('verdicts on a round agree', () => {
     for (const fact of facts)
       (
         invariant.folds[fact.kind] as
-          | ((state: unknown, fact: Fact, checker: InvariantContext, cluster: ClusterInfo) => void)
+          | ((state: unknown, fact: Fact, checker: InvariantReporter, cluster: ClusterInfo) => void)
           | undefined
       )?.(state, fact, checker, cluster)
     expect(reduced).toEqual(['x 6'])

@@ -1,6 +1,6 @@
 import { isDeepStrictEqual } from 'node:util'
 import { sameJson, cloneJson } from '#shared/util/json.ts'
-import type { InvariantCheck, ClusterInfo, InvariantContext } from '#shared/sim/model/invariant.ts'
+import type { InvariantCheck, ClusterInfo, InvariantReporter } from '#shared/sim/model/invariant.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { FactNo, Json, SimMs } from '#shared/sim/model/types.ts'
 import type { RunFacts } from './scripted-run.ts'
@@ -29,7 +29,7 @@ export function runInvariant(
   const reported: ReportedViolation[] = []
   const deadlines: { atMs: SimMs; key: string }[] = []
   let nowMs = 0
-  const checker: InvariantContext = {
+  const checker: InvariantReporter = {
     get nowMs() {
       return nowMs
     },
@@ -58,7 +58,7 @@ export function runInvariant(
   for (const fact of facts) {
     advanceTo(fact.atMs)
     const fold = folds[fact.kind] as
-      | ((state: unknown, fact: FactOf<FactKind>, checker: InvariantContext, cluster: ClusterInfo) => void)
+      | ((state: unknown, fact: FactOf<FactKind>, checker: InvariantReporter, cluster: ClusterInfo) => void)
       | undefined
     // A fact without a handler leaves the state unchanged, so there is no need to transform it again.
     if (fold === undefined) continue
@@ -112,7 +112,7 @@ function wasExercised(
   const state = init(cluster)
   for (const fact of facts) {
     if (fact === violation) break
-    const checker: InvariantContext = { nowMs: fact.atMs, reportViolation: () => undefined, checkAt: () => undefined }
+    const checker: InvariantReporter = { nowMs: fact.atMs, reportViolation: () => undefined, checkAt: () => undefined }
     ;(folds as { [kind: string]: ((...all: unknown[]) => void) | undefined })[fact.kind]?.(
       state,
       fact,

@@ -3,7 +3,7 @@
 import type { Game } from '#shared/puzzles/game.ts'
 import { encodeMove, isNodeMove, messageToolsOf, needsSecondTraitor, nodeToolsOf } from '#shared/puzzles/moves.ts'
 import type { Attack, Move } from '#shared/puzzles/moves.ts'
-import { isTarget, runAttack, startTimesOf } from '#shared/puzzles/run.ts'
+import { isAttackable, runAttack, startTimesOf } from '#shared/puzzles/run.ts'
 import type { AttackRun } from '#shared/puzzles/run.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 
@@ -11,7 +11,7 @@ import { drawBetween } from '#shared/sim/engine/random.ts'
 function listMoves({ puzzle: { setup }, nodes }: Game, { attack, messages }: AttackRun): Move[][] {
   const codes = new Set(attack.map(encodeMove))
   const open = messages.filter(
-    sent => isTarget(setup, sent) && !attack.some(move => !isNodeMove(move) && move.message === sent.message),
+    sent => isAttackable(setup, sent) && !attack.some(move => !isNodeMove(move) && move.message === sent.message),
   )
   return [
     ...messageToolsOf(setup.tools).map(tool => open.map(({ message }) => ({ tool, message }))),

@@ -32,7 +32,7 @@ import type { PlayedRound } from './played-round.ts'
 import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { pathTo } from '../../../navigation/paths.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
-import { describeEvidence } from '../../../model/cluster/question-evidence.ts'
+import { describeQuestionEvidence } from '../../../model/cluster/question-evidence.ts'
 import { subscribeToClusters } from '../state/session.ts'
 import { clustersByStars, recordingIdOf } from './results.tsx'
 import { conceptCardName, sheetName } from '../lesson/names.ts'
@@ -180,7 +180,7 @@ function DiscussionQuestions({ session, mission }: { session: InstructorSession;
             </LinkButton>
           )}
           <small>
-            {describeEvidence(
+            {describeQuestionEvidence(
               facts,
               session.classView.value?.clusters ?? [],
               cluster => cluster.clock.at(classTimeMs()),

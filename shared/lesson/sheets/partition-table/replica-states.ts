@@ -196,7 +196,7 @@ class StateCollector {
  * Returns all states of the known kinds that occurred during partitions in a round of `quorum-store`, in chronological
  * order.
  */
-export function collectStates(round: StudentRound): ReplicaState[] {
+export function collectReplicaStates(round: StudentRound): ReplicaState[] {
   const collector = new StateCollector(round)
   for (const fact of round.facts) collector.onFact(fact)
   return collector.states

@@ -6,7 +6,7 @@ import { atLeastCriterion } from '../worksheet.ts'
 import type { StudentRound, Worksheet } from '../worksheet.ts'
 import type { Answers, Prefill, ReplicaState } from './schema.ts'
 import { answersSchema, EMPTY_ROW, PREFILLED_ROWS, prefillSchema, STATE_KINDS } from './schema.ts'
-import { collectStates } from './replica-states.ts'
+import { collectReplicaStates } from './replica-states.ts'
 
 /**
  * Builds a state with A, B and D on the far side of the partition and C and E on the near side. `values` are in that
@@ -65,7 +65,7 @@ const replicasKey = ({ key, far, near }: ReplicaState): string => JSON.stringify
  * and they concern different writes where possible. Pads with examples of other kinds.
  */
 function prefillFromRound(round: StudentRound): Prefill | null {
-  const all = collectStates(round).toSorted((a, b) => interestOf(b, round.node) - interestOf(a, round.node))
+  const all = collectReplicaStates(round).toSorted((a, b) => interestOf(b, round.node) - interestOf(a, round.node))
   const own: ReplicaState[] = []
   for (const kind of Array.from({ length: PREFILLED_ROWS }, () => STATE_KINDS).flat()) {
     const ofKind = all.filter(

@@ -13,7 +13,7 @@ export const CALLS_MAX = 999
  * One phase of a request. `way`: before it reached `node`, while it was redirected or the node was paused. `wait` and
  * `disk`: at `node`. `question`: in flight to `node`. `answer`: in flight from it.
  */
-const stepSchema = z.strictObject({
+const phaseSchema = z.strictObject({
   kind: z.enum(['way', 'wait', 'disk', 'question', 'answer']),
   ms: timeMsSchema,
   node: nodeIdSchema,
@@ -23,14 +23,14 @@ const stepSchema = z.strictObject({
     .strictObject({ family: z.enum(['beat', 'ask', 'answer', 'order']), glyph: boundedText(1).optional() })
     .optional(),
 })
-export type RequestPhase = z.infer<typeof stepSchema>
+export type RequestPhase = z.infer<typeof phaseSchema>
 
 /** One request, from when the client sent it (`atMs`) to the reply of `node`. The steps add up to its latency. */
 export const prefillSchema = z.strictObject({
   node: nodeIdSchema,
   atMs: timeMsSchema,
   // Three phases at the node, and for each exchange two flights plus wait and disk at both ends.
-  steps: z.array(stepSchema).max(3 + 6 * EXCHANGES_MAX),
+  steps: z.array(phaseSchema).max(3 + 6 * EXCHANGES_MAX),
 })
 export type Prefill = z.infer<typeof prefillSchema>
 

@@ -35,7 +35,7 @@ import {
   usesSignatures,
 } from '../state.ts'
 import type { ByzantineTypes, Order, Self } from '../state.ts'
-import { attackThresholdOf, couldBeTraitor, heldOrderOf, messageFrom, tallyOf, votesOf } from '../votes.ts'
+import { attackThresholdOf, couldBeTraitor, heldOrderOf, voteFrom, tallyOf, votesOf } from '../votes.ts'
 import { expectedByTraitor } from './board.ts'
 import { outcomeOf } from './overview.ts'
 
@@ -117,7 +117,7 @@ function mainSuspectOf(self: Self): NodeId | undefined {
   const others = recipientsOf(self)
   return (
     others.find(id => couldBeTraitor(self, id)) ??
-    others.find(id => messageFrom(self, id).order !== heldOrderOf(self)) ??
+    others.find(id => voteFrom(self, id).order !== heldOrderOf(self)) ??
     others[0]
   )
 }

@@ -40,7 +40,7 @@ const commandsAsTraitor: Step = {
 const withLyingCommander = (self: Self, orders: Messages): Overview =>
   playOut(self, { traitors: ['B'], orders: { A: 'attack', ...orders }, relays: {} })
 
-export function createLessons({ board, coach: t }: PlayText): Lesson[] {
+export function createCoachLessons({ board, coach: t }: PlayText): Lesson[] {
   const riskOf =
     (overviewOf: (self: Self, option: string) => Overview): Lesson['drawRisk'] =>
     (self, context, option) =>

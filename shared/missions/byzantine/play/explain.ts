@@ -27,7 +27,7 @@ import {
   usesSignatures,
 } from '../state.ts'
 import type { Action, ByzantineTypes, Lie, Order, Self } from '../state.ts'
-import { heldOrderOf, majorityOfVotes, tallyOf, votesOf } from '../votes.ts'
+import { heldOrderOf, majoritySizeOf, tallyOf, votesOf } from '../votes.ts'
 import { drawBoard } from './board.ts'
 import { drawPhases } from './layout.ts'
 import { drawLieutenantBoard } from './lieutenant-board.ts'
@@ -93,7 +93,7 @@ function captionsOf(decision: Decision, t: Text): { saw: string; advice: string 
   const { self, action } = decision
   const tally = tallyOf(self)
   if (action !== 'nothing' && action.kind === 'set-threshold')
-    return { saw: t.sawVotes(tally), advice: t.useMajority({ votes: majorityOfVotes(self) }) }
+    return { saw: t.sawVotes(tally), advice: t.useMajority({ votes: majoritySizeOf(self) }) }
   if (isTraitor(self)) return { saw: t.sawAsTraitor, advice: t.adviceToTraitor }
   if (isCommander(self)) return { saw: t.sawAsCommander, advice: t.adviceToCommander }
   if (isAboutRelay(decision)) return { saw: t.sawOrder[heldOrderOf(self)], advice: t.relayAdvice[heldOrderOf(self)] }
@@ -166,7 +166,7 @@ const divided = (self: Self, count: number, first: Lie, rest: Lie): Messages =>
 /** A traitorous commander holds back the deciding order until its relay reaches only some lieutenants in time. */
 function lateRelay(self: Self): Overview {
   const orders: Messages = {
-    ...divided(self, majorityOfVotes(self) - 1, 'attack', 'retreat'),
+    ...divided(self, majoritySizeOf(self) - 1, 'attack', 'retreat'),
     [self.id]: 'late-attack',
   }
   const half = Math.floor(recipientsOf(self).length / 2)

@@ -8,7 +8,7 @@ import { arrow, line, mark, nodeRadius, rect, strong, tag, text, textMark } from
 import type { PictureContext } from '../../kit/play.ts'
 import { clockAtStep, commanderOf, movesOf, ORDERS, recipientsOf, usesSignatures } from '../state.ts'
 import type { Order, Self } from '../state.ts'
-import { attackThresholdOf, couldBeTraitor, messageFrom, votesOf } from '../votes.ts'
+import { attackThresholdOf, couldBeTraitor, voteFrom, votesOf } from '../votes.ts'
 import type { Vote } from '../votes.ts'
 import { drawIcon, messageIcon, ORDER_COLORS, voteIcon } from './icons.ts'
 import type { Icon } from './icons.ts'
@@ -27,7 +27,7 @@ export const suspectsOf = (self: Self): NodeId[] => [commanderOf(self), ...recip
 
 /** Returns the order that a lieutenant received or, for another lieutenant, would have had to receive. */
 function orderIcon(self: Self, vote: Vote, suspect: NodeId | null): Icon {
-  const own = messageFrom(self, commanderOf(self))
+  const own = voteFrom(self, commanderOf(self))
   if (vote.from === self.id) return messageIcon(own, usesSignatures(self))
   const source = suspect === commanderOf(self) ? vote : own
   return suspect !== null && source.status === 'counted'
@@ -125,7 +125,7 @@ function drawEnding(self: Self, { footerY }: Layout, size: BoardSize, t: Text): 
 
 function summaryOf(self: Self, t: Text): string {
   const messages = suspectsOf(self).map(id => {
-    const { status, order } = messageFrom(self, id)
+    const { status, order } = voteFrom(self, id)
     return t.said[status]({ node: id, order: order === null ? '' : t.orders[order] })
   })
   const { decision, sent } = movesOf(self)

@@ -20,7 +20,7 @@ import {
 import type { PictureContext } from '../../kit/play.ts'
 import { commanderOf, lieutenantsOf, opposite, ORDERS, usesSignatures } from '../state.ts'
 import type { Lie, Order, Self } from '../state.ts'
-import { decisionFrom, messageFrom } from '../votes.ts'
+import { decisionFrom, voteFrom } from '../votes.ts'
 import type { Vote } from '../votes.ts'
 import { drawIcon, lieIcon, messageIcon, ORDER_COLORS, voteIcon } from './icons.ts'
 import { drawLane, drawPhases, drawSender, laneNode, layoutOf, maskMark } from './layout.ts'
@@ -189,7 +189,7 @@ function drawCommanderAside(self: Self, { senderX, headingY }: Layout, context: 
   const { size } = context
   const radius = nodeRadius(size)
   const y = headingY + 1.1 * radius
-  const order = messageIcon(messageFrom(self, commanderOf(self)), usesSignatures(self))
+  const order = messageIcon(voteFrom(self, commanderOf(self)), usesSignatures(self))
   return [
     nodeMark(commanderOf(self), [senderX, y], context, { state: 'known', label: t.commander }),
     mark('own order', [senderX + 2.2 * radius, y], drawIcon(order, 1.8 * radius, size)),

@@ -20,7 +20,7 @@ import {
   usesSignatures,
 } from '../state.ts'
 import type { ByzantineFactTypes, Self } from '../state.ts'
-import { heldOrderOf, majorityOfVotes, tallyOf, votesOf } from '../votes.ts'
+import { heldOrderOf, majoritySizeOf, tallyOf, votesOf } from '../votes.ts'
 
 type Text = StoryText & Pick<ViewText, 'orders'>
 type BattleStatement = Statement<ByzantineFactTypes>
@@ -130,7 +130,7 @@ function safeguardOf(self: Self, fact: BattleFact, { safeguards: t }: Text): Saf
   const values = { node: self.id, order, needed, total }
   const conflictPriority = Number(votesOf(self).some(vote => vote.order === opposite(order)))
   if (usesSignatures(self)) return safeguard(t.signatures, values, conflictPriority)
-  if (needed !== majorityOfVotes(self)) return null
+  if (needed !== majoritySizeOf(self)) return null
   return heldOrderOf(self) === opposite(order)
     ? safeguard(t.overruled, values, 2)
     : safeguard(t.majority, values, conflictPriority)

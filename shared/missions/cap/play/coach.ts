@@ -68,7 +68,7 @@ function silentPeersPay(known: Picture, t: PlayText): Picture {
   }
 }
 
-export const createLessons = (t: PlayText): Lesson[] => [
+export const createCoachLessons = (t: PlayText): Lesson[] => [
   {
     script: [{ request: { kind: 'withdraw', amount: WITHDRAWAL } }],
     rightOption: optionId('borrow', 'B'),

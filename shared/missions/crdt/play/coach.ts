@@ -46,7 +46,7 @@ const riskOf =
     return drawReplicas({ ownId, item, replicas, title }, context, t)
   }
 
-export const createLessons = (t: PlayText): Lesson[] => [
+export const createCoachLessons = (t: PlayText): Lesson[] => [
   {
     script: [receive('C', 'milk', remove(MILK, 70_000))],
     rightOption: 'drop',

@@ -73,7 +73,7 @@ const doubleVote = ({ pictures: t }: PlayText): ClusterPicture => ({
   ],
 })
 
-export function createLessons(t: PlayText): Lesson[] {
+export function createCoachLessons(t: PlayText): Lesson[] {
   const { majority, lease, oneVote } = t.coach
   const { pictures } = t
   return [

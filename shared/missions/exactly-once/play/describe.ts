@@ -40,7 +40,7 @@ function badge(self: Self): Badge<BadgesText> {
 }
 
 /** Describes a fact together with what the bank's ledger held, or returns null if the ledger is irrelevant to it. */
-function describeEvidence(
+function describeQuestionEvidence(
   fact: Fact<ExactlyOnceTypes>,
   violation: FactOf<'violated'> | undefined,
   t: ExactlyOnceText['evidence'],
@@ -76,7 +76,8 @@ export function createView({
     describeRequest: (_self, request) => command(request.operation),
     describeReply: reply => t.replies[reply.kind]({ purchase: purchaseId(reply) }),
     describeOperation: operation => `${command(operation)} (${purchaseId(operation)})`,
-    describeFact: (fact, violation) => describeEvidence(fact, violation, evidence) ?? describeFactByKind(facts, fact),
+    describeFact: (fact, violation) =>
+      describeQuestionEvidence(fact, violation, evidence) ?? describeFactByKind(facts, fact),
     badge,
     invariants: { ...invariants, 'no-lost-payment': withArguments(invariants['no-lost-payment'], blameArguments) },
   }

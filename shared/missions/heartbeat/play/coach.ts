@@ -42,7 +42,7 @@ const elapse = (fromS: number, toS: number, silent: NodeId, lastS: number): Step
 const whileBIsSilent = (fromS: number, toS: number): Step[] => elapse(fromS, toS, 'B', DECISION_S - 14)
 const whileDIsSilent = (fromS: number, toS: number): Step[] => elapse(fromS, toS, 'D', DECISION_S - 24)
 
-export const createLessons = (t: PlayText): CoachLesson<HeartbeatTypes>[] => [
+export const createCoachLessons = (t: PlayText): CoachLesson<HeartbeatTypes>[] => [
   {
     script: whileBIsSilent(0, DECISION_S),
     rightOption: 'wait',

@@ -62,7 +62,7 @@ const pageRisk =
     return drawTraceBoard(self, stalled, context, t)
   }
 
-export const createLessons = (t: PlayText): Lesson[] => [
+export const createCoachLessons = (t: PlayText): Lesson[] => [
   {
     script: [...twoPartsAfterSevenSeconds, seconds(6)],
     rightOption: 'hedge',

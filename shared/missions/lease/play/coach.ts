@@ -203,5 +203,5 @@ function fileLessons(t: PlayText): Lesson[] {
   ]
 }
 
-export const createLessons = (role: Role, t: PlayText): Lesson[] =>
+export const createCoachLessons = (role: Role, t: PlayText): Lesson[] =>
   ({ worker: workerLessons, lock: lockLessons, file: fileLessons })[role](t)

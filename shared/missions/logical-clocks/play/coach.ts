@@ -47,7 +47,7 @@ const drawWrongAnswer =
     )
   }
 
-export const createLessons = (t: PlayText): Lesson[] => [
+export const createCoachLessons = (t: PlayText): Lesson[] => [
   {
     script: [CREATE_A1, arrives(B1), COMPARE],
     rightOption: 'left-first',

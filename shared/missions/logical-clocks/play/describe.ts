@@ -43,7 +43,7 @@ function describeReply(reply: Reply, t: ViewText): string {
 }
 
 /** Describes the facts of which witnesses consist, with the operations that they are about. Null for other facts. */
-function describeEvidence(fact: Fact<LogicalClocksTypes>, t: EvidenceText): string | null {
+function describeQuestionEvidence(fact: Fact<LogicalClocksTypes>, t: EvidenceText): string | null {
   if (fact.kind === 'stored')
     return t.stored({ node: fact.node, count: fact.disk.log.length, lastId: fact.disk.log.at(-1)?.id ?? null })
   const event = fact.kind === 'acted' ? eventOf(fact) : null
@@ -56,7 +56,7 @@ function describeEvidence(fact: Fact<LogicalClocksTypes>, t: EvidenceText): stri
 
 function describeFact(fact: Fact<LogicalClocksTypes>, t: LogicalClocksText): string | null {
   return (
-    describeEvidence(fact, t.evidence) ??
+    describeQuestionEvidence(fact, t.evidence) ??
     describeFactByKind(t.facts, fact, { message: (message: Message) => argumentsOf(message, t.view) })
   )
 }

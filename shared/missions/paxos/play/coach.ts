@@ -114,7 +114,7 @@ const keepPromise = (t: PlayText): Lesson => ({
     drawBallotTable(twoChosenValues(['C', 'D', 'A', 'B', 'E'], NORTH_14, WEST_15, t), context, t),
 })
 
-export const createLessons = (t: PlayText): Lesson[] => [
+export const createCoachLessons = (t: PlayText): Lesson[] => [
   proposeRequestedValue(t),
   adoptHighestReport(t),
   keepPromise(t),

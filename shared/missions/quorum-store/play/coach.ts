@@ -42,7 +42,7 @@ const riskOf =
     return drawQuorums({ ownId: self.id, replicas, quorums }, context, t)
   }
 
-export const createLessons = (t: PlayText): Lesson[] => [
+export const createCoachLessons = (t: PlayText): Lesson[] => [
   {
     script: readWithTwoResponses,
     rightOption: 'wait',

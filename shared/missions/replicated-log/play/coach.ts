@@ -72,7 +72,7 @@ const drawRiskOf =
 
 const fourTimes = (terms: readonly number[]): (readonly number[])[] => [terms, terms, terms, terms]
 
-export const createLessons = (t: PlayText): Lesson[] => [
+export const createCoachLessons = (t: PlayText): Lesson[] => [
   {
     script: [holds([1, 1, 1]), leaderSends(2, { index: 4, term: 1 }, 2, 8)],
     rightOption: 'reject',

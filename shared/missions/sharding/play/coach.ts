@@ -50,7 +50,7 @@ const incomingMove: Step = {
   message: { kind: 'move', shard: { shardId: INCOMING_SHARD, epoch: 2, values: { '64': 10 } } },
 }
 
-export function createLessons(t: PlayText): Lesson[] {
+export function createCoachLessons(t: PlayText): Lesson[] {
   const riskOf =
     (change: (picture: ShardPicture, option: string) => ShardPicture): Lesson['drawRisk'] =>
     (self, context, option) =>

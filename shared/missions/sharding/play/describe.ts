@@ -22,7 +22,7 @@ const shardList = (shardIds: readonly ShardId[]) => ({ count: shardIds.length, s
 const argumentsOf = (message: Message) => (message.kind === 'move' ? { kind: message.kind, ...message.shard } : message)
 
 /** Describes a step of a witness by what it shows about the violation's shard. Returns null otherwise. */
-function describeEvidence(
+function describeQuestionEvidence(
   fact: Fact<ShardingFactTypes>,
   violation: FactOf<'violated'>,
   { evidence, view }: ShardingText,
@@ -58,7 +58,7 @@ export const createView = (t: ShardingText, kit: KitText): ViewDefinition<Shardi
   describeReply: reply => formatByKind(t.view.reply, reply),
   describeOperation: operation => formatByKind(t.view.operation, operation),
   describeFact: (fact: Fact<ShardingFactTypes>, violation?: FactOf<'violated'>) =>
-    (violation && describeEvidence(fact, violation, t)) ?? describeFact(fact, t),
+    (violation && describeQuestionEvidence(fact, violation, t)) ?? describeFact(fact, t),
   badge,
   invariants: {
     ...t.invariants,

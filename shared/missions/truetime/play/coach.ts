@@ -70,7 +70,7 @@ const drawRiskOf =
     return drawBoardWith(timeline, self, context, t.board)
   }
 
-export const createLessons = (t: PlayText): Lesson[] => [
+export const createCoachLessons = (t: PlayText): Lesson[] => [
   {
     script: writeArrives,
     rightOption: 'latest',

@@ -1,7 +1,7 @@
 import { afterEach, expect, test } from 'vitest'
 import { createInstructorModel } from '#client/model/cluster/instructor-model.ts'
 import type { InstructorModel } from '#client/model/cluster/instructor-model.ts'
-import { describeEvidence, LISTED_CLUSTERS_MAX } from '#client/model/cluster/question-evidence.ts'
+import { describeQuestionEvidence, LISTED_CLUSTERS_MAX } from '#client/model/cluster/question-evidence.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -49,7 +49,7 @@ function clustersOf(rules: readonly string[]): InstructorModel['clusters'] {
   return model.clusters
 }
 const evidenceFor = (subjectId: string, clusters: InstructorModel['clusters']): string | null =>
-  describeEvidence(
+  describeQuestionEvidence(
     subjectId,
     clusters,
     () => 300_000,

@@ -1,12 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { drawLesson, NO_PROGRESS, pickOption, prepareLesson } from '#client/model/student/coach-lesson.ts'
+import { drawLesson, NO_PROGRESS, pickOption, prepareCoachLesson } from '#client/model/student/coach-lesson.ts'
 import type { LessonProgress } from '#client/model/student/coach-lesson.ts'
 import { missions } from '#shared/missions/index.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 
 describe('a lesson of the coach', () => {
   const mission = missions['quorum-store']!
-  const prepared = prepareLesson(mission, undefined, mission.play.coach(undefined)[1]!)
+  const prepared = prepareCoachLesson(mission, undefined, mission.play.coach(undefined)[1]!)
   const after = (...ids: string[]) => ids.reduce((progress, id) => pickOption(prepared, progress, id), NO_PROGRESS)
   const draw = (progress: LessonProgress, lesson = prepared) =>
     drawLesson(lesson, progress, { size: WIDE_BOARD, explored: {} })
@@ -26,7 +26,7 @@ describe('a lesson of the coach', () => {
   })
 
   test('ignores an option that was undone, and any pick after the right one', () => {
-    expect(after('wait', 'wait', 'write-back', 'reply-fail')).toEqual({ undoneIds: ['wait'], frameIndex: 0 })
+    expect(after('wait', 'wait', 'write-back', 'reply-fail')).toEqual({ wrongPickIds: ['wait'], frameIndex: 0 })
   })
 
   test('plays the sequel one step at a time', () => {

@@ -3,7 +3,7 @@ import { describeState, formatVersion } from '#shared/lesson/sheets/partition-ta
 import { partitionTableWorksheet, PRACTICE_STATES } from '#shared/lesson/sheets/partition-table/sheet.ts'
 import { EMPTY_ROW, STATE_KINDS } from '#shared/lesson/sheets/partition-table/schema.ts'
 import type { ReplicaState, Row } from '#shared/lesson/sheets/partition-table/schema.ts'
-import { collectStates } from '#shared/lesson/sheets/partition-table/replica-states.ts'
+import { collectReplicaStates } from '#shared/lesson/sheets/partition-table/replica-states.ts'
 import type { StudentRound } from '#shared/lesson/sheets/worksheet.ts'
 import { UNWRITTEN } from '#shared/missions/quorum-store/state.ts'
 import type { Message, Operation, QuorumStoreTypes, Reply } from '#shared/missions/quorum-store/state.ts'
@@ -161,7 +161,7 @@ describe('the partition table', () => {
   test('describes every collected state accurately, and covers every kind', () => {
     const kinds = new Set<string>()
     for (const round of rounds)
-      for (const state of collectStates(round)) {
+      for (const state of collectReplicaStates(round)) {
         kinds.add(state.kind)
         const { facts, header } = round
         const isTrue = facts.some(
@@ -176,7 +176,7 @@ describe('the partition table', () => {
     for (const round of rounds) {
       const states = partitionTableWorksheet.prefill(round)?.states ?? PRACTICE_STATES
       const own = states.filter(({ isExample }) => !isExample)
-      const allStates = collectStates(round)
+      const allStates = collectReplicaStates(round)
       const kinds = new Set(own.map(({ kind }) => kind))
       const omitted = allStates.filter(state => !own.some(taken => replicasKey(taken) === replicasKey(state)))
       expect(states).toHaveLength(4)
@@ -203,7 +203,7 @@ describe('the partition table', () => {
 
   test('gives the highest version to the newest value, and equal versions only to equal values', () => {
     const { examplePrefill } = partitionTableWorksheet
-    for (const state of [...rounds.flatMap(collectStates), ...PRACTICE_STATES, ...examplePrefill.states]) {
+    for (const state of [...rounds.flatMap(collectReplicaStates), ...PRACTICE_STATES, ...examplePrefill.states]) {
       const replicas = [...state.far, ...state.near]
         .map(replica => ({ value: replica.value, label: formatVersion(state, replica)! }))
         .toSorted((a, b) => b.label.localeCompare(a.label, 'en', { numeric: true }))

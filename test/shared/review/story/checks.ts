@@ -17,7 +17,7 @@ import { buildStoryInSteps } from '#shared/review/story/story.ts'
 import type { Story } from '#shared/review/story/story.ts'
 import { ballotOf } from '#shared/review/story/vote.ts'
 import { createWorld } from '#shared/sim/create-world.ts'
-import { harmOf, isSameSubject } from '#shared/sim/model/incident.ts'
+import { harmOf, subjectsOverlap } from '#shared/sim/model/incident.ts'
 import type { Incident } from '#shared/sim/model/incident.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
@@ -76,7 +76,7 @@ function checkSubject(checked: CheckedStory): string[] {
     [...messages.map(({ sent }) => sent), ...diagram.requests.map(({ id }) => trace.requests.get(id)!.start)]
       .map(fact => subjectOf(mission, trace, fact))
       .flatMap(other =>
-        unless(isSameSubject(incident.subject, other), `${name} of ${incident.subject} draws ${other}`),
+        unless(subjectsOverlap(incident.subject, other), `${name} of ${incident.subject} draws ${other}`),
       ),
   )
 }
@@ -112,7 +112,7 @@ function checkReplies(checked: CheckedStory): string[] {
         sent.to === reply.node &&
         sent.n < reply.n &&
         !isReply(sent.body.kind) &&
-        isSameSubject(subjectOf(checked.mission, trace, sent), subjectOf(checked.mission, trace, reply))
+        subjectsOverlap(subjectOf(checked.mission, trace, sent), subjectOf(checked.mission, trace, reply))
       const lacksRequest = isReply(reply.body.kind) && trace.messages.some(isRequest) && !messages.some(isRequest)
       return unless(!lacksRequest, `${name} draws ${reply.message} without its request`)
     }),
@@ -224,7 +224,7 @@ function checkWhatIf({ mission, results, incident, story, fork }: CheckedStory):
   if (whatIf === undefined) return []
   const violations = fork.facts
     .filter(fact => fact.kind === 'violated' && fact.severity !== 'liveness' && fact.atMs >= incident.decision.atMs)
-    .filter(fact => isSameSubject(incident.subject, subjectOf(mission, fork, fact)))
+    .filter(fact => subjectsOverlap(incident.subject, subjectOf(mission, fork, fact)))
   const repeated = wrongPressesIn(results, whatIf.diagram).filter(
     ({ node, atMs, choice, request }) =>
       whatIf.diagram.requests.some(({ id }) => id === request) &&

@@ -5,7 +5,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { INTERCEPT_MODES } from '#shared/sim/model/inputs.ts'
 import type { InterceptMode } from '#shared/sim/model/inputs.ts'
-import { INTERCEPT_DELAY_MS } from '#shared/sim/model/limits.ts'
+import { HOLD_MS_DEFAULT } from '#shared/sim/model/limits.ts'
 import { canDuplicate, findInFlight } from '#shared/sim/network/intercept.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
@@ -53,7 +53,7 @@ describe('an intercepted message', () => {
       message: lost.sent.message,
     })
     const held = intercept('hold')
-    expect(held.arrivedMs).toEqual([held.dueMs + INTERCEPT_DELAY_MS])
+    expect(held.arrivedMs).toEqual([held.dueMs + HOLD_MS_DEFAULT])
     const hurried = intercept('hurry')
     expect(hurried.arrivedMs).toEqual([hurried.atMs + 300])
     const doubled = intercept('double')
