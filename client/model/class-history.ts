@@ -5,7 +5,7 @@ import type { PastVote } from '#shared/classroom/questions/question.ts'
 import type { Topic } from '#shared/lesson/topics.ts'
 import type { ClassHistory, PastRound } from '#shared/wire/rounds.ts'
 
-/** A lesson or, without `lesson`, the consecutive rounds and the votes of one day that belong to none. */
+/** A lesson with its rounds and votes. Outside lessons, a day's consecutive rounds and its votes form a group. */
 export interface PastLesson {
   lesson: LessonSummary | undefined
   /** Unix ms. Undefined for rounds that version 1.0 recorded. */

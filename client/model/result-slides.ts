@@ -23,7 +23,10 @@ export interface Discussion {
   frames: readonly StoryFrame[]
 }
 
-/** The example follows a mistake that is not central. What the class did right follows the example. */
+/**
+ * Returns the story to show after `story`. After a side issue comes the mission's example, and after the example a
+ * correct decision of the class.
+ */
 function sequelOf(mission: Mission, stories: readonly ClassStory[], story: ClassStory): ClassStory | undefined {
   if (story.cluster === null) return stories.find(({ cluster, vote }) => cluster !== null && vote === null)
   const isSideIssue = story.incident?.mistake && !isCentral(mission, story.incident)
@@ -32,7 +35,7 @@ function sequelOf(mission: Mission, stories: readonly ClassStory[], story: Class
 
 /**
  * Returns the discussion of the `chosen` story, or of the default. Null if the round has no story. A challenge or a
- * start position poses a problem that the mission's example does not show, so there the example must be chosen.
+ * start position poses a problem that the mission's example does not show, so there the example is not the default.
  */
 export function discussionOf(
   mission: Mission,
@@ -46,7 +49,7 @@ export function discussionOf(
   const firstOwn = stories.findIndex(({ cluster }) => cluster !== null)
   const index = chosen ?? (hasOwnProblem ? Math.max(0, firstOwn) : 0)
   const story = stories[index]
-  // This page's list may still be growing.
+  // Stories arrive in batches, and this page may not have the chosen one yet.
   if (story === undefined) return 'pending'
   const sequel = hasOwnProblem ? undefined : sequelOf(mission, stories, story)
   const frames = [story, sequel].flatMap(each => each?.steps.map((_, step) => ({ story: each, step })) ?? [])

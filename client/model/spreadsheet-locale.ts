@@ -1,8 +1,9 @@
 import { browserLocales, language, pickLanguage } from '../boot/language.ts'
 
 /**
- * Guesses the locale of the user's spreadsheet: the first browser locale that resolves to the page's language,
- * otherwise that language. A Mexican user gets decimal points, and a German user who reads English gets decimal commas.
+ * Guesses the locale of the user's spreadsheet. It is the browser's first locale, skipping those of Netsplit's other
+ * languages, or else the page's language. A Mexican user gets decimal points, and a German user who reads English gets
+ * decimal commas.
  */
 export function spreadsheetLocale(
   pageLanguage: string = language,

@@ -6,7 +6,7 @@ import type { LessonParseResult } from '#shared/lesson/plans/plan-file.ts'
 import { loadItem, storeItem } from './safe-storage.ts'
 import { decodeFragment } from './packed-fragment.ts'
 
-/** One lesson on each line, newest first. They served every class, so they stay here after one has imported them. */
+/** One lesson on each line, newest first. All classes shared them, so an import does not delete them. */
 const BROWSER_LESSONS_KEY = 'netsplit-session-plans'
 const PREFIX = '#session='
 
@@ -26,7 +26,7 @@ export function findBrowserLessons(code: string): LessonPlan[] {
     .toReversed()
 }
 
-/** Records that a class has one of the browser's lessons, so that it stays deleted if it is deleted there. */
+/** Records that a class has one of the browser's lessons, so that it is not imported again after a deletion. */
 export function markImported(code: string, { title = '' }: LessonPlan): void {
   const key = importedTitlesKey(code)
   storeItem(key, [...loadLines(key), title].join('\n'))
@@ -40,7 +40,7 @@ export async function decodeLessonFragment(hash: string): Promise<LessonParseRes
 
 /** Parses the plan in a local file. Returns null if the file cannot be read. Never rejects. */
 export async function readLessonFile(file: Blob): Promise<LessonParseResult | null> {
-  // One byte over the limit is enough to detect that the file is too large.
+  // A character has at most 4 bytes, so this many show whether the text is too long.
   const text = await file
     .slice(0, 4 * LESSON_TEXT_MAX + 1)
     .text()

@@ -37,7 +37,7 @@ type Dependencies = Pick<ClassContext, 'id' | 'record' | 'round' | 'connectedIds
   readonly roundLoader: Pick<RoundLoader, 'loadState' | 'simVersions'>
 }
 
-/** Returns the public state of a class, except for what the lobby holds in child schemas. */
+/** Returns the lobby's fields, except its child schemas. The lobby is the class's public state, in every phase. */
 export function lobbyFields({
   id,
   record,

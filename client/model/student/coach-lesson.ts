@@ -23,7 +23,7 @@ export interface PreparedLesson {
 }
 
 export interface LessonProgress {
-  /** The options that were picked and undone, with the latest last. */
+  /** The student's wrong picks, which the coach has undone, with the latest last. */
   wrongPickIds: readonly string[]
   /** The frame of the sequel that is shown. Null before the right pick, and the number of frames after the last. */
   frameIndex: number | null

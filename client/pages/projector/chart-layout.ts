@@ -24,9 +24,11 @@ const LABEL = { fontSizeMax: 30, characterWidth: 0.56, starsWidth: 2.9 }
 export const NOTE_SIZE = 0.8
 /** The free space beyond a label, so that it is clearly nearer to its own mark than to any other. */
 const LABEL_CLEARANCE = 70
-/** Heights relative to a lane: of the safe row at least, of a lane with only earlier marks, and of a row's padding. */
+/** The least height of the row of safe clusters, in lanes. */
 const SAFE_ROW_LANES_MIN = 2
+/** The height of a lane that has only marks of earlier rounds, relative to a full lane. */
 const THIN_LANE = 0.5
+/** A row's padding, in lanes. */
 const ROW_PADDING = 0.15
 /** An arrow that would be shorter is left out, because its head would not fit. */
 const ARROW_LENGTH_MIN = 18

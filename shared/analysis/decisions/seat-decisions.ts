@@ -2,17 +2,18 @@
 //
 // An answer is the first press on a card that has a wrong option. A card that returns with a new revision is asked
 // anew. A press is right if a correct node could have made it at any time of the grace period (`recent-states.ts`).
-//   - A wrong Wait is wrong. A right Wait does not count, or waiting would collect stars. It does in a
-//     self-paced round, where the node soon takes the right Waits over.
-//   - A press that met a warning counts, and the press after it on that card does not.
+// A press *counts* if it enters the student's share of right decisions, which gives the stars.
+//   - A wrong Wait is wrong. A right Wait does not count, or waiting would collect stars. It does count in a
+//     self-paced round, because there the node answers such cards itself once the student has mastered them.
+//   - A press that caused a warning counts, and the press after it on that card does not.
 //   - A move that no card offered counts only if it is wrong. Right answers to the cards that it provoked do not count.
 //     Nor do they after a move that is allowed but that nothing called for, such as starting yet another election.
 //   - A move that a paused or slow node performed late is never held against the student.
 //   - Nothing counts while the node has a secret role that plays against the protocol.
 //   - What the node answers for the student in a self-paced round is no decision of theirs.
 //
-// A student meets a mistake by pressing a card, Wait included, or by changing a setting, if another choice would have
-// counted as that mistake. Rightly leaving a card alone also does, once a later press shows that they were present.
+// A mistake was *possible* for a student who pressed a card, Wait included, or changed a setting, if some choice would
+// have counted as that mistake. So it was if they rightly left a card alone, and a later press shows their presence.
 //
 // Listing the cards is the costly step. It is done for each press and once per simulated second, never for each fact.
 
@@ -43,18 +44,31 @@ type Action = MissionTypes['action']
 
 /** A student is late if a card that needs an answer has been shown for this long while the node was running. */
 export const DECISION_TIMEOUT_MS = 10_000
-const LOOK_INTERVAL_MS = 1_000
+const SAMPLE_INTERVAL_MS = 1_000
 /** A student who leaves an unchanged card on screen for this long has chosen to wait. */
-const SILENT_WAIT_MS = 6 * LOOK_INTERVAL_MS
+const SILENT_WAIT_MS = 6 * SAMPLE_INTERVAL_MS
 /** Bounds the work for a fact that ends a long time without any. */
-const LOOKS_PER_FACT_MAX = 60
+const SAMPLES_PER_FACT_MAX = 60
 /** Changes of one setting within this time are judged once, as the last. A slider passes through wrong values. */
 const SETTING_MS = 10_000
 
+/** For how long a card has been asking its current question. */
+interface OpenQuestion {
+  revision: string
+  /** Whether doing nothing is a mistake by now. */
+  isDue: boolean
+  /** The time in the queue or on screen. */
+  openMs: number
+  /** The time on screen without an interruption. */
+  shownMs: number
+  /** Where the card was when a delay was last recorded for it. */
+  delay?: 'queued' | 'shown'
+}
+
 /** What is remembered about a card for as long as it is pending. */
 interface CardState {
-  /** For how long the card has been asking its question, in the queue and on screen. Null after a press. */
-  asking: { revision: string; isDue: boolean; openMs: number; shownMs: number; delay?: 'queued' | 'shown' } | null
+  /** Null from a press until the next sample. */
+  asking: OpenQuestion | null
   waitedRevision?: string
   /** The last answer. `question` identifies the card's revision and options. */
   answer?: { question: string; decision: NodeDecision }
@@ -75,8 +89,8 @@ export class SeatDecisions {
   readonly decisions: NodeDecision[] = []
   /** Mistakes that can explain a violation, but are not held against the student. */
   readonly excusedMistakes: NodeDecision[] = []
-  /** The codes of the mistakes that the student has met. */
-  readonly metCodes = new Set<string>()
+  /** The codes of the mistakes that the student could have made. */
+  readonly possibleCodes = new Set<string>()
   readonly attendance = new AttendanceTracker()
   hadStudent = false
 
@@ -90,7 +104,7 @@ export class SeatDecisions {
   readonly #otherEventFacts = new Map<string, FactNo>()
   /** The events that the student provoked. */
   readonly #provokedFacts = new Set<FactNo>()
-  /** The unprompted moves, by kind and target, that have not cancelled a right answer yet. */
+  /** Unprompted moves, by kind and target. Each keeps one later right answer from counting, and is then removed. */
   readonly #unprompted = new Set<string>()
   /** The inbox numbers of the messages that an action has handled. Answering one again does not reopen its card. */
   readonly #handledMessages = new Set<number | undefined>()
@@ -101,7 +115,7 @@ export class SeatDecisions {
   #isSelfPaced = false
   #shown: Situation | null = null
   #lastEventFact: FactNo = 0
-  #nextLookMs: SimMs = 0
+  #nextSampleMs: SimMs = 0
   #couldAnswer = false
   #hasStandIn = false
   /** Since when the node has been running without a processing delay. Null while it is not. */
@@ -121,7 +135,7 @@ export class SeatDecisions {
     this.#isSelfPaced = sim.world.settings.isSelfPaced === true
     const isOwn = fact.node === node.self.id
     const isStudent = node.playedBy === 'student'
-    if (fact.atMs > this.#nextLookMs) this.#lookUntil(fact, sim)
+    if (fact.atMs > this.#nextSampleMs) this.#sampleUntil(fact, sim)
     if (isOwn && fact.kind === 'seat-changed') this.#hasStandIn = fact.reason === 'absent' || fact.reason === 'idle'
     this.attendance.advance(fact.atMs, isStudent ? 'student' : this.#hasStandIn ? 'stand-in' : 'bot')
     this.hadStudent ||= isStudent
@@ -169,20 +183,20 @@ export class SeatDecisions {
 
   readonly #isWaitedOn = ({ key, revision }: Situation): boolean => this.#cards.get(key)?.waitedRevision === revision
 
-  /** Looks at the cards at each whole second since the previous fact. Only the node's clock has changed meanwhile. */
-  #lookUntil(fact: Fact, sim: Simulation): void {
-    const endMs = Math.ceil(fact.atMs / LOOK_INTERVAL_MS) * LOOK_INTERVAL_MS
-    const fromMs = Math.max(this.#nextLookMs, endMs - LOOKS_PER_FACT_MAX * LOOK_INTERVAL_MS)
-    this.#nextLookMs = endMs
+  /** Samples the cards at each whole second since the previous fact. Only the node's clock has changed meanwhile. */
+  #sampleUntil(fact: Fact, sim: Simulation): void {
+    const endMs = Math.ceil(fact.atMs / SAMPLE_INTERVAL_MS) * SAMPLE_INTERVAL_MS
+    const fromMs = Math.max(this.#nextSampleMs, endMs - SAMPLES_PER_FACT_MAX * SAMPLE_INTERVAL_MS)
+    this.#nextSampleMs = endMs
     const { isUp, backlog, level } = this.#node
     if (!this.#couldAnswer || !isUp || level === 'L3' || backlog.some(({ kind }) => kind === 'act')) return
     const now = sim.self(this.#seat)
     const self = fact.node === now.id ? stateBeforeStep(now, fact) : now
-    for (let atMs = fromMs; atMs < endMs; atMs += LOOK_INTERVAL_MS)
-      this.#look({ ...self, clockMs: self.clockMs - (fact.atMs - atMs) }, atMs)
+    for (let atMs = fromMs; atMs < endMs; atMs += SAMPLE_INTERVAL_MS)
+      this.#sample({ ...self, clockMs: self.clockMs - (fact.atMs - atMs) }, atMs)
   }
 
-  #look(self: Self, atMs: SimMs): void {
+  #sample(self: Self, atMs: SimMs): void {
     const situations = situationsOf(this.#mission, this.#node.level, self)
     for (const key of this.#cards.keys()) if (situations.every(other => other.key !== key)) this.#cards.delete(key)
     this.#shown = chooseCard(situations, this.#shown, this.#isWaitedOn)
@@ -190,10 +204,10 @@ export class SeatDecisions {
     if (this.#shown === null || open.length === 0) return
     if (!isAdversary(this.#mission, self)) for (const situation of open) this.#age(self, situation, atMs)
     const isAnswerNeeded = open.some(situation => this.#needsAnswer(self, situation))
-    this.attendance.onCard(this.#shown.key, atMs, LOOK_INTERVAL_MS, isAnswerNeeded)
+    this.attendance.onCard(this.#shown.key, atMs, SAMPLE_INTERVAL_MS, isAnswerNeeded)
   }
 
-  /** Adds one look to a card's age, and records the delay if it is overdue. Time in the queue is not the student's. */
+  /** Adds one sample to a card's age, and records the delay if it is overdue. Time in the queue is excused. */
   #age(self: Self, situation: Situation, atMs: SimMs): void {
     const { event, revision } = situation
     const card = this.#stateOf(situation)
@@ -202,10 +216,14 @@ export class SeatDecisions {
     const { asking } = card
     const mistake = this.#mission.protocol.judge(self, event, 'nothing')
     asking.isDue = mistake !== null
-    asking.openMs += LOOK_INTERVAL_MS
-    asking.shownMs = situation === this.#shown ? asking.shownMs + LOOK_INTERVAL_MS : 0
+    asking.openMs += SAMPLE_INTERVAL_MS
+    asking.shownMs = situation === this.#shown ? asking.shownMs + SAMPLE_INTERVAL_MS : 0
     if (asking.shownMs === SILENT_WAIT_MS && !this.#needsAnswer(self, situation))
-      this.#meet(possibleMistakesOnCard(this.#mission, this.#node.level, self, situation), atMs, this.#avoidedCodes)
+      this.#addPossible(
+        possibleMistakesOnCard(this.#mission, this.#node.level, self, situation),
+        atMs,
+        this.#avoidedCodes,
+      )
     const delay = asking.shownMs > DECISION_TIMEOUT_MS ? 'shown' : 'queued'
     if (mistake === null || asking.openMs <= DECISION_TIMEOUT_MS || asking.delay === 'shown' || asking.delay === delay)
       return
@@ -220,7 +238,7 @@ export class SeatDecisions {
   }
 
   /** Adds to `codes` those of the mistakes that would have been held against the student. */
-  #meet(mistakes: readonly Mistake[], atMs: SimMs, codes = this.metCodes): void {
+  #addPossible(mistakes: readonly Mistake[], atMs: SimMs, codes = this.possibleCodes): void {
     for (const mistake of mistakes) if (!this.#isExcused(mistake, atMs)) codes.add(mistake.code)
   }
 
@@ -268,7 +286,7 @@ export class SeatDecisions {
     if (answer === undefined || (isWait(answer) && this.#isWaitedOn(situation))) return
 
     const judge = (card: typeof pressed) => judgeAnswer(this.#mission, card.self, card.situation, answer)
-    // A revision that the student has already waited on is no excuse for waiting on the next.
+    // The grace period does not cover a revision that the student has already answered with Wait.
     const isExcuse = (card: typeof pressed): boolean =>
       card.situation.key === situation.key &&
       (isWait(answer) ? !this.#isWaitedOn(card.situation) : canPerform(card.self, answer)) &&
@@ -281,8 +299,8 @@ export class SeatDecisions {
   }
 
   /**
-   * Returns the most favourable verdict of the grace period: a sound one, and then one with a card. An unsafe move that
-   * this excuses can still explain a violation.
+   * Judges a move in the most favourable state of the grace period: one in which it was right, or else one in which a
+   * card offered it. An unsafe move that this excuses can still explain a violation.
    */
   #judgeWithGrace(fact: FactOf<'acted'>, self: Self): Verdict {
     const { action, atMs } = fact
@@ -348,10 +366,10 @@ export class SeatDecisions {
     if (spec?.currentValues !== undefined) this.attendance.onSetting()
     if (isSetting) {
       this.#supersede(decision)
-      this.#meet(possibleMistakesInSetting(this.#mission, self, action), atMs)
+      this.#addPossible(possibleMistakesInSetting(this.#mission, self, action), atMs)
     } else if (!isCalledFor)
       this.#unprompted.add(JSON.stringify([kind, action.message, 'peer' in action && action.peer]))
-    // The action of a rule can be judged only against an event of that rule.
+    // A rule's action cannot be judged without the event that triggers the rule, so it is then no mistake.
     if (hasNoEvent && protocol.rules[kind] !== undefined) decision.mistake = null
     decision.isCounted = !this.#excuse(decision) && decision.mistake !== null
     this.decisions.push(decision)
@@ -396,11 +414,11 @@ export class SeatDecisions {
     const isExcused = this.#excuse(decision)
     this.#shown = situation
     card.asking = null
-    // The press shows which card was on screen, whatever the looks have assumed.
+    // The press shows which card was on screen, whatever the samples have assumed.
     for (const { asking } of this.#cards.values()) if (asking !== null) asking.shownMs = 0
     if (!isProvoked || this.#needsAnswer(self, situation)) this.attendance.onPress()
     this.decisions.push(decision)
-    for (const code of this.#avoidedCodes) this.metCodes.add(code)
+    for (const code of this.#avoidedCodes) this.possibleCodes.add(code)
     this.#avoidedCodes.clear()
 
     if (warned !== undefined) {
@@ -411,7 +429,7 @@ export class SeatDecisions {
       decision.isCounted = warned.isCounted
       return this.#withdraw(warned)
     }
-    this.#meet(possibleMistakesOnCard(this.#mission, this.#node.level, self, situation), decision.atMs)
+    this.#addPossible(possibleMistakesOnCard(this.#mission, this.#node.level, self, situation), decision.atMs)
     if (isExcused) return
     if (decision.kind === 'warned') card.warned = decision
     // A right first press is no licence for a wrong second one.

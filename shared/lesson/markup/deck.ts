@@ -5,7 +5,7 @@ import { scanMarkup, trimLines } from './syntax.ts'
 
 /** YAML between two separators, at the very start. */
 const FRONT_MATTER = /^\s*---[ \t]*\n\s*[a-z_][\w-]*:.*\n(?:(?:[\w-]+:.*|[ \t].*)?\n)*---[ \t]*(?:\n|$)/
-/** The properties with which a slide of remark may begin. */
+/** The properties with which a remark.js slide may begin. */
 const PROPERTIES = /^(?:(?:name|class|layout|template|count|exclude|background-\w+):.*(?:\n|$))+/
 const HEADING = /^#{1,6}[ \t]+(.*)/
 
@@ -24,7 +24,7 @@ export interface Deck {
  */
 export function splitDeck(slide: TextSlide): Deck | null {
   const { title, markdown, hiddenCount } = withoutHiddenSlides(slide)
-  // A slide that follows a hidden first one may look like front matter.
+  // A slide that follows a hidden first one may look like front matter, so test the original text.
   const hasFrontMatter = FRONT_MATTER.test(slide.markdown)
   const pieces = scanMarkup(hasFrontMatter ? markdown.replace(FRONT_MATTER, '') : markdown)
   const parts = ['']

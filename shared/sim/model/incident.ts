@@ -14,19 +14,19 @@ interface DecisionWithHarm<S extends MissionTypes = MissionTypes> {
   /** The node that decided. Null if a violation is no node's fault. */
   node: NodeId | null
   /**
-   * Its action, or its Wait with the request or message of the card. For an unanswered card, it is the card's event
-   * with the time at which the answer became overdue. Without a node, it is the violation.
+   * The node's `acted` fact. That of a Wait also names the card's request or message. For an unanswered card, it is the
+   * card's event with the time at which the answer became overdue. Without a node, it is the violation.
    */
   decision: Fact<S>
   /** The client's request that the decision was about, if any. */
   request: RequestId | null
   /** Null without a node, and in the story of a correct decision. */
   mistake: Mistake | null
-  /** The key, flight or peer that the decision concerns. Null stands for the whole cluster. */
+  /** The key, Paxos instance or peer that the decision concerns. Null stands for the whole cluster. */
   subject: string | null
-  /** The violation behind the complaint, or else the severest and then the earliest. Null if there was none. */
+  /** The violation that a client complained about, or else the earliest of the severest. Null if there was none. */
   violation: FactOf<'violated'> | null
-  /** The first complaint that the decision caused. */
+  /** The first complaint of a client that the decision caused. */
   complaint: FactOf<'complained'> | null
 }
 
@@ -56,15 +56,15 @@ export interface RelatedMistake {
 /** An incident, as plain JSON without text. */
 export interface Incident extends IncidentOutline {
   harmDetail: HarmDetail | null
-  /** Null if no fault surely mattered. Screens then say nothing about faults. */
+  /** Null unless a fault is known to have mattered. Screens then say nothing about faults. */
   fault: Exposure | null
   /** The nearest to the decision first. */
   related: readonly RelatedMistake[]
-  /** Whether it has a harm, no related mistake, and few enough messages for a projector. */
+  /** Whether it can be shown by itself: it has a harm, no related mistake, and few enough messages for a slide. */
   isClean: boolean
 }
 
-/** An incident in a short list. */
+/** One of a round's few most instructive incidents, as a list shows it. */
 export interface Highlight extends Incident {
   /** The invariants of all its violations. */
   invariants: readonly string[]
@@ -78,7 +78,7 @@ export interface IncidentContext<S extends MissionTypes = MissionTypes> extends 
   witness: readonly Fact<S>[]
 }
 
-/** What a fault did that exposed a mistake. */
+/** What a fault did to turn a mistake into harm, such as losing one message. */
 export type Exposure =
   | {
       effect: 'lost' | 'delayed' | 'duplicated'
@@ -99,13 +99,14 @@ export type Exposure =
     }
 
 /**
- * Which fault exposes a mistake. A message was *kept* from a node if no copy or retransmission arrived in time.
+ * How to find the fault that exposed a mistake. A fault *blocked* a message if no copy or retransmission of it arrived
+ * in time.
  *
- * - `unheard`: the one that kept from the deciding node the latest involved message of a node in the witness, or of the
- *   peer that is the subject.
- * - `undelivered`: the one that kept a message of this kind, in the decision's exchange, from the node where the harm
- *   appeared.
- * - `missed`: the one that kept from its receiver the first possible of the messages whose sending the mission lists.
+ * - `unheard`: the fault that blocked the incident's latest message to the deciding node, such as a heartbeat. The
+ *   sender must be the subject, or a node in the witness.
+ * - `undelivered`: the one that blocked a message of this kind to the node where the harm appeared, such as a write to
+ *   a replica. The message must belong to the decision's exchange.
+ * - `missed`: the function returns `sent` facts. The fault is the one that blocked the first of them that was blocked.
  * - `stopped`: the one that stopped that peer, or the sender of the decision's message before it sent it.
  * - `duplicated`: the one that duplicated the decision's message.
  * - `forgotten`: the crash of the deciding node between the decision and the harm.
@@ -123,7 +124,7 @@ export type ExposedBy<S extends MissionTypes = MissionTypes> =
   | 'clock'
   | { find(incident: IncidentContext<S>): Fact | undefined }
 
-/** A fact whose subject is wanted, with what it responds to. */
+/** The argument of a mission's `subjectOf`: a fact, with the operation or message that it responds to. */
 export interface SubjectQuery<S extends MissionTypes = MissionTypes> {
   fact: Fact<S>
   /** Null unless the fact is a wrong decision. */

@@ -43,7 +43,7 @@ export interface InvariantCoverage {
   init(cluster: ClusterInfo): CoverageState
   /** Handlers with the same time bounds as the invariant's. Their `checker` supplies the time and ignores reports. */
   folds: FactHandlers<CoverageState>
-  /** Returns the completion time of each test still in progress, or `Infinity` if it depends on future events. */
+  /** For each exercise whose outcome is still open, returns when it is decided, or `Infinity` if that is unknown. */
   pendingUntilMs?(state: CoverageState, cluster: ClusterInfo): readonly SimMs[]
 }
 /** The state that every `InvariantCoverage` has: the number of times that the invariant was exercised. */

@@ -10,8 +10,8 @@ export const PENDING_REQUESTS_MAX = 24
 /** Backlog capacity of a paused or slow node, like a receive buffer. Further arrivals are dropped. */
 export const BACKLOG_MAX = 512
 /**
- * For each timer, how many due times a node remembers as having already fired. This is more than a student can switch
- * between within one timeout.
+ * For each timer, how many due times a node remembers as having already fired. A due time comes back if a student
+ * changes a timeout and then restores it, and the timer must not fire twice.
  */
 export const TIMER_HISTORY_MAX = 32
 /** Timer firings allowed per node within one millisecond. More indicates a livelock in the rules. */
@@ -49,7 +49,7 @@ export const REORDER_WAIT_MS_MAX = 20_000
 export const ADVERSARY_HOLD_MS_MAX = 60_000
 /** The number of its latest requests that a client remembers. */
 export const CLIENT_HISTORY_MAX = 12
-/** Extra delay of a message that is held manually. */
+/** Default extra delay of a message that is held manually. */
 export const HOLD_MS_DEFAULT = 20_000
 /** Minimum phase length of an intermittent fault, which therefore toggles at most five times a second. */
 export const PHASE_MS_MIN = 200

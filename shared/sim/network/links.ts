@@ -20,11 +20,11 @@ export interface LinkContext extends Pick<World, 'seed' | 'nowMs'> {
 type LinkFault = Omit<ActiveFault, 'endsAtMs' | 'clockShiftsMs'>
 
 /** What a link table is built from. */
-interface FaultContext extends Pick<World, 'seed'> {
+interface LinkTableSource extends Pick<World, 'seed'> {
   faults: readonly LinkFault[]
 }
 
-// Link conditions that change from second to second: the state of a Gilbert-Elliott channel, and correlated latency.
+// A channel is a condition of a link that changes from second to second: Gilbert-Elliott loss, or correlated latency.
 // Neither is stored. Each second has its own random draw, and the state at any time is found by scanning back to the
 // last draw that determined it. Adding or removing a message therefore affects no other message, and a fork sees the
 // same channel.
@@ -74,7 +74,7 @@ function addEffect(
   link: LinkFaultEffects,
   effect: LinkEffect,
   { id, fact, startedMs }: LinkFault,
-  world: FaultContext,
+  world: LinkTableSource,
   index: number,
 ): void {
   const purpose = (label: string): number => hashText(`${label} ${id}`)
@@ -84,6 +84,7 @@ function addEffect(
     link: index,
     sinceMs: startedMs,
   })
+  // The labels below are part of the seeds of the draws, so changing one would change existing recordings.
   if (effect.partitioned === true) link.partition ??= fact
   if (effect.hold === true) link.hold ??= fact
   if (effect.adversarial === true) link.adversary ??= { rng: createRng(world.seed, 'adversary'), fact }
@@ -111,7 +112,7 @@ function addEffect(
 }
 
 function buildLink(
-  world: FaultContext,
+  world: LinkTableSource,
   faults: readonly LinkFault[],
   registry: FaultRegistry,
   ids: readonly NodeId[],
@@ -144,7 +145,11 @@ function buildLink(
 }
 
 /** Builds the link table from the active faults. Returns null if no fault is active. */
-export function buildLinkTable(world: FaultContext, registry: FaultRegistry, ids: readonly NodeId[]): LinkTable | null {
+export function buildLinkTable(
+  world: LinkTableSource,
+  registry: FaultRegistry,
+  ids: readonly NodeId[],
+): LinkTable | null {
   if (world.faults.length === 0) return null
   // Sort by id, so that the precedence among faults does not depend on which began first.
   const faults = world.faults.toSorted((a, b) => (a.id < b.id ? -1 : 1))

@@ -173,7 +173,7 @@ describe('the instructor view during a round', () => {
       expect.stringContaining(heartbeatText.invariants['strong-completeness'].name),
       expect.stringContaining(heartbeatText.invariants['accuracy-returns'].name),
     ])
-    expect(rowsOf(viewText.safety.invariants)).toHaveLength(2)
+    expect(rowsOf(viewText.safety.invariants)).toHaveLength(Object.keys(heartbeatText.invariants).length - 2)
   })
 
   test('announces a violation, and shows its cluster only when the instructor selects it', async () => {

@@ -17,15 +17,14 @@ const phaseSchema = z.strictObject({
   kind: z.enum(['way', 'wait', 'disk', 'question', 'answer']),
   ms: timeMsSchema,
   node: nodeIdSchema,
-  /** How the message of a `question` or `answer` is drawn. */
-  // `glyph` is not shown. Worksheets stored by earlier versions have it.
+  /** How the message of a `question` or `answer` is drawn. Only older worksheets have `glyph`, which is ignored. */
   packet: z
     .strictObject({ family: z.enum(['beat', 'ask', 'answer', 'order']), glyph: boundedText(1).optional() })
     .optional(),
 })
 export type RequestPhase = z.infer<typeof phaseSchema>
 
-/** One request, from when the client sent it (`atMs`) to the reply of `node`. The steps add up to its latency. */
+/** One request, from when the client sent it (`atMs`) to the reply of `node`. Its phases add up to its latency. */
 export const prefillSchema = z.strictObject({
   node: nodeIdSchema,
   atMs: timeMsSchema,

@@ -1,4 +1,5 @@
-// The coach of `truetime`: a write takes `latest`, waits before it commits, and goes above a read that was answered.
+// The coach of `truetime`. A write takes `TT.now().latest` as its timestamp, and waits before it commits. Its timestamp
+// must also exceed that of every read that was answered.
 
 import type { PlayText } from '#text/missions/truetime'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
