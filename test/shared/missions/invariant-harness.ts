@@ -21,8 +21,8 @@ interface ReportedViolation {
 
 /**
  * Feeds hand-written facts to one invariant, to test histories that a run would rarely or never produce. Scheduled
- * checks run as time advances. Every violation is checked against the invariant contract, and formatted in every
- * language.
+ * checks run as time advances. Every violation's witness is checked, and its sentence formatted in every language. The
+ * invariant's coverage is checked only by the mission's contract.
  */
 export interface InvariantHarness {
   verdicts: ReportedViolation[]
@@ -30,10 +30,10 @@ export interface InvariantHarness {
   emit(atMs: SimMs, draft: FactDraft): FactNo
   /** Advances time and runs the checks that become due. */
   advanceTo(untilMs: SimMs): void
-  send(atMs: SimMs, from: NodeId, to: NodeId, body: MissionTypes['message'], arrivals?: number[]): FactNo
-  deliver(atMs: SimMs, node: NodeId, from: NodeId, body: MissionTypes['message']): FactNo
+  send<M extends MissionTypes['message']>(atMs: SimMs, from: NodeId, to: NodeId, body: M, arrivals?: number[]): FactNo
+  deliver<M extends MissionTypes['message']>(atMs: SimMs, node: NodeId, from: NodeId, body: M): FactNo
   act<A extends MissionTypes['action']>(atMs: SimMs, node: NodeId, action: A, on?: { message?: string }): FactNo
-  reply(atMs: SimMs, node: NodeId, reply: MissionTypes['reply']): FactNo
+  reply<R extends MissionTypes['reply']>(atMs: SimMs, node: NodeId, reply: R): FactNo
   crash(atMs: SimMs, node: NodeId): FactNo
   restart(atMs: SimMs, node: NodeId): FactNo
   pause(atMs: SimMs, node: NodeId): FactNo

@@ -100,7 +100,9 @@ export function storyContract(mission: Mission, rounds: RoundSet): void {
   test('every invariant of safety has a symptom, and every symptom fits the projector', () => {
     const ofSafety = Object.entries(mission.scoring.invariants).filter(([, { severity }]) => severity !== 'liveness')
     const symptoms = [mission, spanish].flatMap(({ view }) => Object.values(view.symptoms))
-    expect(Object.keys(mission.view.symptoms)).toEqual(expect.arrayContaining(ofSafety.map(([id]) => id)))
+    expect(Object.keys(mission.view.symptoms), `"symptoms" in the catalogue missions/${mission.id}`).toEqual(
+      expect.arrayContaining(ofSafety.map(([id]) => id)),
+    )
     expect(symptoms.filter(({ length }) => length > LENGTH_MAX.symptom)).toEqual([])
   })
 
