@@ -161,7 +161,7 @@ describe('the contract detects faulty invariants', () => {
   })
   test('an invariant that is violated without being exercised', () =>
     expect(errorsOf(noDuplicateNotes({ coverage: exercisedByEach({}) }))).toEqual([
-      'it broke, and nothing had tried it',
+      'it was violated but not exercised',
     ]))
   test('an invariant that shares state between runs', () => {
     const shared: Notes = { first: {} }

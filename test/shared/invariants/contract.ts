@@ -150,7 +150,7 @@ export function contractErrors(id: string, invariant: InvariantCheck, run: RunFa
     ...violations.flatMap(violation => violationErrors(invariant, run, violation)),
     ...violations
       .slice(0, 1)
-      .flatMap(violation => (wasExercised(invariant, run, violation) ? [] : ['it broke, and nothing had tried it'])),
+      .flatMap(violation => (wasExercised(invariant, run, violation) ? [] : ['it was violated but not exercised'])),
   ]
 }
 

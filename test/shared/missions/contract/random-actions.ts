@@ -37,7 +37,7 @@ export function fuzzLegalActions(mission: Mission, firstSeed: Seed, lastSeed: Se
           return fact => {
             historyChecker.check(fact, sim.world)
             if (fact.kind === 'violated' && coverage.outcomeOf(fact.invariant, fact.atMs).state === 'untried')
-              throw new Error(`${fact.invariant} broke, and nothing had tried it`)
+              throw new Error(`${fact.invariant} was violated but not exercised`)
             coverage.onFact(fact)
             if (
               fact.kind === 'violated' &&
