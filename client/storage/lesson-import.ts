@@ -40,7 +40,7 @@ export async function decodeLessonFragment(hash: string): Promise<LessonParseRes
 
 /** Parses the plan in a local file. Returns null if the file cannot be read. Never rejects. */
 export async function readLessonFile(file: Blob): Promise<LessonParseResult | null> {
-  // A character has at most 4 bytes, so this many show whether the text is too long.
+  // A character has at most 4 bytes, so the rest of the file is not needed to tell that it is too long.
   const text = await file
     .slice(0, 4 * LESSON_TEXT_MAX + 1)
     .text()

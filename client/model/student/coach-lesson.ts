@@ -103,9 +103,9 @@ function drawUnrestricted(
     return mission.play.board(self, { ...view, situation: current, names: {} })
   }
   if (frameIndex !== null) return drawNode(frames[Math.min(frameIndex, frames.length - 1)]?.node ?? node)
-  const undoneId = wrongPickIds.at(-1)
-  if (undoneId === undefined || lesson.otherOptions[undoneId]?.isDetour) return drawNode(node)
-  return lesson.drawRisk(node.self, { ...view, situation, names: {} }, undoneId)
+  const wrongPickId = wrongPickIds.at(-1)
+  if (wrongPickId === undefined || lesson.otherOptions[wrongPickId]?.isDetour) return drawNode(node)
+  return lesson.drawRisk(node.self, { ...view, situation, names: {} }, wrongPickId)
 }
 
 /**

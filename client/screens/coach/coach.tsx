@@ -35,8 +35,8 @@ function remarkOf(prepared: PreparedLesson, { wrongPickIds, frameIndex }: Lesson
   const { mission, lesson, node, frames } = prepared
   if (frameIndex === frames.length) return { ...lesson.success, icon: 'check', prompt: texts.right }
   if (frameIndex !== null) return { title: texts.right, text: '', icon: 'play', prompt: texts.watch }
-  const undone = lesson.otherOptions[wrongPickIds.at(-1) ?? '']
-  if (undone !== undefined) return { ...undone, icon: 'undo', prompt: texts.undone, isRisk: !undone.isDetour }
+  const wrongPick = lesson.otherOptions[wrongPickIds.at(-1) ?? '']
+  if (wrongPick !== undefined) return { ...wrongPick, icon: 'undo', prompt: texts.undone, isRisk: !wrongPick.isDetour }
   const introduction = isFirst
     ? { title: texts.youAre({ node: node.self.id }), text: texts.firstSituation }
     : { title: mission.play.goal, text: texts.newSituation }

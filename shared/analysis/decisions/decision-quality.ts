@@ -106,8 +106,8 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
     studentMistakes: () =>
       everyone
         .filter(({ hadStudent }) => hadStudent)
-        .map(({ possibleCodes, decisions }) => ({
-          met: [...possibleCodes],
+        .map(({ metCodes, decisions }) => ({
+          met: [...metCodes],
           made: decisions.flatMap(({ isCounted, mistake }) => (isCounted && mistake !== null ? [mistake.code] : [])),
         })),
     excusedMistakes: () => [...botMistakes, ...everyone.flatMap(({ excusedMistakes }) => excusedMistakes)],

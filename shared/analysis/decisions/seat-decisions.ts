@@ -12,8 +12,9 @@
 //   - Nothing counts while the node has a secret role that plays against the protocol.
 //   - What the node answers for the student in a self-paced round is no decision of theirs.
 //
-// A mistake was *possible* for a student who pressed a card, Wait included, or changed a setting, if some choice would
-// have counted as that mistake. So it was if they rightly left a card alone, and a later press shows their presence.
+// A student has *met* a mistake if they could have made it, whether or not they did. They could if they pressed a card,
+// Wait included, or changed a setting, and one of the choices would have counted as that mistake. A card that they
+// rightly left alone is included too, once a later press shows that they were present.
 //
 // Listing the cards is the costly step. It is done for each press and once per simulated second, never for each fact.
 
@@ -61,7 +62,7 @@ interface OpenQuestion {
   openMs: number
   /** The time on screen without an interruption. */
   shownMs: number
-  /** Where the card was when a delay was last recorded for it. */
+  /** Set once the answer is overdue: whether the card spent that time in the queue or on screen. */
   delay?: 'queued' | 'shown'
 }
 
@@ -89,8 +90,8 @@ export class SeatDecisions {
   readonly decisions: NodeDecision[] = []
   /** Mistakes that can explain a violation, but are not held against the student. */
   readonly excusedMistakes: NodeDecision[] = []
-  /** The codes of the mistakes that the student could have made. */
-  readonly possibleCodes = new Set<string>()
+  /** The codes of the mistakes that the student has met, and so could have made. */
+  readonly metCodes = new Set<string>()
   readonly attendance = new AttendanceTracker()
   hadStudent = false
 
@@ -219,11 +220,7 @@ export class SeatDecisions {
     asking.openMs += SAMPLE_INTERVAL_MS
     asking.shownMs = situation === this.#shown ? asking.shownMs + SAMPLE_INTERVAL_MS : 0
     if (asking.shownMs === SILENT_WAIT_MS && !this.#needsAnswer(self, situation))
-      this.#addPossible(
-        possibleMistakesOnCard(this.#mission, this.#node.level, self, situation),
-        atMs,
-        this.#avoidedCodes,
-      )
+      this.#meet(possibleMistakesOnCard(this.#mission, this.#node.level, self, situation), atMs, this.#avoidedCodes)
     const delay = asking.shownMs > DECISION_TIMEOUT_MS ? 'shown' : 'queued'
     if (mistake === null || asking.openMs <= DECISION_TIMEOUT_MS || asking.delay === 'shown' || asking.delay === delay)
       return
@@ -238,7 +235,7 @@ export class SeatDecisions {
   }
 
   /** Adds to `codes` those of the mistakes that would have been held against the student. */
-  #addPossible(mistakes: readonly Mistake[], atMs: SimMs, codes = this.possibleCodes): void {
+  #meet(mistakes: readonly Mistake[], atMs: SimMs, codes = this.metCodes): void {
     for (const mistake of mistakes) if (!this.#isExcused(mistake, atMs)) codes.add(mistake.code)
   }
 
@@ -366,7 +363,7 @@ export class SeatDecisions {
     if (spec?.currentValues !== undefined) this.attendance.onSetting()
     if (isSetting) {
       this.#supersede(decision)
-      this.#addPossible(possibleMistakesInSetting(this.#mission, self, action), atMs)
+      this.#meet(possibleMistakesInSetting(this.#mission, self, action), atMs)
     } else if (!isCalledFor)
       this.#unprompted.add(JSON.stringify([kind, action.message, 'peer' in action && action.peer]))
     // A rule's action cannot be judged without the event that triggers the rule, so it is then no mistake.
@@ -418,7 +415,7 @@ export class SeatDecisions {
     for (const { asking } of this.#cards.values()) if (asking !== null) asking.shownMs = 0
     if (!isProvoked || this.#needsAnswer(self, situation)) this.attendance.onPress()
     this.decisions.push(decision)
-    for (const code of this.#avoidedCodes) this.possibleCodes.add(code)
+    for (const code of this.#avoidedCodes) this.metCodes.add(code)
     this.#avoidedCodes.clear()
 
     if (warned !== undefined) {
@@ -429,7 +426,7 @@ export class SeatDecisions {
       decision.isCounted = warned.isCounted
       return this.#withdraw(warned)
     }
-    this.#addPossible(possibleMistakesOnCard(this.#mission, this.#node.level, self, situation), decision.atMs)
+    this.#meet(possibleMistakesOnCard(this.#mission, this.#node.level, self, situation), decision.atMs)
     if (isExcused) return
     if (decision.kind === 'warned') card.warned = decision
     // A right first press is no licence for a wrong second one.

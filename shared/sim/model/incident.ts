@@ -14,8 +14,8 @@ interface DecisionWithHarm<S extends MissionTypes = MissionTypes> {
   /** The node that decided. Null if a violation is no node's fault. */
   node: NodeId | null
   /**
-   * The node's `acted` fact. That of a Wait also names the card's request or message. For an unanswered card, it is the
-   * card's event with the time at which the answer became overdue. Without a node, it is the violation.
+   * The node's `acted` fact. A Wait's fact also names the card's request or message. For an unanswered card, it is
+   * the card's event with the time at which the answer became overdue. Without a node, it is the violation.
    */
   decision: Fact<S>
   /** The client's request that the decision was about, if any. */
@@ -24,7 +24,7 @@ interface DecisionWithHarm<S extends MissionTypes = MissionTypes> {
   mistake: Mistake | null
   /** The key, Paxos instance or peer that the decision concerns. Null stands for the whole cluster. */
   subject: string | null
-  /** The violation that a client complained about, or else the earliest of the severest. Null if there was none. */
+  /** The violation that a client complained about, or else the first of the most severe ones. Null without one. */
   violation: FactOf<'violated'> | null
   /** The first complaint of a client that the decision caused. */
   complaint: FactOf<'complained'> | null
@@ -106,7 +106,7 @@ export type Exposure =
  *   sender must be the subject, or a node in the witness.
  * - `undelivered`: the one that blocked a message of this kind to the node where the harm appeared, such as a write to
  *   a replica. The message must belong to the decision's exchange.
- * - `missed`: the function returns `sent` facts. The fault is the one that blocked the first of them that was blocked.
+ * - `missed`: the function lists messages by their `sent` facts. The first that a fault blocked gives that fault.
  * - `stopped`: the one that stopped that peer, or the sender of the decision's message before it sent it.
  * - `duplicated`: the one that duplicated the decision's message.
  * - `forgotten`: the crash of the deciding node between the decision and the harm.

@@ -43,7 +43,10 @@ export interface InvariantCoverage {
   init(cluster: ClusterInfo): CoverageState
   /** Handlers with the same time bounds as the invariant's. Their `checker` supplies the time and ignores reports. */
   folds: FactHandlers<CoverageState>
-  /** For each exercise whose outcome is still open, returns when it is decided, or `Infinity` if that is unknown. */
+  /**
+   * Some events exercise the invariant only after a wait, such as a deadline. Returns when each current wait ends, or
+   * `Infinity` if that depends on future events.
+   */
   pendingUntilMs?(state: CoverageState, cluster: ClusterInfo): readonly SimMs[]
 }
 /** The state that every `InvariantCoverage` has: the number of times that the invariant was exercised. */

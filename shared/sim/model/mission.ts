@@ -172,7 +172,7 @@ export interface Scoring<S extends MissionTypes = MissionTypes> {
    * affect each other. Undefined, the default, stands for the whole cluster. Null marks a violation that can span
    * subjects: its incident then concerns the whole cluster.
    */
-  subjectOf?(source: SubjectQuery<S>): string | null | undefined
+  subjectOf?(query: SubjectQuery<S>): string | null | undefined
   /**
    * The rules that find the fault which exposed a mistake or broke an assumption, by its code. The first that finds
    * one applies. Without an entry no fault is named, as is right if the node knew enough.

@@ -32,7 +32,7 @@ const momentSchema = z.discriminatedUnion('kind', [
 /** A moment at which leadership failed in some way. */
 export type LeaderMoment = z.infer<typeof momentSchema>
 
-/** Row i of the worksheet shows moment i. There may be fewer moments than rows. */
+/** The moments fill the worksheet's rows from the top. There may be fewer moments than rows. */
 export const prefillSchema = z.strictObject({ moments: z.array(momentSchema).max(ROW_COUNT) })
 export type Prefill = z.infer<typeof prefillSchema>
 
