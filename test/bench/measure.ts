@@ -21,6 +21,12 @@ export function median(values: readonly number[]): number {
   return sorted[(sorted.length - 1) >> 1] ?? NaN
 }
 
+/** Returns the nearest-rank percentile. */
+export function percentile(values: readonly number[], percent: number): number {
+  const sorted = [...values].sort((a, b) => a - b)
+  return sorted[Math.max(0, Math.ceil((sorted.length * percent) / 100) - 1)] ?? NaN
+}
+
 /** Returns the median CPU time of some runs. */
 export const medianCpuMs = (runs: readonly Run[]): number => median(runs.map(({ cpuMs }) => cpuMs))
 

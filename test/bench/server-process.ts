@@ -111,9 +111,3 @@ export function sleep(durationMs: number): Promise<void> {
     setTimeout(resolve, Math.max(0, durationMs))
   })
 }
-
-/** Returns the nearest-rank percentile. */
-export function percentile(values: readonly number[], percent: number): number {
-  const sorted = [...values].sort((a, b) => a - b)
-  return sorted[Math.max(0, Math.ceil((sorted.length * percent) / 100) - 1)] ?? NaN
-}
