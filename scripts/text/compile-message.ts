@@ -35,12 +35,19 @@ export interface CompiledMessage {
   literalText: string
 }
 
-const FORMATS: { readonly [format: string]: { kind: ArgumentKind; styles: readonly string[] } } = {
+/** A format without `styles` takes any words as its style. */
+const FORMATS: { readonly [format: string]: { kind: ArgumentKind; styles?: readonly string[] } } = {
   number: { kind: 'number', styles: Object.keys(NUMBER_STYLES) },
   seconds: { kind: 'number', styles: SECONDS_STYLES },
   clock: { kind: 'number', styles: CLOCK_STYLES },
   list: { kind: 'list', styles: LIST_STYLES },
+  node: { kind: 'text' },
+  nodes: { kind: 'list', styles: LIST_STYLES },
 }
+
+/** Returns whether a sentence starts after `token`. `startsSentence` says whether one started before it. */
+const startsSentenceAfter = (token: Token, startsSentence: boolean): boolean =>
+  token.type === 'content' && (/[.?!] [*¿¡]*$/.test(token.value) || (startsSentence && /^[*¿¡]*$/.test(token.value)))
 
 /** Returns whether compiled code may need `f`. */
 export const callsFormatters = (code: string): boolean => /\bf\.\w+\(/.test(code)
@@ -91,19 +98,24 @@ export function compileMessage(
     return text.replaceAll(/\*\*|\n/g, `$&${directionMark}`).replaceAll(/[`\\$]/g, '\\$&')
   }
 
-  function compileFormat({ arg, key, param }: FunctionArg): string {
+  function compileFormat({ arg, key, param }: FunctionArg, startsSentence: boolean): string {
     const format = Object.hasOwn(FORMATS, key) ? FORMATS[key] : undefined
     if (format === undefined)
       throw new Error(`Expected one of ${Object.keys(FORMATS).join(', ')}, plural or select, but got "${key}".`)
     const value = printArgument(arg, format.kind, key)
-    if (param === undefined) return `f.${key}(${value})`
-    const style = param.map(({ ctx }) => ctx.text.trim()).join('')
-    if (!format.styles.includes(style))
+    const style = param?.map(({ ctx }) => ctx.text.trim()).join('')
+    if (style !== undefined && format.styles?.includes(style) === false)
       throw new Error(`Expected one of the styles ${format.styles.join(', ')} for ${key}, but got "${style}".`)
-    return `f.${key}(${value},"${style}")`
+    if (key === 'node') return `f.node(${value},${JSON.stringify(style ?? '')},${startsSentence})`
+    if (key === 'nodes') return `f.nodes(${value},"${style ?? 'and'}",${startsSentence})`
+    return style === undefined ? `f.${key}(${value})` : `f.${key}(${value},"${style}")`
   }
 
-  function compileChoice({ type, arg, cases, pluralOffset }: Select, outerCount: string): string {
+  function compileChoice(
+    { type, arg, cases, pluralOffset }: Select,
+    outerCount: string,
+    startsSentence: boolean,
+  ): string {
     if (type === 'selectordinal' || pluralOffset !== undefined)
       throw new Error(`Expected a select, or a plural without an offset, for {${arg}}.`)
     const other = cases.find(({ key }) => key === 'other')
@@ -120,22 +132,25 @@ export function compileMessage(
     const count = type === 'plural' ? arg : outerCount
     const test = (key: string): string =>
       isExact(key) ? `${value}==${Number(key.slice(1))}` : `f.${type}(${value})=="${key}"`
-    const branches = named.map(({ key, tokens }) => `${test(key)}?${compileTokens(tokens, count)}:`)
-    return branches.join('') + compileTokens(other.tokens, count)
+    const branches = named.map(({ key, tokens }) => `${test(key)}?${compileTokens(tokens, count, startsSentence)}:`)
+    return branches.join('') + compileTokens(other.tokens, count, startsSentence)
   }
 
   /** `count` is the argument for which `#` stands. */
-  function compileTokens(tokens: readonly Token[], count: string): string {
+  function compileTokens(tokens: readonly Token[], count: string, startsSentence: boolean): string {
+    let isFirstWordNext = startsSentence
     const parts = tokens.map(token => {
+      const isFirstWord = isFirstWordNext
+      isFirstWordNext = startsSentenceAfter(token, isFirstWord)
       if (token.type === 'content') return compileContent(token.value)
       if (token.type === 'octothorpe') return `\${f.count(${printArgument(count, 'number')})}`
       if (token.type === 'argument') return `\${${compileText(token.arg)}}`
-      return `\${${token.type === 'function' ? compileFormat(token) : compileChoice(token, count)}}`
+      return `\${${token.type === 'function' ? compileFormat(token, isFirstWord) : compileChoice(token, count, isFirstWord)}}`
     })
     return `\`${parts.join('')}\``
   }
 
-  const code = compileTokens(parse(source, { cardinal: pluralCategories }), '')
+  const code = compileTokens(parse(source, { cardinal: pluralCategories }), '', true)
   const needsMark = directionMark !== '' && directionMarkOf(source.charAt(0)) !== directionMark
   return { code: needsMark ? `"${directionMark}"+${code}` : code, args, literalText }
 }

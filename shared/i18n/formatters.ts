@@ -1,7 +1,8 @@
 // The functions that compiled messages call. `Intl` differs between engines, so their results are for display only.
 
-import { formatClock, formatSeconds } from './format.ts'
+import { capitalize, formatClock, formatSeconds } from './format.ts'
 import type { ClockStyle, SecondsStyle } from './format.ts'
+import { nameOfNode } from './node-names.ts'
 
 /** The styles of `{value, number, STYLE}`, as ICU names them. */
 export const NUMBER_STYLES = {
@@ -29,6 +30,10 @@ interface Formatters {
   /** Formats milliseconds as a time within a round. */
   clock(ms: number, style?: ClockStyle): string
   list(items: readonly (string | number)[], style?: (typeof LIST_STYLES)[number]): string
+  /** Returns a node's name within `withNodeNames`, and otherwise its letter after `noun`, such as `Node`. */
+  node(id: string | number, noun: string, startsSentence: boolean): string
+  /** Like `list`, with the nodes' names within `withNodeNames`. */
+  nodes(ids: readonly (string | number)[], style: (typeof LIST_STYLES)[number], startsSentence: boolean): string
   /** Lets a phrase keep its own direction within a message. Single words stay together, as in `x = 1`. */
   isolate(value: string | number): string
   /** Returns the formatters for a message that falls back to English. */
@@ -59,6 +64,16 @@ export const formattersFor = /* @__PURE__ */ memoize((language: string): Formatt
   const numberFormat = memoize((options?: Intl.NumberFormatOptions) => new Intl.NumberFormat(locale, options))
   const listFormat = memoize((type: Intl.ListFormatType) => new Intl.ListFormat(locale, { type }))
   const withDecimalMark = (digits: string): string => digits.replace('.', () => decimalMark(locale))
+  const list: Formatters['list'] = (items, style) => {
+    // Class lists have names such as "Okafor, Ben".
+    if (style === 'commas') return items.join(items.some(item => String(item).includes(', ')) ? '; ' : ', ')
+    return listFormat(style === 'or' ? 'disjunction' : 'conjunction').format(items.map(String))
+  }
+  const node: Formatters['node'] = (id, noun, startsSentence) => {
+    const name = nameOfNode(id)
+    if (name === undefined) return noun === '' ? String(id) : `${noun} ${id}`
+    return startsSentence ? capitalize(name) : name
+  }
   return {
     plural: count => pluralRules(locale).select(count),
     select: value => String(value).replaceAll('-', '_'),
@@ -67,11 +82,13 @@ export const formattersFor = /* @__PURE__ */ memoize((language: string): Formatt
     number: (value, style) => numberFormat(style && NUMBER_STYLES[style]).format(value),
     seconds: (ms, style) => withDecimalMark(formatSeconds(ms, style)),
     clock: (ms, style = 'm:ss') => formatClock(ms, style),
-    list(items, style) {
-      // Class lists have names such as "Okafor, Ben".
-      if (style === 'commas') return items.join(items.some(item => String(item).includes(', ')) ? '; ' : ', ')
-      return listFormat(style === 'or' ? 'disjunction' : 'conjunction').format(items.map(String))
-    },
+    list,
+    node,
+    nodes: (ids, style, startsSentence) =>
+      list(
+        ids.map((id, index) => node(id, '', startsSentence && index === 0)),
+        style,
+      ),
     isolate: value => (String(value).includes(' ') ? `\u2068${value}\u2069` : String(value)),
     english: () => formattersFor('en'),
   }

@@ -7,6 +7,7 @@ import type { Entry } from '#scripts/text/compile-catalogue.ts'
 import { readLocales } from '#scripts/text/locales.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import { formattersFor } from '#shared/i18n/formatters.ts'
+import { withNodeNames } from '#shared/i18n/node-names.ts'
 import { temporaryFolder } from '../helpers/cleanup.ts'
 
 function load(english: Entry, translation: Entry | undefined, language: string) {
@@ -31,6 +32,19 @@ describe('a compiled message', () => {
     ['en', '{n, clock}', 70_900, '1:10'],
   ])('in %s formats %s', (language, message, n, text) => {
     expect(load(message, message, language)({ n })).toBe(text)
+  })
+
+  test.each([
+    ['{n, node, Node} votes.', 'B', 'Node B votes.', 'Ana (B) votes.'],
+    ['{n, node, Node} votes.', 'C', 'Node C votes.', 'Node C votes.'],
+    ['Ask {n, node, el nodo}.', 'A', 'Ask el nodo A.', 'Ask your node (A).'],
+    ['Yes. **{n, node}** votes.', 'A', 'Yes. **A** votes.', 'Yes. **Your node (A)** votes.'],
+    ['{n, select, other {{n, node}}} votes.', 'A', 'A votes.', 'Your node (A) votes.'],
+    ['{n, nodes, or} votes.', ['A', 'B', 'C'], 'A, B or C votes.', 'Your node (A), Ana (B) or C votes.'],
+  ])('formats %s with the names of nodes only while they are given', (message, n, plain, named) => {
+    const format = () => load(message, message, 'en')({ n })
+    expect(withNodeNames({ A: 'your node (A)', B: 'Ana (B)' }, format)).toBe(named)
+    expect(format()).toBe(plain)
   })
 
   test('never runs its text as code', () => {

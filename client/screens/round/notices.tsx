@@ -8,6 +8,8 @@ import { InstructorText } from '../../components/slides/instructor-text.tsx'
 import { texts } from '#text/play'
 import type { ClientTally } from '#shared/seat/client-tally.ts'
 import type { LobbyView } from '../../room/lobby-view.ts'
+import { withPlayerNames } from '../../model/student/player-names.ts'
+import type { PlayerNames } from '../../model/student/player-names.ts'
 import type { SeatState } from '../../model/student/student-round.ts'
 import { playSound } from '../../sound/index.ts'
 import { ClientGlyph } from './decision-card.tsx'
@@ -101,6 +103,7 @@ const VISIBLE_MS = 12_000
 
 interface ComplaintStripProps {
   seat: SeatState
+  names: PlayerNames
   complaints: ClientTally['complaints']
   isReadOnly: boolean
 }
@@ -110,7 +113,7 @@ interface ComplaintStripProps {
  * clock and also on the page's, because a student can pause the round or skip ahead. The room remains afterwards,
  * so that the board's handles do not move with every complaint.
  */
-export function ComplaintStrip({ seat: { mission, self, level }, complaints, isReadOnly }: ComplaintStripProps) {
+export function ComplaintStrip({ seat: { mission, self, level }, names, complaints, isReadOnly }: ComplaintStripProps) {
   const count = complaints?.count ?? 0
   const [readCount, setReadCount] = useState(count)
   const isUnread = !isReadOnly && count > readCount
@@ -126,7 +129,8 @@ export function ComplaintStrip({ seat: { mission, self, level }, complaints, isR
         <p key={count}>
           <ClientGlyph />
           <span>
-            {texts.complaint} <q>{mission.view.describeComplaint(complaints.latest)}</q>
+            {texts.complaint}{' '}
+            <q>{withPlayerNames(names, self.id, () => mission.view.describeComplaint(complaints.latest))}</q>
           </span>
         </p>
       )}

@@ -18,6 +18,7 @@ import type { LobbyView } from '../../room/lobby-view.ts'
 import { digitOf, readKey, shortcutOf } from '../../model/read-key.ts'
 import type { DecisionCardController, DecisionCardView } from '../../model/student/card-controller.ts'
 import { SKIP_KEY, WAIT_KEY } from '../../model/student/option-keys.ts'
+import { playerNames, withPlayerNames } from '../../model/student/player-names.ts'
 import { createPressGuard } from '../../model/student/press-guard.ts'
 import type { PacingView } from '#shared/analysis/decisions/self-pacing.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
@@ -142,12 +143,6 @@ function listDrawers(game: StudentSession, seat: SeatState): DrawerSpec[] {
   ]
 }
 
-/** Returns the names of the students in the cluster, by node. */
-const playerNames = ({ seating, isSolo }: StudentSession): BoardContext['names'] =>
-  Object.fromEntries(
-    (seating.value?.seats ?? []).flatMap(({ node, name }) => (isSolo || name === '' ? [] : [[node, name]])),
-  )
-
 /** What the other panels see while the card has failed. It is not quiet, so nothing offers to skip ahead. */
 const FAILED_CARD: DecisionCardView = {
   situation: null,
@@ -198,7 +193,8 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   const showsRule = pacing === undefined ? isGuided(seat.stage) : (pacing.question?.showsRule ?? true)
   const { mission, level, self } = seat
   const isCrashed = student.round.crash.value !== null
-  const { card, failure } = tryUpdateCard(cards, seat, isCrashed, pacing)
+  const names = playerNames(game)
+  const { card, failure } = withPlayerNames(names, self.id, () => tryUpdateCard(cards, seat, isCrashed, pacing))
   const drawer = useDrawer(lobby.paused, solo)
   useRoundSounds(game, seat, card, !isReadOnly)
   const isWaiting = card.isQuiet && card.situation !== null && card.prompt === null
@@ -229,7 +225,6 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
     else if (shortcutOf(event) === SKIP_KEY && drawer.openId === null) skipAhead?.()
   })
 
-  const names = playerNames(game)
   const chart = level === 'L3' ? student.round.chart.value : undefined
   // The board stays at the moment of a mistake while the student reads about it.
   const mistaken = pacing?.verdict?.mistake ? pacing.verdict : null
@@ -285,6 +280,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
       <SituationCard
         game={game}
         seat={seat}
+        names={names}
         card={card}
         showsRule={showsRule}
         pacing={pacing}
@@ -369,7 +365,12 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
             </ErrorBoundary>
           )}
           <ErrorBoundary>
-            <ComplaintStrip seat={seat} complaints={student.round.tally.value.complaints} isReadOnly={isReadOnly} />
+            <ComplaintStrip
+              seat={seat}
+              names={names}
+              complaints={student.round.tally.value.complaints}
+              isReadOnly={isReadOnly}
+            />
           </ErrorBoundary>
           <div class="play-notices">
             <DisconnectedBanner game={game} />

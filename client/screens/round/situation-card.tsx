@@ -11,6 +11,8 @@ import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts } from '#text/play'
 import type { IdleStatus, Situation } from '#shared/sim/model/view/play.ts'
+import { describeWait } from '../../model/student/player-names.ts'
+import type { PlayerNames } from '../../model/student/player-names.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import type { SeatState } from '../../model/student/student-round.ts'
 import type { OpenBet } from './bet.tsx'
@@ -20,6 +22,7 @@ import type { DecisionCardProps } from './decision-card.tsx'
 interface SituationCardProps {
   game: StudentSession
   seat: SeatState
+  names: PlayerNames
   card: DecisionCardView
   /** Whether the card states its facts and its rule, or only its subject. */
   showsRule: boolean
@@ -32,7 +35,17 @@ interface SituationCardProps {
 }
 
 /** Fills the decision card with the current situation, or else with what the node waits for and perhaps a bet. */
-export function SituationCard({ game, seat, card, showsRule, pacing, onContinue, hasKeys, bet }: SituationCardProps) {
+export function SituationCard({
+  game,
+  seat,
+  names,
+  card,
+  showsRule,
+  pacing,
+  onContinue,
+  hasKeys,
+  bet,
+}: SituationCardProps) {
   const { cards } = game
   const { situation, prompt, form, feedback } = card
   if (pacing?.question === null && prompt === null)
@@ -44,7 +57,7 @@ export function SituationCard({ game, seat, card, showsRule, pacing, onContinue,
       />
     )
   if (situation === null && prompt === null) {
-    const status = seat.mission.play.idleStatus(seat.self)
+    const status = describeWait(seat, null, names, showsRule)
     const note = bet?.text ?? status.note
     // Below a bet's question, the choice on the previous card would read as its answer.
     const ownFeedback = bet !== null && feedback?.kind === 'done' ? null : feedback
@@ -57,7 +70,14 @@ export function SituationCard({ game, seat, card, showsRule, pacing, onContinue,
         options={bet?.options ?? []}
         hasKeys={hasKeys}
         onPress={id => bet?.place(id)}
-      />
+      >
+        {status.missingAnswers !== null && (
+          <p class="decision-awaits" role="status">
+            <Icon name="people" sizePx={24} />
+            <span>{status.missingAnswers}</span>
+          </p>
+        )}
+      </DecisionCard>
     )
   }
   const deadline =
@@ -65,7 +85,10 @@ export function SituationCard({ game, seat, card, showsRule, pacing, onContinue,
       ? null
       : { leftMs: situation.deadlineMs - seat.self.clockMs, totalMs: situation.deadlineMs - situation.sinceMs }
   const subject = showsRule ? undefined : situation?.subject
-  const isPromptBelowFacts = situation !== null && prompt !== null
+  const isPromptBelowFacts = situation !== null && prompt !== null && form === null
+  const isWaiting = card.isQuiet && prompt === null
+  const missingAnswers = isWaiting ? describeWait(seat, card.boardSituation, names, showsRule).missingAnswers : null
+  const remark = isPromptBelowFacts ? `**${prompt}**` : missingAnswers
   return (
     <DecisionCard
       cardKey={situation?.key ?? 'shortcut'}
@@ -74,7 +97,7 @@ export function SituationCard({ game, seat, card, showsRule, pacing, onContinue,
       revision={situation?.revision}
       rule={showsRule || pacing !== undefined ? situation?.rule : undefined}
       isRuleFolded={card.isRuleFolded}
-      feedback={feedback ?? (isPromptBelowFacts && form === null ? { kind: 'remark', text: `**${prompt}**` } : null)}
+      feedback={feedback ?? (remark === null ? null : { kind: 'remark', text: remark })}
       deadline={deadline}
       options={card.options}
       hasKeys={hasKeys}

@@ -62,6 +62,11 @@ export interface Situation<S extends MissionTypes = MissionTypes> {
 export interface IdleStatus {
   facts: string
   note: string
+  /**
+   * The peers whose answer the node lacks, and how many of them it needs. The page names them in one sentence. Set it
+   * only while the node cannot go on without them, and compute it from the node's own state.
+   */
+  awaits?: { nodes: readonly NodeId[]; count: number }
 }
 
 /** What a board depends on, apart from the node's state. */

@@ -192,7 +192,7 @@ export function grip(
 export const nodeRadius = ({ isCompact }: BoardSize): number => (isCompact ? 14 : 22)
 
 /** The number of characters to which a player's name is shortened, so that seven fit side by side. */
-const nameLengthMax = ({ isCompact }: BoardSize): number => (isCompact ? 6 : 12)
+export const nameLengthMax = ({ isCompact }: Pick<BoardSize, 'isCompact'>): number => (isCompact ? 6 : 12)
 
 /** Returns the first word of a player's name, truncated to `lengthMax` characters. It is empty for a bot. */
 export const shortenName = (name: string | undefined, lengthMax: number): string =>

@@ -107,7 +107,10 @@ function declareScreenTests(mission: Mission, rounds: RoundSet): void {
       const keysBySecond = [0, 1, 2, 3].map(seconds => {
         const later = { ...self, clockMs: self.clockMs + 1_000 * seconds }
         const card = first && situationsOf(mission, level, later).find(({ key }) => key === first.key)
-        if (card === undefined) return Object.values({ ...play.idleStatus(later) }).map(line => announcementKey(line))
+        if (card === undefined) {
+          const { facts, note } = play.idleStatus(later)
+          return [facts, note].map(line => announcementKey(line))
+        }
         const warnings = actionsOf(card.options).map(action =>
           warningFor(mission, later, completeAction(mission, later, action), card.event),
         )
