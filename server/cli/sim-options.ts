@@ -91,6 +91,7 @@ export const declareSim = (command: Command) =>
         'a stage of the mission: it sets the clients, the default plan, the level and any start position',
       ).choices(STAGES),
     )
+    .option('--cooperative', 'with --stage, the setup of a cluster in which several students play')
     .addOption(
       new Option('--level <level>', "help level, which sets the mission's pace; L2 without --stage").choices(LEVELS),
     )
@@ -134,6 +135,14 @@ export function toSimRequest(options: OptionsOf<typeof declareSim>): SimRequest 
     options.nodes === undefined ? usualNodes : parseInteger('nodes', options.nodes, Math.min(min, usualNodes), max)
   const positionError = validateStartPosition(mission, position, nodes)
   if (positionError !== null) throw new UsageError(positionError)
+  if (options.cooperative && preset?.cooperative === undefined) {
+    const stages = STAGES.filter(other => mission.stages[other].cooperative !== undefined)
+    throw new UsageError(
+      stages.length === 0
+        ? `${mission.id} has no cooperative setup: leave out --cooperative.`
+        : `--cooperative needs --stage ${stages.join(' or ')}.`,
+    )
+  }
   const known = ['good', ...Object.keys(mission.protocol.misconceptions)]
   const named = parseChoice('rules', options.rules, [...known, 'all'])
   const rules = named === 'all' ? known : [named]
@@ -162,6 +171,7 @@ export function toSimRequest(options: OptionsOf<typeof declareSim>): SimRequest 
       level,
       nodes,
       ...(stage && { stage, parameters: setupOfStage(mission, stage, seatCountOf(mission, nodes)).chosen }),
+      ...(options.cooperative && { isCooperative: true }),
       ...(position === undefined ? {} : { position }),
       rules: rules[0] ?? 'good',
       chaos: parseChaosOption(options.chaos, { mission, nodes, position: position ?? null }),

@@ -48,12 +48,12 @@ export function headlessOptionsForRules({ mission, plan, rules: all }: SimReques
 export function reproductionCommand(request: SimRequest, seed: number, rules = request.plan.rules): string {
   const { mission, minutes, chaos } = request
   const plan = headlessOptionsForRules(request, rules)
-  return `${COMMAND} sim --mission ${mission.id} --seed ${seed} --rules ${rules} --chaos ${quoteForShell(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.stage === undefined ? '' : ` --stage ${plan.stage}`}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
+  return `${COMMAND} sim --mission ${mission.id} --seed ${seed} --rules ${rules} --chaos ${quoteForShell(chaos)} --minutes ${minutes} --nodes ${plan.nodes} --level ${plan.level}${plan.stage === undefined ? '' : ` --stage ${plan.stage}`}${plan.isCooperative ? ' --cooperative' : ''}${plan.position === undefined ? '' : ` --position ${plan.position}`}`
 }
 
 /** Summarises the options in one line. */
 export function summarizeSimRequest({ mission, plan, rules, minutes, level, seeds, chaos }: SimRequest): string {
-  return `${topicHeading(mission.id).name} (${mission.id})${plan.position === undefined ? '' : ` from ${plan.position}`}, ${seeds === 1 ? `seed ${plan.seed}` : `seeds ${plan.seed} to ${plan.seed + seeds - 1}`}, ${plan.nodes} nodes, ${formatCount(minutes, 'minute')}, rules ${rules.length > 1 ? 'all' : plan.rules}, chaos ${chaos}, level ${level}${plan.stage === undefined ? '' : `, stage ${plan.stage}`}`
+  return `${topicHeading(mission.id).name} (${mission.id})${plan.position === undefined ? '' : ` from ${plan.position}`}, ${seeds === 1 ? `seed ${plan.seed}` : `seeds ${plan.seed} to ${plan.seed + seeds - 1}`}, ${plan.nodes} nodes, ${formatCount(minutes, 'minute')}, rules ${rules.length > 1 ? 'all' : plan.rules}, chaos ${chaos}, level ${level}${plan.stage === undefined ? '' : `, stage ${plan.stage}`}${plan.isCooperative ? ', cooperative' : ''}`
 }
 
 /**

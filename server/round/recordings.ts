@@ -7,6 +7,7 @@ import type { RecordingHeader } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
+import { startsCooperatively } from '#shared/sim/model/stages.ts'
 import { StoreError } from '../store/types.ts'
 import type { ClassStore, NewRecording } from '../store/types.ts'
 import type { Cluster } from './cluster/cluster.ts'
@@ -34,6 +35,7 @@ export function recordingHeadersOf(playing: RoundRecord): RecordingHeader[] {
       ...createSettings(mission, seed, nodes, durationMs, level, playedBy, {}, chosen),
       ...(stage === undefined ? {} : { stage }),
       ...playing.stageSettings,
+      ...(startsCooperatively(mission, { stage, position, playedBy }) && { isCooperative: true as const }),
       ...(turn === undefined ? {} : { turn }),
       ...(position === undefined ? {} : { position }),
     }

@@ -13,7 +13,7 @@ import { ROUND_MINUTES_DEFAULT } from './round-length.ts'
 
 /** Returns the settings that a stage presets, for the allowed cluster size that is closest to `preferredSize`. */
 export function setupOfStage(mission: Mission, stage: Stage, preferredSize: number) {
-  const { position, minutes, parameters = {} } = mission.stages[stage]
+  const { position, minutes, classMinutes, parameters = {} } = mission.stages[stage]
   const clusterSize = fitClusterSize(mission, position, preferredSize)
   const chosen = Object.entries(parameters).map(([name, value]) => {
     const [, max] = parameterRange(mission, nodeCountOf(mission, clusterSize), name)
@@ -24,7 +24,7 @@ export function setupOfStage(mission: Mission, stage: Stage, preferredSize: numb
     stage,
     level: levelOfStage(mission, stage),
     clusterSize,
-    minutes: minutes ?? findStartPosition(mission, position)?.minutes ?? ROUND_MINUTES_DEFAULT,
+    minutes: classMinutes ?? minutes ?? findStartPosition(mission, position)?.minutes ?? ROUND_MINUTES_DEFAULT,
     position,
     chosen: Object.fromEntries(chosen),
   } satisfies RoundSetup

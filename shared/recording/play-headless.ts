@@ -38,6 +38,8 @@ export interface HeadlessOptions {
   level?: Level
   /** The stage whose clients the round has. Its fault plans then become the `default`. */
   stage?: Stage
+  /** Gives the round its stage's cooperative setup, which the stage must have. */
+  isCooperative?: true
   /** A start position of the mission. Its fault plan then becomes the `default`. */
   position?: string
   /** Cluster-wide parameters that differ from their defaults. */
@@ -83,6 +85,7 @@ export function headlessRoundSettings(mission: MissionModel, options: HeadlessOp
   return {
     ...createSettings(mission, seed, nodes, options.durationMs, options.level ?? 'L2', playedBy, beliefs),
     ...(options.stage && { stage: options.stage, ...mission.stages?.[options.stage].settings }),
+    ...(options.isCooperative && { isCooperative: true }),
     ...(position === undefined ? {} : { position }),
     ...(parameters === undefined ? {} : { chosen: parameters }),
   }

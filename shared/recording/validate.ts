@@ -58,6 +58,7 @@ const settings = z.strictObject({
   playedBy: z.array(playedBy).max(NODES_MAX),
   hasClients: z.boolean(),
   refreshesFirstRequests: z.literal(true).exactOptional(),
+  isCooperative: z.literal(true).exactOptional(),
   isSelfPaced: z.literal(true).exactOptional(),
   durationMs: ms,
   position: z.string().max(80).exactOptional(),

@@ -11,7 +11,7 @@ import type { MissionModel } from './model/mission-model.ts'
 import { majorityOf, LEVELS, NODE_IDS } from './model/types.ts'
 import type { NodeWorld, World } from './model/world.ts'
 import type { ClusterInfo } from './model/invariant.ts'
-import { clientsOfStage } from './model/stages.ts'
+import { clientsOfStage, timingsOfStage } from './model/stages.ts'
 import { findStartPosition, validateStartPosition } from './model/start-position.ts'
 
 export function nodeIds(nodes: number): NodeId[] {
@@ -55,13 +55,13 @@ export const specialSeatOf = ({ seed, settings: { nodes, turn: specialSeat } }: 
  * Returns what invariants and metrics know about the cluster. It reflects the start of the round, not later changes.
  */
 export function clusterInfoOf(mission: MissionModel, round: RoundStart): ClusterInfo {
-  const { nodes, level, stage, chosen: parameters, playedBy } = round.settings
+  const { nodes, level, chosen: parameters, playedBy } = round.settings
   const ids = nodeIds(nodes)
   const students = ids.filter((_, seat) => playedBy?.[seat] === 'student')
   const roles = mission.setup.assignRoles?.(ids, specialSeatOf(round))
   return {
     nodes: ids,
-    timings: { ...initialTimings(mission, level, nodes, parameters), ...(stage && mission.stages?.[stage].timings) },
+    timings: { ...initialTimings(mission, level, nodes, parameters), ...timingsOfStage(mission, round.settings) },
     majority: majorityOf(nodes),
     ...(students.length === 0 ? {} : { students }),
     ...(roles === undefined ? {} : { roles }),
@@ -118,6 +118,8 @@ export function validateSettings(mission: MissionModel, seed: Seed, settings: Se
     return `A round lasts from ${DURATION_MS_MIN} to ${TIME_MS_MAX} ms.`
   const positionError = validateStartPosition(mission, settings.position, nodes)
   if (positionError !== null) return positionError
+  if (settings.isCooperative && (settings.stage && mission.stages?.[settings.stage].cooperative) === undefined)
+    return `This stage of ${mission.id} has no cooperative setup.`
   if (settings.turn !== undefined && !isInRange(settings.turn, 0, nodes - 1))
     return `There is no seat ${settings.turn}.`
   for (const [seat, misconception] of Object.entries(settings.beliefs)) {

@@ -26,7 +26,9 @@ export const FAULT_MODES = Object.keys({ none: true, default: true, random: true
 
 export interface TestRound {
   mission: Mission
-  plan: Required<Omit<HeadlessOptions, 'stage' | 'position' | 'parameters' | 'skipDigest'>> & { chaos: FaultMode }
+  plan: Required<Omit<HeadlessOptions, 'stage' | 'isCooperative' | 'position' | 'parameters' | 'skipDigest'>> & {
+    chaos: FaultMode
+  }
 }
 
 /** Cycles through all options, so that each mission gets every value however many missions there are. */

@@ -53,6 +53,7 @@ function runSingleSeed(request: SimRequest): { lines: string[]; status: 0 | 1 } 
           seed: plan.seed,
           nodes: plan.nodes,
           stage: plan.stage,
+          cooperative: plan.isCooperative,
           position: plan.position,
           minutes: request.minutes,
           rules: plan.rules,

@@ -112,6 +112,7 @@ export function swarmJson(request: SimRequest, results: readonly SwarmResult[]):
     seed: plan.seed,
     nodes: plan.nodes,
     stage: plan.stage,
+    cooperative: plan.isCooperative,
     minutes,
     chaos,
     level,

@@ -2,7 +2,7 @@
 // position and fault plan), and decides whether the screen prints the rules and how the round is scored.
 //
 //   guided      The card prints its rule, and an unsafe move warns.
-//   unguided    "On your own": no rule and no warning, and the facts are on the board. The role and the faults differ.
+//   unguided    No rule and no warning, and the facts are on the board. The role and the faults differ.
 //   challenge   One trade-off, scored by its outcome against a goal that the defaults miss.
 
 import type { Metric } from './metric.ts'
@@ -16,6 +16,19 @@ import type { Situation } from './view/play.ts'
 export type StageClients<S extends MissionTypes> = Pick<Workload<S>, 'clientCount'> &
   ScriptedClients<S> & { deadlineMs?: number }
 
+/**
+ * What a stage changes when several students share a cluster, so that they wait for each other. The protocol stays the
+ * same, and reads the difference from its timings. See docs/decisions/50-students-wait-for-each-other.md.
+ */
+interface CooperativeSetup<S extends MissionTypes> {
+  /** The smallest cluster to which it applies. Default: any. */
+  nodesMin?: number
+  /** Default: the stage's clients. */
+  clients?: StageClients<S>
+  /** Timings that differ from the stage's. */
+  timings?: Timings
+}
+
 /** What the simulation does differently in one stage. */
 export interface StageModel<S extends MissionTypes = MissionTypes> {
   /** The id of a start position. It brings its own cluster size, length and fault plan. */
@@ -28,6 +41,8 @@ export interface StageModel<S extends MissionTypes = MissionTypes> {
   timings?: Timings
   /** Settings that new rounds of the stage record. They change its behaviour without a new version of the mission. */
   settings?: StageSettings
+  /** Applies to a round with `Settings.isCooperative`. */
+  cooperative?: CooperativeSetup<S>
 }
 
 export type StageSettings = Pick<Settings, 'refreshesFirstRequests'>
@@ -43,6 +58,8 @@ interface StageSetup<S extends MissionTypes = MissionTypes> extends StageModel<S
   plans: readonly (readonly MissionStep[])[]
   /** The length of a round in wall-clock minutes, if the stage needs a particular one. */
   minutes?: number
+  /** Replaces `minutes` in a class. Every plan must then fit its faults into this length. */
+  classMinutes?: number
   /** The role of a student who plays alone, in a mission with roles. */
   role?: string
   /** The seat of a student who plays alone. Default: the start position's first, or else 0. */
@@ -97,16 +114,43 @@ export interface Stages<S extends MissionTypes = MissionTypes> extends StagesDef
 export const isGuided = (stage: Stage | undefined): boolean => stage === undefined || stage === 'guided'
 
 /**
+ * Returns whether a cluster that starts with these players gets its stage's cooperative setup. It needs two students:
+ * among bots, the setup would only make a student wait.
+ */
+export function startsCooperatively(
+  { stages }: { stages?: Record<Stage, StageModel> },
+  {
+    stage,
+    position,
+    playedBy,
+  }: { stage?: Stage | undefined; position?: string | undefined } & Pick<Settings, 'playedBy'>,
+): boolean {
+  const model = stage && stages?.[stage]
+  if (model?.cooperative === undefined || position !== model.position) return false
+  const studentCount = playedBy.filter(player => player === 'student').length
+  return studentCount >= 2 && playedBy.length >= (model.cooperative.nodesMin ?? 0)
+}
+
+/** Returns the timings in which a round's stage differs from its mission. */
+export function timingsOfStage(
+  { stages }: { stages?: Record<Stage, StageModel> },
+  { stage, isCooperative }: Pick<Settings, 'stage' | 'isCooperative'>,
+): Timings {
+  const model = stage && stages?.[stage]
+  return { ...model?.timings, ...(isCooperative && model?.cooperative?.timings) }
+}
+
+/**
  * Returns the clients that send the requests of a round. A start position other than the stage's own was written for
  * the mission's workload, and keeps it.
  */
 export const clientsOfStage = (
   { stages, workload }: { stages?: Record<Stage, StageModel>; workload: Workload<MissionTypes> },
-  { stage, position }: Pick<Settings, 'stage' | 'position'>,
+  { stage, position, isCooperative }: Pick<Settings, 'stage' | 'position' | 'isCooperative'>,
 ) =>
   stages === undefined || stage === undefined || (position !== undefined && position !== stages[stage].position)
     ? workload
-    : (stages[stage].clients ?? workload)
+    : ((isCooperative && stages[stage].cooperative?.clients) ?? stages[stage].clients ?? workload)
 
 /** Returns whether a round is a challenge that is played with sliders, and so waits at its start until they are set. */
 export const isSliderChallenge = ({ stage, level }: { stage?: Stage | undefined; level: Level }): boolean =>

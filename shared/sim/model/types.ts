@@ -134,6 +134,8 @@ export interface Settings {
   level: Level
   /** If absent, the round has the clients of the mission's `workload`. */
   stage?: Stage
+  /** Set if the round has its stage's `CooperativeSetup`. A change of players during the round does not affect it. */
+  isCooperative?: true
   /** Set for a solo round whose clock follows the student. The simulation ignores it. See `SelfPacing`. */
   isSelfPaced?: true
   /**
@@ -175,7 +177,8 @@ export type Seed = number
 /** The values that determine a cluster's initial roles and timings. A recording's header satisfies this type. */
 export interface RoundStart {
   seed: Seed
-  settings: Pick<Settings, 'nodes' | 'level' | 'stage' | 'chosen' | 'turn'> & Partial<Pick<Settings, 'playedBy'>>
+  settings: Pick<Settings, 'nodes' | 'level' | 'stage' | 'isCooperative' | 'chosen' | 'turn'> &
+    Partial<Pick<Settings, 'playedBy'>>
 }
 
 /**

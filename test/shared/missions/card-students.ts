@@ -16,7 +16,7 @@ import { fail } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
-import { levelOfStage } from '#shared/sim/model/stages.ts'
+import { levelOfStage, startsCooperatively } from '#shared/sim/model/stages.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { actionsOf, completeAction, waitActionFor } from '#shared/analysis/decisions/situations.ts'
 import { watchResult } from '#shared/analysis/stars.ts'
@@ -351,7 +351,7 @@ export function settingsOf(mission: Mission, options: DecisionCardRoundOptions):
     const solo = soloOptionsOfStage(mission, stage ?? 'guided')
     return setUpSoloRound(mission, { ...solo, seed, isSelfPaced: options.isSelfPaced === true }, solo.seat).settings
   }
-  const { position, parameters, minutes } = stage === undefined ? {} : mission.stages[stage]
+  const { position, parameters, minutes, classMinutes } = stage === undefined ? {} : mission.stages[stage]
   const start = findStartPosition(mission, position)
   const {
     level = stage === undefined ? 'L2' : levelOfStage(mission, stage),
@@ -359,7 +359,7 @@ export function settingsOf(mission: Mission, options: DecisionCardRoundOptions):
     durationMs = minutesToSimulatedMs(
       mission,
       stage === undefined ? 'L2' : level,
-      minutes ?? start?.minutes ?? CLASS_MINUTES,
+      classMinutes ?? minutes ?? start?.minutes ?? CLASS_MINUTES,
     ),
     seats = nodeIds(seatCountOf(mission, nodes)).map((_, seat) => seat),
   } = options
@@ -367,6 +367,7 @@ export function settingsOf(mission: Mission, options: DecisionCardRoundOptions):
   return {
     ...createSettings(mission, seed, nodes, durationMs, level, playedBy, {}, parameters),
     ...(stage && { stage, ...mission.stages[stage].settings }),
+    ...(startsCooperatively(mission, { stage, position, playedBy }) && { isCooperative: true }),
     ...(position && { position }),
     ...(turn !== undefined && { turn }),
   }

@@ -58,6 +58,8 @@ export interface Lesson<Timings = never> {
   brief: string
   /** One sentence for the briefing of the second stage, if that stage changes something that the first has taught. */
   unguidedNote?: string
+  /** One or two sentences for the briefing of a cooperative round: what the students now need from each other. */
+  cooperativeNote?: string
   /**
    * Set if a student alone plays both of the first two stages, because they have another role in each. It names the two
    * rounds by those roles. Otherwise a student alone plays only the second stage.

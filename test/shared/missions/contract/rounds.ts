@@ -11,6 +11,7 @@ import { fail } from '#shared/sim/model/assert.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
+import { startsCooperatively } from '#shared/sim/model/stages.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
 import type { World } from '#shared/sim/model/world.ts'
@@ -61,7 +62,11 @@ export function adversaryPlan(mission: Mission, seed: Seed, durationMs = 600_000
   // The last random step ends all faults, the adversary included.
   const steps = [adversaryBetween(0, durationMs), ...randomStepsForRound(mission, seed, round.nodes, durationMs)]
   const chaos = { format: PLAN_FORMAT, title: 'adversary', missionId: mission.id, seed, steps } as const
-  return { ...round, durationMs, chaos, stage: seed % 4 < 2 ? 'guided' : 'unguided' }
+  const stage = seed % 4 < 2 ? 'guided' : 'unguided'
+  const playedBy = Array.from({ length: round.nodes }, () => 'student' as const)
+  // Half of a stage's rounds have the setup that students in all seats would get.
+  const isCooperative = seed % 8 >= 4 && startsCooperatively(mission, { stage, position: round.position, playedBy })
+  return { ...round, durationMs, chaos, stage, ...(isCooperative && { isCooperative }) }
 }
 
 /** A finished round of bots. */
