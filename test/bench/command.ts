@@ -5,6 +5,8 @@ import { integerOption } from '#server/cli/options.ts'
 import { formatTable } from '#server/cli/print.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { STAGES } from '#shared/sim/model/types.ts'
+import type { Stage } from '#shared/sim/model/types.ts'
 import { baselineOf, compareWithBaseline, formatComparisons, recordBaseline } from './baseline.ts'
 import type { Metric } from './baseline.ts'
 
@@ -23,7 +25,7 @@ export const missionOption = () => new Option('--mission <id...>', 'only these m
 export const selectMissions = (ids = Object.keys(missions)): Mission[] => ids.map(id => missions[id]!)
 
 /** Missions are tuned against these benchmarks on low seeds, so their baselines use others. */
-const TUNING_BENCHMARKS = ['stories', 'consequences', 'pace', 'solo', 'stages', 'stars']
+const TUNING_BENCHMARKS = ['stories', 'consequences', 'cooperative', 'dependence', 'pace', 'solo', 'stages', 'stars']
 const UNTUNED_FIRST_SEED = 9_001
 
 /** Parses the command line of a benchmark that plays seeded rounds of each mission. */
@@ -47,6 +49,10 @@ export const lessonStageOf = (seed: number): 'guided' | 'unguided' => (seed % 4 
 /** Returns whether a mission is one of the four that most courses play, which have stricter goals. */
 export const isCoreMission = ({ id }: Mission): boolean =>
   ['quorum-store', 'heartbeat', 'election', 'logical-clocks'].includes(id)
+
+/** Returns the stages in which a class of five plays cooperatively. */
+export const cooperativeStagesOf = ({ stages }: Mission): Stage[] =>
+  STAGES.filter(stage => stages[stage].cooperative !== undefined)
 
 /** Returns the percentage of items that pass a test, or 0 if there are none. */
 export const percentOf = <T>(items: readonly T[], test: (item: T) => boolean = Boolean): number =>

@@ -1,6 +1,7 @@
 // Checks that each central mistake usually harms a client, and that faultless play does not. Scripted students press
 // the real cards at 8 s a card: as a class of five in the first two stages, alone in the self-paced rounds, and alone
-// with a running clock, as for homework. `test/shared/missions/consequences.ts` describes a trial.
+// with a running clock, as for homework. `test/shared/missions/consequences.ts` describes a trial. The
+// cooperative stages of a class have their goals in `cooperative.bench.ts`.
 
 import { HOMEWORK_STAGE } from '#shared/lesson/homework/round.ts'
 import { selfPacedStagesOf } from '#shared/recording/solo-round.ts'
@@ -10,7 +11,7 @@ import type { DecisionCardRoundOptions } from '../shared/missions/card-students.
 import { measureConsequences } from '../shared/missions/consequences.ts'
 import type { Trial } from '../shared/missions/consequences.ts'
 import type { Metric } from './baseline.ts'
-import { isCoreMission, parsePlayCommand, percentOf, report } from './command.ts'
+import { cooperativeStagesOf, isCoreMission, parsePlayCommand, percentOf, report } from './command.ts'
 
 const { command, missions, seeds } = parsePlayCommand('consequences', 20)
 
@@ -18,7 +19,10 @@ const HARMFUL_PERCENT_MIN = { core: 60, other: 40 }
 const TRIALS_PER_ROUND = 2
 
 const SETTINGS: Record<string, (mission: Mission, seed: number) => DecisionCardRoundOptions[]> = {
-  'in a class': (mission, seed) => [classRound(mission, 'guided', seed), classRound(mission, 'unguided', seed)],
+  'in a class': (mission, seed) =>
+    (['guided', 'unguided'] as const)
+      .filter(stage => !cooperativeStagesOf(mission).includes(stage))
+      .map(stage => classRound(mission, stage, seed)),
   alone: (mission, seed) => selfPacedStagesOf(mission).map(stage => ({ seed, stage, isSolo: true, isSelfPaced: true })),
   'in homework': (_mission, seed) => [{ seed, stage: HOMEWORK_STAGE, isSolo: true }],
 }
@@ -42,6 +46,7 @@ function measure(mission: Mission) {
       name: `${mission.id}, ${code}`,
       cells: cells.map(({ setting, rounds }) => ({
         setting,
+        isPlayed: rounds.length > 0,
         ...tally(rounds.flatMap(({ trials }) => trials).filter(({ mistake }) => mistake.code === code)),
       })),
     })),
@@ -56,7 +61,9 @@ report(command, {
     ...results.flatMap(({ rows }) =>
       rows.map(({ name, cells }) => [
         name,
-        ...cells.map(({ count, percent }) => (count === 0 ? 'not offered' : `${percent}% of ${count}`)),
+        ...cells.map(({ isPlayed, count, percent }) =>
+          !isPlayed ? 'cooperative' : count === 0 ? 'not offered' : `${percent}% of ${count}`,
+        ),
       ]),
     ),
   ],
@@ -65,7 +72,7 @@ report(command, {
     ...rows.flatMap(({ name, cells }) =>
       cells
         // A student alone does not play every role.
-        .filter(({ setting, count }) => count > 0 || setting === 'in a class')
+        .filter(({ setting, isPlayed, count }) => count > 0 || (isPlayed && setting === 'in a class'))
         .map(({ setting, percent }): Metric => ({
           name: `${name}: harmful ${setting}, %`,
           value: percent,

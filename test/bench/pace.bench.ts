@@ -1,8 +1,9 @@
 // Measures whether every seat has enough to decide. Five scripted students play each stage of a lesson, and answer each
 // card correctly, at 3 s and at 8 s a card. A challenge that is played with sliders has no cards, and is left out.
+// So are the cooperative stages, whose goals are in `cooperative.bench.ts`.
 //
 // A decision is a card with two or more options that the student gets to see. While a situation is pending, cards with
-// its key and the same options are one decision, however many revisions they go through. Bets do not count.
+// its key and the same options are one decision, however many revisions they go through.
 //
 // A gap is the time between two such cards in which the seat has none to answer, and is neither crashed nor paused. A
 // card on which the student has chosen to wait needs no answer until its next revision.
@@ -18,7 +19,7 @@ import { BEGINNER_PACE_MS } from '../shared/missions/card-students.ts'
 import { measurePace } from '../shared/missions/pace.ts'
 import { median } from './measure.ts'
 import type { Metric } from './baseline.ts'
-import { isCoreMission, parsePlayCommand, percentOf, report } from './command.ts'
+import { cooperativeStagesOf, isCoreMission, parsePlayCommand, percentOf, report } from './command.ts'
 
 const PACES_MS = [3_000, BEGINNER_PACE_MS]
 const GAP_MS_MAX = { core: 30_000, other: 45_000 }
@@ -46,9 +47,9 @@ function measure(mission: Mission, stage: Stage, paceMs: number) {
 }
 
 const results = missions.flatMap(mission =>
-  STAGES.filter(stage => !isSliderChallenge({ stage, level: levelOfStage(mission, stage) })).flatMap(stage =>
-    PACES_MS.map(paceMs => measure(mission, stage, paceMs)),
-  ),
+  STAGES.filter(stage => !isSliderChallenge({ stage, level: levelOfStage(mission, stage) }))
+    .filter(stage => !cooperativeStagesOf(mission).includes(stage))
+    .flatMap(stage => PACES_MS.map(paceMs => measure(mission, stage, paceMs))),
 )
 report(command, {
   data: { results },
