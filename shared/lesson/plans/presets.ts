@@ -1,5 +1,5 @@
 // The built-in lesson plans. The first lesson and the mission lessons have one shape: break a puzzle, practise, play a
-// guided round, discuss the cause of a violation, learn the concept, play on your own, compare, and take the challenge.
+// guided round, discuss the cause of a violation, learn the concept, play unguided, compare, and take the challenge.
 // A topic without a mission has a short lesson. The concepts lecture covers many ideas in one hour, with one round.
 
 import { LESSON_FORMAT } from '../../classroom/lesson/plan.ts'
