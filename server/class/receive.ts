@@ -13,45 +13,11 @@ import type { FailureHandler } from './failures.ts'
 import type { LessonTimeout } from './lesson-timeout.ts'
 import { submitAttack } from './puzzles.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
-import type { Cluster } from '../round/cluster/cluster.ts'
-import type { ClassContext } from './context.ts'
-import type { PlacedBet } from '#shared/sim/model/inputs.ts'
-import { findBet, QUIET_BEFORE_BET_MS } from '#shared/seat/bet.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import { isServerReason } from '#shared/wire/error-text.ts'
 import { NotStoredError } from '../round/class-log.ts'
 import { instructorAuthor, studentAuthor } from './commands/command-deduplicator.ts'
-
-/** Number of bets that each seat has placed since this server loaded the cluster. */
-const betCounts = new WeakMap<Cluster, number[]>()
-
-/**
- * Appends a student's bet (a prediction made during the round) to the recording. Resolves to null once persisted, or to
- * the reason for refusal. A seat may place only as many bets as the unmodified browser client could have offered by
- * now, so that bets cannot fill the disk.
- */
-async function placeBet(
-  { log, record, round }: Pick<ClassContext, 'log' | 'record' | 'round'>,
-  id: string,
-  seq: number,
-  bet: PlacedBet,
-): Promise<ServerError | null> {
-  const author = studentAuthor(id)
-  const original = log.priorAppend(author, seq)
-  if (original !== undefined) return original.then(() => null)
-  const place = seatOf(record, id)
-  const cluster = round?.clusters[place?.cluster ?? -1]
-  if (place === null || round === null || cluster === undefined || cluster.ended) return { code: 'no-round' }
-  const counts = betCounts.get(cluster) ?? []
-  const count = counts[place.seat] ?? 0
-  if (findBet(cluster.mission, bet) === null || count * QUIET_BEFORE_BET_MS > cluster.nowMs)
-    return { code: 'question-closed' }
-  counts[place.seat] = count + 1
-  betCounts.set(cluster, counts)
-  await round.submit([cluster], atMs => ({ kind: 'bet', atMs, seat: place.seat, ...bet }), { author, seq })
-  return null
-}
 
 interface ReceiveContext extends CommandContext {
   readonly commandDeduplicator: CommandDeduplicator
@@ -112,11 +78,6 @@ export async function handleMessage(
           ? session.questions.answer(who.id, { author: studentAuthor(who.id), seq }, response)
           : { code: 'too-many-messages' },
       )
-    }
-    case 'bet': {
-      const { seq, ...bet } = message.body
-      assert(who.role === 'student', UNCHECKED)
-      return replyWith(connection, seq, () => placeBet(session, who.id, seq, bet))
     }
     case 'attack':
       assert(who.role === 'student', UNCHECKED)

@@ -85,7 +85,6 @@ export class ClassRoom extends Room<{ state: Lobby }> {
   override messages: MessageHandlers = {
     act: (client, body) => this.#enqueue(client, 'act', body),
     answer: (client, body) => this.#enqueue(client, 'answer', body),
-    bet: (client, body) => this.#enqueue(client, 'bet', body),
     attack: (client, body) => this.#enqueue(client, 'attack', body),
     play: (client, body) => this.#enqueue(client, 'play', body),
     table: (client, body) => this.#enqueue(client, 'table', body),

@@ -12,7 +12,6 @@ import { INTERCEPT_MODES } from '../sim/model/inputs.ts'
 import { NODES_MAX, TIME_MS_MAX, LATENCY_MS_MAX } from '../sim/model/limits.ts'
 import type { Settings } from '../sim/model/types.ts'
 import { SEAT_REASONS, STAGES } from '../sim/model/types.ts'
-import { betFieldSchemas } from '../seat/bet-schema.ts'
 import type { MissionModel } from '../sim/model/mission-model.ts'
 import { findMission } from '../sim/model/missions-by-id.ts'
 import type { MissionsById } from '../sim/model/missions-by-id.ts'
@@ -143,7 +142,15 @@ const input = z.discriminatedUnion('kind', [
     option: z.int().min(0).exactOptional(),
     confidence: z.number().min(0).max(100).nullable(),
   }),
-  z.strictObject({ kind: z.literal('bet'), atMs, seat, ...betFieldSchemas }),
+  z.strictObject({
+    kind: z.literal('bet'),
+    atMs,
+    seat,
+    bet: shortText,
+    values: z.array(z.int()).max(3),
+    answer: z.int(),
+    agoMs: atMs,
+  }),
   z.strictObject({ kind: z.literal('speed'), atMs, speed: z.number().positive().max(100) }),
   z.strictObject({ kind: z.literal('phase'), atMs, phase: z.enum(['paused', 'running']) }),
   z.strictObject({ kind: z.literal('extend'), atMs, toMs: atMs }),

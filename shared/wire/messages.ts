@@ -11,7 +11,6 @@ import type { Phase, RoundLoadState } from '../classroom/phase.ts'
 import type { PackedFact } from '../recording/packed-facts.ts'
 import type { FaultPlan } from '../chaos/plan.ts'
 import type { SelfSnapshot, SeatMessages } from '../seat/messages.ts'
-import type { PlacedBet } from '../sim/model/inputs.ts'
 import type { PublicFault } from '../seat/visibility.ts'
 import type { Exercise } from '../classroom/exercises.ts'
 import type { Seed, Json, Level, MessageId, NodeId, SimMs, Stage } from '../sim/model/types.ts'
@@ -65,8 +64,6 @@ export interface MessagesToServer {
    * null if the student chose none.
    */
   answer: { seq: number; question: number; option: number; confidence: number | null }
-  /** A student's bet, a prediction about the true state. It does not affect the simulation. */
-  bet: { seq: number } & PlacedBet
   /** A student's winning attack on the lesson's puzzle, as the codes of its moves. Each student counts once. */
   attack: { seq: number; puzzle: string; moves: readonly string[] }
   command: { seq: number; command: InstructorCommand }

@@ -24,7 +24,6 @@ import { SHARE_DAYS_MAX } from './share.ts'
 import type { ShareRequest } from './share.ts'
 import { LEVELS, STAGES } from '../sim/model/types.ts'
 import type { Json } from '../sim/model/types.ts'
-import { betFieldSchemas } from '../seat/bet-schema.ts'
 import type { ServerError } from './errors.ts'
 import type { MissionsById } from '../sim/model/missions-by-id.ts'
 
@@ -157,7 +156,6 @@ const messageSchemas = {
     puzzle: z.string().max(60),
     moves: z.array(z.string().max(MOVE_CODE_LENGTH_MAX)).max(ATTACK_MOVES_MAX),
   }),
-  bet: z.strictObject({ seq, ...betFieldSchemas }),
   answer: z.strictObject({
     seq,
     question: z.int().min(1).max(999),

@@ -1,7 +1,7 @@
 // The screens after a round, in a class, in solo practice and in homework. First comes the outcome of a
 // challenge, or else the review of one of the student's decisions. A mistake can be tried again before its answer is
-// shown. The secret roles, the bets, the question of a start position and the mission's illustrations follow, if there
-// are any, and then the closing card. No key of the round is a shortcut, because a student may still be pressing it.
+// shown. The secret roles, the question of a start position and the mission's illustrations follow, if there are any,
+// and then the closing card. No key of the round is a shortcut, because a student may still be pressing it.
 
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
@@ -20,7 +20,6 @@ import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { OwnPositionSummary } from '../../components/position/closing.tsx'
 import { fragmentOf } from '../../model/replay/replay-start.ts'
 import { texts } from '#text/student-debrief'
-import { Icon } from '../../components/icon.tsx'
 import { ClosingCard } from './closing-card.tsx'
 import type { CourseStanding } from './closing-card.tsx'
 import { DebriefFrame, DebriefPlaceholder } from './debrief-frame.tsx'
@@ -44,8 +43,6 @@ import { Retry } from './retry.tsx'
 import { texts as stageTexts } from '#text/stages'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { BoardSize } from '#shared/sim/model/view/board.ts'
-import type { SettledBet } from '#shared/review/debrief/settled-bets.ts'
-import { formatClock } from '#shared/i18n/format.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
 // Remembers that a student has seen the answer in their latest debrief. The debrief starts anew after a reload and
@@ -97,7 +94,7 @@ export interface StudentDebriefProps {
   onReplay: (hash: string) => void
 }
 
-type Step = 'challenge' | 'review' | 'bets' | 'position' | 'illustration' | 'closing'
+type Step = 'challenge' | 'review' | 'position' | 'illustration' | 'closing'
 
 function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: Debrief }) {
   const { mission, recording, seat, names } = props
@@ -129,7 +126,6 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
     ...(challenge !== undefined && debrief.reviews.length === 0 ? [] : (['review'] as const)),
     ...(position === undefined ? [] : (['position'] as const)),
     ...illustrations.map(() => 'illustration' as const),
-    ...(debrief.bets.length === 0 ? [] : (['bets'] as const)),
     'closing',
   ]
   const step = steps[stepIndex]
@@ -231,7 +227,6 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
           {step === 'position' && position !== undefined && (
             <OwnPositionSummary mission={mission} position={position} recordings={recordings} ownNode={debrief.node} />
           )}
-          {step === 'bets' && <BetsScreen bets={debrief.bets} />}
           {step === 'closing' && <ClosingCard mission={mission} course={props.course} round={recording.header} />}
         </ErrorBoundary>
         <footer class="debrief-footer">
@@ -343,35 +338,6 @@ function IllustrationScreen({ headline, board, notes, size }: Illustration & { s
           <Emphasis text={note} />
         </p>
       ))}
-    </section>
-  )
-}
-
-function describeOutcome({ answer, outcome }: SettledBet): string {
-  if (outcome === null) return texts.bets.open
-  const verdict = outcome.isWon
-    ? texts.bets.right({ answer })
-    : texts.bets.wrong({ answer, right: outcome.correctAnswer })
-  return `${verdict} ${texts.bets.truthAt({ time: formatClock(outcome.atMs, 'm:ss'), truth: outcome.explanation })}`
-}
-
-/** Lists the student's bets. Each answer names its instant, because it may have been false a moment later. */
-function BetsScreen({ bets }: { bets: readonly SettledBet[] }) {
-  const outcomes = bets.flatMap(({ outcome }) => outcome ?? [])
-  return (
-    <section class="debrief-bets">
-      <h2>{texts.bets.title({ won: outcomes.filter(({ isWon }) => isWon).length, total: outcomes.length })}</h2>
-      <ul class="settled-bets">
-        {bets.map((bet, index) => (
-          <li key={index}>
-            {bet.outcome === null ? <Icon name="help" /> : <Icon name={bet.outcome.isWon ? 'check' : 'cross'} />}
-            <span>
-              <time class="mono">{formatClock(bet.promptedAtMs, 'm:ss')}</time> {bet.question}{' '}
-              <b>{describeOutcome(bet)}</b>
-            </span>
-          </li>
-        ))}
-      </ul>
     </section>
   )
 }

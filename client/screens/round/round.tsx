@@ -27,7 +27,6 @@ import { playSound } from '../../sound/index.ts'
 import { texts } from '#text/play'
 import type { MissionModel } from '#shared/sim/model/mission-model.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
-import { useBet, BetOffer } from './bet.tsx'
 import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay, CrashedCard, CrashedOverlay } from './node-down.tsx'
 import { ComplaintStrip, Announcement, PauseNotice, StandInNotice, Toast } from './notices.tsx'
 import { Drawer, MessageList, RuleGuide } from './drawers.tsx'
@@ -197,13 +196,6 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   const { card, failure } = withPlayerNames(names, self.id, () => tryUpdateCard(cards, seat, isCrashed, pacing))
   const drawer = useDrawer(lobby.paused, solo)
   useRoundSounds(game, seat, card, !isReadOnly)
-  const isWaiting = card.isQuiet && card.situation !== null && card.prompt === null
-  // Bets fill the waits in a class. A student alone skips ahead instead, and a practice round has no debrief.
-  const hasBets = !game.isSolo && !lobby.isPractice && !isReadOnly
-  const bet = useBet(game, lobby, seat, {
-    isEnabled: hasBets && !isCrashed && failure === undefined,
-    isWaiting,
-  })
 
   const question = student.question.value
   const isQuestionOpen = question?.open === true
@@ -286,7 +278,6 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
         pacing={pacing}
         onContinue={solo?.dismissVerdict}
         hasKeys={hasKeys}
-        bet={bet}
       />
     )
   }
@@ -379,7 +370,6 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
               <PauseNotice lobby={lobby} onResume={pauseItem?.onPress} />
             )}
             {!isReadOnly && <StandInNotice game={game} />}
-            {isWaiting && bet !== null && <BetOffer bet={bet} hasKeys={hasKeys} />}
           </div>
           <Toast game={game} />
           <QuestionSheet game={game} />

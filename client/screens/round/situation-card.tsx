@@ -15,7 +15,6 @@ import { describeWait } from '../../model/student/player-names.ts'
 import type { PlayerNames } from '../../model/student/player-names.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import type { SeatState } from '../../model/student/student-round.ts'
-import type { OpenBet } from './bet.tsx'
 import { DecisionCard, EventGlyph } from './decision-card.tsx'
 import type { DecisionCardProps } from './decision-card.tsx'
 
@@ -31,21 +30,10 @@ interface SituationCardProps {
   /** Dismisses the verdict on a mistake. */
   onContinue: (() => void) | undefined
   hasKeys: boolean
-  bet: OpenBet | null
 }
 
-/** Fills the decision card with the current situation, or else with what the node waits for and perhaps a bet. */
-export function SituationCard({
-  game,
-  seat,
-  names,
-  card,
-  showsRule,
-  pacing,
-  onContinue,
-  hasKeys,
-  bet,
-}: SituationCardProps) {
+/** Fills the decision card with the current situation, or else with what the node waits for. */
+export function SituationCard({ game, seat, names, card, showsRule, pacing, onContinue, hasKeys }: SituationCardProps) {
   const { cards } = game
   const { situation, prompt, form, feedback } = card
   if (pacing?.question === null && prompt === null)
@@ -58,18 +46,14 @@ export function SituationCard({
     )
   if (situation === null && prompt === null) {
     const status = describeWait(seat, null, names, showsRule)
-    const note = bet?.text ?? status.note
-    // Below a bet's question, the choice on the previous card would read as its answer.
-    const ownFeedback = bet !== null && feedback?.kind === 'done' ? null : feedback
     return (
       <DecisionCard
-        cardKey={bet?.key ?? 'idle'}
+        cardKey="idle"
         glyph={<Icon name="eye" sizePx={24} />}
         facts={status.facts}
-        feedback={ownFeedback ?? { kind: 'remark', text: note }}
-        options={bet?.options ?? []}
-        hasKeys={hasKeys}
-        onPress={id => bet?.place(id)}
+        feedback={feedback ?? { kind: 'remark', text: status.note }}
+        options={[]}
+        onPress={cards.press}
       >
         {status.missingAnswers !== null && (
           <p class="decision-awaits" role="status">

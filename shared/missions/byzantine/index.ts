@@ -12,7 +12,6 @@ import { adversary } from './adversary.ts'
 import { causedComplaint, couldCause, findCrash, findMissedMessage, involvedFacts, subjectOf } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeStatus, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
@@ -101,7 +100,6 @@ export const createMission = (t: ByzantineText, kit: KitText): Mission<Byzantine
     play: {
       board: (self, context) => drawBoard(self, context, t.play.board),
       situations: self => listSituations(self, t.play.cards),
-      bets: createBets(t.debrief),
       idleStatus: self => describeStatus(self, t.play.status),
       tallyLabels: t.play.tally,
       resultLabels: t.play.result,

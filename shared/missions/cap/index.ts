@@ -13,7 +13,6 @@ import { adversary } from './adversary.ts'
 import { causedComplaint, couldCause, involvedFacts, missedMessages, subjectOf } from './incident.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { drawPicture } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
@@ -89,7 +88,6 @@ export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
       board: (self, context) => drawPicture(livePicture(self, context, t.play), context, t.play),
       situations: self => listSituations(self, t.play),
       idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
-      bets: createBets(t.debrief),
       coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
     },

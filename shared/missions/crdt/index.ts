@@ -11,7 +11,6 @@ import { adversary } from './adversary.ts'
 import { causedComplaint, involvedFacts, missedMessages, subjectOf } from './incident.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdleStatus, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
@@ -57,7 +56,6 @@ export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
     play: {
       board: (self, context) => drawBoard(self, context, t.play),
       situations: self => listSituations(self, t.play),
-      bets: createBets(t.debrief),
       idleStatus: self => describeIdleStatus(self, t.play),
       coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),

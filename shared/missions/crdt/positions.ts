@@ -15,7 +15,7 @@ import { SMALL_SIDE } from './workload.ts'
 // merge meets a concurrent add and remove, a plain remove, and two concurrent adds.
 
 export const NODES = NODE_IDS.slice(0, 5)
-/** Leaves the instructor time to pause the round and take bets. */
+/** Leaves the instructor time to pause the round and ask for predictions. */
 const HEAL_AT_MS = 12_000
 /** How long the partition has lasted when the round begins. */
 const PARTITIONED_FOR_MS = 45_000

@@ -11,7 +11,6 @@ import { adversary } from './adversary.ts'
 import { causedComplaint, couldCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
@@ -64,7 +63,6 @@ export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTy
     play: {
       board: (self, context) => drawBoard(self, context, t.play),
       situations: self => listSituations(self, t.play, kit),
-      bets: createBets(t.debrief),
       idleStatus: self => describeIdle(self, t.play),
       tallyLabels: { declined: t.play.redirected },
       coach: () => createCoachLessons(t.play),

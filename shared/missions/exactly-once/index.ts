@@ -12,7 +12,6 @@ import { couldCause, exposedBy, involvedFacts, subjectOf } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { drawBank } from './play/bank-board.ts'
-import { createBets } from './play/bets.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createBankLessons, createTillLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
@@ -64,7 +63,6 @@ export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<Exactly
       board: (self, context) => (isBank(self) ? drawBank(self, context, t.play) : drawTill(self, context, t.play)),
       situations: self => listSituations(self, t.play),
       idleStatus: (self, situation = null) => describeIdle(self, situation, t.play),
-      bets: createBets(t.debrief),
       coach: role => (role === 'bank' ? createBankLessons(t.play) : createTillLessons(t.play)),
       explain: (decision, context) => explainDecision(decision, context, t.play),
     },

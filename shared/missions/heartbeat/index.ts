@@ -17,7 +17,6 @@ import { adversary } from './adversary.ts'
 import { causedComplaint, couldCause, couldDelayCause, exposedBy, involvedFacts, subjectOf } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
@@ -76,7 +75,6 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
       board: (self, context) => drawBoard(self, context, t.play),
       situations: self => listSituations(self, t.play),
       idleStatus: self => describeIdle(self, t.play),
-      bets: createBets(t.debrief),
       coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play, t.debrief.actual),
       costOf,

@@ -30,7 +30,6 @@ import { defineModel } from './define-model.ts'
 import type { ModelDefinition } from './define-model.ts'
 import { createMistakeDescriber, withMistakeText } from './mistakes.ts'
 import type { MistakeTable, PlayDefinition } from './mistakes.ts'
-import type { BetDefinitions } from './play.ts'
 import { isMessage } from './protocol.ts'
 import type { ActionButton, ActionButtons, FieldText } from './view.ts'
 
@@ -114,7 +113,7 @@ interface MissionDefinition<S extends MissionTypes, M extends Mistake> extends P
   stages: StagesDefinition<S>
   setup: Omit<MissionSetup<S>, 'speed' | 'nodes' | 'latency'> & Partial<MissionSetup<S>>
   protocol: ProtocolDefinition<S, M>
-  play: Omit<PlayDefinition<S, M>, 'goal' | 'closing' | 'bets'> & { bets: BetDefinitions<S> }
+  play: Omit<PlayDefinition<S, M>, 'goal' | 'closing'>
   scoring: Omit<Scoring<S>, 'invariants' | 'metrics' | 'assumptions' | 'centralMistakes'> & {
     centralMistakes: readonly M['code'][]
     invariants: ById<InvariantCheck>
@@ -135,7 +134,6 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
 ): Mission<S> {
   const model = defineModel<S>({ ...parts, setup, protocol, scoring })
   const describeMistake = createMistakeDescriber(text.mistakes, kit)
-  const bets = mapValues(play.bets, bet => ({ values: () => [], answers: kit.noYes, ...bet }))
   const textOf = <T>(table: ById<T>, id: string): T => table[id] ?? fail(`mission ${parts.id} has no text for "${id}"`)
   return {
     ...parts,
@@ -152,7 +150,7 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
       symptoms: text.symptoms ?? {},
       describeBadge: summary => (summary === null ? '' : toFormatter(textOf(text.badges, summary.code))(summary)),
     },
-    play: withMistakeText<S>({ ...play, bets, goal: text.play.goal, closing: text.play.closing }, describeMistake, kit),
+    play: withMistakeText<S>({ ...play, goal: text.play.goal, closing: text.play.closing }, describeMistake, kit),
     setup: { speed: defaultSpeed, ...setup, nodes: model.setup.nodes, latency: model.setup.latency },
     protocol: {
       ...protocol,

@@ -1,10 +1,9 @@
-// Helpers for a mission's decision cards, pictures, debriefs, bets, coach, story and start positions.
+// Helpers for a mission's decision cards, pictures, debriefs, coach, story and start positions.
 
 import type { ClosingQuestion, PositionModel, StartPosition } from '../../sim/model/start-position.ts'
-import { NODE_IDS } from '../../sim/model/types.ts'
 import type { ClockMs, InboxMessage, MissionTypes, NodeId, PendingRequest, Self } from '../../sim/model/types.ts'
 import type { BoardContext, ReviewedDecision, Situation } from '../../sim/model/view/play.ts'
-import type { Bet, GlobalNodeState, GlobalState } from '../../sim/model/view/screen.ts'
+import type { GlobalNodeState, GlobalState } from '../../sim/model/view/screen.ts'
 import type { LaneState } from '../../sim/model/view/sequence.ts'
 import type { Safeguard } from '../../sim/model/view/story.ts'
 
@@ -79,7 +78,7 @@ export const subjectOfDecision = <S extends MissionTypes>({ self, action, situat
     ? { message: messageOnCard(situation), request: requestOnCard(situation) }
     : { message: messageOfAction(self, action), request: requestOfAction(self, action) }
 
-// Queries on the global state of a cluster, for debriefs and for settling bets (a student's guesses about that state).
+// Queries on the global state of a cluster, for debriefs.
 
 export const nodesWhere = <S extends MissionTypes>(
   { nodes }: GlobalState<S>,
@@ -94,28 +93,6 @@ export const nodesInOrder = <S extends MissionTypes>(
   { nodes }: GlobalState<S>,
   ids: readonly NodeId[],
 ): GlobalNodeState<S>[] => ids.flatMap(id => nodes.filter(({ self }) => self.id === id))
-
-/** Returns `from` and the running nodes to which it has an open link in both directions. */
-export const reachableNodes = <S extends MissionTypes>(global: GlobalState<S>, from: NodeId): NodeId[] =>
-  nodesWhere(
-    global,
-    ({ self: { id }, state }) =>
-      id === from || (state === 'ok' && global.link(from, id) === 'open' && global.link(id, from) === 'open'),
-  )
-
-/** A mission's bets, by id. By default a bet always applies, has no values, and offers "No" and "Yes". */
-export interface BetDefinitions<S extends MissionTypes> {
-  readonly [id: string]: Omit<Bet<S>, 'values' | 'answers'> & Partial<Bet<S>>
-}
-
-/** Settles a bet whose answers are "No" and "Yes", in that order. `actual` describes the true state. */
-export const settleYesNoBet = (condition: boolean, actual: string): { answerIndex: number; actual: string } => ({
-  answerIndex: condition ? 1 : 0,
-  actual,
-})
-
-/** Returns the name of the node at a seat. The seat comes from a browser, so it may be missing or out of range. */
-export const nodeAtSeat = (seat = 0): NodeId => NODE_IDS[seat] ?? '?'
 
 // Helpers for a mission's `play/coach.ts`.
 

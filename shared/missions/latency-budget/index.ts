@@ -18,7 +18,6 @@ import {
 } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
@@ -80,7 +79,6 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
       board: (self, context) => drawBoard(self, context, t.play),
       situations: self => listSituations(self, t.play),
       idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
-      bets: createBets(t.debrief),
       coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
     },

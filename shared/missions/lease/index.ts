@@ -14,7 +14,6 @@ import { adversary, HOLD_MS_MAX } from './adversary.ts'
 import { causedComplaint, couldCause, findDuplicate, findPause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
@@ -127,7 +126,6 @@ export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =
     play: {
       board: (self, context) => drawBoard(self, context, t.play.board),
       situations: self => listSituations(self, t.play.cards),
-      bets: createBets(t.debrief),
       idleStatus: self => describeIdle(self, t.play.idle),
       coach: role => createCoachLessons(parseRole(role), t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),

@@ -11,7 +11,6 @@ import { adversary } from './adversary.ts'
 import { causedComplaint, involvedFacts, subjectOf } from './incident.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
@@ -65,7 +64,6 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
           : drawTraffic(self, context.chart as Traffic, context, t.play),
       situations: (self, level) => listSituations(self, level, t.play),
       idleStatus: self => describeIdle(self, t.play),
-      bets: createBets(t.debrief),
       coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
     },

@@ -11,7 +11,6 @@ import { adversary } from './adversary.ts'
 import { causedComplaint, couldCause, involvedFacts, subjectOf } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
@@ -59,7 +58,6 @@ export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =
       board: (self, context) => drawBoard(self, context, t.play),
       situations: self => listSituations(self, t.play),
       idleStatus: (self, situation = null) => describeIdle(self, situation, t.play),
-      bets: createBets(t.debrief),
       coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
     },

@@ -13,7 +13,6 @@ import { adversary } from './adversary.ts'
 import { couldCause, involvedFacts, missedMessages } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
@@ -95,7 +94,6 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
       board: (self, context) => drawBoard(self, context, t.play),
       situations: self => listSituations(self, t.play),
       idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
-      bets: createBets(t.debrief),
       coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
     },

@@ -11,7 +11,6 @@ import { adversary } from './adversary.ts'
 import { causedComplaint, couldCause, involvedFacts } from './blame.ts'
 import { invariants } from './invariants.ts'
 import { leaderTracker, metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
@@ -60,7 +59,6 @@ export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<Repli
       board: (self, context) => drawBoard(self, context, t.play),
       situations: (self, level) => listSituations(self, level, t.play),
       idleStatus: self => describeIdle(self, t.play.idle),
-      bets: createBets(t.debrief),
       coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
     },

@@ -11,7 +11,6 @@ import { adversary } from './adversary.ts'
 import { involvedFacts, missedMessages, subjectOf } from './incident.ts'
 import { couldCause, invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
@@ -56,7 +55,6 @@ export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTy
       board: (self, context) => drawBoard(self, context, t.play.board),
       situations: self => listSituations(self, t.play.cards),
       idleStatus: self => describeIdle(self, t.play),
-      bets: createBets(t.debrief),
       coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
       counterfactual: {

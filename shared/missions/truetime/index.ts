@@ -15,7 +15,6 @@ import { couldCause, involvedFacts, subjectOf } from './blame.ts'
 import { INITIAL_UNCERTAINTY_MS } from './clock.ts'
 import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
-import { createBets } from './play/bets.ts'
 import { drawBoard, drawBriefing } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
@@ -84,7 +83,6 @@ export const createMission = (t: TruetimeText, kit: KitText): Mission<TrueTimeTy
       briefingBoard: () => drawBriefing(t.play.board),
       situations: self => listSituations(self, t.play.cards),
       idleStatus: self => describeIdle(self, t.play.idle),
-      bets: createBets(t.debrief),
       coach: () => createCoachLessons(t.play),
       explain: ({ violation, ...decision }) =>
         violation !== null && decision.mistake === null

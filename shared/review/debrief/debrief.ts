@@ -9,7 +9,7 @@ import { createMetricFolds, foldMissionMetrics, metricValues } from '../../analy
 import { subtractSums } from '../../analysis/recent-metrics.ts'
 import { isUnsafe } from '../../analysis/root-cause.ts'
 import { scoredMetricsOf, watchResult } from '../../analysis/stars.ts'
-import { inputsOf, recordingEndMs } from '../../recording/format.ts'
+import { recordingEndMs } from '../../recording/format.ts'
 import type { Recording } from '../../recording/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { Fact } from '../../sim/model/facts.ts'
@@ -26,8 +26,6 @@ import { replayWithObservers } from './observed-replay.ts'
 import type { ReplayObserver } from './observed-replay.ts'
 import { findOwnMistakes, watchReviews } from './reviews.ts'
 import type { Review } from './reviews.ts'
-import { watchBets } from './settled-bets.ts'
-import type { SettledBet } from './settled-bets.ts'
 
 /** The number of incidents that the details list, apart from the reviewed ones. */
 const OTHER_INCIDENTS_MAX = 5
@@ -65,7 +63,6 @@ export interface Debrief {
   isolations: readonly Isolation[]
   /** The student's incidents, in rank order. Without a mistake it is one good decision, if there was any. */
   reviews: readonly Review[]
-  bets: readonly SettledBet[]
   metrics: FinalMetrics
   /** The node's state at the end of the round. Null if it was down, because a crashed node has no memory. */
   finalSelf: Self | null
@@ -122,7 +119,6 @@ function* evaluateInSteps(
   mission: Mission,
   recording: Recording,
   node: NodeId,
-  bets: ReplayObserver,
 ): Generator<void, RoundEvaluation, void> {
   let replayed: Simulation | null = null
   const evaluation = watchRound(mission, recording.header, node, () => replayed ?? fail('the replay has not started'))
@@ -132,7 +128,7 @@ function* evaluateInSteps(
       evaluation.onFact(fact)
     },
   }
-  yield* replayWithObservers(mission, recording, [observer, bets])
+  yield* replayWithObservers(mission, recording, [observer])
   return evaluation
 }
 
@@ -151,7 +147,7 @@ interface DebriefOpening {
 
 /**
  * Builds the opening of a seat's debrief incrementally. The recording must be from this version. Passing the
- * `liveEvaluation` of a round that ran in this page, and so has no bets, saves the first replay.
+ * `liveEvaluation` of a round that ran in this page saves the first replay.
  */
 export function* openDebriefInSteps(
   mission: Mission,
@@ -162,8 +158,7 @@ export function* openDebriefInSteps(
   const { header } = recording
   const node = header.nodes[seat] ?? fail(`a cluster of ${header.nodes.length} has no seat ${seat}`)
   const endMs = recordingEndMs(recording)
-  const bets = watchBets(mission, inputsOf(recording), seat)
-  const { results, metrics, getSim } = liveEvaluation ?? (yield* evaluateInSteps(mission, recording, node, bets))
+  const { results, metrics, getSim } = liveEvaluation ?? (yield* evaluateInSteps(mission, recording, node))
   const level = getSim().world.nodes[seat]?.level ?? header.settings.level
   const decisions = results.quality.result().find(quality => quality.seat === seat)?.decisions ?? []
   const { incidents } = results
@@ -186,7 +181,6 @@ export function* openDebriefInSteps(
     unreviewed: { best: [], count: 0 },
     isolations,
     reviews: reviews.result().slice(0, 1),
-    bets: bets.result(),
     metrics: metrics.result(endMs),
     finalSelf: getSim().world.nodes[seat]?.isUp === true ? getSim().self(seat) : null,
     illustratedFacts: mission.play.illustrate === undefined ? [] : results.trace.facts,

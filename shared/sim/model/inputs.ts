@@ -62,7 +62,8 @@ export type Input =
       option?: number
       confidence: number | null
     }
-  | ({ kind: 'bet'; atMs: SimMs; seat: number } & PlacedBet)
+  /** Unused. Earlier versions recorded it for a guess that a student made while waiting. */
+  | { kind: 'bet'; atMs: SimMs; seat: number; bet: string; values: readonly number[]; answer: number; agoMs: number }
   | { kind: 'speed'; atMs: SimMs; speed: number }
   | { kind: 'phase'; atMs: SimMs; phase: 'paused' | 'running' }
   /** Extends the round until `toMs`, beyond the duration in its settings. */
@@ -79,15 +80,4 @@ export type RecordedAction = {
   message?: MessageId
   request?: RequestId
   [field: string]: Json | undefined
-}
-
-/**
- * A student's answer to one of the mission's `bets`. `answer` is an index into the bet's answers. `agoMs` is the time
- * since the question last matched the node's state.
- */
-export interface PlacedBet {
-  bet: string
-  values: readonly number[]
-  answer: number
-  agoMs: number
 }

@@ -52,7 +52,7 @@ function watchRequests(page: Page): () => number {
   const has = (payload: string | Buffer, type: RegExp): number =>
     Number(type.test(payload.toString('latin1').slice(2, 6)))
   page.on('websocket', socket => {
-    socket.on('framesent', ({ payload }) => (count += has(payload, /^(act|play|bet|answ)/)))
+    socket.on('framesent', ({ payload }) => (count += has(payload, /^(act|play|answ)/)))
     socket.on('framereceived', ({ payload }) => (count -= has(payload, /^n?ack/)))
   })
   return () => count

@@ -1,9 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
 import { TICK_MS } from '#server/demo/clock.ts'
-import { cueAt, cuePositionsOf } from '#shared/lesson/plans/cues.ts'
-import { missionLesson } from '#shared/lesson/plans/presets.ts'
-import { QUIET_BEFORE_BET_MS } from '#shared/seat/bet.ts'
 import { texts as commonText } from '#text/common'
 import { texts as joinText } from '#text/join'
 import { texts as playText } from '#text/play'
@@ -110,32 +107,15 @@ describe('a student in a round', () => {
     await story.runToElement(a, BOARD_SUMMARY, /You are a follower.*in term [1-9]/)
   })
 
-  test('is offered no bet in a practice round, which has no debrief to settle it', async () => {
-    const story = await briefStory({ missionId: 'heartbeat', names: ['Ada'] })
-    const plan = missionLesson('heartbeat')
-    const practice = cuePositionsOf(plan).find(at => cueAt(plan, at)?.kind === 'round')!
-    await story.command({ kind: 'session', plan })
-    await story.command({ kind: 'session-go', ...practice })
-    await story.start()
-    for (let ms = 0; ms < QUIET_BEFORE_BET_MS + 3_000; ms += 1_000) await story.advance(1_000)
-    expect((await story.a.find('[data-card]')).dataset['card']).toBe('idle')
-  })
-
-  test('has a bet settled that survived a reload, and a retry interrupted by a question', async () => {
+  test('can retry a move from before a reload, until a question interrupts the retry', async () => {
     const story = await startAlone('heartbeat')
     const { a } = story
     await story.fault('partition', { side: ['A'] })
     for (let peer = 0; peer < 2; peer++) await story.play(a, 'suspect')
-    await story.runToElement(a, '[data-ready]', 'Crashed, slow or partitioned?')
-    await a.click('button', 'Partitioned')
-    await story.runToElement(a, '.decision-rule', playText.bet.placed({ answer: 'Partitioned' }))
     await a.reload()
     await a.find('.round-timer')
     await story.end()
-    await a.click('button', debriefText.continue)
-    await a.waitForText(debriefText.bets.title({ won: 1, total: 1 }))
-    await a.find('.settled-bets li', /“Partitioned” was right\. At \d:\d\d: Node . was alive/)
-    for (const name of [debriefText.back, debriefText.retry.start]) await a.click('button', name)
+    await a.click('button', debriefText.retry.start)
     await a.find('.round-timer')
     await story.command({ kind: 'ask', text: 'Could anybody have known?', options: ['Yes', 'No'] })
     await a.waitForText(playText.questionTitle)

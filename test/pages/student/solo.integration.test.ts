@@ -1,6 +1,5 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
-import { QUIET_BEFORE_BET_MS } from '#shared/seat/bet.ts'
 import { PAUSE_MS_MAX } from '#shared/sim/model/limits.ts'
 import { texts as playText } from '#text/play'
 import { texts as soloText } from '#text/solo'
@@ -90,17 +89,6 @@ describe('a solo round with a running clock', () => {
     await tab.find('[data-option="suspect"]')
     expect(timeOf(tab)).not.toBe('0:00')
     expect(tab.all('.skip-ahead')).toEqual([])
-  })
-
-  test('offers no bet while there is nothing to decide', async () => {
-    const mission = missions['exactly-once']!
-    // With this seed, the shop answers its last waiting client at 0:41, and then hears nothing for 25 s.
-    const { recording } = playWithStudents(mission, { seed: 6, seats: [0], durationMs: 120_000 })
-    const tab = await resumeSoloRound(site.newProfile(), recording, 41_000)
-    tab.isClockHeld = true
-    await tab.click('button', playText.resume, '.play-bar')
-    await tab.advance(QUIET_BEFORE_BET_MS + 3_000, 1_000)
-    expect((await tab.find('[data-card]')).dataset['card']).toBe('idle')
   })
 
   test('is restored, paused, after a reload', async () => {

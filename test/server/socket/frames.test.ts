@@ -45,11 +45,15 @@ const frameOf = (type: string, body: Uint8Array): Buffer =>
   encodeFrame(OPCODE.bytes, Buffer.concat([encodeMessage(type), body]))
 
 describe('a message', () => {
-  test.each(['nonsense', '*', '_', '__proto__'])('of the unknown type %s gets a nack with its number', async type => {
-    const [student] = (await createTestClass(server.url, 1)).students
-    student!.room.send(type, { seq: 7 })
-    expect(await student!.first('nack')).toEqual({ seq: 7, error: { code: 'unknown-message-type' } })
-  })
+  // A page of an earlier version may still send `bet`.
+  test.each(['nonsense', 'bet', '*', '_', '__proto__'])(
+    'of the unknown type %s gets a nack with its number',
+    async type => {
+      const [student] = (await createTestClass(server.url, 1)).students
+      student!.room.send(type, { seq: 7 })
+      expect(await student!.first('nack')).toEqual({ seq: 7, error: { code: 'unknown-message-type' } })
+    },
+  )
 
   test('that repeats a record is answered without compiling code', async () => {
     const eve = await joinRaw()

@@ -4,7 +4,6 @@ import { fail } from '#shared/sim/model/assert.ts'
 /** The `play` of a mission that exists only for tests of the engine, and is never shown to a student. */
 export const EMPTY_PLAY = {
   goal: '',
-  bets: {},
   board: () => ({ summary: '', marks: [] }),
   situations: () => [],
   idleStatus: () => ({ facts: '', note: '' }),

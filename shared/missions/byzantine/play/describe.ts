@@ -2,8 +2,8 @@
 
 import type { BadgesText, ByzantineText, FactsText } from '#text/missions/byzantine'
 import type { Fact } from '../../../sim/model/facts.ts'
+import { NODE_IDS } from '../../../sim/model/types.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
-import { nodeAtSeat } from '../../kit/play.ts'
 import type { ViewDefinition } from '../../kit/define-mission.ts'
 import { describeFactByKind, withArguments } from '../../kit/view.ts'
 import type { Badge } from '../../kit/view.ts'
@@ -21,6 +21,9 @@ function badge(self: Self): Badge<BadgesText> {
   }
 }
 
+/** Returns the general whom a client stands for. */
+const generalOf = (client: number): NodeId => NODE_IDS[client] ?? '?'
+
 function describeFact(fact: Fact<ByzantineFactTypes>, t: FactsText): string | null {
   if (fact.kind === 'secret-roles') {
     const traitors = Object.keys(fact.roles)
@@ -28,10 +31,10 @@ function describeFact(fact: Fact<ByzantineFactTypes>, t: FactsText): string | nu
   }
   if (fact.kind === 'requested') return t.asks({ node: fact.node, ...fact.operation })
   if (fact.kind === 'replied') return t.answers({ node: fact.node, ...fact.reply })
-  if (fact.kind === 'asked') return t.waits({ general: nodeAtSeat(fact.client), to: fact.to })
-  if (fact.kind === 'unreachable') return t.unreachable({ general: nodeAtSeat(fact.client), to: fact.to })
-  if (fact.kind === 'expired') return t.unanswered({ general: nodeAtSeat(fact.client) })
-  if (fact.kind === 'complained') return t.complains({ general: nodeAtSeat(fact.client) })
+  if (fact.kind === 'asked') return t.waits({ general: generalOf(fact.client), to: fact.to })
+  if (fact.kind === 'unreachable') return t.unreachable({ general: generalOf(fact.client), to: fact.to })
+  if (fact.kind === 'expired') return t.unanswered({ general: generalOf(fact.client) })
+  if (fact.kind === 'complained') return t.complains({ general: generalOf(fact.client) })
   return describeFactByKind(t, fact, {
     action: (action: ByzantineFactTypes['action']) =>
       action.kind === 'betray'

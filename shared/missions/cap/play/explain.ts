@@ -3,6 +3,7 @@
 import type { PlayText } from '#text/missions/cap'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { messageOnCard, requestOfAction, requestOnCard } from '../../kit/play.ts'
@@ -20,9 +21,8 @@ import {
   unconfirmedPeers,
 } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
-import { balanceOf, localShare, shareOf } from '../state.ts'
-import type { CapTypes, Request } from '../state.ts'
-import { trueBalance, trueLedgers } from './bets.ts'
+import { balanceOf, ledgerOf, localShare, shareOf } from '../state.ts'
+import type { CapTypes, Ledgers, Request } from '../state.ts'
 import { drawPicture } from './board.ts'
 import { offeredLender } from './cards.ts'
 import { chainTo, heldIdsOf, knownPicture } from './picture.ts'
@@ -32,6 +32,12 @@ import type { Picture, Share } from './picture.ts'
 type Decision = ReviewedDecision<CapTypes, Mistake> & { request: Request | undefined }
 type DebriefText = PlayText['debrief']
 type Advice = keyof DebriefText['advice']
+
+/** Returns the latest version of every ledger, taken from its owner. */
+const trueLedgers = ({ nodes }: GlobalState<CapTypes>): Ledgers =>
+  Object.fromEntries(nodes.map(({ self: { id, disk } }) => [id, ledgerOf(disk.ledgers, id)]))
+
+const trueBalance = (global: GlobalState<CapTypes>): number => balanceOf(trueLedgers(global))
 
 const amountOf = (request: Request | undefined): number =>
   request !== undefined && 'amount' in request.operation ? request.operation.amount : 0

@@ -2,8 +2,10 @@
 
 import type { PlayText } from '#text/missions/exactly-once'
 import { formatByKind, formatText } from '../../../i18n/message.ts'
+import { fail } from '../../../sim/model/assert.ts'
 import type { InboxMessage, NodeId, PendingRequest } from '../../../sim/model/types.ts'
 import type { DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf, subjectOfDecision } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
@@ -12,15 +14,33 @@ import type { Mistake } from '../protocol.ts'
 import { BACKOFF_MULTIPLIER, QUEUE_CAPACITY } from '../state.ts'
 import type { Action, Charge, ExactlyOnceTypes, Message, Operation, Self } from '../state.ts'
 import { drawOutcome, drawQueueAndLedger } from './bank-board.ts'
-import { bankOf, bankQueue, statusAtBank } from './bets.ts'
 import { drawStories } from './stories.ts'
 import type { Entry, Story, StoryPicture } from './stories.ts'
 import { afterCharge, castOf, drawPayment, drawPurchase, withDoubleChargeMarked } from './till-board.ts'
 
 type Decision = ReviewedDecision<ExactlyOnceTypes, Mistake>
+type Global = GlobalState<ExactlyOnceTypes>
 type Request = PendingRequest<Operation>
 type Panels = Pick<DecisionPictures, 'saw' | 'truth' | 'advice'>
 type Consequence = keyof PlayText['debrief']['consequences']
+
+/** Returns the bank's true state. */
+const bankOf = ({ nodes }: Global) => nodes.find(({ self }) => isBank(self)) ?? fail('the cluster has no bank')
+
+const isBooked = (global: Global, purchase: string): boolean =>
+  bankOf(global).self.disk.ledger.some(entry => entry.purchase === purchase)
+
+/** Returns the charges that the bank is queueing or processing. */
+function bankQueue(global: Global): readonly Charge[] {
+  const { self, state } = bankOf(global)
+  return state === 'crashed' ? [] : self.memory.queue
+}
+
+/** Returns how far a purchase has got at the bank. An `absent` charge was lost or rejected, or is still in flight. */
+function statusAtBank(global: Global, purchase: string): 'absent' | 'queued' | 'booked' {
+  if (isBooked(global, purchase)) return 'booked'
+  return bankQueue(global).some(charge => charge.purchase === purchase) ? 'queued' : 'absent'
+}
 
 function faultsBetween({ self, truth }: Decision, till: NodeId): NonNullable<StoryPicture['faults']> {
   const bank = bankId(self.roles)

@@ -4,8 +4,9 @@ import type { DebriefText, PlayText } from '#text/missions/heartbeat'
 import { cloneJson } from '../../../util/json.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { ReviewedDecision } from '../../../sim/model/view/play.ts'
+import type { GlobalState } from '../../../sim/model/view/screen.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { messageOfAction } from '../../kit/play.ts'
+import { findNode, messageOfAction } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { assignmentOf, runningAt } from '../jobs.ts'
 import type { Sender } from '../jobs.ts'
@@ -21,7 +22,6 @@ import {
 } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
 import type { HeartbeatTypes, Self } from '../state.ts'
-import { silenceCause } from './bets.ts'
 import { heartbeatOnCard, peerOf, wholeSeconds } from './cards.ts'
 import type { Cause, StripOptions } from './layout.ts'
 import { drawStill } from './strips.ts'
@@ -39,6 +39,16 @@ interface Account extends Pick<DecisionPictures, 'decision' | 'ifSound'> {
   truth?: string
   /** How much longer the advice is to wait. */
   waitS?: number
+}
+
+/** Returns what keeps a peer's heartbeats from reaching `observer`, or `open` if nothing does. */
+function silenceCause(
+  global: GlobalState<HeartbeatTypes>,
+  peer: NodeId,
+  observer: NodeId,
+): 'crashed' | 'paused' | 'cut' | 'held' | 'open' {
+  const state = findNode(global, peer)?.state ?? 'crashed'
+  return state === 'ok' ? global.link(peer, observer) : state
 }
 
 const NO_NETWORK: Sender = { send: () => undefined }

@@ -28,7 +28,6 @@ import {
 } from '../queries.ts'
 import { fileServerId, nodesWithRole, parseRole } from '../state.ts'
 import type { LeaseTypes, ReceivedMessage, Self } from '../state.ts'
-import { serverOf } from './bets.ts'
 import { drawBoard } from './board.ts'
 import { drawFence, fencePictureOf, withDecision } from './fence.ts'
 import { drawTimeline } from './timeline.ts'
@@ -47,6 +46,9 @@ interface RoleReview {
   advice: string
   adviceBoard: Board
 }
+
+const serverOf = ({ nodes }: Decision['truth'], role: 'lock' | 'file'): Self =>
+  nodes.find(({ self }) => self.role === role)?.self ?? fail(`no node has the role ${role}`)
 
 /** Returns the message that the decision was about, if any. */
 function messageOfDecision({ self, action, situation }: Decision): ReceivedMessage | undefined {

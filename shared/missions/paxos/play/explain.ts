@@ -26,7 +26,6 @@ import type { Mistake } from '../protocol.ts'
 import type { Gate, PaxosTypes, Proposal, ProposerRequest, Self } from '../state.ts'
 import { drawBallotTable } from './ballot-table.ts'
 import type { BallotTable, Column } from './ballot-table.ts'
-import { provablyChosen } from './bets.ts'
 import { acceptorTable, columnFromDisk, flightInFocus, flightTable, unknownColumn } from './board.ts'
 import { backoffSecondsLeft } from './cards.ts'
 
@@ -38,6 +37,22 @@ interface Subject {
   flight: number
   request: ProposerRequest | undefined
   requestedValue: Gate | undefined
+}
+
+/**
+ * Returns a value that a majority holds with the same ballot, or that some node has learned to be chosen. Null does not
+ * prove that no value is chosen, because higher ballots may have overwritten part of its majority.
+ */
+function provablyChosen({ nodes }: Decision['truth'], flight: number): Gate | null {
+  const proposals = nodes.map(({ self }) => acceptorState(self.disk, flight).accepted)
+  for (const { self, state } of nodes) {
+    const learned = state === 'crashed' ? null : instanceOf(self, flight).chosen
+    if (learned !== null) return learned.value
+    const { accepted } = acceptorState(self.disk, flight)
+    if (accepted !== null && proposals.filter(other => other?.ballot === accepted.ballot).length >= majority(self))
+      return accepted.value
+  }
+  return null
 }
 
 function subjectOf(decision: Decision): Subject {

@@ -8,7 +8,7 @@ import type { ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { kindOf, nodesInOrder, subjectOfDecision } from '../../kit/play.ts'
+import { kindOf, nodesInOrder, nodesWhere, subjectOfDecision } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { isMessage, majority } from '../../kit/protocol.ts'
 import { conflictingVote } from '../../kit/raft.ts'
@@ -32,9 +32,8 @@ import {
   voteCount,
 } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
-import type { AppendMessage, Operation, ReplicatedLogTypes, RequestVote, Self } from '../state.ts'
+import type { AppendMessage, EntryId, Operation, ReplicatedLogTypes, RequestVote, Self } from '../state.ts'
 import { electionDueAtMs } from '../timeouts.ts'
-import { actualReplicaCount, lastCommittedEntry, latestLeader } from './bets.ts'
 import { knownLogs } from './board.ts'
 import { commitCandidates, electionTimerSeconds } from './cards.ts'
 import { entriesAfter } from './describe.ts'
@@ -42,6 +41,7 @@ import { cellsOf, drawGrid } from './grid.ts'
 import type { LogGrid, Row } from './grid.ts'
 
 type Decision = ReviewedDecision<ReplicatedLogTypes, Mistake>
+type Cluster = Decision['truth']
 
 /** The parts of a debrief that depend on the kind of decision. */
 interface Review {
@@ -55,6 +55,25 @@ interface Review {
   advice: keyof PlayText['debrief']['advice']
   /** The node's state after the right action, if that changes its picture. */
   after?: Self | undefined
+}
+
+/** Returns the nodes that have not crashed. A crashed node has only a disk. */
+const liveNodes = ({ nodes }: Cluster): Self[] => nodes.flatMap(({ self, state }) => (state === 'crashed' ? [] : self))
+
+/** Returns how many nodes really have the entry. */
+const actualReplicaCount = (cluster: Cluster, entry: EntryId): number =>
+  nodesWhere(cluster, ({ self }) => hasEntry(self.disk.log, entry)).length
+
+/** Returns the leader with the highest term. */
+const latestLeader = (cluster: Cluster): Self | undefined =>
+  liveNodes(cluster)
+    .filter(isLeader)
+    .toSorted((a, b) => b.disk.term - a.disk.term)[0]
+
+/** Returns the entry at the highest commit index of any node. */
+function lastCommittedEntry(cluster: Cluster): EntryId {
+  const [node] = liveNodes(cluster).toSorted((a, b) => b.memory.commitIndex - a.memory.commitIndex)
+  return node === undefined ? { index: 0, term: 0 } : entryIdAt(node.disk.log, node.memory.commitIndex)
 }
 
 /** Returns the node after it has accepted a message that passes the consistency check. */

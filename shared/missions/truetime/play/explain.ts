@@ -9,6 +9,7 @@ import type { BoardColor, BoardMark } from '../../../sim/model/view/board.ts'
 import type { DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { circle, line, mark, nodeMark, rect, strong, text, textMark } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
+import { masterTimestamp } from '../clock.ts'
 import type { Interval, Timestamp } from '../clock.ts'
 import type { Mistake } from '../protocol.ts'
 import {
@@ -23,8 +24,8 @@ import {
   versionsOf,
 } from '../queries.ts'
 import type { KnownVersion, Task } from '../queries.ts'
-import type { TrueTimeTypes } from '../state.ts'
-import { intervalsOf, trueTimeOf } from './bets.ts'
+import { isMaster } from '../state.ts'
+import type { Self, TrueTimeTypes } from '../state.ts'
 import { drawPanel, PANEL, timelineOf } from './board.ts'
 import { drawAxis, keepInside, windowAround } from './timeline.ts'
 import type { Marker, Timeline } from './timeline.ts'
@@ -40,6 +41,15 @@ interface Review extends Decision {
   /** Set if the write changes the answer to an earlier read, from `value` to `newValue`. */
   changedRead: { timestamp: Timestamp; value: number; newValue: number } | undefined
 }
+
+/** Returns true time, which is the time of the time masters. */
+const trueTimeOf = ({ nodes }: Decision['truth']): Timestamp => masterTimestamp(nodes.at(-1)?.self.clockMs ?? 0)
+
+/** Returns the interval of each owner. It is null for one that has crashed, or has no bounds yet. */
+const intervalsOf = ({ nodes }: Decision['truth']): { self: Self; interval: Interval | null }[] =>
+  nodes
+    .filter(({ self }) => !isMaster(self))
+    .map(({ self, state }) => ({ self, interval: state === 'crashed' ? null : intervalNow(self) }))
 
 function targetOf({ self, action }: Decision, task: Task): KnownVersion | undefined {
   if (task.step === 'answer') return versionAt(versionsOf(self), task.timestamp)

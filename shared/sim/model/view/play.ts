@@ -5,7 +5,7 @@ import type { Fact, FactOf } from '../facts.ts'
 import type { Mistake } from '../mistake.ts'
 import type { ClockMs, Json, Level, MissionTypes, NodeEvent, NodeId, Self } from '../types.ts'
 import type { Board, BoardSize, PartialAction } from './board.ts'
-import type { Bet, GlobalState } from './screen.ts'
+import type { GlobalState } from './screen.ts'
 
 /** A button on a decision card. */
 export interface DecisionOption<S extends MissionTypes = MissionTypes> {
@@ -210,11 +210,6 @@ export interface MissionPlay<S extends MissionTypes = MissionTypes> {
    * node has chosen to wait, if the board shows it.
    */
   idleStatus(self: Self<S>, situation?: Situation<S> | null): IdleStatus
-  /**
-   * Questions about the true state of the cluster, on which a student bets while waiting in a class. The most
-   * instructive comes first. At any time, at least one must apply.
-   */
-  bets: { readonly [id: string]: Bet<S> }
   /** Labels the counts of requests where "served", "gave up" or "declined" does not fit. */
   tallyLabels?: { [name in 'served' | 'gaveUp' | 'declined']?: (values: { count: number }) => string }
   /**

@@ -92,25 +92,6 @@ export interface GlobalState<S extends MissionTypes = MissionTypes> {
   link(from: NodeId, to: NodeId): 'open' | 'cut' | 'held'
 }
 
-/**
- * A question about the true state of the cluster, which a student can bet on while idle. It is built from the node's
- * own state and settled only in the debrief, so it leaks nothing. `values` come back from the browser untrusted, so
- * every function must accept any list of integers.
- */
-export interface Bet<S extends MissionTypes = MissionTypes> {
-  /** Returns the question's current parameters, at most three, or null if the question does not apply now. */
-  values(self: Self<S>): readonly number[] | null
-  /** Set if the first value is a peer's seat. A different peer then makes it a different question. */
-  isAboutPeer?: true
-  question(values: readonly number[]): string
-  /** Two or three options. */
-  answers: readonly string[]
-  /** Returns the instant that decides the answer, relative to the time of the question. Default: 0. */
-  offsetMs?(values: readonly number[]): number
-  /** Returns the index of the right answer and a description of the true state. `self` may have crashed by then. */
-  settle(truth: GlobalState<S>, self: Self<S>, values: readonly number[]): { answerIndex: number; actual: string }
-}
-
 /** A table of earlier settings and their results. `empty` replaces it while it has no rows. */
 export interface HistoryPanel {
   title: string

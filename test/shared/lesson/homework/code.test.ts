@@ -46,9 +46,7 @@ describe.each(rounds)('the homework code for %s at %s', (id, level, role?: strin
         result: { moves: { right, wrong, late } },
       },
     })
-    expect(checked.ok && inputsOf(checked.outcome.recording)).toEqual(
-      inputsOf(recording).filter(({ kind }) => kind !== 'bet'),
-    )
+    expect(checked.ok && inputsOf(checked.outcome.recording)).toEqual(inputsOf(recording))
   })
 })
 

@@ -13,14 +13,11 @@ import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { nodeIds, nodeCountOf } from '#shared/sim/create-world.ts'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 import { runPlanUntil } from '#shared/chaos/run-plan.ts'
-import { createBetScheduler } from '#client/model/student/bets.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { testSteps } from '../../missions/test-rounds.ts'
 
-/**
- * Simulated students who check their screens once a second, take a few seconds per action and answer bets at random.
- */
+/** Simulated students who check their screens once a second, and take a few seconds per action. */
 
 export interface StudentSetup {
   seed: Seed
@@ -43,12 +40,6 @@ export interface StudentSetup {
   /** The range of reaction times in whole seconds. Defaults to 2 to 5. */
   reactionS?: readonly [min: number, max: number]
   onFact?(fact: Fact, sim: Simulation): void
-}
-
-/** Something new on a student's screen. A pause counts as a bet, because it prompts one. */
-export interface ScreenEvent {
-  atMs: SimMs
-  what: 'decision' | 'bet' | 'crashed' | 'restarted'
 }
 
 /** Returns the offered actions that take no numeric input. */
@@ -84,9 +75,7 @@ function availableActions(mission: Mission, self: Self, pick: (count: number) =>
   })
 }
 
-/**
- * Plays a round under the mission's fault plan. `events` has a list for each of `seats`. The recording has no digests.
- */
+/** Plays a round under the mission's fault plan. The recording has no digests. */
 export function playWithStudents(
   mission: Mission,
   {
@@ -103,7 +92,7 @@ export function playWithStudents(
     reactionS: [minS, maxS] = [2, 5],
     onFact,
   }: StudentSetup,
-): { recording: Recording; events: ScreenEvent[][] } {
+): { recording: Recording } {
   const nodes = findStartPosition(mission, position)?.nodes ?? nodeCountOf(mission, 5)
   const settings = givenSettings ?? {
     ...createSettings(
@@ -123,19 +112,11 @@ export function playWithStudents(
   const inputs: Input[] = []
   const students = seats.map(seat => ({
     seat,
-    bets: createBetScheduler(mission, 0, () => durationMs),
     dueMs: new Map<string, SimMs>(),
-    events: [] as ScreenEvent[],
   }))
   const sink = (fact: Fact): void => {
     leaders.onFact(fact)
     onFact?.(fact, sim)
-    if (fact.kind === 'crashed' || fact.kind === 'restarted' || fact.kind === 'paused')
-      students
-        .find(({ seat }) => sim.ids[seat] === fact.node)
-        ?.events.push(
-          fact.kind === 'paused' ? { atMs: fact.atMs + 2_000, what: 'bet' } : { atMs: fact.atMs, what: fact.kind },
-        )
   }
   const sim: Simulation = startSimulation({ mission, faults, sink, skipDigest: true }, seed, settings)
   const submit = (input: Input): void => {
@@ -146,23 +127,10 @@ export function playWithStudents(
   let draws = 0
   const pick = (count: number): number => drawBetween(seed, 'student', draws++, 0, 0, Math.max(0, count - 1))
   function takeTurn(student: (typeof students)[number], atMs: SimMs): void {
-    const { seat, bets, events } = student
+    const { seat } = student
     const node = sim.world.nodes[seat]!
     const self = node.isUp && node.pausedAtMs === null ? sim.self(seat) : null
-    const what = bets.update(level, self, atMs)
-    if (what !== null) events.push({ atMs, what })
     if (self === null || mistakePercent === 'idle') return
-    const prompt = bets.currentPrompt()
-    if (prompt?.promptedAtMs === atMs - 3_000)
-      submit({
-        kind: 'bet',
-        atMs,
-        seat,
-        bet: prompt.bet,
-        values: prompt.values,
-        answer: pick(mission.play.bets[prompt.bet]!.answers.length),
-        agoMs: atMs - prompt.aboutMs,
-      })
     const open = pendingTasks(mission, level, self).filter(({ action }) => action !== null)
     student.dueMs = new Map(
       open.map(({ key }) => [key, student.dueMs.get(key) ?? atMs + 1_000 * (minS + pick(maxS - minS + 1))]),
@@ -186,12 +154,5 @@ export function playWithStudents(
       header: createHeader(mission, seed, settings, 'Test', 1),
       entries: inputs.map(input => ({ t: 'input', input })),
     },
-    events: students.map(({ events }) => events),
   }
-}
-
-/** Returns the gaps in ms between a student's screen events over the round, excluding time spent crashed. */
-export function idleGapsOf(events: readonly ScreenEvent[], endMs: SimMs): number[] {
-  const all: ScreenEvent[] = [{ atMs: 0, what: 'restarted' }, ...events]
-  return all.flatMap(({ atMs, what }, index) => (what === 'crashed' ? [] : [(all[index + 1]?.atMs ?? endMs) - atMs]))
 }
