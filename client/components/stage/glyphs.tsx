@@ -49,6 +49,16 @@ export function PacketGlyph({ family, content, hollow = false, sizePx = 24, labe
   )
 }
 
+/** Draws a client as a ticket. One that gave up has only a dashed outline. */
+export function ClientGlyph({ hasGivenUp = false }: { hasGivenUp?: boolean }) {
+  return (
+    <svg class={hasGivenUp ? 'client-glyph has-given-up' : 'client-glyph'} viewBox="0 0 38 26" aria-hidden="true">
+      <path d="M1 1h36v8a4 4 0 0 0 0 8v8H1v-8a4 4 0 0 0 0-8z" />
+      <path d="M19 5a4 4 0 1 1 0 8a4 4 0 1 1 0-8M11 22c0-10 16-10 16 0z" />
+    </svg>
+  )
+}
+
 export interface NodeGlyphProps {
   glyph: string
   shape?: StageNode['shape']

@@ -6,7 +6,7 @@ import { Announcer } from '../../components/announcer.tsx'
 import { Emphasis } from '../../components/emphasis.tsx'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
 import { Icon } from '../../components/icon.tsx'
-import { PacketGlyph } from '../../components/stage/glyphs.tsx'
+import { ClientGlyph, PacketGlyph } from '../../components/stage/glyphs.tsx'
 import { announcementKey } from '../../model/announcement.ts'
 import { shortcutOf } from '../../model/read-key.ts'
 import { createPressGuard, PRESS_GUARD_MS } from '../../model/student/press-guard.ts'
@@ -56,16 +56,6 @@ export interface DecisionCardProps {
   isSilent?: boolean
   /** Takes the place of the options, for example a form. */
   children?: ComponentChildren
-}
-
-/** Draws a client as a ticket. One that gave up has only a dashed outline. */
-export function ClientGlyph({ hasGivenUp = false }: { hasGivenUp?: boolean }) {
-  return (
-    <svg class={hasGivenUp ? 'client-glyph has-given-up' : 'client-glyph'} viewBox="0 0 38 26" aria-hidden="true">
-      <path d="M1 1h36v8a4 4 0 0 0 0 8v8H1v-8a4 4 0 0 0 0-8z" />
-      <path d="M19 5a4 4 0 1 1 0 8a4 4 0 1 1 0-8M11 22c0-10 16-10 16 0z" />
-    </svg>
-  )
 }
 
 /** Draws what a situation is about: a client, a message or a timer. */

@@ -4,6 +4,7 @@ import { useEffect, useState } from 'preact/hooks'
 import { Button } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import type { StudentSession } from '../../model/student/student-session.ts'
+import { ClientGlyph } from '../../components/stage/glyphs.tsx'
 import { InstructorText } from '../../components/slides/instructor-text.tsx'
 import { texts } from '#text/play'
 import type { ClientTally } from '#shared/seat/client-tally.ts'
@@ -12,7 +13,6 @@ import { withPlayerNames } from '../../model/student/player-names.ts'
 import type { PlayerNames } from '../../model/student/player-names.ts'
 import type { SeatState } from '../../model/student/student-round.ts'
 import { playSound } from '../../sound/index.ts'
-import { ClientGlyph } from './decision-card.tsx'
 
 /**
  * Shows that a bot has taken over the student's node, with a button to take it back. Any action shortcut does so too.

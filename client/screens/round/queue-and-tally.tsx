@@ -6,9 +6,10 @@ import type { ClientTally } from '#shared/seat/client-tally.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MissionPlay, Situation } from '#shared/sim/model/view/play.ts'
 import { Icon } from '../../components/icon.tsx'
+import { ClientGlyph } from '../../components/stage/glyphs.tsx'
 import { SKIP_KEY } from '../../model/student/option-keys.ts'
 import { texts } from '#text/play'
-import { ClientGlyph, EventGlyph } from './decision-card.tsx'
+import { EventGlyph } from './decision-card.tsx'
 
 const STACKED_CARDS_MAX = 3
 const SERVED_GLYPHS_MAX = 10
