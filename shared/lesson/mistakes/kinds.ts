@@ -32,6 +32,7 @@ export const mistakeKinds = {
   noWriteBack: unsafe('quorum', 'quorum-store/noWriteBack'),
   noOverlap: unsafe('quorum', 'quorum-store/noOverlap'),
   clockVersion: unsafe('clocks', 'quorum-store/clockVersion'),
+  lowerVersion: unsafe('quorum', 'quorum-store/keptOlder', 'quorum-store/overwroteNewer'),
   needlessWriteBack: wasteful('quorum', 'quorum-store/needlessWriteBack'),
 
   earlySuspicion: unsafe('slow-or-dead', 'heartbeat/earlySuspicion', 'heartbeat/hastySuspicion'),

@@ -3,16 +3,22 @@
 // answer first, and each client checks its own key at the stalest replica. Only quorum intersection then keeps a read
 // up to date. One more client reads a key during a write to it, which only the write-back makes safe. Once
 // a client has seen a value that a read quorum can still miss, the network keeps it so until that client reads again.
+//
+// In the cooperative setup a replica's student stores a value. The network treats an open card as a stored value, and
+// asks further students only later. It delivers some surplus values once they are outdated, so that Keep can be right.
 
 import { clockAt } from '../../sim/engine/clock.ts'
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
+import { ADVERSARY_HOLD_MS_MAX } from '../../sim/model/limits.ts'
+import { majorityOf } from '../../sim/model/types.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { ScriptContext, ScriptedRequest } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { delayBy, idleStudentNodes, leastBusyOf, observeNode, studentNodes } from '../kit/stages.ts'
-import { activeRequests, localValue } from './protocol.ts'
-import { currentEpoch, isNewerVersion, keyInEpoch, quorumSizes } from './state.ts'
+import { activeRequests } from './protocol.ts'
+import { copiesOf, localValue } from './replica.ts'
+import { currentEpoch, hasManualReplicas, isNewerVersion, keyInEpoch, quorumSizes } from './state.ts'
 import type { ActiveRequest, Key, Message, Operation, QuorumSizes, QuorumStoreTypes, Version } from './state.ts'
 import { valueOfWrite } from './workload.ts'
 
@@ -41,7 +47,9 @@ const NEEDED_DELAY_MS = 10_000
 /** In the challenge, the delay of every copy of a value after the second. */
 const SLOW_COPY_DELAY_MS = 12_000
 /** The delay of a message without which there is a quorum. */
-const SURPLUS_DELAY_MS = 15_000
+const SURPLUS_DELAY_MS = { automatic: 15_000, manual: 20_000 }
+/** How long a surplus value waits to be outdated. It is dropped just before the engine would deliver it anyway. */
+const OUTDATED_WITHIN_MS = ADVERSARY_HOLD_MS_MAX - 2_000
 
 /** The responses of up-to-date replicas are held until a request is this old, so that stale responses come first. */
 const FRESH_RESPONSES_AFTER_MS = 11_000
@@ -61,11 +69,15 @@ const isKnownToClients = ({ clients }: Cluster, [, writeId]: Version): boolean =
 
 function delayStore(arrival: Arrival, store: Extract<Message, { kind: 'store' }>): AdversaryVerdict {
   const { from, to, cluster, stage } = arrival
-  const behind = nodesBehind(cluster, store.key, store.versionedValue.version)
+  const isManual = hasManualReplicas(observeNode(cluster, to).self.timings)
+  const hasCard = (node: NodeId): boolean =>
+    isManual && copiesOf(observeNode(cluster, node).self, store).some(({ handled }) => !handled)
+  if (hasCard(to)) return 'deliver'
   const active = findRequest(cluster, from, store.operationId)
-  if (active === undefined) return 'drop'
+  if (active === undefined || active.coordination.acks.length >= active.request.operation.writeQuorum)
+    return isManual && arrival.heldMs < OUTDATED_WITHIN_MS ? 'hold' : 'drop'
   const { operation } = active.request
-  if (active.coordination.acks.length >= operation.writeQuorum) return 'drop'
+  const behind = nodesBehind(cluster, store.key, store.versionedValue.version).filter(node => !hasCard(node))
   const holderCount = cluster.nodes.filter(({ isUp }) => isUp).length - behind.length
   const missingCount = operation.writeQuorum - holderCount
   // A write stands still while the watcher reads its key, so that only a write-back can complete it.
@@ -73,7 +85,7 @@ function delayStore(arrival: Arrival, store: Extract<Message, { kind: 'store' }>
   // The stalest replicas come last, so that they fall several versions behind.
   const versionAt = (node: NodeId): Version => localValue(observeNode(cluster, node).self, store.key).version
   const fresherCount = behind.filter(node => isNewerVersion(versionAt(node), versionAt(to))).length
-  if (missingCount <= fresherCount) return delayBy(arrival, SURPLUS_DELAY_MS)
+  if (missingCount <= fresherCount) return delayBy(arrival, SURPLUS_DELAY_MS[isManual ? 'manual' : 'automatic'])
   if (stage === 'challenge') return delayBy(arrival, holderCount === 1 ? 0 : SLOW_COPY_DELAY_MS)
   return delayBy(arrival, missingCount > 1 ? 0 : NEEDED_DELAY_MS)
 }
@@ -180,16 +192,20 @@ function stalestNode(context: Context, kind: RequestKind, key: Key, isPreferred:
   return leastBusyOf(context, [stalest.filter(isPreferred), stalest].find(({ length }) => length > 0) ?? nodes)
 }
 
-/** In the second stage, some keys trade one replica between R and W. The sum, and so the overlap, stays the same. */
+/**
+ * In the second stage, some keys trade one replica between R and W. The sum, and so the overlap, stays the same. A quorum
+ * of students is never larger than necessary.
+ */
 function sizesOfKey({ stage, timings, nodes, client, sharedRng, previous }: Context, key: Key): QuorumSizes {
-  // A fork can change the seed, and a new draw need not overlap with the key's earlier quorums.
-  if (stage === 'unguided' && previous?.operation.key === key)
-    return { readQuorum: previous.operation.readQuorum, writeQuorum: previous.operation.writeQuorum }
   const sizes = quorumSizes(timings)
+  if (stage !== 'unguided' || hasManualReplicas(timings)) return sizes
+  // A fork can change the seed, and a new draw need not overlap with the key's earlier quorums.
+  if (previous?.operation.key === key)
+    return { readQuorum: previous.operation.readQuorum, writeQuorum: previous.operation.writeQuorum }
   const shift = client === 0 ? 0 : ((client + sharedRng.between('quorum shift', '', 0, 2)) % 3) - 1
   const shifted = { readQuorum: sizes.readQuorum + shift, writeQuorum: sizes.writeQuorum - shift }
   const toleratesCrash = Object.values(shifted).every(size => size >= 1 && size < nodes.length)
-  return stage === 'unguided' && toleratesCrash ? shifted : sizes
+  return toleratesCrash ? shifted : sizes
 }
 
 /** Returns the student who has had no client for longest, if that is at least `idleMs`. Only in a class. */
@@ -227,10 +243,10 @@ function hasPartialView({ nodes, reachableFrom }: Context, node: NodeId, { readQ
   return count >= readQuorum && count < nodes.length
 }
 
-/** Returns the next write of the client's own key. */
+/** Returns the next write of the client's key. In the cooperative setup some share a key, so that values overtake. */
 function nextWrite(context: Context): Operation {
-  const { client, n, timings } = context
-  const key = keyInEpoch(currentEpoch(timings), client)
+  const { client, n, timings, nodes } = context
+  const key = keyInEpoch(currentEpoch(timings), hasManualReplicas(timings) ? client % majorityOf(nodes.length) : client)
   return { kind: 'write', key, value: valueOfWrite(client, n), ...sizesOfKey(context, key) }
 }
 
@@ -297,10 +313,19 @@ export const writers: StageClients<QuorumStoreTypes> = {
   script: context => probeMistake(context) ?? writer(context),
 }
 
+/** The clients of the stages with cards. They wait long enough for a beginner with other cards to answer first. */
 export const writersAndWatcher: StageClients<QuorumStoreTypes> = {
+  deadlineMs: 60_000,
   clientCount: (nodes, level) => writers.clientCount(nodes, level) + 2,
   script(context) {
     const countFromEnd = context.cluster.clients.length - 1 - context.client
     return probeMistake(context) ?? ([watcher, spareWriter][countFromEnd] ?? writer)(context)
   },
+}
+
+/** A request that needs several students takes longer and makes more cards, so there is one writer fewer. */
+export const cooperativeClients: StageClients<QuorumStoreTypes> = {
+  ...writersAndWatcher,
+  deadlineMs: 90_000,
+  clientCount: (nodes, level) => writersAndWatcher.clientCount(nodes, level) - 1,
 }

@@ -29,20 +29,36 @@ function hadTooFewResponses({ request }: Reply, facts: readonly StoreFact[]): bo
   return Number(move.action.responses) < Number(move.action.readQuorum)
 }
 
+/** A wrong answer to a store, with the fields that its fact records. */
+type ReplicaMove = { kind: 'overwrite' | 'keep'; key: Key; sent: Version; own: Version }
+
+const isReplicaMove = (action: { kind: string }): action is ReplicaMove =>
+  action.kind === 'overwrite' || action.kind === 'keep'
+
+/** Returns whether a replica's wrong answer left it without the version of a reply that may have counted on it. */
+function loses({ kind, key, sent, own }: ReplicaMove, { reply }: Reply): boolean {
+  if (reply.key !== key) return false
+  if (kind === 'keep') return reply.version.join() === sent.join()
+  return isNewerVersion(reply.version, sent) && !isNewerVersion(reply.version, own)
+}
+
 export function couldCause(
   { action, request }: FactOf<'acted', QuorumStoreTypes>,
   { invariant, because }: FactOf<'violated'>,
   facts: readonly StoreFact[],
 ): boolean {
   if ('durable' in action && !action.durable) return true
-  if (invariant === 'quorum-before-ack') return action.kind === 'reply-ok'
-  if (action.kind === 'set-quorum-sizes') return true
   const replies = because.map(n => facts[n]).filter(isReply)
+  const isToBlameFor = (reply: Reply): boolean =>
+    isReplicaMove(action) ? loses(action, reply) : reply.request === request && !action.kind.startsWith('store')
+  if (invariant === 'quorum-before-ack') return replies.some(isToBlameFor)
+  if (action.kind === 'set-quorum-sizes') return true
   const outranked = findStaleRead(replies) ?? replies.findLast(write => replies.some(other => outranks(other, write)))
-  if (outranked === undefined || request === outranked.request) return true
-  // A query that had a quorum misses only a value that was itself returned or acknowledged without one.
-  const isMissed = replies.some(reply => reply.request === request && outranks(reply, outranked))
-  return isMissed && !action.kind.startsWith('store') && !hadTooFewResponses(outranked, facts)
+  if (outranked === undefined) return !isReplicaMove(action) || replies.some(isToBlameFor)
+  if (request === outranked.request) return true
+  // A query that had a quorum misses only a value that was returned or acknowledged without one, or that a replica lost.
+  const isMissed = replies.some(reply => isToBlameFor(reply) && outranks(reply, outranked))
+  return isMissed && !hadTooFewResponses(outranked, facts)
 }
 
 /** Returns the two replies of a witness that contradict each other: `older` came later, but has the older version. */

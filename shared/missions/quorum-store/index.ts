@@ -15,7 +15,7 @@ import { invariants } from './invariants.ts'
 import { metrics } from './metrics.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
-import { createCoachLessons } from './play/coach.ts'
+import { createCoachLessons, createReplicaLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
 import { explainDecision } from './play/explain.ts'
 import { createStory } from './play/story.ts'
@@ -45,7 +45,7 @@ const LATENCY_BY_QUORUM_SIZES: readonly (readonly [quorums: string, ...seconds: 
 export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumStoreTypes> =>
   defineMission<QuorumStoreTypes, Mistake>(t, kit, {
     id: 'quorum-store',
-    version: 11,
+    version: 12,
     setup: {
       timings,
       parameters: {
@@ -75,6 +75,8 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
         earlyVersion: [{ missed: missedMessages }],
         earlyAck: [{ missed: missedMessages }],
         noWriteBack: [{ missed: missedMessages }],
+        keptOlder: [{ missed: missedMessages }],
+        overwroteNewer: [{ missed: missedMessages }],
         noOverlap: [{ missed: missedMessages }],
         clockVersion: ['clock'],
         notPersisted: ['forgotten'],
@@ -95,6 +97,7 @@ export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumS
       situations: self => listSituations(self, t.play),
       idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
       coach: () => createCoachLessons(t.play),
+      cooperativeCoach: () => createReplicaLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory(t.story),

@@ -4,8 +4,9 @@ import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryBetween, cued, cuedPartition, faultBetween } from '../kit/stages.ts'
-import { writers, writersAndWatcher } from './adversary.ts'
+import { cooperativeClients, writers, writersAndWatcher } from './adversary.ts'
 import { replicaCount } from './protocol.ts'
+import { COOPERATIVE_TIMINGS } from './state.ts'
 import type { QuorumStoreTypes } from './state.ts'
 
 /** The adversary stops just after the partition begins. What it has held would otherwise reach both sides. */
@@ -29,19 +30,22 @@ const rollingMaintenance = (periodMs: number): MissionStep[] => [
 export const stages: StagesDefinition<QuorumStoreTypes> = {
   guided: {
     clients: writersAndWatcher,
+    classMinutes: 4,
     plans: [withPartition(115_000, 140_000, 'students-majority'), withPartition(125_000, 150_000, 'students-minority')],
   },
   unguided: {
     clients: writersAndWatcher,
+    cooperative: { timings: COOPERATIVE_TIMINGS, clients: cooperativeClients },
+    classMinutes: 4,
     plans: [
-      withPartition(105_000, 130_000, 'students-minority'),
+      withPartition(105_000, 150_000, 'students-minority'),
       [
-        ...withPartition(140_000, 160_000, 'student'),
-        faultBetween(100_000, 130_000, 'crash', { nodes: ['students-peer'] }),
+        ...withPartition(125_000, 165_000, 'student'),
+        faultBetween(80_000, 110_000, 'crash', { nodes: ['students-peer'] }),
       ],
       [
-        ...withPartition(145_000, 170_000, 'students-minority'),
-        cued(faultBetween(102_000, 106_000, 'power-cut', { nodes: ['all'] }), { end: 'powerFailure' }),
+        ...withPartition(125_000, 170_000, 'students-minority'),
+        cued(faultBetween(82_000, 86_000, 'power-cut', { nodes: ['all'] }), { end: 'powerFailure' }),
       ],
     ],
   },

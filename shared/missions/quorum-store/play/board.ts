@@ -1,17 +1,20 @@
 // The board of `quorum-store`: what the coordinator knows about each replica, its own quorum, and the worst
 // quorum that another request could have. The two overlap only if the request may advance.
-// Every replica keeps its place, with the student's own on the left.
+// A replica's card has its own picture, and a node without a request draws no quorum.
 
 import type { PlayText } from '#text/missions/quorum-store'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardSize, Handle } from '../../../sim/model/view/board.ts'
-import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { requestOnCard } from '../../kit/play.ts'
-import { activeRequests, knownHolders, localValue, responseCount } from '../protocol.ts'
+import type { BoardContext, IdleStatus } from '../../../sim/model/view/play.ts'
+import { messageOnCard, requestOnCard } from '../../kit/play.ts'
+import { isMessage } from '../../kit/protocol.ts'
+import { activeRequests, knownHolders, responseCount } from '../protocol.ts'
+import { localValue, needsDecision } from '../replica.ts'
 import { currentEpoch, isNewerVersion, keysInEpoch, quorumSizes } from '../state.ts'
 import type { ActiveRequest, Coordination, Key, QuorumSizes, QuorumStoreTypes, Self } from '../state.ts'
-import { drawQuorums, stackSizeOf } from './quorum-picture.ts'
+import { columnIds, drawQuorums, stackSizeOf } from './quorum-picture.ts'
 import type { Quorum, Replica } from './quorum-picture.ts'
+import { drawStore } from './replica-picture.ts'
 
 type Context = BoardContext<QuorumStoreTypes>
 
@@ -23,15 +26,17 @@ export const keyInFocus = (self: Self, active: ActiveRequest | undefined): Key =
 export const sizesInFocus = (self: Self, active: ActiveRequest | undefined): QuorumSizes =>
   active?.request.operation ?? quorumSizes(self.timings)
 
-const columnIds = (self: Self): NodeId[] => [self.id, ...self.peers]
-
 const reportedCopy = ({ responses, acks, valueToStore }: Coordination, id: NodeId): Replica['copy'] =>
   acks.includes(id) ? valueToStore : (responses[id] ?? null)
 
+const onlyOwnReplica = (self: Self, key: Key): Replica[] =>
+  columnIds(self).map(id => ({ id, copy: id === self.id ? localValue(self, key) : null }))
+
 /** Returns what the node knows of each replica. Without a request, it knows only its own. */
 export function knownReplicas(self: Self, active: ActiveRequest | undefined, t: PlayText): Replica[] {
-  const local = localValue(self, keyInFocus(self, active))
-  if (active === undefined) return columnIds(self).map(id => ({ id, copy: id === self.id ? local : null }))
+  const key = keyInFocus(self, active)
+  if (active === undefined) return onlyOwnReplica(self, key)
+  const local = localValue(self, key)
   return columnIds(self).map(id => {
     const copy = reportedCopy(active.coordination, id)
     // A request counts the node's own replica as it was at the query, even if a newer value has arrived since.
@@ -57,6 +62,13 @@ function tallyOf({ request: { operation }, coordination }: ActiveRequest): Tally
   if (operation.kind === 'write' || responseCount(coordination) < readQuorum)
     return { kind: 'replied', members: Object.keys(responses), size: readQuorum, otherSize: writeQuorum }
   return { kind: 'newest', members, size: writeQuorum, otherSize: readQuorum }
+}
+
+/** Returns the peers that have not answered the request's current phase, unless enough have. */
+export function missingAnswers(self: Self, active: ActiveRequest): IdleStatus['awaits'] {
+  const { kind, members, size } = tallyOf(active)
+  if (kind === 'newest' || members.length >= size) return undefined
+  return { nodes: self.peers.filter(peer => !members.includes(peer)), count: size - members.length }
 }
 
 function outlineAround(self: Self, members: readonly NodeId[]): Pick<Quorum, 'first' | 'count' | 'gaps'> {
@@ -125,14 +137,22 @@ function requestOnBoard(self: Self, { situation, hasSliders }: Context): ActiveR
   )
 }
 
+/** Draws the node's replica of the key that it last stored, or was told about. */
+function drawWaiting(self: Self, context: Context, t: PlayText): Board {
+  const key = self.inbox.findLast(({ body }) => body.kind !== 'query')?.body.key ?? keyInFocus(self, undefined)
+  const title = t.board.ownReplica({ key })
+  return drawQuorums({ ownId: self.id, replicas: onlyOwnReplica(self, key), quorums: [], title }, context, t)
+}
+
+/** Draws the card's store, or else a request. Between requests, only a challenge has quorums: those of its sliders. */
 export function drawBoard(self: Self, context: Context, t: PlayText): Board {
+  const message = messageOnCard(context.situation)
+  if (isMessage(message, 'store') && needsDecision(self, message)) return drawStore(self, message, context, t)
   const active = requestOnBoard(self, context)
+  if (active === undefined && !context.hasSliders) return drawWaiting(self, context, t)
   const { readQuorum, writeQuorum } = sizesInFocus(self, active)
   // In the challenge a request ends within a second or two, so its responses stay until the next one.
-  const ended =
-    context.isUnguided && activeRequests(self).length === 0
-      ? Object.values(self.memory.coordinations).at(-1)
-      : undefined
+  const ended = activeRequests(self).length === 0 ? Object.values(self.memory.coordinations).at(-1) : undefined
   const replicas = ended
     ? columnIds(self).map(id => ({ id, copy: reportedCopy(ended, id) }))
     : knownReplicas(self, active, t)

@@ -1,9 +1,9 @@
-// The decision cards of `quorum-store`: one for each request that the node coordinates. The buttons at the end
-// label the routine steps and the sliders.
+// The decision cards of `quorum-store`: one for each request that the node coordinates and, in the cooperative setup,
+// one for each version that its replica is sent. The buttons at the end label the routine steps and the sliders.
 
 import type { ButtonsText, PlayText } from '#text/missions/quorum-store'
 import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { aboutRequest, requestOption, waitOption } from '../../kit/play.ts'
+import { aboutMessage, aboutRequest, actionOption, requestOption, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   activeRequests,
@@ -16,9 +16,10 @@ import {
   resultOf,
   upToDateCount,
 } from '../protocol.ts'
-import { quorumSizes } from '../state.ts'
+import { comparisonOf, copiesOf, localValue, needsDecision, openStores, writeIdOf } from '../replica.ts'
+import { hasManualReplicas, quorumSizes } from '../state.ts'
 import type { ActiveRequest, Coordination, Operation, QuorumStoreTypes, Request, Self } from '../state.ts'
-import { requestInFocus } from './board.ts'
+import { missingAnswers, requestInFocus } from './board.ts'
 
 type Card = Required<Pick<Situation<QuorumStoreTypes>, 'facts' | 'subject' | 'rule' | 'options'>>
 
@@ -59,18 +60,48 @@ function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayTex
       }
 }
 
-export const listSituations = (self: Self, t: PlayText): Situation<QuorumStoreTypes>[] =>
-  activeRequests(self).map(active => {
-    const { request, coordination } = active
-    const card = cardFor(active, t)
-    const isOverdue = isPastHalfOfTimeout(self, request)
+const choosesVersionAutomatically = (self: Self, { request, coordination }: ActiveRequest): boolean =>
+  hasManualReplicas(self.timings) && request.operation.kind === 'write' && coordination.phase === 'query'
+
+const requestSituations = (self: Self, t: PlayText): Situation<QuorumStoreTypes>[] =>
+  activeRequests(self)
+    .filter(active => !choosesVersionAutomatically(self, active))
+    .map(active => {
+      const { request, coordination } = active
+      const card = cardFor(active, t)
+      const isOverdue = isPastHalfOfTimeout(self, request)
+      return {
+        revision: [coordination.phase, responseCount(coordination), upToDateCount(coordination), isOverdue].join(' '),
+        ...aboutRequest(request),
+        ...card,
+        ...(isOverdue && { subject: t.cards.subject.overdue({ subject: card.subject }) }),
+      }
+    })
+
+const replicaSituations = (self: Self, { cards: { replica: t } }: PlayText): Situation<QuorumStoreTypes>[] =>
+  openStores(self).map(store => {
+    const comparison = comparisonOf(self, store)
+    const note = t.acknowledge
     return {
-      revision: [coordination.phase, responseCount(coordination), upToDateCount(coordination), isOverdue].join(' '),
-      ...aboutRequest(request),
-      ...card,
-      ...(isOverdue && { subject: t.cards.subject.overdue({ subject: card.subject }) }),
+      key: `store ${writeIdOf(store.body)}`,
+      revision: localValue(self, store.body.key).version.join(),
+      ...aboutMessage(store),
+      // A retransmission must not send the card to the back of the queue.
+      sinceMs: (copiesOf(self, store.body).find(({ handled }) => !handled) ?? store).atMs,
+      facts: t.facts(comparison),
+      subject: t.subject(comparison),
+      rule: t.rule,
+      options: [
+        { ...actionOption(t.overwrite(comparison), { kind: 'overwrite', message: store.n }), note },
+        { ...actionOption(t.keep(comparison), { kind: 'keep', message: store.n }), note },
+      ],
     }
   })
+
+export const listSituations = (self: Self, t: PlayText): Situation<QuorumStoreTypes>[] => [
+  ...replicaSituations(self, t),
+  ...requestSituations(self, t),
+]
 
 /** Says what the node waits for while no card is due. */
 export function describeIdle(
@@ -79,9 +110,10 @@ export function describeIdle(
   { idle: t }: PlayText,
 ): IdleStatus {
   const active = requestInFocus(self, situation)
-  if (active === undefined) return t.noClient
+  if (active === undefined) return hasManualReplicas(self.timings) ? t.noClientOrValue : t.noClient
   const { key } = active.request.operation
-  return { facts: t[active.coordination.phase]({ key }), note: t.note }
+  const awaits = missingAnswers(self, active)
+  return { facts: t[active.coordination.phase]({ key }), note: t.note, ...(awaits && { awaits }) }
 }
 
 /** Offers a button for one kind of operation, in the given phases. */
@@ -122,6 +154,8 @@ export const createButtons = (t: ButtonsText): ActionButtons<QuorumStoreTypes> =
     label: t.respond,
   },
   ack: { label: t.storeLocally },
+  overwrite: { label: t.overwrite, isOffered: needsDecision },
+  keep: { label: t.keep, isOffered: needsDecision },
   'count-response': {
     label: t.count,
     isOffered: (self, { body, handled }) => !handled && findCoordination(self, body.operationId) !== undefined,

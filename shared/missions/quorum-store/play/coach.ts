@@ -1,9 +1,11 @@
-// The coach of `quorum-store`: wait for a read quorum, write back, and wait for a write quorum.
+// The coach of `quorum-store`: wait for a read quorum, write back, and wait for a write quorum. Before a cooperative
+// round it also teaches the replica's card: store a higher version, and keep your own against a lower one.
 
 import type { PlayText } from '#text/missions/quorum-store'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import { receiveAfterPause } from '../../kit/play.ts'
+import { COOPERATIVE_TIMINGS } from '../state.ts'
 import type { QuorumStoreTypes, VersionedValue } from '../state.ts'
 import { drawQuorums } from './quorum-picture.ts'
 import type { Quorum } from './quorum-picture.ts'
@@ -94,3 +96,35 @@ export const createCoachLessons = (t: PlayText): Lesson[] => [
     ),
   },
 ]
+
+/** Returns the script in which a replica that holds `own` is sent another version. */
+const receivesStore = (own: VersionedValue, versionedValue: VersionedValue): Step[] => [
+  {
+    set(self) {
+      self.timings = { ...self.timings, ...COOPERATIVE_TIMINGS }
+      self.disk.registers['x'] = own
+    },
+  },
+  { from: 'B', message: { kind: 'store', operationId: 'B2', key: 'x', versionedValue } },
+]
+
+/** Returns the lessons for the replica's card. After either mistake, only B and C hold a write that counted on A. */
+export function createReplicaLessons(t: PlayText): Lesson[] {
+  const drawRisk: Lesson['drawRisk'] = (self, context) =>
+    drawQuorums(
+      {
+        ownId: self.id,
+        replicas: ['B', 'C', 'A', 'D', 'E'].map((id, column) => ({ id, copy: column < 2 ? NEW : OLD })),
+        quorums: [
+          { first: 0, count: 3, color: 'accent', label: t.pictures.acknowledged({ value: NEW.value }) },
+          { first: 2, count: 3, color: 'fault', label: t.pictures.nextRead({ value: OLD.value }) },
+        ],
+      },
+      context,
+      t,
+    )
+  return [
+    { script: receivesStore(OLD, NEW), rightOption: 'overwrite', sequel: [], ...t.coach.newerStore, drawRisk },
+    { script: receivesStore(NEW, OLD), rightOption: 'keep', sequel: [], ...t.coach.olderStore, drawRisk },
+  ]
+}

@@ -1,4 +1,4 @@
-// The debrief of one decision in `quorum-store`: what the coordinator knew, what the replicas held, and what to do.
+// The debrief of one decision in `quorum-store`: what the node knew, what the replicas held, and what to do.
 
 import type { PlayText } from '#text/missions/quorum-store'
 import { formatText, messageOrOther } from '../../../i18n/message.ts'
@@ -6,12 +6,12 @@ import { compareVersions } from '../../../invariants/replication/session-step.ts
 import type { DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { sidesOf } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { kindOf } from '../../kit/play.ts'
+import { kindOf, subjectOfDecision } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
+import { isMessage } from '../../kit/protocol.ts'
 import {
   knownHolders,
   findActiveRequest,
-  localValue,
   preconditions,
   responseCount,
   resultOf,
@@ -19,11 +19,14 @@ import {
   upToDateCount,
 } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
-import { isNewerVersion, UNWRITTEN } from '../state.ts'
+import { comparisonOf, isNewerThanLocal, localValue } from '../replica.ts'
+import type { StoreMessage } from '../replica.ts'
+import { hasManualReplicas, isNewerVersion, quorumSizes, UNWRITTEN } from '../state.ts'
 import type { ActiveRequest, Key, QuorumSizes, QuorumStoreTypes, VersionedValue } from '../state.ts'
 import { gatheredQuorum, keyInFocus, knownReplicas, requestInFocus, sizesInFocus } from './board.ts'
-import { drawQuorums } from './quorum-picture.ts'
+import { columnIds, drawQuorums } from './quorum-picture.ts'
 import type { Quorum, QuorumPicture, Replica } from './quorum-picture.ts'
+import { drawStore } from './replica-picture.ts'
 
 type Decision = ReviewedDecision<QuorumStoreTypes, Mistake>
 type TrueReplicas = Pick<QuorumPicture, 'replicas' | 'partitionAfter'>
@@ -192,15 +195,42 @@ function advicePanel(review: Review, t: PlayText): Panel {
   }
 }
 
-export function explainDecision(decision: Decision, context: PictureContext, t: PlayText): DecisionPictures {
-  const review = reviewOf(decision)
-  const { self, action, active, sizes } = review
-  const result = active === undefined ? localValue(self, keyInFocus(self, active)) : resultOf(active.coordination)
-  const draw = ({ caption, isHypothetical, ...picture }: Panel): DebriefPanel => ({
+/** Explains a replica's answer to a store. The truth and the advice follow the higher of the two versions. */
+function explainStore(decision: Decision, store: StoreMessage, context: PictureContext, t: PlayText): DecisionPictures {
+  const { self, action } = decision
+  const { key, versionedValue } = store.body
+  const comparison = comparisonOf(self, store)
+  const followed = isNewerThanLocal(self, store.body) ? versionedValue : localValue(self, key)
+  const actual = trueReplicas(decision, key)
+  const sizes = quorumSizes(self.timings)
+  const review = { ...decision, active: undefined, sizes, actual, newest: newestOf(actual.replicas), followed }
+  const draw = panelDrawer(decision, context, t)
+  const replicas = columnIds(self).map(id => ({ id, copy: id === self.id ? followed : null }))
+  return {
+    decision: formatText(messageOrOther(t.debrief.replica.decision, kindOf(action)), comparison),
+    ifSound: t.debrief.replica.sound,
+    saw: { board: drawStore(self, store, context, t), caption: t.debrief.replica.saw(comparison) },
+    truth: draw(truthPanel(review, t)),
+    advice: draw({ replicas, quorums: [], title: t.board.ownReplica({ key }), caption: t.debrief.replica.advice }),
+  }
+}
+
+const panelDrawer =
+  ({ self }: Decision, context: PictureContext, t: PlayText) =>
+  ({ caption, isHypothetical, ...picture }: Panel): DebriefPanel => ({
     ...(isHypothetical && { isHypothetical }),
     board: drawQuorums({ ownId: self.id, ...picture }, context, t),
     caption,
   })
+
+export function explainDecision(decision: Decision, context: PictureContext, t: PlayText): DecisionPictures {
+  const { message } = subjectOfDecision(decision)
+  if (hasManualReplicas(decision.self.timings) && isMessage(message, 'store'))
+    return explainStore(decision, message, context, t)
+  const review = reviewOf(decision)
+  const { self, action, active, sizes } = review
+  const result = active === undefined ? localValue(self, keyInFocus(self, active)) : resultOf(active.coordination)
+  const draw = panelDrawer(decision, context, t)
   return {
     decision: formatText(messageOrOther(t.debrief.decision, kindOf(action)), { ...sizes, value: result.value }),
     ifSound: t.debrief.sound,

@@ -17,11 +17,12 @@ import {
   strong,
   tag,
   text,
+  textMark,
 } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { isNewerVersion, tieLetter } from '../state.ts'
-import type { VersionedValue } from '../state.ts'
+import type { Self, VersionedValue } from '../state.ts'
 
 /** One column of the board. `copy` is null if the replica's content is unknown. */
 export interface Replica {
@@ -49,6 +50,8 @@ export interface QuorumPicture {
   replicas: readonly Replica[]
   /** At most two. The first has its label above the replicas, and the second below. */
   quorums: readonly Quorum[]
+  /** Stands above the replicas, in a picture without quorums. */
+  title?: string
   /** The number of replicas to the left of a partition. */
   partitionAfter?: number
   /** The handle of the first replica with the newest version. */
@@ -72,11 +75,15 @@ const COMPACT_GEOMETRY = {
 } as const
 const WIDE_GEOMETRY = { baseY: 300, layer: 30, top: 58, nodeY: 356, edges: [56, 444], shift: 30, fontPx: 22 } as const
 
+/** Returns the nodes from left to right. Each keeps its place on every board, with the student's own on the left. */
+export const columnIds = (self: Self): NodeId[] => [self.id, ...self.peers]
+
 /** Returns the distance between neighbouring replicas. */
 const pitchOf = ({ width, isCompact }: BoardSize, count: number): number =>
   isCompact ? Math.min(74, (width - 12) / count) : Math.min(216, (width - 200) / count)
 
-function layoutOf(size: BoardSize, count: number) {
+/** Returns the positions and sizes for `count` replicas. */
+export function layoutOf(size: BoardSize, count: number) {
   const pitch = pitchOf(size, count)
   return {
     ...(size.isCompact ? COMPACT_GEOMETRY : WIDE_GEOMETRY),
@@ -86,7 +93,7 @@ function layoutOf(size: BoardSize, count: number) {
     xOf: (column: number): number => size.width / 2 + (column - (count - 1) / 2) * pitch,
   }
 }
-type Layout = ReturnType<typeof layoutOf>
+export type Layout = ReturnType<typeof layoutOf>
 
 /** Returns the width and height of the area in which a replica's stack can be grabbed. */
 export function stackSizeOf(size: BoardSize, count: number): [number, number] {
@@ -95,12 +102,13 @@ export function stackSizeOf(size: BoardSize, count: number): [number, number] {
 }
 
 /** Returns the outline of a cylinder that stands at `y`, or at the base of the stack. */
-const cylinder = ({ radius }: Layout, y: number, height: number) => [
+export const cylinder = ({ radius }: Layout, y: number, height: number) => [
   ...arcPoints([0, y], 0.25, 0.75, radius, radius / 4),
   ...arcPoints([0, y - height], -0.25, 0.25, radius, radius / 4),
 ]
 
-const fullHeightOf = ({ top, layer }: Layout): number => top + layer * LAYERS_MAX
+/** Returns the height of a stack with the newest version. */
+export const fullHeightOf = ({ top, layer }: Layout): number => top + layer * LAYERS_MAX
 
 const unknownStackShapes = (layout: Layout): Shape[] => [
   polygon(cylinder(layout, 0, fullHeightOf(layout)), { fill: 'dots', stroke: 'ink-3', dash: 'dotted', strokeWidth: 3 }),
@@ -247,10 +255,13 @@ function partitionMarks({ partitionAfter }: QuorumPicture, { xOf, edges: [top, b
   return [mark('partition', [xOf(partitionAfter - 0.5), (top + bottom) / 2 + 10], partitionLine(bottom - top - 30))]
 }
 
-function summaryOf({ replicas, quorums }: QuorumPicture, t: PlayText): string {
+function summaryOf({ replicas, quorums, title }: QuorumPicture, t: PlayText): string {
   const ids = replicas.map(({ id }) => id)
+  // Without a quorum there is no request, to which a replica could have replied.
+  const described = replicas.filter(({ copy }) => copy !== null || quorums.length > 0)
   return [
-    ...replicas.map(({ id, copy }) =>
+    ...(title === undefined ? [] : [`${title}.`]),
+    ...described.map(({ id, copy }) =>
       copy === null
         ? t.board.unknownReplica({ node: id })
         : t.board.knownReplica({ node: id, value: copy.value, version: versionName(copy, replicas) }),
@@ -266,11 +277,14 @@ function summaryOf({ replicas, quorums }: QuorumPicture, t: PlayText): string {
 
 /** Draws replicas and quorums. */
 export function drawQuorums(picture: QuorumPicture, context: PictureContext, t: PlayText): Board {
-  const { replicas, quorums } = picture
+  const { replicas, quorums, title } = picture
   const layout = layoutOf(context.size, replicas.length)
   return {
     summary: summaryOf(picture, t),
     marks: [
+      ...(title === undefined
+        ? []
+        : [textMark('title', [context.size.width / 2, layout.edges[0] + layout.fontPx], title, strong(layout.fontPx))]),
       ...overlapMarks(quorums, layout, t),
       ...quorums.map((quorum, index) => outlineMark(quorum, index, layout)),
       ...quorums.map((quorum, index) => labelMark(quorum, index, layout)),

@@ -5,18 +5,20 @@ import { formatByKind } from '../../../i18n/message.ts'
 import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../../sim/model/view/story.ts'
 import { arrivalOfRequest, ownRequestOf, replyTo, sentIn } from '../../kit/incident-messages.ts'
 import { safeguard } from '../../kit/play.ts'
+import { isMessage } from '../../kit/protocol.ts'
 import { findConflict, isReply } from '../blame.ts'
 import type { Reply, StoreFact, StoreIncident } from '../blame.ts'
 import {
   knownHolders,
   findActiveRequest,
-  localValue,
   newestResponse,
   replicaCount,
   responseCount,
   resultOf,
   upToDateCount,
 } from '../protocol.ts'
+import { comparisonOf, localValue } from '../replica.ts'
+import type { StoreMessage } from '../replica.ts'
 import { isNewerVersion, keyInEpoch, tieLetter } from '../state.ts'
 import type { ActiveRequest, Key, QuorumStoreTypes, Self, Version } from '../state.ts'
 
@@ -79,6 +81,16 @@ function requestOfDecision(self: Self, decision: StoreFact): ActiveRequest | und
   return 'local' in decision ? findActiveRequest(self, decision.local ?? -1) : undefined
 }
 
+/** Returns the store that a replica's decision answered, or left unanswered. */
+function storeOfDecision(self: Self, decision: StoreFact): StoreMessage | undefined {
+  const number =
+    decision.kind === 'delivered'
+      ? decision.inboxNumber
+      : decision.kind === 'acted' && 'message' in decision.action && decision.action.message
+  const message = self.inbox.find(({ n }) => n === number)
+  return isMessage(message, 'store') ? message : undefined
+}
+
 function progressOf(self: Self, { request: { operation }, coordination }: ActiveRequest) {
   const heard = coordination.phase === 'query' ? Object.keys(coordination.responses) : knownHolders(coordination)
   const peers = heard.filter(node => node !== self.id).toSorted()
@@ -98,6 +110,8 @@ function progressOf(self: Self, { request: { operation }, coordination }: Active
 function describeKnowledge(self: Self, incident: StoreIncident, { knowledge: t }: StoryText): string {
   const values = { node: self.id, replicas: replicaCount(self) }
   if (incident.mistake?.code === 'notPersisted') return t.inMemory(values)
+  const store = storeOfDecision(self, incident.decision)
+  if (store !== undefined) return t.replica({ ...values, ...comparisonOf(self, store) })
   const request = ownRequestOf(incident)
   if (request === undefined) return t.cluster(values)
   const active = findActiveRequest(self, request.local)
@@ -163,16 +177,25 @@ function describeAlternative(
     const values = { ...valuesOf(fork, same), actual: valuesOf(facts, harmed).value }
     return { text: values.isRead ? t.wouldRead(values) : t.wouldReplace(values), facts: own ? [own, same] : [same] }
   }
-  const writeQuorum = own && operationOf(fork, own)?.writeQuorum
-  if (own === undefined || writeQuorum === undefined) return null
-  return { text: t.wouldReachQuorum({ ...valuesOf(fork, own), writeQuorum }), facts: [own] }
+  // A replica's decision is about no request of its own, but about the write that it acknowledged.
+  const completed = incident.request === null && same?.reply.kind === 'stored' ? same : own
+  const writeQuorum = completed && operationOf(fork, completed)?.writeQuorum
+  if (completed === undefined || writeQuorum === undefined) return null
+  return { text: t.wouldReachQuorum({ ...valuesOf(fork, completed), writeQuorum }), facts: [completed] }
 }
 
 function safeguardOf(self: Self, fact: StoreFact, { safeguards: t }: StoryText): Safeguard | null {
+  const kind = fact.kind === 'acted' ? fact.action.kind : 'reply-fail'
+  if (kind === 'overwrite' || kind === 'keep') {
+    const store = storeOfDecision(self, fact)
+    if (store === undefined) return null
+    const values = { node: self.id, ...comparisonOf(self, store) }
+    // The quorums are the mission's lesson, so a coordinator's decision makes the better story.
+    return safeguard<typeof values>(t[kind], values, -1)
+  }
   const active = requestOfDecision(self, fact)
   if (active === undefined) return null
   const progress = progressOf(self, active)
-  const kind = fact.kind === 'acted' ? fact.action.kind : 'reply-fail'
   if (kind === 'reply-fail')
     return responseCount(active.coordination) < progress.readQuorum ? safeguard(t.noQuorum, progress, 2) : null
   if (progress.readQuorum + progress.writeQuorum <= progress.replicas) return null

@@ -219,6 +219,8 @@ export interface MissionPlay<S extends MissionTypes = MissionTypes> {
   resultLabels?: { served: string; report: { readonly [key: string]: string } }
   /** Three lessons. In a mission with roles, three for each role. A fourth may practise an adversary's role. */
   coach(role: string | undefined): readonly CoachLesson<S>[]
+  /** The lessons for cards that only a cooperative round has. Their scripts set that round's timings. */
+  cooperativeCoach?(): readonly CoachLesson<S>[]
   /** Explains any decision that a student can make, right or wrong. `names` is as in `BoardContext`. */
   explain(decision: ReviewedDecision<S>, names: BoardContext['names']): DecisionExplanation
   /**
