@@ -69,3 +69,12 @@ export class LoopShare {
     if (this.#tasks.size > 0) waiting.add(this)
   }
 }
+
+/** Runs each step as a task of `share`, in a later iteration of the event loop than the one before. None may throw. */
+export function runSteps(share: LoopShare, steps: Iterator<void, void>): void {
+  setImmediate(() =>
+    share.run(() => {
+      if (steps.next().done !== true) runSteps(share, steps)
+    }),
+  )
+}

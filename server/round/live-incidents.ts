@@ -4,6 +4,7 @@
 import { isDeepStrictEqual, logger } from '#platform'
 import { isHarmful } from '#shared/analysis/incidents/ranking.ts'
 import type { Highlight } from '#shared/sim/model/incident.ts'
+import { runSteps } from '../infra/loop-share.ts'
 import type { LoopShare } from '../infra/loop-share.ts'
 import type { Cluster } from './cluster/cluster.ts'
 
@@ -32,7 +33,7 @@ export class LiveIncidents {
 
   /** Starts a search if one is due. */
   update(isInBackground = false): void {
-    const { facts, nowMs, ended, pace, mission, results } = this.#cluster
+    const { facts, nowMs, ended, pace } = this.#cluster
     for (const fact of facts.slice(this.#factCount)) {
       if (fact.kind === 'violated') this.#harms.add(fact.invariant)
       if (fact.kind === 'complained') this.#harms.add(fact.complaint.code)
@@ -45,18 +46,14 @@ export class LiveIncidents {
     if (this.isSearching || harmCount === 0 || (harmCount === last.harmCount && !isStale)) return
     this.#searched = { atMs: nowMs, harmCount, ended }
     this.isSearching = true
-    this.#schedule(results.incidents.highlightsInSteps(1, outline => isHarmful(mission, outline)))
+    runSteps(this.#share, this.#search())
   }
 
-  #schedule(steps: Generator<void, Highlight[], void>): void {
-    setImmediate(() => this.#share.run(() => this.#step(steps)))
-  }
-
-  #step(steps: Generator<void, Highlight[], void>): void {
+  *#search(): Generator<void, void, void> {
+    const { mission, results } = this.#cluster
     try {
-      const step = steps.next()
-      if (step.done !== true) return this.#schedule(steps)
-      const found = step.value.map(incident => ({ ...incident, related: incident.related.slice(0, 1) }))
+      const highlights = yield* results.incidents.highlightsInSteps(1, outline => isHarmful(mission, outline))
+      const found = highlights.map(incident => ({ ...incident, related: incident.related.slice(0, 1) }))
       if (!isDeepStrictEqual(found, this.current)) this.current = found
     } catch (error) {
       // The round must go on without its explanation.
