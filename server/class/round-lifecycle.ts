@@ -3,7 +3,7 @@ import type { ResultWatcher } from '#shared/analysis/stars.ts'
 import { startDebrief } from '#shared/classroom/class-phases.ts'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import { isPracticeRound } from '#shared/classroom/practice.ts'
-import { withResults } from '#shared/classroom/round-results.ts'
+import { withLongestStreak, withResults } from '#shared/classroom/round-results.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { ABANDONED_AFTER_MS } from '#shared/lesson/plans/clock.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -216,8 +216,11 @@ export class RoundLifecycle {
       endedAtMs: Math.min(this.#class.recordStore.wallMs(), commandedAtMs + ABANDONED_AFTER_MS),
       mistakes: this.#class.scores.mistakeCounts(),
     }
+    const streak = await this.#class.scores.longestStreak()
     await createRecordings(this.#class, playing)
-    await this.#class.recordStore.change(record => startDebrief(withResults(record, results, details)))
+    await this.#class.recordStore.change(record =>
+      startDebrief(withLongestStreak(withResults(record, results, details), streak)),
+    )
     this.onResultsStored()
     const clusters = round?.clusters ?? []
     if (playing !== null && !isPracticeRound(this.#class.record, playing.round))

@@ -1,7 +1,9 @@
 import { missions } from '#platform'
+import type { ClassService } from '#shared/analysis/class-service.ts'
 import { setOptions } from '#shared/classroom/class-phases.ts'
 import type { MistakeCount } from '#shared/classroom/mistake-counts.ts'
 import { isPracticeRound } from '#shared/classroom/practice.ts'
+import { streakRecordOf } from '#shared/classroom/round-results.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { CommandOrigin } from '#shared/classroom/class-record.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
@@ -9,11 +11,13 @@ import { countMistakes } from '#shared/lesson/mistakes/kinds.ts'
 import { getOrInsert } from '#shared/util/collections.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
+import { runInSlices } from '../infra/time-slices.ts'
 import { applyChange } from './commands/apply-change.ts'
 import { isAddedFault } from './commands/command-deduplicator.ts'
 import type { ClassContext } from './context.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
 import { ClusterMetrics, LiveMetrics } from './live-metrics.ts'
+import { LiveService } from '../round/live-service.ts'
 import type { Round } from '../round/round.ts'
 
 /** Minimum interval between live score updates to students, in wall-clock ms. */
@@ -50,6 +54,7 @@ export class Scores {
   #retained: readonly ReturnType<typeof resultsOf>[] = []
   readonly #folds = new WeakMap<Cluster, ClusterMetrics>()
   readonly #metrics: LiveMetrics
+  readonly #services = new WeakMap<Round, LiveService>()
   #lastSentMs = -Infinity
   /** The last update sent to each student, as JSON. */
   readonly #lastSent = new Map<string, string>()
@@ -66,6 +71,16 @@ export class Scores {
 
   #metricsOf(cluster: Cluster): ClusterMetrics {
     return getOrInsert(this.#folds, cluster, () => new ClusterMetrics(cluster))
+  }
+
+  /** Returns the class's totals in a running round. A challenge has none, and nor has a mission without clients. */
+  #serviceOf(round: Round | null): LiveService | null {
+    const { record } = this.#context
+    const mission = round?.clusters[0]?.mission
+    if (round === null || mission === undefined || record.phase !== 'round') return null
+    if (record.setup.stage === 'challenge' || mission.play.resultLabels !== undefined || this.#areSecret) return null
+    const isPractice = isPracticeRound(record, round.number)
+    return getOrInsert(this.#services, round, () => new LiveService(round, mission, isPractice))
   }
 
   #resultsAt(index: number) {
@@ -87,6 +102,7 @@ export class Scores {
         yield
       }
     }
+    yield* this.#serviceOf(round)?.updateInSteps() ?? []
   }
 
   /** Switches to the scores of `round`, or clears them if it is null. */
@@ -119,6 +135,7 @@ export class Scores {
     if (round === null) return
     // Keep up even if nobody is watching. Otherwise the first read would process the whole round at once.
     for (const cluster of round.clusters) round.share.run(() => this.#foldNewFacts(cluster))
+    this.#serviceOf(round)?.update()
     this.#metrics.sendThrottled(wallMs)
     if (record.scoresLive !== true || record.phase !== 'round' || wallMs - this.#lastSentMs < UPDATE_INTERVAL_MS) return
     this.#lastSentMs = wallMs
@@ -194,6 +211,26 @@ export class Scores {
     const clusters = this.#context.round?.clusters ?? []
     const students = clusters.flatMap(({ results }) => results.quality.studentMistakes())
     return clusters[0] === undefined ? [] : countMistakes(clusters[0].mission.id, students)
+  }
+
+  /** Resolves to the longest streak of the round that has just ended, to be stored, or to null if it had none. */
+  async longestStreak(): Promise<number | null> {
+    const service = this.#serviceOf(this.#context.round)
+    if (!service?.current.streak) return null
+    await runInSlices(service.updateInSteps())
+    return Math.max(service.current.streak.length, service.current.streak.record)
+  }
+
+  /**
+   * Returns the class's totals for the projector view, with the record of the whole lesson. Null if the round has none,
+   * or if the instructor has asked for each cluster's live result.
+   */
+  projectorService(): ClassService | null {
+    const { record, round } = this.#context
+    const service = this.#arePublic ? undefined : this.#serviceOf(round)?.current
+    if (!service?.streak) return service ?? null
+    const earlier = streakRecordOf(record, record.setup.missionId)
+    return { ...service, streak: { ...service.streak, record: Math.max(earlier, service.streak.record) } }
   }
 
   /** Returns a cluster's results for the projector view. They are empty outside a round or debrief. */

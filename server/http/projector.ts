@@ -65,6 +65,9 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
     position,
     chosen,
   } = (phase === 'debrief' ? record.playing?.setup : undefined) ?? record.setup
+  const faults = record.clusters.map((_, cluster) => faultsOf(session, cluster))
+  // The pictures of faults stand beside each cluster's own availability.
+  const service = faults.some(cluster => cluster.faults !== undefined) ? null : scores.projectorService()
   return {
     title,
     code,
@@ -92,9 +95,10 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
         connected: occupant !== null && connectedIds.has(occupant),
       })),
       recording: phase === 'debrief' ? (record.playing?.clusters[cluster]?.recordingId ?? null) : null,
-      ...scores.projectorView(cluster),
-      ...faultsOf(session, cluster),
+      ...(service === null ? scores.projectorView(cluster) : { availability: null, result: null }),
+      ...faults[cluster],
     })),
+    ...(service !== null && { service }),
     previous: phase === 'debrief' ? previousResults(record) : null,
     question: session.questions.viewFor({ role: 'projector' }),
     ...(record.shown?.slide.kind === 'home' && {

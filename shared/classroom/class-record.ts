@@ -39,6 +39,8 @@ export interface ClassRecord {
   results?: readonly StoredResults[]
   /** Oldest first. Read them with `summariesOf`, because older records have only `results`. */
   summaries?: readonly RoundSummary[]
+  /** The longest streak of each round since the last lesson ended. Read them with `streakRecordOf`. */
+  streaks?: readonly { round: number; missionId: string; length: number }[]
   /** The lessons that have ended, oldest first. */
   lessons?: readonly LessonSummary[]
   /** Ids (from `commandId`) of the latest instructor commands that changed this record, used to discard duplicates. */

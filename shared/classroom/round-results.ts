@@ -84,6 +84,20 @@ export function withResults(
   }
 }
 
+/** Stores the longest streak of the round that has just ended. Null stands for a round without a streak. */
+export function withLongestStreak(record: ClassRecord, length: number | null): ClassRecord {
+  const { playing, streaks = [] } = record
+  if (playing === null || length === null) return record
+  const latest = { round: roundNumberOf(record, playing.round), missionId: playing.setup.missionId, length }
+  return { ...record, streaks: [...streaks, latest].slice(-HISTORY_LENGTH_MAX) }
+}
+
+/** Returns the longest streak of a mission in this lesson's finished rounds that count, or 0 if there is none. */
+export function streakRecordOf(record: ClassRecord, missionId: string): number {
+  const streaks = record.streaks?.filter(streak => streak.missionId === missionId && isCounted(record, streak.round))
+  return Math.max(0, ...(streaks ?? []).map(({ length }) => length))
+}
+
 /** Returns the summary of a round, given its number in the log, which counts practice rounds. */
 export function summaryOf(record: ClassRecord | null, loggedRound: number): RoundSummary | undefined {
   if (record === null || isPracticeRound(record, loggedRound)) return undefined

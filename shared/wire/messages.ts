@@ -22,6 +22,7 @@ import type { ActiveSlide, Slide } from '../classroom/lesson/slides.ts'
 import type { Rejection } from './rejection.ts'
 import type { ServerError, ServerReason } from './errors.ts'
 import type { SimVersions } from '../recording/format.ts'
+import type { ClassService } from '../analysis/class-service.ts'
 import type { MetricsUpdate } from '../analysis/recent-metrics.ts'
 import type { CueOrigins, CuePosition, RunningLesson, LessonPlan } from '../classroom/lesson/plan.ts'
 
@@ -338,6 +339,8 @@ export interface ProjectorView {
   durationMs: SimMs
   connectedCount: number
   clusters: readonly ProjectorCluster[]
+  /** During a round, the totals of the class. Absent if the view shows each cluster instead, or roles are secret. */
+  service?: ClassService
   /** In the debrief, the results of the latest comparable round, if there is one. */
   previous: RoundResults | null
   question: QuestionView | null
@@ -355,7 +358,7 @@ export interface ProjectorView {
 export interface ProjectorCluster {
   name: string
   seats: readonly { node: NodeId; connected: boolean }[]
-  /** The availability so far. Null if there is no round. */
+  /** The availability so far. Null if there is no round, or if the view has `service`. */
   availability: RoundResult['availability'] | null
   /** The recording's id, once the round is over. The projector key gives no access to names. */
   recording: string | null

@@ -115,7 +115,6 @@ function leadersOf(instructorPage: TestPage): readonly NodeId[] {
 async function playRound({ instructorPage, classmates, instructor, projector, student }: Classroom): Promise<void> {
   const reach = (atMs: number): Promise<boolean> =>
     until(`${atMs} ms of the round`, () => (factsOf(instructorPage, 0).at(-1)?.atMs ?? 0) >= atMs)
-  await instructorPage.command({ kind: 'projector-faults', hidden: false })
   await instructor.getByRole('radio', { name: /^Single round/ }).check()
   await instructor.getByRole('button', { name: 'Start the briefing' }).click()
   await instructor.getByRole('button', { name: 'Start the round' }).waitFor()

@@ -33,7 +33,7 @@ async function tourCause({ show }: Projector, capture: (name: string) => Promise
 
 const votes = (...counts: number[]) => counts.map(count => ({ count, confidence: null }))
 
-/** Tours two rounds of three clusters: the chart without and with arrows, the cause, the vote and other slides. */
+/** Tours two rounds of three clusters: the streak, the chart and its arrows, the cause, the vote and other slides. */
 export async function tourProjector(tour: TourContext): Promise<void> {
   const mission = missions['quorum-store']!
   // Students with the strategy `agreeing` never wait for a quorum.
@@ -43,6 +43,9 @@ export async function tourProjector(tour: TourContext): Promise<void> {
   const projector = await openProjector(page, tour.url, mission, first)
   const { show } = projector
   const capture = (name: string) => tour.capture(`projector-${name}`, page, true, SIZES)
+  const streak = { length: 72, record: 93, harmCount: 4, lastViolated: 'linearizable' }
+  await show({ phase: 'round', paused: true, service: { served: 214, unserved: 69, streak } }, '.projector-service')
+  await capture('streak')
   await show({}, '.result-mark')
   await capture('chart')
   await tourCause(projector, capture)

@@ -1,10 +1,15 @@
+import { invariantName } from '#shared/describe/invariant-name.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
+import { Emphasis } from '../../components/emphasis.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { useTick } from '../../components/hooks/use-tick.ts'
 import type { ProjectorConnection } from '../../room/projector-connection.ts'
 import { getMissionIfLoaded } from '../../loader/missions.ts'
 import { texts } from '#text/projector'
+import { ClassServiceView } from './class-service.tsx'
+import { isLargeClass } from './layout.ts'
 import { JoinAddress, Screen } from './screen.tsx'
 import { ServedShares } from './served-shares.tsx'
 
@@ -27,33 +32,51 @@ function Timer({ view, link }: InPlayProps) {
   return <time class="projector-timer">{formatDuration(remainingMs(view, link))}</time>
 }
 
-/** The projector view during a round: the time left, the running faults, and the clients served. */
+const nameOf = ({ isPractice, round }: ProjectorView): string =>
+  isPractice ? texts.practice : texts.roundTitle({ n: round })
+
+/** Says that the round is paused, or else what was violated last, or else what the screen shows. */
+function describeStatus(view: ProjectorView, mission: Mission | null): string {
+  const { paused, service } = view
+  if (paused) return `**${texts.paused}**`
+  if (service === undefined) return mission?.setup.secretRoles === undefined ? `**${texts.servedSoFar}**` : ''
+  const violated = service.streak?.lastViolated ?? null
+  if (violated !== null) return texts.service.lastViolated({ invariant: invariantName(mission, violated) })
+  return `**${nameOf(view)}**`
+}
+
+/** The projector view during a round: the time left, and the class's streak or else each cluster's service. */
 export function InPlay({ view, link }: InPlayProps) {
   // Imported on demand, because it needs the definitions of all faults.
   const module = useLoaded(() => import('./running-faults.tsx'), [])
+  const { service, clusters } = view
   const mission = getMissionIfLoaded(view.mission)
-  const hasSecretRoles = mission?.setup.secretRoles !== undefined
-  const showsFaults = view.clusters.some(({ faults }) => faults !== undefined)
+  const showsFaults = clusters.some(({ faults }) => faults !== undefined)
   return (
     <Screen
       class="projector-play"
-      title={view.isPractice ? texts.practice : texts.roundTitle({ n: view.round })}
+      title={service && mission ? mission.play.goal : nameOf(view)}
       aside={<Timer view={view} link={link} />}
       footer={
         <>
-          <b role="status">{view.paused ? texts.paused : !hasSecretRoles && texts.servedSoFar}</b>
+          <p role="status">
+            <Emphasis text={describeStatus(view, mission)} />
+          </p>
           <p>
             <JoinAddress code={view.code} />
           </p>
         </>
       }
     >
-      {hasSecretRoles ? (
+      {mission?.setup.secretRoles !== undefined ? (
         <p class="projector-secret">{texts.secretRoles}</p>
+      ) : service !== undefined ? (
+        <ClassServiceView service={service} isLargeClass={isLargeClass(clusters)} />
       ) : showsFaults && mission && module ? (
-        <module.RunningFaults mission={mission} clusters={view.clusters} />
+        <module.RunningFaults mission={mission} clusters={clusters} />
       ) : (
-        <ServedShares clusters={view.clusters} />
+        // A round that is still being created has nothing to show.
+        clusters.some(({ availability }) => availability !== null) && <ServedShares clusters={clusters} />
       )}
     </Screen>
   )

@@ -56,8 +56,8 @@ export function endLesson(missions: MissionsById, record: ClassRecord): ClassRec
     ...(session === undefined && plan && { plan }),
   }
   if (record.phase === 'round' || record.phase === 'closed') return ended
-  // The next lesson has other clusters, so its chart must not be compared with these results.
-  const { question: _question, results: _results, setup, ...idle } = ended
+  // The next lesson has other clusters, so it must not be compared with these results and streaks.
+  const { question: _question, results: _results, streaks: _streaks, setup, ...idle } = ended
   const mission = session && missions[setup.missionId]
   return {
     ...idle,

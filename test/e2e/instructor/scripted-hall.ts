@@ -1,6 +1,7 @@
 // Walks the projector view through the screens of a class of any size. Its results are drawn at random, not played.
 
 import type { Page } from 'playwright-core'
+import type { ClassService } from '#shared/analysis/class-service.ts'
 import { CLUSTER_NAMES } from '#shared/classroom/form-clusters.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import { exampleParamsOf } from '../../shared/faults/examples.ts'
@@ -57,6 +58,12 @@ const VOTE: QuestionView = {
   correctAnswer: null,
 }
 
+const SERVICE: ClassService = {
+  served: 12_480,
+  unserved: 1_206,
+  streak: { length: 725, record: 999, harmCount: 318, lastViolated: Object.keys(mission.scoring.invariants)[0]! },
+}
+
 /** Shows each screen for `count` clusters of `size` nodes, and yields its name. */
 export async function* walkHall(page: Page, url: string, count: number, size: number, lang = 'en') {
   const ids = nodeIds(size)
@@ -94,7 +101,8 @@ export async function* walkHall(page: Page, url: string, count: number, size: nu
     ['lobby', { phase: 'lobby' }, '.projector-sea svg'],
     ['briefing', { phase: 'briefing' }, '.projector-brief'],
     ['faults', playing(() => shared), '.fault-picture-partition'],
-    ['play', playing(), '.projector-body > .projector-shares'],
+    ['streak', { ...playing(), service: SERVICE }, '.projector-tickets svg'],
+    ['shares', { ...playing(), stage: 'challenge' }, '.projector-body > .projector-shares'],
     ['other-faults', playing(differing), '.fault-picture'],
     ['vote', { question: VOTE }, '.has-result'],
     ['chart', {}, '.result-mark'],

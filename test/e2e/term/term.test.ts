@@ -122,7 +122,7 @@ async function playRound(term: Term, entry: Topic): Promise<void> {
   scripted.addFaults()
   await waitForRound(ana)
   await instructor.locator('.safety-panel').waitFor()
-  await projector.getByRole('heading', { name: frameTexts.phases.round({ n: control.lobby.roundNumber }) }).waitFor()
+  await projector.getByText(frameTexts.phases.round({ n: control.lobby.roundNumber })).waitFor()
   for (let elapsedMs = 0; elapsedMs < ROUND_MS; elapsedMs += LOOK_INTERVAL_MS) {
     await answerBlindly(term)
     await clock.advance(LOOK_INTERVAL_MS)

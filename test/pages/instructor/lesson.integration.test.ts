@@ -45,7 +45,7 @@ describe('a lesson', () => {
     async function start(title: string, label: string): Promise<void> {
       await pressSpaceFor(view, label)
       await until('the round', () => instructor.lobby.phase === 'round')
-      await projector.find('h1', title)
+      await projector.find('.projector-play', title)
       await command({ kind: 'speed', speed: 4 })
     }
     async function playUntilStep(name: string): Promise<void> {

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { missions } from '#shared/missions/index.ts'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts as playText } from '#text/play'
@@ -25,6 +26,23 @@ describe('the projector view', () => {
     await projector.find(mark)
     await view.user.click(await view.findByRole('switch', { name: controlText.projectorFaults, checked: true }))
     await projector.waitForNone(mark)
+  })
+
+  test("shows the mission's goal and the streak of the whole class, and names no cluster", async () => {
+    const { instructor, openProjector } = await openClass(site, 7)
+    await startRound(instructor, 3)
+    const projector = await openProjector()
+    await projector.find('h1', missions['election']!.play.goal)
+    await projector.find('.projector-service', `0 ${projectorText.service.inARow({ count: 0 })}`)
+    expect(projector.text()).not.toMatch(/Heron|Plover|Curlew|Student|%/)
+  })
+
+  test('says nothing about safety with fewer than three clusters', async () => {
+    const { instructor, openProjector } = await openClass(site, 1)
+    await startRound(instructor, 3)
+    const projector = await openProjector()
+    await projector.find('.projector-service', projectorText.service.byClass)
+    expect(projector.text()).not.toMatch(/safe|harm|record/)
   })
 
   test('follows the language that is chosen in the class menu', async () => {

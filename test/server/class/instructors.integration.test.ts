@@ -1,4 +1,5 @@
 import { beforeEach, describe, expect, test } from 'vitest'
+import { SERVICE_INTERVAL_MS } from '#server/round/live-service.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { createTestClass, expectOk, factsOf, joinAt, startRound, textOf, until } from '../harness/classroom.ts'
 import { startHeldServer } from '../harness/held-server.ts'
@@ -129,11 +130,11 @@ describe('the projector view', () => {
     // The arrival times of clients depend on the seed.
     await server.clock.advanceUntil(
       'some clients',
-      () => factsOf(instructor, 0).filter(fact => fact.kind === 'expired' || fact.kind === 'replied').length > 2,
+      async () => ((await fetchProjectorView(opened.code, key)).body.service?.unserved ?? 0) > 2,
+      SERVICE_INTERVAL_MS,
     )
     const live = await fetchProjectorView(opened.code, key)
-    expect(live.body.clusters[0]).toMatchObject({ result: null })
-    expect(live.body.clusters[0]?.availability?.ended).toBeGreaterThan(2)
+    expect(live.body).toMatchObject({ clusters: [{ result: null }], service: { streak: null } })
     expect(live.text).not.toMatch(/Student|secret|token|seed/)
     await expectOk(instructor.command({ kind: 'scores', live: true }))
     expect((await fetchProjectorView(opened.code, key)).body.clusters[0]?.result).toMatchObject({

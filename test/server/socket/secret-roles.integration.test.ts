@@ -142,4 +142,5 @@ test('the projector shows the same whoever the traitor is, and no results', asyn
   const { projector } = await playWithTraitor('D')
   expect((await playWithTraitor('E')).projector).toEqual(projector)
   expect(projector.clusters).toMatchObject([{ availability: null, result: null, recording: null }])
+  expect(projector.service).toBeUndefined()
 })

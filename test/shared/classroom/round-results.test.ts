@@ -3,8 +3,15 @@ import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { ClassRecord, RoundRecord } from '#shared/classroom/class-record.ts'
 import { HISTORY_LENGTH_MAX } from '#shared/classroom/history.ts'
-import { previousResults, summariesOf, withResults } from '#shared/classroom/round-results.ts'
-import { firstMission } from '#shared/missions/index.ts'
+import {
+  previousResults,
+  streakRecordOf,
+  summariesOf,
+  withLongestStreak,
+  withResults,
+} from '#shared/classroom/round-results.ts'
+import { endLesson } from '#shared/lesson/plans/ending.ts'
+import { firstMission, missions } from '#shared/missions/index.ts'
 import { INITIAL_RESULT } from '../analysis/results.ts'
 
 const setup = { missionId: 'quorum-store', level: 'L2', clusterSize: 5 } as const
@@ -116,4 +123,21 @@ test('withResults keeps the history of a record that has results but no summarie
   const { summaries: _none, ...old } = afterRounds({})
   const finished = withResults({ ...old, playing: { ...old.playing!, round: 2 } }, old.results![0]!.clusters)
   expect(summariesOf(finished).map(({ round }) => round)).toEqual([1, 2])
+})
+
+describe('streakRecordOf', () => {
+  const played = [30, 50, 40].reduce(
+    (record, length, index) =>
+      withLongestStreak({ ...record, playing: { ...record.playing!, round: index + 1 } }, length),
+    afterRounds({}),
+  )
+
+  test.each([
+    ['is the longest streak of the lesson', played, 50],
+    ['passes over a round that does not count', { ...played, uncountedRounds: [2] }, 40],
+    ['is 0 in the next lesson', endLesson(missions, played), 0],
+    ['is 0 after rounds that an earlier version stored', afterRounds({}), 0],
+  ])('%s', (_title, record, length) => expect(streakRecordOf(record, setup.missionId)).toBe(length))
+
+  test('is 0 for another mission', () => expect(streakRecordOf(played, 'election')).toBe(0))
 })
