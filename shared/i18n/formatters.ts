@@ -15,6 +15,9 @@ export const NUMBER_STYLES = {
 /** The styles of `{items, list, STYLE}`: `A, B and C`; `A, B or C`; `A, B, C`. */
 export const LIST_STYLES = ['and', 'or', 'commas'] as const
 
+/** How many characters of a line on the decision card a list of names may take. */
+const NAMED_LIST_LENGTH_MAX = 56
+
 interface Formatters {
   /** Returns a number's plural category, such as `one`. */
   plural(count: number): string
@@ -32,7 +35,7 @@ interface Formatters {
   list(items: readonly (string | number)[], style?: (typeof LIST_STYLES)[number]): string
   /** Returns a node's name within `withNodeNames`, and otherwise its letter after `noun`, such as `Node`. */
   node(id: string | number, noun: string, startsSentence: boolean): string
-  /** Like `list`, with the nodes' names within `withNodeNames`. */
+  /** Like `list`, with names within `withNodeNames`. If they do not all fit, the last nodes keep their letters. */
   nodes(ids: readonly (string | number)[], style: (typeof LIST_STYLES)[number], startsSentence: boolean): string
   /** Lets a phrase keep its own direction within a message. Single words stay together, as in `x = 1`. */
   isolate(value: string | number): string
@@ -84,11 +87,14 @@ export const formattersFor = /* @__PURE__ */ memoize((language: string): Formatt
     clock: (ms, style = 'm:ss') => formatClock(ms, style),
     list,
     node,
-    nodes: (ids, style, startsSentence) =>
-      list(
-        ids.map((id, index) => node(id, '', startsSentence && index === 0)),
-        style,
-      ),
+    nodes(ids, style, startsSentence) {
+      const withNames = (count: number): string => {
+        const items = ids.map((id, index) => (index < count ? node(id, '', startsSentence && index === 0) : id))
+        const text = list(items, style)
+        return text.length > NAMED_LIST_LENGTH_MAX && count > 1 ? withNames(count - 1) : text
+      }
+      return withNames(ids.length)
+    },
     isolate: value => (String(value).includes(' ') ? `\u2068${value}\u2069` : String(value)),
     english: () => formattersFor('en'),
   }

@@ -47,6 +47,14 @@ describe('a compiled message', () => {
     expect(format()).toBe(plain)
   })
 
+  test('leaves the last nodes of a long list their letters', () => {
+    const n = ['B', 'C', 'D', 'E', 'F', 'G']
+    const names = Object.fromEntries(n.map(id => [id, `Bartholomew (${id})`]))
+    expect(withNodeNames(names, () => load('{n, nodes}', undefined, 'en')({ n }))).toBe(
+      'Bartholomew (B), Bartholomew (C), D, E, F and G',
+    )
+  })
+
   test('never runs its text as code', () => {
     expect(load('{n}', '`${n}\\`', 'de')({ n: 2 })).toBe('`$2\\`')
   })

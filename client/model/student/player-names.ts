@@ -7,36 +7,48 @@ import type { BoardContext, IdleStatus, Situation } from '#shared/sim/model/view
 import { nameLengthMax, shortenName } from '#shared/sim/model/view/shapes.ts'
 import { mapValues } from '#shared/util/map-values.ts'
 import { texts } from '#text/play'
+import type { LobbySeat } from '../../room/lobby-view.ts'
 import type { SeatState } from './student-round.ts'
-import type { StudentSession } from './student-session.ts'
 
 export type PlayerNames = BoardContext['names']
 
-/** Returns the names of the students in the cluster, by node. A student who plays alone gets none. */
-export const playerNames = ({ seating, isSolo }: StudentSession): PlayerNames =>
-  Object.fromEntries(
-    (seating.value?.seats ?? []).flatMap(({ node, name }) => (isSolo || name === '' ? [] : [[node, name]])),
-  )
+const NAME_LENGTH_MAX = nameLengthMax({ isCompact: false })
 
-/** Shortens a name as the board does. Its asterisks must not mark bold text, nor its direction reorder the sentence. */
-const toInlineName = (name: string): string =>
-  isolateDirection(shortenName(name, nameLengthMax({ isCompact: false })).replaceAll('*', '∗'))
+/**
+ * Returns the short name of each student in a cluster, by node. That is the first word of their name. If a classmate
+ * shares it, the initial of the last word follows, after a no-break space so that the board keeps it too.
+ */
+export function playerNames(seats: readonly Pick<LobbySeat, 'node' | 'name'>[]): PlayerNames {
+  const players = seats.flatMap(({ node, name }) => {
+    const [first, ...others] = name.match(/[^ ,]+/g) ?? []
+    return first === undefined ? [] : { node, first: shortenName(first, NAME_LENGTH_MAX), last: others.at(-1) }
+  })
+  return Object.fromEntries(
+    players.map(({ node, first, last }) =>
+      last !== undefined && players.some(other => other.node !== node && other.first === first)
+        ? [node, `${shortenName(first, NAME_LENGTH_MAX - 2)}\u00A0${shortenName(last, 1)}`]
+        : [node, first],
+    ),
+  )
+}
+
+/** Returns "Ana (B)". The name's asterisks must not mark bold text, nor its direction reorder a sentence. */
+export const formatPlayer = (name: string, node: NodeId): string =>
+  texts.card.player({ name: isolateDirection(name.replaceAll('*', '∗')), node })
 
 /** Calls `format`, whose text then has "Ana (B)" for a classmate's node and "your node (A)" for `ownNode`. */
 export const withPlayerNames = <T>(names: PlayerNames, ownNode: NodeId, format: () => T): T =>
   withNodeNames(
-    mapValues(names, (name, node) =>
-      node === ownNode ? texts.card.ownNode({ node }) : texts.card.player({ name: toInlineName(name), node }),
-    ),
+    mapValues(names, (name, node) => (node === ownNode ? texts.card.ownNode({ node }) : formatPlayer(name, node))),
     format,
   )
 
 /**
  * Returns what a node waits for, with a sentence about the peers whose answers are missing, if any are. Only a student
- * who sees the rules reads how many answers are needed, because the others must work that out.
+ * who sees the rules learns from it how many answers are needed, because the others must work that out.
  */
 export const describeWait = (
-  { mission, self }: SeatState,
+  { mission, self }: Pick<SeatState, 'mission' | 'self'>,
   situation: Situation | null,
   names: PlayerNames,
   showsRule: boolean,
@@ -44,7 +56,7 @@ export const describeWait = (
   withPlayerNames(names, self.id, () => {
     const status = mission.play.idleStatus(self, situation)
     const { nodes = [], count = 0 } = status.awaits ?? {}
-    if (nodes.length === 0) return { ...status, missingAnswers: null }
+    if (nodes.length === 0 || (showsRule && count <= 0)) return { ...status, missingAnswers: null }
     const needed = showsRule && count < nodes.length ? ` ${texts.card.answersNeeded({ count })}` : ''
     return { ...status, missingAnswers: texts.card.noAnswer({ nodes }) + needed }
   })

@@ -47,6 +47,8 @@ export interface DecisionCardProps {
    * announce it.
    */
   feedback?: { kind: 'alert' | 'done' | 'remark'; text: string } | null
+  /** Says whose answers are missing. It stands in the place of the options if there are none, or else of the rule. */
+  missingAnswers?: string | null
   deadline?: { leftMs: number; totalMs: number } | null
   options: readonly DecisionButton[]
   onPress: (id: string) => void
@@ -78,7 +80,7 @@ function DeadlinePips({ deadline }: { deadline: { leftMs: number; totalMs: numbe
 }
 
 // A choice gets no check mark, which would suggest that it was right.
-const FEEDBACK_ICONS = { alert: 'halt', done: 'chosen', remark: 'speech' } as const
+const FEEDBACK_ICONS = { alert: 'halt', done: 'chosen', remark: 'speech', waiting: 'people' } as const
 const STATE_ICONS = { spent: 'chosen', crossed: 'cross' } as const
 
 const isPressable = ({ state = 'rest' }: DecisionButton): boolean => state === 'rest' || state === 'warned'
@@ -112,9 +114,13 @@ export function DecisionCard(props: DecisionCardProps) {
     press(option, 'key')
   })
   const [unfoldedKey, setUnfoldedKey] = useState<string | null>(null)
-  const isFolded = props.isRuleFolded === true && feedback === null && unfoldedKey !== cardKey
+  const { missingAnswers = null } = props
+  const hasOptions = options.length > 0
+  const notice =
+    feedback ?? (hasOptions && missingAnswers !== null ? ({ kind: 'waiting', text: missingAnswers } as const) : null)
+  const isFolded = props.isRuleFolded === true && notice === null && unfoldedKey !== cardKey
   const visibleRule = isFolded ? '' : (rule ?? '')
-  const line = feedback?.text ?? rule ?? ''
+  const line = notice?.text ?? rule ?? ''
   return (
     <section class="decision-card" aria-label={texts.decision} data-card={cardKey} data-ready={isReady || undefined}>
       <DeadlinePips deadline={deadline} />
@@ -130,10 +136,10 @@ export function DecisionCard(props: DecisionCardProps) {
           </span>
         )}
       </div>
-      <p class={`decision-rule is-${feedback?.kind ?? 'rule'}`}>
+      <p class={`decision-rule is-${notice?.kind ?? 'rule'}`}>
         {line !== '' && (
           <>
-            <Icon name={feedback === null ? 'book' : FEEDBACK_ICONS[feedback.kind]} sizePx={20} />
+            <Icon name={notice === null ? 'book' : FEEDBACK_ICONS[notice.kind]} sizePx={20} />
             {isFolded ? (
               <button type="button" class="decision-unfold" onClick={() => setUnfoldedKey(cardKey)}>
                 {texts.card.showRule}
@@ -148,6 +154,12 @@ export function DecisionCard(props: DecisionCardProps) {
       </p>
       {props.children || (
         <div class="decision-options" data-count={options.length}>
+          {!hasOptions && missingAnswers !== null && (
+            <p class="decision-awaits">
+              <Icon name="people" sizePx={24} />
+              <span>{missingAnswers}</span>
+            </p>
+          )}
           {options.map((option, index) => {
             const { state = 'rest' } = option
             return (
@@ -178,8 +190,9 @@ export function DecisionCard(props: DecisionCardProps) {
         text={props.isSilent ? null : facts}
         changeKey={announcementKey(facts, props.revision)}
       />
-      <Announcer text={feedback === null ? visibleRule : null} changeKey={visibleRule} />
+      <Announcer text={notice === null ? visibleRule : null} changeKey={visibleRule} />
       <Announcer text={props.isSilent ? null : (feedback?.text ?? '')} />
+      <Announcer subject={cardKey} text={missingAnswers} />
     </section>
   )
 }

@@ -7,6 +7,8 @@ import { ErrorBoundary } from '../../components/error-boundary.tsx'
 export interface PlayLayoutProps {
   /** The mission's title. Only the part before a colon is shown. */
   title: string
+  /** The student's own name, as classmates read it. */
+  player?: string | undefined
   goal?: string | undefined
   /** The middle of the bar, such as the time. */
   centre?: ComponentChildren
@@ -32,7 +34,7 @@ export interface PlayLayoutProps {
 
 /** Lays out a play screen: the bar, the board, and the dock with the card, which is below or beside the board. */
 export function PlayLayout(props: PlayLayoutProps) {
-  const { title, goal, isFrozen = false, isCardWide = false } = props
+  const { title, player, goal, isFrozen = false, isCardWide = false } = props
   const hasSides = !isCardWide && props.left !== undefined
   return (
     <div class={isFrozen ? 'play-screen is-frozen' : 'play-screen'} style={readableArea(COMPACT_BOARD)}>
@@ -40,6 +42,7 @@ export function PlayLayout(props: PlayLayoutProps) {
         <div class="play-bar-start">
           <Wordmark />
           <h1>{title.split(':')[0]}</h1>
+          {player !== undefined && <b class="play-player">{player}</b>}
           {goal !== undefined && <p class="play-goal">{goal}</p>}
         </div>
         <div class="play-bar-centre">{props.centre}</div>

@@ -18,7 +18,8 @@ import type { LobbyView } from '../../room/lobby-view.ts'
 import { digitOf, readKey, shortcutOf } from '../../model/read-key.ts'
 import type { DecisionCardController, DecisionCardView } from '../../model/student/card-controller.ts'
 import { SKIP_KEY, WAIT_KEY } from '../../model/student/option-keys.ts'
-import { playerNames, withPlayerNames } from '../../model/student/player-names.ts'
+import { formatPlayer, playerNames, withPlayerNames } from '../../model/student/player-names.ts'
+import type { PlayerNames } from '../../model/student/player-names.ts'
 import { createPressGuard } from '../../model/student/press-guard.ts'
 import type { PacingView } from '#shared/analysis/decisions/self-pacing.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
@@ -142,6 +143,16 @@ function listDrawers(game: StudentSession, seat: SeatState): DrawerSpec[] {
   ]
 }
 
+/**
+ * Returns the names in the student's cluster as they were when the round's screen opened. Later changes of the seats
+ * would tell who has come or gone, which a node cannot know. A student who plays alone gets no names.
+ */
+function usePlayerNames({ seating, isSolo }: StudentSession): PlayerNames {
+  const { cluster, node, seats = [] } = seating.value ?? {}
+  // A latecomer's own seat may be announced after the node's state.
+  return useMemo(() => playerNames(isSolo ? [] : seats), [cluster, node])
+}
+
 /** What the other panels see while the card has failed. It is not quiet, so nothing offers to skip ahead. */
 const FAILED_CARD: DecisionCardView = {
   situation: null,
@@ -192,7 +203,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   const showsRule = pacing === undefined ? isGuided(seat.stage) : (pacing.question?.showsRule ?? true)
   const { mission, level, self } = seat
   const isCrashed = student.round.crash.value !== null
-  const names = playerNames(game)
+  const names = usePlayerNames(game)
   const { card, failure } = withPlayerNames(names, self.id, () => tryUpdateCard(cards, seat, isCrashed, pacing))
   const drawer = useDrawer(lobby.paused, solo)
   useRoundSounds(game, seat, card, !isReadOnly)
@@ -245,6 +256,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
     !student.round.isPaused.value &&
     (level !== 'L3' || isCrashed)
   const skipAhead = canSkip ? () => solo.skipUntil(cards.watchForDecision()) : undefined
+  const ownName = names[self.id]
   const drawers = listDrawers(game, seat)
   const openDrawer = drawers.find(({ id }) => id === drawer.openId)
   const result = student.round.result.value
@@ -285,6 +297,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   return (
     <PlayLayout
       title={topicHeading(mission.id).name}
+      player={ownName && formatPlayer(ownName, self.id)}
       goal={isChallenge ? mission.stages.challenge.title : mission.play.goal}
       strip={
         isChallenge && level !== 'L3' ? (
@@ -343,7 +356,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
             nowMs={() => student.round.displayTimeMs()}
             theme={game.theme.value}
             isDisabled={isReadOnly || mistaken !== null}
-            onAction={cards.act}
+            onAction={action => withPlayerNames(names, self.id, () => cards.act(action))}
           />
         )
       }

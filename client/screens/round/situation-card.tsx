@@ -11,7 +11,7 @@ import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts } from '#text/play'
 import type { IdleStatus, Situation } from '#shared/sim/model/view/play.ts'
-import { describeWait } from '../../model/student/player-names.ts'
+import { describeWait, withPlayerNames } from '../../model/student/player-names.ts'
 import type { PlayerNames } from '../../model/student/player-names.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import type { SeatState } from '../../model/student/student-round.ts'
@@ -52,16 +52,10 @@ export function SituationCard({ game, seat, names, card, showsRule, pacing, onCo
         glyph={<Icon name="eye" sizePx={24} />}
         facts={status.facts}
         feedback={feedback ?? { kind: 'remark', text: status.note }}
+        missingAnswers={status.missingAnswers}
         options={[]}
         onPress={cards.press}
-      >
-        {status.missingAnswers !== null && (
-          <p class="decision-awaits" role="status">
-            <Icon name="people" sizePx={24} />
-            <span>{status.missingAnswers}</span>
-          </p>
-        )}
-      </DecisionCard>
+      />
     )
   }
   const deadline =
@@ -72,7 +66,6 @@ export function SituationCard({ game, seat, names, card, showsRule, pacing, onCo
   const isPromptBelowFacts = situation !== null && prompt !== null && form === null
   const isWaiting = card.isQuiet && prompt === null
   const missingAnswers = isWaiting ? describeWait(seat, card.boardSituation, names, showsRule).missingAnswers : null
-  const remark = isPromptBelowFacts ? `**${prompt}**` : missingAnswers
   return (
     <DecisionCard
       cardKey={situation?.key ?? 'shortcut'}
@@ -81,11 +74,12 @@ export function SituationCard({ game, seat, names, card, showsRule, pacing, onCo
       revision={situation?.revision}
       rule={showsRule || pacing !== undefined ? situation?.rule : undefined}
       isRuleFolded={card.isRuleFolded}
-      feedback={feedback ?? (remark === null ? null : { kind: 'remark', text: remark })}
+      feedback={feedback ?? (isPromptBelowFacts ? { kind: 'remark', text: `**${prompt}**` } : null)}
+      missingAnswers={missingAnswers}
       deadline={deadline}
       options={card.options}
       hasKeys={hasKeys}
-      onPress={cards.press}
+      onPress={id => withPlayerNames(names, seat.self.id, () => cards.press(id))}
     >
       {form !== null && (
         <ActionFormView
@@ -93,7 +87,7 @@ export function SituationCard({ game, seat, names, card, showsRule, pacing, onCo
           seat={seat}
           form={form}
           label={prompt ?? ''}
-          onSubmit={cards.submitForm}
+          onSubmit={values => withPlayerNames(names, seat.self.id, () => cards.submitForm(values))}
           onCancel={cards.cancel}
         />
       )}

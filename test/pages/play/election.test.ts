@@ -7,7 +7,7 @@ import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 import { advanceUntilShown, openClass } from '../instructor/steps.ts'
 
-const { board, cards } = electionText.play
+const { board } = electionText.play
 
 describe('a student in an election', () => {
   const site = setUpSite()
@@ -22,7 +22,7 @@ describe('a student in an election', () => {
 
   /** Lets A start an election, in which B votes for A and the other nodes do nothing. */
   async function collectTwoVotes(nodes: number) {
-    const { code, instructor, command, join } = await openClass(site)
+    const { code, secret, instructor, command, endRound, join } = await openClass(site)
     const [ana, ben] = [await join('Ana'), await join('Ben')]
     for (let seat = 3; seat <= nodes; seat++) await joinAt(site.url, code, { role: 'student', name: `Student ${seat}` })
     await startRound(instructor, nodes, false, { level: 'L2' })
@@ -33,16 +33,39 @@ describe('a student in an election', () => {
     }
     await press(ana, 'start-election')
     await press(ben, 'grant-vote')
-    await ben.waitForText(cards.voteRequested({ node: 'A', term: 1 }))
+    await ben.waitForText('Ana (A) asks for your vote in term 1.')
     await advanceUntilShown(site, ben, '.live-board .sr-only', board.votedFor({ term: 1, node: 'A' }))
     await advanceUntilShown(site, ana, '.live-board .sr-only', `2 of ${nodes} votes`)
-    return { ana, ben, instructor }
+    const openProjector = () => site.visit(`/projector#${code}.${secret}`)
+    return { ana, ben, instructor, command, endRound, openProjector }
   }
 
   test("leads with a classmate's vote among three nodes", async () => {
     const { ana } = await collectTwoVotes(3)
     await press(ana, 'become-leader')
     await advanceUntilShown(site, ana, '.live-board .sr-only', board.role.leader({ term: 1 }))
+  })
+
+  test('reads whose vote is missing by the names of the start, which no projector or recording has', async () => {
+    const { ana, instructor, command, endRound, openProjector } = await collectTwoVotes(5)
+    const { student } = instructor.lobby.clusters[0]!.seats[2]!
+    await command({ kind: 'rename', student, name: 'Zoe' })
+    await press(ana, 'wait')
+    const [c, d, e] = ['3 (C)', '4 (D)', '5 (E)'].map(end => `Student\u00A0${end}`)
+    const line = `No answer yet from ${c}, ${d} or ${e}. You need 1 more.`
+    await advanceUntilShown(site, ana, '.decision-rule', line)
+    expect(ana.all('[role="status"]', line)).toHaveLength(1)
+    expect(ana.texts('.play-player')).toEqual(['Ana (A)'])
+
+    const names = /\b(Ana|Ben|Zoe|Student\s\d)/
+    const projector = await openProjector()
+    await projector.waitForText('Heron')
+    expect(projector.body.innerHTML).not.toMatch(names)
+    await endRound()
+    const { id } = (await instructor.first('recordings')).recordings[0]!
+    const recording = await (await fetch(`${site.url}/api/recordings/${id}`)).text()
+    expect(recording).toContain('grant-vote')
+    expect(recording).not.toMatch(names)
   })
 
   test('leads with two of five votes only after a warning, and is not shown the violation', async () => {

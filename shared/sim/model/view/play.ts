@@ -58,15 +58,23 @@ export interface Situation<S extends MissionTypes = MissionTypes> {
   options: readonly DecisionOption<S>[]
 }
 
+/** The answers that a node lacks, according to its own state. */
+export interface MissingAnswers {
+  /** The peers that it has asked, and that have not answered. One that has refused has answered. */
+  nodes: readonly NodeId[]
+  /**
+   * How many more it needs, or at most 0 if it has enough. The guided stage then omits the sentence. The others do not,
+   * because that would give the answer away.
+   */
+  count: number
+}
+
 /** What the card says while there is no decision. It has the same limits of length as `facts` and `rule`. */
 export interface IdleStatus {
   facts: string
   note: string
-  /**
-   * The peers whose answer the node lacks, and how many of them it needs. The page names them in one sentence. Set it
-   * only while the node cannot go on without them, and compute it from the node's own state.
-   */
-  awaits?: { nodes: readonly NodeId[]; count: number }
+  /** Set while the node's next step depends on its peers' answers. The page names them in one sentence. */
+  awaits?: MissingAnswers | undefined
 }
 
 /** What a board depends on, apart from the node's state. */
