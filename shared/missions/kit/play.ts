@@ -2,10 +2,11 @@
 
 import type { ClosingQuestion, PositionModel, StartPosition } from '../../sim/model/start-position.ts'
 import type { ClockMs, InboxMessage, MissionTypes, NodeId, PendingRequest, Self } from '../../sim/model/types.ts'
-import type { BoardContext, ReviewedDecision, Situation } from '../../sim/model/view/play.ts'
+import type { BoardContext, MissingAnswers, ReviewedDecision, Situation } from '../../sim/model/view/play.ts'
 import type { GlobalNodeState, GlobalState } from '../../sim/model/view/screen.ts'
 import type { LaneState } from '../../sim/model/view/sequence.ts'
 import type { Safeguard } from '../../sim/model/view/story.ts'
+import { majority } from './protocol.ts'
 
 /** The part of a board's context that a picture needs if it does not depend on the decision card. */
 export type PictureContext = Pick<BoardContext, 'size' | 'names'>
@@ -40,6 +41,19 @@ export const aboutMessage = <Message extends InboxMessage>(message: Message) =>
 /** Returns the event and the times of a card about a timer, which has no deadline. */
 export const aboutTimer = (name: string, dueMs: ClockMs, sinceMs = dueMs) =>
   ({ event: { on: 'timer', name, dueMs }, sinceMs, deadlineMs: null }) as const
+
+/** Returns what a node lacks of a majority. `supporters` may include the node itself, and `others` have answered too. */
+export const awaitMajority = <S extends MissionTypes>(
+  self: Self<S>,
+  supporters: readonly NodeId[],
+  others: readonly NodeId[] = [],
+): MissingAnswers => ({
+  nodes: self.peers.filter(peer => !supporters.includes(peer) && !others.includes(peer)),
+  count: majority(self) - supporters.length,
+})
+
+/** Returns that a node needs an answer from each of these peers. */
+export const awaitAll = (nodes: readonly NodeId[]): MissingAnswers => ({ nodes, count: nodes.length })
 
 /** Returns the kind of a reviewed action, or `nothing` if the student took none. */
 export const kindOf = <Kind extends string>(action: { kind: Kind } | 'nothing'): Kind | 'nothing' =>

@@ -5,7 +5,7 @@ import type { ButtonsText, PlayText } from '#text/missions/byzantine'
 import { formatText } from '../../../i18n/message.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { aboutRequest, actionOption, waitOption } from '../../kit/play.ts'
+import { aboutRequest, actionOption, awaitAll, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import { draftOf, nextSuggestionOf, silentPlanOf } from '../lies.ts'
 import {
@@ -204,14 +204,23 @@ function describeWait(self: Self, t: StatusText): string {
   return t.relayed({ due })
 }
 
+/** Returns the generals whose message a loyal lieutenant needs next. Nobody can tell a silent traitor from a delay. */
+function dueSenders(self: Self): NodeId[] {
+  if (isCommander(self)) return []
+  const senders = hasSent(self) ? recipientsOf(self) : [commanderOf(self)]
+  return senders.filter(sender => voteFrom(self, sender).status === 'due')
+}
+
 /** Returns the idle status of a general in any role. */
 export function describeStatus(self: Self, t: StatusText): IdleStatus {
   if (isTraitor(self)) return traitorStatus(self, t)
   const { decision, battle } = movesOf(self)
-  if (decision === null)
+  if (decision === null) {
+    const awaits = awaitAll(dueSenders(self))
     return !isCommander(self) && heldOrderOf(self) === 'due'
-      ? { facts: t.awaitsOrder({ commander: commanderOf(self) }), note: t.lateOrder }
-      : { facts: describeWait(self, t), note: t.armyWaits }
+      ? { facts: t.awaitsOrder({ commander: commanderOf(self) }), note: t.lateOrder, awaits }
+      : { facts: describeWait(self, t), note: t.armyWaits, awaits }
+  }
   const facts = t.ended[decision]({ battle })
   if (!isCommander(self)) return { facts, note: describeProof(self, t) }
   return { facts, note: hasTooFewGenerals(self) ? t.tooFew : t.orderHolds }

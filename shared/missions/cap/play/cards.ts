@@ -3,7 +3,15 @@
 import type { CapText, PlayText } from '#text/missions/cap'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { aboutMessage, aboutRequest, actionOption, requestOnCard, requestOption, waitOption } from '../../kit/play.ts'
+import {
+  aboutMessage,
+  aboutRequest,
+  actionOption,
+  awaitAll,
+  requestOnCard,
+  requestOption,
+  waitOption,
+} from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   balanceToReport,
@@ -168,11 +176,12 @@ export function describeIdle(self: Self, situation: Situation<CapTypes> | null, 
       note: t.noClient.note({ count: peers.length, peers }),
     }
   }
-  const peers = request.operation.kind === 'balance' ? unconfirmedPeers(self, request) : []
-  if (peers.length > 0) return { ...t.balance, facts: t.balance.facts({ peers }) }
+  if (request.operation.kind === 'balance' && unconfirmedPeers(self, request).length > 0)
+    return { ...t.balance, awaits: queryFor(self, request) && awaitAll(unansweredPeers(self, request)) }
   const peer = pendingLender(self, request)
   const amount = shortfall(self, request)
-  if (peer !== null && amount > 0) return { facts: t.loan.facts({ peer }), note: t.loan.note({ amount }) }
+  if (peer !== null && amount > 0)
+    return { facts: t.loan.facts({ peer }), note: t.loan.note({ amount }), awaits: awaitAll([peer]) }
   return { ...t.reply, note: t.reply.note({ ms: request.deadlineAtMs - self.clockMs }) }
 }
 

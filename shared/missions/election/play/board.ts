@@ -32,7 +32,7 @@ import {
 import { silentForMs } from '../silences.ts'
 import type { ElectionTypes, Self } from '../state.ts'
 import { pennant } from './cluster.ts'
-import { ackAgesOf, drawTimeline, nodeStateOf } from './timeline.ts'
+import { ackAgesOf, drawTimeline, nodeStateOf, supportersOf } from './timeline.ts'
 
 type Context = BoardContext<ElectionTypes>
 type BoardText = PlayText['board']
@@ -128,12 +128,6 @@ function termMarks(self: Self, size: BoardSize, t: BoardText): BoardMark[] {
     },
   )
   return [...terms, next]
-}
-
-/** Returns a leader and the peers whose acknowledgements still count. */
-function supportersOf(self: Self): NodeId[] {
-  const recent = ackAgesOf(self).filter(({ ms }) => ms < self.timings.leaseMs)
-  return [self.id, ...recent.map(({ node }) => node).toSorted()]
 }
 
 /**

@@ -3,8 +3,8 @@
 import type { ButtonsText, PlayText } from '#text/missions/election'
 import type { KitText } from '#text/missions/kit'
 import type { InboxMessage, NodeId, PendingRequest } from '../../../sim/model/types.ts'
-import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { aboutMessage, aboutRequest, aboutTimer, actionOption, waitOption } from '../../kit/play.ts'
+import type { DecisionOption, IdleStatus, MissingAnswers, Situation } from '../../../sim/model/view/play.ts'
+import { aboutMessage, aboutRequest, aboutTimer, actionOption, awaitMajority, waitOption } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -24,7 +24,7 @@ import {
   silenceNoticedAtMs,
 } from '../protocol.ts'
 import type { ElectionTypes, Message, Self } from '../state.ts'
-import { readTimer } from './timeline.ts'
+import { readTimer, supportersOf } from './timeline.ts'
 
 type Card = Situation<ElectionTypes>
 type Option = DecisionOption<ElectionTypes>
@@ -144,12 +144,32 @@ export const listSituations = (self: Self, { cards: t }: PlayText, kit: KitText)
   ...firstOfEachBatch(self).map(request => requestCard(self, request, t)),
 ]
 
+/** Returns the peers that have neither granted nor denied their vote. A denial may carry an earlier term. */
+function missingVotes(self: Self): MissingAnswers {
+  const { votes, electionTimerStartedAtMs } = self.memory
+  const replies = self.inbox.filter(({ body, atMs }) => body.kind === 'vote' && atMs >= electionTimerStartedAtMs)
+  return awaitMajority(
+    self,
+    votes,
+    replies.map(({ from }) => from),
+  )
+}
+
 /** Says what the node is waiting for. Whether a leader still has its lease is left for the student to see. */
 export function describeIdle(self: Self, { idle: t }: PlayText): IdleStatus {
   const { clockMs, disk, memory } = self
   const { term, votedFor } = disk
-  if (isLeader(self)) return { facts: t.leader({ term }), note: t.awaitsAcks({ count: self.requests.length }) }
-  if (isCandidate(self)) return { facts: t.candidate({ term }), note: t.awaitsVotes({ count: memory.votes.length }) }
+  if (isLeader(self)) {
+    const count = self.requests.length
+    const awaits = count > 0 ? awaitMajority(self, supportersOf(self)) : undefined
+    return { facts: t.leader({ term }), note: t.awaitsAcks({ count }), awaits }
+  }
+  if (isCandidate(self))
+    return {
+      facts: t.candidate({ term }),
+      note: t.awaitsVotes({ count: memory.votes.length }),
+      awaits: missingVotes(self),
+    }
   if (memory.leader?.term === term) {
     const { id: node, atMs } = memory.leader
     const facts = (replacementOf(self) === undefined ? t.follower : t.replaced)({ node })

@@ -238,6 +238,12 @@ export const ackAgesOf = ({ memory, clockMs }: Self): { node: NodeId; ms: number
     .toSorted(([, a], [, b]) => b - a)
     .map(([node, sentAtMs]) => ({ node, ms: 1_000 * Math.floor((clockMs - sentAtMs) / 1_000) }))
 
+/** Returns a leader and the peers whose acknowledgements still count. */
+export function supportersOf(self: Self): NodeId[] {
+  const recent = ackAgesOf(self).filter(({ ms }) => ms < self.timings.leaseMs)
+  return [self.id, ...recent.map(({ node }) => node).toSorted()]
+}
+
 /** Returns a headline that states the limit, and leaves the comparison to the student. */
 function unguidedHeadlineOf(self: Self, dueMs: ClockMs, t: BoardText): string {
   return isLeader(self) ? t.leaseLength({ ms: self.timings.leaseMs }) : t.timer(readTimer(self, dueMs))

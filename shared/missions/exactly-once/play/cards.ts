@@ -4,7 +4,15 @@
 import type { ExactlyOnceText, PlayText } from '#text/missions/exactly-once'
 import type { InboxMessage, PendingRequest } from '../../../sim/model/types.ts'
 import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { aboutMessage, aboutRequest, aboutTimer, actionOption, requestOnCard, waitOption } from '../../kit/play.ts'
+import {
+  aboutMessage,
+  aboutRequest,
+  aboutTimer,
+  actionOption,
+  awaitAll,
+  requestOnCard,
+  waitOption,
+} from '../../kit/play.ts'
 import { slider } from '../../kit/view.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -140,11 +148,18 @@ export function describeIdle(self: Self, situation: Card | null, { idle: t }: Pl
     return head === undefined ? t.noCharge : { facts: t.processing.facts(head), note: t.processing.note(self.timings) }
   }
   const payments = unconfirmedPayments(self)
-  const payment = payments.find(({ request }) => request.n === requestOnCard(situation)?.n) ?? payments[0]
+  const onCard = payments.find(({ request }) => request.n === requestOnCard(situation)?.n)
+  const payment = onCard ?? payments[0]
   if (payment === undefined) return t.noClient
   const { facts, note } = payment.attempts.isRejected ? t.rejected : t.sent
   const values = { key: latestKeyOf(payment), ...timerOf(self, payment.attempts) }
-  return { facts: facts(values), note: note(values) }
+  // On the card of a confirmed payment, the bank's silence about another would mislead.
+  const isUnanswered = !payment.attempts.isRejected && (situation === null || onCard !== undefined)
+  return {
+    facts: facts(values),
+    note: note(values),
+    awaits: awaitAll(isUnanswered ? [payment.request.operation.bank] : []),
+  }
 }
 
 const hasSentCharge = (self: Self, { n }: PendingRequest): boolean => self.memory.attempts[n] !== undefined

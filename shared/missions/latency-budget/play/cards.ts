@@ -2,7 +2,7 @@
 // queued nor rejected.
 
 import type { ButtonsText, PlayText } from '#text/missions/latency-budget'
-import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
+import type { IdleStatus, MissingAnswers, Situation } from '../../../sim/model/view/play.ts'
 import { aboutMessage, aboutRequest, actionOption, requestOnCard, requestOption, waitOption } from '../../kit/play.ts'
 import { slider } from '../../kit/view.ts'
 import type { ActionButtons } from '../../kit/view.ts'
@@ -93,6 +93,16 @@ export const listSituations = (self: Self, { cards }: PlayText): Card[] => [
   ...getCards(self, cards),
 ]
 
+/** Returns the replicas that have neither sent nor refused a missing part. One answer for each part is enough. */
+function missingReplies(self: Self, request: PageRequest): MissingAnswers {
+  const parts = missingParts(self, request)
+  const gets = parts.flatMap(part => fanOutOf(self, request)?.[part].attempts ?? [])
+  return {
+    nodes: self.peers.filter(peer => gets.some(({ to, isRejected }) => to === peer && !isRejected)),
+    count: parts.length,
+  }
+}
+
 /** Says what the node waits for while no card is due. */
 export function describeIdle(self: Self, situation: Card | null, { idle: t }: PlayText): IdleStatus {
   const request = requestOnCard(situation) ?? self.requests[0]
@@ -100,6 +110,7 @@ export function describeIdle(self: Self, situation: Card | null, { idle: t }: Pl
   return {
     facts: t.page.facts({ page: request.operation.page, count: missingParts(self, request).length }),
     note: t.page.note({ ms: floorToSecond(requestAgeMs(self, request)) }),
+    awaits: missingReplies(self, request),
   }
 }
 

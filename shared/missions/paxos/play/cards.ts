@@ -3,8 +3,8 @@
 
 import type { ButtonsText, PlayText } from '#text/missions/paxos'
 import type { InboxMessage } from '../../../sim/model/types.ts'
-import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { aboutMessage, aboutRequest, actionOption, requestOnCard, waitOption } from '../../kit/play.ts'
+import type { DecisionOption, IdleStatus, MissingAnswers, Situation } from '../../../sim/model/view/play.ts'
+import { aboutMessage, aboutRequest, actionOption, awaitMajority, requestOnCard, waitOption } from '../../kit/play.ts'
 import { majority } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -154,6 +154,15 @@ export function listSituations(self: Self, { cards, gates }: PlayText): Situatio
   return [...asAcceptor, ...asProposer]
 }
 
+/** Returns the acceptors that have not answered the current phase of a ballot, unless that ballot no longer matters. */
+function missingResponses(self: Self, flight: number): MissingAnswers | undefined {
+  const { attempt, chosen } = instanceOf(self, flight)
+  if (attempt === null || preemptedBy(self, attempt) !== null) return undefined
+  if (chosen !== null && chosen.ballot !== attempt.ballot) return undefined
+  const supporters = attempt.value === null ? Object.keys(attempt.promises) : attempt.acceptedBy
+  return awaitMajority(self, supporters, Object.keys(attempt.rejections))
+}
+
 /** Says what the node waits for: on behalf of the client in `situation`, or else of its oldest one. */
 export function describeIdle(self: Self, situation: Situation<PaxosTypes> | null, { idle: t }: PlayText): IdleStatus {
   const request = requestOnCard(situation) ?? self.requests[0]
@@ -162,11 +171,12 @@ export function describeIdle(self: Self, situation: Situation<PaxosTypes> | null
   const { attempt } = instanceOf(self, flight)
   const phase = phaseOf(self, flight)
   const isPending = attempt !== null && (phase === 'preparing' || phase === 'proposed')
+  const awaits = missingResponses(self, flight)
   if (!isPending || backoffSecondsLeft(self, attempt) === 0)
-    return { facts: t.ownMove({ flight }), note: t.ownMoveNote }
+    return { facts: t.ownMove({ flight }), note: t.ownMoveNote, awaits }
   const values = { flight, ballot: attempt.ballot }
   return preemptedBy(self, attempt) === null
-    ? { facts: t[phase](values), note: t.silenceNote }
+    ? { facts: t[phase](values), note: t.silenceNote, awaits }
     : { facts: t.backoff(values), note: t.backoffNote }
 }
 

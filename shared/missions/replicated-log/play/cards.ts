@@ -4,9 +4,9 @@
 import type { ButtonsText, PlayText } from '#text/missions/replicated-log'
 import { formatByKind } from '../../../i18n/message.ts'
 import type { InboxMessage, Level, PendingRequest } from '../../../sim/model/types.ts'
-import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
+import type { IdleStatus, MissingAnswers, Situation } from '../../../sim/model/view/play.ts'
 import { handlesMessagesManually } from '../../kit/defaults.ts'
-import { aboutRequest, aboutTimer, actionOption, waitOption } from '../../kit/play.ts'
+import { aboutRequest, aboutTimer, actionOption, awaitMajority, waitOption } from '../../kit/play.ts'
 import { isMessage, majority } from '../../kit/protocol.ts'
 import { conflictingVote } from '../../kit/raft.ts'
 import type { ActionButtons } from '../../kit/view.ts'
@@ -213,15 +213,29 @@ export const listSituations = (self: Self, level: Level, { cards: t }: PlayText)
   ...(handlesMessagesManually(level) ? requestSituations(self, t) : []),
 ]
 
+/** Returns the followers that have not acknowledged an entry. One that rejected it is left out until it is resent. */
+function missingAcks(self: Self, index: number): MissingAnswers {
+  const { matchIndex, nextIndex } = self.memory
+  const holders = self.peers.filter(peer => (matchIndex[peer] ?? 0) >= index)
+  const unasked = self.peers.filter(peer => (nextIndex[peer] ?? 0) <= index)
+  return awaitMajority(self, [self.id, ...holders], unasked)
+}
+
 /** Says what the node waits for in its role. */
 export function describeIdle(self: Self, t: PlayText['idle']): IdleStatus {
   const { term, log, votedFor } = self.disk
-  const { leader, commitIndex, lastRejection } = self.memory
+  const { leader, commitIndex, lastRejection, votes } = self.memory
+  const index = commitIndex + 1
   if (isLeader(self))
     return commitIndex < log.length
-      ? { facts: t.uncommitted.facts({ index: commitIndex + 1 }), note: t.uncommitted.note }
+      ? { ...t.uncommitted, facts: t.uncommitted.facts({ index }), awaits: missingAcks(self, index) }
       : t.noClient
-  if (isCandidate(self)) return { facts: t.candidate.facts({ term, votes: voteCount(self) }), note: t.candidate.note }
+  if (isCandidate(self)) {
+    const answered = Object.keys(votes)
+    const voters = answered.filter(node => votes[node])
+    const facts = t.candidate.facts({ term, votes: voters.length })
+    return { ...t.candidate, facts, awaits: awaitMajority(self, voters, answered) }
+  }
   const note = t.followerNote
   if (leader === null)
     return { facts: votedFor === null || votedFor === self.id ? t.noLeader : t.voted({ node: votedFor }), note }

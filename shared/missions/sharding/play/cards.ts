@@ -4,7 +4,7 @@ import type { ButtonsText, PlayText } from '#text/missions/sharding'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { sumBy } from '../../../util/arithmetic.ts'
-import { aboutMessage, aboutTimer, actionOption, waitOption } from '../../kit/play.ts'
+import { aboutMessage, aboutTimer, actionOption, awaitAll, waitOption } from '../../kit/play.ts'
 import { slider } from '../../kit/view.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
@@ -163,8 +163,10 @@ export const listSituations = (self: Self, t: CardText): Card[] =>
 export function describeIdle(self: Self, { idle: t }: PlayText): IdleStatus {
   const { disk, memory, clockMs, timings } = self
   if (disk.outgoingMove !== null) {
-    const { facts, note } = unackedShardId(self) === null ? t.copy : t.ack
-    return { facts: facts({ peer: disk.outgoingMove.to, shard: disk.outgoingMove.shard.shardId }), note }
+    const move = { peer: disk.outgoingMove.to, shard: disk.outgoingMove.shard.shardId }
+    return unackedShardId(self) === null
+      ? { ...t.copy, facts: t.copy.facts(move) }
+      : { ...t.ack, facts: t.ack.facts(move), awaits: awaitAll([move.peer]) }
   }
   const count = queueOf(self).length
   if (count > 0) return { facts: t.queue.facts({ count }), note: t.queue.note({ ms: timings.serviceTimeMs }) }

@@ -3,7 +3,7 @@
 
 import type { PlayText, TruetimeText } from '#text/missions/truetime'
 import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
-import { actionOption, waitOption } from '../../kit/play.ts'
+import { actionOption, awaitAll, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   answerWith,
@@ -21,7 +21,7 @@ import {
   versionsOf,
 } from '../queries.ts'
 import type { KnownVersion, OpenRead, Task } from '../queries.ts'
-import { isMaster, keyOf, ownerOf, TIMESTAMP_SOURCES } from '../state.ts'
+import { isMaster, keyOf, mastersAmong, nodesOf, ownerOf, TIMESTAMP_SOURCES } from '../state.ts'
 import type { Self, TrueTimeTypes } from '../state.ts'
 
 type Card = Pick<Situation<TrueTimeTypes>, 'facts' | 'rule' | 'options'>
@@ -98,7 +98,9 @@ export const listSituations = (self: Self, t: PlayText['cards']): Situation<True
 
 /** Says what the node waits for: a time master, the end of commit wait, another key's owner, or a client. */
 export function describeIdle(self: Self, t: PlayText['idle']): IdleStatus {
-  if (self.memory.bounds === null) return t.noInterval
+  const { bounds, polls } = self.memory
+  if (bounds === null)
+    return { ...t.noInterval, awaits: { nodes: polls.length > 0 ? mastersAmong(nodesOf(self)) : [], count: 1 } }
   const key = keyOf(self.id)
   const [write] = uncommittedWrites(self)
   if (write !== undefined)
@@ -108,10 +110,9 @@ export function describeIdle(self: Self, t: PlayText['idle']): IdleStatus {
     }
   if (tasksOf(self).length > 0) return { facts: t.openRequest({ key }), note: t.note }
   const remoteKey = forwardedReads(self)[0]?.request.operation.key
-  return {
-    facts: remoteKey === undefined ? t.noClient({ key }) : t.forwarded({ node: ownerOf(remoteKey), key: remoteKey }),
-    note: t.note,
-  }
+  if (remoteKey === undefined) return { facts: t.noClient({ key }), note: t.note }
+  const node = ownerOf(remoteKey)
+  return { facts: t.forwarded({ node, key: remoteKey }), note: t.note, awaits: awaitAll([node]) }
 }
 
 export const createButtons = ({ buttons: t, play }: TruetimeText): ActionButtons<TrueTimeTypes> => ({
