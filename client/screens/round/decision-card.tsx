@@ -17,6 +17,11 @@ import { texts } from '#text/play'
 const PIPS_MAX = 40
 /** Longer facts, in characters, are set in smaller type so that the card keeps its size. */
 const LONG_FACTS_LENGTH = 64
+/** The same limit on the narrowest phones. */
+const MEDIUM_FACTS_LENGTH = 42
+
+const lengthClassOf = ({ length }: string): string | undefined =>
+  length > LONG_FACTS_LENGTH ? 'is-long' : length > MEDIUM_FACTS_LENGTH ? 'is-medium' : undefined
 
 export interface DecisionButton {
   id: string
@@ -126,7 +131,7 @@ export function DecisionCard(props: DecisionCardProps) {
       <DeadlinePips deadline={deadline} />
       <div class="decision-head" key={cardKey}>
         <span class="decision-glyph">{props.glyph}</span>
-        <h2 class={facts.length > LONG_FACTS_LENGTH ? 'is-long' : undefined}>
+        <h2 class={lengthClassOf(facts)}>
           <Emphasis text={facts} />
         </h2>
         {deadline !== null && (

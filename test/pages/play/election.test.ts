@@ -22,7 +22,7 @@ describe('a student in an election', () => {
 
   /** Lets A start an election, in which B votes for A and the other nodes do nothing. */
   async function collectTwoVotes(nodes: number) {
-    const { code, secret, instructor, command, endRound, join } = await openClass(site)
+    const { code, instructor, command, endRound, join, openProjector } = await openClass(site)
     const [ana, ben] = [await join('Ana'), await join('Ben')]
     for (let seat = 3; seat <= nodes; seat++) await joinAt(site.url, code, { role: 'student', name: `Student ${seat}` })
     await startRound(instructor, nodes, false, { level: 'L2' })
@@ -36,7 +36,6 @@ describe('a student in an election', () => {
     await ben.waitForText('Ana (A) asks for your vote in term 1.')
     await advanceUntilShown(site, ben, '.live-board .sr-only', board.votedFor({ term: 1, node: 'A' }))
     await advanceUntilShown(site, ana, '.live-board .sr-only', `2 of ${nodes} votes`)
-    const openProjector = () => site.visit(`/projector#${code}.${secret}`)
     return { ana, ben, instructor, command, endRound, openProjector }
   }
 
@@ -50,10 +49,13 @@ describe('a student in an election', () => {
     const { ana, instructor, command, endRound, openProjector } = await collectTwoVotes(5)
     const { student } = instructor.lobby.clusters[0]!.seats[2]!
     await command({ kind: 'rename', student, name: 'Zoe' })
-    await press(ana, 'wait')
     const [c, d, e] = ['3 (C)', '4 (D)', '5 (E)'].map(end => `Student\u00A0${end}`)
     const line = `No answer yet from ${c}, ${d} or ${e}. You need 1 more.`
-    await advanceUntilShown(site, ana, '.decision-rule', line)
+    // The line appears once the student has chosen to wait on every card.
+    await site.clock.advanceUntil('the waiting line', async () => {
+      await ana.advance(2_000)
+      return ana.all('.decision-rule', line)[0] ?? ana.all('[data-option="wait"]')[0]?.click()
+    })
     expect(ana.all('[role="status"]', line)).toHaveLength(1)
     expect(ana.texts('.play-player')).toEqual(['Ana (A)'])
 
