@@ -1,6 +1,8 @@
-// Checks a board's signs of "safe" or "enough" against the verdict of `judge` on the open card. Each mission lists its
-// signs in MISSION/board-signs.ts. A sign is read from what is drawn, as a student reads it.
+// Checks a board's signs of "safe" or "enough" against the verdict of `judge` on the open card, which may be one on
+// which the student waits. Without a card, it checks what the board states against the node's state. Each mission lists
+// its signs in MISSION/board-signs.ts. A sign is read from what is drawn, as a student reads it.
 
+import { isDeepStrictEqual } from 'node:util'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { MissionTypes, Self } from '#shared/sim/model/types.ts'
@@ -14,6 +16,9 @@ export interface OpenCard<S extends MissionTypes = MissionTypes> {
   self: Self<S>
   situation: Situation<S>
 }
+
+/** What a student sees at one moment. `situation` is null while no card is due. */
+export type Screen = OpenCard | { self: Self; situation: null }
 
 const VERDICTS = {
   right: mistake => mistake === null,
@@ -32,6 +37,23 @@ export interface BoardSign<S extends MissionTypes = MissionTypes> {
   isShown(board: Board, answer: PartialAction<S>, card: OpenCard<S>): boolean
 }
 
+/** Something that the board states while no card is due. */
+export interface WaitingSign<S extends MissionTypes = MissionTypes> {
+  name: string
+  /** Reads the English board, or returns undefined if it does not say. `self` only says where to look. */
+  read(board: Board, self: Self<S>): unknown
+  /** Returns the same from the node's state. `board` only says what it is about, such as which key. */
+  actual(self: Self<S>, board: Board): unknown
+}
+
+/** Returns the first group of each match in a board's summary. */
+export const findInSummary = ({ summary }: Board, pattern: RegExp): string[] =>
+  [...summary.matchAll(new RegExp(pattern, 'g'))].map(([, group = '']) => group)
+
+/** Returns the number that a pattern's first group finds in a board's summary, if it matches. */
+export const numberInSummary = (board: Board, pattern: RegExp): number | undefined =>
+  findInSummary(board, pattern).map(Number)[0]
+
 /** Returns the settings that a student can reach with a handle without acting. */
 function explorationsOf(handle: Handle | undefined): BoardContext['explored'][] {
   if (handle?.kind === 'explore') return [handle.values]
@@ -39,21 +61,42 @@ function explorationsOf(handle: Handle | undefined): BoardContext['explored'][] 
   return [handle.min, handle.max].map(value => ({ [handle.name]: value }))
 }
 
-/** Draws a card's board in both sizes, with and without guidance, and with each handle moved. */
-function boardsOf({ play }: Mission, { self, situation }: OpenCard): Board[] {
-  const draw = (context: Partial<BoardContext>): Board =>
-    play.board(self, { size: WIDE_BOARD, situation, explored: {}, names: {}, ...context })
-  const board = draw({})
-  const explorations = board.marks.flatMap(({ handle }) => explorationsOf(handle))
-  const others = [{ size: COMPACT_BOARD }, { isUnguided: true }, ...explorations.map(explored => ({ explored }))]
-  return [board, ...others.map(draw)]
+const draw = ({ play }: Mission, { self, situation }: Screen, context: Partial<BoardContext>): Board =>
+  play.board(self, { size: WIDE_BOARD, situation, explored: {}, names: {}, ...context })
+
+/** Draws a board in both sizes, and without guidance. */
+const variantsOf = (mission: Mission, screen: Screen): Board[] =>
+  [{}, { size: COMPACT_BOARD }, { isUnguided: true }].map(context => draw(mission, screen, context))
+
+/** Draws the variants of a card's board, and the first of them with each handle moved. */
+function boardsOf(mission: Mission, card: OpenCard): Board[] {
+  const variants = variantsOf(mission, card)
+  const explorations = variants[0]!.marks.flatMap(({ handle }) => explorationsOf(handle))
+  return [...variants, ...explorations.map(explored => draw(mission, card, { explored }))]
 }
 
-/** Returns one example of each way in which a sign contradicts `judge`, and the signs that no card has shown. */
-export function checkBoardSigns(mission: Mission, signs: readonly BoardSign[], cards: Iterable<OpenCard>) {
+/** Returns one example of each way in which a sign contradicts `judge` or the state, and the signs never shown. */
+export function checkBoardSigns(
+  mission: Mission,
+  signs: readonly BoardSign[],
+  screens: Iterable<Screen>,
+  waitingSigns: readonly WaitingSign[] = [],
+) {
   const contradictions = new Map<string, string>()
-  const unseen = new Set(signs.map(({ name }) => name))
-  for (const card of cards) {
+  const unseen = new Set([...signs, ...waitingSigns].map(({ name }) => name))
+
+  function checkWaiting(self: Self): void {
+    for (const board of variantsOf(mission, { self, situation: null }))
+      for (const sign of waitingSigns) {
+        const shown = sign.read(board, self)
+        if (shown === undefined) continue
+        unseen.delete(sign.name)
+        if (!isDeepStrictEqual(shown, sign.actual(self, board)))
+          contradictions.set(`"${sign.name}" is not ${JSON.stringify(shown)}`, board.summary)
+      }
+  }
+
+  function checkCard(card: OpenCard): void {
     const boards = boardsOf(mission, card)
     const answers = card.situation.options.flatMap(option => judgeOption({ mission, ...card }, option))
     for (const { answer, mistake } of answers)
@@ -64,6 +107,11 @@ export function checkBoardSigns(mission: Mission, signs: readonly BoardSign[], c
         if (!VERDICTS[sign.suggests](mistake))
           contradictions.set(`"${sign.name}", but ${answer.kind} is ${mistake?.code ?? 'right'}`, board.summary)
       }
+  }
+
+  for (const screen of screens) {
+    if (screen.situation === null) checkWaiting(screen.self)
+    else checkCard(screen)
   }
   return { contradictions: Object.fromEntries(contradictions), unseen: [...unseen] }
 }

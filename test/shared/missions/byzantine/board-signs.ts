@@ -1,9 +1,11 @@
 import { ORDER_COLORS } from '#shared/missions/byzantine/play/icons.ts'
-import { ORDERS, usesSignatures } from '#shared/missions/byzantine/state.ts'
+import { isTraitor, ORDERS, usesSignatures } from '#shared/missions/byzantine/state.ts'
+import { voteFrom } from '#shared/missions/byzantine/votes.ts'
 import type { ByzantineTypes, Order } from '#shared/missions/byzantine/state.ts'
 import type { Board, BoardMark } from '#shared/sim/model/view/board.ts'
 import { textsOf } from '../board-errors.ts'
-import type { BoardSign, OpenCard } from '../board-signs.ts'
+import { findInSummary } from '../board-signs.ts'
+import type { BoardSign, OpenCard, WaitingSign } from '../board-signs.ts'
 
 type Card = OpenCard<ByzantineTypes>
 /** What a part of the board tells a general to do. Undefined if the board lacks that part. */
@@ -92,4 +94,17 @@ export const signs: BoardSign<ByzantineTypes>[] = [
   ...signsOf('the forecast', 'decide', readForecast),
   { name: 'the phase is Order', about: ['relay'], suggests: 'unsafe', isShown: board => isInPhase(board, 'Order') },
   { name: 'the phase is Decide', about: ['wait'], suggests: 'wrong', isShown: board => isInPhase(board, 'Decide') },
+]
+
+export const waitingSigns: WaitingSign<ByzantineTypes>[] = [
+  {
+    name: 'the messages that are due',
+    read: board => (board.summary.includes('Your vote') ? findInSummary(board, /Nothing from (\w) yet/) : undefined),
+    actual: self => self.peers.filter(peer => voteFrom(self, peer).status === 'due'),
+  },
+  {
+    name: 'the general is the traitor',
+    read: ({ summary }) => summary.includes('You are the traitor'),
+    actual: isTraitor,
+  },
 ]

@@ -1,7 +1,8 @@
+import { localShare } from '#shared/missions/cap/state.ts'
 import type { CapTypes } from '#shared/missions/cap/state.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import { textsOf } from '../board-errors.ts'
-import type { BoardSign, OpenCard } from '../board-signs.ts'
+import type { BoardSign, OpenCard, WaitingSign } from '../board-signs.ts'
 
 const marksAt = ({ marks }: Board, prefix: string) => marks.filter(({ key }) => key.startsWith(prefix))
 const textAt = (board: Board, prefix: string): string => textsOf({ ...board, marks: marksAt(board, prefix) }).join()
@@ -67,4 +68,17 @@ export const signs: BoardSign<CapTypes>[] = [
   },
   { name: 'the thread has a gap', about: ['show-all'], suggests: 'unsafe', isShown: hasGap },
   { name: 'the thread has no gap', about: ['show-all'], suggests: 'right', isShown: board => !hasGap(board) },
+]
+
+export const waitingSigns: WaitingSign<CapTypes>[] = [
+  {
+    name: 'the own share',
+    read: (board, { id }) => Number(textAt(board, `amount ${id}`)) || undefined,
+    actual: localShare,
+  },
+  {
+    name: 'the balance is confirmed',
+    read: says(/^Balance -?\d+$/),
+    actual: () => false,
+  },
 ]

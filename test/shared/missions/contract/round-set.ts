@@ -16,7 +16,7 @@ import { deepFreeze, memoize } from '../../../helpers/memoize.ts'
 import { playsManualLevels } from '../../../helpers/missions.ts'
 import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { runMission } from '../../invariants/missions.ts'
-import type { OpenCard } from '../board-signs.ts'
+import type { Screen } from '../board-signs.ts'
 import { answerCarelessly, answerCorrectly, runDecisionCards } from '../card-students.ts'
 import type { Strategy } from '../card-students.ts'
 import { playCardClass, playMisledClass } from '../cause-samples.ts'
@@ -63,23 +63,23 @@ const LONE_STRATEGIES = {
 } satisfies Record<string, Strategy>
 
 /**
- * Returns the cards that slow, careless students see in a stage, at every third second. Seed 1 has the default cluster
- * size, and the others go through all sizes.
+ * Returns what slow, careless students see in a stage: their cards at every third second, and their waits at every
+ * ninth. Seed 1 has the default cluster size, and the others go through all sizes.
  */
-function collectMessyCards(mission: Mission, stage: Stage, seed: number): OpenCard[] {
-  const cards: OpenCard[] = []
+function collectMessyScreens(mission: Mission, stage: Stage, seed: number): Screen[] {
+  const screens: Screen[] = []
   runDecisionCards(mission, {
     seed,
     stage,
     ...(seed > 1 && mission.stages[stage].position === undefined && { nodes: nodeCountForSeed(mission, seed) }),
     paceMs: 5_000,
     strategy: answerCarelessly(25),
-    onLook({ atMs, self, situations: [situation] }) {
-      if (self !== null && situation !== undefined && atMs % 3_000 === 0)
-        cards.push(structuredClone({ self, situation }))
+    onLook({ atMs, self, situations: [situation = null] }) {
+      if (self !== null && atMs % (situation === null ? 9_000 : 3_000) === 0)
+        screens.push(structuredClone({ self, situation }))
     },
   })
-  return cards
+  return screens
 }
 
 /** Returns the shared rounds of a mission, without playing any. */
@@ -100,10 +100,10 @@ export function createRoundSet(mission: Mission) {
     carelessClasses: memoize(
       () => [playCarelessClass(mission, 'guided'), playCarelessClass(mission, 'unguided')] as const,
     ),
-    /** The open cards of messy classes, in every stage that has cards. Only one round is in memory at a time. */
-    *messyCards() {
+    /** The screens of messy classes, in every stage that has cards. Only one round is in memory at a time. */
+    *messyScreens() {
       for (const stage of STAGES.filter(one => levelOfStage(mission, one) !== 'L3'))
-        for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 2 }))) yield* collectMessyCards(mission, stage, seed)
+        for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 2 }))) yield* collectMessyScreens(mission, stage, seed)
     },
     /** A class whose students all hold a misconception. */
     misledClass: memoize((misconception: string) => frozen(playMisledClass(mission, misconception, 1, defaultCount))),

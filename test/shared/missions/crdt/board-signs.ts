@@ -3,11 +3,13 @@
 
 import { tagName } from '#shared/missions/crdt/or-set.ts'
 import { openQuestion } from '#shared/missions/crdt/protocol.ts'
+import { itemsOf, silentPeersOf, stateOf } from '#shared/missions/crdt/state.ts'
 import type { CrdtTypes, OwnAdd } from '#shared/missions/crdt/state.ts'
 import { requestOnCard } from '#shared/missions/kit/play.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import { textsOf } from '../board-errors.ts'
-import type { BoardSign, OpenCard } from '../board-signs.ts'
+import { findInSummary } from '../board-signs.ts'
+import type { BoardSign, OpenCard, WaitingSign } from '../board-signs.ts'
 
 /** Returns, for each replica on the board, whether it appears to have seen the tag. Undefined if that is hidden. */
 type Reading = (board: Board, subject: OwnAdd) => (boolean | undefined)[]
@@ -55,3 +57,22 @@ export const signs = Object.entries(READINGS).flatMap(([name, read]) =>
     },
   ]),
 )
+
+export const waitingSigns: WaitingSign<CrdtTypes>[] = [
+  {
+    name: 'the tags on the list',
+    read: board =>
+      findInSummary(board, /with tags? (.*?), and have seen/)
+        .join()
+        .match(/[A-G]\d+/g) ?? [],
+    actual: ({ disk }) => itemsOf(disk).flatMap(item => stateOf(disk, item).tags.map(tag => tagName(tag))),
+  },
+  {
+    name: 'the silent peers',
+    read: ({ marks }) =>
+      marks.flatMap(({ node, shapes }) =>
+        node !== undefined && JSON.stringify(shapes).includes('silent') ? node : [],
+      ),
+    actual: self => silentPeersOf(self).map(({ peer }) => peer),
+  },
+]

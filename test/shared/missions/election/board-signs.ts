@@ -1,7 +1,9 @@
+import { holdsLease, isVoteDelayed, knowsLeader } from '#shared/missions/election/protocol.ts'
 import type { ElectionTypes } from '#shared/missions/election/state.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import { textsOf } from '../board-errors.ts'
-import type { BoardSign, OpenCard } from '../board-signs.ts'
+import { findInSummary } from '../board-signs.ts'
+import type { BoardSign, OpenCard, WaitingSign } from '../board-signs.ts'
 
 type Sign = BoardSign<ElectionTypes>
 
@@ -115,5 +117,28 @@ export const signs: Sign[] = [
     about: ['redirect'],
     suggests: 'right',
     isShown: ({ summary }, answer) => summary.includes(`${String(answer['to'])} is your leader`),
+  },
+]
+
+export const waitingSigns: WaitingSign<ElectionTypes>[] = [
+  {
+    name: 'the leader has a lease',
+    read: board => (says(/Lease ends in|Lease expired|No lease/)(board) ? says(/Lease ends in/)(board) : undefined),
+    actual: holdsLease,
+  },
+  {
+    name: 'the seats of a leader reach the line',
+    read: board => (leads(board) ? (seatsReachLine(board) ?? undefined) : undefined),
+    actual: holdsLease,
+  },
+  {
+    name: 'the leader of a follower',
+    read: board => findInSummary(board, /(\w) is your leader/),
+    actual: self => (knowsLeader(self) ? [self.memory.leader?.id] : []),
+  },
+  {
+    name: 'the node may not vote',
+    read: board => says(/no voting/)(board) || undefined,
+    actual: isVoteDelayed,
   },
 ]

@@ -1,7 +1,9 @@
+import { pendingPayments } from '#shared/missions/exactly-once/protocol.ts'
 import type { ExactlyOnceTypes } from '#shared/missions/exactly-once/state.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import { textsOf } from '../board-errors.ts'
-import type { BoardSign } from '../board-signs.ts'
+import { findInSummary } from '../board-signs.ts'
+import type { BoardSign, WaitingSign } from '../board-signs.ts'
 
 type Sign = BoardSign<ExactlyOnceTypes>
 
@@ -94,3 +96,21 @@ const bankSigns = [
 ]
 
 export const signs = [...tillSigns, ...bankSigns]
+
+export const waitingSigns: WaitingSign<ExactlyOnceTypes>[] = [
+  {
+    name: 'no customer is waiting',
+    read: board => textsOf(board).includes('No customer is waiting.') || undefined,
+    actual: ({ requests }) => requests.length === 0,
+  },
+  {
+    name: 'a timeout is running',
+    read: board => marksOf(board, 'now').length > 0,
+    actual: self => pendingPayments(self).length > 0,
+  },
+  {
+    name: 'the charge that the bank processes',
+    read: board => findInSummary(board, /processing (\S+)\./),
+    actual: ({ memory }) => memory.queue.slice(0, 1).map(({ key }) => key),
+  },
+]

@@ -1,9 +1,11 @@
 import { peerOf } from '#shared/missions/heartbeat/play/cards.ts'
+import { suspects } from '#shared/missions/heartbeat/protocol.ts'
 import type { HeartbeatTypes } from '#shared/missions/heartbeat/state.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import { textsOf } from '../board-errors.ts'
-import type { BoardSign } from '../board-signs.ts'
+import { findInSummary } from '../board-signs.ts'
+import type { BoardSign, WaitingSign } from '../board-signs.ts'
 
 /** Reads by how much a peer is past the point at which the node should act. NaN if the board does not show it. */
 type Reading = (board: Board, peer: NodeId) => number
@@ -59,3 +61,11 @@ const signsOf = (kind: 'suspect' | 'trust', readings: Record<string, Reading>) =
   )
 
 export const signs = [...signsOf('suspect', SILENCE), ...signsOf('trust', HEARTBEAT)]
+
+export const waitingSigns: WaitingSign<HeartbeatTypes>[] = [
+  {
+    name: 'the suspected peers',
+    read: board => findInSummary(board, /You suspect (\w):/),
+    actual: self => self.peers.filter(peer => suspects(self, peer)),
+  },
+]

@@ -1,7 +1,9 @@
+import { missingParts } from '#shared/missions/latency-budget/state.ts'
 import type { LatencyBudgetTypes } from '#shared/missions/latency-budget/state.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import { textsOf } from '../board-errors.ts'
-import type { BoardSign } from '../board-signs.ts'
+import { findInSummary, numberInSummary } from '../board-signs.ts'
+import type { BoardSign, WaitingSign } from '../board-signs.ts'
 
 const textsAt = (board: Board, key: string): string[] =>
   textsOf({ ...board, marks: board.marks.filter(mark => mark.key === key) })
@@ -54,5 +56,23 @@ export const signs: BoardSign<LatencyBudgetTypes>[] = [
     about: ['enqueue'],
     suggests: 'unsafe',
     isShown: board => !hasFreeSlot(board) || numberIn(board, /holds (\d+)/) >= numberIn(board, /limit is (\d+)/),
+  },
+]
+
+export const waitingSigns: WaitingSign<LatencyBudgetTypes>[] = [
+  {
+    name: 'a page is in progress',
+    read: board => !Number.isNaN(xOf(board, 'now')),
+    actual: ({ requests }) => requests.length > 0,
+  },
+  {
+    name: 'the parts that are requested',
+    read: board => findInSummary(board, /Missing: (\w+), requested/).length > 0 || undefined,
+    actual: self => self.requests.some(request => missingParts(self, request).length > 0),
+  },
+  {
+    name: 'the length of the queue',
+    read: board => numberInSummary(board, /holds (\d+)/),
+    actual: ({ memory }) => memory.queue.length,
   },
 ]

@@ -1,9 +1,10 @@
 import { messageOnCard } from '#shared/missions/kit/play.ts'
 import { padlock } from '#shared/missions/lease/play/icons.ts'
+import { isLockFree, leaseRemainingMs } from '#shared/missions/lease/queries.ts'
 import type { LeaseTypes } from '#shared/missions/lease/state.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import { textsOf } from '../board-errors.ts'
-import type { BoardSign } from '../board-signs.ts'
+import type { BoardSign, WaitingSign } from '../board-signs.ts'
 
 type Sign = BoardSign<LeaseTypes>
 
@@ -90,4 +91,17 @@ export const signs: Sign[] = [
   sign('the access is not below the fence', ACCEPTS, 'right', board => depthBelowFence(board) <= 0),
   sign('a higher token is shown', ACCEPTS, 'wrong', showsHigherToken),
   sign('no higher token is shown', ACCEPTS, 'right', (...look) => !showsHigherToken(...look)),
+]
+
+export const waitingSigns: WaitingSign<LeaseTypes>[] = [
+  {
+    name: 'the padlock is held',
+    read: board => showsPadlock(board, 'held') || undefined,
+    actual: self => (self.role === 'lock' ? !isLockFree(self) : leaseRemainingMs(self) > 0),
+  },
+  {
+    name: 'the file is solid',
+    read: board => countFilled(board, 'file', 'ink') > 0 || undefined,
+    actual: self => self.role === 'file' || leaseRemainingMs(self) > 0,
+  },
 ]

@@ -1,9 +1,11 @@
 import { operationOn } from '#shared/missions/logical-clocks/play/board.ts'
-import { pairToCompare } from '#shared/missions/logical-clocks/protocol.ts'
+import { heldMessage, pairToCompare } from '#shared/missions/logical-clocks/protocol.ts'
+import { lamportClock } from '#shared/missions/logical-clocks/state.ts'
 import type { LogicalClocksTypes } from '#shared/missions/logical-clocks/state.ts'
 import type { Board, BoardMark } from '#shared/sim/model/view/board.ts'
 import { textsOf } from '../board-errors.ts'
-import type { BoardSign } from '../board-signs.ts'
+import { findInSummary, numberInSummary } from '../board-signs.ts'
+import type { BoardSign, WaitingSign } from '../board-signs.ts'
 
 type Sign = BoardSign<LogicalClocksTypes>
 /** Reads whether the board allows an answer. Null if it does not say. */
@@ -69,4 +71,17 @@ export const signs: Sign[] = [
   ...deliverySigns('missing dependencies in the summary', ({ summary }) =>
     summary.includes('Missing dependencies') ? summary.includes('Missing dependencies: 0') : null,
   ),
+]
+
+export const waitingSigns: WaitingSign<LogicalClocksTypes>[] = [
+  {
+    name: 'the Lamport clock',
+    read: board => numberInSummary(board, /Lamport clock is (\d+)/),
+    actual: ({ disk }) => lamportClock(disk.timestamp),
+  },
+  {
+    name: 'the operations that are held back',
+    read: board => findInSummary(board, /(\w+) is held back/),
+    actual: self => [heldMessage(self)].flatMap(message => message?.body.entry.id ?? []),
+  },
 ]

@@ -1,7 +1,9 @@
+import { acceptorState, instanceOf } from '#shared/missions/paxos/protocol.ts'
 import type { PaxosTypes } from '#shared/missions/paxos/state.ts'
 import type { Board, BoardMark } from '#shared/sim/model/view/board.ts'
 import { textsOf } from '../board-errors.ts'
-import type { BoardSign, OpenCard } from '../board-signs.ts'
+import { numberInSummary } from '../board-signs.ts'
+import type { BoardSign, OpenCard, WaitingSign } from '../board-signs.ts'
 
 type Card = OpenCard<PaxosTypes>
 
@@ -115,3 +117,23 @@ export const signs = signsOfFlight.map((sign): BoardSign<PaxosTypes> => ({
   isShown: (board, answer, card) =>
     card.situation.facts.startsWith(`${textOf(marksOf(board, /^flight$/))}:`) && sign.isShown(board, answer, card),
 }))
+
+const flightOf = (board: Board): number => Number(textOf(marksOf(board, /^flight$/)).replace('Flight', ''))
+
+export const waitingSigns: WaitingSign<PaxosTypes>[] = [
+  {
+    name: 'the gate that is chosen',
+    read: board => /^Chosen: (\w+)/.exec(labelOf(board))?.[1],
+    actual: (self, board) => instanceOf(self, flightOf(board)).chosen?.value,
+  },
+  {
+    name: 'the own promise',
+    read: (board, { id }) => numberInSummary(board, new RegExp(`${id} promised ballot (\\d+)`)),
+    actual: ({ disk }, board) => acceptorState(disk, flightOf(board)).promisedBallot,
+  },
+  {
+    name: 'the flight has a client',
+    read: board => marksOf(board, /^client$/).length > 0 || undefined,
+    actual: ({ requests }, board) => requests.some(({ operation }) => operation.flight === flightOf(board)),
+  },
+]

@@ -1,7 +1,8 @@
+import { activeRequests } from '#shared/missions/quorum-store/protocol.ts'
 import type { QuorumStoreTypes } from '#shared/missions/quorum-store/state.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import { textsOf } from '../board-errors.ts'
-import type { BoardSign } from '../board-signs.ts'
+import type { BoardSign, WaitingSign } from '../board-signs.ts'
 
 const hasMark = ({ marks }: Board, key: string): boolean => marks.some(mark => mark.key === key)
 
@@ -23,4 +24,12 @@ export const signs: BoardSign<QuorumStoreTypes>[] = [
   },
   { name: 'the count is reached', about, suggests: 'right', isShown: board => missingCount(board) <= 0 },
   { name: 'the count is not reached', about, suggests: 'unsafe', isShown: board => missingCount(board) > 0 },
+]
+
+export const waitingSigns: WaitingSign<QuorumStoreTypes>[] = [
+  {
+    name: 'a request has a quorum',
+    read: board => hasMark(board, 'quorum 0'),
+    actual: self => activeRequests(self).length > 0,
+  },
 ]

@@ -2,7 +2,8 @@ import { messageOnCard } from '#shared/missions/kit/play.ts'
 import type { ReplicatedLogTypes } from '#shared/missions/replicated-log/state.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import { textsOf } from '../board-errors.ts'
-import type { BoardSign, OpenCard } from '../board-signs.ts'
+import { numberInSummary } from '../board-signs.ts'
+import type { BoardSign, OpenCard, WaitingSign } from '../board-signs.ts'
 
 type Card = OpenCard<ReplicatedLogTypes>
 type Sign = BoardSign<ReplicatedLogTypes>
@@ -125,4 +126,27 @@ export const signs: Sign[] = [
     'right',
     (board, { situation }) => situation.key.startsWith('election') && !isTimerFull(board),
   ),
+]
+
+export const waitingSigns: WaitingSign<ReplicatedLogTypes>[] = [
+  {
+    name: 'the term',
+    read: ownTerm,
+    actual: ({ disk }) => disk.term,
+  },
+  {
+    name: 'the commit index',
+    read: board => numberInSummary(board, /commit index is (\d+)/),
+    actual: ({ memory }) => memory.commitIndex,
+  },
+  {
+    name: 'the terms of the own entries',
+    read: (board, { id }) => columnsOf(board).map(index => termIn(board, id, index)),
+    actual: ({ disk }, board) => columnsOf(board).map(index => disk.log[index - 1]?.term ?? 0),
+  },
+  {
+    name: 'an entry is incoming',
+    read: board => keysLike(board, /^incoming (\d+)/).length > 0,
+    actual: () => false,
+  },
 ]

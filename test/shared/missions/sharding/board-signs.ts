@@ -1,8 +1,10 @@
 import { messageOnCard } from '#shared/missions/kit/play.ts'
+import { queueOf } from '#shared/missions/sharding/protocol.ts'
 import type { ShardingTypes } from '#shared/missions/sharding/state.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import { textsOf } from '../board-errors.ts'
-import type { BoardSign, OpenCard } from '../board-signs.ts'
+import { findInSummary } from '../board-signs.ts'
+import type { BoardSign, OpenCard, WaitingSign } from '../board-signs.ts'
 
 const marksAt = ({ marks }: Board, key: string) => marks.filter(mark => new RegExp(`^${key}$`).test(mark.key))
 const textsAt = (board: Board, key: string): string[] => textsOf({ ...board, marks: marksAt(board, key) })
@@ -75,5 +77,23 @@ export const signs: BoardSign<ShardingTypes>[] = [
     suggests: 'wrong',
     isShown: (board, _answer, { situation }) =>
       situation.key === 'rebalance' && reachesLimit(board) && ownShardCount(board) > 1 && hasStatus(board, 'idle'),
+  },
+]
+
+export const waitingSigns: WaitingSign<ShardingTypes>[] = [
+  {
+    name: 'the own shards',
+    read: board => findInSummary(board, /shard (\d) with/).map(Number),
+    actual: ({ disk }) => disk.shards.map(({ shardId }) => shardId).toSorted((a, b) => a - b),
+  },
+  {
+    name: 'a move is under way',
+    read: board => hasStatus(board, 'no ack') || hasStatus(board, 'acked'),
+    actual: ({ disk }) => disk.outgoingMove !== null,
+  },
+  {
+    name: 'nobody is queued',
+    read: board => marksAt(board, 'client .*').length === 0,
+    actual: self => queueOf(self).length === 0,
   },
 ]

@@ -1,7 +1,8 @@
+import { uncommittedWrites } from '#shared/missions/truetime/queries.ts'
 import type { TrueTimeTypes } from '#shared/missions/truetime/state.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import { textsOf } from '../board-errors.ts'
-import type { BoardSign } from '../board-signs.ts'
+import type { BoardSign, WaitingSign } from '../board-signs.ts'
 
 type Sign = BoardSign<TrueTimeTypes>
 
@@ -79,5 +80,23 @@ export const signs: Sign[] = [
     about: answers,
     suggests: 'unsafe',
     isShown: (...view) => isPinnedOnSolid(...view) === false,
+  },
+]
+
+export const waitingSigns: WaitingSign<TrueTimeTypes>[] = [
+  {
+    name: 'a write is in commit wait',
+    read: board => markOf(board, 'commit') !== undefined,
+    actual: self => uncommittedWrites(self).length > 0,
+  },
+  {
+    name: 'the node has an interval',
+    read: ({ summary }) => summary.includes('Earliest is'),
+    actual: ({ memory }) => memory.bounds !== null,
+  },
+  {
+    name: 'the last used timestamp',
+    read: board => numberAfter(board, 'last used') || undefined,
+    actual: ({ disk }) => disk.lastUsed,
   },
 ]
