@@ -9,6 +9,7 @@ import { coverageContract } from './coverage.contract.ts'
 import { debriefContract } from './debrief.contract.ts'
 import { misconceptionsContract } from './misconceptions.contract.ts'
 import { mistakesContract } from './mistakes.contract.ts'
+import { namesContract } from './names.contract.ts'
 import { playContract } from './play.contract.ts'
 import { createRoundSet } from './round-set.ts'
 import { missionOf } from './rounds.ts'
@@ -22,6 +23,7 @@ const CONTRACTS = {
   coverage: coverageContract,
   stages: stagesContract,
   play: playContract,
+  names: namesContract,
   board: boardContract,
   mistakes: mistakesContract,
   scoring: scoringContract,
