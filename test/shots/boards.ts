@@ -57,7 +57,7 @@ const onePerKind = <T>(items: readonly T[], kindOf: (item: T) => string): T[] =>
   ...new Map(items.map(item => [kindOf(item), item])).values(),
 ]
 
-const samples = samplePlay(mission, Number(values.seed), Number(values.nodes), 'L2', 150_000)
+const samples = samplePlay(mission, Number(values.seed), Number(values.nodes), 'L2', { durationMs: 150_000 })
 const boards = onePerKind(
   samples,
   ({ self, situations }) => `${self.role} ${situations[0]?.options.map(option => option.id).join()}`,

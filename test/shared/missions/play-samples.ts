@@ -9,6 +9,7 @@ import type { Level, Self } from '#shared/sim/model/types.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
 import type { GlobalState } from '#shared/sim/model/view/screen.ts'
 import { answerCarelessly, runDecisionCards } from './card-students.ts'
+import type { DecisionCardRoundOptions } from './card-students.ts'
 
 /** Long names, which are the hardest to fit. */
 export const PLAYER_NAMES = Object.fromEntries(['B', 'C', 'D', 'E', 'F', 'G'].map(id => [id, `${id}artholomew Jones`]))
@@ -53,7 +54,13 @@ export function showMoment(mission: Mission, moment: Moment): PlaySample {
  * Plays a round with a careless student at every seat. Returns some of its moments, and the distinct mistakes among all
  * options of its cards.
  */
-export function sampleMoments(mission: Mission, seed: number, nodes: number, level: Level, durationMs = 240_000) {
+export function sampleMoments(
+  mission: Mission,
+  seed: number,
+  nodes: number,
+  level: Level,
+  round: Pick<DecisionCardRoundOptions, 'durationMs' | 'stage'> = { durationMs: 240_000 },
+) {
   const moments: Moment[] = []
   const mistakes = new Map<string, Mistake>()
   const counts = new Map<string, number>()
@@ -67,7 +74,7 @@ export function sampleMoments(mission: Mission, seed: number, nodes: number, lev
     seed,
     nodes,
     level,
-    durationMs,
+    ...round,
     strategy: answerCarelessly(MISTAKE_PERCENT),
     onLook({ sim, seat, atMs, self, situations: [card] }) {
       if (self !== null && card !== undefined) judgeOptions(self, card)

@@ -85,8 +85,10 @@ function collectMessyScreens(mission: Mission, stage: Stage, seed: number): Scre
 /** Returns the shared rounds of a mission, without playing any. */
 export function createRoundSet(mission: Mission) {
   const { min, defaultCount, max } = mission.setup.nodes
-  const screenSetups: [nodes: number, Level][] = [
-    [defaultCount, 'L2'],
+  // A cooperative setup has cards and waiting lines of its own.
+  const cooperativeStage = STAGES.findLast(stage => mission.stages[stage].cooperative !== undefined)
+  const screenSetups: [nodes: number, Level, round?: { stage: Stage }][] = [
+    cooperativeStage === undefined ? [defaultCount, 'L2'] : [defaultCount, 'L2', { stage: cooperativeStage }],
     [max, 'L2'],
     [min, playsManualLevels(mission) ? 'L1' : 'L2'],
   ]
@@ -114,7 +116,7 @@ export function createRoundSet(mission: Mission) {
     /** Moments and mistakes of somewhat careless classes, in the extreme cluster sizes. */
     screens: memoize(() =>
       seedsUpTo(sampleSize({ test: 1, soak: 2 })).flatMap(seed =>
-        screenSetups.map(([nodes, level]) => deepFreeze(sampleMoments(mission, seed, nodes, level))),
+        screenSetups.map(setup => deepFreeze(sampleMoments(mission, seed, ...setup))),
       ),
     ),
   }
