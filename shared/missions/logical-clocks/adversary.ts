@@ -1,10 +1,16 @@
 // The network and the clients that look for mistakes in `logical-clocks`. The network lets effects overtake their
-// causes. Each node has a client that places a batch of three operations at different nodes, and then asks how they
-// are related, which it can check against its own receipts. One more client reads any log that has a gap.
+// causes. Each node has a client that asks how two operations are related, and checks the answer against their
+// receipts. One more client reads any log that has a gap.
+//
+// In a cooperative round, each answer creates an operation, and each question is about a peer's new operation. So a
+// student's answer creates a classmate's next question.
 //
 // Around a lone student, the bots' clients rest, which keeps the clocks small. One of them, the shopper, instead
 // creates, pays and ships one order after another, and the student receives these operations out of order. The
 // student's own client pays for an order at one node, cancels it at another, and asks which came first.
+//
+// That leaves rounds of bots, a lone student who handles every message, and one whom a classmate joins late. There a
+// client places a batch of three operations at different nodes, and then asks about each pair.
 
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
 import { CLIENT_HISTORY_MAX } from '../../sim/model/limits.ts'
@@ -14,10 +20,20 @@ import type { ScriptContext } from '../../sim/model/workload.ts'
 import { sumBy } from '../../util/arithmetic.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { delayBy, observeNode, pickOne, studentNodes } from '../kit/stages.ts'
-import { dependsOn, findEntry, hasApplied, heldMessage, isDeliverable, missingCount, seatOf } from './protocol.ts'
+import {
+  backlogDueAtMs,
+  dependsOn,
+  findEntry,
+  hasApplied,
+  heldMessage,
+  isDeliverable,
+  latestOwnEntry,
+  missingCount,
+  seatOf,
+} from './protocol.ts'
 import { areConflicting, lamportClock } from './state.ts'
 import type { Entry, LogicalClocksTypes, Self, Verb } from './state.ts'
-import { directCauses, logsReadAt, placedEntries } from './workload.ts'
+import { directCauses, logsReadAt, peersWithNews, placedEntries } from './workload.ts'
 
 type Context = ScriptContext<LogicalClocksTypes>
 type Clients = StageClients<LogicalClocksTypes>
@@ -61,7 +77,9 @@ export function adversary(arrival: AdversaryContext<LogicalClocksTypes>): Advers
   const { from, to, body, cluster, rng } = arrival
   if (body.kind !== 'operation') return 'deliver'
   const { id, seq, dependencies } = body.entry
-  const solo = soloRoles(arrival)
+  const { self } = observeNode(cluster, to)
+  // A cooperative round has no shopper, even if bots stand in for all students but one.
+  const solo = self.timings.isCooperative ? null : soloRoles(arrival)
   if (solo !== null) {
     const isShopping = placedEntries(cluster.clients[solo.shopper]?.history ?? []).some(entry => entry.id === id)
     return isShopping && to === solo.student ? routeShopping(arrival, body.entry) : 'deliver'
@@ -69,7 +87,6 @@ export function adversary(arrival: AdversaryContext<LogicalClocksTypes>): Advers
   // The first operations pass, so that there is something to compare at once.
   const isFirst = dependencies.reduce((sum, count) => sum + count) === seq - 1
   const isLate = seq % OPERATIONS_PER_DELAY === rng.between('late', `${from} ${to}`, 0, OPERATIONS_PER_DELAY - 1)
-  const { self } = observeNode(cluster, to)
   if (isFirst || hasApplied(self, id)) return 'deliver'
   if (isLate) return delayBy(arrival, rng.between('delay', `${id} ${to}`, ...DELAY_MS))
   const held = heldMessage(self)?.body.entry
@@ -292,6 +309,50 @@ export const probingClients: Clients = {
     if (solo?.student === home && !handlesMessagesManually(context.level)) return raiseConflicts(context, home)
     if (solo === null || solo.student === home) return placeAndCompare(context, home)
     return context.client === solo.shopper ? shop(context, solo.student) : { decideAtMs: context.nowMs + PATIENCE_MS }
+  },
+}
+
+/** The pause before a question to a node that answers at once. Without it, its operations would flood the students. */
+const AUTOMATIC_REST_MS = [10_000, 20_000] as const
+/** The share of questions that are about two ordered operations, if the log has such a pair. */
+const ORDERED_PERCENT = 55
+
+/** Draws a relation, and returns the latest operation of another origin that has it to `news`, or else the latest. */
+function counterpartOf({ rng, n }: Context, log: readonly Entry[], news: Entry): Entry | undefined {
+  const wantsOrdered = rng.between('ordered', String(n), 1, 100) <= ORDERED_PERCENT
+  const others = log.filter(({ origin }) => origin !== news.origin)
+  return others.findLast(other => (dependsOn(news, other) || dependsOn(other, news)) === wantsOrdered) ?? others.at(-1)
+}
+
+/**
+ * Places an operation at `home` after each answer, and then waits until it can ask about a peer's. A question that got
+ * no answer is asked again. The clients share their receipts, which tell `home` nothing: both are in its log.
+ */
+function relayAnswers(context: Context, home: NodeId): NextStep {
+  const { nowMs, previous, cluster, level, rng, n } = context
+  const { self, isUp, playedBy } = observeNode(cluster, home)
+  if (!isUp) return pollAgain(context)
+  if (previous === null || previous.reply?.kind === 'relation' || latestOwnEntry(self) === undefined)
+    return createOrder(context, home)
+  const restMs = playedBy === 'student' && level !== 'L3' ? 0 : rng.between('rest', String(n), ...AUTOMATIC_REST_MS)
+  if (nowMs < previous.endedMs + restMs) return { decideAtMs: previous.endedMs + restMs }
+  // Each answer adds a delivery at every peer, so students who deliver by hand must catch up first.
+  if (backlogDueAtMs(self) !== null) return pollAgain(context)
+  const { log } = self.disk
+  const peers = peersWithNews(self)
+  const classmates = studentNodes(cluster).filter(id => peers.includes(id))
+  const news = log.findLast(({ origin }) => (classmates.length > 0 ? classmates : peers).includes(origin))
+  const other = news && counterpartOf(context, log, news)
+  if (news === undefined || other === undefined) return pollAgain(context)
+  return { atMs: nowMs, node: home, operation: { kind: 'compare', pair: [news.id, other.id], receipts: [news, other] } }
+}
+
+/** The same clients as `probingClients`, but those that ask for comparisons relay the answers. */
+export const cooperativeClients: Clients = {
+  ...probingClients,
+  script(context) {
+    const home = context.nodes[context.client]
+    return home === undefined ? readGaps(context) : relayAnswers(context, home)
   },
 }
 

@@ -4,7 +4,7 @@ import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryBetween, cued, cuedPartition, faultBetween } from '../kit/stages.ts'
-import { probingClients as clients, steadyClient } from './adversary.ts'
+import { cooperativeClients, probingClients, steadyClient } from './adversary.ts'
 import type { LogicalClocksTypes } from './state.ts'
 
 /** The adversary rests for this long on either side of a partition. An operation that it held would block one side. */
@@ -19,16 +19,23 @@ const aroundPartition = (fromMs: number, toMs: number, side: string): MissionSte
 const lossBetween = (fromMs: number, toMs: number, share: number): MissionStep =>
   cued(faultBetween(fromMs, toMs, 'loss', { from: ['all'], to: ['all'], share }), { start: 'loss' })
 
+const cardStage = {
+  clients: probingClients,
+  cooperative: { clients: cooperativeClients, timings: { isCooperative: 1 } },
+  classMinutes: 3,
+}
+
 export const stages: StagesDefinition<LogicalClocksTypes> = {
   guided: {
-    clients,
+    ...cardStage,
+    // The paused vote needs the partition, which therefore also fits a round that is shortened to two minutes.
     plans: [
-      [...aroundPartition(135_000, 160_000, 'students-majority'), lossBetween(55_000, 75_000, 15)],
-      [...aroundPartition(140_000, 160_000, 'students-minority'), lossBetween(65_000, 85_000, 15)],
+      [...aroundPartition(85_000, 110_000, 'students-majority'), lossBetween(40_000, 60_000, 15)],
+      [...aroundPartition(75_000, 100_000, 'students-minority'), lossBetween(135_000, 155_000, 15)],
     ],
   },
   unguided: {
-    clients,
+    ...cardStage,
     seat: 2,
     plans: [
       [...aroundPartition(50_000, 75_000, 'students-minority'), lossBetween(120_000, 150_000, 20)],

@@ -5,9 +5,9 @@ import { NODE_IDS } from '../../sim/model/types.ts'
 import type { Json, NodeId } from '../../sim/model/types.ts'
 import type { MissionWorkload } from '../../sim/model/workload.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
-import { dependsOn, earlierFirst, relationByVectors } from './protocol.ts'
+import { appliedCounts, dependsOn, earlierFirst, latestOwnEntry, relationByVectors, seatOf } from './protocol.ts'
 import { PURCHASE_ORDERS, VERBS } from './state.ts'
-import type { ClientSession, Entry, LogicalClocksTypes, Reply } from './state.ts'
+import type { ClientSession, Entry, LogicalClocksTypes, Reply, Self } from './state.ts'
 
 type History = readonly FinishedRequest<LogicalClocksTypes>[]
 type Finding = Omit<Anomaly, 'harmed' | 'evidence'>
@@ -26,9 +26,23 @@ export const missingCause = (
   isInLog: (id: string) => boolean,
 ): string | undefined => directCauses(entry).findLast(id => !isInLog(id))
 
-/** Checks an answer about two of the client's own operations against their receipts. */
+/**
+ * Returns the peers about which a node can get its next question in a cooperative round: those whose answer it has
+ * applied since its own. A node's first operation opens the round and is no answer, so it serves only for a first
+ * question. Two operations cannot depend on each other, so two nodes never wait for each other.
+ */
+export function peersWithNews(self: Self): NodeId[] {
+  const own = latestOwnEntry(self)
+  const knownCount = (seat: number): number =>
+    own === undefined || own.seq === 1 ? 0 : Math.max(1, own.dependencies[seat] ?? 0)
+  return self.peers.filter(peer => (appliedCounts(self)[seatOf(peer)] ?? 0) > knownCount(seatOf(peer)))
+}
+
+/** Checks an answer against the receipts of both operations, if the client has them. */
 function findWrongAnswer(history: History, answer: Extract<Reply, { kind: 'relation' }>): Finding | null {
-  const [first, second] = [answer.first, answer.second].map(id => placedEntries(history).find(entry => entry.id === id))
+  const question = history.at(-1)?.operation
+  const receipts = (question?.kind === 'compare' ? question.receipts : undefined) ?? placedEntries(history)
+  const [first, second] = [answer.first, answer.second].map(id => receipts.find(entry => entry.id === id))
   if (first === undefined || second === undefined) return null
   const seen = dependsOn(second, first) ? 'before' : dependsOn(first, second) ? 'after' : 'concurrent'
   // Receipts whose vectors contradict their dependencies come from an earlier mistake, and prove nothing.

@@ -59,7 +59,10 @@ export interface ScriptContext<S extends MissionTypes = MissionTypes> {
   /** The client's latest requests, oldest first. The last is `previous`. */
   history: readonly FinishedRequest<S>[]
   nodes: readonly NodeId[]
-  /** For aiming a request at the node or the moment at which a mistake would show. Never copy it into a request. */
+  /**
+   * For aiming a request at the node or the moment at which a mistake would show. A request must not tell its node any
+   * of it that the node does not know.
+   */
   cluster: ObservedCluster<S>
   /** The round's timings, with the current cluster-wide parameters. */
   timings: TimingsOf<S>

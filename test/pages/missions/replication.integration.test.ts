@@ -183,4 +183,14 @@ describe('logical-clocks', () => {
     }
     await story.end()
   })
+
+  test('names the classmate whose answer is missing, and then the one whose answer created the question', async () => {
+    const story = await briefStory({ missionId: 'logical-clocks', stage: 'guided', seed: 5 })
+    await story.start()
+    await story.play(story.a, 'concurrent')
+    await story.runToElement(story.a, '.decision-awaits', 'No answer yet from Bo (B) or C.')
+    await story.play(story.b, 'concurrent')
+    await story.runToElement(story.a, '.decision-head', 'Bo (B) answered, which created B2.')
+    await story.end()
+  })
 })

@@ -15,14 +15,15 @@ import {
   heldMessage,
   isBlocked,
   isNewOperation,
+  latestOwnEntry,
   missingCount,
   nextTimestamp,
   pairToCompare,
   seatOf,
   sessionOf,
 } from '../protocol.ts'
-import { areConflicting } from '../state.ts'
 import type { Entry, LogicalClocksTypes, Message, Operation, Self } from '../state.ts'
+import { peersWithNews } from '../workload.ts'
 
 type Card = Situation<LogicalClocksTypes>
 type OperationMessage = MessageOf<Message, 'operation'>
@@ -46,10 +47,13 @@ export function evictedOperation(self: Self): string | undefined {
 
 /** Says what has changed since an operation arrived, so that a card that returns does not look the same. */
 function deliveryFacts(self: Self, { atMs, body: { entry } }: OperationMessage, t: PlayText['cards']): string {
-  const news = self.memory.deliveries?.findLast(one => one.atMs >= atMs && dependsOn(entry, findEntry(self, one.id)))
+  const news = self.memory.deliveries
+    ?.filter(delivery => delivery.atMs >= atMs)
+    .map(({ id }) => findEntry(self, id))
+    .findLast(delivered => dependsOn(entry, delivered))
   const evictedId = evictedOperation(self)
   const question = t.deliverNow({ operation: t.named(entry) })
-  if (news !== undefined) return `${t.nowHave({ id: news.id })} ${question}`
+  if (news !== undefined) return `${t.nowHave(news)} ${question}`
   if (evictedId !== undefined) return `${t.evicted({ id: evictedId })} ${question}`
   return t.received(entry)
 }
@@ -85,13 +89,11 @@ function deliveryCard(self: Self, message: OperationMessage, level: Level, { car
   }
 }
 
-/** Asks how two operations are related. A conflict in which the node took part is told from its side. */
-function questionAbout(self: Self, left: Entry, right: Entry, t: PlayText['cards']): string {
-  const [own, other] = left.origin === self.id ? [left, right] : [right, left]
-  if (own.origin !== self.id || !areConflicting(own, other))
-    return t.comparing({ first: t.named(left), second: t.named(right) })
-  const values = { order: own.order, own: own.id, node: other.origin, other: other.id }
-  return own.verb === 'pay' ? t.youCharged(values) : t.youCancelled(values)
+/** Asks how two operations are related. In a cooperative round, it says whose `news` has led to the question. */
+function questionAbout(left: Entry, right: Entry, news: Entry | undefined, t: PlayText['cards']): string {
+  if (news === undefined) return t.comparing({ first: t.named(left), second: t.named(right) })
+  const cause = news.seq === 1 ? t.peerCreated(news) : t.peerAnswered(news)
+  return `${cause} ${t.comparing({ first: left.id, second: right.id })}`
 }
 
 function requestCards(self: Self, request: PendingRequest<Operation>, level: Level, { cards: t }: PlayText): Card[] {
@@ -118,7 +120,7 @@ function requestCards(self: Self, request: PendingRequest<Operation>, level: Lev
   const pair = pairToCompare(self)
   if (pair === null) return []
   const [left, right] = inSeatOrder(pair)
-  const question = questionAbout(self, left, right, t)
+  const question = questionAbout(left, right, operation.receipts?.[0], t)
   const before = (id: string, earlier: Entry, later: Entry): DecisionOption<LogicalClocksTypes> => ({
     id,
     label: t.before({ first: earlier.id, second: later.id }),
@@ -151,7 +153,12 @@ export function listSituations(self: Self, level: Level, t: PlayText): Card[] {
 /** Says what the node waits for. It does not count the missing causes, which would answer the next card. */
 export function describeIdle(self: Self, { idle: t }: PlayText): IdleStatus {
   const held = heldMessage(self) ?? pendingMessages(self)[0]
-  return held === undefined ? t.listening : { facts: t.holding(held.body.entry), note: t.holdingNote }
+  if (held !== undefined) return { facts: t.holding(held.body.entry), note: t.holdingNote }
+  const hasAnswered = (latestOwnEntry(self)?.seq ?? 0) > 1
+  if (!self.timings.isCooperative || !hasAnswered) return t.listening
+  return peersWithNews(self).length > 0
+    ? t.awaitingPeers
+    : { ...t.awaitingPeers, awaits: { nodes: self.peers, count: 1 } }
 }
 
 export const createButtons = (t: ButtonsText): ActionButtons<LogicalClocksTypes> => ({

@@ -25,8 +25,8 @@ describe('a client', () => {
     ['before', B1, undefined],
     ['concurrent', A1, undefined],
     ['before', A1, 'Node A told me A1 came before C1, but they were concurrent.'],
-    ['after', B1, 'I saw B1 before I sent C1, yet node A says C1 came first.'],
-    ['concurrent', B1, 'I saw B1 before I sent C1, yet node A says they were concurrent.'],
+    ['after', B1, 'My receipts show B1 before C1, yet node A says C1 came first.'],
+    ['concurrent', B1, 'My receipts show B1 before C1, yet node A says they were concurrent.'],
   ])('checks the answer "%s" against its receipts (%#)', (relation, first, complaint) => {
     const receipts = [first, C1].map(placed => ({ kind: 'placed', entry: placed }) as const)
     expect(complaintAfter(...receipts, { kind: 'relation', first: first.id, second: 'C1', relation })).toBe(complaint)

@@ -1,21 +1,26 @@
 import { expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { dependsOn, pairToCompare, relationByVectors } from '#shared/missions/logical-clocks/protocol.ts'
+import { areConflicting } from '#shared/missions/logical-clocks/state.ts'
 import type { Entry, Self } from '#shared/missions/logical-clocks/state.ts'
 import { tierOf } from '../../../helpers/missions.ts'
 import { answerCorrectly, runDecisionCards } from '../card-students.ts'
 
-test.each([true, false])(
-  'in a stage, an order is created once, before its other operations (alone: %s)',
+test.each([
+  ['a lone student', { isSolo: true }],
+  ['bots', { seats: [] }],
+  ['a class', {}],
+] as const)(
+  'in a stage, an order is created once, before its other operations (%s)',
   tierOf('logical-clocks'),
-  isSolo => {
+  (_name, players) => {
     let log: readonly Entry[] = []
     runDecisionCards(missions['logical-clocks']!, {
       seed: 1,
       stage: 'guided',
-      isSolo,
+      ...players,
       untilMs: 120_000,
-      onLook: ({ sim }) => void (log = (sim.self(0) as Self).disk.log),
+      onFact: (_fact, sim) => void (log = (sim.world.nodes[0]!.self as Self).disk.log),
     })
     const creationOf = ({ order }: Entry) => log.find(entry => entry.verb === 'create' && entry.order === order)
     expect(log.length).toBeGreaterThan(15)
@@ -38,8 +43,9 @@ test(
       isSolo: true,
       paceMs: 3_000,
       strategy(turn) {
-        const pair = /^You (charged|cancelled)/.test(turn.situation.facts) && pairToCompare(turn.self as Self)
-        if (pair) firsts.add(relationByVectors(pair) === 'concurrent' ? 'neither' : pair[0].verb)
+        const pair = turn.situation.event.on === 'request' && pairToCompare(turn.self as Self)
+        if (pair && areConflicting(...pair))
+          firsts.add(relationByVectors(pair) === 'concurrent' ? 'neither' : pair[0].verb)
         return answerCorrectly(turn)
       },
     })

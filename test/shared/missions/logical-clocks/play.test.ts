@@ -49,7 +49,7 @@ describe('the delivery card', () => {
   test('says what is new, and returns when the held operation blocks another', () => {
     const steps = [arrives(D1), PAUSE, arrives(C1), PAUSE]
     const [ready, blocking] = [after(...steps), after(...steps, arrives(D2))].map(self => cardsOf(self)[0]!)
-    expect(ready?.facts).toBe('You now have C1. Deliver D1 (create order 1)?')
+    expect(ready?.facts).toBe('You now have C1 from C. Deliver D1 (create cart 1)?')
     expect(blocking?.revision).not.toBe(ready?.revision)
   })
 
@@ -60,7 +60,7 @@ describe('the delivery card', () => {
   test('says that a full inbox dropped the held operation', () => {
     const eviction: ScriptStep = { set: self => void self.inbox.shift() }
     expect(cardsOf(after(arrives(D1), eviction, arrives(D2)))[0]?.facts).toBe(
-      'Your full inbox dropped D1. Deliver D2 (create order 1)?',
+      'Your full inbox dropped D1. Deliver D2 (create cart 1)?',
     )
   })
 

@@ -7,7 +7,7 @@ const B1 = entry('B1', [4, 0, 4, 0], { verb: 'pay' })
 
 test('describes a request by its command, or by the pair to compare', () => {
   const { describeRequest } = logicalClocks.view
-  expect(describeRequest(node(), place(1))).toBe('pay order 2')
+  expect(describeRequest(node(), place(1))).toBe('pay cart 2')
   expect(describeRequest(node({ log: [A1, B1] }), compare(1))).toBe('A1 or B1 first?')
   expect(describeRequest(node(), compare(1))).toBe('which came first?')
 })
