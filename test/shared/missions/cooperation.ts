@@ -50,6 +50,7 @@ export function playWithFrozen(
     ...round,
     onFact(fact) {
       if (fact.kind === 'asked') contactedNodes.set(fact.request, fact.to)
+      if (fact.kind === 'requested') contactedNodes.set(fact.request, fact.node)
       if (fact.kind !== 'replied' && fact.kind !== 'expired') return
       // A request that times out at a crashed node has no node.
       const seat = seatAt(fact.node ?? contactedNodes.get(fact.request))
