@@ -4,7 +4,7 @@
 
 import { isDeepStrictEqual, nextTurn } from '#platform'
 import { seatOf } from '#shared/classroom/seats.ts'
-import type { CuePosition, LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import type { CuePosition } from '#shared/classroom/lesson/plan.ts'
 import type { ResultPart } from '#shared/classroom/lesson/slides.ts'
 import { questionOn } from '#shared/review/story/class-stories.ts'
 import { formatStoredStory, STORY_BATCHES } from '#shared/review/story/stored-story.ts'
@@ -27,17 +27,6 @@ import type { Self as QuorumStoreSelf } from '#shared/missions/quorum-store/stat
 
 /** Chosen so that the tour's sentences are true: see test/server/demo/tour.test.ts. */
 export const TOUR_SEED = 2
-/** The rounds end soon after the first partition has healed, so that a jump over one takes only a few seconds. */
-const ROUND_MINUTES = 4
-const PLAN: LessonPlan = {
-  ...firstLesson,
-  steps: firstLesson.steps.map(step => ({
-    ...step,
-    cues: step.cues.map(cue =>
-      cue.kind === 'round' ? { ...cue, minutes: Math.min(cue.minutes, ROUND_MINUTES) } : cue,
-    ),
-  })),
-}
 
 /** In the lobby a student joins at every tick, and the full class stays on screen for this many more. */
 const FULL_LOBBY_TICKS = 30
@@ -73,14 +62,14 @@ export interface TourOptions extends DemoClassOptions {
   onStatus(status: TourStatus): void
 }
 
-const [FIRST_ROUND, SECOND_ROUND] = cuePositionsOf(PLAN).filter(position => {
-  const cue = cueAt(PLAN, position)
+const [FIRST_ROUND, SECOND_ROUND] = cuePositionsOf(firstLesson).filter(position => {
+  const cue = cueAt(firstLesson, position)
   return cue?.kind === 'round' && cue.isPractice !== true
 })
 
 const resultCue = (part: ResultPart): CuePosition | undefined =>
-  cuePositionsOf(PLAN).find(position => {
-    const cue = cueAt(PLAN, position)
+  cuePositionsOf(firstLesson).find(position => {
+    const cue = cueAt(firstLesson, position)
     return cue?.kind === 'result' && cue.part === part
   })
 
@@ -115,7 +104,7 @@ export class Tour {
 
   async open(): Promise<DemoKeys> {
     const keys = await this.demo.open()
-    await this.demo.command({ kind: 'session', plan: PLAN })
+    await this.demo.command({ kind: 'session', plan: firstLesson })
     this.#update({})
     return keys
   }

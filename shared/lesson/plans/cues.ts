@@ -51,7 +51,7 @@ export const shortenedCueMinutes = ({ kind, minutes }: Extract<Cue, { minutes: n
   Math.max(1, kind === 'round' ? roundMinutesOf({ minutes }) - 1 : Math.floor(minutes / 2))
 
 /** Returns the stage in which a round of a plan is played. */
-export const stageOfCue = ({ stage = 'guided', isPractice }: RoundCue): Stage =>
+export const stageOfCue = ({ stage = 'guided', isPractice }: Pick<RoundCue, 'stage' | 'isPractice'>): Stage =>
   isPractice === true ? 'guided' : stage
 
 /** Returns whether a cue is the round of a challenge, whose length and start position are fixed. */

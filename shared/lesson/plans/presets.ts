@@ -4,6 +4,7 @@
 
 import { LESSON_FORMAT } from '../../classroom/lesson/plan.ts'
 import type { Cue, LessonPlan, LessonStep, LateCuePolicy } from '../../classroom/lesson/plan.ts'
+import { ROUND_MINUTES_DEFAULT } from '../../classroom/round-length.ts'
 import { RESULT_PARTS } from '../../classroom/lesson/slides.ts'
 import type { ResultPart } from '../../classroom/lesson/slides.ts'
 import { fail } from '../../sim/model/assert.ts'
@@ -30,20 +31,26 @@ const result = (part: ResultPart): Cue => ({ kind: 'result', part })
 const home = (...sheets: SheetId[]): Cue => ({ kind: 'home', sheets })
 const puzzleStep = (puzzle: string): LessonStep => step('puzzle', PUZZLE_MINUTES, { kind: 'puzzle', puzzle })
 
+/** The lengths that differ between lessons. `round` is that of both card rounds: the stages' `classMinutes`. */
+type LessonMinutes = Record<'orient' | 'practice' | 'round' | 'debrief' | 'concepts', number>
+
+const MINUTES_DEFAULT: LessonMinutes = { orient: 2, practice: 2, round: ROUND_MINUTES_DEFAULT, debrief: 6, concepts: 3 }
+// Shorter rounds leave more time for choosing tables, for the debrief, and for the briefing that ends the concepts.
+const FOUR_MINUTE_ROUNDS: LessonMinutes = { ...MINUTES_DEFAULT, round: 4, orient: 3, concepts: 4 }
+const THREE_MINUTE_ROUNDS: LessonMinutes = { ...FOUR_MINUTE_ROUNDS, round: 3, debrief: 8 }
+
 /** Returns the steps up to the first debrief. The step of round 1 has an extra minute, for its paused vote. */
-const untilFirstDebrief = (
-  { lessonPuzzle }: Topic,
-  minutes: { orient: number; practice: number; debrief: number },
-): LessonStep[] => [
+const untilFirstDebrief = ({ lessonPuzzle }: Topic, minutes: Omit<LessonMinutes, 'concepts'>): LessonStep[] => [
   step('orient', minutes.orient, { kind: 'code' }),
   puzzleStep(lessonPuzzle),
   step('brief', 1, { kind: 'rules' }),
   step('practice', minutes.practice, { kind: 'round', minutes: minutes.practice, isPractice: true }),
-  step('play', 6, { kind: 'round', minutes: 5, isVoted: true }),
+  step('play', minutes.round + 1, { kind: 'round', minutes: minutes.round, isVoted: true }),
   step('debrief', minutes.debrief, ...RESULT_PARTS.map(result)),
 ]
 
-const unguidedStep = step('play', 5, { kind: 'round', minutes: 5, stage: 'unguided' })
+const unguidedStep = (minutes: number): LessonStep =>
+  step('play', minutes, { kind: 'round', minutes, stage: 'unguided' })
 
 /** It follows the worksheet, which asks about the decisions of the latest round. */
 const challengeStep = (...parts: ResultPart[]): LessonStep =>
@@ -60,9 +67,9 @@ export const firstLesson: LessonPlan = {
   ready: 'first',
   mission: { missionId: 'quorum-store', faults: 'mission' },
   steps: [
-    ...untilFirstDebrief(topicOf('quorum-store'), { orient: 3, practice: 3, debrief: 9 }),
-    step('concepts', 7, optionalCard('silence'), card('quorum'), { kind: 'rules' }),
-    unguidedStep,
+    ...untilFirstDebrief(topicOf('quorum-store'), { orient: 4, practice: 3, round: 4, debrief: 9 }),
+    step('concepts', 8, optionalCard('silence'), card('quorum'), { kind: 'rules' }),
+    unguidedStep(4),
     step('compare', 5, result('chart'), card('cap')),
     step('worksheet', 6, whenLate('skip', sheet('partition-table', 6))),
     challengeStep('chart', 'story'),
@@ -78,12 +85,13 @@ interface LessonContents {
   question?: number
   /** Set if the challenge has a start position, whose question then follows its outcome. */
   hasClosingQuestion?: true
+  minutes?: LessonMinutes
 }
 
 const CONTENTS: { readonly [missionId: string]: LessonContents } = {
-  'quorum-store': { cards: ['quorum', 'replication-sharding'] },
-  heartbeat: { cards: ['slow-or-dead', 'measure-first'] },
-  'logical-clocks': { cards: ['vectors', 'dynamo'] },
+  'quorum-store': { cards: ['quorum', 'replication-sharding'], minutes: FOUR_MINUTE_ROUNDS },
+  heartbeat: { cards: ['slow-or-dead', 'measure-first'], minutes: THREE_MINUTE_ROUNDS },
+  'logical-clocks': { cards: ['vectors', 'dynamo'], minutes: THREE_MINUTE_ROUNDS },
   cap: { cards: ['cap', 'ladder'], question: 3 },
   crdt: { cards: ['or-set', 'crdt', 'ladder'], question: 3, hasClosingQuestion: true },
   election: { cards: ['silence', 'lease', 'loop'] },
@@ -100,16 +108,16 @@ const CONTENTS: { readonly [missionId: string]: LessonContents } = {
 /** Returns a mission's lesson of 50 minutes. */
 export function missionLesson(missionId: string): LessonPlan {
   const topic = topicOf(missionId)
-  const { cards = topic.cards, question, hasClosingQuestion } = CONTENTS[missionId] ?? {}
+  const { cards = topic.cards, question, hasClosingQuestion, minutes = MINUTES_DEFAULT } = CONTENTS[missionId] ?? {}
   const lab = topic.hasLab ? [whenLate('skip', { kind: 'lab' })] : []
   return {
     format: LESSON_FORMAT,
     ready: 'mission',
     mission: { missionId, faults: 'mission' },
     steps: [
-      ...untilFirstDebrief(topic, { orient: 2, practice: 2, debrief: 6 }),
-      step('concepts', 3, ...cards.slice(0, 1).map(card), { kind: 'rules' }),
-      unguidedStep,
+      ...untilFirstDebrief(topic, minutes),
+      step('concepts', minutes.concepts, ...cards.slice(0, 1).map(card), { kind: 'rules' }),
+      unguidedStep(minutes.round),
       step('compare', 4, result('chart'), ...cards.slice(1, 2).map(optionalCard), ...lab),
       step('worksheet', 6, whenLate('skip', sheet(topic.sheet ?? 'reflection', 6, question))),
       hasClosingQuestion ? challengeStep(...RESULT_PARTS) : challengeStep('chart', 'story'),

@@ -20,7 +20,6 @@ import type {
 } from '../../classroom/lesson/plan.ts'
 import { SUMMARY_SENTENCE_COUNT } from '../../classroom/lesson/slides.ts'
 import type { Slide } from '../../classroom/lesson/slides.ts'
-import { ROUND_MINUTES_DEFAULT } from '../../classroom/round-length.ts'
 import { countedSummariesOf, withProjectedStory } from '../../classroom/round-results.ts'
 import { lacksMission } from '../topics.ts'
 import { lessonTrends } from '../mistakes/trends.ts'
@@ -131,7 +130,7 @@ function openLobby(missions: MissionsById, record: ClassRecord, { mission }: Les
   if (lacksMission(mission.missionId)) return endLesson(missions, record)
   const idle = record.phase === 'debrief' ? endLesson(missions, record) : record
   if (idle.setup.missionId === mission.missionId) return idle
-  const configured = configureCue(missions, idle, mission, { kind: 'round', minutes: ROUND_MINUTES_DEFAULT })
+  const configured = configureCue(missions, idle, mission, {})
   return configured.ok ? configured.record : idle
 }
 
@@ -201,7 +200,7 @@ function configureCue(
   missions: MissionsById,
   record: ClassRecord,
   { missionId, level }: LessonMission,
-  cue: RoundCue,
+  cue: Omit<Partial<RoundCue>, 'minutes'> & { minutes?: number | undefined },
 ): ClassChange {
   const mission = findMission(missions, missionId)
   if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
@@ -215,7 +214,7 @@ function configureCue(
   const setup = {
     ...preset,
     level: level ?? preset.level,
-    minutes: cue.minutes,
+    minutes: cue.minutes ?? preset.minutes,
     clusterSize,
     position,
     chosen,
@@ -340,8 +339,8 @@ function briefRound(
   const { mission } = running.plan
   const cue = roundCueAt(running.plan, cuePosition)
   const isShort = cuePosition !== undefined && cue?.late === 'short' && running.shortened.includes(cuePosition.step)
-  const minutes = isShort ? shortenedCueMinutes(cue) : (cue?.minutes ?? ROUND_MINUTES_DEFAULT)
-  const configured = configureCue(missions, record, mission, { kind: 'round', ...cue, minutes })
+  const minutes = isShort ? shortenedCueMinutes(cue) : cue?.minutes
+  const configured = configureCue(missions, record, mission, { ...cue, minutes })
   if (!configured.ok) return configured
   const { stage, clusterSize, position: startPosition } = configured.record.setup
   const faults = stage === 'challenge' ? 'mission' : mission.faults

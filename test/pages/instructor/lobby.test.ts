@@ -95,10 +95,21 @@ describe("the instructor's lobby", () => {
     await until('the puzzle', () => instructor.lobby.shown?.puzzle?.includes('gc-pause'))
   })
 
+  test("gives a round its mission's length", { tags: 'slow' }, async () => {
+    const { view, instructor } = await openLobby()
+    async function minutesOf(missionId: string): Promise<number> {
+      await view.select(texts.setup.mission, missionId)
+      await until('the mission', () => instructor.lobby.missionId === missionId)
+      await view.advance(1_000)
+      return instructor.lobby.minutes
+    }
+    expect([await minutesOf('heartbeat'), await minutesOf('lease')]).toEqual([3, 5])
+  })
+
   test('offers the saved version of the first lesson', { tags: 'slow' }, async () => {
     const { view, startedPlan } = await openLobby()
     await view.click('button', lessonPlanText.edit.open)
-    await view.waitForText(lessonPlanText.step({ name: stageText.names.guided, minutes: 6 }))
+    await view.waitForText(lessonPlanText.step({ name: stageText.names.guided, minutes: 5 }))
     await view.fill(lessonPlanText.edit.name, 'Week one')
     await view.click('button', lessonPlanText.edit.save)
     await view.press('{Escape}')

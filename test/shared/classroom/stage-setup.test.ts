@@ -4,7 +4,7 @@ import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts
 import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { setupOfStage, stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
 import { cuePositionsOf, roundCueAt } from '#shared/lesson/plans/cues.ts'
-import { firstLesson, missionLesson } from '#shared/lesson/plans/presets.ts'
+import { conceptsLecture, firstLesson, missionLesson } from '#shared/lesson/plans/presets.ts'
 import { beginLesson, goToCue } from '#shared/lesson/plans/transitions.ts'
 import { missions } from '#shared/missions/index.ts'
 import { fail } from '#shared/sim/model/assert.ts'
@@ -36,10 +36,14 @@ describe('a lesson', () => {
     expect(playLesson(missionLesson(mission.id)).map(({ setup }) => setup)).toEqual(
       STAGES.map(stage => ({
         ...setupOfStage(mission, stage, 5),
-        ...(stage !== 'challenge' && { minutes: 5 }),
+        ...(stage !== 'challenge' && { minutes: mission.stages[stage].classMinutes ?? 5 }),
       })),
     ),
   )
+
+  test.each([firstLesson, conceptsLecture])('gives the rounds of the ready plan $ready their presets', plan => {
+    for (const { setup } of playLesson(plan)) expect(setup).toEqual(setupOfStage(quorumStore, setup.stage!, 5))
+  })
 
   test.each(Object.values(missions).filter(({ setup }) => 'assignRoles' in setup || 'giveHeadStart' in setup))(
     'passes the turn in $id to the next seat in round 2',

@@ -1,6 +1,6 @@
 // Changes the settings of the next round. The lobby's mission menu and the form under Advanced share this.
 
-import { minutesToSimulatedMs, ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
+import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { getMissionIfLoaded } from '../../../loader/missions.ts'
 import { createRandomPlan, isRandomPlan, setAutoRunPlan, shouldAutoRunPlan } from '../faults/plans.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
@@ -53,13 +53,15 @@ export function updateSetup({ session, lobby }: SessionProps, change: Partial<Ro
 }
 
 /**
- * Returns the changes that select a stage. The instructor's round length is retained, unless the stage or start
- * position before or after the change has its own.
+ * Returns the changes that select a stage. A round length that the instructor chose is retained, except in a challenge
+ * and from a start position, which have their own.
  */
 function presetOf({ lobby }: SessionProps, mission: Mission, stage: Stage): Partial<RoundSetup> {
   const { minutes, ...preset } = setupOfStage(mission, stage, lobby.clusterSize)
-  const hadOwnLength = lobby.stage === 'challenge' || lobby.position !== undefined
-  return hadOwnLength || minutes !== ROUND_MINUTES_DEFAULT ? { ...preset, minutes } : preset
+  const current = getMissionIfLoaded(lobby.missionId) ?? mission
+  const isChosen = lobby.minutes !== setupOfStage(current, lobby.stage ?? 'guided', lobby.clusterSize).minutes
+  const hasOwnLength = [lobby, preset].some(setup => setup.stage === 'challenge' || setup.position !== undefined)
+  return isChosen && !hasOwnLength ? preset : { ...preset, minutes }
 }
 
 /** Selects a mission's guided stage. */

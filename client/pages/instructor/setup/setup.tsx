@@ -35,7 +35,7 @@ import { getMissionIfLoaded } from '../../../loader/missions.ts'
 const t = texts.setup
 
 /** Selectable round lengths, in real minutes. */
-const ROUND_MINUTES_OPTIONS: readonly number[] = [3, 5, 8, 10]
+const ROUND_MINUTES_OPTIONS: readonly number[] = [3, 4, 5, 8, 10]
 
 /** Form for the coming rounds. While a lesson runs, it has only the settings that the lesson does not override. */
 export function SetupForm({ session, lobby }: SessionProps) {
@@ -82,9 +82,10 @@ export function SetupForm({ session, lobby }: SessionProps) {
           mission={mission}
           value={lobby.position}
           labels={t.position}
-          onChange={(id, position) =>
-            updateSingleRound({ position: id, minutes: position?.minutes ?? ROUND_MINUTES_DEFAULT })
-          }
+          onChange={(id, position) => {
+            const { classMinutes = ROUND_MINUTES_DEFAULT } = mission.stages[lobby.stage ?? 'guided']
+            updateSingleRound({ position: id, minutes: position?.minutes ?? classMinutes })
+          }}
         />
       )}
       <div class="setup-pair">

@@ -243,7 +243,7 @@ describe('a practice round', () => {
 
   test('ends in the briefing of round 1, in the same seats and without a result', () => {
     const after = finished(briefed)
-    expect(after).toMatchObject({ phase: 'briefing', clusters: briefed.clusters, setup: { minutes: 5 } })
+    expect(after).toMatchObject({ phase: 'briefing', clusters: briefed.clusters, setup: { minutes: 4 } })
     expect([after.results, after.practiceRounds, sessionOf(after).at.step]).toEqual([undefined, [1], 4])
   })
 
@@ -277,7 +277,7 @@ describe('the first lesson', () => {
 
   test('starts its steps at the planned minutes', () =>
     expect(firstLesson.steps.map((_, end) => plannedMinutes({ steps: firstLesson.steps.slice(0, end) }))).toEqual([
-      0, 3, 8, 9, 12, 18, 27, 34, 39, 44, 50, 57,
+      0, 4, 9, 10, 13, 18, 27, 35, 39, 44, 50, 57,
     ]))
 
   test.each([3, 4, 5, 6, 7])('repeats preset faults on other nodes in round 2, with %i nodes', clusterSize => {
