@@ -1,3 +1,4 @@
+import { formatDuration } from '#shared/i18n/format.ts'
 import { LEVELS, STAGES } from '#shared/sim/model/types.ts'
 import type { Level, Stage } from '#shared/sim/model/types.ts'
 import type { AdmissionPolicy } from '#shared/classroom/class-record.ts'
@@ -41,6 +42,8 @@ export interface LobbyView {
   /** Whether the class has met before, and has nothing in progress. */
   isBetweenLessons?: boolean
   isProjectorBlank?: boolean
+  /** Whether the page shows a part of a finished round again, in a replay or a retry. */
+  isReplay?: boolean
   missionId: string
   /** The topic of the running lesson if it has no mission. `missionId` is then left from earlier. */
   shortLessonTopic?: string | undefined
@@ -123,15 +126,18 @@ function toActiveSlide({ sinceMs, attack, trends, ...fields }: NonNullable<Plain
   return { slide: slide as Slide, sinceMs }
 }
 
+/** A round's time when the page last learnt it. `readAtMs` and `nowMs` must come from the same clock. */
+type RoundTime = Pick<LobbyView, 'phase' | 'paused' | 'speed' | 'elapsedMs' | 'durationMs' | 'readAtMs'>
+
 /** Returns the round's elapsed simulated time, extrapolated at the room's speed unless paused. */
-export function elapsedMsAt(lobby: LobbyView, nowMs: number): number {
-  const running = lobby.phase === 'round' && !lobby.paused
-  return Math.min(lobby.durationMs, lobby.elapsedMs + (running ? (nowMs - lobby.readAtMs) * lobby.speed : 0))
+export function elapsedMsAt(round: RoundTime, nowMs: number): number {
+  const running = round.phase === 'round' && !round.paused
+  return Math.min(round.durationMs, round.elapsedMs + (running ? (nowMs - round.readAtMs) * round.speed : 0))
 }
 
-/** Returns the wall-clock time left in the round, at the current speed. */
-export const remainingMsAt = (lobby: LobbyView, nowMs: number): number =>
-  (lobby.durationMs - elapsedMsAt(lobby, nowMs)) / lobby.speed
+/** Formats the wall-clock time left in a round if it continues at `speed`. Every screen shows this during a round. */
+export const formatTimeLeft = (round: RoundTime, nowMs: number, speed = round.speed): string =>
+  formatDuration((round.durationMs - elapsedMsAt(round, nowMs)) / speed)
 
 /** Returns the lobby of a round that runs in this page, at its start. It has one cluster and no class. */
 export function createLocalLobby(

@@ -147,6 +147,7 @@ export function createLocalConnection(
       clusterSize: seats.length,
       speed: clock.speed,
       durationMs,
+      isReplay: script !== undefined,
       readAtMs: now(),
       clusters: [{ name: round.cluster, seats }],
     }),

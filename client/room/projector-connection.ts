@@ -8,6 +8,7 @@ import { detectProxyError } from '../api/proxy-error.ts'
 import { reloadIfOutdated } from '../navigation/auto-reload.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import type { ClassAccess } from '../api/http.ts'
+import { classTimeMs } from './class-time.ts'
 
 const POLL_INTERVAL_MS = 500
 const HIDDEN_POLL_INTERVAL_MS = 5_000
@@ -23,7 +24,7 @@ type ProjectorState = 'connecting' | 'live' | 'lost' | 'tooMany' | 'wrong' | 'go
 export interface ProjectorConnection {
   readonly access: ClassAccess
   readonly view: ReadonlySignal<ProjectorView | null>
-  /** When the view arrived, by `performance.now()`. */
+  /** When the view arrived, by `classTimeMs`. */
   readonly readAtMs: ReadonlySignal<number>
   readonly state: ReadonlySignal<ProjectorState>
   close(): void
@@ -58,7 +59,7 @@ export function connectProjector({ code, key }: ClassAccess): ProjectorConnectio
       // An unchanged view keeps its identity, so that nothing is rendered. It is from our own server, so it is trusted.
       const next = json === viewJson ? view.value : (JSON.parse(json) as ProjectorView)
       viewJson = json
-      readAtMs.value = performance.now()
+      readAtMs.value = classTimeMs()
       view.value = next
       return 'live'
     } catch {

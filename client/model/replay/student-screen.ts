@@ -50,6 +50,7 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
       level: settings.level,
       clusterSize: seatCountOf(round.mission, nodes.length),
       durationMs,
+      isReplay: true,
       here: nodes.length,
       clusters: clustersOf(settings.playedBy),
     }),

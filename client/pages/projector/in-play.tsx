@@ -1,10 +1,11 @@
 import { invariantName } from '#shared/describe/invariant-name.ts'
-import { formatDuration } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { Emphasis } from '../../components/emphasis.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { useTick } from '../../components/hooks/use-tick.ts'
+import { classTimeMs } from '../../room/class-time.ts'
+import { formatTimeLeft } from '../../room/lobby-view.ts'
 import type { ProjectorConnection } from '../../room/projector-connection.ts'
 import { getMissionIfLoaded } from '../../loader/missions.ts'
 import { texts } from '#text/projector'
@@ -15,13 +16,6 @@ import { ServedShares } from './served-shares.tsx'
 
 const TICK_MS = 250
 
-/** Returns the round's remaining wall-clock time, extrapolated since the last update from the server. */
-function remainingMs(view: ProjectorView, link: ProjectorConnection): number {
-  const isRunning = !view.paused && link.state.value === 'live'
-  const sinceUpdateMs = isRunning ? performance.now() - link.readAtMs.value : 0
-  return Math.max(0, (view.durationMs - view.elapsedMs) / view.speed - sinceUpdateMs)
-}
-
 interface InPlayProps {
   view: ProjectorView
   link: ProjectorConnection
@@ -29,7 +23,9 @@ interface InPlayProps {
 
 function Timer({ view, link }: InPlayProps) {
   useTick(TICK_MS)
-  return <time class="projector-timer">{formatDuration(remainingMs(view, link))}</time>
+  // Without a connection, the page cannot know whether the round still runs.
+  const round = { ...view, paused: view.paused || link.state.value !== 'live', readAtMs: link.readAtMs.value }
+  return <time class="projector-timer">{formatTimeLeft(round, classTimeMs())}</time>
 }
 
 const nameOf = ({ isPractice, round }: ProjectorView): string =>

@@ -11,6 +11,7 @@ import { describeLoadState } from '../../model/load-state.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/projector'
 import type { ProjectorView } from '#shared/wire/messages.ts'
+import { classTimeMs } from '../../room/class-time.ts'
 import type { ProjectorConnection } from '../../room/projector-connection.ts'
 import { ruleCardAtLevel } from '#shared/describe/resolve-text.ts'
 import { InPlay } from './in-play.tsx'
@@ -205,7 +206,7 @@ interface ProjectorSlideProps extends Pick<SlideViewProps, 'slide'> {
 /** Shows a slide at full size, with the class code below it for latecomers. */
 function ProjectorSlide({ slide, view: { title, code, activeSlide, homework = [] }, link }: ProjectorSlideProps) {
   useTick(250)
-  const elapsedMs = (): number => (activeSlide?.elapsedMs ?? 0) + performance.now() - link.readAtMs.peek()
+  const elapsedMs = (): number => (activeSlide?.elapsedMs ?? 0) + classTimeMs() - link.readAtMs.peek()
   return (
     <main class="projector projector-slide" data-theme={slide.kind === 'blank' ? 'dark' : undefined}>
       <h1 class="sr-only">{title}</h1>

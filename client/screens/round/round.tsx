@@ -1,7 +1,6 @@
 // The student's screen during a round, in a class, in solo play and in a replay.
 
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { formatClock } from '#shared/i18n/format.ts'
 import { missionForRole } from '#shared/describe/resolve-text.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { isGuided, isSliderChallenge } from '#shared/sim/model/stages.ts'
@@ -13,7 +12,6 @@ import { useTick } from '../../components/hooks/use-tick.ts'
 import { Icon } from '../../components/icon.tsx'
 import { LiveBoard } from '../../components/stage/live-board.tsx'
 import { describeShortfall, Stars } from '../../components/stars.tsx'
-import { elapsedMsAt } from '../../room/lobby-view.ts'
 import type { LobbyView } from '../../room/lobby-view.ts'
 import { digitOf, readKey, shortcutOf } from '../../model/read-key.ts'
 import type { DecisionCardController, DecisionCardView } from '../../model/student/card-controller.ts'
@@ -39,6 +37,7 @@ import { PlayLayout } from './play-layout.tsx'
 import { PastSettings, PolicyCard } from './policy.tsx'
 import { answerQuestion, QuestionSheet } from './question.tsx'
 import { ClientTallyView, SituationQueue } from './queue-and-tally.tsx'
+import { RoundTimer } from './round-timer.tsx'
 import { PacingStatus, SituationCard } from './situation-card.tsx'
 import { ConnectionWarning, DisconnectedBanner } from './top-bar.tsx'
 import { ChallengeGoal } from '../../components/mission-stage/challenge-goal.tsx'
@@ -242,8 +241,6 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
       hasSliders: isSliderChallenge(seat),
     })
 
-  // The timer counts up in simulated time, as the debrief and the replay do. A retry stops it at the decision.
-  const isTimeStopped = lobby.speed === 0 && pacing === undefined
   const isChallenge = seat.stage === 'challenge'
   const isWaitingForSliders = isSliderChallenge(seat) && lobby.paused && lobby.elapsedMs === 0
   const hasKeys = !isReadOnly && !isQuestionOpen
@@ -306,16 +303,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
       }
       isFrozen={isFrozen}
       isCardWide={level === 'L3'}
-      centre={
-        <span class="round-timer" role="timer">
-          {!isTimeStopped && formatClock(elapsedMsAt(lobby, game.now()), 'm:ss')}{' '}
-          <small>
-            {lobby.paused || isTimeStopped
-              ? texts.paused
-              : texts.ofLength({ time: formatClock(lobby.durationMs, 'm:ss') })}
-          </small>
-        </span>
-      }
+      centre={<RoundTimer lobby={lobby} nowMs={game.now()} normalSpeed={pacing && mission.setup.speed(level)} />}
       tools={
         <>
           {result !== null && (

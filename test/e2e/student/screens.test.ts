@@ -108,9 +108,9 @@ describe.skipIf(isMissing('chromium'))("a student's screens", () => {
     await start()
     const timer = page.getByRole('timer')
     await page.waitForTimeout(2_500)
-    expect(await timer.textContent()).toMatch(/^0:00 /)
+    expect(await timer.textContent()).toMatch(/^\d+:00 /)
     await clock.advance(10_000)
-    await timer.filter({ hasNotText: /^0:00 / }).waitFor()
+    await timer.filter({ hasNotText: /^\d+:00 / }).waitFor()
   })
 
   test('show a lost connection above a crash, without covering it', async () => {

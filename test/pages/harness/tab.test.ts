@@ -28,12 +28,12 @@ describe('a tab', () => {
     await startRound(instructor, 3, false, { level: 'L2' })
     await command({ kind: 'speed', speed: 1 })
     const view = await openView()
-    const [elapsed, left] = [await student.find('.round-timer'), await view.find('b.mono', ':')]
-    const leftAtStart = left.textContent
+    const timers = [await student.find('.round-timer'), await view.find('b.mono', ':')]
+    const textsAtStart = timers.map(timer => timer.textContent)
     await new Promise(resolve => void view.window.setTimeout(resolve, 2_000))
-    expect([elapsed.textContent.slice(0, 4), left.textContent]).toEqual(['0:00', leftAtStart])
+    expect(timers.map(timer => timer.textContent)).toEqual(textsAtStart)
     await student.advance(3_000)
-    await student.find('.round-timer', '0:03')
+    await student.find('.round-timer', ':57')
   })
 
   test('shares local storage only with the tabs of its profile', async () => {

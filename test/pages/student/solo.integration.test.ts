@@ -27,6 +27,12 @@ describe('a self-paced round', () => {
   /** The first card is about a write with too few replies. */
   const start = () => startSoloRound(site, 'mission=quorum-store&seed=3')
 
+  test('shows the time left at the normal speed while time is stopped', async () => {
+    const tab = await start()
+    await expect.poll(() => tab.advance(250).then(() => tab.text())).toContain(playText.pacing.stopped)
+    expect(tab.texts('.round-timer').join()).toMatch(new RegExp(`^[1-9]:\\d\\d ${playText.timeLeft}$`))
+  })
+
   test('performs a wrong move without a warning, and then names the mistake', async () => {
     const tab = await start()
     expect(await chooseOption(tab, 'store')).toEqual({ wasWarned: false })
@@ -85,9 +91,10 @@ describe('a solo round with a running clock', () => {
   test('skips ahead to the next decision', async () => {
     const tab = await startSoloRound(site, 'mission=heartbeat&stage=guided&seed=4711')
     await tab.click('button', playText.pause)
+    const before = timeOf(tab)
     await tab.press('s')
     await tab.find('[data-option="suspect"]')
-    expect(timeOf(tab)).not.toBe('0:00')
+    expect(timeOf(tab)).not.toBe(before)
     expect(tab.all('.skip-ahead')).toEqual([])
   })
 

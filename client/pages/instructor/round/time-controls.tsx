@@ -1,5 +1,4 @@
 import { useEffect, useState } from 'preact/hooks'
-import { formatDuration } from '#shared/i18n/format.ts'
 import { allowedSpeeds } from '#shared/wire/messages.ts'
 import { Button } from '../../../components/index.ts'
 import { formatNumber } from '../../../model/faults/form.ts'
@@ -11,7 +10,7 @@ import { selectedCluster, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import { texts as stageTexts } from '#text/stages'
-import { remainingMsAt } from '../../../room/lobby-view.ts'
+import { formatTimeLeft } from '../../../room/lobby-view.ts'
 import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = all.bar
@@ -70,7 +69,7 @@ function TimeLeft({ session, lobby }: SessionProps) {
   subscribeToTicks(session)
   return (
     <span class="time-left" role="timer">
-      <b class="mono">{formatDuration(remainingMsAt(lobby, classTimeMs()))}</b> {texts.left}
+      <b class="mono">{formatTimeLeft(lobby, classTimeMs())}</b> {texts.left}
     </span>
   )
 }
