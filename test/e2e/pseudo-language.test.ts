@@ -240,7 +240,7 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
       })
       await clock.advance(PLAYED_MS)
       await expectOk(control.command({ kind: 'pause' }))
-      await student.locator('.pause-notice p').waitFor()
+      await student.locator('.round-timer .is-paused').waitFor()
       await instructor.locator('.stage[aria-busy="false"] .stage-label').first().waitFor()
       await projector.locator('.projector-timer').waitFor()
       await waitForCanvas(student)

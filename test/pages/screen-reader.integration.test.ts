@@ -34,7 +34,7 @@ describe('a screen reader', () => {
     const tab = site.newProfile().newTab()
     tab.sessionStorage.setItem('netsplit-practice', saved)
     await tab.goto(`/solo${search}`)
-    const resume = await tab.find('.pause-notice button')
+    const resume = await tab.find('.play-resume')
     tab.isClockHeld = true
     await tab.user.click(resume)
     return tab

@@ -123,7 +123,7 @@ async function tourRound(tour: ClassTour): Promise<void> {
   await stop('instructor', 'running', '.fault-label', [])
   await stopInLight('instructor', 'running')
   await command({ kind: 'pause' })
-  await stop('student', 'node-paused', '.pause-notice p', [...STUDENT_SCREENS, unscrolled(SHORT_VIEWPORT)])
+  await stop('student', 'node-paused', '.round-timer .is-paused', [...STUDENT_SCREENS, unscrolled(SHORT_VIEWPORT)])
   await stop('instructor', 'round', '.stage canvas', [...PAGE_SCREENS, ...SMALL_LAPTOPS])
   await command({ kind: 'projector-faults', hidden: false })
   await stop('projector', 'round', '.projector-timer')

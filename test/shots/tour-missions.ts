@@ -46,8 +46,6 @@ async function restartSolo(page: Page, start: { search: string; saved?: string }
 async function showRound(page: Page, mission: Mission, recording: Recording, atMs: number): Promise<void> {
   await restartSolo(page, savedSoloRound(mission, recording, atMs))
   await waitForCanvas(page)
-  // A resumed round is paused. The notice that says so would cover a part of the board.
-  await page.locator('.play-notices').evaluate(notices => notices.toggleAttribute('hidden'))
 }
 
 /** Shows a moment of a round, and simulates no more of it than that needs. */

@@ -1,7 +1,8 @@
 // What a student sees while their node is paused or has crashed.
 //
 // A paused node cannot know that it is paused, but this overlay tells the student anyway. Without it, students took the
-// frozen screen for a broken page, pressed keys repeatedly and reloaded.
+// frozen screen for a broken page, pressed keys repeatedly and reloaded. Unlike a pause of the round, it covers the
+// board, which is out of date until the node resumes. The card stays free, because a press now acts at that moment.
 
 import { useEffect, useState, useRef } from 'preact/hooks'
 import { PAUSE_MS_MAX } from '#shared/sim/model/limits.ts'

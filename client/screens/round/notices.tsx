@@ -1,4 +1,4 @@
-// The notices that appear over the board.
+// The notices of a round. Pauses and complaints are alerts, which `PlayLayout` keeps off the board.
 
 import { useEffect, useState } from 'preact/hooks'
 import { Button } from '../../components/controls.tsx'
@@ -79,29 +79,28 @@ export function Announcement({ game }: { game: StudentSession }) {
   )
 }
 
-/** Says that the round is paused. `onResume` is set if the student can resume it. */
-export function PauseNotice({ lobby, onResume }: { lobby: LobbyView; onResume: (() => void) | undefined }) {
-  const isWaiting = lobby.pauseReason?.code === 'waiting-for-students'
-  const serverText = isWaiting ? texts.waitingForStudents : texts.stoppedItself
-  const instructorText = lobby.pauseReason === undefined ? texts.stopped : serverText
+/**
+ * Announces a pause to screen readers. Others read "paused" beside the timer, and get an alert only if the server
+ * paused the round, which nobody in the room has explained.
+ */
+export function PauseStatus({ lobby, isSolo, isShown }: { lobby: LobbyView; isSolo: boolean; isShown: boolean }) {
+  const reason = lobby.pauseReason?.code
   return (
-    <div class="pause-notice" role="status">
-      <p>
-        <Icon name="pause" />
-        <b>{onResume === undefined ? instructorText : texts.pausedSolo}</b>
-        {onResume !== undefined && (
-          <Button kind="light" icon="play" onClick={onResume}>
-            {texts.resume}
-          </Button>
-        )}
-      </p>
+    <div class="pause-status" role="status">
+      {isShown && reason === undefined && <p class="sr-only">{isSolo ? texts.pausedSolo : texts.stopped}</p>}
+      {isShown && reason !== undefined && (
+        <p class="play-alert">
+          <Icon name="pause" />
+          <b>{reason === 'waiting-for-students' ? texts.waitingForStudents : texts.stoppedItself}</b>
+        </p>
+      )}
     </div>
   )
 }
 
 const VISIBLE_MS = 12_000
 
-interface ComplaintStripProps {
+interface ComplaintAlertProps {
   seat: SeatState
   names: PlayerNames
   complaints: ClientTally['complaints']
@@ -109,29 +108,33 @@ interface ComplaintStripProps {
 }
 
 /**
- * Shows the latest complaint along the top of the board, which makes room for it. It stays for a while on the node's
- * clock and also on the page's, because a student can pause the round or skip ahead. The room remains afterwards,
- * so that the board's handles do not move with every complaint.
+ * Shows the latest complaint. It stays for a while on the node's clock and also on the page's, because a student can
+ * pause the round or skip ahead. Where it hides the queue's buttons, the student can dismiss it.
  */
-export function ComplaintStrip({ seat: { mission, self, level }, names, complaints, isReadOnly }: ComplaintStripProps) {
+export function ComplaintAlert({ seat: { mission, self, level }, names, complaints, isReadOnly }: ComplaintAlertProps) {
   const count = complaints?.count ?? 0
   const [readCount, setReadCount] = useState(count)
+  const [dismissedCount, setDismissedCount] = useState(0)
   const isUnread = !isReadOnly && count > readCount
   useEffect(() => {
     if (isUnread && level !== 'L3') playSound('glass')
     const timer = setTimeout(() => setReadCount(count), VISIBLE_MS)
     return () => clearTimeout(timer)
   }, [count])
-  const isVisible = complaints !== undefined && (isUnread || self.clockMs - complaints.atMs < VISIBLE_MS)
+  const isVisible =
+    complaints !== undefined && count !== dismissedCount && (isUnread || self.clockMs - complaints.atMs < VISIBLE_MS)
   return (
-    <div class={count > 0 ? 'complaint has-room' : 'complaint'} role="status">
+    <div class="complaint" role="status">
       {isVisible && (
-        <p key={count}>
+        <p key={count} class="play-alert">
           <ClientGlyph />
           <span>
             {texts.complaint}{' '}
             <q>{withPlayerNames(names, self.id, () => mission.view.describeComplaint(complaints.latest))}</q>
           </span>
+          <button type="button" class="sheet-close" aria-label={texts.putAway} onClick={() => setDismissedCount(count)}>
+            <Icon name="cross" />
+          </button>
         </p>
       )}
     </div>

@@ -1,8 +1,12 @@
 import type { ComponentChildren } from 'preact'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
+import { useMediaQuery } from '../../components/hooks/use-media-query.ts'
 import { readableArea } from '../../phaser/board/fit.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
+
+/** The screens on which `play-layout.css` puts the dock's sides into a strip above the card. */
+const STRIP_SCREENS = '(max-width: 40em), (max-height: 35em), (max-width: 68.75em) and (orientation: portrait)'
 
 export interface PlayLayoutProps {
   /** The mission's title. Only the part before a colon is shown. */
@@ -16,6 +20,11 @@ export interface PlayLayoutProps {
   tools?: ComponentChildren
   /** A row between the bar and the board. */
   strip?: ComponentChildren
+  /**
+   * Short messages, with the class `play-alert`. While there is one, it takes the place of the title, or of the strip
+   * above the card where the bar is too narrow. It neither covers nor moves the board and the card.
+   */
+  alerts?: ComponentChildren
   /** Fills the middle band. */
   board: ComponentChildren
   /** Positioned absolutely over the board. It never covers the bar or the dock. */
@@ -36,6 +45,12 @@ export interface PlayLayoutProps {
 export function PlayLayout(props: PlayLayoutProps) {
   const { title, player, goal, isFrozen = false, isCardWide = false } = props
   const hasSides = !isCardWide && props.left !== undefined
+  const hasStrip = useMediaQuery(STRIP_SCREENS)
+  const alerts = (
+    <div class="play-alerts">
+      <ErrorBoundary>{props.alerts}</ErrorBoundary>
+    </div>
+  )
   return (
     <div class={isFrozen ? 'play-screen is-frozen' : 'play-screen'} style={readableArea(COMPACT_BOARD)}>
       <header class="play-bar">
@@ -44,6 +59,7 @@ export function PlayLayout(props: PlayLayoutProps) {
           <h1>{title.split(':')[0]}</h1>
           {player !== undefined && <b class="play-player">{player}</b>}
           {goal !== undefined && <p class="play-goal">{goal}</p>}
+          {!hasStrip && alerts}
         </div>
         <div class="play-bar-centre">{props.centre}</div>
         <div class="play-bar-tools">{props.tools}</div>
@@ -62,6 +78,7 @@ export function PlayLayout(props: PlayLayoutProps) {
         </div>
         <div class={isCardWide ? 'play-dock is-wide' : 'play-dock'}>
           {props.remark}
+          {hasStrip && alerts}
           {hasSides && (
             <div class="play-dock-left">
               <ErrorBoundary>{props.left}</ErrorBoundary>

@@ -27,7 +27,7 @@ import { texts } from '#text/play'
 import type { MissionModel } from '#shared/sim/model/mission-model.ts'
 import { LEVELS } from '#shared/sim/model/types.ts'
 import { PAUSE_OVERLAY_DELAY_MS, PausedOverlay, CrashedCard, CrashedOverlay } from './node-down.tsx'
-import { ComplaintStrip, Announcement, PauseNotice, StandInNotice, Toast } from './notices.tsx'
+import { ComplaintAlert, Announcement, PauseStatus, StandInNotice, Toast } from './notices.tsx'
 import { Drawer, MessageList, RuleGuide } from './drawers.tsx'
 import type { DrawerSpec } from './drawers.tsx'
 import { GlossaryTooltip } from './glossary-text.tsx'
@@ -256,6 +256,8 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   const ownName = names[self.id]
   const drawers = listDrawers(game, seat)
   const openDrawer = drawers.find(({ id }) => id === drawer.openId)
+  // The sliders' button, a question or a drawer already says what to do in the pause that it brings.
+  const isPauseShown = lobby.paused && !isWaitingForSliders && question === null && openDrawer === undefined
   const result = student.round.result.value
   const pauseItem: MenuItem | undefined = solo && {
     icon: lobby.paused ? 'play' : 'pause',
@@ -326,11 +328,28 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
             </button>
           ))}
           {pauseItem !== undefined && (
-            <button type="button" class="play-tool play-pause" aria-label={pauseItem.label} onClick={pauseItem.onPress}>
+            <button
+              type="button"
+              class={isPauseShown ? 'play-tool play-resume' : 'play-tool play-pause'}
+              aria-label={pauseItem.label}
+              onClick={pauseItem.onPress}
+            >
               <Icon name={pauseItem.icon} sizePx={20} />
+              {isPauseShown && <span class="play-tool-label">{pauseItem.label}</span>}
             </button>
           )}
           <PlayMenu theme={game.theme} items={solo && pauseItem ? [pauseItem, solo.end] : []} />
+        </>
+      }
+      alerts={
+        <>
+          <PauseStatus lobby={lobby} isSolo={solo !== undefined} isShown={isPauseShown} />
+          <ComplaintAlert
+            seat={seat}
+            names={names}
+            complaints={student.round.tally.value.complaints}
+            isReadOnly={isReadOnly}
+          />
         </>
       }
       board={
@@ -356,20 +375,9 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
               <PausedOverlay game={game} seat={seat} pausedForMs={pausedForMs} isSelfPaced={pacing !== undefined} />
             </ErrorBoundary>
           )}
-          <ErrorBoundary>
-            <ComplaintStrip
-              seat={seat}
-              names={names}
-              complaints={student.round.tally.value.complaints}
-              isReadOnly={isReadOnly}
-            />
-          </ErrorBoundary>
           <div class="play-notices">
             <DisconnectedBanner game={game} />
             <Announcement game={game} />
-            {lobby.paused && !isWaitingForSliders && question === null && openDrawer === undefined && (
-              <PauseNotice lobby={lobby} onResume={pauseItem?.onPress} />
-            )}
             {!isReadOnly && <StandInNotice game={game} />}
           </div>
           <Toast game={game} />

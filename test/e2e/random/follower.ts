@@ -49,7 +49,7 @@ async function pressSuggested({ draw, declined }: { draw: number; declined: stri
   function listSuggestions(): string[] {
     // The main button of any other dialog belongs to a task of its own.
     if (dialog !== undefined) return ['.continue']
-    const resuming = ['.play-tool[aria-expanded=true]', '.pause-notice button']
+    const resuming = ['.play-tool[aria-expanded=true]', '.play-resume']
     // Any button beside a card leaves the activity or skips a part of it, and would hide that the card is stuck.
     if (findAll('.decision-card').some(card => card.closest('[inert], .frame, .one-screen') === null))
       return [...resuming, '[data-ready] .is-warned', '[data-ready] [data-option], .action-form button']

@@ -37,7 +37,7 @@ describe.skipIf(isMissing('chromium') || isDeploymentMissing())('browsers behind
     const owner = await deployment.ownerOf(code)
     owner.process.child.kill('SIGKILL')
     await instructor.getByText('The round has resumed').waitFor()
-    await ana.locator('.pause-notice').waitFor({ state: 'detached' })
+    await ana.locator('.round-timer .is-paused').waitFor({ state: 'detached' })
     await startElection(ana)
     await projector.waitForResponse(response => response.url().includes('/servers/') && response.ok())
     const scriptAgain = await retryUntilAdmitted('the instructor', joinAsInstructor)

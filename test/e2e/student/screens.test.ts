@@ -4,6 +4,8 @@
 import { describe, expect, test, vi } from 'vitest'
 import type { Page } from 'playwright-core'
 import { WebSocket } from 'ws'
+import { missions } from '#shared/missions/index.ts'
+import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { texts as commonText } from '#text/common'
@@ -12,10 +14,14 @@ import { texts as debriefText } from '#text/student-debrief'
 import { closeLater } from '../../helpers/cleanup.ts'
 import { expectLayoutFits, LAPTOP_VIEWPORT, PHONE_VIEWPORT, setUpApp, SHORT_VIEWPORT, visit } from '../browser.ts'
 import { isMissing } from '../../helpers/needs.ts'
+import { replay } from '../../helpers/recordings.ts'
 import { createTestClass, expectOk, factsOf, until } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
+import { findLayoutProblems, forEachScreen } from '../../shots/layout-problems.ts'
+import { playSoloRound } from '../../shots/solo-rounds.ts'
 import { BlockingProxy } from './blocking-proxy.ts'
+import { resumeSoloRound } from './resume-solo.ts'
 import {
   electionButton,
   openCoach,
@@ -113,6 +119,30 @@ describe.skipIf(isMissing('chromium'))("a student's screens", () => {
     await timer.filter({ hasNotText: /^\d+:00 / }).waitFor()
   })
 
+  test('show a complaint and a pause without covering or moving the board and the card', async () => {
+    const mission = missions['truetime']!
+    const { recording } = playSoloRound(mission, { seed: 1, durationMs: 120_000, mistakePercent: 50 })
+    const node = NODE_IDS[recording.header.settings.playedBy.indexOf('student')]
+    const complaint = replay(recording).facts.find(fact => fact.kind === 'complaint-received' && fact.node === node)!
+    const page = await app.visit('/healthz')
+    await resumeSoloRound(page, mission, recording, complaint.atMs + 1)
+    await waitForCanvas(page)
+    const measure = () =>
+      Promise.all(['.play-board-content', '.decision-card'].map(part => page.locator(part).boundingBox()))
+    const screens = [LAPTOP_VIEWPORT, PHONE_VIEWPORT, { width: 320, height: 568 }]
+    const withComplaint: unknown[] = []
+    await forEachScreen(page, screens, async () => {
+      const { y, height } = (await page.locator('.complaint p').boundingBox())!
+      const [board, card] = await measure()
+      expect(y + height <= board!.y || y >= board!.y + board!.height).toBe(true)
+      expect([await findLayoutProblems(page), await page.locator('.play-notices').innerText()]).toEqual([[], ''])
+      withComplaint.push([board, card])
+    })
+    await page.locator('.complaint button').dispatchEvent('click')
+    await page.locator('.complaint p').waitFor({ state: 'detached' })
+    await forEachScreen(page, screens, async () => expect(await measure()).toEqual(withComplaint.shift()))
+  })
+
   test('show a lost connection above a crash, without covering it', async () => {
     const { page, command, start } = await joinClass('election')
     await start()
@@ -192,7 +222,7 @@ describe.skipIf(isMissing('chromium'))("a student's screens", () => {
     await start()
     await clock.advance(15_000)
     await command({ kind: 'pause' })
-    await page.locator('.pause-notice').waitFor()
+    await page.locator('.round-timer .is-paused').waitFor()
     await expectLayoutFits(page, [LAPTOP_VIEWPORT, SHORT_VIEWPORT])
     expect(await findAxeViolations(page)).toEqual([])
     await command({ kind: 'end' })

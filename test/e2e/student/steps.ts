@@ -66,7 +66,7 @@ export async function skipCoach(page: Page): Promise<void> {
 }
 
 /** Resumes a solo round that is paused, as it is after a reload. */
-export const resumeRound = (page: Page): Promise<void> => page.locator('.pause-notice button').click()
+export const resumeRound = (page: Page): Promise<void> => page.locator('.play-resume').click()
 
 /** Goes from a solo or homework briefing to the round, skipping the coach if it appears. */
 export async function leaveBriefing(page: Page): Promise<void> {
