@@ -2,9 +2,11 @@
 
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { startsCooperatively } from '#shared/sim/model/stages.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
-import type { Stage } from '#shared/sim/model/types.ts'
+import type { PlayedBy, Stage } from '#shared/sim/model/types.ts'
 import { texts } from '#text/stages'
+import { Icon } from '../icon.tsx'
 import { ChallengeGoal } from './challenge-goal.tsx'
 
 interface BriefedRound {
@@ -21,8 +23,37 @@ export function briefingOf(mission: Mission, { stage, position }: BriefedRound):
   )
 }
 
-/** Says how much help the stage gives and whether the network is an adversary. For a challenge, lists the goal. */
-export function StageBriefing({ mission, round }: { mission: Mission; round: BriefedRound }) {
+interface StageProps {
+  mission: Mission
+  round: BriefedRound
+}
+
+/** Who will play each seat of the clusters that a briefing is for. */
+type BriefedClusters = readonly (readonly PlayedBy[])[]
+
+/** Says what a stage changes. A briefing shows it first, because the class has read the mission's brief before. */
+export function StageNews({ mission, round, clusters = [] }: StageProps & { clusters?: BriefedClusters }) {
+  const { stage, position, isSelfPaced } = round
+  if (stage === undefined || stage === 'challenge' || isSelfPaced) return null
+  const isCooperative = clusters.some(playedBy => startsCooperatively(mission, { stage, position, playedBy }))
+  const { cooperativeNote, unguidedNote } = mission.lesson
+  const [lead, ...rest] = [
+    isCooperative ? cooperativeNote : stage === 'unguided' && unguidedNote,
+    stage === 'unguided' && texts.unguided,
+  ].filter(Boolean)
+  if (lead === undefined) return null
+  return (
+    <div class="stage-news">
+      <h2>{texts.news[stage]}</h2>
+      <p>
+        <b>{lead}</b> {rest}
+      </p>
+    </div>
+  )
+}
+
+/** Says that time will stop for the student, or that the network is an adversary. For a challenge, lists the goal. */
+export function StageBriefing({ mission, round }: StageProps) {
   const { stage, position, isSelfPaced } = round
   if (stage === undefined) return null
   if (stage === 'challenge') return <ChallengeGoal mission={mission} />
@@ -34,15 +65,16 @@ export function StageBriefing({ mission, round }: { mission: Mission; round: Bri
     )
   const steps = findStartPosition(mission, position)?.faultPlan ?? mission.stages[stage].plans.flat()
   const hasAdversary = steps.some(step => step.do === 'fault' && step.type === 'adversary')
-  if (stage === 'guided' && !hasAdversary) return null
+  return hasAdversary ? <p class="stage-note">{texts.adversary}</p> : null
+}
+
+/** Asks students who share a cluster not to tell each other what their nodes cannot know. A challenge needs talk. */
+export function SilenceRequest({ round, clusters }: { round: BriefedRound; clusters: BriefedClusters }) {
+  const hasClassmates = clusters.some(playedBy => playedBy.filter(player => player === 'student').length > 1)
+  if (!hasClassmates || round.stage === 'challenge') return null
   return (
-    <p class="stage-note">
-      {stage === 'unguided' && (
-        <b>
-          {texts.unguided} {mission.lesson.unguidedNote}
-        </b>
-      )}{' '}
-      {hasAdversary && texts.adversary}
+    <p class="silence-request">
+      <Icon name="mute" /> {texts.silence}
     </p>
   )
 }

@@ -15,7 +15,7 @@ import { texts as common } from '#text/common'
 import { texts as stageTexts } from '#text/stages'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
-import { ClusterRoster, TableForm, TableLink } from './cluster-roster.tsx'
+import { SeatList, TableForm, TableLink, WaitingFooter } from './cluster-roster.tsx'
 import { OwnRounds, OwnSheetLinks } from './own-rounds.tsx'
 import type { SeatWork } from './own-rounds.tsx'
 import { OpenHomeworkList } from '../../components/homework/open-homework.tsx'
@@ -27,7 +27,7 @@ import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import type { LobbyView } from '../../room/lobby-view.ts'
 import { GlossaryRegion, GlossaryText, GlossaryTooltip } from '../../screens/round/glossary-text.tsx'
 import { ScreenGuide, RuleList } from '../../screens/round/drawers.tsx'
-import { briefingOf, StageBriefing } from '../../components/mission-stage/stage-briefing.tsx'
+import { briefingOf, SilenceRequest, StageBriefing, StageNews } from '../../components/mission-stage/stage-briefing.tsx'
 
 const STAGE_PRELOAD_DELAY_MS = 1_500
 
@@ -175,7 +175,14 @@ export function Lobby({ game, lobby, coach, work }: LobbyProps) {
           )}
         </section>
       </main>
-      <ClusterRoster game={game} note={place === null ? texts.formsClusters : texts.instructorStarts} />
+      <WaitingFooter game={game} note={place === null ? texts.formsClusters : texts.instructorStarts}>
+        {place !== null && (
+          <>
+            <b class="mates-cluster">{place.cluster}</b>
+            <SeatList seats={place.seats} ownNode={place.node} />
+          </>
+        )}
+      </WaitingFooter>
       <DisconnectedBanner game={game} />
     </div>
   )
@@ -190,8 +197,8 @@ function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: M
 }
 
 /**
- * The screen before a round: the mission's goal and summary, its rules and how to use the controls. A student who is
- * new to the mission and role gets the goal first, and the rules after finishing or skipping the coach.
+ * The screen before a round: what is new, the mission's summary, who is in the cluster, the rules and how to use the
+ * controls. A student who is new to the mission and role gets the goal first, and the rules after the coach.
  */
 export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: LobbyView; coach: CoachControl }) {
   usePreloadStage()
@@ -200,6 +207,7 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
   const mission = fullMission && missionForRole(fullMission, place?.own.role)
   const briefing = mission && briefingOf(mission, lobby)
   const role = mission?.lesson.roles?.[place?.own.role ?? '']
+  const clusters = place === null ? [] : [place.seats.map(({ here }) => (here ? 'student' : 'bot'))]
   const isCoachDue = !coach.isRepeat && !coach.hasFailed && !isSliderChallenge(lobby)
   return (
     <div class="play">
@@ -215,6 +223,7 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
           </p>
           <h1>{briefing?.title}</h1>
           {isCoachDue && <p class="briefing-goal">{mission?.play.goal}</p>}
+          {mission && <StageNews mission={mission} round={lobby} clusters={clusters} />}
           {mission && briefing && (
             <GlossaryRegion label={texts.briefing}>
               <p class="briefing-text" key={briefing.title} translate>
@@ -230,14 +239,21 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
           {!isCoachDue && lobby.stage !== 'challenge' && <p class="quiet">{common.starRule}</p>}
           {mission && !isCoachDue && <Prices mission={mission} lobby={lobby} />}
           {place !== null && (
-            <div class="briefing-you">
-              <NodeGlyph glyph={place.node} isOwn sizePx={96} />
-              <p>
-                <b>{texts.youAre({ node: place.node })}</b>
-                {role && <strong translate>{role.description}</strong>}
-                <span>{texts.levels[lobby.level]}</span>
-              </p>
-            </div>
+            <section class="briefing-cluster" aria-label={texts.yourCluster}>
+              <div class="briefing-you">
+                <NodeGlyph glyph={place.node} isOwn sizePx={80} />
+                <p>
+                  <b>{place.own.name}</b>
+                  <strong>
+                    {texts.youAreIn({ node: place.node, cluster: place.cluster })}{' '}
+                    {role && <span translate>{role.description}</span>}
+                  </strong>
+                  {lobby.level !== 'L2' && <span>{texts.levels[lobby.level]}</span>}
+                </p>
+              </div>
+              <SeatList seats={place.seats.filter(seat => seat !== place.own)} />
+              <SilenceRequest round={lobby} clusters={clusters} />
+            </section>
           )}
           {isCoachDue && <CoachButton coach={coach} canSkip />}
         </section>
@@ -258,9 +274,9 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
           </section>
         )}
       </main>
-      <ClusterRoster game={game} note={texts.instructorStarts}>
-        <TableLink game={game} />
-      </ClusterRoster>
+      <WaitingFooter game={game} note={texts.instructorStarts}>
+        {place !== null && <TableLink game={game} />}
+      </WaitingFooter>
       <DisconnectedBanner game={game} />
       <GlossaryTooltip />
     </div>

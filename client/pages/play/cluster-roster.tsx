@@ -10,51 +10,48 @@ import { LinkButton, DialogButton, Form } from '../../components/index.ts'
 import { Button } from '../../components/controls.tsx'
 import type { LobbySeat } from '../../room/lobby-view.ts'
 
-interface ClusterRosterProps {
-  game: StudentSession
-  note: string
-  /** Shown below the cluster's name. */
-  children?: ComponentChildren
+/** Lists seats with their nodes and the names of their students. */
+export function SeatList({ seats, ownNode }: { seats: readonly LobbySeat[]; ownNode?: string }) {
+  return (
+    <ul class="seat-list">
+      {seats.map(seat => {
+        const isOwn = seat.node === ownNode
+        const isFree = seat.student === ''
+        return (
+          <li>
+            <NodeGlyph
+              glyph={seat.node}
+              label={seat.node}
+              isOwn={isOwn}
+              shape={seat.playedBy === 'bot' ? 'square' : 'circle'}
+              state={isFree ? 'silent' : 'ok'}
+              sizePx={62}
+            />
+            <span>
+              <b>{isFree ? texts.freeSeat : seat.name}</b>
+              <small>{isOwn ? texts.you : isFree ? texts.freeSeatNote : seat.here ? texts.present : texts.away}</small>
+            </span>
+          </li>
+        )
+      })}
+    </ul>
+  )
 }
 
-/** Footer that lists the cluster's seats and what the class is waiting for. */
-export function ClusterRoster({ game, note, children }: ClusterRosterProps) {
-  const place = game.seating.value
+interface WaitingFooterProps {
+  game: StudentSession
+  note: string
+  /** Shown before the note. */
+  children: ComponentChildren
+}
+
+/** Footer that says what the class is waiting for, and how to change laptops. */
+export function WaitingFooter({ game, note, children }: WaitingFooterProps) {
   const [isLinkOpen, setLinkOpen] = useState(false)
   const module = useLoaded(() => (isLinkOpen ? import('./seat-link-dialog.tsx') : undefined), [isLinkOpen])
   return (
     <footer class="mates">
-      {place !== null && (
-        <>
-          <div>
-            <b class="mates-cluster">{place.cluster}</b>
-            {children}
-          </div>
-          <ul>
-            {place.seats.map(seat => {
-              const isOwn = seat.node === place.node
-              const isFree = seat.student === ''
-              return (
-                <li>
-                  <NodeGlyph
-                    glyph={seat.node}
-                    isOwn={isOwn}
-                    shape={seat.playedBy === 'bot' ? 'square' : 'circle'}
-                    state={isFree ? 'silent' : 'ok'}
-                    sizePx={62}
-                  />
-                  <span>
-                    <b>{isFree ? texts.freeSeat : seat.name}</b>
-                    <small>
-                      {isOwn ? texts.you : isFree ? texts.freeSeatNote : seat.here ? texts.present : texts.away}
-                    </small>
-                  </span>
-                </li>
-              )
-            })}
-          </ul>
-        </>
-      )}
+      {children}
       <p class="mates-note" role="status">
         <b>{note}</b>
         <span>

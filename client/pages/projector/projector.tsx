@@ -28,7 +28,7 @@ import { ProjectorPoll } from './poll.tsx'
 import { ProjectorDebrief } from './after-round.tsx'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
-import { briefingOf, StageBriefing } from '../../components/mission-stage/stage-briefing.tsx'
+import { briefingOf, SilenceRequest, StageBriefing, StageNews } from '../../components/mission-stage/stage-briefing.tsx'
 import { texts as stageTexts } from '#text/stages'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as slidesTexts } from '#text/slides'
@@ -140,17 +140,22 @@ function Briefing({ view }: { view: ProjectorView }) {
   const position = findStartPosition(mission, view.position)
   const briefing = mission && briefingOf(mission, view)
   const seats = view.clusters[0]?.seats
+  const clusters = view.clusters.map(cluster => cluster.seats.map(({ connected }) => (connected ? 'student' : 'bot')))
   const parameters = mission && seats ? listParameters(mission, nodeCountOf(mission, seats.length), view.chosen) : []
   return (
     <main class={position === undefined ? 'projector projector-briefing' : 'projector projector-briefing has-position'}>
       <Header view={view} />
       <section>
-        <p class="projector-kicker">
-          {texts.briefing}
-          {view.stage !== undefined && ` · ${stageTexts.names[view.stage]}`}
-        </p>
+        <div class="projector-briefing-top">
+          <p class="projector-kicker">
+            {texts.briefing}
+            {view.stage !== undefined && ` · ${stageTexts.names[view.stage]}`}
+          </p>
+          <SilenceRequest round={view} clusters={clusters} />
+        </div>
         <h1>{briefing?.title}</h1>
         <div class="projector-brief">
+          {mission !== undefined && <StageNews mission={mission} round={view} clusters={clusters} />}
           <p>{briefing?.brief}</p>
           {mission !== undefined && view.isPractice !== true && <StageBriefing mission={mission} round={view} />}
         </div>

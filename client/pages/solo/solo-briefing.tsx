@@ -15,7 +15,7 @@ import { texts as playTexts } from '#text/play'
 import { texts } from '#text/solo'
 import { useCoach } from '../../screens/coach/use-coach.tsx'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'
-import { briefingOf, StageBriefing } from '../../components/mission-stage/stage-briefing.tsx'
+import { briefingOf, StageBriefing, StageNews } from '../../components/mission-stage/stage-briefing.tsx'
 import { nameOfRound } from '../../solo/choice-url.ts'
 import './solo-briefing.css'
 
@@ -66,6 +66,7 @@ export function SoloBriefing({ choice, onGo, back }: SoloBriefingProps) {
             {topicHeading(mission.id).name} · {isChallenge || position === undefined ? nameOfRound(choice) : title}
           </p>
           <h1>{isChallenge ? title : mission.play.goal}</h1>
+          <StageNews mission={mission} round={choice} />
           <p id="solo-briefing-text">{brief}</p>
           <StageBriefing mission={mission} round={choice} />
           <div class="solo-briefing-board" aria-hidden="true">
