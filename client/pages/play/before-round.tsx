@@ -114,13 +114,15 @@ interface LobbyProps {
 }
 
 /**
- * The waiting screen: the coach's button, an introduction to the student's node, and three key ideas or the rounds
- * played so far.
+ * The waiting screen: an introduction to the student's node, and three key ideas or the rounds played so far. Its next
+ * step is the table number, and then the coach.
  */
 export function Lobby({ game, lobby, coach, work }: LobbyProps) {
   usePreloadStage()
   const place = game.seating.value
   const mission = getMissionIfLoaded(lobby.missionId)
+  // Between lessons, a student who is here alone has come for homework, and a table number would expire.
+  const isTableDue = place !== null && place.own.table === undefined && (!lobby.isBetweenLessons || lobby.here > 1)
   return (
     <div class="play">
       <PlayTopBar game={game}>
@@ -138,7 +140,7 @@ export function Lobby({ game, lobby, coach, work }: LobbyProps) {
                 <span>{texts[lobby.isBetweenLessons ? 'betweenLessons' : 'meet']({ name: game.name.value })}</span>
                 {place === null ? texts.noSeat : texts.youAre({ node: place.node })}
               </h1>
-              <TableForm game={game} />
+              <TableForm game={game} isDue={isTableDue} />
             </div>
             <div class="meet-node">
               <NodeGlyph
@@ -157,7 +159,7 @@ export function Lobby({ game, lobby, coach, work }: LobbyProps) {
         </section>
         <section class="three">
           <ErrorBoundary>{work && <OpenHomeworkList {...work} />}</ErrorBoundary>
-          <CoachButton coach={coach} />
+          <CoachButton coach={coach} isSecondary={isTableDue} />
           <ErrorBoundary>
             {lobby.roundNumber === 0 ? (
               <KeyIdeas />

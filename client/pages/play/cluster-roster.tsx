@@ -69,8 +69,11 @@ export function WaitingFooter({ game, note, children }: WaitingFooterProps) {
   )
 }
 
-/** Lets a student enter, change or clear their table number, and says who else has entered it. */
-export function TableForm({ game }: { game: StudentSession }) {
+/**
+ * Lets a student enter, change or clear their table number, and says who else has entered it. `isDue` marks it as the
+ * screen's next step.
+ */
+export function TableForm({ game, isDue = false }: { game: StudentSession; isDue?: boolean }) {
   /** What the student has typed and not yet saved. */
   const [draft, setDraft] = useState<string | null>(null)
   const [error, setError] = useState<string | null>(null)
@@ -85,7 +88,7 @@ export function TableForm({ game }: { game: StudentSession }) {
     if (result.ok) setDraft(latest => (latest === text ? null : latest))
   }
   return (
-    <Form class="table-form" onSubmit={() => void save()}>
+    <Form class={isDue ? 'table-form is-due' : 'table-form'} onSubmit={() => void save()}>
       <label>
         {texts.table.label}
         <input
@@ -98,7 +101,9 @@ export function TableForm({ game }: { game: StudentSession }) {
           onInput={event => setDraft(event.currentTarget.value)}
         />
       </label>
-      <Button type="submit">{texts.table.save}</Button>
+      <Button type="submit" kind={isDue ? 'primary' : 'plain'}>
+        {texts.table.save}
+      </Button>
       <p id="table-status" role="status">
         {error === null ? describeTable(own, seats) : <b>{error}</b>}
       </p>

@@ -13,7 +13,7 @@ import { AddressNotice } from '../../components/class/address-notice.tsx'
 
 /**
  * The projector view before the first round: the class code, as large as possible, and the occupied seats without
- * names.
+ * names. It asks for table numbers until a briefing fixes the seats, if the lesson has rounds.
  */
 export function ProjectorLobby({ view }: { view: ProjectorView }) {
   const seats = sumBy(view.clusters, ({ seats: clusterSeats }) => clusterSeats.length)
@@ -36,16 +36,17 @@ export function ProjectorLobby({ view }: { view: ProjectorView }) {
         </div>
         <QrCode text={joinUrl(view.code)} sizePx={264} label={joinUrl(view.code)} />
       </section>
+      {view.phase === 'lobby' && !view.isShortLesson && (
+        <p class="projector-tables">
+          <Emphasis text={texts.tables} />
+        </p>
+      )}
       {isLargeClass(view.clusters) ? <SeatDots clusters={view.clusters} /> : <SeatRings clusters={view.clusters} />}
       <footer class="projector-count-line">
         <p role="status">
           <Emphasis text={here <= seats ? texts.here({ here, seats }) : texts.hereBeyondSeats({ here })} />
         </p>
-        <p>
-          {!view.isShortLesson && texts.tables}
-          <br />
-          {texts.joinsWith[view.joinsWith]}
-        </p>
+        <p>{texts.joinsWith[view.joinsWith]}</p>
       </footer>
     </main>
   )

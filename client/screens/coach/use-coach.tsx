@@ -68,13 +68,20 @@ export function useCoach(mission: Mission | null, seatRole: string | undefined, 
   }
 }
 
+interface CoachButtonProps {
+  coach: CoachControl
+  canSkip?: boolean
+  /** Whether the screen has another next step. */
+  isSecondary?: boolean
+}
+
 /** Offers the coach to a student who waits in a class. */
-export function CoachButton({ coach, canSkip = false }: { coach: CoachControl; canSkip?: boolean }) {
+export function CoachButton({ coach, canSkip = false, isSecondary = false }: CoachButtonProps) {
   const { open, skip, isRepeat, hasFailed } = coach
   if (open === null) return null
   return (
     <div class="practise">
-      <Button kind={isRepeat ? 'plain' : 'primary'} icon="play" onClick={open}>
+      <Button kind={isRepeat || isSecondary ? 'plain' : 'primary'} icon="play" onClick={open}>
         {isRepeat ? texts.openAgain : texts.open}
       </Button>
       {canSkip && <Button onClick={skip}>{texts.skip}</Button>}

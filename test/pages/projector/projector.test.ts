@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
+import { formatDuration } from '#shared/i18n/format.ts'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts as playText } from '#text/play'
@@ -55,6 +56,27 @@ describe('the projector view', () => {
     await view.click('button', 'Español')
     await view.waitForText('Sala de espera')
     await projector.waitForText('y escribe')
+  })
+
+  test('asks for table numbers beside the code, until a briefing has fixed the seats', async () => {
+    const { command, openProjector } = await openClass(site, 1)
+    const projector = await openProjector()
+    await projector.find('.projector-tables')
+    await command({ kind: 'brief' }, { kind: 'show', slide: { kind: 'code' } })
+    await projector.waitForNone('.projector-tables')
+    await projector.find('.projector-lobby')
+  })
+
+  test("counts down the same wall-clock time as a student's page and the instructor view", async () => {
+    const { instructor, command, join, openView, openProjector } = await openClass(site)
+    const student = await join()
+    await startRound(instructor, 5, false, { mission: 'quorum-store', level: 'L3' })
+    await site.clock.advance(2_500)
+    await command({ kind: 'pause' })
+    const timeLeft = formatDuration(instructor.lobby.minutes * 60_000 - 2_500)
+    await student.find('.round-timer', timeLeft)
+    await (await openView()).find('.time-left', timeLeft)
+    await (await openProjector()).find('.projector-timer', timeLeft)
   })
 
   test('keeps the place of the pictures while no fault is active', async () => {

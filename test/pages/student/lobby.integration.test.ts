@@ -65,6 +65,16 @@ describe('a student who joins', () => {
     expect(returned.received.map(({ type }) => type).join()).toMatch(/recordings.*result/)
   })
 
+  test('has one next step: the table number, and then the coach', async () => {
+    const tab = await (await openClass(site)).join()
+    await tab.findControl('button', coachText.open)
+    expect(tab.texts('.button-primary')).toEqual([playText.table.save])
+    await tab.fill(playText.table.label, '7')
+    await tab.press('{Enter}')
+    await tab.waitForText(playText.table.alone({ table: 7 }))
+    expect(tab.texts('.button-primary')).toEqual([coachText.open])
+  })
+
   test('gets the dark theme by default, and a chosen theme persists', async () => {
     const tab = await (await openClass(site)).join()
     const theme = () => tab.window.document.documentElement.dataset['theme']
