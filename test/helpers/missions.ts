@@ -73,6 +73,7 @@ export const thresholds = {
     default: 10,
     exceptions: {
       lease: { value: 40, reason: 'A worker can make a wrong move for only a few seconds of each minute.' },
+      crdt: { value: 40, reason: 'A replica has only about ten decisions in a round.' },
     },
   }),
   /** Kinds of facts that the rounds of a mission's misconceptions must contain, to check their translation. */
