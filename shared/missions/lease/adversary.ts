@@ -47,7 +47,7 @@ function delayBotsRead(arrival: Arrival): AdversaryVerdict {
 export const HOLD_MS_MAX = 150_000
 const DUPLICATE_LIFETIME_MS = HOLD_MS_MAX - 1_000
 /** How long the file server must have had no write before a stale one arrives. */
-const QUIET_MS = { afterTwoAccepted: 14_000, harmful: 38_000, harmless: 41_000 }
+const QUIET_MS = { afterTwoAccepted: 14_000, harmful: 24_000, harmless: 27_000 }
 
 /**
  * Spreads the stale duplicates over the file server's quiet times. It prefers those that would erase newer work, and
@@ -108,8 +108,11 @@ function findProbe({ client, cluster, history, previous, level }: Context) {
   return { node: toldAt === undefined ? lock.self.id : preempted, operation: { kind: 'get-holder' } } as const
 }
 
-/** How long a student who waits for the lock goes without a read, if the cache is stale and if it is not. */
-const READ_AFTER_MS = { stale: 25_000, current: 38_000 }
+/**
+ * How long a student who waits for the lock goes without a read, if the cache is stale and if it is not. One turn takes
+ * four decisions in a row, so a worker spends most of a round in the queue.
+ */
+const READ_AFTER_MS = { stale: 21_000, current: 25_000 }
 
 /** Returns whether this client should read from a student's cache. The first choice is one that would find it stale. */
 function isReadDue({ cluster, history, nowMs }: Context, self: Self): boolean {
@@ -117,14 +120,13 @@ function isReadDue({ cluster, history, nowMs }: Context, self: Self): boolean {
   const isRead = ({ operation }: { operation: Operation }) =>
     operation.kind === 'get-count' && operation.via === self.id
   if (cluster.clients.some(({ pending }) => pending !== null && isRead(pending))) return false
+  // A holder is asked for as long as its write is under way, so that redirecting is not always right.
+  if (isCacheValid(self)) return isInPhase(self, 'writing')
   const sinceReadMs = nowMs - Math.max(...cluster.clients.map(other => other.history.findLast(isRead)?.endedMs ?? 0))
-  const sinceLeaseMs = self.clockMs - idleOrReadyAtMs
-  // A holder is asked while its write is under way, which takes no time from its work.
-  if (isCacheValid(self)) return isInPhase(self, 'writing') && sinceReadMs > sinceLeaseMs
   if ((latestIncrement(history)?.count ?? 0) > lastSeenCount && !isInPhase(self, 'reading'))
     return sinceReadMs >= READ_AFTER_MS.stale
   // A lease with an unconfirmed write has ended without a card.
-  const idleMs = unconfirmedWrite === null ? Math.min(sinceReadMs, sinceLeaseMs) : sinceReadMs
+  const idleMs = unconfirmedWrite === null ? Math.min(sinceReadMs, self.clockMs - idleOrReadyAtMs) : sinceReadMs
   return isAwaitingReply(self) && idleMs >= READ_AFTER_MS.current
 }
 

@@ -9,9 +9,10 @@ import { adversaryAround, cued, faultBetween, partitionBetween } from '../kit/st
 import { probingClients as clients } from './adversary.ts'
 import type { LeaseTypes } from './state.ts'
 
-const duplicates = cued(faultBetween(0, LAP_MS, 'duplicate', { from: ['all'], to: ['file'], share: 100 }), {
-  start: 'duplicates',
-})
+const duplicates = faultBetween(0, LAP_MS, 'duplicate', { from: ['all'], to: ['file'], share: 100 })
+
+/** Adds a second duplicate of each write. With one, the adversary runs out of stale writes while a holder is paused. */
+const lateWrites: MissionStep[] = [duplicates, ...adversaryAround()]
 
 /** Pauses the next holder that is at work. The second pause of a round follows its check: see `lockTracker`. */
 const pauseHolder = (atMs: SimMs, durationMs: number): MissionStep => ({
@@ -24,14 +25,14 @@ const pauseHolder = (atMs: SimMs, durationMs: number): MissionStep => ({
 
 /** Returns a plan in which holders are paused, each from the given second on and for so many seconds. */
 const withPauses = (network: readonly MissionStep[], pauses: { [fromSecond: number]: number }): MissionStep[] => [
-  duplicates,
+  cued(duplicates, { start: 'duplicates' }),
   ...network,
   ...Object.entries(pauses).map(([fromSecond, seconds]) => pauseHolder(1_000 * Number(fromSecond), 1_000 * seconds)),
 ]
 
 /** Loses the holder's release, if it sends one meanwhile. Waiters would lose their places in a longer partition. */
 const partitionLockAt = (atMs: SimMs): MissionStep[] => [
-  ...adversaryAround(),
+  ...lateWrites,
   cued(partitionBetween(atMs, atMs + 11_000, 'lock'), { end: 'lockReconnected' }),
 ]
 
@@ -40,8 +41,8 @@ export const stages: StagesDefinition<LeaseTypes> = {
     clients,
     role: 'worker',
     plans: [
-      withPauses(adversaryAround(), { 22: 44, 75: 36, 165: 30, 230: 30 }),
-      withPauses(adversaryAround(), { 40: 44, 90: 36, 170: 24, 220: 30 }),
+      withPauses(lateWrites, { 22: 44, 75: 36, 165: 30, 230: 30 }),
+      withPauses(lateWrites, { 40: 44, 90: 36, 170: 24, 220: 30 }),
     ],
   },
   unguided: {

@@ -2,7 +2,7 @@
 // one for each ACQUIRE and one for the head of its queue, and the file server one for each read and write.
 
 import type { LeaseText, PlayText } from '#text/missions/lease'
-import type { ClockMs } from '../../../sim/model/types.ts'
+import type { ClockMs, NodeId } from '../../../sim/model/types.ts'
 import type { PartialAction } from '../../../sim/model/view/board.ts'
 import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { aboutMessage, aboutRequest, aboutTimer, actionOption, waitOption } from '../../kit/play.ts'
@@ -48,7 +48,7 @@ import {
   subject,
   undecidedAccesses,
 } from '../queries.ts'
-import { lockServiceId, parseRole } from '../state.ts'
+import { fileServerId, lockServiceId, parseRole } from '../state.ts'
 import type { FileAccess, HeldLease, LeaseStart, LeaseTypes, ReceivedMessage, Request, Self } from '../state.ts'
 
 type Card = Situation<LeaseTypes>
@@ -56,6 +56,8 @@ type CardText = PlayText['cards']
 
 /** The lock service is asked again whether to pass the lock on once its holder has had it for this long. */
 const LONG_HOLD_MS = 26_000
+/** It is also asked again at this interval while the lock is free. Otherwise one wrong Wait would stall everybody. */
+const FREE_LOCK_REMINDER_MS = 15_000
 
 const onTimer = (name: string, dueMs: ClockMs) => ({ ...aboutTimer(name, dueMs), revision: '' })
 const onMessage = (message: ReceivedMessage) =>
@@ -186,11 +188,13 @@ function queueCards(self: Self, t: CardText): Card[] {
   const blocking = blockingGrant(self)
   if (blocking !== null && first.receivedAtMs < blocking.grantedAtMs) return []
   const isHeldLong = blocking !== null && self.clockMs >= blocking.grantedAtMs + LONG_HOLD_MS
+  const freeAtMs = grant === null ? self.clockMs : lockFreeAtMs(grant)
+  const reminderCount = Math.floor(Math.max(0, self.clockMs - freeAtMs) / FREE_LOCK_REMINDER_MS)
   return [
     {
-      ...onTimer('grant-ended', grant === null ? self.clockMs : lockFreeAtMs(grant)),
+      ...onTimer('grant-ended', freeAtMs),
       key: `queue ${nextToken(self)}`,
-      revision: `${isHeldLong} ${isInDriftMargin(self)} ${isLockFree(self)}`,
+      revision: `${isHeldLong} ${isInDriftMargin(self)} ${isLockFree(self)} ${reminderCount}`,
       sinceMs: grant?.grantedAtMs ?? first.receivedAtMs,
       subject: t.firstInQueue({ node: first.node }),
       facts:
@@ -248,23 +252,49 @@ const fileCards = (self: Self, t: CardText): Card[] =>
 export const listSituations = (self: Self, t: CardText): Card[] =>
   ({ worker: workerCards, lock: lockCards, file: fileCards })[parseRole(self.role)](self, t)
 
-function describeIdleLock(self: Self, t: PlayText['idle']): IdleStatus {
+// What a node without a card waits for
+
+type IdleText = PlayText['idle']
+
+const awaitingAnswer = (status: IdleStatus, node: NodeId): IdleStatus => ({
+  ...status,
+  awaits: { nodes: [node], count: 1 },
+})
+
+/** A worker knows the lock service and the file server, but not who holds the lock. */
+function describeIdleWorker(self: Self, t: IdleText): IdleStatus {
+  const { memory, roles, clockMs } = self
+  const phase = phaseOf(self)
+  if (phase === 'idle' || phase === 'ready') return t[phase]
+  if (phase === 'reading' || phase === 'writing') return awaitingAnswer(t[phase], fileServerId(roles))
+  if (phase !== 'acquiring') return phase === 'sending' ? t.writing : t.working
+  const lock = lockServiceId(roles)
+  // The id of an ACQUIRE is the time of its first attempt.
+  const ms = clockMs - (memory.acquireId ?? 0)
+  // A QUEUED is an answer, so the page must not say that there has been none.
+  if (memory.queuePosition !== null) return { facts: t.queued.facts({ lock }), note: t.queued.note({ ms }) }
+  return awaitingAnswer({ facts: t.acquiring.facts({ ms }), note: t.acquiring.note }, lock)
+}
+
+/** The lock service needs nobody's answer, because a lease also ends without a release. */
+function describeIdleLock(self: Self, t: IdleText): IdleStatus {
   const grant = blockingGrant(self)
-  if (grant === null) return hasWaiters(self) ? t.lockWanted : t.lockFree
+  if (grant === null) {
+    const [first] = activeWaiters(self)
+    return first === undefined ? t.lockFree : { ...t.lockWanted, note: t.lockWanted.note({ node: first.node }) }
+  }
   const heldMs = self.clockMs - grant.grantedAtMs
   return { facts: t.lockHeld.facts({ node: grant.node, ms: heldMs - (heldMs % 1_000) }), note: t.lockHeld.note }
 }
 
-/** Says what a node without a card is waiting for. */
-export function describeIdle(self: Self, t: PlayText['idle']): IdleStatus {
-  if (self.role === 'lock') return describeIdleLock(self, t)
-  if (self.role === 'file') return t.file
-  const phase = phaseOf(self)
-  if (phase === 'idle' || phase === 'reading' || phase === 'ready') return t[phase]
-  if (phase !== 'acquiring') return phase === 'sending' || phase === 'writing' ? t.writing : t.working
-  // The id of an ACQUIRE is the time of its first attempt.
-  return { facts: t.acquiring.facts({ ms: self.clockMs - (self.memory.acquireId ?? 0) }), note: t.acquiring.note }
+function describeIdleFile({ memory }: Self, { file }: IdleText): IdleStatus {
+  const latest = memory.recentAccesses.findLast(({ isAccepted }) => isAccepted)
+  return { facts: latest?.count === null ? file.afterRead({ node: latest.from }) : file.facts, note: file.note }
 }
+
+/** Says what a node without a card is waiting for. */
+export const describeIdle = (self: Self, t: IdleText): IdleStatus =>
+  ({ worker: describeIdleWorker, lock: describeIdleLock, file: describeIdleFile })[parseRole(self.role)](self, t)
 
 // Buttons, for the routine steps and the settings
 

@@ -1,9 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { actionsOf, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { actionsOf, situationsOf, waitActionFor } from '#shared/analysis/decisions/situations.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
+import { withNodeNames } from '#shared/i18n/node-names.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { FactOf } from '#shared/sim/model/facts.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import type { ScriptStep } from '#shared/sim/model/view/play.ts'
 import { tierOf } from '../../../helpers/missions.ts'
 import { findBoardErrors } from '../board-errors.ts'
 import { answerCorrectly, BEGINNER_PACE_MS, runDecisionCards } from '../card-students.ts'
@@ -39,9 +41,50 @@ describe('a client', tierOf(mission), () => {
   })
 })
 
-test('no seat of a class of beginners waits more than 45 s for a decision', tierOf(mission), () => {
+test('in a class of beginners, a worker waits at most 27 s for a decision, and a server 35 s', tierOf(mission), () => {
   const seats = measurePace(mission, 1, 'unguided', BEGINNER_PACE_MS)
-  expect(seats.filter(({ longestGapMs }) => longestGapMs > 45_000)).toEqual([])
+  expect(seats.filter(({ seat, longestGapMs }) => longestGapMs > (seat === 'worker' ? 27_000 : 35_000))).toEqual([])
+})
+
+test('a lock service that waits once although the lock is free is asked again', tierOf(mission), () => {
+  const askedAtMs: number[] = []
+  runDecisionCards(mission, {
+    seed: 1,
+    stage: 'guided',
+    untilMs: 70_000,
+    strategy(turn) {
+      const answer = answerCorrectly(turn)
+      return answer?.kind === 'grant-next' && askedAtMs.push(turn.atMs) === 1 ? waitActionFor(turn.situation) : answer
+    },
+  })
+  expect(askedAtMs[1]).toBeLessThan(askedAtMs[0]! + 20_000)
+})
+
+describe('the idle status', () => {
+  const statusAfter = (role: string, steps: readonly ScriptStep[]) =>
+    withNodeNames({ B: 'Ana (B)' }, () =>
+      mission.play.idleStatus(runScript(mission, createScriptedNode(mission, role), steps).self),
+    )
+  const request = { request: { kind: 'increment' } }
+
+  test('of a worker awaits the lock service until it is queued, and then names it', () => {
+    const acquireId = createScriptedNode(mission, 'worker').self.clockMs
+    const message = { kind: 'queued', acquireId, position: 1 }
+    const queued = statusAfter('worker', [request, { from: 'B', message }])
+    expect(statusAfter('worker', [request]).awaits).toEqual({ nodes: ['B'], count: 1 })
+    expect([queued.facts, queued.awaits]).toEqual(['No grant yet from Ana (B).', undefined])
+  })
+
+  test('of a worker awaits the file server only once the write has left', () => {
+    const checked = [...mission.play.coach('worker').at(-1)!.script, { act: { kind: 'write' } }]
+    expect(statusAfter('worker', checked).awaits).toBeUndefined()
+    expect(statusAfter('worker', [...checked, { afterMs: 1_000 }]).awaits).toEqual({ nodes: ['D'], count: 1 })
+  })
+
+  test('of the file server names the latest reader that it accepted', () => {
+    const read = (from: string, token: number) => ({ from, message: { kind: 'read', token } })
+    expect(statusAfter('file', [read('B', 2), read('C', 1)]).facts).toMatch(/^Ana \(B\) has read/)
+  })
 })
 
 describe('the unguided board', () => {

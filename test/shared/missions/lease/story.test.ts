@@ -74,19 +74,21 @@ describe('the story', tierOf(mission), () => {
   })
 
   test('names the increment that an answer from a cache missed', () => {
-    expect(sentencesOf(mission, sampleRound(mission, 1, 'violation'), 'lease-kept')).toMatchInlineSnapshot(`
+    expect(sentencesOf(mission, sampleRound(mission, 5, 'violation'), 'lease-kept')).toMatchInlineSnapshot(`
       {
-        "context": "Client 18 added 1 at node C, in a batch with other clients, and got the count 103.",
-        "decision": "Node A answered 101 from its cache without a valid lease.",
-        "harm": "Client 18 complained: “Node C confirmed my count of 103, then node A showed me only 101.”",
-        "knowledge": "Node A had no lease, so it could not know the current count.",
-        "what-if": "Had node A redirected the read, client 18 would have read 103 from the file.",
+        "context": "Client 2 added 1 at node A, and got the count 101.",
+        "decision": "Node C answered 100 from its cache without a valid lease.",
+        "harm": "Client 2 complained: “Node A confirmed my count of 101, then node C showed me only 100.”",
+        "knowledge": "Node C had no lease, so it could not know the current count.",
+        "what-if": "Had node C redirected the read, client 2 would have read 101 from the file.",
       }
     `)
   })
 
   test('draws the write that an answer from a cache missed', () => {
-    const incident = messyRound().results.incidents.best(({ mistake }) => mistake?.code === 'cacheWithoutLease')
+    const incident = messyRound().results.incidents.best(
+      ({ mistake, complaint }) => mistake?.code === 'cacheWithoutLease' && complaint !== null,
+    )
     const { messages } = storiesToCheck(mission, messyRound(), [incident])[0]!.story.steps[0]!.diagram
     expect(messages.map(({ label }) => label).join()).toMatch(/write (\d+).*ack \1/)
   })
