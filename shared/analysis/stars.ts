@@ -29,8 +29,6 @@ import { watchReplayInSteps } from './watch-replay.ts'
 const STAR_PERCENTS = [50, 80, 100] as const
 /** Students who were away for more than this share of their time get no star. */
 const AWAY_PERCENT_MAX = 20
-/** A long timeout prevents cards. After a change of a setting, the second star needs one answer per this period. */
-const TUNED_MS_PER_ANSWER_MAX = 30_000
 /** In most missions the first request already exercises an invariant, long before a fault makes a decision hard. */
 const TESTED_MS_MIN = 60_000
 
@@ -81,7 +79,6 @@ function scoreOf(inputs: ResultInputs): StudentScore {
         ['no-answers', answerCount === 0, 0],
         ['under-half', percent < STAR_PERCENTS[0], 0],
         ['under-four-fifths', percent < STAR_PERCENTS[1], 1],
-        ['few-answers', answerCount * TUNED_MS_PER_ANSWER_MAX < (attendance?.tunedMs ?? 0), 1],
         ['wrong-answer', percent < STAR_PERCENTS[2], 2],
         ['violated', isViolated, 2],
       ),

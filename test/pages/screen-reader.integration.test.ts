@@ -69,11 +69,11 @@ describe('a screen reader', () => {
   })
 
   test('gets the value of a moved slider', async () => {
-    const tab = await playSolo('heartbeat')
-    const slider = await tab.findControl('slider', 'The timeout for all peers')
+    const tab = await playSolo('election')
+    const slider = await tab.findControl('slider', /timeout/)
     slider.focus()
-    await tab.press('{ArrowLeft}')
-    expect(slider.getAttribute('aria-valuetext')).toBe('Timeout 21 s')
+    await tab.press('{Home}')
+    expect(slider.getAttribute('aria-valuetext')).toMatch(/ 10\ss$/)
   })
 
   test('gets the value that a button on the board shows', async () => {

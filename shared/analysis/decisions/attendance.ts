@@ -17,8 +17,6 @@ const FORGIVEN_MS_MAX = 1_000 * STAND_IN_S_DEFAULT
 export interface Attendance {
   seatedMs: number
   awayMs: number
-  /** The time since the student first changed a setting, such as a timeout, which can keep cards away. */
-  tunedMs: number
 }
 
 /** The attendance of one student. */
@@ -30,8 +28,6 @@ export class AttendanceTracker {
   /** The total of the past silences in which the student was idle. */
   #idleMs = 0
   #forgivenMs = 0
-  /** Null until the student changes a setting. */
-  #tunedMs: number | null = null
   /** The student's time since the first card after their last press. Null until there is such a card. */
   #silentMs: number | null = null
   /** The part of that time in which a card needed an answer. */
@@ -45,7 +41,6 @@ export class AttendanceTracker {
     if (this.#player !== 'bot') this.#seatedMs += elapsedMs
     if (this.#player === 'stand-in') this.#standInMs += elapsedMs
     if (this.#player === 'student' && this.#silentMs !== null) this.#silentMs += elapsedMs
-    if (this.#player === 'student' && this.#tunedMs !== null) this.#tunedMs += elapsedMs
     if (player !== this.#player) this.#endSilence()
     this.#nowMs = nowMs
     this.#player = player
@@ -71,16 +66,6 @@ export class AttendanceTracker {
     this.#endSilence()
   }
 
-  /** Records that the student changed a setting. */
-  onSetting(): void {
-    this.#tunedMs ??= 0
-  }
-
-  /** Records that the node answered a card for the student. No setting has kept the cards away until then. */
-  onAutomaticAnswer(): void {
-    this.#tunedMs &&= 0
-  }
-
   #endSilence(): void {
     this.#idleMs += this.#currentIdleMs()
     this.#silentMs = this.#shown = null
@@ -99,6 +84,6 @@ export class AttendanceTracker {
   /** Returns the attendance so far. */
   result(): Attendance {
     const awayMs = this.#standInMs + this.#idleMs + this.#currentIdleMs() - this.#forgivenMs
-    return { seatedMs: this.#seatedMs, awayMs, tunedMs: this.#tunedMs ?? 0 }
+    return { seatedMs: this.#seatedMs, awayMs }
   }
 }

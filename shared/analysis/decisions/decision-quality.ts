@@ -101,7 +101,7 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
       const all = everyone.map(({ attendance }) => attendance.result())
       const total = (field: keyof Attendance): number => sumBy(all, one => one[field])
       const hadStudent = total('seatedMs') > 0 || everyone.some(seat => seat.hadStudent)
-      return hadStudent ? { seatedMs: total('seatedMs'), awayMs: total('awayMs'), tunedMs: total('tunedMs') } : null
+      return hadStudent ? { seatedMs: total('seatedMs'), awayMs: total('awayMs') } : null
     },
     studentMistakes: () =>
       everyone

@@ -175,7 +175,6 @@ export class SeatDecisions {
   /** Withdraws the decision of a press that the node made. The press has still settled its card. */
   #onAutomaticAnswer({ n }: Fact): void {
     if (this.decisions.at(-1)?.fact === n) this.decisions.pop()
-    this.attendance.onAutomaticAnswer()
   }
 
   #stateOf({ key }: Situation): CardState {
@@ -360,7 +359,6 @@ export class SeatDecisions {
     // A shortcut on the board may take a step that a rule calls for, but whose card is not there yet.
     const isCalledFor = this.#isCalledFor(self, action)
     this.#provocation.onAction(this.#node.self, atMs, isSetting || !isCalledFor || this.#provocation.isResponse(fact))
-    if (spec?.currentValues !== undefined) this.attendance.onSetting()
     if (isSetting) {
       this.#supersede(decision)
       this.#meet(possibleMistakesInSetting(this.#mission, self, action), atMs)

@@ -1,7 +1,7 @@
 // The network and the clients that make a wrong belief costly in `heartbeat`. At every node, one live peer after
 // another falls silent. A stall ends just before the initial timeout, so suspecting early runs the peer's jobs twice.
 // An outage goes on until the node has suspected the peer, so trusting it for longer leaves those jobs stuck. The
-// stalls do not follow a timeout that the student has moved. The clients keep a job at every peer.
+// clients keep a job at every peer.
 
 import { clockAt } from '../../sim/engine/clock.ts'
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
@@ -82,7 +82,7 @@ const quietestPeerOf = (self: Self): NodeId | undefined =>
     .toSorted((a, b) => silenceMs(self, b) - silenceMs(self, a))[0]
 
 /**
- * Returns whether a suspect stays silent. An outage outlasts every timeout that a student may set. Suspects return one
+ * Returns whether a suspect stays silent. An outage outlasts every allowed timeout. Suspects return one
  * at a time and after any other decision, or a student could not trust them all in time.
  */
 function staysAway({ from, stage }: Arrival, receiver: Self): boolean {

@@ -1,5 +1,6 @@
 // The stages of `heartbeat`. The adversary silences live peers, and the plans add crashes, pauses and partitions, which
-// look the same. In every stage, a timeout moves only when the student moves it.
+// look the same. The timeouts do not adapt: they are fixed in the card stages, and the student sets them in the
+// challenge.
 
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'

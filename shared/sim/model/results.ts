@@ -19,13 +19,14 @@ export const SHORTFALLS = [
   'no-answers',
   'under-half',
   'under-four-fifths',
-  'few-answers',
   'wrong-answer',
   'violated',
   'untouched',
   'goal-missed',
   'wrong-setting',
   'stalled',
+  // Only results that were stored up to version 2.0 have this one.
+  'few-answers',
   // Only results that version 1.0 stored have the following.
   'none-served',
   'few-served',

@@ -23,11 +23,10 @@ const ROUND_MS = 120_000
 describe.skipIf(isMissing('chromium'))('on a phone', () => {
   const app = setUpApp('round-layout')
 
-  const mission = missions['heartbeat']!
   /** A paused solo round on a touch screen. The tests change only its size and styles. */
   let page: Page
 
-  async function openRound(atMs: number): Promise<Page> {
+  async function openRound(atMs: number, mission = missions['heartbeat']!): Promise<Page> {
     const context = await newContext(app.browser, { viewport: UPRIGHT_PHONE, hasTouch: true, reducedMotion: 'reduce' })
     closeLater(() => context.close())
     const opened = await context.newPage()
@@ -43,13 +42,13 @@ describe.skipIf(isMissing('chromium'))('on a phone', () => {
   beforeEach(() => page.setViewportSize(UPRIGHT_PHONE))
 
   /** Swipes upwards at the left edge of an element, in a window that is too short. Returns how far it scrolled. */
-  async function swipeFrom(selector: string): Promise<number> {
-    await addStyle(page, '.play-notices { display: none }')
-    await page.setViewportSize({ width: UPRIGHT_PHONE.width, height: 400 })
-    const element = page.locator(selector).first()
+  async function swipeFrom(tab: Page, selector: string): Promise<number> {
+    await addStyle(tab, '.play-notices { display: none }')
+    await tab.setViewportSize({ width: UPRIGHT_PHONE.width, height: 400 })
+    const element = tab.locator(selector).first()
     await element.hover({ trial: true })
     const { x, y, height } = (await element.boundingBox())!
-    const session = await page.context().newCDPSession(page)
+    const session = await tab.context().newCDPSession(tab)
     for (const step of [0, 1, 2, 3, 4, 5])
       await session.send('Input.dispatchTouchEvent', {
         type: step === 0 ? 'touchStart' : 'touchMove',
@@ -58,8 +57,8 @@ describe.skipIf(isMissing('chromium'))('on a phone', () => {
     // A lifted finger would fling the page on into the next test.
     await session.send('Input.dispatchTouchEvent', { type: 'touchCancel', touchPoints: [] })
     // The page learns its scroll position with the next frames.
-    await page.screenshot()
-    return page.evaluate(() => scrollY)
+    await tab.screenshot()
+    return tab.evaluate(() => scrollY)
   }
 
   describe('the round', () => {
@@ -79,11 +78,12 @@ describe.skipIf(isMissing('chromium'))('on a phone', () => {
     })
 
     test('scrolls under a finger on the board if it does not fit', async () => {
-      expect(await swipeFrom('.live-board-frame')).toBeGreaterThan(0)
+      expect(await swipeFrom(page, '.live-board-frame')).toBeGreaterThan(0)
     })
 
     test('does not scroll under a finger that drags a handle', async () => {
-      expect(await swipeFrom('.board-handle.is-slider')).toBe(0)
+      const election = await openRound(1, missions['election'])
+      expect(await swipeFrom(election, '.board-handle.is-slider')).toBe(0)
     })
 
     test('redraws the board at the resolution of a new zoom level', async () => {

@@ -136,14 +136,3 @@ test('time in the queue is not lateness', { tags: 'slow' }, () => {
 test.each(Object.values(missions))('waiting is not also an action of $id', mission => {
   for (const kind of [WAIT_KIND, WARNED_KIND]) expect(mission.protocol.actions).not.toHaveProperty(kind)
 })
-
-describe('a faultless student who lengthens the timeout', { tags: 'slow' }, () => {
-  test.each([
-    [25_000, { stars: 3 }],
-    [40_000, { stars: 1, shortfall: 'few-answers' }],
-  ])('to %i ms gets %o', (timeoutMs, expected) => {
-    const settings = () => [{ kind: 'set-all-timeouts', timeoutMs }]
-    const round = scoreDecisionCards(missions['heartbeat']!, { seed: 1, stage: 'guided', isSolo: true, settings })
-    expect(round.result()).toMatchObject(expected)
-  })
-})

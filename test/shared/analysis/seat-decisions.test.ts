@@ -418,13 +418,6 @@ describe('a move that no card offered', () => {
     round.answer('accept', 'next')
     expect(round.moves.right).toBe(1)
   })
-
-  test('does not count as tuning unless it has a slider', () => {
-    const round = new TinyRound()
-    round.press({ kind: 'poke' })
-    round.advance(1_000)
-    expect(round.watcher.quality.attendance()?.tunedMs).toBe(0)
-  })
 })
 
 describe('a setting', () => {
@@ -444,17 +437,6 @@ describe('a setting', () => {
     round.press({ kind: 'tune', value: 5 })
     expect(round.watcher.quality.studentMistakes()).toEqual([{ met: ['zero'], made: [] }])
   })
-
-  test('counts as tuned from its first change, while the student plays', () => {
-    const round = new TinyRound()
-    for (const value of [4, 5]) {
-      round.advance(1_000)
-      round.press({ kind: 'tune', value })
-    }
-    round.handOver('bot', 'idle')
-    round.advance(500)
-    expect(round.watcher.quality.attendance()?.tunedMs).toBe(1_000)
-  })
 })
 
 describe('a seat', () => {
@@ -469,7 +451,7 @@ describe('a seat', () => {
       round.advance(1_000)
       round.handOver('bot', reason)
       round.advance(4_000)
-      expect(round.watcher.quality.attendance()).toEqual({ seatedMs, awayMs, tunedMs: 0 })
+      expect(round.watcher.quality.attendance()).toEqual({ seatedMs, awayMs })
     },
   )
 

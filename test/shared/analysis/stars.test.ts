@@ -31,7 +31,7 @@ const causeOf = (...violations: object[]) =>
 type Inputs = Parameters<typeof resultOf>[0]
 const resultWith = (inputs: Partial<Inputs>) =>
   resultOf({
-    attendance: { seatedMs: 100, awayMs: 0, tunedMs: 0 },
+    attendance: { seatedMs: 100, awayMs: 0 },
     hasCards: true,
     availability: { served: 25, ended: 100 },
     decisions: [RIGHT, RIGHT],
@@ -51,8 +51,8 @@ describe('the rule for stars', () => {
     ['four in five right', answers(4, 1), 2],
     ['one wrong answer in 300', answers(299, 1), 2],
     ['mostly late answers', { decisions: [RIGHT, LATE, LATE] }, 3],
-    ['a fifth of the time away', { attendance: { seatedMs: 100, awayMs: 20, tunedMs: 0 } }, 3],
-    ['more time away', { attendance: { seatedMs: 100, awayMs: 21, tunedMs: 0 } }, 0],
+    ['a fifth of the time away', { attendance: { seatedMs: 100, awayMs: 20 } }, 3],
+    ['more time away', { attendance: { seatedMs: 100, awayMs: 21 } }, 0],
     ['a challenge whose goal is met', { ...goal(true), ...answers(0, 1) }, 3],
     ['a challenge whose goal is missed', goal(false), 2],
     ['a challenge with a violation', { ...goal(false), causes: [causeOf({})] }, 1],

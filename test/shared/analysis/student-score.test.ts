@@ -57,16 +57,6 @@ describe("a student's score", () => {
     },
   )
 
-  test.each([
-    [60_000, 3, null],
-    [60_001, 1, 'few-answers'],
-  ])('for two answers in the %i ms after a change of a setting has %i stars', (ms, stars, shortfall) => {
-    const round = new TinyRound()
-    round.press({ kind: 'tune', value: 9 })
-    afterAnswers(2, 0, round).advance(ms)
-    expect(round.watcher.studentScore(0)).toMatchObject({ stars, shortfall })
-  })
-
   test("is not lowered by a classmate's violation", () => {
     const round = afterAnswers(1, 0)
     violateByClassmate(round)

@@ -1,4 +1,5 @@
-// The board of `heartbeat`: the peers' strips, a timeout that the student can drag, and below them its costs.
+// The board of `heartbeat`: the peers' strips, the timeout, and below them its costs. Only in the challenge can the
+// student drag the timeout.
 
 import type { PlayText } from '#text/missions/heartbeat'
 import type { NodeId } from '../../../sim/model/types.ts'
@@ -15,10 +16,10 @@ import {
   timeoutMsFor,
 } from '../protocol.ts'
 import type { HeartbeatTypes, Self } from '../state.ts'
-import { heartbeatOnCard, isOverdue, peerOf, sufficientTimeoutS, wholeSeconds } from './cards.ts'
+import { heartbeatOnCard, isOverdue, peerOf, wholeSeconds } from './cards.ts'
 import { layoutOf } from './layout.ts'
 import type { Layout } from './layout.ts'
-import { drawStrips, timeoutLabelOf, timeoutLineOf } from './strips.ts'
+import { drawFixedTimeout, drawStrips, timeoutLabelOf, timeoutLineOf } from './strips.ts'
 
 type Context = BoardContext<HeartbeatTypes>
 
@@ -32,7 +33,7 @@ const geometryOf = ({ isCompact }: BoardSize) => (isCompact ? COMPACT : WIDE)
 
 /**
  * Returns the node with the timeouts to draw. For the peer on the card, that is the limit that `judge` applies,
- * even if the student has set a timeout that the invariants do not allow. A slider that is being moved overrides it.
+ * even if the node has a timeout that the invariants do not allow. A slider that is being moved overrides it.
  */
 function withDrawnTimeouts(self: Self, focus: NodeId | null, explored: Context['explored']): Self {
   const manualTimeoutsMs = { ...self.disk.manualTimeoutsMs }
@@ -44,7 +45,7 @@ function withDrawnTimeouts(self: Self, focus: NodeId | null, explored: Context['
   return { ...self, disk: { ...self.disk, manualTimeoutsMs } }
 }
 
-/** Returns a slider over the timeouts that the invariants allow, so that the cards follow whichever it sets. */
+/** Returns a slider over the timeouts that the invariants allow. */
 function timeoutSlider(self: Self, name: string, timeoutMs: number, action: PartialAction, { pxPerMs }: Layout) {
   const min = self.timings.normalGapMs
   const max = Math.min(MANUAL_TIMEOUT_MS_MAX, longestWaitMs(self))
@@ -61,15 +62,13 @@ function timeoutSlider(self: Self, name: string, timeoutMs: number, action: Part
 }
 
 /** Draws the timeout line with its sliders: one for all peers and, in the wide size, one on each strip. */
-function drawTimeout(self: Self, layout: Layout, size: BoardSize, t: PlayText): BoardMark[] {
+function drawTimeoutSliders(self: Self, layout: Layout, size: BoardSize, t: PlayText): BoardMark[] {
   const { gripY } = geometryOf(size)
   const { top, xOf, yOf, labelPx } = layout
   const timeoutMs = longestTimeoutMs(self)
   const x = xOf(timeoutMs)
   const line: Point[] = [[x, gripY], [x, top], ...timeoutLineOf(self, layout)]
-  // After a false suspicion, the slider takes the colour of the gap that it was too short for.
-  const isTooShort = self.peers.some(peer => sufficientTimeoutS(self, peer) !== null)
-  const { shapes, width } = grip(timeoutLabelOf(self, t), labelPx, isTooShort ? 'ask-line' : 'accent', true)
+  const { shapes, width } = grip(timeoutLabelOf(self, t), labelPx, 'accent', true)
   const peerSlider = (peer: NodeId): BoardMark =>
     mark(
       `timeout ${peer}`,
@@ -117,13 +116,14 @@ function drawCaptions(self: Self, layout: Layout, size: BoardSize, t: PlayText):
 }
 
 /** Draws the board. While the student drags a timeout, it shows the effects of the dragged value. */
-export function drawBoard(actual: Self, { size, names, situation, explored }: Context, t: PlayText): Board {
+export function drawBoard(actual: Self, context: Context, t: PlayText): Board {
+  const { size, names, situation, explored, hasSliders } = context
   const focus = situation === null ? null : peerOf(situation)
   const self = withDrawnTimeouts(actual, focus, explored)
   const layout = layoutOf(self, { size, names }, geometryOf(size).stripsBottom)
   const costs = drawCosts(self, layout, size, t)
-  const timeoutMarks = [...costs.marks, ...drawTimeout(self, layout, size, t)]
-  const strips = drawStrips(self, layout, { size, names, focus }, timeoutMarks, t)
+  const timeout = hasSliders ? drawTimeoutSliders(self, layout, size, t) : drawFixedTimeout(self, layout, t)
+  const strips = drawStrips(self, layout, { size, names, focus }, [...costs.marks, ...timeout], t)
   const withHandle = (one: BoardMark): BoardMark => {
     const handle = one.node === undefined ? undefined : handleOf(actual, one.node, t)
     return handle === undefined ? one : { ...one, handle }
@@ -134,7 +134,7 @@ export function drawBoard(actual: Self, { size, names, situation, explored }: Co
   }
 }
 
-// What the student needs to choose a timeout, below the strips: each peer's longest recent gap, what suspecting early
+// What the student needs to judge a timeout, below the strips: each peer's longest recent gap, what suspecting early
 // has cost so far (on the left), and what suspecting late has (on the right).
 
 const WIDE_COSTS = { gapsY: 436, rowYs: [474, 510], rightX: 560, valuePx: 28 } as const

@@ -46,14 +46,6 @@ export function peerOf({ event }: Card): NodeId | null {
   return event.on === 'message' && event.message.body.kind === 'heartbeat' ? event.message.from : null
 }
 
-/** Says when to suspect a peer, and why if that differs from the timeout that the student has set. */
-function suspicionRule(self: Self, peer: NodeId, t: PlayText['cards']): string {
-  const limitS = wholeSeconds(silenceLimitMs(self, peer))
-  const timeoutS = wholeSeconds(timeoutMsFor(self, peer))
-  if (timeoutS === limitS) return t.suspectRule({ seconds: limitS })
-  return timeoutS < limitS ? t.shortTimeoutRule({ peer, seconds: limitS }) : t.longTimeoutRule({ seconds: limitS })
-}
-
 function silenceCard(self: Self, peer: NodeId, { cards: t }: PlayText): Card {
   const startMs = silentSinceMs(self, peer)
   const limitMs = silenceLimitMs(self, peer)
@@ -68,22 +60,12 @@ function silenceCard(self: Self, peer: NodeId, { cards: t }: PlayText): Card {
     deadlineMs: startMs + self.timings.detectWithinMs,
     facts: t.silent({ peer, seconds: wholeSeconds(silenceMs(self, peer)), clientCount: runningAt(self, peer).length }),
     subject: t.silentSubject({ peer }),
-    rule: suspicionRule(self, peer, t),
+    rule: t.suspectRule({ seconds: wholeSeconds(limitMs) }),
     options: [
       { id: 'suspect', label: t.suspect({ peer }), note: t.restartJobs, choice: { kind: 'suspect', peer } },
       { ...waitOption(t.wait), note: t.keepTrusting },
     ],
   }
-}
-
-/**
- * Returns the timeout that would have avoided the current suspicion of a peer, if a heartbeat has shown it to be false.
- */
-export function sufficientTimeoutS(self: Self, peer: NodeId): number | null {
-  const [first] = refutationsFrom(self, peer)
-  const gap = peerState(self, peer).longGaps.find(({ endedAtMs }) => endedAtMs === first?.atMs)
-  if (gap === undefined || gap.gapMs <= timeoutMsFor(self, peer) || gap.gapMs > longestWaitMs(self)) return null
-  return Math.ceil(gap.gapMs / 1_000)
 }
 
 /** Returns the heartbeat from a suspect that a card asks about: the latest new one, or else a recent old one. */
@@ -115,7 +97,6 @@ function trustCards(self: Self, peer: NodeId, { cards: t }: PlayText): Card[] {
   if (numbers === null) return []
   const { message: latest } = numbers
   const [first = latest] = refutationsFrom(self, peer)
-  const timeoutS = sufficientTimeoutS(self, peer)
   return [
     {
       key: `suspicion ${peer} ${peerState(self, peer).suspectedAtMs}`,
@@ -123,7 +104,7 @@ function trustCards(self: Self, peer: NodeId, { cards: t }: PlayText): Card[] {
       event: { on: 'message', message: latest },
       sinceMs: first.atMs,
       deadlineMs: first.atMs + self.timings.trustWithinMs,
-      facts: timeoutS === null ? t.heardAgain(numbers) : t.falseSuspicion({ peer, seconds: timeoutS }),
+      facts: t.heardAgain(numbers),
       subject: t.heardSubject({ peer }),
       rule: t.trustRule,
       options: [

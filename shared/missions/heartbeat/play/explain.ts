@@ -11,13 +11,11 @@ import type { PictureContext } from '../../kit/play.ts'
 import { assignmentOf, runningAt } from '../jobs.ts'
 import type { Sender } from '../jobs.ts'
 import {
-  longestWaitMs,
   refutationsFrom,
   silenceLimitMs,
   silenceMs,
   suspectPeer,
   suspects,
-  timeoutMsFor,
   trustPeer,
 } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
@@ -95,10 +93,7 @@ function adviceAbout(self: Self, peer: NodeId, { advice }: Text): Pick<Account, 
 
 const isIsolated = ({ self, truth }: Decision): boolean => self.peers.every(peer => truth.link(peer, self.id) === 'cut')
 
-/** How much longer the timeout is in the advice after a false suspicion. */
-const ADVISED_INCREASE_MS = 6_000
-
-/** Returns whether a peer's heartbeats were merely late, so that more patience could have helped. */
+/** Returns whether a peer's heartbeats were merely late. */
 const isSlow = (cause: Cause): boolean => cause === 'open' || cause === 'held'
 
 /** Every suspicion of a live peer has a cost. It is higher if the peer was only slow, and rises with the work lost. */
@@ -113,13 +108,6 @@ function withTimeouts(self: Self, peers: readonly NodeId[], timeoutMs: number): 
   const manualTimeoutsMs = { ...self.disk.manualTimeoutsMs }
   for (const peer of peers) manualTimeoutsMs[peer] = timeoutMs
   return { ...self, disk: { ...self.disk, manualTimeoutsMs } }
-}
-
-function adviceAfterFalseSuspicion(self: Self, peer: NodeId, { advice }: Text): Pick<Account, 'advice' | 'advised'> {
-  const timeoutMs = Math.max(silenceMs(self, peer), timeoutMsFor(self, peer)) + ADVISED_INCREASE_MS
-  if (timeoutMs > longestWaitMs(self))
-    return { advice: advice.suspect({ peer }), advised: after(self, suspectPeer, peer) }
-  return { advice: advice.longerTimeout, advised: withTimeouts(self, self.peers, timeoutMs) }
 }
 
 function consequenceOfSuspicion(decision: Decision, peer: NodeId, cause: Cause, t: Text): string {
@@ -148,7 +136,7 @@ function accountOf(decision: Decision, peer: NodeId, cause: Cause, t: Text): Acc
       return {
         decision: t.suspected({ peer, seconds: wholeSeconds(silenceMs(self, peer)) }),
         ifSound: consequenceOfSuspicion(decision, peer, cause, t),
-        ...(isSound && isSlow(cause) ? adviceAfterFalseSuspicion : adviceAbout)(self, peer, t),
+        ...adviceAbout(self, peer, t),
       }
     case 'trust':
       return {

@@ -258,19 +258,23 @@ export function timeoutLabelOf(self: Self, t: PlayText): string {
   return t.board.timeout({ seconds: [...new Set([Math.min(...seconds), Math.max(...seconds)])].join('-') })
 }
 
-/** Draws the strips alone and without handles, for the coach and the debrief. */
-export function drawStill(self: Self, options: StripOptions, t: PlayText): Board {
-  const layout = layoutOf(self, options, options.size.height - 24)
+/** Draws the timeout line and its label, without sliders. */
+export function drawFixedTimeout(self: Self, layout: Layout, t: PlayText): BoardMark[] {
   const steps = timeoutLineOf(self, layout)
   const label = timeoutLabelOf(self, t)
   const font = strong(layout.labelPx + 2, 'accent-ink')
   const x = layout.xOf(timeoutMsFor(self, self.peers[0] ?? ''))
   const labelAt: Point = [Math.max(x, estimateTextWidth(label, font.sizePx) / 2 + 8), layout.top - 2.4 * layout.labelPx]
-  const timeoutMarks = [
+  return [
     mark('timeout line', [0, 0], [polyline([[x, labelAt[1]], ...steps], { stroke: 'accent-ink', strokeWidth: 3 })]),
     mark('timeout', labelAt, tag(label, font)),
   ]
-  return drawStrips(self, layout, options, timeoutMarks, t)
+}
+
+/** Draws the strips alone and without handles, for the coach and the debrief. */
+export function drawStill(self: Self, options: StripOptions, t: PlayText): Board {
+  const layout = layoutOf(self, options, options.size.height - 24)
+  return drawStrips(self, layout, options, drawFixedTimeout(self, layout, t), t)
 }
 
 // Draws each client beside the peer that runs its job, above a bar for the time that the job has run. A suspicion moves

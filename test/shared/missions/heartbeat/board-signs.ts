@@ -16,13 +16,20 @@ const numberIn = (label: string): number => Number(/\d+/.exec(label)?.[0])
 const xOf = ({ marks }: Board, prefix: string): number =>
   marks.findLast(({ key }) => key.startsWith(prefix))?.at[0] ?? NaN
 
+/** Returns where the timeout line crosses a peer's strip: at its first point below the strip's middle. */
+function timeoutXOf({ marks }: Board, peer: NodeId): number {
+  const stripY = marks.find(({ key }) => key === `strip ${peer}`)?.at[1] ?? NaN
+  const line = marks.find(({ key }) => key === 'timeout line')?.shapes.find(shape => shape.kind === 'path')
+  return line?.points.find(([, y]) => y > stripY)?.[0] ?? NaN
+}
+
 /** Returns the width of the last band in a mark. */
 const widthOf = ({ marks }: Board, key: string): number =>
   marks.find(mark => mark.key === key)?.shapes.findLast(shape => shape.kind === 'rect')?.width ?? NaN
 
 const SILENCE: Record<string, Reading> = {
   'the last heartbeat has crossed the timeout line': (board, peer) =>
-    xOf(board, `timeout ${peer}`) - xOf(board, `heartbeat ${peer}`),
+    timeoutXOf(board, peer) - xOf(board, `heartbeat ${peer}`),
   'the dotted silence fills the band of the timeout': (board, peer) =>
     widthOf(board, `silence ${peer}`) - widthOf(board, `strip ${peer}`),
   'the label of the silence has reached that of the timeout': (board, peer) =>

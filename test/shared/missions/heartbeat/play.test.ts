@@ -27,7 +27,7 @@ import { signs } from './board-signs.ts'
 
 const mission = missions['heartbeat']!
 const play = heartbeat.play
-const { cards: cardText, debrief: debriefText } = texts.play
+const { debrief: debriefText } = texts.play
 const PEERS = ['B', 'C', 'D', 'E']
 
 const after = (...steps: ScriptStep[]): Self => runScript(mission, createScriptedNode(mission), steps).self as Self
@@ -164,6 +164,14 @@ describe('the board', () => {
     expect(checkBoardSigns(mission, signs as BoardSign[], cards).contradictions).toEqual({})
   })
 
+  test.each([
+    [true, 1 + PEERS.length],
+    [false, 0],
+  ])('with hasSliders %s, has %i sliders for the timeouts', (hasSliders, count) => {
+    const { marks } = play.board(after(), { size: WIDE_BOARD, situation: null, explored: {}, names: {}, hasSliders })
+    expect(marks.filter(({ handle }) => handle?.kind === 'slide')).toHaveLength(count)
+  })
+
   test('marks a gap that exceeds the timeout while the student drags it', () => {
     const self = after(...silenceOfB(17), from('B', 6))
     expect(markOf(self, 'longest gap B', { all: 16_000 }).shapes[0]).toHaveProperty('isBold', true)
@@ -176,7 +184,7 @@ describe('the board', () => {
     expect(longestGap(after(...restart, { afterMs: 15_000 }, from('B', 2, 50_000)))).toBe('B 15 s')
   })
 
-  test('counts a false suspicion once, and names the timeout that would have avoided it', () => {
+  test('counts a false suspicion once, but not one that a restart ended', () => {
     const suspicion = [setTimeouts(13), ...requests(1), ...silenceOfB(14), suspect('B'), { afterMs: 3_000 }]
     const slow = after(...suspicion, from('B', 6), { afterMs: 1_000 }, from('B', 7))
     const restarted = after(...suspicion, from('B', 1, 50_000))
@@ -186,7 +194,6 @@ describe('the board', () => {
       [1, 14_000, 14_000],
       [0, 0, 14_000],
     ])
-    expect(play.situations(slow, 'L2')[0]?.facts).toBe(cardText.falseSuspicion({ peer: 'B', seconds: 17 }))
     expect(play.situations(restarted, 'L2')[0]?.facts).toBe('Node B has restarted, and sent heartbeat #1.')
   })
 
@@ -201,7 +208,7 @@ describe('the board', () => {
     const steps = [...requests(12), ...silenceOfB(17), from('B', 6), { afterMs: 20_000 }]
     const states = [after(...steps), after(...steps, ...PEERS.map(suspect))]
     const contexts = [WIDE_BOARD, COMPACT_BOARD].flatMap(size =>
-      [10_000, 25_000, 40_000].map(all => ({ size, situation: null, explored: { all }, names: PLAYER_NAMES })),
+      [10_000, 25_000, 40_000].map(all => ({ size, situation: null, explored: { all }, names: PLAYER_NAMES, hasSliders: true })),
     )
     for (const { board } of [mission.play, spanishMissions['heartbeat']!.play])
       for (const context of contexts)
@@ -209,32 +216,14 @@ describe('the board', () => {
   })
 })
 
-test(
-  'the debrief of a round without mistakes is about a false suspicion that a short timeout allowed',
-  tierOf(mission),
-  () => {
-    function reviewOf(seed: number) {
-      let hasSetTimeout = false
-      const strategy: Strategy = turn => {
-        const right = answerCorrectly(turn)
-        if (hasSetTimeout || right === null || !isWait(right)) return right
-        hasSetTimeout = true
-        return { kind: 'set-all-timeouts', timeoutMs: 13_000 }
-      }
-      const recording = playDecisionCards(mission, { seed, seats: [0], durationMs: 240_000, strategy })
-      return runToCompletion(buildDebriefInSteps(mission, recording, 0)).reviews[0]!
-    }
-    const reviews = [2, 3, 4].map(reviewOf)
-    expect(reviews.map(({ kind, decision }) => kind === 'sound' && mission.play.costOf!(decision) > 0)).toEqual([
-      true,
-      true,
-      true,
-    ])
-    expect(reviews.map(({ decision }) => mission.play!.explain(decision, {}).consequence)).toContainEqual(
-      expect.stringMatching(/^Your timeout allowed that/),
-    )
-  },
-)
+test('the debrief of a round without mistakes is about a false suspicion that the timeout allowed', tierOf(mission), () => {
+  const recording = playDecisionCards(mission, { seed: 2, stage: 'unguided', isSolo: true })
+  const { kind, decision } = runToCompletion(buildDebriefInSteps(mission, recording, 2)).reviews[0]!
+  expect([kind, mission.play.explain(decision, {}).consequence]).toEqual([
+    'sound',
+    expect.stringMatching(/^Your timeout allowed that/),
+  ])
+})
 
 describe('the debrief of a suspicion', () => {
   test.each([
