@@ -26,14 +26,15 @@ const SEQUEL_MS = 75_000
 
 /** The textbook case of a mistake, for the missions in which the first occasions are not. */
 const IS_TYPICAL: Record<string, (turn: Parameters<Strategy>[0]) => boolean> = {
-  // A round opens in mid-silence, and its crashes and partitions would distract.
-  heartbeat: ({ atMs }) => atMs > 200_000,
+  // A round opens in mid-silence, and its crash or a second opinion would distract.
+  heartbeat: ({ atMs, self }) => atMs > 50_000 && self.timings['suspicionQuorum'] === 1,
   'exactly-once': turn => answerCorrectly(turn)?.kind === 'retry',
   'latency-budget': ({ situation }) => situation.facts.includes('2 of 3'),
 }
 
 /** The same, where only the finished story can tell. */
 const IS_TYPICAL_STORY: { readonly [id: string]: (story: Story) => boolean } = {
+  heartbeat: ({ steps }) => steps.every(({ diagram }) => diagram.faults.length === 0),
   lease: ({ incident }) => incident?.fault?.effect === 'pause',
   byzantine: ({ steps }) => !steps.some(({ sentence }) => sentence.includes('loyal commander')),
 }

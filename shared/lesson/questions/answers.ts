@@ -51,6 +51,7 @@ const correctOptions: ByQuestion<number> = {
   heartbeat: {
     crash: 3,
     pause: 0,
+    partition: 2,
     debrief1: 2,
     debrief3: 0,
   },

@@ -2,12 +2,15 @@
 // another falls silent. A stall ends just before the initial timeout, so suspecting early runs the peer's jobs twice.
 // An outage goes on until the node has suspected the peer, so trusting it for longer leaves those jobs stuck. The
 // clients keep a job at every peer.
+//
+// If a suspicion needs a second opinion, the nodes need something to agree on. One node after another then falls silent
+// for all its peers, and the outage goes on until the suspicion is confirmed.
 
 import { clockAt } from '../../sim/engine/clock.ts'
 import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversary.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { Level, NodeId, Stage } from '../../sim/model/types.ts'
-import { observeNode } from '../kit/stages.ts'
+import { observeNode, runningNodes } from '../kit/stages.ts'
 import { requestAnsweredBy, runningAt } from './jobs.ts'
 import {
   isSuspicionDue,
@@ -17,12 +20,14 @@ import {
   refutationsFrom,
   silenceLimitMs,
   silenceMs,
+  silenceWhenConfirmedMs,
   silenceWhenSuspectedMs,
   silentSinceMs,
   suspects,
   timeoutMsFor,
 } from './protocol.ts'
-import { isNewerHeartbeat } from './state.ts'
+import { isUnconfirmed, needsSecondOpinion } from './quorum.ts'
+import { DEADLINE_MS, isNewerHeartbeat } from './state.ts'
 import type { HeartbeatId, HeartbeatTypes, JobMessage, Self } from './state.ts'
 import { jobOf } from './workload.ts'
 
@@ -40,10 +45,15 @@ const STALL_PERCENT = {
 }
 /** A stall may overrun by this much, because the network reconsiders a message only once a second. */
 const STALL_OVERRUN_MS = 1_500
+/** A stall of a card stage ends up to this much sooner than usual, so that no two look alike. */
+const STALL_JITTER_MS = 2_500
 /** In the challenge, one stall begins at each node in each period of this length. */
 const CHALLENGE_PERIOD_MS = 15_000
 /** A silence becomes an outage if it begins this long after the node's latest suspicion. */
 const OUTAGE_GAP_MS = { guided: [0, 40_000], unguided: [40_000, 50_000] } as const
+/** In a cooperative round, the first node falls silent at this time, and then another in each period. */
+const FIRST_TURN_MS = 6_000
+const TURN_MS = 36_000
 /** An outage outlasts the suspicion by this long, which leaves time to decide on an old heartbeat. */
 const SUSPECTED_MS = 9_000
 /** An overtaken heartbeat is dropped after this long, before the engine would deliver it. */
@@ -66,6 +76,39 @@ export function usualStallMs(self: Self, peer: NodeId, stage: Stage = 'guided'):
 export const hasLongStalls = (self: Self, peer: NodeId, stage: Stage): boolean =>
   usualStallMs(self, peer, stage) >= self.timings.normalGapMs + self.timings.heartbeatIntervalMs
 
+/** Returns whether the sender's silence is still shorter than the stall that was drawn for it. */
+function isWithinStall({ from, to, stage, rng }: Arrival, receiver: Self): boolean {
+  const jitterMs = rng.between('stall', `${from} ${to} ${silentSinceMs(receiver, from)}`, 0, STALL_JITTER_MS)
+  return silenceMs(receiver, from) < usualStallMs(receiver, from, stage) - jitterMs
+}
+
+/** Returns whether a silence has outlasted every stall. That after a crash or a pause goes on as an outage too. */
+const isOutage = (self: Self, peer: NodeId, stage: Stage | undefined): boolean =>
+  silenceMs(self, peer) > usualStallMs(self, peer, stage) + STALL_OVERRUN_MS &&
+  // No node can end an outage alone if it needs a second opinion, so the outage ends once its clients have given up.
+  !(needsSecondOpinion(self) && silenceMs(self, peer) >= DEADLINE_MS)
+
+/** Returns whether the receiver lacks a second opinion on the sender, which another node has reason to give. */
+const awaitsSecondOpinion = (arrival: Arrival, receiver: Self): boolean =>
+  isUnconfirmed(receiver, arrival.from) &&
+  isOutage(receiver, arrival.from, arrival.stage) &&
+  runningNodes(arrival).some(
+    other => other.id !== arrival.to && other.id !== arrival.from && isOutage(other, arrival.from, arrival.stage),
+  )
+
+/**
+ * Returns whether the sender's silence includes the start of a turn that silences it. In its turn, a node falls silent
+ * for all its peers. It also stops hearing its near peer, which gives it a suspicion that nobody shares.
+ */
+function isSilencedByTurn({ from, to, nowMs, cluster: { nodes }, rng }: Arrival, receiver: Self): boolean {
+  const turn = Math.floor((nowMs - FIRST_TURN_MS) / TURN_MS)
+  const silentMs = silenceMs(receiver, from)
+  // A turn only begins a silence. `isOutage` decides when it ends.
+  if (turn < 0 || silentMs < (nowMs - FIRST_TURN_MS) % TURN_MS || silentMs >= TURN_MS) return false
+  const silent = nodes[(rng.between('first turn', '', 0, nodes.length - 1) + turn) % nodes.length]?.self.id
+  return silent === from || (silent === to && from === nearPeerOf(receiver))
+}
+
 /** Returns whether the sender is stalled in the challenge, where the far peer gets most of the stalls. */
 function isStalledInChallenge({ from, to, nowMs, stage, rng }: Arrival, receiver: Self): boolean {
   const silentMs = silenceMs(receiver, from)
@@ -85,13 +128,15 @@ const quietestPeerOf = (self: Self): NodeId | undefined =>
  * Returns whether a suspect stays silent. An outage outlasts every allowed timeout. Suspects return one
  * at a time and after any other decision, or a student could not trust them all in time.
  */
-function staysAway({ from, stage }: Arrival, receiver: Self): boolean {
+function staysAway(arrival: Arrival, receiver: Self): boolean {
+  const { from, stage } = arrival
   const silentMs = silenceMs(receiver, from)
   const stallMs = usualStallMs(receiver, from, stage)
   const suspectedAfterMs = silenceWhenSuspectedMs(receiver, from)
-  if (suspectedAfterMs < Math.max(stallMs, silenceLimitMs(receiver, from))) return silentMs < stallMs
+  if (suspectedAfterMs < Math.max(stallMs, silenceLimitMs(receiver, from))) return isWithinStall(arrival, receiver)
   return (
     silentMs <= Math.max(longestWaitMs(receiver), suspectedAfterMs + SUSPECTED_MS) ||
+    awaitsSecondOpinion(arrival, receiver) ||
     receiver.peers.some(peer => isSuspicionDue(receiver, peer) || refutationsFrom(receiver, peer).length > 0)
   )
 }
@@ -111,35 +156,37 @@ function isSilenced(arrival: Arrival, receiver: Self): boolean {
   const { from, to, cluster, stage = 'guided', rng } = arrival
   if (stage === 'challenge') return isStalledInChallenge(arrival, receiver)
   if (isUnheardSinceSuspicion(receiver, from)) return !suspects(receiver, from) || staysAway(arrival, receiver)
-  const overrunMs = silenceMs(receiver, from) - usualStallMs(receiver, from, stage)
-  // The silence after a crash or a pause goes on as an outage too.
-  if (overrunMs > STALL_OVERRUN_MS) return true
+  if (isOutage(receiver, from, stage)) return true
   if (suspects(receiver, from)) return false
+  const isStalled = isWithinStall(arrival, receiver)
+  // A crash already calls for a suspicion.
+  const mayBeginOutage = cluster.nodes.every(({ isUp }) => isUp)
   const sinceMs = silentSinceMs(receiver, from)
   const quietest = quietestPeerOf(receiver) ?? from
+  if (needsSecondOpinion(receiver)) {
+    const isStalling = from === quietest && isStalled && hasLongStalls(receiver, from, stage)
+    return isStalling || (mayBeginOutage && isSilencedByTurn(arrival, receiver))
+  }
   const next = stage === 'unguided' ? nextContrastingPeer(receiver) : undefined
   if (next !== undefined) {
     const { memory, timings } = receiver
     // The stage opens in a stall. The other peers are heard first, so that the network has old heartbeats of theirs.
     const intervalsSinceStart = (sinceMs - memory.startedAtMs) / timings.heartbeatIntervalMs
-    if (!memory.hasRestarted && intervalsSinceStart <= 1) return intervalsSinceStart < -1 && overrunMs < 0
+    if (!memory.hasRestarted && intervalsSinceStart <= 1) return intervalsSinceStart < -1 && isStalled
     const isFree = from === quietest || silenceMs(receiver, quietest) < timings.normalGapMs
-    return from === next && isFree && (from === nearPeerOf(receiver) || overrunMs < 0)
+    return from === next && isFree && (from === nearPeerOf(receiver) || isStalled)
   }
   if (from !== quietest) return false
   // The longest timeout would leave a student too little time to save the jobs in an outage.
-  if (stage === 'unguided' && from === farPeerOf(receiver)) return overrunMs < 0
+  if (stage === 'unguided' && from === farPeerOf(receiver)) return isStalled
   const [gapMsMin, gapMsMax] = OUTAGE_GAP_MS[stage]
   const suspectedAtMs = Math.max(
     ...receiver.peers.map(
       peer => peerState(receiver, peer).suspectedAtMs ?? receiver.memory.startedAtMs - gapMsMax / 2,
     ),
   )
-  // A crash already calls for a suspicion.
-  const isOutage =
-    cluster.nodes.every(({ isUp }) => isUp) &&
-    sinceMs - suspectedAtMs >= rng.between('outage', `${to} ${suspectedAtMs}`, gapMsMin, gapMsMax)
-  return isOutage || (overrunMs < 0 && hasLongStalls(receiver, from, stage))
+  const isOutageDue = sinceMs - suspectedAtMs >= rng.between('outage', `${to} ${suspectedAtMs}`, gapMsMin, gapMsMax)
+  return (mayBeginOutage && isOutageDue) || (isStalled && hasLongStalls(receiver, from, stage))
 }
 
 /** Keeps one heartbeat of each silence back, and delivers it once its sender is suspected. */
@@ -165,7 +212,7 @@ function routeHeartbeat(arrival: Arrival, receiver: Self, heartbeat: HeartbeatId
  */
 function losesCancelledResult({ from, stage }: Arrival, receiver: Self, { job }: JobMessage): boolean {
   const outageMs = Math.max(timeoutMsFor(receiver, from), usualStallMs(receiver, from, stage))
-  if (stage === 'challenge' || silenceWhenSuspectedMs(receiver, from) < outageMs) return false
+  if (stage === 'challenge' || silenceWhenConfirmedMs(receiver, from) < outageMs) return false
   const { falseSuspicionCount, assignments } = receiver.memory
   return falseSuspicionCount > 0 || job !== assignments.find(({ attempt }) => attempt > 1)?.job
 }

@@ -20,13 +20,26 @@ export interface Focus {
   request: FactOf<'requested', HeartbeatTypes> | undefined
 }
 
+type Pair = Pick<Focus, 'node' | 'peer'>
+
 /** Returns whether a fact is the arrival of one of the peer's heartbeats at the node. */
 export const isHeartbeatArrival = (fact: HeartbeatFact, { node, peer }: { node?: unknown; peer?: unknown }): boolean =>
   fact.kind === 'delivered' && fact.body.kind === 'heartbeat' && fact.node === node && fact.from === peer
 
-/** Returns whether a fact is the node's suspicion of the peer, or the retraction of one. */
-export const isBeliefChange = (fact: HeartbeatFact, kind: 'suspect' | 'trust', { node, peer }: Focus): boolean =>
-  isAction(fact, kind) && fact.node === node && 'peer' in fact.action && fact.action.peer === peer
+/** Returns whether a fact is the node's suspicion of the peer, or its confirmation or retraction. */
+export const isBeliefChange = (
+  fact: HeartbeatFact,
+  kind: 'suspect' | 'confirm' | 'trust',
+  { node, peer }: Pair,
+): boolean => isAction(fact, kind) && fact.node === node && 'peer' in fact.action && fact.action.peer === peer
+
+/** Returns whether a fact is a suspicion that still lacked a second opinion. */
+export const isUnconfirmedSuspicion = (fact: HeartbeatFact): boolean =>
+  isAction(fact, 'suspect') && 'isConfirmed' in fact.action && fact.action.isConfirmed === false
+
+/** Returns whether the node takes the peer's jobs away in a fact: by a suspicion, or by its later confirmation. */
+export const takesJobs = (fact: HeartbeatFact, pair: Pair): boolean =>
+  isBeliefChange(fact, 'confirm', pair) || (isBeliefChange(fact, 'suspect', pair) && !isUnconfirmedSuspicion(fact))
 
 /** Returns the watched peer or, for a reply without a result, the job. Otherwise a job can pass through any peer. */
 export function subjectOf({ fact, mistake, message }: SubjectQuery<HeartbeatTypes>): string | undefined {
@@ -143,7 +156,10 @@ export function causedComplaint(incident: HeartbeatIncident, complaint: FactOf<'
   const [attempt, ...others] = jobMessagesOf(facts, focus, complaint).filter(({ to }) => to === subject)
   if (end?.kind !== 'acted' || attempt?.node !== focus.node || others.length > 0) return false
   if (mistake?.values['isLate'] === true && attempt.atMs < decision.atMs) return false
-  return end === facts.slice(attempt.n, complaint.n).find(fact => isBeliefChange(fact, 'suspect', focus))
+  const restart = facts.slice(attempt.n, complaint.n).find(fact => takesJobs(fact, focus))
+  // A job that also had to wait for a second opinion would have been stuck without the mistake too.
+  if (restart === undefined || code === 'stuck') return end === restart
+  return end === facts.slice(0, restart.n + 1).findLast(fact => isBeliefChange(fact, 'suspect', focus))
 }
 
 /** Returns the suspicion that a new heartbeat refuted, if the incident is about retracting one. */

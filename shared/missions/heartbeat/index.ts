@@ -22,6 +22,7 @@ import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
 import { costOf, explainDecision } from './play/explain.ts'
+import { illustrateAbsorbedSuspicion } from './play/second-opinion.ts'
 import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
@@ -45,7 +46,7 @@ const randomLimits: RandomFaultLimits = {
 export const createMission = (t: HeartbeatText, kit: KitText): Mission<HeartbeatTypes> =>
   defineMission<HeartbeatTypes, Mistake>(t, kit, {
     id: 'heartbeat',
-    version: 11,
+    version: 12,
     setup: { timings },
     protocol,
     workload,
@@ -74,10 +75,11 @@ export const createMission = (t: HeartbeatText, kit: KitText): Mission<Heartbeat
     play: {
       board: (self, context) => drawBoard(self, context, t.play),
       situations: self => listSituations(self, t.play),
-      idleStatus: self => describeIdle(self, t.play),
+      idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
       coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play, t.debrief.actual),
       costOf,
+      illustrate: (facts, context) => illustrateAbsorbedSuspicion(facts, context, t.play.secondOpinion),
     },
     story: createStory(t.story),
   })

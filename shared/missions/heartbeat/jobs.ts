@@ -1,10 +1,11 @@
 // The work that depends on the failure detector. Every node is both a coordinator and a worker. As a coordinator, it
-// sends each client's job to the next peer that it trusts, and replies when that peer returns the result. When it
-// suspects a worker, it cancels that worker's jobs and restarts them on the others, as MapReduce does (Dean and
+// sends each client's job to the next peer in turn, and replies when that peer returns the result. When its suspicion
+// of a worker is confirmed, it cancels that worker's jobs and restarts them on the others, as MapReduce does (Dean and
 // Ghemawat, 2004). The worker is not told, so a job may run more than once.
 
 import type { Effects } from '../../sim/model/mission-model.ts'
 import type { ClockMs, NodeId } from '../../sim/model/types.ts'
+import { isConfirmed } from './quorum.ts'
 import { DEADLINE_MS } from './state.ts'
 import type { Assignment, HeartbeatTypes, JobMessage, Request, Self } from './state.ts'
 
@@ -35,13 +36,13 @@ export const runningAt = (self: Self, worker: NodeId): Assignment[] =>
     .flatMap(request => assignmentOf(self, request) ?? [])
     .filter(assignment => assignment.worker === worker && assignment.state === 'running')
 
-/** Returns the next trusted peer in round-robin order, or undefined if the node suspects all of them. */
-export function nextWorker({ id, peers, memory }: Self): NodeId | undefined {
-  const trusted = peers.filter(peer => memory.peers[peer]?.belief === 'alive')
-  return trusted.find(peer => peer > (memory.lastWorker ?? id)) ?? trusted[0]
+/** Returns the next peer in round-robin order that is no confirmed suspect, or undefined if there is none. */
+export function nextWorker(self: Self): NodeId | undefined {
+  const workers = self.peers.filter(peer => !isConfirmed(self, peer))
+  return workers.find(peer => peer > (self.memory.lastWorker ?? self.id)) ?? workers[0]
 }
 
-/** Sends a request's job to the next trusted peer. Does nothing if there is none. */
+/** Sends a request's job to the next worker. Does nothing if there is none. */
 export function dispatch(self: Self, request: Request, out: Sender): void {
   const worker = nextWorker(self)
   if (worker === undefined) return
@@ -61,6 +62,11 @@ export function dispatch(self: Self, request: Request, out: Sender): void {
 /** Sends every job that needs a worker. */
 export function dispatchAll(self: Self, out: Sender): void {
   for (const request of self.requests) if (needsWorker(self, request)) dispatch(self, request, out)
+}
+
+/** Sends a worker its running attempts again, in case a partition or a crash has lost them or their results. */
+export function resendJobs(self: Self, worker: NodeId, out: Sender): void {
+  for (const { job, attempt } of runningAt(self, worker)) out.send(worker, { kind: 'job', job, attempt })
 }
 
 /** Records a result. That of a cancelled attempt is not used, or suspecting every peer would cost nothing. */

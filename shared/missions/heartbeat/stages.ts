@@ -11,6 +11,8 @@ import { busyClients as clients, hasLongStalls, usualStallMs } from './adversary
 import { overdueAfterMs, peerState } from './protocol.ts'
 import type { HeartbeatTypes, Self } from './state.ts'
 
+/** Each plan's partition outlasts every timeout and an answer, and heals before a round of this length ends. */
+const CLASS_MINUTES = 3
 const STOP_MS = 30_000
 const HEALING_MS = 6_000
 const TIMEOUT_MARGIN_MS = 2_000
@@ -71,21 +73,25 @@ export const stages: StagesDefinition<HeartbeatTypes> = {
   guided: {
     clients,
     timings,
+    classMinutes: CLASS_MINUTES,
     prepareNode: openOnSilence('guided'),
     plans: [
-      [...aroundPartition(135_000, 165_000, 'students-majority'), ...stopsAt('crash', 20), ...stopsAt('pause', 78)],
-      [...aroundPartition(138_000, 168_000, 'students-peer'), ...stopsAt('crash', 28), ...stopsAt('pause', 82)],
+      [...aroundPartition(124_000, 160_000, 'students-majority'), ...stopsAt('crash', 20), ...stopsAt('pause', 78)],
+      [...aroundPartition(126_000, 162_000, 'students-peer'), ...stopsAt('crash', 28), ...stopsAt('pause', 82)],
     ],
   },
   // A slow peer returns, a fast one times out, one crashes, and in the end a student's own node is cut off.
   unguided: {
     clients,
     timings,
+    classMinutes: CLASS_MINUTES,
+    // Of three nodes, only one could give a second opinion, and every idle student would leave the others waiting.
+    cooperative: { nodesMin: 4, timings: { suspicionQuorum: 2 } },
     seat: 2,
     prepareNode: openOnSilence('unguided'),
     plans: [
-      [...stopsAt('crash', 70), cuedPartition(138_000, 162_000, 'student')],
-      [...stopsAt('crash', 74), cuedPartition(140_000, 164_000, 'student')],
+      [...stopsAt('crash', 70), cuedPartition(130_000, 166_000, 'student')],
+      [...stopsAt('crash', 74), cuedPartition(132_000, 168_000, 'student')],
     ].map(plan => [...duplicates, adversaryBetween(0, LAP_MS), ...plan]),
   },
   // One timeout for all peers either suspects the far peer in every stall, or is slow to detect the others' crashes.

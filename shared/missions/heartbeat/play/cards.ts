@@ -8,6 +8,7 @@ import { isMessage } from '../../kit/protocol.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import { hasFinishedJob, hasResult, needsWorker, runningAt } from '../jobs.ts'
 import {
+  canConfirm,
   estimateTimeoutMs,
   hasManualTimeout,
   isHeartbeatFromSuspect,
@@ -25,6 +26,7 @@ import {
   timeoutMsFor,
   timeoutTimer,
 } from '../protocol.ts'
+import { isConfirmed, isUnconfirmed, needsSecondOpinion } from '../quorum.ts'
 import type { Action, HeartbeatTypes, Self } from '../state.ts'
 
 type Card = Situation<HeartbeatTypes>
@@ -62,7 +64,12 @@ function silenceCard(self: Self, peer: NodeId, { cards: t }: PlayText): Card {
     subject: t.silentSubject({ peer }),
     rule: t.suspectRule({ seconds: wholeSeconds(limitMs) }),
     options: [
-      { id: 'suspect', label: t.suspect({ peer }), note: t.restartJobs, choice: { kind: 'suspect', peer } },
+      {
+        id: 'suspect',
+        label: t.suspect({ peer }),
+        note: needsSecondOpinion(self) ? t.tellOthers : t.restartJobs,
+        choice: { kind: 'suspect', peer },
+      },
       { ...waitOption(t.wait), note: t.keepTrusting },
     ],
   }
@@ -152,6 +159,7 @@ export const createButtons = (t: HeartbeatText['buttons']): ActionButtons<Heartb
     label: t.suspect,
     isOffered: self => self.peers.some(peer => !suspects(self, peer)),
   },
+  confirm: { label: t.confirm, isOffered: self => self.peers.some(peer => canConfirm(self, peer)) },
   'return-results': { label: t.returnResults, isOffered: hasFinishedJob },
   dispatch: {
     label: t.dispatch,
@@ -222,14 +230,35 @@ function describeOutcome(self: Self, t: PlayText['idle']): IdleStatus | null {
   if (areAllBack(self)) return t.allBack
   const [latest] = endedSilences(self)
   if (latest === undefined) return null
-  const { peer, gapMs, hasRestarted } = latest
+  const { peer, gapMs, endedAtMs, hasRestarted } = latest
   const { facts, note } = hasRestarted ? t.restarted : gapMs <= timeoutMsFor(self, peer) ? t.slow : t.alive
-  return { facts: facts({ peer, seconds: Math.ceil(gapMs / 1_000) }), note }
+  const { suspectedAtMs, confirmation } = peerState(self, peer)
+  const hasKeptJobs = confirmation === null && (suspectedAtMs ?? -Infinity) >= endedAtMs - gapMs
+  return { facts: facts({ peer, seconds: Math.ceil(gapMs / 1_000) }), note: hasKeptJobs ? t.keptJobs : note }
 }
 
-/** Returns the status of a node that has no card to answer. */
-export function describeIdle(self: Self, { idle: t }: PlayText): IdleStatus {
+/** Says which suspicions lack a second opinion and who could give one, or else who gave the latest. */
+function describeOpinions(self: Self, card: Card | null, t: PlayText['idle']): IdleStatus | null {
+  const peers = self.peers.filter(peer => isUnconfirmed(self, peer))
+  if (peers.length > 0) {
+    const status = { facts: t.unconfirmed.facts({ peers }), note: t.unconfirmed.note }
+    // On a card about another peer, the names would read as answers that this card lacks.
+    if (card !== null && !isUnconfirmed(self, peerOf(card) ?? '')) return status
+    return { ...status, awaits: { nodes: self.peers.filter(peer => !suspects(self, peer)), count: 1 } }
+  }
+  const [peer] = self.peers
+    .filter(other => isConfirmed(self, other))
+    .toSorted((a, b) => silenceMs(self, a) - silenceMs(self, b))
+  const others = peer === undefined ? [] : (peerState(self, peer).confirmation?.by ?? [])
+  if (peer === undefined || others.length === 0) return null
+  return { facts: t.confirmed.facts({ peer, others, count: others.length }), note: t.confirmed.note({ peer }) }
+}
+
+/** Returns the status of a node that has no card to answer, or has chosen to wait on `card`. */
+export function describeIdle(self: Self, card: Card | null, { idle: t }: PlayText): IdleStatus {
   if (self.peers.every(peer => silenceMs(self, peer) >= self.timings.normalGapMs)) return t.allSilent
+  const opinions = describeOpinions(self, card, t)
+  if (opinions !== null) return opinions
   const [peer] = overduePeers(self)
   if (peer !== undefined) return { ...t.overdue, facts: t.overdue.facts({ peer }) }
   const peers = self.peers.filter(other => suspects(self, other))

@@ -10,15 +10,9 @@ import { findNode, messageOfAction } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { assignmentOf, runningAt } from '../jobs.ts'
 import type { Sender } from '../jobs.ts'
-import {
-  refutationsFrom,
-  silenceLimitMs,
-  silenceMs,
-  suspectPeer,
-  suspects,
-  trustPeer,
-} from '../protocol.ts'
+import { refutationsFrom, silenceLimitMs, silenceMs, suspectPeer, suspects, trustPeer } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
+import { hasQuorum, isUnconfirmed } from '../quorum.ts'
 import type { HeartbeatTypes, Self } from '../state.ts'
 import { heartbeatOnCard, peerOf, wholeSeconds } from './cards.ts'
 import type { Cause, StripOptions } from './layout.ts'
@@ -101,7 +95,7 @@ export function costOf({ self, action, truth }: ReviewedDecision<HeartbeatTypes>
   if (action === 'nothing' || action.kind !== 'suspect') return 0
   const cause = silenceCause(truth, action.peer, self.id)
   if (cause === 'crashed') return 0
-  return isSlow(cause) ? 2 + runningAt(self, action.peer).length : 1
+  return isSlow(cause) && hasQuorum(self, action.peer) ? 2 + runningAt(self, action.peer).length : 1
 }
 
 function withTimeouts(self: Self, peers: readonly NodeId[], timeoutMs: number): Self {
@@ -111,9 +105,15 @@ function withTimeouts(self: Self, peers: readonly NodeId[], timeoutMs: number): 
 }
 
 function consequenceOfSuspicion(decision: Decision, peer: NodeId, cause: Cause, t: Text): string {
+  if (!hasQuorum(decision.self, peer)) return t.unconfirmed({ peer, hasCrashed: cause === 'crashed' })
   if (cause === 'crashed') return t.detectedCrash({ peer })
   if (isSlow(cause)) return t.allowedButAlive({ peer, count: runningAt(decision.self, peer).length })
   return isIsolated(decision) ? t.wasIsolated({ peer }) : t.lookedCrashed({ peer })
+}
+
+function consequenceOfTrust(self: Self, peer: NodeId, t: Text): string {
+  if (!suspects(self, peer)) return t.alreadyTrusted
+  return isUnconfirmed(self, peer) ? t.keptJobs({ peer }) : t.getsJobsAgain({ peer })
 }
 
 function accountOfWait({ self, situation }: Decision, peer: NodeId, cause: Cause, t: Text): Account {
@@ -141,7 +141,7 @@ function accountOf(decision: Decision, peer: NodeId, cause: Cause, t: Text): Acc
     case 'trust':
       return {
         decision: t.trusted({ peer }),
-        ifSound: suspects(self, peer) ? t.getsJobsAgain({ peer }) : t.alreadyTrusted,
+        ifSound: consequenceOfTrust(self, peer, t),
         ...adviceAbout(self, peer, t),
       }
     case 'set-timeout':
@@ -173,6 +173,7 @@ function accountOf(decision: Decision, peer: NodeId, cause: Cause, t: Text): Acc
         advised: self,
       }
     case 'heartbeat':
+    case 'confirm':
     case 'dispatch':
     case 'return-results':
       return { decision: t.routine[action.kind], ifSound: t.routineStep, advice: t.advice.routine, advised: self }

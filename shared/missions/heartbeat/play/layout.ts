@@ -4,6 +4,7 @@ import type { PlayText } from '#text/missions/heartbeat'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { nodeRadius } from '../../../sim/model/view/shapes.ts'
 import type { PictureContext } from '../../kit/play.ts'
+import { needsSecondOpinion } from '../quorum.ts'
 import type { Self } from '../state.ts'
 
 /** What really kept a peer silent, or might have. Only the coach and the debrief show it. */
@@ -19,6 +20,8 @@ export interface StripOptions extends PictureContext {
 
 const WIDE = { left: 72, now: 1_040, top: 100, pitchMax: 72, ownY: 46, clientPx: 32, labelPx: 18, nameWidth: 124 }
 const COMPACT = { left: 6, now: 250, top: 62, pitchMax: 52, ownY: 20, clientPx: 19, labelPx: 13, nameWidth: 44 }
+/** The width of the column that says who suspects each peer. */
+const OPINIONS_WIDTH = { wide: 190, compact: 58 }
 /** The time that a strip spans, as a multiple of the longest adaptive timeout. */
 const SPAN_IN_TIMEOUTS = 2
 
@@ -26,8 +29,9 @@ const SPAN_IN_TIMEOUTS = 2
 export function layoutOf(self: Self, { size, names }: PictureContext, bottomMax: number) {
   const base = size.isCompact ? COMPACT : WIDE
   const nameWidth = self.peers.some(peer => names[peer] !== undefined) ? base.nameWidth : 0
-  // In the wide size, the strips give up the room that the players' names take.
-  const now = base.now - (size.isCompact ? 0 : nameWidth)
+  const opinionsWidth = needsSecondOpinion(self) ? OPINIONS_WIDTH[size.isCompact ? 'compact' : 'wide'] : 0
+  // The strips give up the room that the opinions take and, in the wide size, that of the players' names.
+  const now = base.now - opinionsWidth - (size.isCompact ? 0 : nameWidth)
   const nodeX = now + (size.isCompact ? 22 : 48)
   const ownX = nodeX + (size.isCompact ? 34 : 0)
   const pitch = Math.min(base.pitchMax, (bottomMax - base.top) / self.peers.length)
@@ -46,6 +50,8 @@ export function layoutOf(self: Self, { size, names }: PictureContext, bottomMax:
     /** Returns the x at which a node's clients begin. */
     clientsXOf: (node: NodeId): number =>
       nodeX + nodeRadius(size) + base.clientPx / 2.2 + (node === self.id ? base.nameWidth : nameWidth),
+    /** Where the clients end and the opinions begin. */
+    opinionsX: size.width - opinionsWidth,
     spanMs,
     pxPerMs,
     /** Returns the x of the instant that lies `ageMs` in the past. */

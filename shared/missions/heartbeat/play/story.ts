@@ -6,10 +6,18 @@ import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
 import { arrivalOfRequest, sendingOf } from '../../kit/incident-messages.ts'
 import { BLANK_LANE, safeguard } from '../../kit/play.ts'
-import { findRefutedSuspicion, isBeliefChange, isHeartbeatArrival, jobMessagesOf, focusOf } from '../blame.ts'
+import {
+  findRefutedSuspicion,
+  isBeliefChange,
+  isHeartbeatArrival,
+  jobMessagesOf,
+  focusOf,
+  takesJobs,
+} from '../blame.ts'
 import type { HeartbeatFact, HeartbeatIncident, Focus } from '../blame.ts'
 import { runningAt } from '../jobs.ts'
 import { peerState, silenceLimitMs, silenceMs, silenceWhenSuspectedMs, suspects } from '../protocol.ts'
+import { hasQuorum, isUnconfirmed, othersSuspecting } from '../quorum.ts'
 import type { HeartbeatTypes, Self } from '../state.ts'
 import { wholeSeconds } from './cards.ts'
 
@@ -24,6 +32,7 @@ function stateOf(self: Self, focus: Focus, t: StoryText['states']): LaneState {
   if (work !== undefined) return { label: t.runs(work), tone: 'active' }
   if (self.id !== node) return { label: self.id === peer ? t.alive : '', tone: 'idle' }
   if (peer === null) return BLANK_LANE
+  if (isUnconfirmed(self, peer)) return { label: t.unconfirmed({ peer }), tone: 'active' }
   return suspects(self, peer)
     ? { label: t.suspects({ peer, seconds: wholeSeconds(silenceWhenSuspectedMs(self, peer)) }), tone: 'strong' }
     : { label: t.trusts({ peer }), tone: 'idle' }
@@ -50,13 +59,14 @@ function describeKnowledge(self: Self, incident: HeartbeatIncident, t: StoryText
   }
   // A stage opens in the middle of a silence.
   const isOpening = silenceMs(self, peer) > incident.decision.atMs
-  return t.silence({
+  const silence = t.silence({
     node,
     peer,
     isOpening,
     seconds: wholeSeconds(silenceMs(self, peer)),
     limitMs: silenceLimitMs(self, peer),
   })
+  return othersSuspecting(self, peer).length === 0 ? silence : `${silence} ${t.secondOpinion({ peer })}`
 }
 
 function describeContext(incident: HeartbeatIncident, t: StoryText): HeartbeatStatement[] {
@@ -97,6 +107,14 @@ function findHarm(incident: HeartbeatIncident) {
   }
 }
 
+/** Returns whether the peer has lost its jobs under the node's latest suspicion, as of the instant of fact `n`. */
+function isTakenAway(facts: readonly HeartbeatFact[], n: number, focus: Focus): boolean {
+  const latest = facts
+    .filter(({ atMs }) => atMs <= (facts[n]?.atMs ?? Infinity))
+    .findLast(fact => isBeliefChange(fact, 'suspect', focus) || isBeliefChange(fact, 'confirm', focus))
+  return latest === undefined || takesJobs(latest, focus)
+}
+
 function describeAlternative(
   incident: HeartbeatIncident,
   fork: readonly HeartbeatFact[],
@@ -127,7 +145,8 @@ function describeAlternative(
     if (!wasTooTrusting && attempts.length === 1) return { text: t.ranOnce(values), facts }
   }
   if (peer === null) return null
-  if (wasTooTrusting) return { text: t.unused({ peer }), facts: [] }
+  if (wasTooTrusting)
+    return { text: (isTakenAway(fork, firstChanged, focus) ? t.unused : t.unconfirmed)({ peer }), facts: [] }
   if (invariant === 'accuracy-returns') {
     const job = sequel.find(
       fact => fact.kind === 'sent' && fact.body.kind === 'job' && fact.node === node && fact.to === peer,
@@ -150,7 +169,7 @@ function safeguardOf(self: Self, fact: HeartbeatFact, t: StoryText['safeguards']
   if (!('peer' in action)) return null
   const { kind, peer }: { kind: string; peer: string } = action
   if (kind === 'trust' && suspects(self, peer)) return safeguard(t.trust, { node, peer }, 1)
-  if (kind !== 'suspect' || silenceMs(self, peer) < silenceLimitMs(self, peer)) return null
+  if (kind !== 'suspect' || silenceMs(self, peer) < silenceLimitMs(self, peer) || !hasQuorum(self, peer)) return null
   // A restart helps only if it goes to a peer that is not silent too.
   const others = self.peers.filter(other => other !== peer && !suspects(self, other))
   const hearsOthers = others.length > 0 && others.every(other => silenceMs(self, other) < self.timings.normalGapMs)

@@ -11,11 +11,13 @@ import {
   cross,
   line,
   mark,
+  nameLengthMax,
   nodeMark,
   nodeRadius,
   partitionLine,
   polyline,
   rect,
+  shortenName,
   strong,
   tag,
   text,
@@ -24,6 +26,7 @@ import {
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { assignmentOf } from '../jobs.ts'
 import { peerState, silenceMs, suspects, timeoutMsFor } from '../protocol.ts'
+import { isConfirmed, isUnconfirmed, needsSecondOpinion, othersSuspecting } from '../quorum.ts'
 import type { Self } from '../state.ts'
 import { heartbeatNumbersOf, wholeSeconds } from './cards.ts'
 import { layoutOf } from './layout.ts'
@@ -205,6 +208,35 @@ function drawPeerTimeouts(self: Self, { xOf, yOf, labelPx }: Layout, { size }: S
   })
 }
 
+function describeOpinions(self: Self, peer: NodeId, { board: t }: PlayText): string[] {
+  const others = othersSuspecting(self, peer)
+  if (others.length > 0) return [t.describeOpinions({ peer, others })]
+  return isUnconfirmed(self, peer) ? [t.describeUnconfirmed({ peer })] : []
+}
+
+/** Draws the column that says who suspects each peer, as far as the node has heard. Those without room are counted. */
+function drawOpinions(self: Self, layout: Layout, { size, names }: StripOptions, { board: t }: PlayText): BoardMark[] {
+  const { labelPx, opinionsX, top, bottom, yOf } = layout
+  const left = opinionsX + labelPx / 2
+  const nameOf = (node: NodeId): string => (!size.isCompact && shortenName(names[node], nameLengthMax(size))) || node
+  const cells = self.peers.flatMap(peer => {
+    const all = [...(suspects(self, peer) ? [t.you] : []), ...othersSuspecting(self, peer).map(nameOf)]
+    const labels = all.map((_, hiddenCount) => {
+      const listed = all.slice(0, all.length - hiddenCount).join(size.isCompact ? ' ' : ', ')
+      return hiddenCount === 0 ? listed : `${listed} +${hiddenCount}`
+    })
+    const label = labels.find(one => left + estimateTextWidth(one, labelPx) <= size.width) ?? labels.at(-1)
+    if (label === undefined) return []
+    return textMark(`suspected by ${peer}`, [left, yOf(peer)], label, { ...strong(labelPx), anchor: 'start' })
+  })
+  const titleX = Math.min(left, size.width - estimateTextWidth(t.suspectedBy, labelPx))
+  const heading = [
+    text([titleX, top - labelPx / 2], t.suspectedBy, { sizePx: labelPx, anchor: 'start' }),
+    line([opinionsX + 2, top + 4], [opinionsX + 2, bottom], { stroke: 'line' }),
+  ]
+  return [mark('opinions', [0, 0], heading), ...cells]
+}
+
 /** Draws the strips, the nodes and the clients. `timeoutMarks` go above the heartbeats, but below the labels. */
 export function drawStrips(
   self: Self,
@@ -225,6 +257,7 @@ export function drawStrips(
   return {
     summary: [
       ...self.peers.map(describe),
+      ...self.peers.flatMap(peer => describeOpinions(self, peer, t)),
       ...self.peers.flatMap(peer => heartbeatNumbersOf(self, peer) ?? []).map(t.cards.heardAgain),
     ].join(' '),
     marks: [
@@ -248,6 +281,7 @@ export function drawStrips(
         nameSide: size.isCompact ? 'below' : 'right',
       }),
       ...drawClients(self, layout, options, t),
+      ...(needsSecondOpinion(self) ? drawOpinions(self, layout, options, t) : []),
     ],
   }
 }
@@ -294,9 +328,17 @@ function clientShapes(layout: Layout, progress: number): Shape[] {
   return [...client(clientPx), bar(1, 'line'), ...(steps > 0 ? [bar(steps / PROGRESS_STEPS, 'answer')] : [])]
 }
 
-/** Draws a crossed-out place for a client, because a suspect gets none. */
-function drawSuspicion(peer: NodeId, layout: Layout, { size, focus }: StripOptions, t: PlayText): BoardMark {
+/** Draws a crossed-out place for a client, because a confirmed suspect gets none. */
+function drawSuspicion(
+  self: Self,
+  peer: NodeId,
+  layout: Layout,
+  { size, focus }: StripOptions,
+  t: PlayText,
+): BoardMark {
   const width = widthOf(layout)
+  // The label is omitted while the card is about another peer, to keep the screen within its word limit.
+  const hasLabel = !size.isCompact && !needsSecondOpinion(self) && (focus === null || focus === peer)
   const label = text([width / 2 + 10, 0], t.board.suspected, { sizePx: layout.labelPx, anchor: 'start' })
   return mark(
     `suspected ${peer}`,
@@ -304,15 +346,14 @@ function drawSuspicion(peer: NodeId, layout: Layout, { size, focus }: StripOptio
     [
       centredRect(width, layout.clientPx, { stroke: 'ink-2', dash: 'dashed', strokeWidth: 1.5 }),
       ...cross([0, 0], layout.clientPx / 4, { stroke: 'ink-2', strokeWidth: 2.5 }),
-      // The label is omitted while the card is about another peer, to keep the screen within its word limit.
-      ...(!size.isCompact && (focus === null || focus === peer) ? [label] : []),
+      ...(hasLabel ? [label] : []),
     ],
   )
 }
 
 /** Draws the clients at each node. An unassigned job is at the student's node. Those without room are counted. */
 function drawClients(self: Self, layout: Layout, options: StripOptions, t: PlayText): BoardMark[] {
-  const { clientPx, labelPx } = layout
+  const { clientPx, labelPx, opinionsX } = layout
   const width = widthOf(layout)
   const spacing = width + clientPx / 6
   const jobs = self.requests.map(request => {
@@ -322,10 +363,10 @@ function drawClients(self: Self, layout: Layout, options: StripOptions, t: PlayT
     return { n: request.n, node: attempt?.worker ?? self.id, progress: ranMs / self.timings.jobMs }
   })
   return [self.id, ...self.peers].flatMap(node => {
-    if (suspects(self, node)) return [drawSuspicion(node, layout, options, t)]
+    if (isConfirmed(self, node)) return [drawSuspicion(self, node, layout, options, t)]
     const left = layout.clientsXOf(node)
     const y = node === self.id ? layout.ownY - clientPx / 4 : layout.yOf(node) - clientPx / 10
-    const places = Math.max(1, Math.floor((options.size.width - left - estimateTextWidth('+9', labelPx)) / spacing))
+    const places = Math.max(1, Math.floor((opinionsX - left - estimateTextWidth('+9', labelPx)) / spacing))
     const queue = jobs.filter(job => job.node === node)
     const visible = queue
       .slice(0, places)
@@ -334,7 +375,7 @@ function drawClients(self: Self, layout: Layout, options: StripOptions, t: PlayT
       )
     if (queue.length <= places) return visible
     const more = `+${queue.length - places}`
-    const x = Math.min(left + places * spacing, options.size.width - estimateTextWidth(more, labelPx))
+    const x = Math.min(left + places * spacing, opinionsX - estimateTextWidth(more, labelPx))
     return [...visible, textMark(`more clients ${node}`, [x, y], more, { ...strong(labelPx), anchor: 'start' })]
   })
 }

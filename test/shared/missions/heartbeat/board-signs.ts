@@ -49,7 +49,7 @@ const HEARTBEAT: Record<string, Reading> = {
     return numberIn(arrived) - numberIn(labelOf(board, `known number ${peer}`) || '0') - 1
   },
   'the heartbeat in the summary has a higher number'({ summary }, peer) {
-    const [, seq, knownSeq] = new RegExp(`${peer}’s heartbeat #(\\d+) arrives. You had #(\\d+)`).exec(summary) ?? []
+    const [, seq, knownSeq] = new RegExp(`Heartbeat #(\\d+) from ${peer} arrives. You had #(\\d+)`).exec(summary) ?? []
     return Number(seq) - Number(knownSeq) - 1
   },
 }

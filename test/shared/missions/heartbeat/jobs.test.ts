@@ -86,8 +86,10 @@ describe('jobs', () => {
           onFact: fact =>
             void (fact.kind === 'complained' && fact.nodes.includes('C') && codes.push(fact.complaint.code)),
         })
-      expect(new Set(codes)).toEqual(new Set(['timeoutErred']))
-      expect(codes.length).toBeLessThanOrEqual(3)
+      // The client of a job that meets an outage and then the partition can give up, whatever the student does.
+      const others = codes.filter(code => code !== 'gaveUp')
+      expect(new Set(others)).toEqual(new Set(['timeoutErred']))
+      expect(others.length).toBeLessThanOrEqual(3)
     },
   )
 

@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest'
+import { missionSteps } from '#shared/chaos/mission-plan.ts'
 import { faults } from '#shared/faults/index.ts'
 import { headlessRoundSettings } from '#shared/recording/play-headless.ts'
 import { estimateTimeoutMs } from '#shared/missions/heartbeat/protocol.ts'
@@ -38,4 +39,18 @@ test('suspects nobody without faults, and keeps the shortest adaptive timeout', 
   const { self } = afterFaultFreeRun(200_000)
   expect(Object.values(self.memory.peers).map(({ belief }) => belief)).toEqual(['alive', 'alive'])
   for (const { adaptiveTimeoutMs } of Object.values(self.memory.peers)) expect(adaptiveTimeoutMs).toBe(20_000)
+})
+
+test.each(['guided', 'unguided'] as const)('a class has time for the partition of every %s plan', stage => {
+  const { classMinutes = 0, plans } = heartbeat.stages[stage]
+  const roundMs = classMinutes * 60_000
+  for (const seed of plans.keys()) {
+    const steps = missionSteps(heartbeat, seed, roundMs, { stage }).filter(step => step.do === 'fault')
+    const { atMs, durationMs } = steps.find(({ type }) => type === 'partition')!
+    const stops = steps.filter(({ type }) => type === 'crash' || type === 'pause')
+    // The longest timeout is 28 s, and a beginner takes 8 s to answer.
+    expect(durationMs).toBeGreaterThanOrEqual(36_000)
+    expect(atMs + durationMs!).toBeLessThanOrEqual(roundMs - 10_000)
+    expect(Math.max(...stops.map(stop => stop.atMs + stop.durationMs!))).toBeLessThan(atMs)
+  }
 })

@@ -208,7 +208,13 @@ describe('the board', () => {
     const steps = [...requests(12), ...silenceOfB(17), from('B', 6), { afterMs: 20_000 }]
     const states = [after(...steps), after(...steps, ...PEERS.map(suspect))]
     const contexts = [WIDE_BOARD, COMPACT_BOARD].flatMap(size =>
-      [10_000, 25_000, 40_000].map(all => ({ size, situation: null, explored: { all }, names: PLAYER_NAMES, hasSliders: true })),
+      [10_000, 25_000, 40_000].map(all => ({
+        size,
+        situation: null,
+        explored: { all },
+        names: PLAYER_NAMES,
+        hasSliders: true,
+      })),
     )
     for (const { board } of [mission.play, spanishMissions['heartbeat']!.play])
       for (const context of contexts)
@@ -216,14 +222,18 @@ describe('the board', () => {
   })
 })
 
-test('the debrief of a round without mistakes is about a false suspicion that the timeout allowed', tierOf(mission), () => {
-  const recording = playDecisionCards(mission, { seed: 2, stage: 'unguided', isSolo: true })
-  const { kind, decision } = runToCompletion(buildDebriefInSteps(mission, recording, 2)).reviews[0]!
-  expect([kind, mission.play.explain(decision, {}).consequence]).toEqual([
-    'sound',
-    expect.stringMatching(/^Your timeout allowed that/),
-  ])
-})
+test(
+  'the debrief of a round without mistakes is about a false suspicion that the timeout allowed',
+  tierOf(mission),
+  () => {
+    const recording = playDecisionCards(mission, { seed: 2, stage: 'unguided', isSolo: true })
+    const { kind, decision } = runToCompletion(buildDebriefInSteps(mission, recording, 2)).reviews[0]!
+    expect([kind, mission.play.explain(decision, {}).consequence]).toEqual([
+      'sound',
+      expect.stringMatching(/^Your timeout allowed that/),
+    ])
+  },
+)
 
 describe('the debrief of a suspicion', () => {
   test.each([

@@ -49,8 +49,8 @@ describe('the story', tierOf(mission), () => {
 
   test('relates a wasteful mistake about the same peer', () => {
     const round = playRepeatedMistake(mission, 'lastingSuspicion', 110_000)
-    const { node, related } = round.watcher.incidents.best()!
-    expect(related.filter(other => other.node !== node)).not.toEqual([])
+    const incidents = [...round.watcher.incidents.ranked()]
+    expect(incidents.flatMap(({ node, related }) => related.filter(other => other.node !== node))).not.toEqual([])
   })
 
   test('blames a job that ran twice on a hasty suspicion only if waiting would have avoided it', () => {
