@@ -1,6 +1,7 @@
 // Two students play a scene of each mission on their pages, and read its debrief.
 
 import { describe, expect, test } from 'vitest'
+import { withNodeNames } from '#shared/i18n/node-names.ts'
 import { missions } from '#shared/missions/index.ts'
 import { texts as debriefText } from '#text/student-debrief'
 import { BOARD_SUMMARY, cardKeyOf, expectBriefedAs, reviewKind, waitForBoard } from '../student/steps.ts'
@@ -35,7 +36,8 @@ describe('exactly-once', () => {
     await story.fault('partition', { side: ['B'] })
     await story.play(story.b, 'reply-paid')
     const { complaint } = await story.runToFact('complaint-received', ({ node }) => node === 'B')
-    await story.b.find('.complaint', missions[missionId]!.view.describeComplaint(complaint))
+    const text = withNodeNames({ B: 'your node (B)' }, () => missions[missionId]!.view.describeComplaint(complaint))
+    await story.b.find('.complaint', text)
   })
 
   test('charges twice when a till retries with a new idempotency key, and swaps roles in the next round', async () => {

@@ -61,7 +61,7 @@ describe('a student in an election', () => {
 
     const names = /\b(Ana|Ben|Zoe|Student\s\d)/
     const projector = await openProjector()
-    await projector.waitForText('Heron')
+    await projector.waitForText(electionText.play.goal)
     expect(projector.body.innerHTML).not.toMatch(names)
     await endRound()
     const { id } = (await instructor.first('recordings')).recordings[0]!
