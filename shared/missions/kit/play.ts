@@ -42,7 +42,7 @@ export const aboutMessage = <Message extends InboxMessage>(message: Message) =>
 export const aboutTimer = (name: string, dueMs: ClockMs, sinceMs = dueMs) =>
   ({ event: { on: 'timer', name, dueMs }, sinceMs, deadlineMs: null }) as const
 
-/** Returns what a node lacks of a majority. `supporters` may include the node itself, and `others` have answered too. */
+/** Returns what `supporters` lack of a majority. The node does not wait for `others`, such as peers that refused. */
 export const awaitMajority = <S extends MissionTypes>(
   self: Self<S>,
   supporters: readonly NodeId[],

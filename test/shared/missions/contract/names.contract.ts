@@ -4,6 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { answersTo, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { withNodeNames } from '#shared/i18n/node-names.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Mistake } from '#shared/sim/model/mistake.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { DecisionOption, Situation } from '#shared/sim/model/view/play.ts'
 import type { PlaySample } from '../play-samples.ts'
@@ -26,7 +27,7 @@ function identityOf(situation: Situation) {
   return JSON.stringify([key, revision, group, rule, idsOf(options), answersTo(situation)])
 }
 
-/** Formats the cards and the idle statuses of a moment. It omits the options' labels, which may be too small for names. */
+/** Formats the cards and the idle statuses of a moment. It omits the buttons, which may lack room for names. */
 function textsOfMoment(mission: Mission, { self, level }: Pick<PlaySample, 'self' | 'level'>) {
   const situations = situationsOf(mission, level, self)
   const statuses = [null, ...situations].map(situation => mission.play.idleStatus(self, situation))
@@ -34,6 +35,12 @@ function textsOfMoment(mission: Mission, { self, level }: Pick<PlaySample, 'self
     ...situations.flatMap(({ facts, subject, options }) => [facts, subject, ...options.map(({ warning }) => warning)]),
     ...statuses.flatMap(({ facts, note }) => [facts, note]),
   ]
+}
+
+/** Returns what the card says before an unsafe move, or after a wasteful one. */
+function textOfMistake({ view }: Mission, mistake: Mistake) {
+  const { warning, sentence, advice = sentence } = view.describeMistake('B', mistake)
+  return mistake.severity === 'unsafe' ? warning : advice
 }
 
 /** Declares the tests of how a mission names classmates, and of whom it says that a node waits for. */
@@ -66,7 +73,7 @@ export function namesContract(mission: Mission, rounds: RoundSet): void {
         .flatMap(fact => (fact.kind === 'complained' ? fact.complaint : []))
       const texts = withNodeNames(NAMES, () => [
         ...screens.flatMap(round => round.moments.flatMap(moment => textsOfMoment(translated, moment))),
-        ...screens.flatMap(round => round.mistakes.map(one => translated.view.describeMistake('B', one).warning)),
+        ...screens.flatMap(round => round.mistakes.map(mistake => textOfMistake(translated, mistake))),
         ...complaints.map(complaint => translated.view.describeComplaint(complaint)),
       ])
       const errors = [...new Set(texts)].filter((text = '') => BARE_NODE.test(text) || NOUN_BEFORE_NAME.test(text))
