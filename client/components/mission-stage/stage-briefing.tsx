@@ -37,7 +37,7 @@ export function StageNews({ mission, round, clusters = [] }: StageProps & { clus
   if (stage === undefined || stage === 'challenge' || isSelfPaced) return null
   const isCooperative = clusters.some(playedBy => startsCooperatively(mission, { stage, position, playedBy }))
   const { cooperativeNote, unguidedNote } = mission.lesson
-  const [lead, ...rest] = [
+  const [lead, rest] = [
     isCooperative ? cooperativeNote : stage === 'unguided' && unguidedNote,
     stage === 'unguided' && texts.unguided,
   ].filter(Boolean)
@@ -46,7 +46,8 @@ export function StageNews({ mission, round, clusters = [] }: StageProps & { clus
     <div class="stage-news">
       <h2>{texts.news[stage]}</h2>
       <p>
-        <b>{lead}</b> {rest}
+        <b>{lead}</b>
+        {rest && ` ${rest}`}
       </p>
     </div>
   )
