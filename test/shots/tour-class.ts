@@ -184,6 +184,8 @@ async function tourDebrief({ student, command, stop, stopInLight }: ClassTour): 
   await stop('instructor', 'puzzle', '.puzzle-solution')
   await command({ kind: 'session-go', step: 2, cue: 0 })
   await stop('instructor', 'lesson', '.between-rounds')
+  await command({ kind: 'session-go', step: 7, cue: 0 })
+  for (const role of ['student', 'projector'] as const) await stop(role, 'news', '.stage-news')
 }
 
 /** Tours the notices for a student who cannot play, and the closed class. */

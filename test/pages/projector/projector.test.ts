@@ -71,6 +71,7 @@ describe('the projector view', () => {
     const { instructor, command, join, openView, openProjector } = await openClass(site)
     const student = await join()
     await startRound(instructor, 5, false, { mission: 'quorum-store', level: 'L3' })
+    await command({ kind: 'speed', speed: 10 })
     await site.clock.advance(2_500)
     await command({ kind: 'pause' })
     const timeLeft = formatDuration(instructor.lobby.minutes * 60_000 - 2_500)

@@ -44,7 +44,7 @@ describe('a self-paced round', () => {
     const tab = await start()
     await chooseOption(tab, 'store')
     await tab.advance(3_000)
-    expect(timeOf(tab)).toBe('0:04')
+    expect(timeOf(tab)).toBe('2:56')
     await waitForBoard(tab, 'A holds 100')
     await chooseOption(tab, 'continue')
     await waitForBoard(tab, 'A holds 101')
