@@ -57,7 +57,9 @@ const onePerKind = <T>(items: readonly T[], kindOf: (item: T) => string): T[] =>
   ...new Map(items.map(item => [kindOf(item), item])).values(),
 ]
 
-const samples = samplePlay(mission, Number(values.seed), Number(values.nodes), 'L2', { durationMs: 150_000 })
+const samples = [{}, ...(play.cooperativeCoach ? [{ stage: 'unguided' } as const] : [])].flatMap(setup =>
+  samplePlay(mission, Number(values.seed), Number(values.nodes), 'L2', { durationMs: 150_000, ...setup }),
+)
 const boards = onePerKind(
   samples,
   ({ self, situations }) => `${self.role} ${situations[0]?.options.map(option => option.id).join()}`,
@@ -66,7 +68,7 @@ const boards = onePerKind(
   return bothSizes(size => play.board(self, { size, situation, explored: {}, names: NAMES }), describeCard(situation))
 })
 const coach = (mission.lesson.roles === undefined ? [undefined] : Object.keys(mission.lesson.roles)).flatMap(role =>
-  play.coach(role).map(lesson => {
+  [...play.coach(role), ...(play.cooperativeCoach?.() ?? [])].map(lesson => {
     const { self } = runScript(mission, createScriptedNode(mission, role), lesson.script)
     const situation = situationsOf(mission, COACH_LEVEL, self)[0] ?? null
     const [option = '', explanation] = Object.entries(lesson.otherOptions).find(([, other]) => !other.isDetour) ?? []

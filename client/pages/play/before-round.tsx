@@ -11,6 +11,7 @@ import { texts } from '#text/play'
 import { missionForRole } from '#shared/describe/resolve-text.ts'
 import { initialTimings, nodeCountOf } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import type { PlayedBy } from '#shared/sim/model/types.ts'
 import { texts as common } from '#text/common'
 import { texts as stageTexts } from '#text/stages'
 import { isSliderChallenge } from '#shared/sim/model/stages.ts'
@@ -198,6 +199,10 @@ function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: M
   return <p class="quiet">{Object.entries(parameters).map(([name, { label }]) => `${label} ${round[name]}. `)}</p>
 }
 
+/** Returns who would play each seat if the round started now. */
+export const playersAtStart = (seats: readonly { here: boolean }[]): PlayedBy[] =>
+  seats.map(({ here }) => (here ? 'student' : 'bot'))
+
 /**
  * The screen before a round: what is new, the mission's summary, who is in the cluster, the rules and how to use the
  * controls. A student who is new to the mission and role gets the goal first, and the rules after the coach.
@@ -209,7 +214,7 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
   const mission = fullMission && missionForRole(fullMission, place?.own.role)
   const briefing = mission && briefingOf(mission, lobby)
   const role = mission?.lesson.roles?.[place?.own.role ?? '']
-  const clusters = place === null ? [] : [place.seats.map(({ here }) => (here ? 'student' : 'bot'))]
+  const clusters = place === null ? [] : [playersAtStart(place.seats)]
   const isCoachDue = !coach.isRepeat && !coach.hasFailed && !isSliderChallenge(lobby)
   return (
     <div class="play">

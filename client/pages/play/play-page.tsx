@@ -7,8 +7,9 @@ import { Wordmark } from '../../components/stage/brand.tsx'
 import { texts as common } from '#text/common'
 import { texts } from '#text/play'
 import { texts as joinTexts } from '#text/join'
-import { Briefing, Lobby, usePreloadStage } from './before-round.tsx'
+import { Briefing, Lobby, usePreloadStage, playersAtStart } from './before-round.tsx'
 import { ClassDebrief } from './class-debrief.tsx'
+import { startsCooperatively } from '#shared/sim/model/stages.ts'
 import { useCoach, CoachButton } from '../../screens/coach/use-coach.tsx'
 import type { CoachControl } from '../../screens/coach/use-coach.tsx'
 import { getMissionIfLoaded } from '../../loader/missions.ts'
@@ -130,11 +131,12 @@ function isWaitingToPlay({ link, seating }: StudentSession): boolean {
 /** The coach opens on request, in a briefing or while a student waits. Any other phase closes it. */
 function useClassCoach(game: StudentSession): CoachControl {
   const lobby = game.link.lobby.value
-  return useCoach(
-    lobby && getMissionIfLoaded(lobby.missionId),
-    game.seating.value?.own.role,
-    isWaitingToPlay(game) ? 'on-request' : 'never',
-  )
+  const place = game.seating.value
+  const mission = lobby && getMissionIfLoaded(lobby.missionId)
+  const playedBy = playersAtStart(place?.seats ?? [])
+  const isCooperative =
+    lobby?.phase === 'briefing' && mission !== null && startsCooperatively(mission, { ...lobby, playedBy })
+  return useCoach(mission, place?.own.role, isWaitingToPlay(game) ? 'on-request' : 'never', isCooperative)
 }
 
 /** Selects the student's screen for the current phase. */

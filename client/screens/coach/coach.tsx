@@ -114,13 +114,22 @@ function useLessonProgress(prepared: PreparedLesson) {
 export interface CoachProps {
   mission: Mission
   role: string | undefined
+  hasBasicLessons: boolean
+  /** Adds the lessons of `MissionPlay.cooperativeCoach`. */
+  hasCooperativeLessons: boolean
   /** Called when the student finishes or skips the coach. */
   onDone(): void
 }
 
 /** Shows the lessons of a mission and role, one after another. */
-export function Coach({ mission, role, onDone }: CoachProps) {
-  const lessons = useMemo(() => mission.play.coach(role), [mission, role])
+export function Coach({ mission, role, hasBasicLessons, hasCooperativeLessons, onDone }: CoachProps) {
+  const lessons = useMemo(
+    () => [
+      ...(hasBasicLessons ? mission.play.coach(role) : []),
+      ...(hasCooperativeLessons ? (mission.play.cooperativeCoach?.() ?? []) : []),
+    ],
+    [mission, role, hasBasicLessons, hasCooperativeLessons],
+  )
   const [index, setIndex] = useState(0)
   const [drafts, setDrafts] = useState<readonly PartialAction[]>([])
   const prepared = useMemo(

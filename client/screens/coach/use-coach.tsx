@@ -23,15 +23,27 @@ export interface CoachControl {
   hasFailed: boolean
 }
 
-/** Loads the coach of a mission when it is needed. Without a role, a mission with roles is coached in its first one. */
-export function useCoach(mission: Mission | null, seatRole: string | undefined, mode: CoachMode): CoachControl {
+/**
+ * Loads the coach of a mission when it is needed. Without a role, a mission with roles is coached in its first one.
+ * Before a cooperative round with cards of its own, the coach is due again, without the lessons that the student knows.
+ */
+export function useCoach(
+  mission: Mission | null,
+  seatRole: string | undefined,
+  mode: CoachMode,
+  isCooperative = false,
+): CoachControl {
   const role = seatRole ?? Object.keys(mission?.lesson.roles ?? {})[0]
-  const id = mission === null ? null : coachId(mission.id, role)
+  const basicId = mission === null ? null : coachId(mission.id, role)
+  const hasCooperativeLessons = isCooperative && mission?.play.cooperativeCoach !== undefined
+  const id = hasCooperativeLessons ? coachId(mission.id, 'cooperative') : basicId
   const [requestedId, setRequestedId] = useState<string | null>(null)
   // Storing that the coach was closed renders nothing by itself.
   const [closedIds, setClosedIds] = useState<readonly string[]>([])
   const [module, setModule] = useState<typeof CoachModule | 'failed' | null>(null)
-  const isRepeat = id !== null && (closedIds.includes(id) || loadProgress().coached.includes(id))
+  const wasClosed = (one: string | null): boolean =>
+    one !== null && (closedIds.includes(one) || loadProgress().coached.includes(one))
+  const isRepeat = wasClosed(id)
   const isOpen = id !== null && mode !== 'never' && (requestedId === id || (mode === 'first-time' && !isRepeat))
   useEffect(() => {
     if (!isOpen) return setRequestedId(null)
@@ -41,9 +53,9 @@ export function useCoach(mission: Mission | null, seatRole: string | undefined, 
   }, [isOpen])
 
   function close(): void {
-    if (id === null) return
-    addProgress({ coached: [id] })
-    setClosedIds([...closedIds, id])
+    if (id === null || basicId === null) return
+    addProgress({ coached: [basicId, id] })
+    setClosedIds([...closedIds, basicId, id])
     setRequestedId(null)
   }
 
@@ -57,7 +69,8 @@ export function useCoach(mission: Mission | null, seatRole: string | undefined, 
           </p>
         </div>
       )
-    return <module.Coach key={id} mission={mission} role={role} onDone={close} />
+    const parts = { hasBasicLessons: isRepeat || !wasClosed(basicId), hasCooperativeLessons }
+    return <module.Coach key={id} mission={mission} role={role} {...parts} onDone={close} />
   }
   return {
     screen: renderScreen(),

@@ -152,6 +152,24 @@ describe('the coach', () => {
     await start()
     expect(a.all('.coach-steps')).toEqual([])
   })
+
+  test('is offered again before a cooperative round, with only the new card', async () => {
+    const { a, command } = await briefStory({ missionId: 'quorum-store', stage: 'guided' })
+    await skipCoach(a)
+    await command({
+      kind: 'set-up',
+      missionId: 'quorum-store',
+      stage: 'unguided',
+      level: 'L2',
+      clusterSize: 3,
+      minutes: 4,
+    })
+    await command({ kind: 'brief' })
+    await a.click('button', coachText.open)
+    await a.waitForText(coachText.progress({ n: 1, count: 2 }))
+    for (const id of ['overwrite', 'next', 'keep', 'next']) await chooseOption(a, id)
+    await a.find('.briefing-rules')
+  })
 })
 
 describe('a network that blocks WebSockets', () => {

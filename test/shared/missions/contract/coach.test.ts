@@ -32,13 +32,20 @@ describe.each(cases)('%s in %s', (_id, _language, mission, play) => {
   describe.each(mission.lesson.roles === undefined ? [undefined] : Object.keys(mission.lesson.roles))(
     'the coach (%s)',
     role => {
-      const lessons = play.coach(role).map(lesson => {
+      const lessons = [...play.coach(role), ...(play.cooperativeCoach?.() ?? [])].map(lesson => {
         const node = runScript(mission, createScriptedNode(mission, role), lesson.script)
         return { lesson, node, situation: situationsOf(mission, COACH_LEVEL, node.self)[0]! }
       })
 
-      test('has three lessons, whose right options and detours are the allowed ones', () => {
-        expect(lessons.filter(({ node }) => !isAdversary(mission, node.self))).toHaveLength(3)
+      const basicCount = play.coach(role).length
+
+      test('has three lessons, and more only for the timings of a cooperative setup', () => {
+        expect(lessons.slice(0, basicCount).filter(({ node }) => !isAdversary(mission, node.self))).toHaveLength(3)
+        for (const { node } of lessons.slice(basicCount))
+          expect(node.self.timings).toMatchObject(mission.stages.unguided.cooperative!.timings!)
+      })
+
+      test('has right options and detours that are the allowed ones', () => {
         for (const { lesson, node, situation } of lessons) {
           const explained = situation.options.filter(option =>
             actionsOf([option]).every(({ kind }) => kind !== lesson.draftKind),
