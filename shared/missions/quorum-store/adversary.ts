@@ -17,7 +17,7 @@ import type { ScriptContext, ScriptedRequest } from '../../sim/model/workload.ts
 import { handlesMessagesManually } from '../kit/defaults.ts'
 import { delayBy, idleStudentNodes, leastBusyOf, observeNode, studentNodes } from '../kit/stages.ts'
 import { activeRequests } from './protocol.ts'
-import { copiesOf, localValue } from './replica.ts'
+import { copiesOf, localValue, openStores } from './replica.ts'
 import { currentEpoch, hasManualReplicas, isNewerVersion, keyInEpoch, quorumSizes } from './state.ts'
 import type { ActiveRequest, Key, Message, Operation, QuorumSizes, QuorumStoreTypes, Version } from './state.ts'
 import { valueOfWrite } from './workload.ts'
@@ -146,10 +146,17 @@ const PENDING_MAX = 2
 /** Each client has its own instant in a second, so that it sees where the others have just gone. */
 const nextPollMs = ({ nowMs, client }: Context): number => nowMs - (nowMs % POLL_MS) + POLL_MS + 2 * client
 
-/** Returns the node that will probably answer first: a bot, or else the student with the fewest requests. */
+/** Returns the node that will probably answer first: a bot, or else the student with the fewest cards. */
 function quickestOf(context: Context, candidates: readonly NodeId[]): NodeId {
-  const bots = candidates.filter(id => observeNode(context.cluster, id).playedBy === 'bot')
-  return leastBusyOf(context, bots.length > 0 ? bots : candidates)
+  const nodes = candidates.map(id => observeNode(context.cluster, id))
+  const cardCounts = nodes.map(({ self, isUp, playedBy }) =>
+    playedBy === 'bot' ? -1 : isUp ? self.requests.length + openStores(self).length : Infinity,
+  )
+  const fewest = Math.min(...cardCounts)
+  return leastBusyOf(
+    context,
+    candidates.filter((_, index) => cardCounts[index] === fewest),
+  )
 }
 
 /** Returns a request that reads the key of another operation, with the same quorums. */
@@ -193,8 +200,8 @@ function stalestNode(context: Context, kind: RequestKind, key: Key, isPreferred:
 }
 
 /**
- * In the second stage, some keys trade one replica between R and W. The sum, and so the overlap, stays the same. A quorum
- * of students is never larger than necessary.
+ * In the second stage, some keys trade one replica between R and W. The sum, and so the overlap, stays the same. The
+ * cooperative setup does not, so that no quorum needs more students than a majority.
  */
 function sizesOfKey({ stage, timings, nodes, client, sharedRng, previous }: Context, key: Key): QuorumSizes {
   const sizes = quorumSizes(timings)
@@ -281,6 +288,18 @@ function spareWriter(context: Context): NextStep {
     : { atMs: context.nowMs, node, operation: nextWrite(context) }
 }
 
+/** The minority writer contacts a node that is cut off from a quorum, whose student then sees the write stall. */
+function minorityWriter(context: Context): NextStep {
+  const { cluster, nodes, nowMs, reachableFrom } = context
+  const operation = nextWrite(context)
+  const cutOff = nodes.filter(
+    id => observeNode(cluster, id).isUp && reachableFrom(id).length + 1 < operation.writeQuorum,
+  )
+  return cutOff.length === 0
+    ? { decideAtMs: nextPollMs(context) }
+    : { atMs: nowMs, node: leastBusyOf(context, cutOff), operation }
+}
+
 /** The watcher reads a key whose write has just entered its store phase. It visits the students in turn. */
 function watcher(context: Context): NextStep {
   const { history, cluster, nodes } = context
@@ -307,25 +326,28 @@ function watcher(context: Context): NextStep {
   return write === undefined ? { decideAtMs: nextPollMs(context) } : readAt(context, reader, write.request.operation)
 }
 
+/** Returns a script in which the last clients have these roles, counted from the end, and the others are writers. */
+const writersAnd =
+  (...roles: ((context: Context) => NextStep)[]) =>
+  (context: Context): NextStep =>
+    probeMistake(context) ?? (roles[context.cluster.clients.length - 1 - context.client] ?? writer)(context)
+
 /** One writer for each node, or fewer if students handle the messages themselves. */
 export const writers: StageClients<QuorumStoreTypes> = {
   clientCount: (nodes, level) => (handlesMessagesManually(level) ? Math.max(2, nodes - 3) : nodes),
-  script: context => probeMistake(context) ?? writer(context),
+  script: writersAnd(),
 }
 
-/** The clients of the stages with cards. They wait long enough for a beginner with other cards to answer first. */
+/** The clients of the stages with cards. They wait long enough for a beginner who has other cards to answer first. */
 export const writersAndWatcher: StageClients<QuorumStoreTypes> = {
-  deadlineMs: 60_000,
   clientCount: (nodes, level) => writers.clientCount(nodes, level) + 2,
-  script(context) {
-    const countFromEnd = context.cluster.clients.length - 1 - context.client
-    return probeMistake(context) ?? ([watcher, spareWriter][countFromEnd] ?? writer)(context)
-  },
+  script: writersAnd(watcher, spareWriter),
+  deadlineMs: 60_000,
 }
 
-/** A request that needs several students takes longer and makes more cards, so there is one writer fewer. */
+/** A request that needs several students takes longer and makes more cards, so one writer waits for a partition. */
 export const cooperativeClients: StageClients<QuorumStoreTypes> = {
   ...writersAndWatcher,
+  script: writersAnd(watcher, spareWriter, minorityWriter),
   deadlineMs: 90_000,
-  clientCount: (nodes, level) => writersAndWatcher.clientCount(nodes, level) - 1,
 }

@@ -56,7 +56,7 @@ export function couldCause(
   const outranked = findStaleRead(replies) ?? replies.findLast(write => replies.some(other => outranks(other, write)))
   if (outranked === undefined) return !isReplicaMove(action) || replies.some(isToBlameFor)
   if (request === outranked.request) return true
-  // A query that had a quorum misses only a value that was returned or acknowledged without one, or that a replica lost.
+  // A query that had a quorum misses only a value that was returned or acknowledged without one, or later lost.
   const isMissed = replies.some(reply => isToBlameFor(reply) && outranks(reply, outranked))
   return isMissed && !hadTooFewResponses(outranked, facts)
 }

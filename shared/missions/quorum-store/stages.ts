@@ -1,4 +1,6 @@
-// The stages of `quorum-store`. A partition has a stretch of its own, in which the adversary rests.
+// The stages of `quorum-store`. A partition has a stretch of its own, in which the adversary rests. In the second
+// stage it lasts long enough for three students to complete a write. Every fault ends within the three minutes of
+// solo play and homework.
 
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'

@@ -111,7 +111,9 @@ describe('a self-paced round', () => {
 
   test('counts a right Wait as a right answer', async () => {
     const { solo, cards } = await play()
-    expect(solo.result().moves).toEqual({ right: cards.length, wrong: 0, late: 0 })
+    // A card on which every option is right is not scored.
+    const scored = cards.filter(({ kind }) => !kind.endsWith(' none'))
+    expect(solo.result().moves).toEqual({ right: scored.length, wrong: 0, late: 0 })
   })
 
   test('counts only the student’s answers, also when its recording is replayed', async () => {

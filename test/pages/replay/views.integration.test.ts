@@ -28,7 +28,7 @@ describe('a replay with violations', () => {
   beforeAll(() => {
     // Every test's page replays the whole round, so it is only long enough for a second incident.
     const strategy = answerCarelessly(50)
-    recording = playDecisionCards(mission, { seed: 3, stage: 'unguided', strategy, untilMs: 45_000 })
+    recording = playDecisionCards(mission, { seed: 3, stage: 'guided', strategy, untilMs: 45_000 })
     analysis = analyse(mission, recording)
   })
 

@@ -23,7 +23,7 @@ import { missingAnswers, requestInFocus } from './board.ts'
 
 type Card = Required<Pick<Situation<QuorumStoreTypes>, 'facts' | 'subject' | 'rule' | 'options'>>
 
-function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayText): Card {
+function cardFor(self: Self, { request, coordination }: ActiveRequest, { cards: t }: PlayText): Card {
   const { operation } = request
   const { key, readQuorum, writeQuorum } = operation
   const lastOptions = [requestOption(t.fail, 'reply-fail', request), waitOption(t.wait)]
@@ -41,6 +41,7 @@ function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayTex
       ],
     }
   const counter = nextVersionCounter(coordination)
+  const storeOption = requestOption(t.storeNext({ counter, isShort: counter < 1_000 }), 'store', request)
   return operation.kind === 'read'
     ? {
         facts: t.reading({ key, count: responseCount(coordination) }),
@@ -56,19 +57,22 @@ function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayTex
         facts: t.writing({ value: operation.value, key, count: responseCount(coordination) }),
         subject: t.subject.writing({ key, value: operation.value }),
         rule: t.writeRule({ readQuorum }),
-        options: [requestOption(t.storeNext({ counter, isShort: counter < 1_000 }), 'store', request), ...lastOptions],
+        options: hasManualReplicas(self.timings) ? lastOptions : [storeOption, ...lastOptions],
       }
 }
 
-const choosesVersionAutomatically = (self: Self, { request, coordination }: ActiveRequest): boolean =>
-  hasManualReplicas(self.timings) && request.operation.kind === 'write' && coordination.phase === 'query'
+/** Where versions are chosen automatically, a write's query phase has a card only once it has stalled. */
+function hasCard({ timings, clockMs }: Self, { request, coordination }: ActiveRequest): boolean {
+  const isAutomatic = hasManualReplicas(timings) && request.operation.kind === 'write' && coordination.phase === 'query'
+  return !isAutomatic || clockMs - request.atMs >= 2 * timings.retransmitIntervalMs
+}
 
 const requestSituations = (self: Self, t: PlayText): Situation<QuorumStoreTypes>[] =>
   activeRequests(self)
-    .filter(active => !choosesVersionAutomatically(self, active))
+    .filter(active => hasCard(self, active))
     .map(active => {
       const { request, coordination } = active
-      const card = cardFor(active, t)
+      const card = cardFor(self, active, t)
       const isOverdue = isPastHalfOfTimeout(self, request)
       return {
         revision: [coordination.phase, responseCount(coordination), upToDateCount(coordination), isOverdue].join(' '),

@@ -205,7 +205,8 @@ function explainStore(decision: Decision, store: StoreMessage, context: PictureC
   const sizes = quorumSizes(self.timings)
   const review = { ...decision, active: undefined, sizes, actual, newest: newestOf(actual.replicas), followed }
   const draw = panelDrawer(decision, context, t)
-  const replicas = columnIds(self).map(id => ({ id, copy: id === self.id ? followed : null }))
+  const copies = { [self.id]: followed, [store.from]: versionedValue }
+  const replicas = columnIds(self).map(id => ({ id, copy: copies[id] ?? null }))
   return {
     decision: formatText(messageOrOther(t.debrief.replica.decision, kindOf(action)), comparison),
     ifSound: t.debrief.replica.sound,

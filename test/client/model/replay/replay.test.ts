@@ -93,7 +93,7 @@ describe('buildReplayRound', () => {
 })
 
 describe('findReplayStart', () => {
-  const options = { seed: 3, stage: 'unguided', strategy: answerCarelessly(50), untilMs: 45_000 } as const
+  const options = { seed: 3, stage: 'guided', strategy: answerCarelessly(50), untilMs: 45_000 } as const
   const messy = runToCompletion(buildReplayRound(replay(playDecisionCards(missions['quorum-store']!, options))))
   const { incidents } = messy.evaluation!
   const best = incidents.best()!

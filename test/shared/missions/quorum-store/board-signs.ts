@@ -12,6 +12,14 @@ function missingCount(board: Board): number {
   return Number(size) - Number(count)
 }
 
+/** Returns whether the sent version is the higher one, as the two stacks show them: by number, and then by letter. */
+function isSentHigher(board: Board): boolean | undefined {
+  const [own, sent] = ['own value', 'sent value'].map(key =>
+    textsOf({ ...board, marks: board.marks.filter(mark => mark.key === key) }).at(-1),
+  )
+  return sent === undefined ? undefined : sent.localeCompare(own!, 'en', { numeric: true }) > 0
+}
+
 const about = ['store', 'reply-ok', 'reply-value'] as const
 
 export const signs: BoardSign<QuorumStoreTypes>[] = [
@@ -24,6 +32,18 @@ export const signs: BoardSign<QuorumStoreTypes>[] = [
   },
   { name: 'the count is reached', about, suggests: 'right', isShown: board => missingCount(board) <= 0 },
   { name: 'the count is not reached', about, suggests: 'unsafe', isShown: board => missingCount(board) > 0 },
+  {
+    name: 'the sent version is higher',
+    about: ['keep'],
+    suggests: 'unsafe',
+    isShown: board => isSentHigher(board) === true,
+  },
+  {
+    name: 'the own version is higher',
+    about: ['keep'],
+    suggests: 'right',
+    isShown: board => isSentHigher(board) === false,
+  },
 ]
 
 export const waitingSigns: WaitingSign<QuorumStoreTypes>[] = [

@@ -3,7 +3,6 @@ import { describe, expect, test } from 'vitest'
 import { recordingHeadersOf } from '#server/round/recordings.ts'
 import { createClassRecord, startBriefing, startRound } from '#shared/classroom/class-phases.ts'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
-import type { Exercise } from '#shared/classroom/exercises.ts'
 import { setupOfStage } from '#shared/classroom/stage-setup.ts'
 import { faults } from '#shared/faults/index.ts'
 import { missionOf, missions } from '#shared/missions/index.ts'
@@ -18,7 +17,6 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import { tierOf } from '../../../helpers/missions.ts'
 import { parseRecording, replay } from '../../../helpers/recordings.ts'
 import { sampleCases, sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
-import { check } from '../../lesson/homework/solved.ts'
 
 const mission = missionOf({ missionId: 'quorum-store' })
 const solo = soloOptionsOfStage(mission, 'challenge')
@@ -86,23 +84,11 @@ describe('the challenge', () => {
   )
 })
 
-// Version 2.0.0 wrote these files. They are valid until the mission gets a new version.
 describe('after an update from version 2.0.0', () => {
-  const read = (name: string): string => readFileSync(new URL(`version-2.0.0/${name}`, import.meta.url), 'utf8')
-
-  test('a challenge with R = 1 and W = 5 replays as it was played', () => {
-    const parsed = parseRecording(read('challenge.jsonl'))
+  test('a recording still opens, as one of another version', () => {
+    const parsed = parseRecording(readFileSync(new URL('version-2.0.0/challenge.jsonl', import.meta.url), 'utf8'))
     assert(parsed.ok, 'the recording was refused')
-    expect(replay(parsed.recording)).toMatchObject({ version: 'same', digestOk: true, violations: { length: 13 } })
-  })
-
-  test('a homework code verifies', () => {
-    const { exercise, code, digest } = JSON.parse(read('homework.json')) as {
-      exercise: Exercise
-      code: string
-      digest: string
-    }
-    expect(check(code, { mission, exercise })).toMatchObject({ ok: true, outcome: { digest } })
+    expect(replay(parsed.recording)).toMatchObject({ version: 'other' })
   })
 
   test("a class's challenge in progress keeps its settings", () => {

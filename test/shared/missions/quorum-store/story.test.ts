@@ -5,16 +5,21 @@ import { tierOf } from '../../../helpers/missions.ts'
 import { storiesToCheck } from '../../review/story/checks.ts'
 import { playMessyRound } from '../../review/story/messy-round.ts'
 
+type Case = { seed: number; id: string }
+
+const UNFINISHED_WRITE_BACK: Case = { seed: 8, id: '544' }
+const EARLY_ACK: Case = { seed: 8, id: '2461' }
+const READ_IN_MINORITY: Case = { seed: 9, id: '3010' }
+
 describe('the story of a messy round', tierOf(mission), () => {
-  const round = memoize(() => playMessyRound(mission, 1))
+  const round = memoize((seed: number) => playMessyRound(mission, seed))
   const storyOf = memoize(
-    (id: string) => storiesToCheck(mission, round(), [round().results.incidents.find(id)])[0]!.story,
+    ({ seed, id }: Case) => storiesToCheck(mission, round(seed), [round(seed).results.incidents.find(id)])[0]!.story,
   )
-  const sentenceOf = (id: string, kind: string) =>
-    storyOf(id)
+  const sentenceOf = (incident: Case, kind: string) =>
+    storyOf(incident)
       .steps.find(step => step.kind === kind)
       ?.sentence.replaceAll(/\s/g, ' ')
-  const [UNFINISHED_WRITE_BACK, EARLY_ACK, READ_IN_MINORITY] = ['557', '1556', '2808']
 
   test('names the write whose value was not written back', () => {
     expect(sentenceOf(UNFINISHED_WRITE_BACK, 'context')).toBe('Client 4 began to write p = 401 at node D.')
@@ -26,19 +31,19 @@ describe('the story of a messy round', tierOf(mission), () => {
 
   test('names the lost store, although the partition dropped more queries', () => {
     expect(sentenceOf(READ_IN_MINORITY, 'fault')).toBe(
-      'The partition dropped the “store” message from node A to node E.',
+      'The partition dropped the “store” message from node D to node B.',
     )
   })
 
   test('gives an early acknowledgement the stale read as its harm, and the store that its reader missed', () => {
     expect(storyOf(EARLY_ACK).incident).toMatchObject({
       violation: { invariant: 'read-your-writes' },
-      fault: { message: { node: 'D', to: 'A', body: { kind: 'store' } } },
+      fault: { message: { node: 'A', to: 'B', body: { kind: 'store' } } },
     })
   })
 
   test('blames a write without a quorum only on its acknowledgement', () => {
-    const early = round()
+    const early = round(EARLY_ACK.seed)
       .results.occurrences()
       .filter(({ effect }) => effect.invariant === 'quorum-before-ack')
     expect(new Set(early.map(({ blamed }) => blamed?.choice))).toEqual(new Set(['reply-ok']))
