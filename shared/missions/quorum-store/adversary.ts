@@ -262,7 +262,12 @@ function writer(context: Context): NextStep {
   const { client, cluster, n, nowMs, previous, history, nodes } = context
   const operation = nextWrite(context)
   const { key } = operation
-  if (previous === null) return { atMs: FIRST_REQUEST_MS, node: nodes[client] ?? 'A', operation }
+  if (previous === null) {
+    // In the cooperative setup a write has no card at first, so one client opens with a read.
+    const isRead = client === 1 && hasManualReplicas(context.timings)
+    const first: Operation = isRead ? { kind: 'read', key, ...sizesOfKey(context, key) } : operation
+    return { atMs: FIRST_REQUEST_MS, node: nodes[client] ?? 'A', operation: first }
+  }
   // The writer's next request would repair what the watcher is about to find.
   if (nowMs === previous.endedMs || isBeingRead(cluster, key)) return { decideAtMs: nextPollMs(context) }
   const idle = idleStudent(context, IDLE_MS.write)

@@ -42,12 +42,12 @@ export const stages: StagesDefinition<QuorumStoreTypes> = {
     plans: [
       withPartition(105_000, 150_000, 'students-minority'),
       [
-        ...withPartition(125_000, 165_000, 'student'),
-        faultBetween(80_000, 110_000, 'crash', { nodes: ['students-peer'] }),
+        ...withPartition(130_000, 170_000, 'student'),
+        faultBetween(95_000, 125_000, 'crash', { nodes: ['students-peer'] }),
       ],
       [
         ...withPartition(125_000, 170_000, 'students-minority'),
-        cued(faultBetween(82_000, 86_000, 'power-cut', { nodes: ['all'] }), { end: 'powerFailure' }),
+        cued(faultBetween(102_000, 106_000, 'power-cut', { nodes: ['all'] }), { end: 'powerFailure' }),
       ],
     ],
   },

@@ -23,7 +23,7 @@ import { missingAnswers, requestInFocus } from './board.ts'
 
 type Card = Required<Pick<Situation<QuorumStoreTypes>, 'facts' | 'subject' | 'rule' | 'options'>>
 
-function cardFor(self: Self, { request, coordination }: ActiveRequest, { cards: t }: PlayText): Card {
+function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayText): Card {
   const { operation } = request
   const { key, readQuorum, writeQuorum } = operation
   const lastOptions = [requestOption(t.fail, 'reply-fail', request), waitOption(t.wait)]
@@ -41,7 +41,6 @@ function cardFor(self: Self, { request, coordination }: ActiveRequest, { cards: 
       ],
     }
   const counter = nextVersionCounter(coordination)
-  const storeOption = requestOption(t.storeNext({ counter, isShort: counter < 1_000 }), 'store', request)
   return operation.kind === 'read'
     ? {
         facts: t.reading({ key, count: responseCount(coordination) }),
@@ -57,7 +56,7 @@ function cardFor(self: Self, { request, coordination }: ActiveRequest, { cards: 
         facts: t.writing({ value: operation.value, key, count: responseCount(coordination) }),
         subject: t.subject.writing({ key, value: operation.value }),
         rule: t.writeRule({ readQuorum }),
-        options: hasManualReplicas(self.timings) ? lastOptions : [storeOption, ...lastOptions],
+        options: [requestOption(t.storeNext({ counter, isShort: counter < 1_000 }), 'store', request), ...lastOptions],
       }
 }
 
@@ -72,7 +71,7 @@ const requestSituations = (self: Self, t: PlayText): Situation<QuorumStoreTypes>
     .filter(active => hasCard(self, active))
     .map(active => {
       const { request, coordination } = active
-      const card = cardFor(self, active, t)
+      const card = cardFor(active, t)
       const isOverdue = isPastHalfOfTimeout(self, request)
       return {
         revision: [coordination.phase, responseCount(coordination), upToDateCount(coordination), isOverdue].join(' '),

@@ -123,7 +123,7 @@ describe('a coordinator', () => {
 
   test('gets a card for a write whose query has stalled, so that it can report a failure', () => {
     expect(run(cooperative, write, { afterMs: 16_000 }).cards).toMatchObject([
-      { options: [{ id: 'reply-fail' }, { id: 'wait' }] },
+      { options: [{ id: 'store' }, { id: 'reply-fail' }, { id: 'wait' }] },
     ])
   })
 
