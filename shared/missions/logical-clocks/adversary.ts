@@ -19,7 +19,7 @@ import type { NodeId } from '../../sim/model/types.ts'
 import type { ScriptContext } from '../../sim/model/workload.ts'
 import { sumBy } from '../../util/arithmetic.ts'
 import { handlesMessagesManually } from '../kit/defaults.ts'
-import { delayBy, observeNode, pickOne, studentNodes } from '../kit/stages.ts'
+import { delayBy, idleStudentNodes, observeNode, pickOne, studentNodes } from '../kit/stages.ts'
 import {
   backlogDueAtMs,
   dependsOn,
@@ -54,6 +54,8 @@ const OPERATIONS_PER_DELAY = 7
 const DELAY_MS = [11_000, 15_000] as const
 /** The delay of a cause that an effect has overtaken by chance. */
 const OVERTAKEN_DELAY_MS = 8_000
+/** In a cooperative round, nothing is delayed on its way to a student who has had no question for this long. */
+const IDLE_MS_MAX = 25_000
 
 /** The time between the arrivals of a held operation's causes. It leaves a student time to deliver too early. */
 const CAUSE_GAP_MS = [6_000, 11_000] as const
@@ -88,6 +90,7 @@ export function adversary(arrival: AdversaryContext<LogicalClocksTypes>): Advers
   const isFirst = dependencies.reduce((sum, count) => sum + count) === seq - 1
   const isLate = seq % OPERATIONS_PER_DELAY === rng.between('late', `${from} ${to}`, 0, OPERATIONS_PER_DELAY - 1)
   if (isFirst || hasApplied(self, id)) return 'deliver'
+  if (self.timings.isCooperative && idleStudentNodes(arrival, IDLE_MS_MAX).includes(to)) return 'deliver'
   if (isLate) return delayBy(arrival, rng.between('delay', `${id} ${to}`, ...DELAY_MS))
   const held = heldMessage(self)?.body.entry
   const isLastCause = held !== undefined && dependsOn(held, body.entry) && missingCount(self, held) === 1

@@ -12,6 +12,7 @@ import type { NodeId } from '#shared/sim/model/types.ts'
 import { tierOf } from '../../../helpers/missions.ts'
 import { answerCorrectly, runDecisionCards } from '../card-students.ts'
 import type { DecisionCardRoundOptions } from '../card-students.ts'
+import { playWithFrozen } from '../cooperation.ts'
 import { compare, entry, node } from './fixtures.ts'
 
 type ClockFact = Fact<LogicalClocksTypes>
@@ -180,6 +181,13 @@ describe('a cooperative round', tierOf(logicalClocks), () => {
     })
     expect(nodeIds(3).map(id => repliesAt(facts, id)[1]?.reply.kind)).toEqual(['no-pair', 'no-pair', 'no-pair'])
     expect(stalledNodes(facts, 3, 10_000)).toEqual([])
+  })
+
+  test('adds no delay to the wait of a student whom a partition has left without questions', () => {
+    // At C, the first operation after the partition is one that would otherwise be late.
+    const round = { seed: 128, stage: 'guided', nodes: 3, paceMs: 8_000 } as const
+    const waitsMs = playWithFrozen(logicalClocks as Mission, round, []).map(seat => seat.longestWaitMs)
+    expect(Math.max(...waitsMs)).toBeLessThanOrEqual(45_000)
   })
 
   test('keeps its delays on all links when a bot stands in for the only classmate', () => {
