@@ -153,8 +153,8 @@ describe('a cooperative round', tierOf(logicalClocks), () => {
     ['two students and a bot', { nodes: 3, seats: [0, 1] }],
     ['two students and five bots', { nodes: 7, seats: [0, 1] }],
     [
-      'a node that is down at the start',
-      { nodes: 3, extraSteps: [faultBetween(0, 20_000, 'crash', { nodes: ['A'] })] },
+      'nodes that are all down at the start',
+      { nodes: 3, extraSteps: [faultBetween(0, 20_000, 'crash', { nodes: ['all'] })] },
     ],
     ['a crash of all nodes', { nodes: 3, extraSteps: [faultBetween(20_000, 30_000, 'crash', { nodes: ['all'] })] }],
     [
