@@ -11,7 +11,10 @@ import { busyClients as clients, hasLongStalls, usualStallMs } from './adversary
 import { overdueAfterMs, peerState } from './protocol.ts'
 import type { HeartbeatTypes, Self } from './state.ts'
 
-/** Each plan's partition outlasts every timeout and an answer, and heals before a round of this length ends. */
+/**
+ * Each plan's partition outlasts every timeout, and heals before a round of this length ends. An earlier one would hide
+ * the harm of the mistakes just before it, because it delays the same jobs.
+ */
 const CLASS_MINUTES = 3
 const STOP_MS = 30_000
 const HEALING_MS = 6_000
@@ -76,8 +79,8 @@ export const stages: StagesDefinition<HeartbeatTypes> = {
     classMinutes: CLASS_MINUTES,
     prepareNode: openOnSilence('guided'),
     plans: [
-      [...aroundPartition(124_000, 160_000, 'students-majority'), ...stopsAt('crash', 20), ...stopsAt('pause', 78)],
-      [...aroundPartition(126_000, 162_000, 'students-peer'), ...stopsAt('crash', 28), ...stopsAt('pause', 82)],
+      [...aroundPartition(135_000, 165_000, 'students-majority'), ...stopsAt('crash', 20), ...stopsAt('pause', 78)],
+      [...aroundPartition(138_000, 168_000, 'students-peer'), ...stopsAt('crash', 28), ...stopsAt('pause', 82)],
     ],
   },
   // A slow peer returns, a fast one times out, one crashes, and in the end a student's own node is cut off.
@@ -90,8 +93,8 @@ export const stages: StagesDefinition<HeartbeatTypes> = {
     seat: 2,
     prepareNode: openOnSilence('unguided'),
     plans: [
-      [...stopsAt('crash', 70), cuedPartition(130_000, 166_000, 'student')],
-      [...stopsAt('crash', 74), cuedPartition(132_000, 168_000, 'student')],
+      [...stopsAt('crash', 70), cuedPartition(136_000, 170_000, 'student')],
+      [...stopsAt('crash', 74), cuedPartition(138_000, 172_000, 'student')],
     ].map(plan => [...duplicates, adversaryBetween(0, LAP_MS), ...plan]),
   },
   // One timeout for all peers either suspects the far peer in every stall, or is slow to detect the others' crashes.

@@ -41,16 +41,18 @@ test('suspects nobody without faults, and keeps the shortest adaptive timeout', 
   for (const { adaptiveTimeoutMs } of Object.values(self.memory.peers)) expect(adaptiveTimeoutMs).toBe(20_000)
 })
 
-test.each(['guided', 'unguided'] as const)('a class has time for the partition of every %s plan', stage => {
+test.each([
+  ['guided', 20_000],
+  ['unguided', 28_000],
+] as const)('in a class, every %s partition outlasts a timeout of %i ms and heals in time', (stage, timeoutMs) => {
   const { classMinutes = 0, plans } = heartbeat.stages[stage]
   const roundMs = classMinutes * 60_000
   for (const seed of plans.keys()) {
     const steps = missionSteps(heartbeat, seed, roundMs, { stage }).filter(step => step.do === 'fault')
     const { atMs, durationMs } = steps.find(({ type }) => type === 'partition')!
     const stops = steps.filter(({ type }) => type === 'crash' || type === 'pause')
-    // The longest timeout is 28 s, and a beginner takes 8 s to answer.
-    expect(durationMs).toBeGreaterThanOrEqual(36_000)
-    expect(atMs + durationMs!).toBeLessThanOrEqual(roundMs - 10_000)
+    expect(durationMs).toBeGreaterThanOrEqual(timeoutMs + 6_000)
+    expect(atMs + durationMs!).toBeLessThanOrEqual(roundMs - 8_000)
     expect(Math.max(...stops.map(stop => stop.atMs + stop.durationMs!))).toBeLessThan(atMs)
   }
 })

@@ -162,7 +162,7 @@ describe('a class in the unguided stage', tierOf(mission), () => {
     expect(settingsOf(mission, classOf(options)).isCooperative).toBe(isCooperative)
   })
 
-  // Every plan cuts a student off from all peers, until about 160 s.
+  // Every plan cuts a student off from all peers, until about 170 s.
   test.each<Partial<DecisionCardRoundOptions>>([
     { nodes: 3 },
     { nodes: 4 },
@@ -173,7 +173,7 @@ describe('a class in the unguided stage', tierOf(mission), () => {
     const violations: Fact[] = []
     const servedAtMs = new Map(nodeIds(options.nodes!).map(node => [node, [] as number[]]))
     runDecisionCards(mission, {
-      ...classOf({ ...options, durationMs: 220_000 }),
+      ...classOf({ ...options, durationMs: 230_000 }),
       onFact(fact) {
         if (fact.kind === 'violated' && isUnsafe(fact)) violations.push(fact)
         if (fact.kind === 'replied') servedAtMs.get(fact.node)?.push(fact.atMs)
@@ -181,7 +181,7 @@ describe('a class in the unguided stage', tierOf(mission), () => {
     })
     const serves = (timesMs: number[], fromMs: number): boolean =>
       timesMs.some(ms => ms > fromMs && ms < fromMs + 60_000)
-    const stalled = [...servedAtMs].filter(([, timesMs]) => [0, 60_000, 160_000].some(ms => !serves(timesMs, ms)))
+    const stalled = [...servedAtMs].filter(([, timesMs]) => [0, 60_000, 170_000].some(ms => !serves(timesMs, ms)))
     expect([violations, stalled.map(([node]) => node)]).toEqual([[], []])
   })
 })
