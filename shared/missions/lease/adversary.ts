@@ -8,7 +8,7 @@ import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { ScriptContext } from '../../sim/model/workload.ts'
 import { delayBy, observeNode, runningNodes, studentNodes } from '../kit/stages.ts'
-import { activeWaiters, isAwaitingReply, isCacheValid, isInPhase, lockFreeAtMs } from './queries.ts'
+import { activeWaiters, hasTimeForBatch, isAwaitingReply, isCacheValid, isInPhase, lockFreeAtMs } from './queries.ts'
 import { fileServerId, lockServiceId } from './state.ts'
 import type { LeaseTypes, Operation, Self, WriteId } from './state.ts'
 import { incrementOperation, latestIncrement } from './workload.ts'
@@ -120,13 +120,15 @@ function isReadDue({ cluster, history, nowMs }: Context, self: Self): boolean {
   const isRead = ({ operation }: { operation: Operation }) =>
     operation.kind === 'get-count' && operation.via === self.id
   if (cluster.clients.some(({ pending }) => pending !== null && isRead(pending))) return false
-  // A holder is asked for as long as its write is under way, so that redirecting is not always right.
-  if (isCacheValid(self)) return isInPhase(self, 'writing')
   const sinceReadMs = nowMs - Math.max(...cluster.clients.map(other => other.history.findLast(isRead)?.endedMs ?? 0))
+  const sinceLeaseMs = self.clockMs - idleOrReadyAtMs
+  // A holder is asked while its write is under way, so that redirecting is not always right. It is asked again only if
+  // its lease will outlast the answer.
+  if (isCacheValid(self)) return isInPhase(self, 'writing') && (sinceReadMs > sinceLeaseMs || hasTimeForBatch(self))
   if ((latestIncrement(history)?.count ?? 0) > lastSeenCount && !isInPhase(self, 'reading'))
     return sinceReadMs >= READ_AFTER_MS.stale
   // A lease with an unconfirmed write has ended without a card.
-  const idleMs = unconfirmedWrite === null ? Math.min(sinceReadMs, self.clockMs - idleOrReadyAtMs) : sinceReadMs
+  const idleMs = unconfirmedWrite === null ? Math.min(sinceReadMs, sinceLeaseMs) : sinceReadMs
   return isAwaitingReply(self) && idleMs >= READ_AFTER_MS.current
 }
 

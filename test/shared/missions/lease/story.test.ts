@@ -12,7 +12,7 @@ import { sentencesOf } from '../../review/story/sentences.ts'
 
 const mission = missions['lease']!
 
-const messyRound = memoize(() => playMessyRound(mission, 1))
+const messyRound = memoize(() => playMessyRound(mission, 9))
 const analyseExample = memoize(() => ({ recording: exampleOf(mission)!, ...analyse(mission, exampleOf(mission)!) }))
 
 describe('the story', tierOf(mission), () => {
