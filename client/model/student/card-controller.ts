@@ -300,6 +300,7 @@ export function createDecisionCardController({
     const fields = missingFields(mission, level, self, action)
     if (fields.length > 0) {
       detour = askFor(fields, action, label, rootId)
+      warned = null
       return onActivity()
     }
     const reason = mission.protocol.actions[action.kind]?.refusal?.(self, completeAction(mission, self, action)) ?? null
@@ -316,6 +317,7 @@ export function createDecisionCardController({
     if (warningOf(action) === null) return send(action, label, rootId)
     if (warned === null || JSON.stringify(warned.action) !== JSON.stringify(action)) {
       warned = { action, atMs: now() }
+      refusal = null
       const index = current === null ? -1 : answersTo(current).findIndex(answer => includesFields(action, answer))
       if (current === null || index < 0) return onActivity()
       const note = warnedActionFor(current, index)
@@ -389,7 +391,7 @@ export function createDecisionCardController({
     update(next, isCrashed = false, pacing) {
       // Reading the signals subscribes the component that is rendering.
       void [version.value, actions.queued.value]
-      if (isCrashed) current = detour = lastPress = null
+      if (isCrashed) current = detour = lastPress = vanished = refusal = warned = revised = null
       seat = next
       isSelfPaced = pacing !== undefined
       const pending = isCrashed ? [] : situationsOf(next.mission, next.level, next.self)
