@@ -2,7 +2,7 @@
 // only when the test says so.
 
 import { vi } from 'vitest'
-import { LINGER_MS } from '#client/model/student/card-controller.ts'
+import { LINGER_MS } from '#client/model/student/card-state.ts'
 import type { Fact, FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { WARNED_KIND } from '#shared/sim/model/wait.ts'

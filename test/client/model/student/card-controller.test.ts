@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest'
-import { LINGER_MS, REREAD_MS, RULE_USES_MAX, SKIP_MARGIN_MS } from '#client/model/student/card-controller.ts'
+import { REREAD_MS, RULE_USES_MAX, SKIP_MARGIN_MS } from '#client/model/student/card-controller.ts'
 import type { DecisionCardView } from '#client/model/student/card-controller.ts'
+import { LINGER_MS } from '#client/model/student/card-state.ts'
 import { CONFIRM_MS_MAX, CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Level, MissionTypes } from '#shared/sim/model/types.ts'

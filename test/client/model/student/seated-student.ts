@@ -1,6 +1,7 @@
 import { createActionQueue } from '#client/model/student/action-queue.ts'
-import { createDecisionCardController, LINGER_MS } from '#client/model/student/card-controller.ts'
+import { createDecisionCardController } from '#client/model/student/card-controller.ts'
 import type { DecisionCardView } from '#client/model/student/card-controller.ts'
+import { LINGER_MS } from '#client/model/student/card-state.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level, Stage } from '#shared/sim/model/types.ts'
