@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks'
 import { cleanName } from '#shared/classroom/names.ts'
 import { shortfallKeyOf } from '#shared/describe/results.ts'
+import { storedResultOf } from '#shared/lesson/homework/result.ts'
 import { HOMEWORK_STAGE, homeworkRoundOf } from '#shared/lesson/homework/round.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
@@ -119,9 +120,12 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
   )
 }
 
-/** Shows the result that the instructor will see. */
+/** Shows the result that the instructor will see. A submitted round keeps its result, even if the rules change. */
 function AttemptResult({ homework, attempt, number }: { homework: Homework; attempt: Attempt; number: number }) {
-  const score = useAttemptScore(homework.task, attempt)
+  const isSubmitted = attempt.code === homework.submittedAttempt.value?.code
+  const submission = isSubmitted ? homework.piece(roundItemOf(homework.task.exercise))?.handed : null
+  const replayedScore = useAttemptScore(homework.task, submission ? null : attempt)
+  const score = submission ? storedResultOf(submission) : replayedScore
   if (!score?.result) return <b>{texts.attempt({ n: number })}</b>
   return (
     <span>

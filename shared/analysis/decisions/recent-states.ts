@@ -1,5 +1,6 @@
 // A person needs time to press a button, and a message may arrive meanwhile. A move is therefore wrong only if it was
-// wrong throughout the grace period before the press. This module retains the node's states of that period.
+// wrong throughout the grace period before the press, and a safe move only if it was also wrong for as long as its card
+// was shown. This module retains the node's states of both periods. They are judged only after a wrong press.
 
 import type { Fact } from '../../sim/model/facts.ts'
 import { GRACE_MS } from '../../sim/model/limits.ts'
@@ -8,13 +9,25 @@ import { stateBeforeStep } from './events.ts'
 
 /** The facts that precede a change of a node's state, other than a change by the student. */
 const CHANGE_KINDS: ReadonlySet<Fact['kind']> = new Set(['delivered', 'requested', 'timer', 'chosen'])
+/** Bounds the states that are retained for a card that nobody answers. */
+export const SHOWN_MS_MAX = 120_000
 
-/** The states of one student's node during the last `GRACE_MS`. */
+/** The states of one student's node during the last `GRACE_MS`, and since their card appeared. */
 export class RecentStates {
   /** Each state with the time at which it ended, oldest first. */
   #states: { self: Self; untilMs: SimMs }[] = []
   /** When the student last acted. Their own action changes what is right, and they know that it does. */
   #actedAtMs: SimMs = -Infinity
+  #shownAtMs: SimMs = Infinity
+
+  /** Records when the card on screen appeared. Null means that there is none. */
+  onCardShown(atMs: SimMs | null): void {
+    this.#shownAtMs = atMs ?? Infinity
+  }
+
+  #shownSince(nowMs: SimMs): SimMs {
+    return Math.max(this.#shownAtMs, nowMs - SHOWN_MS_MAX)
+  }
 
   /** Call with each fact of the node, after any evaluation of it. `takeSnapshot` returns the state at that fact. */
   onFact(fact: Fact, takeSnapshot: () => Self): void {
@@ -23,13 +36,23 @@ export class RecentStates {
       this.#actedAtMs = fact.atMs
     }
     if (!CHANGE_KINDS.has(fact.kind) || this.#states.at(-1)?.untilMs === fact.atMs) return
-    this.#states = this.#states.filter(({ untilMs }) => untilMs >= fact.atMs - GRACE_MS)
+    const fromMs = Math.min(fact.atMs - GRACE_MS, this.#shownSince(fact.atMs))
+    while ((this.#states[0]?.untilMs ?? Infinity) < fromMs) this.#states.shift()
     this.#states.push({ self: stateBeforeStep(takeSnapshot(), fact), untilMs: fact.atMs })
   }
 
   /** Returns each state of the grace period before `nowMs`, with the clock at its beginning and at its end. */
   before(nowMs: SimMs, current: Self): Self[] {
-    let fromMs = Math.max(nowMs - GRACE_MS, this.#actedAtMs)
+    return this.#between(nowMs - GRACE_MS, nowMs, current)
+  }
+
+  /** Like `before`, for the time for which the card has been on screen. */
+  whileShown(nowMs: SimMs, current: Self): Self[] {
+    return this.#between(this.#shownSince(nowMs), nowMs, current)
+  }
+
+  #between(sinceMs: SimMs, nowMs: SimMs, current: Self): Self[] {
+    let fromMs = Math.max(sinceMs, this.#actedAtMs)
     return [...this.#states, { self: current, untilMs: nowMs }].flatMap(({ self, untilMs }) => {
       if (untilMs < fromMs) return []
       const atBeginning = { ...self, clockMs: self.clockMs - (untilMs - fromMs) }

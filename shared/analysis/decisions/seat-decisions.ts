@@ -2,6 +2,9 @@
 //
 // An answer is the first press on a card that has a wrong option. A card that returns with a new revision is asked
 // anew. A press is right if a correct node could have made it at any time of the grace period (`recent-states.ts`).
+// A safe move, other than Wait, is also right if it was right at any time while its card was shown. A recording does
+// not say what a page showed, so that is the card that `chooseCard` gives, from the student's previous press on.
+//
 // A press *counts* if it enters the student's share of right decisions, which gives the stars.
 //   - A wrong Wait is wrong. A right Wait does not count, or waiting would collect stars. It does count in a
 //     self-paced round, because there the node answers such cards itself once the student has mastered them.
@@ -39,7 +42,7 @@ import { pendingActions, pendingRules, pendingTasks } from './pending-tasks.ts'
 import { possibleMistakesInSetting, possibleMistakesOnCard } from './possible-mistakes.ts'
 import { Provocation } from './provocation.ts'
 import { RecentStates } from './recent-states.ts'
-import { answersTo, chooseCard, isNoteAbout, situationsOf } from './situations.ts'
+import { answersTo, chooseCard, completeAction, isNoteAbout, situationsOf } from './situations.ts'
 
 type Action = MissionTypes['action']
 
@@ -137,7 +140,10 @@ export class SeatDecisions {
     const isOwn = fact.node === node.self.id
     const isStudent = node.playedBy === 'student'
     if (fact.atMs > this.#nextSampleMs) this.#sampleUntil(fact, sim)
-    if (isOwn && fact.kind === 'seat-changed') this.#hasStandIn = fact.reason === 'absent' || fact.reason === 'idle'
+    if (isOwn && fact.kind === 'seat-changed') {
+      this.#hasStandIn = fact.reason === 'absent' || fact.reason === 'idle'
+      this.#show(this.#shown, fact.atMs)
+    }
     this.attendance.advance(fact.atMs, isStudent ? 'student' : this.#hasStandIn ? 'stand-in' : 'bot')
     this.hadStudent ||= isStudent
 
@@ -183,6 +189,11 @@ export class SeatDecisions {
 
   readonly #isWaitedOn = ({ key, revision }: Situation): boolean => this.#cards.get(key)?.waitedRevision === revision
 
+  #show(situation: Situation | null, sinceMs: SimMs): void {
+    this.#shown = situation
+    this.#recentStates.onCardShown(situation && sinceMs)
+  }
+
   /** Samples the cards at each whole second since the previous fact. Only the node's clock has changed meanwhile. */
   #sampleUntil(fact: Fact, sim: Simulation): void {
     const endMs = Math.ceil(fact.atMs / SAMPLE_INTERVAL_MS) * SAMPLE_INTERVAL_MS
@@ -199,7 +210,10 @@ export class SeatDecisions {
   #sample(self: Self, atMs: SimMs): void {
     const situations = situationsOf(this.#mission, this.#node.level, self)
     for (const key of this.#cards.keys()) if (situations.every(other => other.key !== key)) this.#cards.delete(key)
-    this.#shown = chooseCard(situations, this.#shown, this.#isWaitedOn)
+    const shown = chooseCard(situations, this.#shown, this.#isWaitedOn)
+    // A new card may have appeared at any time since the previous sample.
+    if (shown?.key === this.#shown?.key) this.#shown = shown
+    else this.#show(shown, atMs - SAMPLE_INTERVAL_MS)
     const open = situations.filter(situation => !this.#isWaitedOn(situation))
     if (this.#shown === null || open.length === 0) return
     if (!isAdversary(this.#mission, self)) for (const situation of open) this.#age(self, situation, atMs)
@@ -288,24 +302,38 @@ export class SeatDecisions {
       (isWait(answer) ? !this.#isWaitedOn(card.situation) : canPerform(card.self, answer)) &&
       judge(card) === null
     const mistake = judge(pressed) === null || recentCards().some(isExcuse) ? null : judge(pressed)
-    if (!isWait(note) && mistake === null) return
     const verdict = { ...pressed, event: situation.event, mistake }
+    if (!isWait(note) && mistake === null) return
+    if (!isWait(answer) && this.#findRightWhileShown(verdict, completeAction(this.#mission, self, answer), fact.atMs))
+      return
     this.#onCardPress(this.#toDecision(isWait(note) ? 'wait' : 'warned', fact, verdict, answer), pressed, false)
     if (isWait(note)) this.#stateOf(situation).waitedRevision = situation.revision
   }
 
+  /** If a move is wasteful by now, returns its verdict in the last state in which it was right on the same card. */
+  #findRightWhileShown({ self, situation, mistake }: Verdict, action: Action, atMs: SimMs): Verdict | undefined {
+    if (situation === null || mistake?.severity !== 'wasteful') return undefined
+    for (const state of this.#recentStates.whileShown(atMs, self).toReversed()) {
+      const verdict = canPerform(state, action) ? judgeAction(this.#mission, this.#node.level, state, action) : null
+      if (verdict?.mistake === null && verdict.situation?.key === situation.key) return verdict
+    }
+    return undefined
+  }
+
   /**
-   * Judges a move in the most favourable state of the grace period: one in which it was right, or else one in which a
-   * card offered it. An unsafe move that this excuses can still explain a violation.
+   * Judges a move in the most favourable recent state: one in which it was right, or else one in which a card offered
+   * it. An unsafe move that this excuses can still explain a violation.
    */
   #judgeWithGrace(fact: FactOf<'acted'>, self: Self): Verdict {
     const { action, atMs } = fact
     const judgeIn = (state: Self): Verdict => judgeAction(this.#mission, this.#node.level, state, action)
     const latest = judgeIn(self)
     if (latest.mistake === null) return latest
+    // A self-paced round shows a card only while the clock is stopped, and so only in this state.
+    if (this.#isSelfPaced && latest.situation !== null && latest.mistake.severity === 'wasteful') return latest
     const earlier = this.#recentStates.before(atMs, self).filter(state => canPerform(state, action))
     const verdicts = earlier.map(judgeIn)
-    const sound = verdicts.findLast(({ mistake }) => mistake === null)
+    const sound = verdicts.findLast(({ mistake }) => mistake === null) ?? this.#findRightWhileShown(latest, action, atMs)
     if (sound !== undefined && latest.mistake.severity === 'unsafe')
       this.excusedMistakes.push(this.#toDecision('move', fact, latest, action))
     return (
@@ -407,7 +435,7 @@ export class SeatDecisions {
     const question = JSON.stringify([situation.revision, answersTo(situation)])
     const isAnswered = answer?.question === question
     const isExcused = this.#excuse(decision)
-    this.#shown = situation
+    this.#show(situation, decision.atMs)
     card.asking = null
     // The press shows which card was on screen, whatever the samples have assumed.
     for (const { asking } of this.#cards.values()) if (asking !== null) asking.shownMs = 0

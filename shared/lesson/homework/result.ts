@@ -5,7 +5,7 @@ import type { Exercise } from '../../classroom/exercises.ts'
 import type { Submission } from '../../wire/work.ts'
 
 /** The version of the rules that count decisions. It is stored with each result. Increment it when they change. */
-export const COUNTING_VERSION = 5
+export const COUNTING_VERSION = 6
 /** Earlier versions rewarded unprompted actions, so their results are recounted. Later results keep their grade. */
 const TRUSTED_COUNTING_MIN = 2
 

@@ -1,5 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { summarizeQuality, sumMoves } from '#shared/analysis/decisions/decision-quality.ts'
+import { SHOWN_MS_MAX } from '#shared/analysis/decisions/recent-states.ts'
+import { warnedActionFor } from '#shared/analysis/decisions/situations.ts'
 import { partial } from '../../helpers/partial.ts'
 import { pingOf } from './tiny-mission.ts'
 import { TinyRound } from './tiny-round.ts'
@@ -283,6 +285,89 @@ describe('an excused mistake', () => {
     const round = new TinyRound({ stage: 'challenge' })
     round.press({ kind: 'refuse' })
     expect(round.watcher.quality.decisions()).toMatchObject([{ mistake: null, isCounted: false }])
+  })
+})
+
+describe('a safe move that has become wasteful', () => {
+  /** Returns a round with a card on which refusing is right for as long as the node is not ready. */
+  function withRightRefusal(settings: ConstructorParameters<typeof TinyRound>[0] = {}): TinyRound {
+    const round = withCard(false, settings)
+    const { protocol } = round.mission
+    round.mission.protocol = {
+      ...protocol,
+      judge(self, event, action) {
+        const isRefusal = action !== 'nothing' && action.kind === 'refuse'
+        const isEarly = protocol.judge(self, event, ACCEPT) !== null
+        return isRefusal && isEarly ? null : protocol.judge(self, event, action)
+      },
+    }
+    return round
+  }
+
+  /** Makes refusing wasteful, and lets the node learn more for longer than the grace period. */
+  function outlastGrace(round: TinyRound, ms = 3_000): TinyRound {
+    for (const stepMs of [1_500, ms]) {
+      round.advance(stepMs)
+      round.learn(true)
+    }
+    return round
+  }
+
+  test.each([
+    [3_000, { right: 1, wrong: 0 }],
+    [SHOWN_MS_MAX, { right: 1, wrong: 0 }],
+    [SHOWN_MS_MAX + 1, { right: 0, wrong: 1 }],
+  ])('and was right on its card %i ms ago counts as %o', (agoMs, moves) => {
+    const round = outlastGrace(withRightRefusal(), agoMs)
+    round.press(REFUSE)
+    expect([round.moves, excusedIn(round)]).toMatchObject([moves, []])
+  })
+
+  test('costs nothing if it meets a warning', () => {
+    const round = outlastGrace(withRightRefusal())
+    round.press(warnedActionFor({ key: 'request 1', revision: '2' }, 1))
+    expect(round.moves).toEqual(NONE)
+  })
+
+  test('is wrong if it was right only while its card was in the queue', () => {
+    const round = withRightRefusal()
+    round.request()
+    outlastGrace(round)
+    round.self.requests.shift()
+    round.advance(1_000)
+    round.press({ ...REFUSE, request: 2 })
+    expect(round.moves).toEqual({ ...NONE, wrong: 1 })
+  })
+
+  test('is right on a card that the student has picked from the queue', () => {
+    const round = withRightRefusal()
+    round.request()
+    outlastGrace(round).press({ ...REFUSE, request: 2 })
+    expect(round.moves).toEqual({ ...NONE, right: 1 })
+  })
+
+  test.each<[string, (round: TinyRound) => unknown]>([
+    ['a Wait', round => round.wait()],
+    ['another move', round => round.press({ kind: 'poke' })],
+    ['a restart', round => round.emit('restarted')],
+    ['a stand-in', round => (['bot', 'student'] as const).map(player => round.handOver(player))],
+  ])('is wrong if it was right only before %s', (_what, interrupt) => {
+    const round = outlastGrace(withRightRefusal())
+    interrupt(round)
+    round.press(REFUSE)
+    expect(round.watcher.quality.decisions().at(-1)).toMatchObject({ choice: 'refuse', mistake: { code: 'needless' } })
+  })
+
+  test('is wrong in a self-paced round, which showed its card only afterwards', () => {
+    const round = outlastGrace(withRightRefusal({ isSelfPaced: true }), 500)
+    round.press(REFUSE)
+    expect(round.moves).toEqual({ ...NONE, wrong: 1 })
+  })
+
+  test('does not include Wait', () => {
+    const round = outlastGrace(withCard(false))
+    round.wait()
+    expect(round.moves).toEqual({ ...NONE, wrong: 1 })
   })
 })
 

@@ -25,7 +25,7 @@ export class TinyRound {
   readonly watcher: ResultWatcher
   #requestCount = 0
 
-  constructor({ level = 'L2', ...stage }: Partial<Pick<Settings, 'level' | 'stage'>> = {}) {
+  constructor({ level = 'L2', ...stage }: Partial<Pick<Settings, 'level' | 'stage' | 'isSelfPaced'>> = {}) {
     const nodeOf = (self: TinySelf, playedBy: PlayedBy) =>
       partial<NodeWorld>({
         self,
