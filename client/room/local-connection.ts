@@ -8,6 +8,7 @@ import { runPlanUntil } from '#shared/chaos/run-plan.ts'
 import { SimClock } from '#shared/classroom/sim-clock.ts'
 import type { RetryScript } from '#shared/review/debrief/retry.ts'
 import { hasRoomForMove, isMoveTooFast } from '#shared/lesson/homework/limits.ts'
+import type { LiveCluster } from '#shared/seat/seat-view.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { SentAction } from '#shared/seat/action.ts'
@@ -44,6 +45,8 @@ export interface LocalRound {
   name: string
   /** The cluster's name. */
   cluster: string
+  /** The score that `onFact` keeps, if any. */
+  results?: LiveCluster['results']
   /** The progress before a reload. The round resumes there, paused. */
   played?: RoundProgress
   /** Makes the round a retry of one decision. */
@@ -97,7 +100,7 @@ export function createLocalConnection(
   on: MessageHandlers,
   onFact: (fact: Fact) => void,
 ): LocalConnection {
-  const { mission, settings, seed, seat, script } = round
+  const { mission, settings, seed, seat, script, results } = round
   const durationMs = script?.endMs ?? settings.durationMs
   const now = (): number => performance.now()
   const ids = nodeIds(settings.nodes)
@@ -106,14 +109,14 @@ export function createLocalConnection(
   const leaders = watchLeaders(mission)
   const sink = (fact: Fact): void => {
     leaders.onFact(fact)
-    view.observe(fact)
     metrics.onFact(fact)
     onFact(fact)
+    view.observe(fact)
   }
   const sim: Simulation = startSimulation({ mission, faults, sink }, seed, settings)
   const metrics = watchMetrics(mission, sim.world)
   let metricsSentAtMs = -Infinity
-  const view = new SeatView({ header: { round: 1, missionId: mission.id }, mission, sim }, seat)
+  const view = new SeatView({ header: { round: 1, missionId: mission.id }, mission, sim, results }, seat)
   const page = {
     send: <K extends keyof MessagesToClient>(type: K, message: MessagesToClient[K]): void => {
       on[type]?.(message)

@@ -73,6 +73,7 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress & Pick<Loca
       seat,
       name: texts.you,
       cluster: texts.cluster,
+      results,
       ...(played === undefined ? {} : { played }),
     },
     fact => {

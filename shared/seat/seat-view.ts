@@ -4,14 +4,15 @@ import type { Fact } from '../sim/model/facts.ts'
 import { ALWAYS_MIN_RNG } from '../sim/engine/rng.ts'
 import { cloneJson } from '../util/json.ts'
 import type { Mission } from '../sim/model/mission.ts'
+import { isGuided } from '../sim/model/stages.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { NodeWorld } from '../sim/model/world.ts'
-import type { Self, MissionTypes } from '../sim/model/types.ts'
+import type { FactNo, Self, MissionTypes } from '../sim/model/types.ts'
 import { addToTally, EMPTY_TALLY } from './client-tally.ts'
 import type { ClientTally } from './client-tally.ts'
 import { diffJson } from './json-patch.ts'
 import { visibleTo, withoutHiddenFields } from './visibility.ts'
-import type { VisibleFact } from './visibility.ts'
+import type { PressVerdict, VisibleFact } from './visibility.ts'
 import type { SeatMessages, SelfSnapshot } from './messages.ts'
 import { toLocalAction } from '../sim/node/student-action.ts'
 
@@ -20,6 +21,8 @@ export interface LiveCluster {
   readonly header: { readonly round: number; readonly missionId: string }
   readonly mission: Mission
   readonly sim: Simulation
+  /** The round's score, which must get each fact before a view does. Without it, a page gets no verdicts. */
+  readonly results?: { readonly quality: { answerAt(seat: number, press: FactNo): PressVerdict | null } } | undefined
 }
 /** The recipient of a seat's updates. */
 export interface SeatUpdateSink {
@@ -74,10 +77,18 @@ export class SeatView {
     const visibleFacts = visibleTo(fact, { node: node.self.id, clock: node.clock, hiddenFields })
     if (visibleFacts === null) return
     this.#tally = addToTally(this.#cluster.mission, this.#tally, visibleFacts)
-    this.#unsent.push(visibleFacts)
+    this.#unsent.push(this.#withVerdict(visibleFacts, fact))
     this.#visibleFacts.push(visibleFacts)
     if (this.#visibleFacts.length > RECENT_FACTS_MAX * 2)
       this.#visibleFacts = this.#visibleFacts.slice(-RECENT_FACTS_MAX)
+  }
+
+  /** Adds how the score counts a press. Only the guided stage tells that during the round. */
+  #withVerdict(visible: VisibleFact, { n }: Fact): VisibleFact {
+    const { sim, results } = this.#cluster
+    if (visible.kind !== 'acted' || visible.rule !== null || !isGuided(sim.world.settings.stage)) return visible
+    const answer = results?.quality.answerAt(this.#seat, n)
+    return answer ? { ...visible, verdict: { mistake: answer.mistake } } : visible
   }
 
   /** Sends the page what happened at its node since the last flush, if anything. */

@@ -3,7 +3,13 @@ import type { HiddenField, Mission } from '../sim/model/mission.ts'
 import type { ActiveFault, Clock } from '../sim/model/world.ts'
 import { unreachable } from '../sim/model/assert.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
+import type { Mistake } from '../sim/model/mistake.ts'
 import type { ClockMs, InboxMessage, NodeId, PendingRequest, MissionTypes, Self } from '../sim/model/types.ts'
+
+/** How the score counts a press: as wrong if it has a mistake, and otherwise as right. */
+export interface PressVerdict {
+  mistake: Mistake | null
+}
 
 /**
  * A fact as one student may see it. This module alone decides what that is: only facts of the student's own node, with
@@ -14,7 +20,7 @@ export type VisibleFact = { atMs: ClockMs } & (
   | { kind: 'requested'; request: PendingRequest['n']; operation: MissionTypes['operation'] }
   | { kind: 'sent'; to: NodeId; body: MissionTypes['message'] }
   | { kind: 'delivered'; inboxNumber: InboxMessage['n']; from: NodeId; body: MissionTypes['message'] }
-  | { kind: 'acted'; action: MissionTypes['action']; rule: string | null }
+  | { kind: 'acted'; action: MissionTypes['action']; rule: string | null; verdict?: PressVerdict }
   | { kind: 'refused'; reason: FactOf<'refused'>['reason'] }
   | { kind: 'stored' }
   | { kind: 'chosen'; by: NodeId; values: FactOf<'chosen'>['values'] }

@@ -4,6 +4,7 @@
 import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { describeRequestFailure } from '#shared/describe/refusals.ts'
+import type { PressVerdict } from '#shared/seat/visibility.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { RequestResult } from '../../room/requests.ts'
 import { texts } from '#text/play'
@@ -16,10 +17,13 @@ export interface ActionQueue {
   readonly queued: ReadonlySignal<ReadonlySet<string>>
   /** Returns those actions, oldest first. */
   queuedActions(): readonly PartialAction[]
-  /** Sends an action. Calls `onRejected` if the page is offline, or if the server or the node refuses the action. */
-  perform(id: string, action: PartialAction, onRejected?: () => void): void
+  /**
+   * Sends an action. Calls `onRejected` if the page is offline, or if the server or the node refuses the action. Calls
+   * `onJudged` if the node performs it and reports a verdict.
+   */
+  perform(id: string, action: PartialAction, onRejected?: () => void, onJudged?: (verdict: PressVerdict) => void): void
   /** Updates the queue when the node performs or refuses an action. */
-  handleOutcome(outcome: ActionOutcome): void
+  handleOutcome(outcome: ActionOutcome, verdict?: PressVerdict): void
 }
 
 export interface ActionQueueDependencies {
@@ -32,6 +36,7 @@ interface Entry {
   id: string
   action: PartialAction
   onRejected?: (() => void) | undefined
+  onJudged?: ((verdict: PressVerdict) => void) | undefined
 }
 
 /** Returns whether `action` has every field of `part`. Fields that a form or the server added are ignored. */
@@ -54,12 +59,12 @@ export function createActionQueue({ isLive, act, warn }: ActionQueueDependencies
     sending,
     queued,
     queuedActions: () => entries.map(({ action }) => action),
-    perform(id, action, onRejected) {
+    perform(id, action, onRejected, onJudged) {
       if (!isLive()) {
         onRejected?.()
         return warn(texts.goneShort)
       }
-      const entry = { id, action, onRejected }
+      const entry = { id, action, onRejected, onJudged }
       sending.value = new Set([...sending.value, id])
       setEntries([...entries, entry])
       void act(action).then(result => {
@@ -70,7 +75,7 @@ export function createActionQueue({ isLive, act, warn }: ActionQueueDependencies
         warn(describeRequestFailure(result.reason))
       })
     },
-    handleOutcome(outcome) {
+    handleOutcome(outcome, verdict) {
       if (outcome === 'nothing left') return setEntries([])
       if (outcome === 'refused') {
         entries[0]?.onRejected?.()
@@ -88,6 +93,7 @@ export function createActionQueue({ isLive, act, warn }: ActionQueueDependencies
         ({ action }) =>
           action.kind === outcome.kind && action.message === outcome.message && action.request === outcome.request,
       )
+      if (verdict !== undefined) entries[index]?.onJudged?.(verdict)
       // The node silently drops an action if its queue is full, so also remove every action before the completed one.
       if (index >= 0) setEntries(entries.slice(index + 1))
     },

@@ -1,6 +1,7 @@
-// Turns a student's presses into actions and into events of the card's state (`card-state.ts`), and that state into what
-// the card shows. `press-guard.ts` drops a press that was meant for an earlier card. Everything here uses only what the
-// node knows. Times are in ms on the page's clock, unless they are the node's `ClockMs`.
+// Turns a student's presses into actions and into events of the card's state (`card-state.ts`), and turns that state
+// into what the card shows. `press-guard.ts` drops a press that was meant for an earlier card. Everything here uses
+// only what the node knows. Whether a press was right is the score's verdict, which arrives when the node performs it.
+// Times are in ms on the page's clock, unless they are the node's `ClockMs`.
 
 import { warningFor, judgeAnswer } from '#shared/analysis/decisions/judge-move.ts'
 import { signal } from '@preact/signals'
@@ -13,6 +14,8 @@ import {
   warnedActionFor,
 } from '#shared/analysis/decisions/situations.ts'
 import { describeRefusal } from '#shared/describe/refusals.ts'
+import type { PressVerdict } from '#shared/seat/visibility.ts'
+import { DELAY } from '#shared/sim/model/mistake.ts'
 import type { Json, Self, Level } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { DecisionOption, Situation } from '#shared/sim/model/view/play.ts'
@@ -55,10 +58,10 @@ const REFUSAL_MS = 5_000
 export const SKIP_MARGIN_MS = 8_000
 /** A student who presses Wait this soon after the card's facts changed has not read them yet. */
 export const REREAD_MS = 1_500
-/**
- * A rule is folded away once the student has acted under it this often, so that they recall it instead of reading it.
- */
-export const RULE_USES_MAX = 3
+/** A rule is folded away after this many right answers in a row, so that the student has to recall it. */
+export const RULE_STREAK_MIN = 3
+/** The remark on a wasteful move takes the place of the rule for this long for each of its words. */
+export const READING_MS_PER_WORD = 250
 const BACK_OPTION = 'back'
 
 interface OptionView {
@@ -80,7 +83,7 @@ export interface DecisionCardView {
   options: readonly OptionView[]
   form: ActionForm | null
   isRuleFolded: boolean
-  feedback: { kind: 'alert' | 'done' | 'remark'; text: string } | null
+  feedback: { kind: 'alert' | 'mistake' | 'done' | 'remark'; text: string } | null
   /** The other situations. */
   queue: readonly Situation[]
   /** Whether the student has chosen to wait in every situation, or there is none. */
@@ -112,8 +115,8 @@ export interface DecisionCardDependencies {
   actions: Pick<ActionQueue, 'perform' | 'queuedActions' | 'queued'>
   /** Called for a press that sends no action, such as one that opens a form. */
   onActivity(): void
-  /** How often the student has acted under each rule, by its text. The count may go on from earlier rounds. */
-  ruleUses?: Map<string, number>
+  /** The student's right answers in a row under each rule, by its text. A count may go on from earlier rounds. */
+  ruleStreaks?: Map<string, number>
 }
 
 /** What the card's appearance depends on. */
@@ -128,11 +131,13 @@ interface Moment {
 const optionFor = ({ shown }: CardState, action: PartialAction): DecisionOption | undefined =>
   shown.situation?.options.find(option => actionsOf([option]).some(offered => includesFields(action, offered)))
 
+/** Returns whether the card points out mistakes. A self-paced round has a verdict of its own after each answer. */
+const showsMistakes = ({ stage, level }: SeatState, { isSelfPaced }: CardState): boolean =>
+  !isSelfPaced && isGuided(stage) && (level !== 'L0' || stage !== undefined)
+
 function warningOf(state: CardState, action: PartialAction): string | null {
-  const { seat, isSelfPaced } = state
-  if (seat === null || isSelfPaced || !isGuided(seat.stage) || (seat.level === 'L0' && seat.stage === undefined))
-    return null
-  const { mission, self } = seat
+  if (state.seat === null || !showsMistakes(state.seat, state)) return null
+  const { mission, self } = state.seat
   const { situation } = state.shown
   if (isWait(action)) {
     const mistake = situation && judgeAnswer(mission, self, situation, action)
@@ -172,11 +177,27 @@ function viewOptions(moment: Moment, situation: Situation | null): OptionView[] 
 const setsNumber = ({ seat }: CardState, { kind }: PartialAction): boolean =>
   Object.values(seat?.mission.protocol.actions[kind]?.fields ?? {}).some(({ type }) => type === 'integer')
 
-function feedbackOf({ state, nowMs }: Moment): DecisionCardView['feedback'] {
+/** Says that the last move was wasteful, for as long as that takes to read. An unsafe move has had its warning. */
+function describeWastefulMove({ state, nowMs }: Moment): string | null {
+  const { seat, lastPress, detour } = state
+  if (seat === null || !showsMistakes(seat, state) || detour !== null || lastPress?.wrong === undefined) return null
+  const { mistake, atMs } = lastPress.wrong
+  if (mistake.severity !== 'wasteful') return null
+  const { advice, sentence } = seat.mission.view.describeMistake(seat.self.id, mistake)
+  // The shared sentence for a delay is about a card that nobody answered.
+  const reason = advice ?? (mistake.code === DELAY.code ? texts.card.needlessWait : sentence)
+  const text = texts.card.wasteful({ reason })
+  return nowMs - atMs < READING_MS_PER_WORD * text.split(' ').length ? text : null
+}
+
+function feedbackOf(moment: Moment): DecisionCardView['feedback'] {
+  const { state, nowMs } = moment
   const { situation, alert } = state.shown
   const warning = alert?.kind === 'warning' ? warningOf(state, alert.action) : null
   if (warning !== null) return { kind: 'alert', text: warning }
   if (alert?.kind === 'refusal' && nowMs - alert.atMs < REFUSAL_MS) return { kind: 'alert', text: alert.text }
+  const wasteful = describeWastefulMove(moment)
+  if (wasteful !== null) return { kind: 'mistake', text: wasteful }
   const press = pressWithin(state, FEEDBACK_MS, nowMs)
   // The board shows a setting's new value, and the rule, which may depend on it, should stay visible.
   if (press?.card === null && setsNumber(state, press.action)) return null
@@ -208,7 +229,7 @@ export function createDecisionCardController({
   now,
   actions,
   onActivity,
-  ruleUses = new Map(),
+  ruleStreaks = new Map(),
 }: DecisionCardDependencies): DecisionCardController {
   /** Re-renders the card after a press. The state is no signal, because `update` changes it during rendering. */
   const version = signal(0)
@@ -227,12 +248,19 @@ export function createDecisionCardController({
   const isQueued = (action: PartialAction): boolean =>
     actions.queuedActions().some(queued => includesFields(queued, action))
 
+  /** Sends an action. `situation` is the card that it answers, if any. */
+  function perform(action: PartialAction, situation: Situation | undefined): void {
+    function onJudged({ mistake }: PressVerdict): void {
+      if (mistake !== null) dispatch({ kind: 'judged-wrong', action, mistake })
+      if (situation === undefined) return
+      ruleStreaks.set(situation.rule, mistake === null ? (ruleStreaks.get(situation.rule) ?? 0) + 1 : 0)
+    }
+    actions.perform(JSON.stringify(action), action, () => dispatch({ kind: 'rejected', action }), onJudged)
+  }
+
   function send(move: Move): void {
-    const { action } = move
     dispatch({ kind: 'sent', move })
-    const rule = state.lastPress?.card?.situation.rule
-    if (rule !== undefined && !isWait(action)) ruleUses.set(rule, (ruleUses.get(rule) ?? 0) + 1)
-    actions.perform(JSON.stringify(action), action, () => dispatch({ kind: 'rejected', action }))
+    perform(move.action, state.lastPress?.card?.situation)
   }
 
   /** Sends a move, or warns first. A warned press on a card is its answer, so it is recorded too. */
@@ -245,8 +273,7 @@ export function createDecisionCardController({
     dispatch({ kind: 'alerted', alert: { kind: 'warning', action } })
     const index = situation === null ? -1 : answersTo(situation).findIndex(answer => includesFields(action, answer))
     if (situation === null || index < 0) return onActivity()
-    const note = warnedActionFor(situation, index)
-    actions.perform(JSON.stringify(note), note)
+    perform(warnedActionFor(situation, index), situation)
   }
 
   /** Sends a move, unless it is incomplete, impossible, or has a warning that the student has not confirmed. */
@@ -322,7 +349,7 @@ export function createDecisionCardController({
       form: detour !== null && 'form' in detour ? detour.form : null,
       isRuleFolded: pacing
         ? !pacing.question?.showsRule
-        : (ruleUses.get(situation?.rule ?? '') ?? 0) >= RULE_USES_MAX && lingering === null,
+        : (ruleStreaks.get(situation?.rule ?? '') ?? 0) >= RULE_STREAK_MIN && lingering === null,
       feedback: feedbackOf(moment),
       queue: situations.filter(({ key }) => key !== situation?.key),
       isQuiet: situations.every(one => isWaitedOn(state, one)),

@@ -5,6 +5,7 @@
 import { chooseCard, waitActionFor } from '#shared/analysis/decisions/situations.ts'
 import { unreachable } from '#shared/sim/model/assert.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
+import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { DecisionOption, Situation } from '#shared/sim/model/view/play.ts'
@@ -48,6 +49,8 @@ interface Press extends Omit<Move, 'rootId'> {
   card: { situation: Situation; options: readonly DecisionOption[]; optionId: string } | null
   /** The last time at which the node had not performed the action yet. */
   pendingAtMs: number
+  /** Set once the page has learnt that the score counts it as wrong. */
+  wrong?: { mistake: Mistake; atMs: number }
 }
 
 /** Why a move was not sent: it needs a second press, or the node would refuse it. */
@@ -101,6 +104,7 @@ export type CardEvent =
   | { kind: 'warning-lapsed' }
   | { kind: 'sent'; move: Move }
   | { kind: 'rejected'; action: PartialAction }
+  | { kind: 'judged-wrong'; action: PartialAction; mistake: Mistake }
   | { kind: 'wait-reported'; action: PartialAction }
 
 const NOTHING_SHOWN: Shown = { situation: null, isPicked: false, alert: null, revised: null, vanished: null }
@@ -255,6 +259,13 @@ const onRejected = (state: CardState, action: PartialAction): CardState => ({
   lastPress: state.lastPress?.action === action ? null : state.lastPress,
 })
 
+function onJudgedWrong(state: CardState, action: PartialAction, mistake: Mistake, nowMs: number): CardState {
+  const { lastPress } = state
+  return lastPress?.action === action
+    ? { ...state, lastPress: { ...lastPress, wrong: { mistake, atMs: nowMs } } }
+    : state
+}
+
 /** Returns the state after an event at `nowMs`. */
 export function reduceCard(state: CardState, event: CardEvent, nowMs: number): CardState {
   switch (event.kind) {
@@ -276,6 +287,8 @@ export function reduceCard(state: CardState, event: CardEvent, nowMs: number): C
       return onSent(state, event.move, nowMs)
     case 'rejected':
       return onRejected(state, event.action)
+    case 'judged-wrong':
+      return onJudgedWrong(state, event.action, event.mistake, nowMs)
     case 'wait-reported':
       return withWait(state, event.action)
     default:

@@ -6,7 +6,7 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ClockMs, Level, MissionTypes, Self, Stage } from '#shared/sim/model/types.ts'
 import type { PageState } from '#shared/recording/seat-replay.ts'
 import { addToTally, EMPTY_TALLY } from '#shared/seat/client-tally.ts'
-import type { VisibleFact } from '#shared/seat/visibility.ts'
+import type { PressVerdict, VisibleFact } from '#shared/seat/visibility.ts'
 import type { MetricsUpdate } from '#shared/analysis/recent-metrics.ts'
 import { texts } from '#text/play'
 import type { StagePacket } from '../../phaser/scene.ts'
@@ -102,7 +102,7 @@ interface PageCallbacks {
   now: () => number
   animationNow: () => number
   onGap: () => void
-  onActionOutcome: (outcome: ActionOutcome) => void
+  onActionOutcome: (outcome: ActionOutcome, verdict?: PressVerdict) => void
 }
 
 /**
@@ -213,7 +213,7 @@ export class StudentRound {
         return setBounded(this.#operations, item.request, command, OPERATIONS_MAX)
       }
       case 'acted': {
-        if (isLive && item.rule === null) this.#page.onActionOutcome(item.action)
+        if (isLive && item.rule === null) this.#page.onActionOutcome(item.action, item.verdict)
         const label = current.mission.protocol.actions[item.action.kind]?.label(current.self)
         return item.rule === null && item.action.message !== undefined && label !== undefined
           ? setBounded(this.answerLabels, item.action.message, label, ANSWER_LABELS_MAX)

@@ -112,16 +112,16 @@ export function createStudentSession({
       isListed.value = isOnList
       onWelcome(welcomeToken, isOnList)
     },
-    outcome => {
+    (outcome, verdict) => {
       const { actions, cards } = controls.peek()
-      actions.handleOutcome(outcome)
+      actions.handleOutcome(outcome, verdict)
       cards.handleOutcome(outcome)
     },
     missionOf,
     animationNow,
   )
   const link = connectLink(student.handlers)
-  const ruleUses = new Map<string, number>()
+  const ruleStreaks = new Map<string, number>()
   const controls = computed(() => createControls(student.round))
   const theme = signal(loadTheme())
   const seating = computed<OwnSeating | null>(() => {
@@ -157,7 +157,7 @@ export function createStudentSession({
     const onActivity = (): void => void link.request('play', {})
     return {
       actions,
-      cards: createDecisionCardController({ now: animationNow, actions, onActivity, ruleUses }),
+      cards: createDecisionCardController({ now: animationNow, actions, onActivity, ruleStreaks }),
       sliders: createSliderController({ actions, isLive, warn, metrics: () => round.recentMetrics.value }),
     }
   }

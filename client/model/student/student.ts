@@ -1,6 +1,7 @@
 import { batch, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { PageState } from '#shared/recording/seat-replay.ts'
+import type { PressVerdict } from '#shared/seat/visibility.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { texts } from '#text/play'
@@ -35,7 +36,7 @@ export function createStudentModel(
   now: () => number,
   onGap: () => void,
   onWelcome: (token: string, isListed: boolean) => void,
-  onActionOutcome: (outcome: ActionOutcome) => void,
+  onActionOutcome: (outcome: ActionOutcome, verdict?: PressVerdict) => void,
   missionOf: (id: string) => Mission | null = getMissionIfLoaded,
   animationNow = now,
 ): StudentModel {

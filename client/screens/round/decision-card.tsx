@@ -48,10 +48,10 @@ export interface DecisionCardProps {
   /** Shows a button that reveals the rule, in place of the rule. */
   isRuleFolded?: boolean
   /**
-   * Replaces the rule: a warning or refusal (`alert`), what the student did (`done`), or a `remark`. Screen readers
-   * announce it.
+   * Replaces the rule: a warning or refusal (`alert`), what the student did (`done`), why that was a `mistake`, or a
+   * `remark`. Screen readers announce it.
    */
-  feedback?: { kind: 'alert' | 'done' | 'remark'; text: string } | null
+  feedback?: { kind: 'alert' | 'mistake' | 'done' | 'remark'; text: string } | null
   /** Says whose answers are missing. It stands in the place of the options if there are none, or else of the rule. */
   missingAnswers?: string | null
   deadline?: { leftMs: number; totalMs: number } | null
@@ -85,7 +85,7 @@ function DeadlinePips({ deadline }: { deadline: { leftMs: number; totalMs: numbe
 }
 
 // A choice gets no check mark, which would suggest that it was right.
-const FEEDBACK_ICONS = { alert: 'halt', done: 'chosen', remark: 'speech', waiting: 'people' } as const
+const FEEDBACK_ICONS = { alert: 'halt', mistake: 'cross', done: 'chosen', remark: 'speech', waiting: 'people' } as const
 const STATE_ICONS = { spent: 'chosen', crossed: 'cross' } as const
 
 const isPressable = ({ state = 'rest' }: DecisionButton): boolean => state === 'rest' || state === 'warned'

@@ -6,7 +6,7 @@ import type { Mission } from '../../sim/model/mission.ts'
 import type { MoveCounts } from '../../sim/model/results.ts'
 import { isAdversary } from '../../sim/model/secret-roles.ts'
 import { triggerOf } from '../../sim/model/types.ts'
-import type { NodeId } from '../../sim/model/types.ts'
+import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import { sumBy } from '../../util/arithmetic.ts'
@@ -39,6 +39,8 @@ export interface DecisionQualityWatcher {
   result(): SeatDecisionQuality[]
   /** Returns the decisions of all students so far, including those who have since lost their seat to a latecomer. */
   decisions(): NodeDecision[]
+  /** Returns the decision of a seat's press if it counts as right or wrong, and otherwise null. */
+  answerAt(seat: number, press: FactNo): NodeDecision | null
   /** Returns the total attendance of the same students, or null if the cluster never had one. */
   attendance(): Attendance | null
   /** Returns the mistakes of each of the same students. */
@@ -97,6 +99,8 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
           : [],
       ),
     decisions: () => everyone.flatMap(({ decisions }) => decisions),
+    answerAt: (seat, press) =>
+      seats[seat]?.decisions.findLast(({ fact, isCounted }) => fact === press && isCounted) ?? null,
     attendance() {
       const all = everyone.map(({ attendance }) => attendance.result())
       const total = (field: keyof Attendance): number => sumBy(all, one => one[field])

@@ -333,7 +333,8 @@ export class SeatDecisions {
     if (this.#isSelfPaced && latest.situation !== null && latest.mistake.severity === 'wasteful') return latest
     const earlier = this.#recentStates.before(atMs, self).filter(state => canPerform(state, action))
     const verdicts = earlier.map(judgeIn)
-    const sound = verdicts.findLast(({ mistake }) => mistake === null) ?? this.#findRightWhileShown(latest, action, atMs)
+    const sound =
+      verdicts.findLast(({ mistake }) => mistake === null) ?? this.#findRightWhileShown(latest, action, atMs)
     if (sound !== undefined && latest.mistake.severity === 'unsafe')
       this.excusedMistakes.push(this.#toDecision('move', fact, latest, action))
     return (

@@ -1,11 +1,19 @@
 import { describe, expect, test } from 'vitest'
-import { REREAD_MS, RULE_USES_MAX, SKIP_MARGIN_MS } from '#client/model/student/card-controller.ts'
+import {
+  READING_MS_PER_WORD,
+  REREAD_MS,
+  RULE_STREAK_MIN,
+  SKIP_MARGIN_MS,
+} from '#client/model/student/card-controller.ts'
 import type { DecisionCardView } from '#client/model/student/card-controller.ts'
 import { LINGER_MS } from '#client/model/student/card-state.ts'
 import { CONFIRM_MS_MAX, CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
 import { missions } from '#shared/missions/index.ts'
+import type { PressVerdict } from '#shared/seat/visibility.ts'
+import { DELAY, NEEDLESS, unsafe, wasteful } from '#shared/sim/model/mistake.ts'
 import type { Level, MissionTypes } from '#shared/sim/model/types.ts'
 import type { ScriptStep } from '#shared/sim/model/view/play.ts'
+import { texts } from '#text/play'
 import { seatStudent } from './seated-student.ts'
 
 const seat = (level?: Level) => seatStudent(missions['election']!, level)
@@ -16,6 +24,7 @@ const message = (from: string, body: MissionTypes['message'] & { [field: string]
 const requestVote = (from: string, term: number) => message(from, { kind: 'request-vote', term })
 const vote = (from: string) => message(from, { kind: 'vote', term: 1, granted: true })
 const clientRequest = (id: number): ScriptStep => ({ request: { kind: 'request', id } as MissionTypes['operation'] })
+const heartbeat = message('B', { kind: 'heartbeat', term: 0, seq: 1 })
 const startElection: ScriptStep = { act: { kind: 'start-election' } }
 const optionIds = ({ options }: DecisionCardView): string[] => options.map(({ id }) => id)
 
@@ -249,15 +258,84 @@ describe('a press', () => {
   })
 })
 
-test('a rule is folded away once the student has acted under it a few times', () => {
-  const student = seat('L0')
-  const folded = Array.from({ length: RULE_USES_MAX + 1 }, (_, n) => {
-    const { isRuleFolded } = student.run(clientRequest(n))
+describe('a rule', () => {
+  const RIGHT: PressVerdict = { mistake: null }
+
+  /** Presses an option on a new client's card once for each verdict, and returns whether the next rule is folded. */
+  function isFoldedAfter(verdicts: readonly (PressVerdict | undefined)[], student = seat('L0'), option = 'serve') {
+    for (const [n, verdict] of verdicts.entries()) {
+      student.run(clientRequest(n))
+      student.press(option)
+      student.settle(verdict)
+    }
+    return student.run(clientRequest(verdicts.length)).isRuleFolded
+  }
+
+  const streak = Array.from({ length: RULE_STREAK_MIN }, () => RIGHT)
+
+  test.each([
+    ['is folded away after a few right answers', streak, true],
+    ['stays until then', streak.slice(1), false],
+    ['stays after presses that do not count', streak.map(() => undefined), false],
+    ['stays if a mistake interrupts the right answers', streak.toSpliced(1, 0, { mistake: NEEDLESS }), false],
+    ['returns after a mistake', [...streak, { mistake: NEEDLESS }], false],
+  ])('%s', (_title, verdicts, isFolded) => expect(isFoldedAfter(verdicts)).toBe(isFolded))
+
+  test('returns after a press that met a warning', () => {
+    const student = seat()
+    student.run(heartbeat)
+    expect(isFoldedAfter(streak, student, 'redirect')).toBe(true)
     student.press('serve')
-    student.settle()
-    return isRuleFolded
+    expect(student.settle({ mistake: unsafe('any', {}) }).isRuleFolded).toBe(false)
   })
-  expect(folded.indexOf(true)).toBe(RULE_USES_MAX)
+})
+
+describe('a wasteful move', () => {
+  const WRONG_REDIRECT = { mistake: wasteful('wrongRedirect', { to: 'B' }) }
+
+  /** Presses an option on the first of two cards. */
+  function pressFirst(option = 'redirect', student = seat()) {
+    student.run(heartbeat, clientRequest(1))
+    student.press(option)
+    student.run(requestVote('C', 2))
+    return student
+  }
+
+  test('is explained on the next card, for as long as that takes to read', () => {
+    const student = pressFirst()
+    const { situation, feedback } = student.settle(WRONG_REDIRECT)
+    expect([situation?.key, feedback?.kind]).toEqual(['vote C 2', 'mistake'])
+    expect(feedback?.text).toMatch(/^\*\*Your last move was wasteful\.\*\* .* sent a client to B/)
+    student.page.nowMs = READING_MS_PER_WORD * feedback!.text.split(' ').length - 1
+    expect(student.card().feedback).toEqual(feedback)
+    student.page.nowMs += 1
+    expect(student.card().feedback).toBeNull()
+  })
+
+  test('is explained by its advice, if it has any', () => {
+    const election = missions['election']!
+    const describeMistake = () => ({ sentence: 'It erred.', advice: 'Serve.' })
+    const student = pressFirst('redirect', seatStudent({ ...election, view: { ...election.view, describeMistake } }))
+    expect(student.settle(WRONG_REDIRECT).feedback?.text).toBe(texts.card.wasteful({ reason: 'Serve.' }))
+  })
+
+  test('may be a Wait', () => {
+    const { feedback } = pressFirst('wait').settle({ mistake: DELAY })
+    expect(feedback?.text).toBe(texts.card.wasteful({ reason: texts.card.needlessWait }))
+  })
+
+  test('is not called the last move after another one', () => {
+    const student = pressFirst()
+    student.settle(WRONG_REDIRECT)
+    expect(student.press('deny-vote').feedback?.kind).toBe('done')
+  })
+
+  test('gets no remark if the score accepts it', () => {
+    const student = seat()
+    student.run(requestVote('B', 1))
+    student.press('deny-vote')
+    expect(student.settle({ mistake: null }).feedback?.kind).toBe('done')
+  })
 })
 
 describe('a shortcut on the board', () => {

@@ -3,6 +3,7 @@ import { createDecisionCardController } from '#client/model/student/card-control
 import type { DecisionCardView } from '#client/model/student/card-controller.ts'
 import { LINGER_MS } from '#client/model/student/card-state.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
+import type { PressVerdict } from '#shared/seat/visibility.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Level, Stage } from '#shared/sim/model/types.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
@@ -44,10 +45,13 @@ export function seatStudent(mission: Mission, level: Level = 'L2', stage?: Stage
       cards.press(optionId)
       return card()
     },
-    /** Lets the node perform the queued actions, and returns the card once the last press no longer lingers. */
-    settle(): DecisionCardView {
+    /**
+     * Lets the node perform the queued actions, each with the score's `verdict` if one is given. Returns the card once
+     * the last press no longer lingers.
+     */
+    settle(verdict?: PressVerdict): DecisionCardView {
       run(...actions.queuedActions().flatMap(act => (isCardNote(act) ? [] : [{ act }])))
-      actions.handleOutcome('nothing left')
+      for (const action of actions.queuedActions()) actions.handleOutcome(action, verdict)
       page.nowMs += LINGER_MS
       return card()
     },
