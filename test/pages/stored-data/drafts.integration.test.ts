@@ -89,6 +89,22 @@ describe('the seats, keys and drafts in a browser', () => {
     await expect.poll(storedKeys).not.toContain(created.code)
   })
 
+  test('leave a submitted round with the result that the server stored, whatever a replay gives now', async () => {
+    const tab = await site.visit((await createClassWithHomework(site.url)).path)
+    await tab.fill(homeworkText.name, 'Ana')
+    await startHomework(tab)
+    await skipToWorksheets(tab)
+    await tab.click('button', homeworkText.handIn)
+    await tab.findControl('button', homeworkText.handInAgain)
+    await tab.waitForNone('[role="status"]', homeworkText.sending)
+    const withOtherPercent = async (response: Response) =>
+      Response.json(JSON.parse((await response.text()).replaceAll(/"percent":\w+/g, '"percent":37')))
+    tab.profile.intercept = request =>
+      request.method === 'GET' && request.url.includes('/work/') ? fetch(request).then(withOtherPercent) : undefined
+    await tab.reload()
+    await tab.find('.homework-brief label', '37%')
+  })
+
   test('let homework continue on another laptop, with its round in time and nothing overwritten unseen', async () => {
     const { code, exercise, path, tab } = await createClassWithHomework(site.url)
     const keys = [tab.split('#')[1] ?? '']

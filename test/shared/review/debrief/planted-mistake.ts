@@ -1,6 +1,8 @@
 // Plays rounds in which a student answers every card correctly, except for one wrong option at one random card.
 
-import { actionsOf, completeAction, waitActionFor } from '#shared/analysis/decisions/situations.ts'
+import { stateBeforeStep } from '#shared/analysis/decisions/events.ts'
+import { SHOWN_MS_MAX } from '#shared/analysis/decisions/recent-states.ts'
+import { actionsOf, completeAction, situationsOf, waitActionFor } from '#shared/analysis/decisions/situations.ts'
 import { openDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import type { Review } from '#shared/review/debrief/reviews.ts'
 import type { Recording } from '#shared/recording/format.ts'
@@ -24,39 +26,51 @@ export interface PlantedRound {
   mistake: { atMs: SimMs; situationKey: string; choice: PartialAction }
 }
 
-/** Returns the options of a card, each with an id that lasts as long as the card and whether it is allowed. */
+/** Returns the options of a card, each with an id that lasts as long as the card and its mistake or null. */
 function judgeOptions(mission: Mission, self: Self, situation: Situation) {
   const { key, event, options } = situation
   const actions = actionsOf(options).map(choice => ({
     id: `${key} ${JSON.stringify(choice)}`,
     choice,
-    isAllowed: mission.protocol.judge(self, event, completeAction(mission, self, choice)) === null,
+    mistake: mission.protocol.judge(self, event, completeAction(mission, self, choice)),
   }))
   if (!options.some(({ choice }) => choice === 'wait')) return actions
-  const isAllowed = mission.protocol.judge(self, event, 'nothing') === null
-  return [...actions, { id: `${key} wait`, choice: waitActionFor(situation), isAllowed }]
+  const mistake = mission.protocol.judge(self, event, 'nothing')
+  return [...actions, { id: `${key} wait`, choice: waitActionFor(situation), mistake }]
 }
 
 /**
  * Plays a round correctly, and lists the wrong options of each card. It leaves out those that the rules of scoring
- * excuse, because they were right within the grace period or the node was slow, and those that the node would refuse.
+ * may excuse, because they were right earlier or the node was slow, and those that the node would refuse.
  */
 function listWrongOptions(mission: Mission, round: DecisionCardRoundOptions): PlantedRound['mistake'][][] {
   const lastAllowedMs = new Map<string, SimMs>()
   const cards: PlantedRound['mistake'][][] = []
   let isSlow = false
+  function noteAllowed(self: Self, situations: readonly Situation[], atMs: SimMs): void {
+    for (const { id, mistake } of situations.flatMap(situation => judgeOptions(mission, self, situation)))
+      if (mistake === null) lastAllowedMs.set(id, atMs)
+  }
   runDecisionCards(mission, {
     ...round,
     onLook({ sim, seat, atMs, self, situations }) {
       isSlow = (sim.world.nodes[seat]?.processingMs ?? 0) > 0
-      if (self === null) return
-      for (const { id, isAllowed } of situations.flatMap(situation => judgeOptions(mission, self, situation)))
-        if (isAllowed) lastAllowedMs.set(id, atMs)
+      if (self !== null) noteAllowed(self, situations, atMs)
+    },
+    // A move may be right only between two replies that arrive within one look.
+    onFact(fact, sim) {
+      const node = fact.kind === 'delivered' ? sim.world.nodes.find(({ self }) => self.id === fact.node) : undefined
+      if (node?.playedBy !== 'student') return
+      const self = stateBeforeStep(node.self, fact)
+      noteAllowed(self, situationsOf(mission, node.level, self), fact.atMs)
     },
     strategy(turn) {
       const { self, situation, atMs } = turn
       const wrong = judgeOptions(mission, self, situation)
-        .filter(({ id }) => atMs - (lastAllowedMs.get(id) ?? -Infinity) > GRACE_MS + LOOK_INTERVAL_MS)
+        .filter(({ id, choice, mistake }) => {
+          const periodMs = mistake?.severity === 'wasteful' && !isWait(choice) ? SHOWN_MS_MAX : GRACE_MS
+          return atMs - (lastAllowedMs.get(id) ?? -Infinity) > periodMs + LOOK_INTERVAL_MS
+        })
         .filter(
           ({ choice }) =>
             !mission.protocol.actions[choice.kind]?.refusal?.(self, completeAction(mission, self, choice)),
