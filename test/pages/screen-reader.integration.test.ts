@@ -73,7 +73,7 @@ describe('a screen reader', () => {
     const slider = await tab.findControl('slider', /timeout/)
     slider.focus()
     await tab.press('{Home}')
-    expect(slider.getAttribute('aria-valuetext')).toMatch(/ 10\ss$/)
+    expect(slider.getAttribute('aria-valuetext')).toMatch(/^10\ss$/)
   })
 
   test('gets the value that a button on the board shows', async () => {
