@@ -328,7 +328,11 @@ function watcher(context: Context): NextStep {
         nodesBehind(cluster, operation.key, valueToStore.version).length >=
           Math.min(operation.readQuorum + 1, nodes.length - 1),
     )
-  return write === undefined ? { decideAtMs: nextPollMs(context) } : readAt(context, reader, write.request.operation)
+  if (write === undefined) return { decideAtMs: nextPollMs(context) }
+  // The students on a partition's large side are all needed for the write, and get no write-back on top of it.
+  const { operation } = write.request
+  const isBusySide = hasManualReplicas(context.timings) && hasPartialView(context, reader, operation)
+  return isBusySide ? { decideAtMs: nextPollMs(context) } : readAt(context, reader, operation)
 }
 
 /** Returns a script in which the last clients have these roles, counted from the end, and the others are writers. */
