@@ -7,6 +7,7 @@ import { aboutMessage, aboutRequest, actionOption, requestOption, waitOption } f
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   activeRequests,
+  choosesVersionAutomatically,
   coordinationOf,
   knownHolders,
   findCoordination,
@@ -60,15 +61,11 @@ function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayTex
       }
 }
 
-/** Where versions are chosen automatically, a write's query phase has a card only once it has stalled. */
-function hasCard({ timings, clockMs }: Self, { request, coordination }: ActiveRequest): boolean {
-  const isAutomatic = hasManualReplicas(timings) && request.operation.kind === 'write' && coordination.phase === 'query'
-  return !isAutomatic || clockMs - request.atMs >= 2 * timings.retransmitIntervalMs
-}
-
 const requestSituations = (self: Self, t: PlayText): Situation<QuorumStoreTypes>[] =>
   activeRequests(self)
-    .filter(active => hasCard(self, active))
+    .filter(
+      ({ request, coordination }) => coordination.phase === 'store' || !choosesVersionAutomatically(self, request),
+    )
     .map(active => {
       const { request, coordination } = active
       const card = cardFor(active, t)

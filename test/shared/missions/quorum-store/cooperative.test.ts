@@ -118,9 +118,8 @@ describe('a cooperative round', tierOf(mission), () => {
 
   test.each(['keptOlder', 'overwroteNewer'])('blames the harm of %s on the replica, and tells its story', code => {
     const strategy: Strategy = turn =>
-      turn.situation.options
-        .flatMap(option => judgeOption(turn, option))
-        .find(({ mistake }) => mistake?.code === code && 'BD'.includes(turn.self.id))?.answer ?? answerCorrectly(turn)
+      turn.situation.options.flatMap(option => judgeOption(turn, option)).find(({ mistake }) => mistake?.code === code)
+        ?.answer ?? answerCorrectly(turn)
     const { watcher, recording } = playCardClass(mission, { ...ROUND, strategy })
     const blamed = watcher.occurrences().map(occurrence => occurrence.blamed?.mistake?.code)
     expect(new Set(blamed)).toEqual(new Set([code]))

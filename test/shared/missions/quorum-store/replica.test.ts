@@ -121,8 +121,8 @@ describe('a coordinator', () => {
     expect(run(...storing.slice(1)).version).toBeUndefined()
   })
 
-  test('gets a card for a write whose query has stalled, so that it can report a failure', () => {
-    expect(run(cooperative, write, { afterMs: 16_000 }).cards).toMatchObject([
+  test('leaves a write whose query has stalled to its student', () => {
+    expect(run(cooperative, write, { afterMs: 16_000 }, response('B'), response('C')).cards).toMatchObject([
       { options: [{ id: 'store' }, { id: 'reply-fail' }, { id: 'wait' }] },
     ])
   })
