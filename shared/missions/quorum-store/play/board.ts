@@ -64,10 +64,10 @@ function tallyOf({ request: { operation }, coordination }: ActiveRequest): Tally
   return { kind: 'newest', members, size: writeQuorum, otherSize: readQuorum }
 }
 
-/** Returns the peers that have not answered the request's current phase, unless enough have. */
+/** Returns the peers that have not answered the request's current phase. */
 export function missingAnswers(self: Self, active: ActiveRequest): IdleStatus['awaits'] {
   const { kind, members, size } = tallyOf(active)
-  if (kind === 'newest' || members.length >= size) return undefined
+  if (kind === 'newest') return undefined
   return { nodes: self.peers.filter(peer => !members.includes(peer)), count: size - members.length }
 }
 

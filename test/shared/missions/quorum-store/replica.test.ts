@@ -131,7 +131,7 @@ describe('a coordinator', () => {
     ['a read', [read, response('C')], { nodes: ['B', 'D', 'E'], count: 1 }],
     ['a write', storing, { nodes: ['B', 'C', 'D', 'E'], count: 2 }],
     ['a write with one acknowledgement', [...storing, ack('D')], { nodes: ['B', 'C', 'E'], count: 1 }],
-    ['a write with its quorum', [...storing, ack('D'), ack('E')], undefined],
+    ['a write with its quorum', [...storing, ack('D'), ack('E')], { nodes: ['B', 'C'], count: 0 }],
     ['a read that must write back', [read, response('B'), response('C')], undefined],
   ])('says whose answers are missing in %s', (_, steps, awaits) => {
     expect(play.idleStatus(run(...steps).self).awaits).toEqual(awaits)
