@@ -33,7 +33,7 @@ const statementOf = (node: string, paid: number): Step => [
 describe('a client complains', () => {
   test('about a balance without its deposit only if that was called confirmed', () => {
     const deposit: Step = ['B', { kind: 'deposit', amount: 5 }, { kind: 'deposited', amount: 5, entry: 1 }]
-    expect(complaintAfter(deposit, balanceAtA(true))).toMatch(/deposited 5 at node B, then node A/)
+    expect(complaintAfter(deposit, balanceAtA(true))).toMatch(/deposited 5 with node B, then node A/)
     expect(complaintAfter(deposit, balanceAtA(false))).toBeUndefined()
   })
 
