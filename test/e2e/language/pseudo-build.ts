@@ -39,8 +39,11 @@ function translateToken(token: Token): string {
       return '#'
     case 'argument':
       return `{${token.arg}}`
-    case 'function':
-      return `{${[token.arg, token.key, ...(token.param ?? []).map(({ ctx }) => ctx.text)].join()}}`
+    case 'function': {
+      // Only the format `node` has words as its style.
+      const styles = (token.param ?? []).map(({ ctx }) => (token.key === 'node' ? accent(ctx.text) : ctx.text))
+      return `{${[token.arg, token.key, ...styles].join()}}`
+    }
     case 'plural':
     case 'select':
     case 'selectordinal': {

@@ -87,7 +87,7 @@ async function answerBlindly({ clock, scripted, ana, countUnanswered }: Term): P
 
 /** Lets Ana go on answering blindly, for up to three minutes of the round, until a client complains to her. */
 async function playUntilComplaint(term: Term): Promise<void> {
-  const complaint = term.ana.locator('.tally-line.is-complained')
+  const complaint = term.ana.locator('.complaint q')
   for (let elapsedMs = 0; elapsedMs < 180_000 && (await complaint.count()) === 0; elapsedMs += 5_000) {
     await answerBlindly(term)
     await term.clock.advance(5_000)
