@@ -13,6 +13,7 @@ import type { Store } from '#server/store/types.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { firstLesson } from '#shared/lesson/plans/presets.ts'
 import { activeRequests, responseCount, upToDateCount } from '#shared/missions/quorum-store/protocol.ts'
+import { isNewerThanLocal, openStores, writeIdOf } from '#shared/missions/quorum-store/replica.ts'
 import type { ActiveRequest, Self } from '#shared/missions/quorum-store/state.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { createTestSession, FakeConnection } from '../../server/harness/session.ts'
@@ -69,6 +70,8 @@ function createStudent(page: FakeConnection, index: number, holders: (typeof HOL
     thoughtMs = isQuiet ? 0 : thoughtMs + LOOK_MS
     if (ended || thoughtMs <= THINK_MS) return
     thoughtMs = 0
+    const store = openStores(self as Self).find(({ body }) => situation?.key === `store ${writeIdOf(body)}`)
+    if (store !== undefined) return cards.press(isNewerThanLocal(self as Self, store.body) ? 'overwrite' : 'keep')
     const active = activeRequests(self as Self).find(({ request }) => situation?.key === `request ${request.n}`)
     const { right, wrong } = buttonsFor(active!)
     if (wrong === undefined) return cards.press(right)
