@@ -197,7 +197,7 @@ export function DecisionCard(props: DecisionCardProps) {
       />
       <Announcer text={notice === null ? visibleRule : null} changeKey={visibleRule} />
       <Announcer text={props.isSilent ? null : (feedback?.text ?? '')} />
-      <Announcer subject={cardKey} text={missingAnswers} />
+      <Announcer subject={cardKey} text={missingAnswers ?? ''} />
     </section>
   )
 }

@@ -20,6 +20,13 @@ describe('a student in an election', () => {
     await tab.user.click(await tab.find(selector))
   }
 
+  /** Chooses Wait on every card, after which the line about missing answers appears. */
+  const waitUntilShown = (tab: Tab, line: string) =>
+    site.clock.advanceUntil('the waiting line', async () => {
+      await tab.advance(2_000)
+      return tab.all('.decision-rule', line)[0] ?? tab.all('[data-option="wait"]')[0]?.click()
+    })
+
   /** Lets A start an election, in which B votes for A and the other nodes do nothing. */
   async function collectTwoVotes(nodes: number) {
     const { code, instructor, command, endRound, join, openProjector } = await openClass(site)
@@ -51,11 +58,7 @@ describe('a student in an election', () => {
     await command({ kind: 'rename', student, name: 'Zoe' })
     const [c, d, e] = ['3 (C)', '4 (D)', '5 (E)'].map(end => `Student\u00A0${end}`)
     const line = `No answer yet from ${c}, ${d} or ${e}. You need 1 more.`
-    // The line appears once the student has chosen to wait on every card.
-    await site.clock.advanceUntil('the waiting line', async () => {
-      await ana.advance(2_000)
-      return ana.all('.decision-rule', line)[0] ?? ana.all('[data-option="wait"]')[0]?.click()
-    })
+    await waitUntilShown(ana, line)
     expect(ana.all('[role="status"]', line)).toHaveLength(1)
     expect(ana.texts('.play-player')).toEqual(['Ana (A)'])
 
@@ -68,6 +71,14 @@ describe('a student in an election', () => {
     const recording = await (await fetch(`${site.url}/api/recordings/${id}`)).text()
     expect(recording).toContain('grant-vote')
     expect(recording).not.toMatch(names)
+  })
+
+  test('no longer has the missing votes in a live region, once a majority has voted', async () => {
+    const { ana, instructor, command } = await collectTwoVotes(5)
+    await waitUntilShown(ana, 'No answer yet')
+    await command({ kind: 'bot', student: instructor.lobby.clusters[0]!.seats[2]!.student, on: true })
+    await advanceUntilShown(site, ana, '.live-board .sr-only', '3 of 5 votes')
+    expect(ana.all('[role="status"]', 'No answer yet')).toEqual([])
   })
 
   test('leads with two of five votes only after a warning, and is not shown the violation', async () => {
