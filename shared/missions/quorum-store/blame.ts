@@ -3,7 +3,7 @@
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { IncidentContext } from '../../sim/model/incident.ts'
-import { arrivedIn, firstPerLink, ownRequestOf, pastOfDecision, sentIn } from '../kit/incident-messages.ts'
+import { arrivedIn, findTrigger, firstPerLink, ownRequestOf, pastOfDecision, sentIn } from '../kit/incident-messages.ts'
 import { isNewerVersion, UNWRITTEN } from './state.ts'
 import type { Coordination, Key, QuorumStoreTypes, Version } from './state.ts'
 
@@ -109,6 +109,20 @@ function latestMessagesOf(facts: readonly StoreFact[], progress: Progress, { sho
 }
 
 /**
+ * Returns the store that a replica's student answered, its acknowledgement, and the stores of a reply that counted on
+ * the replica. The same press also acknowledges other operations with that version, which are left out.
+ */
+function messagesOfReplicaMove(incident: StoreIncident): Sent[] {
+  const { facts, decision, witness } = incident
+  const store = findTrigger(incident)
+  if (store === undefined) return []
+  const ack = sentIn(facts.slice(decision.n)).find(
+    ({ node, body }) => node === store.to && body.operationId === store.body.operationId,
+  )
+  return [store, ...(ack ? [ack] : []), ...witness.filter(isReply).flatMap(reply => latestMessagesOf(facts, reply))]
+}
+
+/**
  * Narrows an incident to the decision's operation and the two that conflict, and to the phase of each that matters: the
  * stores of a value that was missed, and the queries that missed it.
  */
@@ -119,6 +133,8 @@ export function involvedFacts(incident: StoreIncident, defaults: readonly StoreF
     ? latestMessagesOf(facts, { ...request, n: pastOfDecision(incident).length }, { showsSource: true })
     : []
   const conflict = findConflict(incident)
+  if (conflict === undefined && decision.kind === 'acted' && isReplicaMove(decision.action))
+    return [decision, ...messagesOfReplicaMove(incident), ...witness]
   if (conflict === undefined) return mistake === null || own.length === 0 ? defaults : [decision, ...own, ...witness]
   const { newer, older } = conflict
   const missing = older.request === incident.request && own.length > 0 ? { ...older, n: decision.n } : older

@@ -196,7 +196,7 @@ const FORK_MESSAGES_MAX = 14
 
 /** Returns a fork's versions of the story's requests and messages, and what followed from them until `untilMs`. */
 function counterpartsOf(
-  { scene, incident }: Reality,
+  { mission, scene, incident }: Reality,
   fork: RoundTrace,
   outcome: readonly Fact[],
   forkMs: SimMs,
@@ -215,7 +215,9 @@ function counterpartsOf(
       .filter(message => message.sent.atMs >= forkMs && message.sent.atMs <= untilMs && wasUseful(fork, message))
   const decided = fork.requests.get(incident.request ?? '')
   const repair = [...same, ...sequelOf(decided ? [decided.start] : []).flatMap(message => broadcastOf(fork, message))]
-  const others = sequelOf([...outcome, ...requests.map(({ start }) => start), ...same.map(({ sent }) => sent)])
+  const others = sequelOf([...outcome, ...requests.map(({ start }) => start), ...same.map(({ sent }) => sent)]).filter(
+    ({ sent }) => subjectsOverlap(incident.subject, subjectOf(mission, fork, sent)),
+  )
   // The rest of a periodic broadcast was left out of the story on purpose.
   const isSibling = ({ action, exchange }: TracedMessage): boolean =>
     exchange === action.n && same.some(other => other.action === action)

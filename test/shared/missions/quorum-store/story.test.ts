@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { mission } from '#shared/missions/quorum-store/index.ts'
 import { memoize } from '../../../helpers/memoize.ts'
 import { tierOf } from '../../../helpers/missions.ts'
-import { storiesToCheck } from '../../review/story/checks.ts'
+import { findStoryErrors, storiesToCheck } from '../../review/story/checks.ts'
 import { playMessyRound } from '../../review/story/messy-round.ts'
 
 type Case = { seed: number; id: string }
@@ -10,6 +10,7 @@ type Case = { seed: number; id: string }
 const UNFINISHED_WRITE_BACK: Case = { seed: 8, id: '544' }
 const EARLY_ACK: Case = { seed: 8, id: '2461' }
 const READ_IN_MINORITY: Case = { seed: 9, id: '3010' }
+const STORE_OF_TWO_OPERATIONS: Case = { seed: 9_006, id: '629' }
 
 describe('the story of a messy round', tierOf(mission), () => {
   const round = memoize((seed: number) => playMessyRound(mission, seed))
@@ -40,6 +41,13 @@ describe('the story of a messy round', tierOf(mission), () => {
       violation: { invariant: 'read-your-writes' },
       fault: { message: { node: 'A', to: 'B', body: { kind: 'store' } } },
     })
+  })
+
+  test('draws one store and its acknowledgement for a wrong Keep that answered two operations', () => {
+    const { seed, id } = STORE_OF_TWO_OPERATIONS
+    const [checked] = storiesToCheck(mission, round(seed), [round(seed).results.incidents.find(id)])
+    expect(checked?.incident.mistake?.code).toBe('keptOlder')
+    expect(findStoryErrors(checked!)).toEqual([])
   })
 
   test('blames a write without a quorum only on its acknowledgement', () => {
