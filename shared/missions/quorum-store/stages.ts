@@ -40,7 +40,7 @@ export const stages: StagesDefinition<QuorumStoreTypes> = {
     cooperative: { timings: COOPERATIVE_TIMINGS, clients: cooperativeClients },
     classMinutes: 4,
     plans: [
-      withPartition(105_000, 150_000, 'students-minority'),
+      withPartition(120_000, 165_000, 'students-minority'),
       [
         ...withPartition(130_000, 170_000, 'student'),
         faultBetween(95_000, 125_000, 'crash', { nodes: ['students-peer'] }),
