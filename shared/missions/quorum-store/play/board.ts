@@ -33,7 +33,7 @@ const onlyOwnReplica = (self: Self, key: Key): Replica[] =>
   columnIds(self).map(id => ({ id, copy: id === self.id ? localValue(self, key) : null }))
 
 /** Returns what the node knows of each replica. Without a request, it knows only its own. */
-export function knownReplicas(self: Self, active: ActiveRequest | undefined, t: PlayText): Replica[] {
+export function knownReplicas(self: Self, active: ActiveRequest | undefined): Replica[] {
   const key = keyInFocus(self, active)
   if (active === undefined) return onlyOwnReplica(self, key)
   const local = localValue(self, key)
@@ -41,7 +41,7 @@ export function knownReplicas(self: Self, active: ActiveRequest | undefined, t: 
     const copy = reportedCopy(active.coordination, id)
     // A request counts the node's own replica as it was at the query, even if a newer value has arrived since.
     const isSuperseded = id === self.id && copy !== null && isNewerVersion(local.version, copy.version)
-    return { id, copy, ...(isSuperseded && { staleLabel: t.board.earlier }) }
+    return { id, copy, ...(isSuperseded && { isSuperseded }) }
   })
 }
 
@@ -155,7 +155,7 @@ export function drawBoard(self: Self, context: Context, t: PlayText): Board {
   const ended = activeRequests(self).length === 0 ? Object.values(self.memory.coordinations).at(-1) : undefined
   const replicas = ended
     ? columnIds(self).map(id => ({ id, copy: reportedCopy(ended, id) }))
-    : knownReplicas(self, active, t)
+    : knownReplicas(self, active)
   const own: Quorum =
     active === undefined
       ? { first: 0, count: readQuorum, color: 'accent', label: t.board.readQuorum({ size: readQuorum }) }

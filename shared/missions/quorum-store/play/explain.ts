@@ -100,7 +100,7 @@ const nextReadOf = (replicas: readonly Replica[], count: number, color: Quorum['
 })
 
 function sawPanel({ self, active, sizes }: Review, t: PlayText): Panel {
-  const replicas = knownReplicas(self, active, t)
+  const replicas = knownReplicas(self, active)
   if (active === undefined)
     return {
       replicas,
@@ -184,7 +184,7 @@ function advicePanel(review: Review, t: PlayText): Panel {
     return { replicas, quorums: [{ ...nextReadOf(replicas, safe.readQuorum, 'accent', t), label }], caption }
   }
   const stored = completedValueOf(review)
-  const replicas = knownReplicas(self, active, t).map(({ id }, column) => ({
+  const replicas = knownReplicas(self, active).map(({ id }, column) => ({
     id,
     copy: column < safe.writeQuorum ? stored : null,
   }))

@@ -28,8 +28,8 @@ import type { Self, VersionedValue } from '../state.ts'
 export interface Replica {
   id: NodeId
   copy: VersionedValue | null
-  /** Replaces the word "stale" above a copy that is not the newest. */
-  staleLabel?: string
+  /** Set if the replica is known to have stored a newer version since. */
+  isSuperseded?: true
 }
 
 /** An outline around `count` neighbouring replicas. */
@@ -121,14 +121,14 @@ function versionName({ version }: VersionedValue, replicas: readonly Replica[]):
   return `${version[0]}${tieLetter(version, versions)}`
 }
 
-/** `age` is the number of newer versions in the picture. */
+/** `age` is the number of newer versions in the picture. `label` stands where the newest version's stack ends. */
 function stackShapes(
   layout: Layout,
   copy: VersionedValue,
   age: number,
   isOwn: boolean,
   version: string,
-  staleLabel: string,
+  label: string | null,
 ): Shape[] {
   const { size, radius, layer, top, fontPx } = layout
   const layers = Math.max(1, LAYERS_MAX - age)
@@ -137,15 +137,13 @@ function stackShapes(
   const outline = { stroke: 'stage', strokeWidth: size.isCompact ? 2 : 3 } as const
   const y = -layer * layers
   const fullHeight = fullHeightOf(layout)
-  const staleShapes = [
-    polyline([[-radius, y - top], ...arcPoints([0, -fullHeight], -0.25, 0.25, radius, radius / 4), [radius, y - top]], {
-      stroke: 'ink-3',
-      dash: 'dashed',
-    }),
-    text([0, -fullHeight + 1], staleLabel, { sizePx: size.fontPxMin }),
-  ]
+  const missingLayers = polyline(
+    [[-radius, y - top], ...arcPoints([0, -fullHeight], -0.25, 0.25, radius, radius / 4), [radius, y - top]],
+    { stroke: 'ink-3', dash: 'dashed' },
+  )
+  const labelStyle = age > 0 ? { sizePx: size.fontPxMin } : strong(size.fontPxMin, 'on-accent')
   return [
-    ...(age > 0 ? staleShapes : []),
+    ...(age > 0 ? [missingLayers] : []),
     ...Array.from({ length: layers }, (_, n) =>
       polygon(cylinder(layout, -layer * n, layer), { fill: 'line', ...outline }),
     ),
@@ -153,6 +151,7 @@ function stackShapes(
     ellipse([0, y - top], radius, radius / 4, { fill: color, ...outline }),
     text([0, y - top / 2 + radius / 4], copy.value, strong(fontPx, color === 'accent' ? 'on-accent' : 'ground')),
     text([0, y + layer / 2 + radius / 4], version, strong(size.fontPxMin)),
+    ...(label === null ? [] : [text([0, -fullHeight + 1], label, labelStyle)]),
   ]
 }
 
@@ -168,12 +167,11 @@ function replicaMarks(picture: QuorumPicture, layout: Layout, context: PictureCo
   const labelOf = (copy: VersionedValue): string => fitVersionLabel(`v${versionName(copy, picture.replicas)}`, layout)
   const firstNewest = picture.replicas.find(({ copy }) => copy !== null && ageOf(copy) === 0)
   return picture.replicas.flatMap((replica, column) => {
-    const { id, copy, staleLabel = t.board.stale } = replica
+    const { id, copy, isSuperseded } = replica
+    const label = isSuperseded ? t.board.earlier : copy !== null && ageOf(copy) > 0 ? t.board.stale : null
     const isOwn = id === picture.ownId
     const shapes =
-      copy === null
-        ? unknownStackShapes(layout)
-        : stackShapes(layout, copy, ageOf(copy), isOwn, labelOf(copy), staleLabel)
+      copy === null ? unknownStackShapes(layout) : stackShapes(layout, copy, ageOf(copy), isOwn, labelOf(copy), label)
     const x = layout.xOf(column)
     const peerState = copy === null ? 'unknown' : 'known'
     return [
@@ -261,10 +259,14 @@ function summaryOf({ replicas, quorums, title }: QuorumPicture, t: PlayText): st
   const described = replicas.filter(({ copy }) => copy !== null || quorums.length > 0)
   return [
     ...(title === undefined ? [] : [`${title}.`]),
-    ...described.map(({ id, copy }) =>
+    ...described.map(({ id, copy, isSuperseded }) =>
       copy === null
         ? t.board.unknownReplica({ node: id })
-        : t.board.knownReplica({ node: id, value: copy.value, version: versionName(copy, replicas) }),
+        : t.board[isSuperseded ? 'supersededReplica' : 'knownReplica']({
+            node: id,
+            value: copy.value,
+            version: versionName(copy, replicas),
+          }),
     ),
     ...quorums.map(
       quorum =>

@@ -137,6 +137,13 @@ describe('a coordinator', () => {
     expect(play.idleStatus(run(...steps).self).awaits).toEqual(awaits)
   })
 
+  test('marks its own copy as an earlier one, once its student has stored a newer version', () => {
+    const { self } = run(...storing, store('D', [5, 'D1']), press('overwrite', 3))
+    const board = play.board(self, { size: WIDE_BOARD, situation: null, isUnguided: true, explored: {}, names: {} })
+    expect(board.summary).toContain('Node A held 101, version 4, earlier.')
+    expect(textsOf(board)).toContain('earlier')
+  })
+
   test('draws only its own replica, and no quorum, once its request has ended', () => {
     const { self } = run(...storing, ack('D'), ack('E'), { act: { kind: 'reply-ok', request: 1 } })
     const board = play.board(self, { size: WIDE_BOARD, situation: null, isUnguided: true, explored: {}, names: {} })
