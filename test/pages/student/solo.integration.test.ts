@@ -7,7 +7,7 @@ import { texts as debriefText } from '#text/student-debrief'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 import { until } from '../../server/harness/classroom.ts'
-import { playWithStudents } from '../../shared/review/debrief/students.ts'
+import { playSoloRound } from '../../shots/solo-rounds.ts'
 import { answerCorrectly, playDecisionCards } from '../../shared/missions/card-students.ts'
 import {
   chooseMenuItem,
@@ -139,12 +139,7 @@ describe('a solo round with a running clock', () => {
 
 describe('the debrief', () => {
   function openDebrief(missionId: string, mistakePercent: number): Promise<Tab> {
-    const { recording } = playWithStudents(missions[missionId]!, {
-      seed: 1,
-      seats: [0],
-      mistakePercent,
-      durationMs: 120_000,
-    })
+    const { recording } = playSoloRound(missions[missionId]!, { seed: 1, mistakePercent, durationMs: 120_000 })
     return resumeSoloRound(site.newProfile(), recording, 120_000)
   }
 
