@@ -57,7 +57,7 @@ describe('a student in an election', () => {
     const { student } = instructor.lobby.clusters[0]!.seats[2]!
     await command({ kind: 'rename', student, name: 'Zoe' })
     const [c, d, e] = ['3 (C)', '4 (D)', '5 (E)'].map(end => `Student\u00A0${end}`)
-    const line = `No answer yet from ${c}, ${d} or ${e}. You need 1 more.`
+    const line = `No answer yet from ${c}, ${d} or ${e}. You need 1 of them.`
     await waitUntilShown(ana, line)
     expect(ana.all('[role="status"]', line)).toHaveLength(1)
     expect(ana.texts('.play-player')).toEqual(['Ana (A)'])

@@ -44,7 +44,7 @@ describe('describeWait', () => {
   }
 
   test('says how many answers are needed only to a student who sees the rules', () => {
-    expect(lineAfter(true, vote('B', true))).toBe('No answer yet from Cy (C), Di (D) or E. You need 1 more.')
+    expect(lineAfter(true, vote('B', true))).toBe('No answer yet from Cy (C), Di (D) or E. You need 1 of them.')
     expect(lineAfter(false, vote('B', true))).toBe('No answer yet from Cy (C), Di (D) or E.')
   })
 
