@@ -191,6 +191,19 @@ const broadcastOf = (fork: RoundTrace, { sent }: TracedMessage): TracedMessage[]
       ({ sent: { node, atMs, body } }) => node === sent.node && atMs === sent.atMs && body.kind === sent.body.kind,
     )
 
+/** Leaves out the replies to requests that would not be drawn. One action can answer those of several operations. */
+function withoutUnrelatedReplies({ protocol }: Mission, fork: RoundTrace, messages: TracedMessage[]): TracedMessage[] {
+  const isReply = ({ sent }: TracedMessage): boolean => protocol.messages[sent.body.kind]?.family === 'answer'
+  return messages.filter(message => {
+    const { sent, action } = message
+    const isRequest = (other: TracedMessage): boolean =>
+      other.sent.node === sent.to && other.sent.to === sent.node && other.sent.n < sent.n && !isReply(other)
+    // `fitToDiagram` adds the request to which the action responded.
+    if (!isReply(message) || fork.messageOf(action)?.sent.node === sent.to) return true
+    return messages.some(isRequest) || !fork.messages.some(isRequest)
+  })
+}
+
 /** A fork shows the rest of the outcome's exchanges only if it then has no more messages than this. */
 const FORK_MESSAGES_MAX = 14
 
@@ -223,7 +236,7 @@ function counterpartsOf(
     exchange === action.n && same.some(other => other.action === action)
   const all = new Set([...repair, ...others.filter(other => kinds.has(other.sent.body.kind) && !isSibling(other))])
   return {
-    messages: all.size <= FORK_MESSAGES_MAX ? [...all] : repair,
+    messages: withoutUnrelatedReplies(mission, fork, all.size <= FORK_MESSAGES_MAX ? [...all] : repair),
     requests: requests.filter(({ start }) => start.atMs <= untilMs),
   }
 }

@@ -11,6 +11,7 @@ const UNFINISHED_WRITE_BACK: Case = { seed: 8, id: '544' }
 const EARLY_ACK: Case = { seed: 8, id: '2461' }
 const READ_IN_MINORITY: Case = { seed: 9, id: '3010' }
 const STORE_OF_TWO_OPERATIONS: Case = { seed: 9_006, id: '629' }
+const WHAT_IF_WITH_TWO_OPERATIONS: Case = { seed: 9_003, id: '2696' }
 
 describe('the story of a messy round', tierOf(mission), () => {
   const round = memoize((seed: number) => playMessyRound(mission, seed))
@@ -43,10 +44,12 @@ describe('the story of a messy round', tierOf(mission), () => {
     })
   })
 
-  test('draws one store and its acknowledgement for a wrong Keep that answered two operations', () => {
-    const { seed, id } = STORE_OF_TWO_OPERATIONS
+  test.each([
+    ['keptOlder', STORE_OF_TWO_OPERATIONS],
+    ['earlyAck', WHAT_IF_WITH_TWO_OPERATIONS],
+  ])('of %s leaves out the acknowledgements of other operations', (code, { seed, id }) => {
     const [checked] = storiesToCheck(mission, round(seed), [round(seed).results.incidents.find(id)])
-    expect(checked?.incident.mistake?.code).toBe('keptOlder')
+    expect(checked?.incident.mistake?.code).toBe(code)
     expect(findStoryErrors(checked!)).toEqual([])
   })
 
