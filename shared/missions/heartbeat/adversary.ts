@@ -45,7 +45,7 @@ const STALL_PERCENT = {
 }
 /** A stall may overrun by this much, because the network reconsiders a message only once a second. */
 const STALL_OVERRUN_MS = 1_500
-/** A stall of a card stage ends up to this much sooner than usual, so that no two look alike. */
+/** In a cooperative round, a stall ends up to this much sooner than usual, so that no two look alike. */
 const STALL_JITTER_MS = 2_500
 /** In the challenge, one stall begins at each node in each period of this length. */
 const CHALLENGE_PERIOD_MS = 15_000
@@ -78,7 +78,8 @@ export const hasLongStalls = (self: Self, peer: NodeId, stage: Stage): boolean =
 
 /** Returns whether the sender's silence is still shorter than the stall that was drawn for it. */
 function isWithinStall({ from, to, stage, rng }: Arrival, receiver: Self): boolean {
-  const jitterMs = rng.between('stall', `${from} ${to} ${silentSinceMs(receiver, from)}`, 0, STALL_JITTER_MS)
+  const jitterMsMax = needsSecondOpinion(receiver) ? STALL_JITTER_MS : 0
+  const jitterMs = rng.between('stall', `${from} ${to} ${silentSinceMs(receiver, from)}`, 0, jitterMsMax)
   return silenceMs(receiver, from) < usualStallMs(receiver, from, stage) - jitterMs
 }
 
