@@ -28,7 +28,7 @@ import type { Self, VersionedValue } from '../state.ts'
 export interface Replica {
   id: NodeId
   copy: VersionedValue | null
-  /** Set if the replica is known to have stored a newer version since. */
+  /** Set if the replica has stored a newer version since it reported `copy`. */
   isSuperseded?: true
 }
 
@@ -121,14 +121,14 @@ function versionName({ version }: VersionedValue, replicas: readonly Replica[]):
   return `${version[0]}${tieLetter(version, versions)}`
 }
 
-/** `age` is the number of newer versions in the picture. `label` stands where the newest version's stack ends. */
+/** `age` is the number of newer versions in the picture. `ageLabel`, such as "stale", is drawn at the top. */
 function stackShapes(
   layout: Layout,
   copy: VersionedValue,
   age: number,
   isOwn: boolean,
   version: string,
-  label: string | null,
+  ageLabel: string | null,
 ): Shape[] {
   const { size, radius, layer, top, fontPx } = layout
   const layers = Math.max(1, LAYERS_MAX - age)
@@ -151,7 +151,7 @@ function stackShapes(
     ellipse([0, y - top], radius, radius / 4, { fill: color, ...outline }),
     text([0, y - top / 2 + radius / 4], copy.value, strong(fontPx, color === 'accent' ? 'on-accent' : 'ground')),
     text([0, y + layer / 2 + radius / 4], version, strong(size.fontPxMin)),
-    ...(label === null ? [] : [text([0, -fullHeight + 1], label, labelStyle)]),
+    ...(ageLabel === null ? [] : [text([0, -fullHeight + 1], ageLabel, labelStyle)]),
   ]
 }
 
@@ -168,10 +168,11 @@ function replicaMarks(picture: QuorumPicture, layout: Layout, context: PictureCo
   const firstNewest = picture.replicas.find(({ copy }) => copy !== null && ageOf(copy) === 0)
   return picture.replicas.flatMap((replica, column) => {
     const { id, copy, isSuperseded } = replica
-    const label = isSuperseded ? t.board.earlier : copy !== null && ageOf(copy) > 0 ? t.board.stale : null
+    const age = copy === null ? 0 : ageOf(copy)
+    const ageLabel = isSuperseded ? t.board.earlier : age > 0 ? t.board.stale : null
     const isOwn = id === picture.ownId
     const shapes =
-      copy === null ? unknownStackShapes(layout) : stackShapes(layout, copy, ageOf(copy), isOwn, labelOf(copy), label)
+      copy === null ? unknownStackShapes(layout) : stackShapes(layout, copy, age, isOwn, labelOf(copy), ageLabel)
     const x = layout.xOf(column)
     const peerState = copy === null ? 'unknown' : 'known'
     return [
