@@ -130,11 +130,15 @@ export const actsOnNodes = ({ start }: TracedFault): boolean => start.links.leng
 export const isSevereFault = (fault: TracedFault | null, ids: readonly NodeId[]): boolean =>
   fault === null || actsOnNodes(fault) || blocksAnyLink(fault, ids)
 
+/** Returns whether a message is of a kind that answers another. */
+export const isReply = ({ protocol }: Mission, { sent }: TracedMessage): boolean =>
+  protocol.messages[sent.body.kind]?.family === 'answer'
+
 /** Returns messages together with the request to which each reply among them responds. */
-function withRequests({ protocol }: Mission, trace: RoundTrace, messages: readonly TracedMessage[]): TracedMessage[] {
+function withRequests(mission: Mission, trace: RoundTrace, messages: readonly TracedMessage[]): TracedMessage[] {
   return messages.flatMap(message => {
     const { sent, action } = message
-    const request = protocol.messages[sent.body.kind]?.family === 'answer' ? trace.messageOf(action) : undefined
+    const request = isReply(mission, message) ? trace.messageOf(action) : undefined
     return request?.sent.node === sent.to ? [request, message] : [message]
   })
 }

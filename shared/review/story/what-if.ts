@@ -1,7 +1,14 @@
 // Asks what would have happened instead, and answers with a real fork of the round.
 
 import { texts as t } from '#text/story'
-import { actsOnNodes, arrivalTimesOf, fitToDiagram, itemsOf, subjectOf } from '../../analysis/incidents/involvement.ts'
+import {
+  actsOnNodes,
+  arrivalTimesOf,
+  fitToDiagram,
+  isReply,
+  itemsOf,
+  subjectOf,
+} from '../../analysis/incidents/involvement.ts'
 import type { Involvement } from '../../analysis/incidents/involvement.ts'
 import { RoundTrace, withoutAttempt } from '../../analysis/round-trace.ts'
 import type { TracedMessage, TracedRequest } from '../../analysis/round-trace.ts'
@@ -191,15 +198,17 @@ const broadcastOf = (fork: RoundTrace, { sent }: TracedMessage): TracedMessage[]
       ({ sent: { node, atMs, body } }) => node === sent.node && atMs === sent.atMs && body.kind === sent.body.kind,
     )
 
-/** Leaves out the replies to requests that would not be drawn. One action can answer those of several operations. */
-function withoutUnrelatedReplies({ protocol }: Mission, fork: RoundTrace, messages: TracedMessage[]): TracedMessage[] {
-  const isReply = ({ sent }: TracedMessage): boolean => protocol.messages[sent.body.kind]?.family === 'answer'
+/**
+ * Leaves out each reply whose request would not be drawn. One action can reply to several operations, and the trace
+ * puts all those replies into the action's exchange.
+ */
+function withoutUnrelatedReplies(mission: Mission, fork: RoundTrace, messages: TracedMessage[]): TracedMessage[] {
   return messages.filter(message => {
     const { sent, action } = message
     const isRequest = (other: TracedMessage): boolean =>
-      other.sent.node === sent.to && other.sent.to === sent.node && other.sent.n < sent.n && !isReply(other)
+      other.sent.node === sent.to && other.sent.to === sent.node && other.sent.n < sent.n && !isReply(mission, other)
     // `fitToDiagram` adds the request to which the action responded.
-    if (!isReply(message) || fork.messageOf(action)?.sent.node === sent.to) return true
+    if (!isReply(mission, message) || fork.messageOf(action)?.sent.node === sent.to) return true
     return messages.some(isRequest) || !fork.messages.some(isRequest)
   })
 }
