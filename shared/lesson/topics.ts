@@ -13,6 +13,10 @@ export interface Topic {
   hasMission: boolean
   /** Set if its mission names two `soloRounds`, one for each role. */
   hasTwoRounds?: true
+  /** Set if `shared/challenges` has a challenge for its mission. */
+  hasChallenge?: true
+  /** The start position of one more unguided round, with which a topic without a challenge may end. */
+  finalPosition?: string
   /** The ids of its concept cards. */
   cards: readonly (keyof CardIndexText)[]
   hasLab?: true
@@ -29,6 +33,7 @@ export const topics: readonly Topic[] = [
     id: 'quorum-store',
     icon: { line: 'M8 -10h7v7h-7zM8 4h7v7h-7z', solid: 'M-16 -4h9v9h-9zM-5 -13h9v9h-9zM-5 5h9v9h-9z' },
     hasMission: true,
+    hasChallenge: true,
     cards: ['definition', 'illusions', 'silence', 'quorum'],
     sheet: 'partition-table',
     lessonPuzzle: 'stale-read',
@@ -37,6 +42,7 @@ export const topics: readonly Topic[] = [
     id: 'heartbeat',
     icon: { line: 'M0 -14A14 14 0 1 1 -13.2 4.8', solid: 'M-6 0a6 6 0 1 0 12 0a6 6 0 1 0 -12 0' },
     hasMission: true,
+    hasChallenge: true,
     cards: ['slow-or-dead', 'failures'],
     hasLab: true,
     sheet: 'detector',
@@ -57,6 +63,7 @@ export const topics: readonly Topic[] = [
     id: 'cap',
     icon: { line: 'M2 -15l-4 10l4 10l-4 10M7 -6h10v12h-10z', solid: 'M-17 -6h10v12h-10z' },
     hasMission: true,
+    hasChallenge: true,
     cards: ['cap', 'degrade', 'dynamo'],
     sheet: 'reflection',
     lessonPuzzle: 'overdraft',
@@ -65,6 +72,7 @@ export const topics: readonly Topic[] = [
     id: 'election',
     icon: { line: 'M0 6V-15', solid: 'M-9 6a9 9 0 1 0 18 0a9 9 0 1 0 -18 0M0 -16l13 4.5l-13 4.5z' },
     hasMission: true,
+    hasChallenge: true,
     cards: ['loop'],
     sheet: 'leader-map',
     lessonPuzzle: 'old-leader',
@@ -77,6 +85,7 @@ export const topics: readonly Topic[] = [
     },
     hasMission: true,
     hasTwoRounds: true,
+    hasChallenge: true,
     cards: ['lease', 'fencing'],
     lessonPuzzle: 'gc-pause',
   },
@@ -85,6 +94,7 @@ export const topics: readonly Topic[] = [
     icon: { line: 'M-16 -9H-6L2 -2M-16 9H-6L2 2', solid: 'M3 -7h13v14h-13z' },
     hasMission: true,
     hasTwoRounds: true,
+    hasChallenge: true,
     cards: ['idempotency', 'backpressure', 'kafka'],
     lessonPuzzle: 'double-charge',
   },
@@ -100,6 +110,7 @@ export const topics: readonly Topic[] = [
     id: 'latency-budget',
     icon: { solid: 'M-17 12h6v-10h-6zM-9 12h6v-24h-6zM-1 12h6v-13h-6zM7 12h4v-5h-4zM14 12h3v-3h-3z' },
     hasMission: true,
+    hasChallenge: true,
     cards: ['tail', 'measure-first', 'circuit-breaker'],
     sheet: 'time-budget',
     lessonPuzzle: 'fan-out',
@@ -112,6 +123,7 @@ export const topics: readonly Topic[] = [
     },
     hasMission: true,
     hasTwoRounds: true,
+    finalPosition: 'figure-8',
     cards: ['raft', 'ladder'],
     lessonPuzzle: 'early-ack',
   },
@@ -134,6 +146,7 @@ export const topics: readonly Topic[] = [
     id: 'crdt',
     icon: { line: 'M-16 -12h6l9 12l-9 12h-6M-1 0h5', solid: 'M4 10v-14l4 -6h6l4 6v14z' },
     hasMission: true,
+    finalPosition: 'five-lists',
     cards: ['crdt', 'or-set'],
     lessonPuzzle: 'lost-add',
   },
@@ -148,6 +161,7 @@ export const topics: readonly Topic[] = [
     id: 'byzantine',
     icon: { line: 'M0 -13A13 13 0 1 1 0 13A13 13 0 1 1 0 -13', solid: 'M0 -13A13 13 0 0 0 0 13z' },
     hasMission: true,
+    finalPosition: 'signed',
     cards: ['byzantine'],
     lessonPuzzle: 'two-orders',
   },
