@@ -1,12 +1,12 @@
 // Encodes a practice round in the page's URL, so that the same URL gives the same round.
 
-import type { Mission } from '#shared/sim/model/mission.ts'
+import { findTopic } from '#shared/lesson/topics.ts'
 import { selfPacedStagesOf, soloOptionsOfStage } from '#shared/recording/solo-round.ts'
-import { STAGES } from '#shared/sim/model/types.ts'
-import type { Stage } from '#shared/sim/model/types.ts'
+import type { SoloStage } from '#shared/recording/solo-round.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { texts } from '#text/stages'
 import type { SoloChoice } from './solo-game.ts'
-import { findStartPosition } from '#shared/sim/model/start-position.ts'
 
 const SEED_MAX = 999_999
 export const randomSeed = (): number => 1 + Math.floor(Math.random() * SEED_MAX)
@@ -15,43 +15,52 @@ const isSeed = (seed: number): boolean => Number.isInteger(seed) && seed >= 1 &&
 /** Returns the seed of the round after this one. Adjacent seeds select different fault plans. */
 export const nextSeed = (seed: number): number => (seed < SEED_MAX ? seed + 1 : seed - 1)
 
-/** Returns the settings with which a stage is meant to be played. */
-export function presetOfStage(mission: Mission, stage: Stage): Omit<SoloChoice, 'seed'> {
-  const { seat: _seat, ...options } = soloOptionsOfStage(mission, stage)
-  return { ...options, mission, isSelfPaced: selfPacedStagesOf(mission).includes(stage) }
+/** Returns whether a round is optional: it has a start position, but is not its topic's final round. */
+export const isOptionalRound = ({ mission, position }: Pick<SoloChoice, 'mission' | 'position'>): boolean =>
+  position !== undefined && position !== findTopic(mission.id)?.finalPosition
+
+/** Returns the settings with which a stage is meant to be played, from a start position if one is given. */
+export function presetOfStage(mission: Mission, stage: SoloStage, position?: string): Omit<SoloChoice, 'seed'> {
+  const { seat: _seat, ...options } = soloOptionsOfStage(mission, stage, position)
+  const isSelfPaced = selfPacedStagesOf(mission).includes(stage) && !isOptionalRound({ mission, position })
+  return { ...options, mission, isSelfPaced }
 }
 
 /** Returns the name of a round, as a student alone sees it. */
-export function nameOfRound({ mission, stage = 'guided', isSelfPaced }: Omit<SoloChoice, 'seed'>): string {
+export function nameOfRound({ mission, stage = 'guided', position, isSelfPaced }: Omit<SoloChoice, 'seed'>): string {
   if (!isSelfPaced || stage === 'challenge') return texts.names[stage]
-  return mission.lesson.soloRounds?.[stage] ?? texts.selfPaced.name
+  return (position === undefined ? mission.lesson.soloRounds?.[stage] : undefined) ?? texts.selfPaced.name
 }
 
-/** Returns the settings of a stage that is played from a start position. An unknown position is ignored. */
-function presetOfPosition(mission: Mission, stage: Stage, position: string): Omit<SoloChoice, 'seed'> {
-  const start = findStartPosition(mission, position)
-  if (start === undefined) return presetOfStage(mission, stage)
-  return { ...presetOfStage(mission, stage), position, nodes: start.nodes, minutes: start.minutes, isSelfPaced: false }
+interface NamedRound {
+  stage: SoloStage
+  position?: string | undefined
+}
+
+/** Returns the round that an address names, if any. In links of version 2.0, a final round is the stage `challenge`. */
+function findNamedRound(params: URLSearchParams, mission: Mission): NamedRound | undefined {
+  const finalPosition = findTopic(mission.id)?.finalPosition
+  const position = (params.get('stage') === 'challenge' ? finalPosition : params.get('position')) ?? undefined
+  const stage = (['guided', 'unguided'] as const).find(candidate => candidate === params.get('stage'))
+  if (findStartPosition(mission, position) === undefined) return stage && { stage }
+  return { stage: position === finalPosition ? 'unguided' : (stage ?? 'guided'), position }
 }
 
 /**
- * Returns the round of `mission` that a query string such as `?stage=unguided&seed=7` names. Invalid and unknown
- * parameters are ignored, and a missing seed is random. A challenge takes only the seed, because its goal depends on
- * the role and the start position. A stage that solo play does not offer opens as a class plays it.
+ * Returns the round of `mission` that a query string such as `?stage=unguided&seed=7` names, or else `defaultRound`.
+ * Invalid and unknown parameters are ignored, and a missing seed is random. A stage that solo play does not offer opens
+ * as a class plays it.
  */
 export function parseSoloChoice(
   search: string,
   mission: Mission,
-  defaultStage = selfPacedStagesOf(mission)[0] ?? 'guided',
+  defaultRound: NamedRound = { stage: selfPacedStagesOf(mission)[0] ?? 'guided' },
 ): SoloChoice {
   const params = new URLSearchParams(search)
   const requestedSeed = Number(params.get('seed'))
   const seed = isSeed(requestedSeed) ? requestedSeed : randomSeed()
-  const isOptionalChallenge = findStartPosition(mission, params.get('position') ?? '') !== undefined
-  const stage =
-    STAGES.find(candidate => candidate === params.get('stage')) ?? (isOptionalChallenge ? 'guided' : defaultStage)
-  if (stage === 'challenge') return { ...presetOfStage(mission, stage), seed }
-  const preset = presetOfPosition(mission, stage, params.get('position') ?? '')
+  const { stage, position } = findNamedRound(params, mission) ?? defaultRound
+  const preset = presetOfStage(mission, stage, position)
   const role = Object.keys(mission.lesson.roles ?? {}).find(candidate => candidate === params.get('role'))
   return { ...preset, seed, role: role ?? preset.role }
 }

@@ -17,7 +17,6 @@ import { texts } from '#text/solo'
 import { createLocalGame } from './local-game.ts'
 import type { LocalGame } from './local-game.ts'
 import type { LocalRound, RoundProgress } from '../room/local-connection.ts'
-import { findStartPosition } from '#shared/sim/model/start-position.ts'
 
 /** A practice round, before it starts. */
 export interface SoloChoice extends SoloRoundOptions {
@@ -40,11 +39,8 @@ export interface SoloGame extends Readonly<LocalGame> {
 }
 
 /** Returns the student's seat. */
-function chooseSeat({ mission, stage = 'guided', position, nodes }: SoloChoice): number {
-  const preset = soloOptionsOfStage(mission, stage)
-  if (position === preset.position) return Math.min(preset.seat, seatCountOf(mission, nodes) - 1)
-  return nodeIds(nodes).indexOf(findStartPosition(mission, position)?.seats[0] ?? 'A')
-}
+const chooseSeat = ({ mission, stage = 'guided', position, nodes }: SoloChoice): number =>
+  Math.min(soloOptionsOfStage(mission, stage, position).seat, seatCountOf(mission, nodes) - 1)
 
 /** Builds the round for a choice, with bots at all other seats. */
 export function createPracticeRound(choice: SoloChoice): Pick<LocalRound, 'mission' | 'seed' | 'settings' | 'steps'> {

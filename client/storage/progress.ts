@@ -32,7 +32,7 @@ export interface Progress {
   lastPlayed: string | null
 }
 
-/** Identifies a round by its stage, or an optional challenge by its start position. */
+/** Identifies a round by its start position if it has one, or else by its stage. */
 export const roundId = (missionId: string, stageOrPosition: string): string => `${missionId}:${stageOrPosition}`
 
 /** Identifies the coach of a mission and role. */

@@ -26,23 +26,33 @@ export interface SoloRoundOptions {
 /** The length of a solo round without a start position, in wall-clock minutes. */
 const SOLO_MINUTES = 3
 
-/** Returns the stages that a student alone plays before the challenge, at their own pace. */
-export const selfPacedStagesOf = ({ lesson }: Mission): Stage[] =>
+/** A stage that is played as a round. */
+export type SoloStage = Exclude<Stage, 'challenge'>
+
+/** Returns the stages that a student alone plays at their own pace. */
+export const selfPacedStagesOf = ({ lesson }: Mission): SoloStage[] =>
   lesson.soloRounds === undefined ? ['unguided'] : ['guided', 'unguided']
 
-/** Returns the options with which a student plays a stage alone, and the student's seat. */
-export function soloOptionsOfStage(mission: Mission, stage: Stage): Omit<SoloRoundOptions, 'seed'> & { seat: number } {
-  const { position, role, seat, minutes } = mission.stages[stage]
+/**
+ * Returns the options with which a student plays a stage alone, and the student's seat. A start `position` brings its
+ * own size, length and seat.
+ */
+export function soloOptionsOfStage(
+  mission: Mission,
+  stage: Stage,
+  position?: string,
+): Omit<SoloRoundOptions, 'seed'> & { seat: number } {
+  const { role, seat = 0, minutes = SOLO_MINUTES } = mission.stages[stage]
   const start = findStartPosition(mission, position)
   const nodes = start?.nodes ?? mission.setup.nodes.defaultCount
   return {
     stage,
     level: levelOfStage(mission, stage),
     nodes,
-    minutes: minutes ?? start?.minutes ?? SOLO_MINUTES,
+    minutes: start?.minutes ?? minutes,
     role,
     position,
-    seat: seat ?? nodeIds(nodes).indexOf(start?.seats[0] ?? 'A'),
+    seat: start === undefined ? seat : nodeIds(nodes).indexOf(start.seats[0] ?? 'A'),
   }
 }
 

@@ -40,8 +40,9 @@ export function Continue(props: ContinueProps) {
 
 /** Names an item without loading its mission. */
 export function nameOfItem(item: CourseItem): string {
+  if (item.kind === 'challenge') return texts.steps.challenge.name
   if (item.kind !== 'round') return item.puzzle.isFixed ? texts.toFix : item.puzzle.text.title
-  if (item.stage === 'challenge') return texts.steps.challenge.name
+  if (item.position !== undefined) return texts.finalRound
   return item.isFirst ? texts.steps.play.name : texts.otherRole
 }
 

@@ -1,9 +1,9 @@
 // The things that a student alone plays, when each is finished, and where Continue leads.
 
+import { findTopic } from '#shared/lesson/topics.ts'
 import type { Puzzle } from '#shared/puzzles/puzzle.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { STAGES } from '#shared/sim/model/types.ts'
-import type { Stage } from '#shared/sim/model/types.ts'
+import type { SoloStage } from '#shared/recording/solo-round.ts'
 import { roundId } from '../../storage/progress.ts'
 import type { Progress } from '../../storage/progress.ts'
 import { formatAddress } from '../puzzle/address.ts'
@@ -20,38 +20,74 @@ export interface RoundItem {
   kind: 'round'
   id: string
   topicId: string
-  stage: Stage
-  /** Whether no other self-paced round comes before it in its topic. */
+  stage: SoloStage
+  /** The start position of a topic's final round. */
+  position?: string
+  /** Whether no other round comes before it in its topic. */
   isFirst: boolean
 }
 
-export type CourseItem = PuzzleItem | RoundItem
-
-/** Returns a topic's self-paced rounds, and then its challenge. */
-export const listRounds = (topicId: string, selfPaced: readonly Stage[]): RoundItem[] =>
-  [...selfPaced, 'challenge' as const].map((stage, index) => ({
-    kind: 'round',
-    id: roundId(topicId, stage),
-    topicId,
-    stage,
-    isFirst: index === 0,
-  }))
-
-/** Returns a mission's optional challenges: the start positions that none of its stages uses. */
-export const listOptionalChallenges = ({ setup, stages }: Mission): { position: string; title: string }[] =>
-  Object.entries(setup.positions ?? {})
-    .filter(([position]) => STAGES.every(stage => stages[stage].position !== position))
-    .map(([position, { title }]) => ({ position, title }))
-
-/** Returns the most stars in an item. A topic's only round also has those of the guided stage, which it replaced. */
-export function starsOf(item: CourseItem, { puzzles, rounds }: Progress): number {
-  if (item.kind !== 'round') return puzzles[item.puzzle.id]?.stars ?? 0
-  return Math.max(rounds[item.id] ?? 0, item.isFirst ? (rounds[roundId(item.topicId, 'guided')] ?? 0) : 0)
+interface ChallengeItem {
+  kind: 'challenge'
+  id: string
+  topicId: string
 }
 
-/** Tests for a broken puzzle, two stars in a round, or a challenge's third star, which its goal earns. */
+export type CourseItem = PuzzleItem | RoundItem | ChallengeItem
+
+/** Returns a topic's rounds: one for each of the `selfPaced` stages, and then its final round if it has one. */
+export function listRounds(topicId: string, selfPaced: readonly SoloStage[]): RoundItem[] {
+  const position = findTopic(topicId)?.finalPosition
+  const rounds: Pick<RoundItem, 'stage' | 'position'>[] = selfPaced.map(stage => ({ stage }))
+  if (position !== undefined) rounds.push({ stage: 'unguided', position })
+  return rounds.map((round, index) => ({
+    kind: 'round',
+    id: roundId(topicId, round.position ?? round.stage),
+    topicId,
+    ...round,
+    isFirst: index === 0,
+  }))
+}
+
+/** Returns the item of a topic's challenge. Progress of version 2.0 may have its id for any topic with a mission. */
+export const challengeOf = (topicId: string): ChallengeItem => ({
+  kind: 'challenge',
+  id: roundId(topicId, 'challenge'),
+  topicId,
+})
+
+/** Returns a mission's optional rounds: all start positions but that of its topic's final round. */
+export const listOptionalRounds = ({ id, setup }: Mission): { position: string; title: string }[] =>
+  Object.entries(setup.positions ?? {})
+    .filter(([position]) => position !== findTopic(id)?.finalPosition)
+    .map(([position, { title }]) => ({ position, title }))
+
+/**
+ * Returns an item's id, and the id of what it has replaced: a topic's only round has replaced the guided stage, and a
+ * final round the challenge.
+ */
+function storedIdsOf(item: CourseItem): string[] {
+  if (item.kind !== 'round') return [item.id]
+  if (item.position !== undefined) return [item.id, challengeOf(item.topicId).id]
+  return item.isFirst ? [item.id, roundId(item.topicId, 'guided')] : [item.id]
+}
+
+/** Returns the most stars in an item. */
+export const starsOf = (item: CourseItem, { puzzles, rounds }: Progress): number =>
+  'puzzle' in item ? (puzzles[item.puzzle.id]?.stars ?? 0) : Math.max(...storedIdsOf(item).map(id => rounds[id] ?? 0))
+
+const STARS_TO_FINISH = { puzzle: 1, ending: 1, round: 2, challenge: 3 }
+
+/** Tests for a broken puzzle, two stars in a round, or the three stars with which a challenge is won. */
 export const isFinished = (item: CourseItem, progress: Progress): boolean =>
-  starsOf(item, progress) >= (item.kind !== 'round' ? 1 : item.stage === 'challenge' ? 3 : 2)
+  starsOf(item, progress) >= STARS_TO_FINISH[item.kind]
+
+/** Returns the index of an item, or -1. A challenge that no longer exists has the place of its topic's last round. */
+function placeOf(items: readonly CourseItem[], id: string): number {
+  const index = items.findIndex(item => item.id === id)
+  if (index >= 0) return index
+  return items.findLastIndex(({ kind, topicId }) => kind === 'round' && id === challengeOf(topicId).id)
+}
 
 /**
  * Returns where Continue leads: the first unfinished item after the one with `afterId`, or null at the end. It never
@@ -60,10 +96,12 @@ export const isFinished = (item: CourseItem, progress: Progress): boolean =>
  * Without `afterId` it goes on from the item that was played last, and returns to that item if it was left midway.
  */
 export function findNext(items: readonly CourseItem[], progress: Progress, afterId?: string): CourseItem | null {
-  const index = items.findIndex(({ id }) => id === (afterId ?? progress.lastPlayed))
+  const lastId = afterId ?? progress.lastPlayed ?? ''
+  const index = placeOf(items, lastId)
   const last = items[index]
   const isOpen = (item: CourseItem): boolean => item.kind !== 'ending' && !isFinished(item, progress)
-  if (afterId === undefined && last !== undefined && isOpen(last) && !(last.id in progress.rounds)) return last
+  const wasLeftMidway = afterId === undefined && !(lastId in progress.rounds)
+  if (wasLeftMidway && last !== undefined && storedIdsOf(last).includes(lastId) && isOpen(last)) return last
   const rest = items.slice(index + 1)
   return rest[0]?.kind === 'ending' ? rest[0] : (rest.find(isOpen) ?? null)
 }
@@ -76,5 +114,9 @@ export function findNextInTopic(items: readonly CourseItem[], progress: Progress
 }
 
 /** Returns the application path that opens an item. */
-export const pathOf = (item: CourseItem): string =>
-  item.kind === 'round' ? `/solo?mission=${item.topicId}&stage=${item.stage}` : `/puzzles${formatAddress(item.puzzle)}`
+export function pathOf(item: CourseItem): string {
+  if (item.kind === 'challenge') return `/challenge?mission=${item.topicId}`
+  if (item.kind !== 'round') return `/puzzles${formatAddress(item.puzzle)}`
+  const { topicId, stage, position } = item
+  return `/solo?mission=${topicId}&${position === undefined ? `stage=${stage}` : `position=${position}`}`
+}

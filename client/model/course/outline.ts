@@ -7,7 +7,7 @@ import { findSeries, harder, seriesByTopic, topicIdOfPuzzle } from '#shared/puzz
 import { fail } from '#shared/sim/model/assert.ts'
 import { texts } from '#text/course'
 import type { Progress } from '../../storage/progress.ts'
-import { isFinished, listRounds } from './items.ts'
+import { challengeOf, isFinished, listRounds } from './items.ts'
 import type { CourseItem } from './items.ts'
 
 function itemsOfSeries({ puzzles, fixed }: Series): CourseItem[] {
@@ -19,13 +19,14 @@ function itemsOfSeries({ puzzles, fixed }: Series): CourseItem[] {
   ]
 }
 
-const itemsAt = ({ id, hasMission, hasTwoRounds }: Topic): CourseItem[] => [
+const itemsAt = ({ id, hasMission, hasTwoRounds, hasChallenge }: Topic): CourseItem[] => [
   ...(seriesByTopic[id] ?? []).filter(series => !harder.series.includes(series)).flatMap(itemsOfSeries),
   ...(hasMission ? listRounds(id, hasTwoRounds ? ['guided', 'unguided'] : ['unguided']) : []),
+  ...(hasChallenge ? [challengeOf(id)] : []),
   ...(id === harder.afterTopic ? harder.series.flatMap(itemsOfSeries) : []),
 ]
 
-/** The items in the order of Continue. Optional challenges are not among them. */
+/** The items in the order of Continue. Optional rounds are not among them. */
 export const courseItems: readonly CourseItem[] = topics.flatMap(itemsAt)
 
 /** Returns the item that ends a puzzle's series. */
@@ -44,11 +45,10 @@ export interface Step {
 /** Returns the steps that a topic has. */
 export function stepsOf(topicId: string): Step[] {
   const items = courseItems.filter(item => item.topicId === topicId)
-  const rounds = items.filter(item => item.kind === 'round')
   const steps: Step[] = [
     { kind: 'break', items: items.filter(({ kind }) => kind === 'puzzle') },
-    { kind: 'play', items: rounds.filter(({ stage }) => stage !== 'challenge') },
-    { kind: 'challenge', items: rounds.filter(({ stage }) => stage === 'challenge') },
+    { kind: 'play', items: items.filter(({ kind }) => kind === 'round') },
+    { kind: 'challenge', items: items.filter(({ kind }) => kind === 'challenge') },
   ]
   return steps.filter(step => step.items.length > 0)
 }

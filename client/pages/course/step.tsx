@@ -1,4 +1,5 @@
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { texts } from '#text/course'
 import { nameOfItem } from '../../components/course/continue.tsx'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
@@ -8,7 +9,7 @@ import { pathTo } from '../../navigation/paths.ts'
 import { roundId } from '../../storage/progress.ts'
 import type { Progress } from '../../storage/progress.ts'
 import { getMissionIfLoaded } from '../../loader/missions.ts'
-import { listOptionalChallenges, pathOf, starsOf } from '../../model/course/items.ts'
+import { listOptionalRounds, pathOf, starsOf } from '../../model/course/items.ts'
 import type { CourseItem } from '../../model/course/items.ts'
 import { isPostponed } from '../../model/course/outline.ts'
 import type { Step } from '../../model/course/outline.ts'
@@ -38,8 +39,8 @@ function Row({ path, title, stars, isNext = false, note }: RowProps) {
 /** A round has a general name until its mission has loaded. */
 function titleOf(item: CourseItem, mission: Mission | null): string {
   if (item.kind !== 'round' || mission === null) return nameOfItem(item)
-  if (item.stage === 'challenge') return mission.stages.challenge.title
-  return mission.lesson.soloRounds?.[item.stage] ?? mission.play.goal.replace(/\.$/, '')
+  const roleName = mission.lesson.soloRounds?.[item.stage]
+  return findStartPosition(mission, item.position)?.title ?? roleName ?? mission.play.goal.replace(/\.$/, '')
 }
 
 interface StepSectionProps {
@@ -72,9 +73,9 @@ export function StepSection({ topicId, step: { kind, items }, next, progress }: 
             note={isPostponed(item) ? texts.harder : null}
           />
         ))}
-        {kind === 'challenge' &&
+        {kind === 'play' &&
           mission &&
-          listOptionalChallenges(mission).map(({ position, title }) => (
+          listOptionalRounds(mission).map(({ position, title }) => (
             <Row
               path={`/solo?mission=${topicId}&position=${position}`}
               title={title}

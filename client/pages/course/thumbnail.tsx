@@ -49,9 +49,9 @@ function GoalScales({ mission }: { mission: Mission }) {
 
 /** Shows what an item looks like, or nothing until its mission has loaded. */
 export function Thumbnail({ item }: { item: CourseItem }) {
-  if (item.kind !== 'round') return <UnsolvedDiagram puzzle={item.puzzle} />
+  if ('puzzle' in item) return <UnsolvedDiagram puzzle={item.puzzle} />
   const mission = getMissionIfLoaded(item.topicId)
   if (mission === null) return null
-  if (item.stage === 'challenge') return <GoalScales mission={mission} />
+  if (item.kind === 'challenge') return <GoalScales mission={mission} />
   return <SampleBoard mission={mission} role={mission.stages[item.stage].role} />
 }

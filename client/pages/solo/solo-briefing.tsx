@@ -14,7 +14,6 @@ import { texts as coachTexts } from '#text/coach'
 import { texts as playTexts } from '#text/play'
 import { texts } from '#text/solo'
 import { useCoach } from '../../screens/coach/use-coach.tsx'
-import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import { briefingOf, StageBriefing, StageNews } from '../../components/mission-stage/stage-briefing.tsx'
 import { nameOfRound } from '../../solo/choice-url.ts'
 import './solo-briefing.css'
@@ -39,16 +38,15 @@ interface SoloBriefingProps {
 
 /**
  * The screen before a solo or homework round: the goal, the brief, the student's role and an offer of sound. Before a
- * student's first round in a mission and role, Go leads through the coach, unless it is a challenge without cards.
+ * student's first round in a mission and role, Go leads through the coach.
  */
 export function SoloBriefing({ choice, onGo, back }: SoloBriefingProps) {
-  const { mission, stage, level, position } = choice
+  const { mission, level, position } = choice
   const { node, role } = studentPlaceOf(choice)
   const { title, brief } = briefingOf(mission, choice)
-  const isChallenge = stage === 'challenge'
   const goButton = useRef<HTMLButtonElement>(null)
   const [isReady, setReady] = useState(false)
-  const coach = useCoach(mission, role, isReady && !isSliderChallenge(choice) ? 'first-time' : 'on-request')
+  const coach = useCoach(mission, role, isReady ? 'first-time' : 'on-request')
   const isCoaching = coach.screen !== null
   useEffect(() => {
     if (isCoaching) return
@@ -63,9 +61,9 @@ export function SoloBriefing({ choice, onGo, back }: SoloBriefingProps) {
         <main>
           {back}
           <p class="solo-briefing-mission">
-            {topicHeading(mission.id).name} · {isChallenge || position === undefined ? nameOfRound(choice) : title}
+            {topicHeading(mission.id).name} · {nameOfRound(choice)}
           </p>
-          <h1>{isChallenge ? title : mission.play.goal}</h1>
+          <h1>{position === undefined ? mission.play.goal : title}</h1>
           <StageNews mission={mission} round={choice} />
           <p id="solo-briefing-text">{brief}</p>
           <StageBriefing mission={mission} round={choice} />

@@ -10,7 +10,7 @@ import { replaceUrl } from '../../storage/history-entry.ts'
 import { addProgress, loadProgress, roundId } from '../../storage/progress.ts'
 import { findNext, isFinished, listRounds } from '../../model/course/items.ts'
 import type { CourseItem } from '../../model/course/items.ts'
-import { formatSoloChoice, nextSeed, parseSoloChoice } from '../../solo/choice-url.ts'
+import { formatSoloChoice, isOptionalRound, nextSeed, parseSoloChoice } from '../../solo/choice-url.ts'
 import { startSolo } from '../../solo/solo-game.ts'
 import type { SoloChoice, SoloGame } from '../../solo/solo-game.ts'
 import { resumeRound } from '../../solo/saved-round.ts'
@@ -20,24 +20,18 @@ import { SoloRound } from './solo-round.tsx'
 /** An address without a stage opens the mission's first unfinished round. */
 function readChoice(mission: Mission): SoloChoice {
   const open = listRounds(mission.id, selfPacedStagesOf(mission)).find(item => !isFinished(item, loadProgress()))
-  return parseSoloChoice(location.search, mission, open?.stage)
+  return parseSoloChoice(location.search, mission, open)
 }
 
-/** Returns the start position of an optional challenge, or undefined for any other round. */
-const optionalPositionOf = ({ mission, stage = 'guided', position }: SoloChoice): string | undefined =>
-  position === mission.stages[stage].position ? undefined : position
-
-/** Returns the id of a round's item in the course. A stage that only a link opens stands for the self-paced round. */
-const itemIdOf = ({ mission, stage = 'guided' }: SoloChoice): string =>
-  roundId(mission.id, stage === 'challenge' || selfPacedStagesOf(mission).includes(stage) ? stage : 'unguided')
+/** Returns the id under which a round's stars are stored. A stage that only a link opens stands for the unguided one. */
+const itemIdOf = ({ mission, stage, position }: SoloChoice): string =>
+  roundId(mission.id, position ?? selfPacedStagesOf(mission).find(offered => offered === stage) ?? 'unguided')
 
 /** Stores the stars of a finished round, unless it was ended early and so may not have reached its faults. */
 function storeStars({ choice, link, result }: SoloGame): void {
   const { nowMs, settings } = link.sim.world
   if (nowMs < settings.durationMs) return
-  const position = optionalPositionOf(choice)
-  const id = position === undefined ? itemIdOf(choice) : roundId(choice.mission.id, position)
-  addProgress({ rounds: { [id]: result().stars } })
+  addProgress({ rounds: { [itemIdOf(choice)]: result().stars } })
 }
 
 /** `/solo?mission=ID`: the briefing, the round and its debrief. */
@@ -61,8 +55,8 @@ export function SoloPage({ mission }: { mission: Mission }) {
   const choice = solo?.choice ?? firstChoice
   const search = formatSoloChoice(choice)
   useLayoutEffect(() => replaceUrl(location.pathname + search), [search])
-  // An optional challenge does not change the student's place in the course.
-  const itemId = optionalPositionOf(choice) === undefined ? itemIdOf(choice) : undefined
+  // An optional round does not change the student's place in the course.
+  const itemId = isOptionalRound(choice) ? undefined : itemIdOf(choice)
 
   function play(next: SoloChoice): void {
     addProgress({ lastPlayed: itemId ?? null })

@@ -1,28 +1,33 @@
 import { expect, test } from 'vitest'
-import { listOptionalChallenges } from '#client/model/course/items.ts'
+import { listOptionalRounds } from '#client/model/course/items.ts'
 import { parseSoloChoice, formatSoloChoice, presetOfStage } from '#client/solo/choice-url.ts'
 import { missions } from '#shared/missions/index.ts'
-import { STAGES } from '#shared/sim/model/types.ts'
 
 const lease = missions['lease']!
+const paxos = missions['paxos']!
 const replicatedLog = missions['replicated-log']!
 
-test.each(Object.values(missions))('$id: every stage and optional challenge round-trips through the URL', mission => {
-  const stages = STAGES.map(stage => presetOfStage(mission, stage))
-  const challenges = listOptionalChallenges(mission).map(({ position }) =>
+test.each(Object.values(missions))('$id: every stage and start position round-trips through the URL', mission => {
+  const stages = (['guided', 'unguided'] as const).map(stage => presetOfStage(mission, stage))
+  const positions = Object.keys(mission.setup.positions ?? {}).map(position =>
     parseSoloChoice(`?position=${position}`, mission),
   )
-  for (const preset of [...stages, ...challenges]) {
+  for (const preset of [...stages, ...positions]) {
     const choice = { ...preset, seed: 4711 }
     expect(parseSoloChoice(formatSoloChoice(choice), mission)).toEqual(choice)
   }
 })
 
-test('takes only the seed of a challenge from the URL', () =>
-  expect(parseSoloChoice('?stage=challenge&seed=7&role=file', lease)).toEqual({
-    ...presetOfStage(lease, 'challenge'),
-    seed: 7,
-  }))
+test.each(['?position=figure-8', '?stage=challenge'])('%s opens the final round, unguided and self-paced', search =>
+  expect(parseSoloChoice(search, replicatedLog)).toMatchObject({
+    stage: 'unguided',
+    position: 'figure-8',
+    isSelfPaced: true,
+  }),
+)
+
+test('a link to a deleted challenge opens the default round', () =>
+  expect(parseSoloChoice('?stage=challenge&seed=7', paxos)).toEqual({ ...presetOfStage(paxos, 'unguided'), seed: 7 }))
 
 test('takes the stage, seed and role from a link of version 1.1, and ignores its options', () => {
   const search = '?mission=lease&stage=unguided&level=L0&nodes=7&minutes=10&seed=7&chaos=no&hidden=yes&role=file'
@@ -35,11 +40,9 @@ test('ignores invalid parameters', () => {
   expect(seed).toBeGreaterThan(0)
 })
 
-test('the optional challenges are the start positions that no stage uses, each with its size and length', () => {
+test('the optional rounds are the other start positions, each with its size and length', () => {
   expect(
-    listOptionalChallenges(replicatedLog).map(({ position }) =>
-      parseSoloChoice(`?position=${position}`, replicatedLog),
-    ),
+    listOptionalRounds(replicatedLog).map(({ position }) => parseSoloChoice(`?position=${position}`, replicatedLog)),
   ).toMatchObject([
     { position: 'figure-7', nodes: 7, minutes: 3 },
     { position: 'figure-8e', nodes: 5 },

@@ -10,11 +10,12 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { createRng } from '#shared/sim/engine/rng.ts'
 import { STAGES } from '#shared/sim/model/types.ts'
 import type { Stage } from '#shared/sim/model/types.ts'
+import { findTopic } from '#shared/lesson/topics.ts'
 import { missions } from '#shared/missions/index.ts'
 import { lessonOfClass } from '#shared/lesson/plans/presets.ts'
 import { topics } from '#shared/lesson/topics.ts'
 import { selfPacedStagesOf } from '#shared/recording/solo-round.ts'
-import { listOptionalChallenges, pathOf } from '#client/model/course/items.ts'
+import { pathOf } from '#client/model/course/items.ts'
 import { courseItems } from '#client/model/course/outline.ts'
 import { texts as homeworkTexts } from '#text/homework'
 import { isMissing } from '../../helpers/needs.ts'
@@ -190,10 +191,10 @@ describe.skipIf(isMissing('headless'))('a random user meets no error and no dead
       }
     })
 
-    test('exploring a round or a challenge', async () => {
+    test('exploring a round', async () => {
       const queries = [
-        ...[...stages, 'challenge'].map(stage => `stage=${stage}`),
-        ...listOptionalChallenges(mission).map(({ position }) => `position=${position}`),
+        ...stages.map(stage => `stage=${stage}`),
+        ...Object.keys(mission.setup.positions ?? {}).map(position => `position=${position}`),
       ]
       await createUser().exploreAndFinish(await visitRound(pick('round', queries)))
     })
@@ -210,11 +211,14 @@ describe.skipIf(isMissing('headless'))('a random user meets no error and no dead
     }
   })
 
-  test('in the course, from a topic’s page to the end of its challenge', async () => {
-    const page = await visitAsStudent(`/course#${pick('topic', Object.keys(missions))}`)
+  test('in the course, from a topic’s page to the end of its last round', async () => {
+    const mission = pick('topic', Object.values(missions))
+    const position = findTopic(mission.id)?.finalPosition
+    const lastRound = position === undefined ? 'stage=unguided' : `position=${position}`
+    const page = await visitAsStudent(`/course#${mission.id}`)
     await createUser().finish({
       page,
-      isFinished: () => page.url().includes('stage=challenge') && page.locator(ENDS.debrief).isVisible(),
+      isFinished: () => page.url().includes(lastRound) && page.locator(ENDS.debrief).isVisible(),
     })
   })
 

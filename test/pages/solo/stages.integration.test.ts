@@ -1,6 +1,7 @@
 import { fireEvent } from '@testing-library/dom'
 import { describe, test } from 'vitest'
 import { texts as coachText } from '#text/coach'
+import { texts as crdtText } from '#text/missions/crdt'
 import { texts as quorumText } from '#text/missions/quorum-store'
 import { texts as playText } from '#text/play'
 import { texts as soloText } from '#text/solo'
@@ -18,11 +19,12 @@ async function leaveBriefing(tab: Tab): Promise<void> {
 describe('the stages of a mission', () => {
   const site = setUpSite()
 
-  test('begin at the challenge for a student who has finished the guided round', async () => {
+  test('begin at the final round for a student who has finished the round before it', async () => {
     const tab = await site.visit('/')
-    tab.window.localStorage.setItem('netsplit-played', 'cap:2::')
-    await tab.goto('/solo?mission=cap')
-    await tab.find('.solo-briefing-mission', stageText.names.challenge)
+    tab.window.localStorage.setItem('netsplit-played', 'crdt:2::')
+    await tab.goto('/solo?mission=crdt')
+    await tab.find('h1', crdtText.positions.fiveLists.title)
+    await tab.waitForText(stageText.selfPaced.briefing)
   })
 
   test('end with the challenge, whose goal is missed and then met', async () => {

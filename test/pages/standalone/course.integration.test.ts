@@ -9,10 +9,19 @@ import { setUpSite } from '../harness/site.ts'
 describe('the course page', () => {
   const site = setUpSite()
 
-  test('opens an optional challenge', async () => {
+  test('opens an optional round', async () => {
     const tab = await site.visit('/course#replicated-log')
     await tab.click('link', /Figure 7/)
     await tab.waitForText(playText.youAre({ node: 'F' }))
+  })
+
+  test.each([
+    { topicId: 'crdt', positions: ['five-lists', 'heal', 'last-seat'] },
+    { topicId: 'paxos', positions: ['two-gates', 'late-letter'] },
+  ])('lists the start positions of $topicId among its rounds, without a third step', async ({ topicId, positions }) => {
+    const tab = await site.visit(`/course#${topicId}`)
+    for (const position of positions) await tab.find(`a[href$="position=${position}"]`)
+    expect(tab.texts('.course-step > header h2')).toEqual([texts.steps.break.name, texts.steps.play.name])
   })
 
   test('continues in the selected topic', async () => {

@@ -1,7 +1,15 @@
 import { describe, expect, test } from 'vitest'
 import type { Progress } from '#client/storage/progress.ts'
-import { findNext, findNextInTopic, listRounds, pathOf } from '#client/model/course/items.ts'
-import { courseItems, describeTopicEnd } from '#client/model/course/outline.ts'
+import {
+  findNext,
+  findNextInTopic,
+  listOptionalRounds,
+  listRounds,
+  pathOf,
+  starsOf,
+} from '#client/model/course/items.ts'
+import { courseItems, describeTopicEnd, stepsOf } from '#client/model/course/outline.ts'
+import { topics } from '#shared/lesson/topics.ts'
 import { missions } from '#shared/missions/index.ts'
 import { puzzles } from '#shared/puzzles/registry.ts'
 import { selfPacedStagesOf } from '#shared/recording/solo-round.ts'
@@ -21,6 +29,22 @@ describe('the outline', () => {
   test.each(Object.values(missions))('has the rounds of $id', mission => {
     const listed = courseItems.filter(({ kind, topicId }) => kind === 'round' && topicId === mission.id)
     expect(listed).toEqual(listRounds(mission.id, selfPacedStagesOf(mission)))
+  })
+
+  test.each([
+    { topicId: 'cap', step: 'challenge', path: '/challenge?mission=cap' },
+    { topicId: 'crdt', step: 'play', path: '/solo?mission=crdt&position=five-lists' },
+    { topicId: 'paxos', step: 'play', path: '/solo?mission=paxos&stage=unguided' },
+  ])('ends $topicId with $path', ({ topicId, step, path }) => {
+    const { kind, items } = stepsOf(topicId).at(-1)!
+    expect([kind, pathOf(items.at(-1)!)]).toEqual([step, path])
+  })
+
+  test.each(Object.values(missions))('offers each start position of $id once', mission => {
+    const rounds = [...listRounds(mission.id, []), ...listOptionalRounds(mission)]
+    expect(rounds.map(({ position }) => position).toSorted()).toEqual(
+      Object.keys(mission.setup.positions ?? {}).toSorted(),
+    )
   })
 })
 
@@ -47,10 +71,60 @@ describe('findNext', () => {
   test('offers the harder puzzles of quorums after tail latency', () =>
     expect(next({}, 'latency-budget:challenge')?.id).toBe('no-fsync'))
 
-  test('ends although earlier items are unfinished', () => expect(next({}, 'byzantine:challenge')).toBeNull())
+  test('ends although earlier items are unfinished', () => expect(next({}, 'byzantine:signed')).toBeNull())
 
   test('begins at the start if the last item no longer exists', () =>
     expect(next({ lastPlayed: 'gone' })?.id).toBe('stale-read'))
+})
+
+describe('progress of version 2.0', () => {
+  test('gives a final round the stars of the challenge that it replaced', () => {
+    const rounds = { 'crdt:challenge': 2 }
+    expect(listRounds('crdt', ['unguided']).map(item => starsOf(item, { ...NEW, rounds }))).toEqual([0, 2])
+  })
+
+  test('returns to a final round whose challenge was left midway', () =>
+    expect(next({ lastPlayed: 'crdt:challenge' })?.id).toBe('crdt:five-lists'))
+
+  test('moves on from a final round whose challenge was played to its end', () =>
+    expect(next({ lastPlayed: 'crdt:challenge', rounds: { 'crdt:challenge': 1 } })?.topicId).toBe('truetime'))
+
+  test.each([
+    { topicId: 'logical-clocks', nextTopicId: 'cap' },
+    { topicId: 'sharding', nextTopicId: 'latency-budget' },
+    { topicId: 'paxos', nextTopicId: 'two-phase-commit' },
+    { topicId: 'truetime', nextTopicId: 'byzantine' },
+  ])('leads from the deleted challenge of $topicId to the start of $nextTopicId', ({ topicId, nextTopicId }) =>
+    expect(next({ lastPlayed: `${topicId}:challenge` })).toBe(stepsOf(nextTopicId)[0]?.items[0]),
+  )
+})
+
+describe('a student who always presses Continue, and earns one star', () => {
+  function walk(start: Progress): string[] {
+    const ids: string[] = []
+    let progress = start
+    for (let item = next(progress); item !== null && ids.length <= courseItems.length; item = next(progress)) {
+      ids.push(item.id)
+      const earned =
+        'puzzle' in item
+          ? { puzzles: { ...progress.puzzles, [item.puzzle.id]: WON } }
+          : { rounds: { ...progress.rounds, [item.id]: 1 } }
+      progress = { ...progress, ...earned, lastPlayed: item.id }
+    }
+    return ids
+  }
+  const allIds = courseItems.map(({ id }) => id)
+
+  test('meets every item of every topic, and reaches the end', () => {
+    expect(walk(NEW)).toEqual(allIds)
+    expect([...new Set(courseItems.map(({ topicId }) => topicId))]).toEqual(topics.map(({ id }) => id))
+  })
+
+  test.each(Object.keys(missions))('meets all that follows the challenge of %s in version 2.0', topicId => {
+    const lastPlayed = `${topicId}:challenge`
+    const lastId = stepsOf(topicId).at(-1)?.items.at(-1)?.id ?? ''
+    expect(walk({ ...NEW, lastPlayed, rounds: { [lastPlayed]: 1 } })).toEqual(allIds.slice(allIds.indexOf(lastId) + 1))
+  })
 })
 
 test('a selected topic keeps the place of a student who is in it', () =>
