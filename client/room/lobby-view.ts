@@ -1,6 +1,6 @@
 import { formatDuration } from '#shared/i18n/format.ts'
-import { LEVELS, STAGES } from '#shared/sim/model/types.ts'
-import type { Level, Stage } from '#shared/sim/model/types.ts'
+import { LEVELS, ROUND_STAGES } from '#shared/sim/model/types.ts'
+import type { Level, RoundStage } from '#shared/sim/model/types.ts'
 import type { AdmissionPolicy } from '#shared/classroom/class-record.ts'
 import type { PlainLobby } from '#shared/wire/lobby.ts'
 import type { ActiveSlide, Slide } from '#shared/classroom/lesson/slides.ts'
@@ -47,7 +47,7 @@ export interface LobbyView {
   missionId: string
   /** The topic of the running lesson if it has no mission. `missionId` is then left from earlier. */
   shortLessonTopic?: string | undefined
-  stage?: Stage | undefined
+  stage?: RoundStage | undefined
   level: Level
   clusterSize: number
   minutes: number
@@ -98,7 +98,7 @@ export function toLobbyView(state: PlainLobby, nowMs: number, previous: LobbyVie
     chosen: Object.fromEntries(state.chosen.map(({ name, value }) => [name, value])),
     position: state.position || undefined,
     phase: PHASES.find(each => each === state.phase) ?? 'lobby',
-    stage: STAGES.find(each => each === state.stage),
+    stage: ROUND_STAGES.find(each => each === state.stage),
     level: LEVELS.find(each => each === state.level) ?? 'L2',
     loadState: ROUND_LOAD_STATES.find(each => each === state.loadState) ?? '',
     ...(current > 0 && { simVersions: { recorded, current } }),

@@ -29,7 +29,6 @@ import { describeReason } from '../api/server-errors.ts'
 import type { RoomConnection, MessageHandlers } from './connection.ts'
 import type { RequestResult, RequestType, RequestBodies } from './requests.ts'
 import { SLEEP_GAP_MS } from './wake-events.ts'
-import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import { createNullConnection } from './null-connection.ts'
 import { createLocalLobby } from './lobby-view.ts'
 import type { LobbyView } from './lobby-view.ts'
@@ -334,8 +333,7 @@ export function createLocalConnection(
     publishLobby()
   }
 
-  if (script === undefined && isSliderChallenge(settings)) publishLobby()
-  else if (round.played === undefined) clock.run(now())
+  if (round.played === undefined) clock.run(now())
   // Defer the first message until the caller has the connection.
   queueMicrotask(() => {
     if (round.played !== undefined) replayProgress(round.played)

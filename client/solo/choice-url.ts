@@ -2,7 +2,8 @@
 
 import { findTopic } from '#shared/lesson/topics.ts'
 import { selfPacedStagesOf, soloOptionsOfStage } from '#shared/recording/solo-round.ts'
-import type { SoloStage } from '#shared/recording/solo-round.ts'
+import { ROUND_STAGES } from '#shared/sim/model/types.ts'
+import type { RoundStage } from '#shared/sim/model/types.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { texts } from '#text/stages'
@@ -20,7 +21,7 @@ export const isOptionalRound = ({ mission, position }: Pick<SoloChoice, 'mission
   position !== undefined && position !== findTopic(mission.id)?.finalPosition
 
 /** Returns the settings with which a stage is meant to be played, from a start position if one is given. */
-export function presetOfStage(mission: Mission, stage: SoloStage, position?: string): Omit<SoloChoice, 'seed'> {
+export function presetOfStage(mission: Mission, stage: RoundStage, position?: string): Omit<SoloChoice, 'seed'> {
   const { seat: _seat, ...options } = soloOptionsOfStage(mission, stage, position)
   const isSelfPaced = selfPacedStagesOf(mission).includes(stage) && !isOptionalRound({ mission, position })
   return { ...options, mission, isSelfPaced }
@@ -33,7 +34,7 @@ export function nameOfRound({ mission, stage = 'guided', position, isSelfPaced }
 }
 
 interface NamedRound {
-  stage: SoloStage
+  stage: RoundStage
   position?: string | undefined
 }
 
@@ -41,7 +42,7 @@ interface NamedRound {
 function findNamedRound(params: URLSearchParams, mission: Mission): NamedRound | undefined {
   const finalPosition = findTopic(mission.id)?.finalPosition
   const position = (params.get('stage') === 'challenge' ? finalPosition : params.get('position')) ?? undefined
-  const stage = (['guided', 'unguided'] as const).find(candidate => candidate === params.get('stage'))
+  const stage = ROUND_STAGES.find(candidate => candidate === params.get('stage'))
   if (findStartPosition(mission, position) === undefined) return stage && { stage }
   return { stage: position === finalPosition ? 'unguided' : (stage ?? 'guided'), position }
 }

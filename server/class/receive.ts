@@ -14,7 +14,6 @@ import type { LessonTimeout } from './lesson-timeout.ts'
 import { submitAttack } from './puzzles.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
-import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import { isServerReason } from '#shared/wire/error-text.ts'
 import { NotStoredError } from '../round/class-log.ts'
 import { instructorAuthor, studentAuthor } from './commands/command-deduplicator.ts'
@@ -121,10 +120,8 @@ async function submitAction(
   const place = seatOf(session.record, id)
   if (session.round === null || session.record.phase !== 'round' || place === null) return { code: 'no-round' }
   if (round !== undefined && round !== session.round.number) return { code: 'round-over' }
-  const isWaitingForSliders = isSliderChallenge(session.record.setup) && session.round.elapsedMs === 0
   // A page that comes back after an interruption first sends the actions that its student made meanwhile.
-  if (!session.round.running && !isWaitingForSliders && !session.round.isWaitingForStudents)
-    return { code: 'round-paused' }
+  if (!session.round.running && !session.round.isWaitingForStudents) return { code: 'round-paused' }
   if (!session.rateLimits.takeInput('act', id, session.clock.now())) return { code: 'too-many-messages' }
   const refusal = await session.round.act(place.cluster, place.seat, action, { author, seq })
   // The reply does not wait for this. If it fails, the next action tries again.

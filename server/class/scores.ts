@@ -27,7 +27,7 @@ const FACTS_PER_STEP = 200
 
 /** Returns what the chart shows. Added faults count only once the round is over, because they may be hidden. */
 function chartResultOf(cluster: Cluster): ClusterResult {
-  const { scoredBy, stars, shortfall, availability, safety, challenge } = cluster.result()
+  const { scoredBy, stars, shortfall, availability, safety } = cluster.result()
   const { header, ended, results } = cluster
   return {
     name: header.cluster,
@@ -36,7 +36,6 @@ function chartResultOf(cluster: Cluster): ClusterResult {
     shortfall,
     availability,
     safety,
-    ...(challenge && { challenge }),
     addedFaultCount: ended ? results.trace.faults.filter(({ start }) => isAddedFault(start.fault)).length : 0,
   }
 }

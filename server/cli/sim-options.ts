@@ -4,7 +4,7 @@ import { availableParallelism } from 'node:os'
 import { Option } from '@commander-js/extra-typings'
 import type { Command } from '@commander-js/extra-typings'
 import { missions, missionOf } from '#shared/missions/index.ts'
-import { LEVELS, STAGES } from '#shared/sim/model/types.ts'
+import { LEVELS, ROUND_STAGES, STAGES } from '#shared/sim/model/types.ts'
 import { findStartPosition, validateStartPosition } from '#shared/sim/model/start-position.ts'
 import { parseChaosOption } from './chaos.ts'
 import { integerOption } from './options.ts'
@@ -13,8 +13,7 @@ import { formatInteger } from './print.ts'
 import { MINUTES_MAX } from './sim-request.ts'
 import type { SimRequest } from './sim-request.ts'
 import { parseChoice, parseInteger, UsageError } from './usage.ts'
-import { setupOfStage } from '#shared/classroom/stage-setup.ts'
-import { seatCountOf } from '#shared/sim/create-world.ts'
+import { parametersOfStage } from '#shared/classroom/stage-setup.ts'
 
 const SEEDS_MAX = 1_000_000
 const JOBS_MAX = 64
@@ -127,6 +126,7 @@ export const declareSim = (command: Command) =>
 export function toSimRequest(options: OptionsOf<typeof declareSim>): SimRequest {
   const mission = missionOf({ missionId: options.mission })
   const preset = options.stage && mission.stages[options.stage]
+  if (options.stage && preset === undefined) throw new UsageError(`${mission.id} has no ${options.stage}.`)
   const { minutes, stage, level = preset?.level ?? 'L2', position = preset?.position } = options
   const { seed, seeds } = parseSeeds(options.seeds ?? '1', options.seed)
   const { min, defaultCount, max } = mission.setup.nodes
@@ -136,7 +136,7 @@ export function toSimRequest(options: OptionsOf<typeof declareSim>): SimRequest 
   const positionError = validateStartPosition(mission, position, nodes)
   if (positionError !== null) throw new UsageError(positionError)
   if (options.cooperative && preset?.cooperative === undefined) {
-    const stages = STAGES.filter(other => mission.stages[other].cooperative !== undefined)
+    const stages = ROUND_STAGES.filter(other => mission.stages[other].cooperative !== undefined)
     throw new UsageError(
       stages.length === 0
         ? `${mission.id} has no cooperative setup: leave out --cooperative.`
@@ -170,7 +170,7 @@ export function toSimRequest(options: OptionsOf<typeof declareSim>): SimRequest 
       durationMs: minutes * 60_000,
       level,
       nodes,
-      ...(stage && { stage, parameters: setupOfStage(mission, stage, seatCountOf(mission, nodes)).chosen }),
+      ...(stage && { stage, parameters: parametersOfStage(mission, stage, nodes) }),
       ...(options.cooperative && { isCooperative: true }),
       ...(position === undefined ? {} : { position }),
       rules: rules[0] ?? 'good',

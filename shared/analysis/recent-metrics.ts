@@ -2,9 +2,8 @@ import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { MetricTotals } from '../sim/model/metric.ts'
 import type { Json, RoundStart, SimMs } from '../sim/model/types.ts'
-import { createMetricFolds, metricValues, foldMissionMetrics, watchChallenge } from './mission-metrics.ts'
+import { createMetricFolds, metricValues, foldMissionMetrics } from './mission-metrics.ts'
 import { isUnsafe } from './root-cause.ts'
-import type { ChallengeOutcome } from '../sim/model/results.ts'
 
 /**
  * The window of recent metrics in simulated ms: twelve wall-clock seconds at help level L3, and long enough for an
@@ -22,8 +21,6 @@ export interface MetricsUpdate {
   violations: number
   /** Data for the mission's chart, if it has one. */
   chart?: Json
-  /** In a challenge, how the round stands against the goal. */
-  challenge?: ChallengeOutcome
 }
 
 export interface MetricsWatcher {
@@ -56,9 +53,7 @@ export function watchMetrics(mission: Mission, round: RoundStart): MetricsWatche
   const checkpoints: (MetricTotals | undefined)[][] = []
   const { chart } = mission.view
   const chartState = chart?.init() ?? {}
-  const challenge = round.settings.stage === 'challenge' ? watchChallenge(mission, round) : null
   let violations = 0
-  let hasEnded = false
   let nextMs = 0
   const checkpointUntil = (nowMs: SimMs): void => {
     for (; nextMs <= nowMs; nextMs += STEP_MS) {
@@ -71,14 +66,10 @@ export function watchMetrics(mission: Mission, round: RoundStart): MetricsWatche
       checkpointUntil(fact.atMs)
       foldMissionMetrics(folds, fact)
       chart?.fold(chartState, fact)
-      challenge?.onFact(fact)
       if (fact.kind === 'violated' && isUnsafe(fact)) violations++
-      if (fact.kind === 'ended') hasEnded = true
     },
     valuesAt(nowMs) {
-      const standing = { violations, ...(challenge && { challenge: challenge.outcome() }) }
-      // A student who is answering cards learns no more about the other nodes than the goal requires.
-      if (challenge !== null && round.settings.level !== 'L3' && !hasEnded) return { recent: {}, ...standing }
+      const standing = { violations }
       checkpointUntil(nowMs)
       const recent = { ...metricValues(folds, nowMs) }
       for (const [index, { id, metric, state }] of folds.entries())

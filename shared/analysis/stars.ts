@@ -1,5 +1,5 @@
 // Computes the result of a round: up to three stars, with availability, safety and root causes beside them. Half of
-// the answers right earns one star, 80% two, and 100% three. A challenge is scored by its outcome. Speed
+// the answers right earns one star, 80% two, and 100% three. A cluster of bots is scored by its outcome. Speed
 // earns nothing. Every screen, report and grade takes its result from here. See docs/decisions/24-three-stars.md.
 
 import { recordingEndMs } from '../recording/format.ts'
@@ -10,7 +10,6 @@ import { NODE_IDS } from '../sim/model/types.ts'
 import type { RoundStart, SimMs } from '../sim/model/types.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { sum } from '../util/arithmetic.ts'
-import { watchChallenge, createMetricFold, foldMissionMetrics, measureFolds } from './mission-metrics.ts'
 import { countMoves, watchDecisionQuality } from './decisions/decision-quality.ts'
 import type { DecisionQualityWatcher } from './decisions/decision-quality.ts'
 import type { Attendance } from './decisions/attendance.ts'
@@ -18,7 +17,7 @@ import type { NodeDecision } from './decisions/decision.ts'
 import { IncidentBuilder } from './incidents/builder.ts'
 import { watchCoverage } from './invariant-coverage.ts'
 import { brokenAssumptionOf } from '../sim/model/results.ts'
-import type { ChallengeOutcome, RoundResult, StudentScore } from '../sim/model/results.ts'
+import type { RoundResult, StudentScore } from '../sim/model/results.ts'
 import { isUnsafe, RootCauseFinder } from './root-cause.ts'
 import type { RootCause, TracedViolation } from './root-cause.ts'
 import { RoundTrace } from './round-trace.ts'
@@ -42,18 +41,10 @@ interface ResultInputs {
   isExercised: boolean
   /** When the round was ended, if that was before its planned end. */
   endedEarlyAtMs?: SimMs | undefined
-  /** False at help level L3, where students only set parameters. */
-  hasCards: boolean
-  /** Whether a round at L3 missed the objective of one of its `scoredMetricsOf`. */
-  isObjectiveMissed: boolean
-  challenge?: ChallengeOutcome | undefined
 }
 
 /** A reason to miss a star, whether it applies, and the stars that it leaves. */
 type Check = readonly [shortfall: RoundResult['shortfall'], applies: boolean, stars: RoundResult['stars']]
-
-const isScoredByAnswers = ({ hasCards, attendance, challenge }: ResultInputs): boolean =>
-  hasCards && attendance !== null && challenge === undefined
 
 /** Returns whether a round was ended before it had tested the cluster. */
 const endedUntested = ({ endedEarlyAtMs, isExercised }: ResultInputs): boolean =>
@@ -61,7 +52,7 @@ const endedUntested = ({ endedEarlyAtMs, isExercised }: ResultInputs): boolean =
 
 /** Applies the rule for stars to the decisions of one student, or of a whole cluster. */
 function scoreOf(inputs: ResultInputs): StudentScore {
-  const { decisions, attendance, challenge } = inputs
+  const { decisions, attendance } = inputs
   const moves = countMoves(decisions)
   const answerCount = moves.right + moves.wrong
   const percent = Math.floor((100 * moves.right) / Math.max(1, answerCount))
@@ -71,7 +62,7 @@ function scoreOf(inputs: ResultInputs): StudentScore {
     const [shortfall, , stars] = checks.find(([, applies]) => applies) ?? ([null, true, 3] as const)
     return { stars, shortfall, moves }
   }
-  if (isScoredByAnswers(inputs))
+  if (attendance !== null)
     return {
       ...firstOf(
         ['too-short', endedUntested(inputs), 0],
@@ -87,12 +78,8 @@ function scoreOf(inputs: ResultInputs): StudentScore {
   return {
     ...firstOf(
       ['too-short', endedUntested(inputs), 0],
-      ['untouched', attendance !== null && decisions.every(({ kind }) => kind !== 'move'), 0],
-      ['away', isAway, 0],
-      ['stalled', challenge === undefined && inputs.availability.served === 0, 0],
+      ['stalled', inputs.availability.served === 0, 0],
       ['violated', isViolated, 1],
-      ['wrong-setting', challenge === undefined && moves.wrong > 0, 2],
-      ['goal-missed', challenge === undefined ? inputs.isObjectiveMissed : !challenge.isMet, 2],
     ),
     percent: null,
   }
@@ -100,7 +87,7 @@ function scoreOf(inputs: ResultInputs): StudentScore {
 
 /** Returns a cluster's result. */
 export function resultOf(inputs: ResultInputs): RoundResult {
-  const { availability, decisions, causes, isExercised, challenge } = inputs
+  const { availability, decisions, causes, isExercised } = inputs
   const { stars, shortfall, moves } = scoreOf(inputs)
   const unsafeCounts = causes.map(({ violations }) => violations.filter(isUnsafe).length).filter(count => count > 0)
   const brokenAssumption = causes
@@ -113,7 +100,7 @@ export function resultOf(inputs: ResultInputs): RoundResult {
     brokenAssumption === undefined &&
     decisions.some(({ kind, mistake }) => (kind === 'move' || kind === 'wait') && mistake?.severity === 'unsafe')
   return {
-    scoredBy: isScoredByAnswers(inputs) ? 'answers' : 'outcome',
+    scoredBy: inputs.attendance === null ? 'outcome' : 'answers',
     stars,
     shortfall,
     availability: { ...availability },
@@ -126,50 +113,22 @@ export function resultOf(inputs: ResultInputs): RoundResult {
       ...(isTooShort && { isTooShort }),
     },
     moves,
-    ...(challenge && { challenge: { ...challenge, isMet: challenge.isMet && !isTooShort } }),
   }
 }
 
-/**
- * Returns the ids of the metrics that decide the third star. A round at L3 that is no challenge has no goal, so the
- * metrics of the mission's challenge must meet their ordinary objectives.
- */
-export function scoredMetricsOf({ stages, scoring }: Mission, { settings }: RoundStart): string[] {
-  const ids = Object.keys(stages.challenge.goal)
-  if (settings.stage === 'challenge') return ids
-  return settings.level === 'L3' ? ids.filter(id => scoring.metrics[id]?.objective) : []
-}
-
-/** Computes the inputs of a result that need only the facts, at a constant cost per fact. */
-export function watchService(
-  mission: Mission,
-  round: RoundStart,
-): {
+/** Counts the requests that have ended and those that were served, at a constant cost per fact. */
+export function watchAvailability(mission: Mission): {
   onFact(fact: Fact): void
-  result(): Pick<ResultInputs, 'availability' | 'hasCards' | 'isObjectiveMissed' | 'challenge'>
+  result(): RoundResult['availability']
 } {
-  const challenge = round.settings.stage === 'challenge' ? watchChallenge(mission, round) : null
-  const objectives = Object.entries(mission.scoring.metrics)
-    .filter(([id]) => challenge === null && scoredMetricsOf(mission, round).includes(id))
-    .map(([id, metric]) => createMetricFold(mission, id, metric, round))
   const availability = { served: 0, ended: 0 }
-  let nowMs: SimMs = 0
   return {
     onFact(fact) {
-      nowMs = fact.atMs
-      challenge?.onFact(fact)
-      foldMissionMetrics(objectives, fact)
       if (fact.kind === 'replied' || fact.kind === 'expired' || fact.kind === 'unreachable') availability.ended++
       if (fact.kind === 'replied' && isServed(mission, fact)) availability.served++
       if (fact.kind === 'complained' && fact.wasServed) availability.served--
     },
-    result: () => ({
-      availability,
-      // A metric without a value has not met its objective. Otherwise restarting the measurement would earn the star.
-      isObjectiveMissed: measureFolds(objectives, nowMs).some(({ met }) => met !== true),
-      hasCards: round.settings.level !== 'L3',
-      challenge: challenge?.outcome(),
-    }),
+    result: () => availability,
   }
 }
 
@@ -180,7 +139,7 @@ export interface ResultWatcher {
   result(): RoundResult
   /**
    * Returns the percentage and the stars of a seat's last student, or null if it had none. A classmate's violation does
-   * not lower them, but an outcome is the whole cluster's. A student who plays alone has the stars of `result()`.
+   * not lower them. A student who plays alone has the stars of `result()`.
    */
   studentScore(seat: number): StudentScore | null
   /** Returns the root causes of all violations so far, which the result counts. */
@@ -201,7 +160,7 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
   const coverage = watchCoverage(mission, round)
   const trace = new RoundTrace(NODE_IDS.slice(0, round.settings.nodes), () => getSim().world)
   const finder = new RootCauseFinder(mission, trace)
-  const service = watchService(mission, round)
+  const availability = watchAvailability(mission)
   const causes = (): readonly RootCause[] => finder.causes(() => [...quality.decisions(), ...quality.excusedMistakes()])
   function occurrences(): readonly TracedViolation[] {
     causes()
@@ -216,7 +175,7 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
   })
   let endedEarlyAtMs: SimMs | undefined
   const inputs = (): ResultInputs => ({
-    ...service.result(),
+    availability: availability.result(),
     decisions: quality.decisions(),
     attendance: quality.attendance(),
     causes: causes(),
@@ -236,7 +195,7 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
       trace.onFact(fact)
       finder.onFact(fact)
       incidents.onFact(fact)
-      service.onFact(fact)
+      availability.onFact(fact)
     },
     result: () => resultOf(inputs()),
     studentScore(seat) {
@@ -244,11 +203,9 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
       const own = students.find(student => student.seat === seat)
       if (own === undefined) return null
       const { decisions, attendance } = own
-      const cluster = inputs()
-      if (!isScoredByAnswers(cluster)) return { ...scoreOf({ ...cluster, attendance }), moves: countMoves(decisions) }
       const isByClassmate = ({ blamed }: RootCause): boolean =>
         students.some(student => student !== own && student.node === blamed?.node)
-      return scoreOf({ ...cluster, decisions, attendance, causes: causes().filter(cause => !isByClassmate(cause)) })
+      return scoreOf({ ...inputs(), decisions, attendance, causes: causes().filter(cause => !isByClassmate(cause)) })
     },
   }
 }

@@ -23,7 +23,7 @@ interface PlanChoice {
 
 /** Returns one of the stage's plans. Consecutive seeds give different plans. */
 function selectPlan({ stages }: HasFaultPlan, stage: Stage, seed: Seed): readonly MissionStep[] {
-  const { plans } = stages[stage]
+  const plans = stages[stage]?.plans ?? []
   return plans[seed % plans.length] ?? []
 }
 

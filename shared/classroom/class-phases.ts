@@ -36,17 +36,13 @@ export function createClassRecord(mission: Mission, title: string, keys?: ClassR
 }
 
 /**
- * Sets the mission, stage, help level and cluster size, between rounds. A challenge overrides the settings on which its
- * goal depends. A class in a briefing returns to the lobby, because the briefing may no longer apply.
+ * Sets the mission, stage, help level and cluster size, between rounds. A class in a briefing returns to the lobby,
+ * because the briefing may no longer apply.
  */
-export function configureRound(missions: MissionsById, record: ClassRecord, requested: RoundSetup): ClassChange {
+export function configureRound(missions: MissionsById, record: ClassRecord, setup: RoundSetup): ClassChange {
   if (record.phase === 'round' || record.phase === 'closed') return rejectChange({ code: 'mission-locked' })
-  const mission = findMission(missions, requested.missionId)
+  const mission = findMission(missions, setup.missionId)
   if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
-  const setup = {
-    ...requested,
-    ...(requested.stage === 'challenge' && setupOfStage(mission, 'challenge', requested.clusterSize)),
-  }
   const { min, max } = clusterSizeRange(mission)
   if (setup.position === undefined && (setup.clusterSize < min || setup.clusterSize > max))
     return rejectChange({ code: 'cluster-size-out-of-range', min, max })
@@ -116,7 +112,7 @@ export const sharesSeed = (missions: MissionsById, { missionId }: RoundSetup): b
 
 /**
  * Moves from the briefing to the round. `clusters` gives each cluster's recording id and seed, in order. Students in
- * `connected` play their seats from the start, and bots play the others. A challenge always has its own faults.
+ * `connected` play their seats from the start, and bots play the others.
  */
 export function startRound(
   missions: MissionsById,
@@ -130,21 +126,20 @@ export function startRound(
   const { missionId: id, stage, level } = record.setup
   const mission = missions[id]
   if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
-  const isChallenge = stage === 'challenge'
-  const hasHeadStart = mission.setup.giveHeadStart !== undefined && stage !== undefined && !isChallenge
+  const hasHeadStart = mission.setup.giveHeadStart !== undefined && stage !== undefined
   const turns =
     mission.setup.assignRoles === undefined && !hasHeadStart
       ? undefined
       : { missionId: id, seats: record.clusters.map(({ seats }) => nextSoloRoleSeat(record, id, seats)) }
-  const stageSettings = stage && mission.stages[stage].settings
+  const stageSettings = stage && mission.stages[stage]?.settings
   const playing: RoundRecord = {
     round,
     ...(record.practiceRounds === undefined ? {} : { roundNumber: roundNumberOf(record, round) }),
     setup: record.setup,
     ...(stageSettings && { stageSettings }),
     durationMs: minutesToSimulatedMs(mission, level, roundMinutesOf(record.setup)),
-    chaos: chaos || isChallenge,
-    ...(record.plan === undefined || isChallenge ? {} : { plan: record.plan }),
+    chaos,
+    ...(record.plan === undefined ? {} : { plan: record.plan }),
     clusters: record.clusters.map(({ name, seats }, index) => {
       const { recordingId, seed } = clusters[index] as { recordingId: string; seed: Seed }
       const turn = turns?.seats[index]

@@ -6,19 +6,22 @@ import type { Mission } from '../sim/model/mission.ts'
 import type { MissionStep } from '../sim/model/plan.ts'
 import { levelOfStage } from '../sim/model/stages.ts'
 import { findStartPosition } from '../sim/model/start-position.ts'
-import type { SimMs, Stage } from '../sim/model/types.ts'
+import type { RoundStage, SimMs, Stage } from '../sim/model/types.ts'
+import { mapValues } from '../util/map-values.ts'
 import type { RoundSetup } from './class-record.ts'
 import { fitClusterSize } from './cluster-size.ts'
 import { ROUND_MINUTES_DEFAULT } from './round-length.ts'
 
+/** Returns the cluster-wide parameters that a stage presets, each limited to what `nodeCount` nodes allow. */
+export const parametersOfStage = (mission: Mission, stage: Stage, nodeCount: number): { [name: string]: number } =>
+  mapValues(mission.stages[stage]?.parameters ?? {}, (value, name) =>
+    Math.min(value, parameterRange(mission, nodeCount, name)[1]),
+  )
+
 /** Returns the settings that a stage presets, for the allowed cluster size that is closest to `preferredSize`. */
-export function setupOfStage(mission: Mission, stage: Stage, preferredSize: number) {
-  const { position, minutes, classMinutes, parameters = {} } = mission.stages[stage]
+export function setupOfStage(mission: Mission, stage: RoundStage, preferredSize: number) {
+  const { position, minutes, classMinutes } = mission.stages[stage]
   const clusterSize = fitClusterSize(mission, position, preferredSize)
-  const chosen = Object.entries(parameters).map(([name, value]) => {
-    const [, max] = parameterRange(mission, nodeCountOf(mission, clusterSize), name)
-    return [name, Math.min(value, max)] as const
-  })
   return {
     missionId: mission.id,
     stage,
@@ -26,7 +29,7 @@ export function setupOfStage(mission: Mission, stage: Stage, preferredSize: numb
     clusterSize,
     minutes: classMinutes ?? minutes ?? findStartPosition(mission, position)?.minutes ?? ROUND_MINUTES_DEFAULT,
     position,
-    chosen: Object.fromEntries(chosen),
+    chosen: parametersOfStage(mission, stage, nodeCountOf(mission, clusterSize)),
   } satisfies RoundSetup
 }
 

@@ -4,10 +4,7 @@ import type { RoundResult } from '../sim/model/results.ts'
 import type { Stage } from '../sim/model/types.ts'
 
 /** What the chart shows of one cluster's round. */
-export interface ClusterResult extends Pick<
-  RoundResult,
-  'scoredBy' | 'stars' | 'availability' | 'safety' | 'challenge'
-> {
+export interface ClusterResult extends Pick<RoundResult, 'scoredBy' | 'stars' | 'availability' | 'safety'> {
   name: string
   /** Absent in results that version 1.0 stored. */
   shortfall?: RoundResult['shortfall']

@@ -84,7 +84,7 @@ export function headlessRoundSettings(mission: MissionModel, options: HeadlessOp
   const playedBy = seats.map(() => 'bot' as const)
   return {
     ...createSettings(mission, seed, nodes, options.durationMs, options.level ?? 'L2', playedBy, beliefs),
-    ...(options.stage && { stage: options.stage, ...mission.stages?.[options.stage].settings }),
+    ...(options.stage && { stage: options.stage, ...mission.stages?.[options.stage]?.settings }),
     ...(options.isCooperative && { isCooperative: true }),
     ...(position === undefined ? {} : { position }),
     ...(parameters === undefined ? {} : { chosen: parameters }),

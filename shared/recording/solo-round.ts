@@ -3,7 +3,7 @@ import { minutesToSimulatedMs } from '../classroom/round-length.ts'
 import { nodeIds } from '../sim/create-world.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Mission } from '../sim/model/mission.ts'
-import type { Level, PlayedBy, Seed, Settings, Stage } from '../sim/model/types.ts'
+import type { Level, PlayedBy, RoundStage, Seed, Settings, Stage } from '../sim/model/types.ts'
 import { levelOfStage } from '../sim/model/stages.ts'
 import { findStartPosition } from '../sim/model/start-position.ts'
 import { createSettings } from './header.ts'
@@ -26,11 +26,9 @@ export interface SoloRoundOptions {
 /** The length of a solo round without a start position, in wall-clock minutes. */
 const SOLO_MINUTES = 3
 
-/** A stage that is played as a round. */
-export type SoloStage = Exclude<Stage, 'challenge'>
 
 /** Returns the stages that a student alone plays at their own pace. */
-export const selfPacedStagesOf = ({ lesson }: Mission): SoloStage[] =>
+export const selfPacedStagesOf = ({ lesson }: Mission): RoundStage[] =>
   lesson.soloRounds === undefined ? ['unguided'] : ['guided', 'unguided']
 
 /**
@@ -42,7 +40,7 @@ export function soloOptionsOfStage(
   stage: Stage,
   position?: string,
 ): Omit<SoloRoundOptions, 'seed'> & { seat: number } {
-  const { role, seat = 0, minutes = SOLO_MINUTES } = mission.stages[stage]
+  const { role, seat = 0, minutes = SOLO_MINUTES } = mission.stages[stage] ?? {}
   const start = findStartPosition(mission, position)
   const nodes = start?.nodes ?? mission.setup.nodes.defaultCount
   return {

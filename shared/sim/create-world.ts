@@ -118,7 +118,7 @@ export function validateSettings(mission: MissionModel, seed: Seed, settings: Se
     return `A round lasts from ${DURATION_MS_MIN} to ${TIME_MS_MAX} ms.`
   const positionError = validateStartPosition(mission, settings.position, nodes)
   if (positionError !== null) return positionError
-  if (settings.isCooperative && (settings.stage && mission.stages?.[settings.stage].cooperative) === undefined)
+  if (settings.isCooperative && (settings.stage && mission.stages?.[settings.stage]?.cooperative) === undefined)
     return `This stage of ${mission.id} has no cooperative setup.`
   if (settings.turn !== undefined && !isInRange(settings.turn, 0, nodes - 1))
     return `There is no seat ${settings.turn}.`
@@ -147,7 +147,7 @@ export function createWorld(mission: MissionModel, seed: Seed, settings: Setting
     const rng = createRng(seed, id)
     const initial = mission.protocol.initialState({ id, peers, clockMs, timings, restarted: false, rng })
     if (settings.stage !== undefined)
-      mission.stages?.[settings.stage].prepareNode?.(
+      mission.stages?.[settings.stage]?.prepareNode?.(
         { ...initial, id, peers, clockMs, timings, inbox: [], requests: [] },
         rng,
         ids.filter((_, other) => settings.playedBy[other] === 'student'),

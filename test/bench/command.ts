@@ -5,8 +5,8 @@ import { integerOption } from '#server/cli/options.ts'
 import { formatTable } from '#server/cli/print.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { STAGES } from '#shared/sim/model/types.ts'
-import type { Stage } from '#shared/sim/model/types.ts'
+import { ROUND_STAGES } from '#shared/sim/model/types.ts'
+import type { RoundStage } from '#shared/sim/model/types.ts'
 import { baselineOf, compareWithBaseline, formatComparisons, recordBaseline } from './baseline.ts'
 import type { Metric } from './baseline.ts'
 
@@ -51,8 +51,8 @@ export const isCoreMission = ({ id }: Mission): boolean =>
   ['quorum-store', 'heartbeat', 'election', 'logical-clocks'].includes(id)
 
 /** Returns the stages in which a class of five plays cooperatively. */
-export const cooperativeStagesOf = ({ stages }: Mission): Stage[] =>
-  STAGES.filter(stage => stages[stage].cooperative !== undefined)
+export const cooperativeStagesOf = ({ stages }: Mission): RoundStage[] =>
+  ROUND_STAGES.filter(stage => stages[stage].cooperative !== undefined)
 
 /** Returns the percentage of items that pass a test, or 0 if there are none. */
 export const percentOf = <T>(items: readonly T[], test: (item: T) => boolean = Boolean): number =>

@@ -9,7 +9,7 @@
 // Without --mission, it measures the four core missions.
 
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { Stage } from '#shared/sim/model/types.ts'
+import type { RoundStage } from '#shared/sim/model/types.ts'
 import { BEGINNER_PACE_MS, classRound } from '../shared/missions/card-students.ts'
 import { measureDependence } from '../shared/missions/cooperation.ts'
 import type { Metric } from './baseline.ts'
@@ -18,7 +18,7 @@ import { cooperativeStagesOf, isCoreMission, parsePlayCommand, report } from './
 const { command, missions, seeds } = parsePlayCommand('dependence', 10)
 
 /** An election needs the students' votes in every stage. */
-const hasGoals = (mission: Mission, stage: Stage): boolean =>
+const hasGoals = (mission: Mission, stage: RoundStage): boolean =>
   mission.id === 'election' || cooperativeStagesOf(mission).includes(stage)
 
 const results = (command.opts().mission ? missions : missions.filter(isCoreMission)).flatMap(mission =>

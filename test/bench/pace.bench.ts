@@ -1,6 +1,6 @@
 // Measures whether every seat has enough to decide. Five scripted students play each stage of a lesson, and answer each
-// card correctly, at 3 s and at 8 s a card. A challenge that is played with sliders has no cards, and is left out.
-// So are the cooperative stages, whose goals are in `cooperative.bench.ts`.
+// card correctly, at 3 s and at 8 s a card. The cooperative stages are left out: their goals are in
+// `cooperative.bench.ts`.
 //
 // A decision is a card with two or more options that the student gets to see. While a situation is pending, cards with
 // its key and the same options are one decision, however many revisions they go through.
@@ -12,8 +12,8 @@
 
 import { formatClock, formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { isSliderChallenge, levelOfStage } from '#shared/sim/model/stages.ts'
-import { STAGES } from '#shared/sim/model/types.ts'
+import { levelOfStage } from '#shared/sim/model/stages.ts'
+import { ROUND_STAGES } from '#shared/sim/model/types.ts'
 import type { Stage } from '#shared/sim/model/types.ts'
 import { BEGINNER_PACE_MS } from '../shared/missions/card-students.ts'
 import { measurePace } from '../shared/missions/pace.ts'
@@ -47,9 +47,9 @@ function measure(mission: Mission, stage: Stage, paceMs: number) {
 }
 
 const results = missions.flatMap(mission =>
-  STAGES.filter(stage => !isSliderChallenge({ stage, level: levelOfStage(mission, stage) }))
-    .filter(stage => !cooperativeStagesOf(mission).includes(stage))
-    .flatMap(stage => PACES_MS.map(paceMs => measure(mission, stage, paceMs))),
+  ROUND_STAGES.filter(stage => !cooperativeStagesOf(mission).includes(stage)).flatMap(stage =>
+    PACES_MS.map(paceMs => measure(mission, stage, paceMs)),
+  ),
 )
 report(command, {
   data: { results },

@@ -1,9 +1,8 @@
 // Checks that a round is not a drill: the first decision comes at once, no answer to one kind of card is nearly always
-// right in stage 2, every seat meets the mission's central decision in a lesson's two rounds, and a challenge is missed
-// untouched and met by its stored solution.
+// right in stage 2, and every seat meets the mission's central decision in a lesson's two rounds.
 
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { loadCentralDecision, playChallenge, surveyCards } from '../shared/missions/stages.ts'
+import { loadCentralDecision, surveyCards } from '../shared/missions/stages.ts'
 import type { AnsweredCard } from '../shared/missions/stages.ts'
 import type { Metric } from './baseline.ts'
 import { parsePlayCommand, percentOf, report } from './command.ts'
@@ -40,10 +39,6 @@ async function measure(mission: Mission) {
   const centralSeats = lessons.flatMap(({ first, second }) => [
     ...new Set([...first.centralNodes, ...second.centralNodes]),
   ])
-  const goalMet = (how: 'solution' | 'untouched'): number =>
-    percentOf(
-      seeds.flatMap(seed => [true, false].map(isSolo => playChallenge(mission, { seed, paceMs, isSolo }, how).isMet)),
-    )
   const keys = bestKeys(lessons.flatMap(({ second }) => second.cards))
   const firstDecisionMs = Math.max(...rounds.map(round => round.firstDecisionMs))
   const metrics: Metric[] = [
@@ -60,8 +55,6 @@ async function measure(mission: Mission) {
       value: percentOf(alone.map(({ centralNodes }) => centralNodes.size > 0)),
       better: 'higher',
     },
-    { name: 'challenges met untouched, %', value: goalMet('untouched'), goal: 0 },
-    { name: 'challenges met by the solution, %', value: goalMet('solution'), better: 'higher', goal: 100 },
   ]
   return {
     keys: keys.map(key => ({ mission: mission.id, ...key })),
@@ -82,6 +75,6 @@ report(command, {
       String(count),
     ]),
   ],
-  notes: [`${seeds.length} seeds a metric. Each challenge is played by a class and by one student among bots.`],
+  notes: [`${seeds.length} seeds a metric.`],
   metrics: results.flatMap(({ metrics }) => metrics),
 })

@@ -7,7 +7,6 @@ import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import type { PlayedBy, Stage } from '#shared/sim/model/types.ts'
 import { texts } from '#text/stages'
 import { Icon } from '../icon.tsx'
-import { ChallengeGoal } from './challenge-goal.tsx'
 
 interface BriefedRound {
   stage?: Stage | undefined
@@ -15,9 +14,8 @@ interface BriefedRound {
   isSelfPaced?: boolean
 }
 
-/** Returns the title and the brief of a round: those of its challenge, its start position or else its mission. */
-export function briefingOf(mission: Mission, { stage, position }: BriefedRound): { title: string; brief: string } {
-  if (stage === 'challenge') return mission.stages.challenge
+/** Returns the title and the brief of a round: those of its start position or else its mission. */
+export function briefingOf(mission: Mission, { position }: BriefedRound): { title: string; brief: string } {
   return (
     findStartPosition(mission, position) ?? { title: topicHeading(mission.id).question, brief: mission.lesson.brief }
   )
@@ -53,18 +51,17 @@ export function StageNews({ mission, round, clusters = [] }: StageProps & { clus
   )
 }
 
-/** Says that time will stop for the student, or that the network is an adversary. For a challenge, lists the goal. */
+/** Says that time will stop for the student, or that the network is an adversary. */
 export function StageBriefing({ mission, round }: StageProps) {
   const { stage, position, isSelfPaced } = round
   if (stage === undefined) return null
-  if (stage === 'challenge') return <ChallengeGoal mission={mission} />
   if (isSelfPaced)
     return (
       <p class="stage-note">
         <b>{texts.selfPaced.briefing}</b> {stage === 'unguided' && mission.lesson.unguidedNote}
       </p>
     )
-  const steps = findStartPosition(mission, position)?.faultPlan ?? mission.stages[stage].plans.flat()
+  const steps = findStartPosition(mission, position)?.faultPlan ?? mission.stages[stage]?.plans.flat() ?? []
   const hasAdversary = steps.some(step => step.do === 'fault' && step.type === 'adversary')
   return hasAdversary ? <p class="stage-note">{texts.adversary}</p> : null
 }

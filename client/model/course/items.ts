@@ -3,7 +3,7 @@
 import { findTopic } from '#shared/lesson/topics.ts'
 import type { Puzzle } from '#shared/puzzles/puzzle.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { SoloStage } from '#shared/recording/solo-round.ts'
+import type { RoundStage } from '#shared/sim/model/types.ts'
 import { roundId } from '../../storage/progress.ts'
 import type { Progress } from '../../storage/progress.ts'
 import { formatAddress } from '../puzzle/address.ts'
@@ -20,7 +20,7 @@ export interface RoundItem {
   kind: 'round'
   id: string
   topicId: string
-  stage: SoloStage
+  stage: RoundStage
   /** The start position of a topic's final round. */
   position?: string
   /** Whether no other round comes before it in its topic. */
@@ -36,7 +36,7 @@ interface ChallengeItem {
 export type CourseItem = PuzzleItem | RoundItem | ChallengeItem
 
 /** Returns a topic's rounds: one for each of the `selfPaced` stages, and then its final round if it has one. */
-export function listRounds(topicId: string, selfPaced: readonly SoloStage[]): RoundItem[] {
+export function listRounds(topicId: string, selfPaced: readonly RoundStage[]): RoundItem[] {
   const position = findTopic(topicId)?.finalPosition
   const rounds: Pick<RoundItem, 'stage' | 'position'>[] = selfPaced.map(stage => ({ stage }))
   if (position !== undefined) rounds.push({ stage: 'unguided', position })

@@ -130,7 +130,7 @@ export class StudentRound {
   /** The cluster's mission metrics over the last few minutes, shown at help level L3. */
   readonly recentMetrics = signal<MetricsUpdate['recent'] | null>(null)
   /** The cluster's violations so far and, in a challenge, how it stands against the goal. */
-  readonly standing = signal<Pick<MetricsUpdate, 'violations' | 'challenge'> | null>(null)
+  readonly standing = signal<Pick<MetricsUpdate, 'violations'> | null>(null)
   /** Data for the mission's chart at help level L3. */
   readonly chart = signal<MetricsUpdate['chart']>(undefined)
   readonly #page: PageCallbacks

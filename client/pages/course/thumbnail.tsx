@@ -3,9 +3,7 @@
 import { useMemo } from 'preact/hooks'
 import { drawAttack } from '#shared/puzzles/picture.ts'
 import type { Puzzle } from '#shared/puzzles/puzzle.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
 import { wholeOf } from '#shared/sim/model/view/sequence.ts'
-import { formatBound, listGoalRows } from '../../components/mission-stage/challenge-goal.tsx'
 import { SampleBoard } from '../../components/mission-stage/sample-board.tsx'
 import { useGame } from '../../components/puzzle/use-game.ts'
 import { SequenceDrawing } from '../../components/sequence/drawing.tsx'
@@ -26,32 +24,11 @@ function UnsolvedDiagram({ puzzle }: { puzzle: Puzzle }) {
   }, [game])
 }
 
-/** Draws the first two conditions of a challenge, each as a scale on which the allowed side is filled. */
-function GoalScales({ mission }: { mission: Mission }) {
-  return (
-    <div class="course-goals">
-      {listGoalRows(mission)
-        .slice(0, 2)
-        .map(row => (
-          <p
-            class={
-              row.objective?.atMost === undefined ? 'is-minimum' : row.objective.atMost === 0 ? 'is-zero' : undefined
-            }
-          >
-            <b>{row.title}</b>
-            <i />
-            <span>{formatBound(row)}</span>
-          </p>
-        ))}
-    </div>
-  )
-}
-
 /** Shows what an item looks like, or nothing until its mission has loaded. */
 export function Thumbnail({ item }: { item: CourseItem }) {
   if ('puzzle' in item) return <UnsolvedDiagram puzzle={item.puzzle} />
   const mission = getMissionIfLoaded(item.topicId)
   if (mission === null) return null
-  if (item.kind === 'challenge') return <GoalScales mission={mission} />
+  if (item.kind === 'challenge') return null
   return <SampleBoard mission={mission} role={mission.stages[item.stage].role} />
 }

@@ -14,7 +14,6 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlayedBy } from '#shared/sim/model/types.ts'
 import { texts as common } from '#text/common'
 import { texts as stageTexts } from '#text/stages'
-import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { SeatList, TableForm, TableLink, WaitingFooter } from './cluster-roster.tsx'
 import { OwnRounds, OwnSheetLinks } from './own-rounds.tsx'
@@ -215,7 +214,7 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
   const briefing = mission && briefingOf(mission, lobby)
   const role = mission?.lesson.roles?.[place?.own.role ?? '']
   const clusters = place === null ? [] : [playersAtStart(place.seats)]
-  const isCoachDue = !coach.isRepeat && !coach.hasFailed && !isSliderChallenge(lobby)
+  const isCoachDue = !coach.isRepeat && !coach.hasFailed
   return (
     <div class="play">
       <PlayTopBar game={game}>
@@ -243,7 +242,7 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
               <StageBriefing mission={mission} round={lobby} />
             </ErrorBoundary>
           )}
-          {!isCoachDue && lobby.stage !== 'challenge' && <p class="quiet">{common.starRule}</p>}
+          {!isCoachDue && <p class="quiet">{common.starRule}</p>}
           {mission && !isCoachDue && <Prices mission={mission} lobby={lobby} />}
           {place !== null && (
             <section class="briefing-cluster" aria-label={texts.yourCluster}>

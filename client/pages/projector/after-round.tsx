@@ -20,7 +20,6 @@ import { Emphasis } from '../../components/emphasis.tsx'
 import { SequenceFigure } from '../../components/sequence/figure.tsx'
 import { voteKeysOf } from '../../model/vote-keys.ts'
 import './vote.css'
-import { ChallengeResults } from './challenge-results.tsx'
 
 const t = texts.ballot
 
@@ -83,8 +82,6 @@ export function ProjectorDebrief({ view, slide: selected, stories }: ProjectorDe
 
   if (part === 'chart' || mission === undefined) {
     const clusters = view.clusters.flatMap(({ result }) => result ?? [])
-    if (view.stage === 'challenge' && mission !== undefined)
-      return <ChallengeResults mission={mission} clusters={clusters} isUncounted={view.isUncounted} />
     return (
       <ResultChart
         current={{ round: view.round, stage: view.stage, clusters }}

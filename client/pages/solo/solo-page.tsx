@@ -68,7 +68,6 @@ export function SoloPage({ mission }: { mission: Mission }) {
   return (
     <SoloRound
       solo={solo}
-      onTryAgain={playAnother}
       nextButton={
         <>
           <ContinueTo item={findNext(items, loadProgress(), itemId)} topicId={mission.id} />

@@ -60,8 +60,6 @@ interface SoloDebriefProps {
   solo: SoloGame
   /** If set, the last screen offers to repeat the round with the same seed. */
   onAgain?: (choice: SoloChoice) => void
-  /** Starts a new round after a missed challenge. */
-  onTryAgain?: () => void
   /** The main button of the last screen. */
   nextButton: ComponentChildren
   /** Buttons in the top bar that lead away from this round. */
@@ -77,7 +75,6 @@ interface SoloDebriefProps {
 function SoloDebrief({
   solo,
   onAgain,
-  onTryAgain,
   nextButton,
   navButtons,
   detailsButton,
@@ -107,7 +104,6 @@ function SoloDebrief({
         previousStars={previousStars}
         topBar={<SiteHeader homeClass="solo-home" left={<h1>{title}</h1>} right={navButtons} />}
         course={course}
-        onTryAgain={onTryAgain}
         nextSteps={
           <>
             {nextButton}

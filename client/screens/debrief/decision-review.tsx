@@ -126,7 +126,7 @@ export function FinalMetricsTable({ mission, debrief }: { mission: Mission; debr
   return (
     <section>
       <h3>{sinceMs === null ? texts.metrics.wholeRound : texts.metrics.since}</h3>
-      <MissionMetrics mission={mission} values={values} isFinal isChallenge={debrief.result.challenge !== undefined} />
+      <MissionMetrics mission={mission} values={values} isFinal />
     </section>
   )
 }

@@ -1,7 +1,7 @@
-// The screens after a round, in a class, in solo practice and in homework. First comes the outcome of a
-// challenge, or else the review of one of the student's decisions. A mistake can be tried again before its answer is
-// shown. The secret roles, the question of a start position and the mission's illustrations follow, if there are any,
-// and then the closing card. No key of the round is a shortcut, because a student may still be pressing it.
+// The screens after a round, in a class, in solo practice and in homework. First comes the review of one of the
+// student's decisions. A mistake can be tried again before its answer is shown. The secret roles, the question of a
+// start position and the mission's illustrations follow, if there are any, and then the closing card. No key of the
+// round is a shortcut, because a student may still be pressing it.
 
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
@@ -38,9 +38,8 @@ import { BoardPicture } from '../../components/stage/board-picture.tsx'
 import { readableArea } from '../../phaser/board/fit.ts'
 import { MoveList, RoundDetails } from './round-details.tsx'
 import { getTabItem, setTabItem } from '../../storage/tab-storage.ts'
-import { ResultBand, ChallengeReview } from './result.tsx'
+import { ResultBand } from './result.tsx'
 import { Retry } from './retry.tsx'
-import { texts as stageTexts } from '#text/stages'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { BoardSize } from '#shared/sim/model/view/board.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
@@ -86,15 +85,13 @@ export interface StudentDebriefProps {
   topBar: ComponentChildren
   /** Stands at the bottom of the last screen. */
   nextSteps: ComponentChildren
-  /** Starts a new round. If set, it is offered as soon as a challenge's goal is missed. */
-  onTryAgain?: (() => void) | undefined
   /** Further links and lists, for the dialog with the details. */
   extras: ComponentChildren
   /** Opens the replay at the URL fragment `hash`. */
   onReplay: (hash: string) => void
 }
 
-type Step = 'challenge' | 'review' | 'position' | 'illustration' | 'closing'
+type Step = 'review' | 'position' | 'illustration' | 'closing'
 
 function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: Debrief }) {
   const { mission, recording, seat, names } = props
@@ -120,10 +117,8 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
       ownNode: debrief.node,
       position: settings.position,
     }) ?? []
-  const { challenge } = debrief.result
   const steps: Step[] = [
-    ...(challenge === undefined ? [] : (['challenge'] as const)),
-    ...(challenge !== undefined && debrief.reviews.length === 0 ? [] : (['review'] as const)),
+    'review',
     ...(position === undefined ? [] : (['position'] as const)),
     ...illustrations.map(() => 'illustration' as const),
     'closing',
@@ -172,7 +167,6 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
     setPanelIndex(0)
     setRetrySound(null)
   }
-  const tryAgain = step === 'challenge' && challenge?.isMet === false ? props.onTryAgain : undefined
   const chartOutcome = chartOutcomeOf(mission, debrief)
   const replayHash = fragmentOf(review ? review.incident : debrief.brokenAssumption, debrief.node, review?.fact.n)
   return (
@@ -213,16 +207,6 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
               {isRetrySound !== null && <RetryVerdict isSound={isRetrySound} />}
             </section>
           )}
-          {step === 'challenge' && challenge !== undefined && (
-            <>
-              <ResultBand mission={mission} debrief={debrief} reviewed={null} previousStars={props.previousStars} />
-              <ChallengeReview
-                mission={mission}
-                outcome={challenge}
-                finalSelf={debrief.level === 'L3' ? debrief.finalSelf : null}
-              />
-            </>
-          )}
           {illustration !== undefined && <IllustrationScreen {...illustration} size={size} />}
           {step === 'position' && position !== undefined && (
             <OwnPositionSummary mission={mission} position={position} recordings={recordings} ownNode={debrief.node} />
@@ -231,11 +215,6 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
         </ErrorBoundary>
         <footer class="debrief-footer">
           <div class="debrief-buttons">
-            {tryAgain !== undefined && (
-              <Button kind="primary" icon="again" onClick={tryAgain}>
-                {stageTexts.tryAgain}
-              </Button>
-            )}
             {canRetry && (
               <Button kind={isAnswerHidden ? 'primary' : 'plain'} icon="again" onClick={() => setOverlay('retry')}>
                 {texts.retry.start}
@@ -245,7 +224,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
               props.nextSteps
             ) : (
               <Button
-                kind={isAnswerHidden || tryAgain !== undefined ? 'plain' : 'primary'}
+                kind={isAnswerHidden ? 'plain' : 'primary'}
                 iconAfter="right"
                 onClick={isAnswerHidden ? showAnswer : advance}
               >

@@ -14,7 +14,6 @@ import type { SeatState } from '../../model/student/student-round.ts'
 import { texts } from '#text/play'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { TableBody, TableHead } from '../../components/index.ts'
-import { ChallengeGoal } from '../../components/mission-stage/challenge-goal.tsx'
 import { texts as stageTexts } from '#text/stages'
 import type { HistoryPanel } from '#shared/sim/model/view/screen.ts'
 
@@ -31,30 +30,22 @@ interface PolicyCardProps {
   game: StudentSession
   seat: SeatState
   hasKeys: boolean
-  /** Whether time has not started, so that the student can set the sliders first. */
-  isWaiting: boolean
-  /** Starts the time of a solo round. */
-  onStart: (() => void) | undefined
   /** Runs a solo round to its end. It is offered in a challenge, and while the task of a mission's chart is met. */
   onFinish: (() => void) | undefined
 }
 
 /** Takes the card's place at help level L3: sliders for the parameters, and the cluster's metrics. */
-export function PolicyCard({ game, seat, hasKeys, isWaiting, onStart, onFinish }: PolicyCardProps) {
+export function PolicyCard({ game, seat, hasKeys, onFinish }: PolicyCardProps) {
   const { sliders, link, student } = game
   const isDisconnected = link.state.value !== 'live'
   const { mission, self } = seat
   const [peer, setPeer] = useState(self.peers[0] ?? null)
   const dials = buildSliders(mission, self, peer)
-  const isChallenge = seat.stage === 'challenge'
-  const task = isChallenge
-    ? { text: isWaiting ? stageTexts.setFirst : stageTexts.wholeRound, isMet: false }
-    : describeTask(mission, student.round.chart.value)
+  const task = describeTask(mission, student.round.chart.value)
   const standing = student.round.standing.value
   const moveOn = (): void => {
     sliders.flush()
-    if (isWaiting) onStart?.()
-    else onFinish?.()
+    onFinish?.()
   }
   const element = useRef<HTMLElement>(null)
   useShortcutKeys(event => {
@@ -82,7 +73,7 @@ export function PolicyCard({ game, seat, hasKeys, isWaiting, onStart, onFinish }
             const state = sliders.state(dial)
             // A paused node's screen does not update, not even this status.
             const statusText =
-              student.round.isPaused.value || isWaiting || state === 'still'
+              student.round.isPaused.value || state === 'still'
                 ? dial.restoreActions?.length === 0
                   ? texts.byRule
                   : null
@@ -118,26 +109,18 @@ export function PolicyCard({ game, seat, hasKeys, isWaiting, onStart, onFinish }
         </div>
       )}
       <div class="policy-results" tabIndex={0} role="group" aria-label={texts.clusterMetrics}>
-        {isChallenge ? (
-          <ChallengeGoal mission={mission} outcome={isWaiting ? undefined : standing?.challenge} />
-        ) : (
-          <MissionMetrics
-            mission={mission}
-            values={student.round.recentMetrics.value}
-            before={sliders.metricsBeforeChange.value}
-            ids={mission.view.chart?.metricIds}
-            violations={standing?.violations}
-          />
-        )}
-        {onFinish !== undefined && (isChallenge || mission.view.chart !== undefined) && (
-          <div class={isWaiting ? 'policy-finish is-waiting' : 'policy-finish'}>
-            {(isChallenge || task.isMet) && (
-              <Button
-                kind={isWaiting || task.isMet ? 'primary' : 'plain'}
-                icon={isWaiting ? 'play' : 'step'}
-                onClick={moveOn}
-              >
-                {isWaiting ? stageTexts.run : texts.skipToEnd}
+        <MissionMetrics
+          mission={mission}
+          values={student.round.recentMetrics.value}
+          before={sliders.metricsBeforeChange.value}
+          ids={mission.view.chart?.metricIds}
+          violations={standing?.violations}
+        />
+        {onFinish !== undefined && mission.view.chart !== undefined && (
+          <div class="policy-finish">
+            {task.isMet && (
+              <Button kind="primary" icon="step" onClick={moveOn}>
+                {texts.skipToEnd}
               </Button>
             )}
           </div>
@@ -163,8 +146,6 @@ interface MissionMetricsProps {
   violations?: number | undefined
   /** The metrics to list. Default: all. */
   ids?: readonly string[] | undefined
-  /** Set after a challenge, whose goal replaces the metrics' own objectives. */
-  isChallenge?: boolean
 }
 
 /**
@@ -178,7 +159,6 @@ export function MissionMetrics({
   isFinal = false,
   violations,
   ids,
-  isChallenge = false,
 }: MissionMetricsProps) {
   const emptyText = isFinal ? texts.noneAtAll : texts.none
   const metrics = Object.entries(mission.scoring.metrics).filter(([id]) => ids?.includes(id) ?? true)
@@ -196,8 +176,7 @@ export function MissionMetrics({
             </td>
           </tr>
         )}
-        {metrics.map(([id, own]) => {
-          const metric = isChallenge ? { ...own, objective: mission.stages.challenge.goal[id] ?? null } : own
+        {metrics.map(([id, metric]) => {
           const value = values?.[id] ?? null
           const previous = before?.[id] ?? null
           const met = meetsObjective(metric, value)

@@ -3,7 +3,7 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { missionForRole } from '#shared/describe/resolve-text.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
-import { isGuided, isSliderChallenge } from '#shared/sim/model/stages.ts'
+import { isGuided } from '#shared/sim/model/stages.ts'
 import type { Self, NodeId, Roles } from '#shared/sim/model/types.ts'
 import type { Board, BoardSize } from '#shared/sim/model/view/board.ts'
 import type { BoardContext, Situation } from '#shared/sim/model/view/play.ts'
@@ -40,7 +40,6 @@ import { ClientTallyView, SituationQueue } from './queue-and-tally.tsx'
 import { RoundTimer } from './round-timer.tsx'
 import { PacingStatus, SituationCard } from './situation-card.tsx'
 import { ConnectionWarning, DisconnectedBanner } from './top-bar.tsx'
-import { ChallengeGoal } from '../../components/mission-stage/challenge-goal.tsx'
 import { optionOfKey } from '../../model/vote-keys.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
@@ -238,11 +237,8 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
       names,
       chart,
       isUnguided: !showsRule,
-      hasSliders: isSliderChallenge(seat),
     })
 
-  const isChallenge = seat.stage === 'challenge'
-  const isWaitingForSliders = isSliderChallenge(seat) && lobby.paused && lobby.elapsedMs === 0
   const hasKeys = !isReadOnly && !isQuestionOpen
   const pausedForMs = student.round.pausedForMs() ?? 0
   const isFrozen = pausedForMs >= PAUSE_OVERLAY_DELAY_MS && !isReadOnly
@@ -256,8 +252,8 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   const ownName = names[self.id]
   const drawers = listDrawers(game, seat)
   const openDrawer = drawers.find(({ id }) => id === drawer.openId)
-  // The sliders' button, a question or a drawer already says what to do in the pause that it brings.
-  const isPauseShown = lobby.paused && !isWaitingForSliders && question === null && openDrawer === undefined
+  // A question or a drawer already says what to do in the pause that it brings.
+  const isPauseShown = lobby.paused && question === null && openDrawer === undefined
   const result = student.round.result.value
   const pauseItem: MenuItem | undefined = solo && {
     icon: lobby.paused ? 'play' : 'pause',
@@ -269,16 +265,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
     if (failure !== undefined) return <Rethrow error={failure.error} />
     if (isCrashed) return <CrashedCard />
     if (level === 'L3' && card.prompt === null)
-      return (
-        <PolicyCard
-          game={game}
-          seat={seat}
-          hasKeys={hasKeys}
-          isWaiting={isWaitingForSliders}
-          onStart={pauseItem?.onPress}
-          onFinish={solo?.runToEnd}
-        />
-      )
+      return <PolicyCard game={game} seat={seat} hasKeys={hasKeys} onFinish={solo?.runToEnd} />
     return (
       <SituationCard
         game={game}
@@ -297,12 +284,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
     <PlayLayout
       title={topicHeading(mission.id).name}
       player={ownName && formatPlayer(ownName, self.id)}
-      goal={isChallenge ? mission.stages.challenge.title : mission.play.goal}
-      strip={
-        isChallenge && level !== 'L3' ? (
-          <ChallengeGoal mission={mission} outcome={student.round.standing.value?.challenge} isStrip />
-        ) : undefined
-      }
+      goal={mission.play.goal}
       isFrozen={isFrozen}
       isCardWide={level === 'L3'}
       centre={<RoundTimer lobby={lobby} nowMs={game.now()} normalSpeed={pacing && mission.setup.speed(level)} />}

@@ -37,7 +37,6 @@ import {
 } from '#shared/lesson/plans/transitions.ts'
 import type { LessonContext } from '#shared/lesson/plans/transitions.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
-import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import type { RoundLifecycle } from '../round-lifecycle.ts'
 
 /**
@@ -231,7 +230,7 @@ async function runStartCommand(
       await context.createRound(playing)
       const { round } = context
       if (round === null) return
-      await (isSliderChallenge(playing.setup) ? round.pause(null) : round.run(null))
+      await round.run(null)
       logger.info({ class: context.id, round: round.number }, 'Round started.')
     },
   ).finally(() => context.changed())

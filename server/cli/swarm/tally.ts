@@ -8,7 +8,7 @@ import {
 } from '#shared/analysis/mission-metrics.ts'
 import type { Measurement } from '#shared/analysis/mission-metrics.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
-import { resultOf, watchService } from '#shared/analysis/stars.ts'
+import { resultOf, watchAvailability } from '#shared/analysis/stars.ts'
 import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Seed, SimMs } from '#shared/sim/model/types.ts'
@@ -53,7 +53,7 @@ function summarizeRun(mission: Mission, options: HeadlessOptions): RunSummary {
   const folds = createMetricFolds(mission, roundStartOf(options))
   const violated: RunSummary['violated'] = []
   const violations: FactOf<'violated'>[] = []
-  const service = watchService(mission, roundStartOf(options))
+  const service = watchAvailability(mission)
   const { sim, settings, inputs } = playHeadlessRound(mission, { ...options, skipDigest: true }, fact => {
     foldMissionMetrics(folds, fact)
     service.onFact(fact)
@@ -69,7 +69,7 @@ function summarizeRun(mission: Mission, options: HeadlessOptions): RunSummary {
     findExposingMetric(mission, options.rules, { seed: options.seed, settings, inputs }, measurements) !== null
   // Only bots play, so the stars need neither moves nor root causes, which would slow down every run.
   const { stars, availability } = resultOf({
-    ...service.result(),
+    availability: service.result(),
     decisions: [],
     attendance: null,
     causes: [{ violations }],

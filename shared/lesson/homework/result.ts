@@ -19,7 +19,7 @@ export interface CountedAnswers {
 }
 
 /** The result of a homework round. `percent` is as in `CountedAnswers`. */
-export type GradedResult = Omit<RoundResult, 'moves' | 'challenge'> & { moves: GradedMoves; percent?: number | null }
+export type GradedResult = Omit<RoundResult, 'moves'> & { moves: GradedMoves; percent?: number | null }
 
 /**
  * The result of replaying a submission. The server stores it with the submission, so that it survives software updates.

@@ -47,7 +47,7 @@ export function scriptIdAt(plan: LessonPlan, position: CuePosition, mission: Mis
     case 'result': {
       const [last, beforeLast] = earlierRounds.toReversed()
       if (isChallengeCue(last) && cue.part === 'chart') return 'challenge-outcome'
-      const startPosition = isChallengeCue(last) ? mission?.stages.challenge.position : last?.position
+      const startPosition = isChallengeCue(last) ? mission?.stages.challenge?.position : last?.position
       if (startPosition !== undefined) return cue.part === 'cause' ? 'position-question' : cue.part
       if (cue.part !== 'chart' || beforeLast === undefined) return cue.part
       return last?.stage === 'unguided' && beforeLast.stage !== 'unguided' ? 'compare-stages' : 'compare'

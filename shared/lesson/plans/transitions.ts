@@ -46,7 +46,8 @@ import { fitClusterSize } from '../../classroom/cluster-size.ts'
 import { findMission } from '../../sim/model/missions-by-id.ts'
 import type { MissionsById } from '../../sim/model/missions-by-id.ts'
 import type { Mission } from '../../sim/model/mission.ts'
-import { setupOfStage } from '../../classroom/stage-setup.ts'
+import { nodeCountOf } from '../../sim/create-world.ts'
+import { parametersOfStage, setupOfStage } from '../../classroom/stage-setup.ts'
 import { PLAN_FORMAT } from '../../chaos/plan.ts'
 import type { FaultPlan } from '../../chaos/plan.ts'
 import type { PlannedFault } from '../../sim/model/plan.ts'
@@ -205,7 +206,7 @@ function configureCue(
   const mission = findMission(missions, missionId)
   if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
   const before = record.setup
-  const stage = stageOfCue(cue)
+  const stage = stageOfCue(cue) === 'guided' ? 'guided' : 'unguided'
   const position = cue.position ?? mission.stages[stage].position
   const clusterSize = fitClusterSize(mission, position, before.clusterSize)
   const preset = setupOfStage(mission, stage, clusterSize)
@@ -227,7 +228,7 @@ function instructorsParameters(
   mission: Mission,
   { stage, clusterSize, chosen = {} }: RoundSetup,
 ): RoundSetup['chosen'] {
-  const preset = stage === undefined ? {} : setupOfStage(mission, stage, clusterSize).chosen
+  const preset = stage === undefined ? {} : parametersOfStage(mission, stage, nodeCountOf(mission, clusterSize))
   return Object.fromEntries(Object.entries(chosen).filter(([name, value]) => preset[name] !== value))
 }
 

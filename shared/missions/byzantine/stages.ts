@@ -44,5 +44,5 @@ export const stages: StagesDefinition<ByzantineTypes> = {
     ],
   },
   // Agreement has no trade-off. This is the only start position in which loyal generals can always win.
-  challenge: { clients, position: 'signed', minutes: 4, plans: [], goal: { decided: { atLeast: 90 } }, solution: {} },
+  challenge: { clients, position: 'signed', minutes: 4, plans: [] },
 }

@@ -2,10 +2,8 @@
 
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { requestOnCard } from '../kit/play.ts'
 import { adversaryAround, cued, cuedPartition, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients, shoppingClients } from './adversary.ts'
-import { heardAndSilentShares } from './protocol.ts'
 import type { CapTypes } from './state.ts'
 
 export const stages: StagesDefinition<CapTypes> = {
@@ -48,14 +46,5 @@ export const stages: StagesDefinition<CapTypes> = {
     minutes: 3,
     parameters: { refusalPrice: 1, markedBalancePrice: 1 },
     plans: [[partitionBetween(0, LAP_MS, 'students-minority')], [partitionBetween(0, LAP_MS, 'students-majority')]],
-    goal: { answered: { atLeast: 40 }, misled: { atMost: 12 } },
-    solution: {
-      choose(self, situation) {
-        const operation = requestOnCard(situation)?.operation
-        if (operation?.kind !== 'balance') return undefined
-        const { heard, silent } = heardAndSilentShares(self)
-        return (operation.price ?? 0) > heard + silent / 3 ? 'refuse' : undefined
-      },
-    },
   },
 }

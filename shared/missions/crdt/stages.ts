@@ -42,7 +42,5 @@ export const stages: StagesDefinition<CrdtTypes> = {
     position: 'five-lists',
     clients: challengeClients,
     plans: [],
-    goal: { agreement: { atLeast: 100 } },
-    solution: {},
   },
 }

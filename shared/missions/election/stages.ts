@@ -55,7 +55,5 @@ export const stages: StagesDefinition<ElectionTypes> = {
     minutes: 2,
     timings: { clusterTimeoutMs: 18_000 },
     plans: [crashAndOutages(36_000), crashAndOutages(33_000)],
-    goal: { deposed: { atMost: 1 }, detection: { atMost: 60_000 } },
-    solution: { settings: () => [{ kind: 'set-timeout', timeoutMs: 46_000 }] },
   },
 }

@@ -6,7 +6,6 @@ import type { StagesDefinition } from '../../sim/model/stages.ts'
 import type { SimMs } from '../../sim/model/types.ts'
 import { adversaryAround, adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { probingClients as clients } from './adversary.ts'
-import { isBank } from './protocol.ts'
 import type { ExactlyOnceTypes } from './state.ts'
 
 const TO_BANK = { from: ['all'], to: ['bank'] }
@@ -71,9 +70,5 @@ export const stages: StagesDefinition<ExactlyOnceTypes> = {
     level: 'L3',
     minutes: 2,
     plans: [100_000, 220_000].map(atMs => [adversaryBetween(0, LAP_MS), bankCrashAt(atMs)]),
-    goal: { charges: { atMost: 1.6 }, 'mean-pay-time': { atMost: 27_000 } },
-    solution: {
-      settings: self => (isBank(self) ? [] : [{ kind: 'set-backoff', initialTimeoutMs: 22_000, backoffMultiplier: 2 }]),
-    },
   },
 }

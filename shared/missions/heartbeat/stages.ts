@@ -110,10 +110,5 @@ export const stages: StagesDefinition<HeartbeatTypes> = {
       [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 15, 55, 95, 135, 175, 215, 255)],
       [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 25, 62, 105, 142, 185, 222, 262)],
     ],
-    goal: { 'false-share': { atMost: 30 }, 'crash-wait': { atMost: 20_000 } },
-    solution: {
-      settings: self =>
-        self.peers.map(peer => ({ kind: 'set-timeout', peer, timeoutMs: fittingTimeoutMs(self, peer, 'challenge') })),
-    },
   },
 }

@@ -19,7 +19,7 @@ import type {
   MissionSetup,
 } from '../../sim/model/mission.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
-import type { ChallengeText, StagesDefinition } from '../../sim/model/stages.ts'
+import type { StagesDefinition } from '../../sim/model/stages.ts'
 import type { InboxMessage, MissionTypes, NodeEvent, PendingRequest, Self, TimingsOf } from '../../sim/model/types.ts'
 import type { MissionPlay } from '../../sim/model/view/play.ts'
 import type { Cue, Lesson, NodeBadge, TimedText } from '../../sim/model/view/screen.ts'
@@ -68,7 +68,6 @@ interface MissionText<S extends MissionTypes, M extends Mistake> {
   harms?: ById<TextMessage<never>>
   /** `MissionView` documents it. */
   symptoms?: ById<string>
-  challenge: ChallengeText
   play: Pick<MissionPlay, 'goal' | 'closing'>
   /** The summaries of a node's badge, by code. */
   badges: ById<TextMessage<never>>
@@ -137,7 +136,6 @@ export function defineMission<S extends MissionTypes, M extends Mistake>(
   const textOf = <T>(table: ById<T>, id: string): T => table[id] ?? fail(`mission ${parts.id} has no text for "${id}"`)
   return {
     ...parts,
-    stages: { ...parts.stages, challenge: { ...parts.stages.challenge, ...text.challenge } },
     catalogues: { [`missions/${parts.id}`]: text, 'missions/kit': kit },
     lesson: completeLesson(text.lesson, lesson),
     view: {

@@ -4,7 +4,6 @@ import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryAround, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { homeClients as clients } from './adversary.ts'
-import { GETS_PER_PAGE_MAX, LATENCY_BUDGET_MS, tunedPolicy } from './state.ts'
 import type { LatencyBudgetTypes } from './state.ts'
 
 /**
@@ -42,8 +41,6 @@ const slowPeer = (fromMs: number) =>
 /** The late and the lost messages. */
 const networkFaults = faultPlan.slice(1)
 
-const { hedgeDelayMs, queueLimit } = tunedPolicy('L3')
-
 export const stages: StagesDefinition<LatencyBudgetTypes> = {
   guided: {
     clients,
@@ -80,12 +77,5 @@ export const stages: StagesDefinition<LatencyBudgetTypes> = {
     level: 'L3',
     minutes: 2,
     plans: [faultPlan, [...networkFaults, slowPeer(40_000)]],
-    goal: { p99: { atMost: LATENCY_BUDGET_MS }, load: { atMost: GETS_PER_PAGE_MAX } },
-    solution: {
-      settings: () => [
-        { kind: 'set-hedge-delay', hedgeDelayMs },
-        { kind: 'set-queue-limit', queueLimit },
-      ],
-    },
   },
 }

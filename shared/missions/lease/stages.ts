@@ -61,7 +61,5 @@ export const stages: StagesDefinition<LeaseTypes> = {
     level: 'L3',
     minutes: 2,
     plans: [withPauses([], { 30: 45, 130: 45, 230: 45 }), withPauses([], { 50: 45, 140: 45, 240: 45 })],
-    goal: { stall: { atMost: 32_000 }, unused: { atMost: 25 } },
-    solution: { settings: ({ role }) => (role === 'lock' ? [{ kind: 'set-lease', leaseMs: 24_000 }] : []) },
   },
 }

@@ -55,7 +55,5 @@ export const stages: StagesDefinition<LogicalClocksTypes> = {
     level: 'L3',
     minutes: 2,
     plans: [[lossBetween(0, LAP_MS, 30)], [lossBetween(0, 150_000, 25), lossBetween(150_000, LAP_MS, 35)]],
-    goal: { spreading: { atMost: 11_000 }, messages: { atMost: 14 } },
-    solution: { settings: () => [{ kind: 'set-retransmit-interval', retransmitIntervalMs: 4_000 }] },
   },
 }

@@ -38,7 +38,5 @@ export const stages: StagesDefinition<PaxosTypes> = {
       adversaryBetween(0, LAP_MS),
       faultBetween(atMs, atMs + 4_000, 'pause', { nodes: ['students-peer'] }),
     ]),
-    goal: { 'in-time': { atLeast: 85 }, tries: { atMost: 2.3 } },
-    solution: { settings: () => [{ kind: 'set-backoff', backoffMs: 13_000, jitterMs: 3_000 }] },
   },
 }

@@ -7,7 +7,6 @@ import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryBetween, cued, cuedPartition, faultBetween } from '../kit/stages.ts'
 import { cooperativeClients, writers, writersAndWatcher } from './adversary.ts'
-import { replicaCount } from './protocol.ts'
 import { COOPERATIVE_TIMINGS } from './state.ts'
 import type { QuorumStoreTypes } from './state.ts'
 
@@ -58,7 +57,5 @@ export const stages: StagesDefinition<QuorumStoreTypes> = {
     level: 'L3',
     minutes: 2,
     plans: [rollingMaintenance(30_000), rollingMaintenance(37_500)],
-    goal: { 'write-time': { atMost: 18_000 }, served: { atLeast: 75 } },
-    solution: { settings: self => [{ kind: 'set-quorum-sizes', readQuorum: replicaCount(self) - 1, writeQuorum: 2 }] },
   },
 }

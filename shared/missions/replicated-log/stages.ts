@@ -56,7 +56,5 @@ export const stages: StagesDefinition<ReplicatedLogTypes> = {
     clients: figure8Clients,
     minutes: 3,
     plans: [],
-    goal: { repaired: { atLeast: 5 } },
-    solution: {},
   },
 }

@@ -37,7 +37,5 @@ export const stages: StagesDefinition<ShardingTypes> = {
     minutes: 2,
     seat: 2,
     plans: [[lossAt(40_000)], [lossAt(190_000)]],
-    goal: { slow: { atMost: 13 }, moves: { atMost: 14 } },
-    solution: { settings: () => [{ kind: 'set-overload-threshold', overloadThreshold: 5 }] },
   },
 }

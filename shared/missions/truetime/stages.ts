@@ -65,7 +65,5 @@ export const stages: StagesDefinition<TrueTimeTypes> = {
     level: 'L3',
     minutes: 2,
     plans: [[driftStep(['odd-seats'], 5, 290_000)], [driftStep(['odd-seats'], -5, 290_000)]],
-    goal: { 'write-time': { atMost: 12_500 }, polls: { atMost: 32 } },
-    solution: { settings: () => [{ kind: 'set-poll-interval', intervalMs: 45_000 }] },
   },
 }

@@ -8,7 +8,7 @@ import { isNotable } from '../../analysis/incidents/ranking.ts'
 import { createMetricFolds, foldMissionMetrics, metricValues } from '../../analysis/mission-metrics.ts'
 import { subtractSums } from '../../analysis/recent-metrics.ts'
 import { isUnsafe } from '../../analysis/root-cause.ts'
-import { scoredMetricsOf, watchResult } from '../../analysis/stars.ts'
+import { watchResult } from '../../analysis/stars.ts'
 import { recordingEndMs } from '../../recording/format.ts'
 import type { Recording } from '../../recording/format.ts'
 import { fail } from '../../sim/model/assert.ts'
@@ -34,8 +34,6 @@ const OTHER_INCIDENTS_MAX = 5
 interface FinalMetrics {
   /** By id. They cover the time since `sinceMs`, if the metric can be computed for a part of a round. */
   values: { readonly [id: string]: number | null }
-  /** The ids of those that decide the third star. They always cover the whole round. */
-  scoredIds: readonly string[]
   /** When the student last changed a setting at help level L3, or else null. */
   sinceMs: SimMs | null
   /** The data of the mission's chart, at help level L3. */
@@ -77,7 +75,6 @@ function watchFinalMetrics(
   node: NodeId,
 ): { onFact(fact: Fact): void; result(endMs: SimMs): FinalMetrics } {
   const folds = createMetricFolds(mission, round)
-  const scoredIds = scoredMetricsOf(mission, round)
   const hasSettings = round.settings.level === 'L3'
   const chart = hasSettings ? mission.view.chart : undefined
   const chartState = chart?.init() ?? {}
@@ -92,9 +89,9 @@ function watchFinalMetrics(
     result(endMs) {
       const values = metricValues(folds, endMs)
       for (const [index, { id, metric, state }] of folds.entries())
-        if (lastChange !== null && metric.totals !== undefined && !scoredIds.includes(id))
+        if (lastChange !== null && metric.totals !== undefined)
           values[id] = metric.totals.value(subtractSums(metric.totals.at(state, endMs), lastChange.totals[index]))
-      return { values, scoredIds, sinceMs: lastChange?.atMs ?? null, chart: chart?.data(chartState) }
+      return { values, sinceMs: lastChange?.atMs ?? null, chart: chart?.data(chartState) }
     },
   }
 }

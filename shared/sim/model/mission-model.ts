@@ -3,7 +3,7 @@
 // students and bots use the same actions. A model has no text, boards or cards: mission.ts adds those.
 
 import type { AdversaryContext, AdversaryVerdict } from './adversary.ts'
-import type { StageModel } from './stages.ts'
+import type { StageModels } from './stages.ts'
 import type { PositionModel } from './start-position.ts'
 import type { SecretRoles } from './secret-roles.ts'
 import type { Fields } from './fields.ts'
@@ -25,7 +25,6 @@ import type {
   TimingsOf,
   Trigger,
   Roles,
-  Stage,
 } from './types.ts'
 import type { Workload } from './workload.ts'
 import type { Fact } from './facts.ts'
@@ -257,6 +256,6 @@ export interface MissionModel<S extends MissionTypes = MissionTypes> {
   workload: Workload<S>
   faults: FaultModel<S>
   /** How each stage changes a run. Absent if nobody plays the protocol. */
-  stages?: { readonly [Name in Stage]: StageModel<S> }
+  stages?: StageModels<S>
   scoring: { invariants: { readonly [id: string]: InvariantCheck } }
 }

@@ -4,7 +4,7 @@
 import type { Chart, Counterfactual, Lesson, NodeBadge, TimedText } from './view/screen.ts'
 import type { AdversaryContext, AdversaryVerdict } from './adversary.ts'
 import type { Complaint } from './clients.ts'
-import type { Stages } from './stages.ts'
+import type { StagesDefinition } from './stages.ts'
 import type { StartPosition } from './start-position.ts'
 import type { MissionPlay } from './view/play.ts'
 import type { MissionStory } from './view/story.ts'
@@ -232,7 +232,7 @@ export interface Mission<S extends MissionTypes = MissionTypes> extends MissionM
   protocol: Protocol<S>
   workload: MissionWorkload<S>
   faults: MissionFaults<S>
-  stages: Stages<S>
+  stages: StagesDefinition<S>
   scoring: Scoring<S>
   view: MissionView<S>
   play: MissionPlay<S> & { counterfactual?: Counterfactual<Mission> }

@@ -21,11 +21,11 @@ export const SHORTFALLS = [
   'under-four-fifths',
   'wrong-answer',
   'violated',
+  'stalled',
+  // Only results that were stored up to version 2.0 have the next four.
   'untouched',
   'goal-missed',
   'wrong-setting',
-  'stalled',
-  // Only results that were stored up to version 2.0 have this one.
   'few-answers',
   // Only results that version 1.0 stored have the following.
   'none-served',
@@ -40,7 +40,7 @@ export const SHORTFALLS = [
 
 /** The result of a cluster's round. See docs/decisions/24-three-stars.md. */
 export interface RoundResult {
-  /** A challenge, and a round without cards, is scored by its outcome. Absent in results that version 1.0 stored. */
+  /** A cluster of bots is scored by its outcome. Absent in results that version 1.0 stored. */
   scoredBy?: 'answers' | 'outcome'
   stars: 0 | 1 | 2 | 3
   /** Why the next star was not earned. Null with three stars. */
@@ -64,8 +64,6 @@ export interface RoundResult {
   }
   /** The moves of all students. Bots' moves never count. */
   moves: MoveCounts
-  /** Only in a challenge. */
-  challenge?: ChallengeOutcome
 }
 
 /** One student's own result, which the debrief, homework and the term's table all show. */
@@ -83,11 +81,3 @@ export interface StudentScore extends Pick<RoundResult, 'stars' | 'shortfall' | 
  */
 export const brokenAssumptionOf = ({ values }: Pick<FactOf<'violated'>, 'values'>): string | undefined =>
   typeof values['assumption'] === 'string' ? values['assumption'] : undefined
-
-/** How a round stands against the goal of its challenge. A metric without a value has not met its objective. */
-export interface ChallengeOutcome {
-  objectives: readonly { metric: string; value: number | null; isMet: boolean }[]
-  /** The violations of safety, except those that follow from a broken assumption. */
-  violations: number
-  isMet: boolean
-}

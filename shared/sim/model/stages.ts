@@ -1,16 +1,13 @@
-// Every mission is played in three stages. A stage is a preset of a round's other settings (help level, role, start
-// position and fault plan), and decides whether the screen prints the rules and how the round is scored.
+// A stage is a preset of a round's other settings (help level, role, start position and fault plan), and decides
+// whether the screen prints the rules.
 //
 //   guided      The card prints its rule, and an unsafe move warns.
 //   unguided    No rule and no warning, and the facts are on the board. The role and the faults differ.
-//   challenge   One trade-off, scored by its outcome against a goal that the defaults miss.
+//   challenge   Nobody plays it as a round. It sets up the headless runs of a challenge, if the mission has one.
 
-import type { Metric } from './metric.ts'
 import type { MissionStep } from './plan.ts'
-import type { Level, MissionTypes, NodeId, Rng, Self, Settings, Stage, Timings } from './types.ts'
+import type { Level, MissionTypes, NodeId, Rng, RoundStage, Self, Settings, Stage, Timings } from './types.ts'
 import type { ScriptedClients, Workload } from './workload.ts'
-import type { PartialAction } from './view/board.ts'
-import type { Situation } from './view/play.ts'
 
 /** The clients of a stage. The workload still says what they complain about and, by default, when they time out. */
 export type StageClients<S extends MissionTypes> = Pick<Workload<S>, 'clientCount'> &
@@ -70,44 +67,16 @@ interface StageSetup<S extends MissionTypes = MissionTypes> extends StageModel<S
   parameters?: Settings['chosen']
 }
 
-/** A way to meet a challenge's goal. Scripted students play it, to show that the goal can be met. */
-interface ChallengeSolution<S extends MissionTypes> {
-  /** Returns the actions with which a student sets the sliders, early in the round and after each restart. */
-  settings?(self: Self<S>): readonly PartialAction<S>[]
-  /** Returns the id of the option to press. Absent or undefined: what a correct bot would do. */
-  choose?(self: Self<S>, situation: Situation<S>): string | undefined
-}
-
-/** The third stage, without its text. */
-interface ChallengeSetup<S extends MissionTypes = MissionTypes> extends StageSetup<S> {
-  /** The bounds that metrics must meet at the end of the round, by metric id. No safety invariant may be violated. */
-  goal: { readonly [metric: string]: NonNullable<Metric['objective']> }
-  solution: ChallengeSolution<S>
-}
-
-export interface ChallengeText {
-  /** The task as an imperative, in at most six words. */
-  title: string
-  /** The situation and the trade-off, in at most 50 words. It replaces the mission's briefing. */
-  brief: string
-  /** What meets the goal and why, in at most 40 words. Shown after the round. */
-  explanation: string
-  /**
-   * Why each metric of the goal is missed, in at most 16 words that do not give the solution away. `violations` does
-   * the same for safety, if a student can violate it.
-   */
-  hints: { readonly [metric: string]: string }
-}
-
-/** A mission's stages, without their text. */
+/** A mission's stages. An old recording or result may have the stage `challenge` although its mission has none. */
 export interface StagesDefinition<S extends MissionTypes = MissionTypes> {
   guided: StageSetup<S>
   unguided: StageSetup<S>
-  challenge: ChallengeSetup<S>
+  challenge?: StageSetup<S>
 }
 
-export interface Stages<S extends MissionTypes = MissionTypes> extends StagesDefinition<S> {
-  challenge: ChallengeSetup<S> & ChallengeText
+/** What the simulation needs of a mission's stages. */
+export type StageModels<S extends MissionTypes = MissionTypes> = { readonly [Name in RoundStage]: StageModel<S> } & {
+  readonly challenge?: StageModel<S>
 }
 
 /** Returns whether the screen prints rules and warns of unsafe moves. So it does in a round without a stage. */
@@ -118,7 +87,7 @@ export const isGuided = (stage: Stage | undefined): boolean => stage === undefin
  * among bots, the setup would only make a student wait.
  */
 export function startsCooperatively(
-  { stages }: { stages?: Record<Stage, StageModel> },
+  { stages }: { stages?: StageModels },
   {
     stage,
     position,
@@ -133,7 +102,7 @@ export function startsCooperatively(
 
 /** Returns the timings in which a round's stage differs from its mission. */
 export function timingsOfStage(
-  { stages }: { stages?: Record<Stage, StageModel> },
+  { stages }: { stages?: StageModels },
   { stage, isCooperative }: Pick<Settings, 'stage' | 'isCooperative'>,
 ): Timings {
   const model = stage && stages?.[stage]
@@ -145,16 +114,14 @@ export function timingsOfStage(
  * the mission's workload, and keeps it.
  */
 export const clientsOfStage = (
-  { stages, workload }: { stages?: Record<Stage, StageModel>; workload: Workload<MissionTypes> },
+  { stages, workload }: { stages?: StageModels; workload: Workload<MissionTypes> },
   { stage, position, isCooperative }: Pick<Settings, 'stage' | 'position' | 'isCooperative'>,
-) =>
-  stages === undefined || stage === undefined || (position !== undefined && position !== stages[stage].position)
-    ? workload
-    : ((isCooperative && stages[stage].cooperative?.clients) ?? stages[stage].clients ?? workload)
-
-/** Returns whether a round is a challenge that is played with sliders, and so waits at its start until they are set. */
-export const isSliderChallenge = ({ stage, level }: { stage?: Stage | undefined; level: Level }): boolean =>
-  stage === 'challenge' && level === 'L3'
+) => {
+  const model = stage && stages?.[stage]
+  if (model === undefined || (position !== undefined && position !== model.position)) return workload
+  return (isCooperative && model.cooperative?.clients) ?? model.clients ?? workload
+}
 
 /** Returns the help level of a stage. */
-export const levelOfStage = ({ stages }: { stages: Stages }, stage: Stage): Level => stages[stage].level ?? 'L2'
+export const levelOfStage = ({ stages }: { stages: StagesDefinition }, stage: Stage): Level =>
+  stages[stage]?.level ?? 'L2'

@@ -25,6 +25,9 @@ export const LEVELS: readonly Level[] = ['L0', 'L1', 'L2', 'L3']
 /** The stages of a mission, in the order in which they are played. See `stages.ts`. */
 export const STAGES = ['guided', 'unguided', 'challenge'] as const
 export type Stage = (typeof STAGES)[number]
+/** The stages that can be played as a round. `challenge` occurs only in headless runs and in stored data. */
+export const ROUND_STAGES = ['guided', 'unguided'] as const
+export type RoundStage = (typeof ROUND_STAGES)[number]
 /** The kind of player at a seat. */
 export type PlayedBy = 'student' | 'bot'
 /** Reasons for a change of player that affect scoring: the student is idle or absent, or another student takes over. */

@@ -36,7 +36,7 @@ describe('the script of a cue', () => {
 
   test.each(Object.values(allMissions))('asks the closing question if the challenge of $id has one', ({ id, stages }) =>
     expect(scriptIdsOf(missionLesson(id)).includes('challenge-outcome position-question answer')).toBe(
-      stages.challenge.position !== undefined,
+      stages.challenge?.position !== undefined,
     ),
   )
 

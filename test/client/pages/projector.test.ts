@@ -10,7 +10,6 @@ import {
   describeSharedFaults,
 } from '#client/pages/projector/chart.tsx'
 import { percentServed } from '#client/pages/projector/chart-layout.ts'
-import { chooseExamples } from '#client/pages/projector/challenge-results.tsx'
 import { ServedShares } from '#client/pages/projector/served-shares.tsx'
 import { ResultBand } from '#client/screens/debrief/result.tsx'
 import { markOf } from '#client/screens/debrief/round-details.tsx'
@@ -163,21 +162,6 @@ test('counts the lucky clusters of a large class, and those without a star by re
   expect(describeLargeClass([lucky, ...starless])).toContain(
     'Safe by luck: 1. No star: idle or away (2), mostly mistakes (1).',
   )
-})
-
-test('names one cluster that met a challenge, and one for each way of missing it, the most common first', () => {
-  const outcome = (name: string, isMet: boolean, violations: number) => ({
-    ...result,
-    name,
-    challenge: { objectives: [{ metric: 'p50', value: 1, isMet }], violations, isMet: isMet && violations === 0 },
-  })
-  const clusters = [
-    outcome('slow', false, 0),
-    outcome('unsafe', true, 1),
-    outcome('', true, 2),
-    outcome('met', true, 0),
-  ]
-  expect(chooseExamples(clusters).map(({ name }) => name)).toEqual(['met', 'unsafe', 'slow'])
 })
 
 test("opens the report at the student's own seat only for the own-seat link", () => {

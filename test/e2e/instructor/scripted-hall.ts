@@ -18,10 +18,6 @@ const mission = missions['quorum-store']!
 function drawResult(round: number, index: number): ClusterResult {
   const draw = (purpose: string, min: number, max: number) => drawBetween(1, purpose, round, index, min, max)
   const causes = index < 3 ? 0 : Math.max(0, draw('causes', 2 - 3 * round, 3))
-  const objectives = Object.entries(mission.stages.challenge.goal).map(([metric, { atMost, atLeast = 0 }]) => {
-    const isMet = draw(metric, 0, 2) > 0
-    return { metric, isMet, value: isMet ? (atMost ?? atLeast) : atMost === undefined ? atLeast / 2 : atMost * 2 }
-  })
   return {
     name: CLUSTER_NAMES[index]!,
     scoredBy: 'answers',
@@ -33,7 +29,6 @@ function drawResult(round: number, index: number): ClusterResult {
       isExercised: true,
       ...(causes === 0 && index % 9 === 1 && { isLucky: true }),
     },
-    challenge: { objectives, violations: 2 * causes, isMet: causes === 0 && objectives.every(({ isMet }) => isMet) },
     addedFaultCount: 0,
   }
 }
@@ -102,12 +97,11 @@ export async function* walkHall(page: Page, url: string, count: number, size: nu
     ['briefing', { phase: 'briefing' }, '.projector-brief'],
     ['faults', playing(() => shared), '.fault-picture-partition'],
     ['streak', { ...playing(), service: SERVICE }, '.projector-tickets svg'],
-    ['shares', { ...playing(), stage: 'challenge' }, '.projector-body > .projector-shares'],
+    ['shares', playing(), '.projector-body > .projector-shares'],
     ['other-faults', playing(differing), '.fault-picture'],
     ['vote', { question: VOTE }, '.has-result'],
     ['chart', {}, '.result-mark'],
     ['arrows', { round: 2, previous: { round: 1, clusters: resultsOf(1) } }, '.result-previous'],
-    ['challenge', { stage: 'challenge' }, '.projector-challenge'],
   ] as const
   const { show } = await openProjector(page, url, mission, [], lang)
   for (const [name, changes, selector] of screens) {

@@ -8,8 +8,8 @@ import { createRandom } from '#shared/analysis/paced-student.ts'
 import { setupOfStage } from '#shared/classroom/stage-setup.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { createRng } from '#shared/sim/engine/rng.ts'
-import { STAGES } from '#shared/sim/model/types.ts'
-import type { Stage } from '#shared/sim/model/types.ts'
+import { ROUND_STAGES } from '#shared/sim/model/types.ts'
+import type { RoundStage } from '#shared/sim/model/types.ts'
 import { findTopic } from '#shared/lesson/topics.ts'
 import { missions } from '#shared/missions/index.ts'
 import { lessonOfClass } from '#shared/lesson/plans/presets.ts'
@@ -88,7 +88,7 @@ describe.skipIf(isMissing('headless'))('a random user meets no error and no dead
   }
 
   /** Leads the class from wherever the user has left it to the briefing of a mission. */
-  async function brief(control: TestPage, mission: Mission, stage: Stage): Promise<boolean> {
+  async function brief(control: TestPage, mission: Mission, stage: RoundStage): Promise<boolean> {
     await endRound(control)
     await control.command({ kind: 'plan', plan: null })
     const setup = setupOfStage(mission, stage, mission.setup.nodes.defaultCount)
@@ -130,7 +130,7 @@ describe.skipIf(isMissing('headless'))('a random user meets no error and no dead
     const remaining = Object.values(missions)
     while (remaining.length > 0) {
       const mission = remaining.splice(Math.floor(random() * remaining.length), 1)[0]!
-      const stage = STAGES[Math.floor(random() * STAGES.length)]!
+      const stage = ROUND_STAGES[Math.floor(random() * ROUND_STAGES.length)]!
       await brief(control, mission, stage)
       await useAll(STEPS.briefing)
       await expect

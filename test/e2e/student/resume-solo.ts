@@ -11,7 +11,7 @@ export function savedSoloRound(mission: Mission, { header, entries }: Recording,
     seed,
     settings: { stage, position },
   } = header
-  const search = formatSoloChoice({ mission, seed, stage, position, role: stage && mission.stages[stage].role })
+  const search = formatSoloChoice({ mission, seed, stage, position, role: stage && mission.stages[stage]?.role })
   const text = encodeRecording({
     header,
     entries: entries.filter(entry => entry.t === 'input' && entry.input.atMs <= untilMs),

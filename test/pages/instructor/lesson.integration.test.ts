@@ -20,7 +20,7 @@ import { texts as scriptText } from '#text/lesson-scripts'
 import { texts as stageText } from '#text/stages'
 import { texts as debriefText } from '#text/student-debrief'
 import { texts as voteText } from '#text/vote'
-import { expectOk, until } from '../../server/harness/classroom.ts'
+import { until } from '../../server/harness/classroom.ts'
 import { setUpSite } from '../harness/site.ts'
 import {
   advanceUntilShown,
@@ -220,28 +220,6 @@ describe('a lesson', () => {
     await student.waitForNone('.vote')
     await student.user.click(await student.find('.debrief-more'))
     await student.findByRole('heading', { name: debriefText.inClass.questions })
-  })
-
-  test('lets a class set its sliders before the instructor runs the challenge', async () => {
-    const { instructor, students, endRound, openView, openProjector } = await openClass(site, 1)
-    const [view, projector] = [await openView(), await openProjector()]
-    for (const name of [texts.activities.single[0], stageText.names.challenge]) await view.click('radio', name)
-    await until('the stage', () => instructor.lobby.stage === 'challenge')
-    await view.click('button', next.brief)
-    await projector.findByRole('list', { name: stageText.goal })
-    await view.click('button', next.start)
-    await until('the waiting round', () => instructor.lobby.phase === 'round' && instructor.lobby.paused)
-    await expectOk(students[0]!.act({ kind: 'set-quorum-sizes', readQuorum: 4, writeQuorum: 2 }))
-    await pressSpaceFor(view, stageText.run)
-    await until('the round to run', () => !instructor.lobby.paused)
-    await site.clock.advanceUntil('a value of each objective', () =>
-      students[0]!
-        .all('metrics')
-        .at(-1)
-        ?.challenge?.objectives.every(({ value }) => value !== null),
-    )
-    await endRound()
-    await projector.find('th', stageText.violations)
   })
 
   test('without a mission follows the topic before it, runs with Space alone, and enters the history', async () => {

@@ -29,7 +29,6 @@ describe('a briefing', () => {
   test.each([
     { stage: 'guided', names: ['Ada', 'Bo'], isAsked: true },
     { stage: 'guided', names: ['Ada'], isAsked: false },
-    { stage: 'challenge', names: ['Ada', 'Bo'], isAsked: false },
   ] as const)('of $stage with $names asks for silence: $isAsked', async ({ isAsked, ...options }) => {
     const { pages } = await brief({ missionId, ...options })
     expect(pages.map(page => page.text().includes(stageText.silence))).toEqual([isAsked, isAsked])

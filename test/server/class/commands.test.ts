@@ -9,9 +9,6 @@ import { ABANDONED_AFTER_MS } from '#shared/lesson/plans/clock.ts'
 import { FAULTS_MAX } from '#shared/sim/model/limits.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { partial } from '../../helpers/partial.ts'
-import { missions } from '#shared/missions/index.ts'
-import { setupOfStage } from '#shared/classroom/stage-setup.ts'
-import { isSliderChallenge } from '#shared/sim/model/stages.ts'
 import { holdNext } from '../store/hold.ts'
 import { openSmallClass, OVERLOADED } from './small-class.ts'
 
@@ -177,19 +174,6 @@ describe('the start of a round', () => {
     const create = vi.spyOn(store, 'createRecording')
     await end()
     expect(create.mock.calls).toMatchObject([[{ cluster: 0 }, 1]])
-  })
-
-  test('lets students set the sliders of a challenge before its clock runs, but not in a later pause', async () => {
-    const mission = Object.values(missions).find(one => isSliderChallenge(setupOfStage(one, 'challenge', 5)))!
-    const { session, clock, ada, request, run } = await openSmallClass('round', {
-      setup: setupOfStage(mission, 'challenge', 5),
-    })
-    const act = (seq: number) => request(ada, { type: 'act', body: { seq, action: { kind: 'wait', situation: 0 } } })
-    expect([session.round?.running, await act(1)]).toEqual([false, null])
-    await run({ kind: 'resume' })
-    await clock.advance(50)
-    await run({ kind: 'pause' })
-    expect(await act(2)).toBe('round-paused')
   })
 })
 

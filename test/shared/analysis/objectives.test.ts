@@ -1,9 +1,8 @@
 import { describe, expect, test } from 'vitest'
-import { watchChallenge, meetsObjective } from '#shared/analysis/mission-metrics.ts'
+import { meetsObjective } from '#shared/analysis/mission-metrics.ts'
 import { isListed, watchCoverage } from '#shared/analysis/invariant-coverage.ts'
-import { hasLiveMetrics, watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { isServed } from '#shared/analysis/served.ts'
-import { scoredMetricsOf, watchService } from '#shared/analysis/stars.ts'
+import { watchAvailability } from '#shared/analysis/stars.ts'
 import type { Fact, Severity } from '#shared/sim/model/facts.ts'
 import type { Invariant } from '#shared/sim/model/invariant.ts'
 import type { RoundStart } from '#shared/sim/model/types.ts'
@@ -16,10 +15,7 @@ const roundOf = (settings: Partial<RoundStart['settings']> = {}): RoundStart => 
   seed: 1,
   settings: { nodes: 3, level: 'L2', ...settings },
 })
-const CHALLENGE = roundOf({ stage: 'challenge' })
-const SLIDERS = roundOf({ level: 'L3' })
 const timeouts = (count: number): Fact[] => Array.from({ length: count }, () => factOf('timer'))
-const HARMLESS = [violationOf({ severity: 'liveness' }), violationOf({ values: { assumption: 'drift' } })]
 
 function after<W extends { onFact(fact: Fact): void }>(watcher: W, facts: readonly Fact[]): W {
   for (const fact of facts) watcher.onFact(fact)
@@ -46,42 +42,10 @@ describe('meetsObjective', () => {
   test('needs no upper bound', () => expect(meetsObjective({ objective: { atLeast: 2 } }, 9)).toBe(true))
 })
 
-describe('watchChallenge', () => {
-  test.each([
-    [null, false],
-    [1, true],
-    [2, false],
-  ])('compares the value %s with the goal, not with the ordinary objective', (value, isMet) => {
-    expect(after(watchChallenge(mission, CHALLENGE), timeouts(value ?? 0)).outcome()).toEqual({
-      objectives: [{ metric: 'timeouts', value, isMet }],
-      violations: 0,
-      isMet,
-    })
-  })
-
-  test('is failed only by a violation that costs a star', () => {
-    const watcher = after(watchChallenge(mission, CHALLENGE), [...timeouts(1), ...HARMLESS])
-    expect(watcher.outcome().isMet).toBe(true)
-    expect(after(watcher, [violationOf()]).outcome()).toMatchObject({ violations: 1, isMet: false })
-  })
-
-  test('needs every objective, each at the time of the last fact', () => {
-    const timed = createTinyMission()
-    Object.assign(timed.scoring.metrics, {
-      time: { ...mission.scoring.metrics['timeouts'], value: (_state: object, nowMs: number) => nowMs },
-    })
-    Object.assign(timed.stages.challenge.goal, { time: { atMost: 5 } })
-    expect(after(watchChallenge(timed, CHALLENGE), [factOf('timer', { atMs: 6 })]).outcome()).toMatchObject({
-      objectives: [{ isMet: true }, { value: 6 }],
-      isMet: false,
-    })
-  })
-})
-
-describe('watchService', () => {
+describe('watchAvailability', () => {
   const served = factOf('replied', { reply: { kind: 'ok' } })
   const refused = factOf('replied', { reply: { kind: 'no' } })
-  const availabilityOf = (...facts: Fact[]) => after(watchService(mission, roundOf()), facts).result().availability
+  const availabilityOf = (...facts: Fact[]) => after(watchAvailability(mission), facts).result()
 
   test('counts refused, expired and unreachable requests as ended but not served', () => {
     expect(availabilityOf(served, refused, factOf('expired'), factOf('unreachable'), factOf('redirected'))).toEqual({
@@ -99,50 +63,6 @@ describe('watchService', () => {
 
   test('counts every reply as served in a mission without outcomes', () => {
     expect(isServed(partial({ workload: {} }), refused)).toBe(true)
-  })
-
-  test.each([
-    [0, true],
-    [2, false],
-    [3, true],
-  ])('misses the ordinary objective at L3 after %i timeouts: %s', (count, isMissed) => {
-    expect(after(watchService(mission, SLIDERS), timeouts(count)).result().isObjectiveMissed).toBe(isMissed)
-  })
-
-  test('scores metrics only in a challenge and at L3', () => {
-    expect([roundOf(), CHALLENGE, SLIDERS].map(round => scoredMetricsOf(mission, round))).toEqual([
-      [],
-      ['timeouts'],
-      ['timeouts'],
-    ])
-  })
-})
-
-describe('watchMetrics', () => {
-  test('forgets a fact after two minutes, in steps of five seconds', () => {
-    const watcher = after(watchMetrics(mission, SLIDERS), timeouts(1))
-    expect([124_999, 125_000].map(ms => watcher.valuesAt(ms).recent)).toEqual([{ timeouts: 1 }, { timeouts: 0 }])
-  })
-
-  test('counts only the violations that cost a star', () => {
-    expect(after(watchMetrics(mission, SLIDERS), [violationOf(), ...HARMLESS]).valuesAt(0).violations).toBe(1)
-  })
-
-  test('withholds the values of a challenge with cards until it ends', () => {
-    const watcher = after(watchMetrics(mission, CHALLENGE), timeouts(1))
-    expect(watcher.valuesAt(0).recent).toEqual({})
-    expect(after(watcher, [factOf('ended')]).valuesAt(0).recent).toEqual({ timeouts: 1 })
-  })
-
-  test('shows the values at L3, also in a challenge', () => {
-    expect(hasLiveMetrics(mission, SLIDERS.settings)).toBe(true)
-    expect(watchMetrics(mission, roundOf({ level: 'L3', stage: 'challenge' })).valuesAt(0).recent).toEqual({
-      timeouts: 0,
-    })
-  })
-
-  test('follows the goal of a challenge', () => {
-    expect(after(watchMetrics(mission, CHALLENGE), timeouts(1)).valuesAt(0).challenge?.isMet).toBe(true)
   })
 })
 

@@ -24,7 +24,6 @@ const LATE: NodeDecision = { ...RIGHT, kind: 'late', isCounted: false, mistake: 
 const answers = (right: number, wrong: number) => ({
   decisions: Array.from({ length: right + wrong }, (_, index) => (index < right ? RIGHT : WRONG)),
 })
-const goal = (isMet: boolean) => ({ challenge: { objectives: [], violations: 0, isMet } })
 const causeOf = (...violations: object[]) =>
   ({ violations: violations.map(fields => ({ severity: 'severe', values: {}, ...fields })) }) as unknown as RootCause
 
@@ -32,12 +31,10 @@ type Inputs = Parameters<typeof resultOf>[0]
 const resultWith = (inputs: Partial<Inputs>) =>
   resultOf({
     attendance: { seatedMs: 100, awayMs: 0 },
-    hasCards: true,
     availability: { served: 25, ended: 100 },
     decisions: [RIGHT, RIGHT],
     causes: [],
     isExercised: true,
-    isObjectiveMissed: false,
     ...inputs,
   })
 
@@ -53,18 +50,12 @@ describe('the rule for stars', () => {
     ['mostly late answers', { decisions: [RIGHT, LATE, LATE] }, 3],
     ['a fifth of the time away', { attendance: { seatedMs: 100, awayMs: 20 } }, 3],
     ['more time away', { attendance: { seatedMs: 100, awayMs: 21 } }, 0],
-    ['a challenge whose goal is met', { ...goal(true), ...answers(0, 1) }, 3],
-    ['a challenge whose goal is missed', goal(false), 2],
-    ['a challenge with a violation', { ...goal(false), causes: [causeOf({})] }, 1],
-    ['an untouched challenge', { ...goal(true), decisions: [LATE] }, 0],
-    ['an untouched round at L3', { hasCards: false, decisions: [] }, 0],
-    ['a missed objective at L3', { hasCards: false, isObjectiveMissed: true }, 2],
-    ['a wrong setting at L3', { hasCards: false, ...answers(0, 1) }, 2],
     ['a safe round of bots', { attendance: null, decisions: [] }, 3],
+    ['bots that served nobody', { attendance: null, decisions: [], availability: { served: 0, ended: 100 } }, 0],
+    ['bots with a violation', { attendance: null, decisions: [], causes: [causeOf({})] }, 1],
     ['a whole round that exercised nothing', { isExercised: false }, 3],
     ['a round ended before it exercised anything', { endedEarlyAtMs: 90_000, isExercised: false }, 0],
     ['a round ended in its first minute', { endedEarlyAtMs: 59_999 }, 0],
-    ['a challenge ended in its first minute', { ...goal(true), endedEarlyAtMs: 59_999 }, 0],
     ['a round ended after its first minute', { endedEarlyAtMs: 60_000 }, 3],
     ['a minor violation', { causes: [causeOf({ severity: 'minor' })] }, 2],
     ['a violation of liveness', { causes: [causeOf({ severity: 'liveness' })] }, 3],
@@ -115,10 +106,6 @@ describe('a round that was too short', () => {
   test('still shows its violations', () => {
     const { safety } = resultWith({ endedEarlyAtMs, causes: [causeOf({})] })
     expect(formatSafety(safety)).toBe(texts.safety.violated({ violations: 1 }))
-  })
-
-  test('does not meet the goal of a challenge', () => {
-    expect(resultWith({ endedEarlyAtMs, ...goal(true) }).challenge?.isMet).toBe(false)
   })
 
   test('takes the stars of the cluster and of its students, unless it was planned to be so short', () => {

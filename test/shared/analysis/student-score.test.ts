@@ -41,21 +41,15 @@ describe("a student's score", () => {
     expect(afterAnswers(1, 0).watcher.studentScore(1)).toBeNull()
   })
 
-  test.each([
-    ['L2', 0],
-    ['L3', null],
-  ] as const)(
-    'at %s has no star if the student was away, although the cluster as a whole was not',
-    (level, percent) => {
-      const round = new TinyRound({ level })
-      round.peer.playedBy = 'student'
-      afterAnswers(1, 0, round).advance(7_000)
-      round.handOver('bot', 'absent')
-      round.advance(3_000)
-      expect(round.watcher.studentScore(0)).toMatchObject({ percent, stars: 0, shortfall: 'away' })
-      expect(round.watcher.result().shortfall).not.toBe('away')
-    },
-  )
+  test('has no star if the student was away, although the cluster as a whole was not', () => {
+    const round = new TinyRound()
+    round.peer.playedBy = 'student'
+    afterAnswers(1, 0, round).advance(7_000)
+    round.handOver('bot', 'absent')
+    round.advance(3_000)
+    expect(round.watcher.studentScore(0)).toMatchObject({ percent: 0, stars: 0, shortfall: 'away' })
+    expect(round.watcher.result().shortfall).not.toBe('away')
+  })
 
   test("is not lowered by a classmate's violation", () => {
     const round = afterAnswers(1, 0)
@@ -80,17 +74,6 @@ describe("a student's score", () => {
     expect(round.watcher.studentScore(0)).toMatchObject({ stars: 2, shortfall: 'violated' })
   })
 
-  test("in a challenge has the cluster's outcome, the student's own moves and no percentage", () => {
-    const round = afterAnswers(1, 0, new TinyRound({ stage: 'challenge' }))
-    violateByClassmate(round)
-    expect(round.watcher.studentScore(0)).toEqual({
-      stars: 1,
-      shortfall: 'violated',
-      percent: null,
-      moves: { right: 1, wrong: 0, late: 0 },
-    })
-  })
-
   test("is lowered by a violation at the student's node, also beside a classmate", () => {
     const round = afterAnswers(1, 0)
     round.peer.playedBy = 'student'
@@ -103,31 +86,11 @@ describe("a student's score", () => {
 })
 
 describe("a cluster's result", () => {
-  test('has no star at L3 if no request was served', () => {
-    const round = new TinyRound({ level: 'L3' })
-    round.press({ kind: 'tune', value: 5 })
-    expect(round.watcher.result()).toMatchObject({ scoredBy: 'outcome', stars: 0, shortfall: 'stalled' })
-  })
-
-  test('has no star in a challenge in which students only waited', () => {
-    const round = new TinyRound({ stage: 'challenge' })
-    round.request()
-    round.wait()
-    expect(round.watcher.result()).toMatchObject({ stars: 0, shortfall: 'untouched' })
-  })
-
   test('does not change once it has been returned', () => {
     const round = new TinyRound()
     const { availability } = round.watcher.result()
     round.emit('expired')
     expect(availability).toEqual({ served: 0, ended: 0 })
-  })
-
-  test('has three stars in a challenge once the goal is met', () => {
-    const round = afterAnswers(1, 0, new TinyRound({ stage: 'challenge' }))
-    expect(round.watcher.result().shortfall).toBe('goal-missed')
-    round.emit('timer')
-    expect(round.watcher.result()).toMatchObject({ stars: 3, challenge: { isMet: true } })
   })
 })
 

@@ -73,7 +73,7 @@ export const createTinyMission = (): Mission =>
   partial<Mission<TinyTypes>>({
     id: 'tiny',
     setup: { timings: () => ({}) },
-    stages: { challenge: { goal: { timeouts: { atMost: 1 } } } },
+    stages: {},
     workload: { deadlineMs: 60_000, outcome: ({ kind }) => (kind === 'ok' ? 'served' : 'refused') },
     scoring: {
       invariants: {},

@@ -361,12 +361,3 @@ test('clusters never share a seed in a mission with secret roles', () => {
   const isShared = (missionId: string) => sharesSeed(missions, { missionId, level: 'L2', clusterSize: 5 })
   expect(['election', 'byzantine'].map(isShared)).toEqual([true, false])
 })
-
-test("a challenge ignores the instructor's fault plan", () => {
-  const plan: FaultPlan = { format: PLAN_FORMAT, title: '', missionId: null, seed: null, steps: [] }
-  const lobby = unwrap(setFaultPlan(createClass(1), plan))
-  const challenge = unwrap(configureRound(missions, lobby, { ...lobby.setup, stage: 'challenge' }))
-  const briefing = unwrap(startBriefing(missions, challenge, ['s0']))
-  const { playing } = unwrap(startRound(missions, briefing, recordingsFor(briefing), true, new Set()))
-  expect(playing).not.toHaveProperty('plan')
-})

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { configureRound, createClassRecord, startDebrief, startRound } from '#shared/classroom/class-phases.ts'
+import { createClassRecord, startDebrief, startRound } from '#shared/classroom/class-phases.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { setupOfStage, stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
@@ -9,7 +9,8 @@ import { beginLesson, goToCue } from '#shared/lesson/plans/transitions.ts'
 import { missions } from '#shared/missions/index.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import { LAP_MS } from '#shared/sim/model/plan.ts'
-import { STAGES } from '#shared/sim/model/types.ts'
+import { ROUND_STAGES } from '#shared/sim/model/types.ts'
+import type { RoundStage } from '#shared/sim/model/types.ts'
 
 const quorumStore = missions['quorum-store']!
 const context = { missions, connected: ['1', '2', '3', '4', '5'], nowMs: 0 }
@@ -32,17 +33,22 @@ function playLesson(plan: LessonPlan) {
 }
 
 describe('a lesson', () => {
-  test.each(Object.values(missions))('plays the three stages of $id with their presets', mission =>
-    expect(playLesson(missionLesson(mission.id)).map(({ setup }) => setup)).toEqual(
-      STAGES.map(stage => ({
+  test.each(Object.values(missions))('plays both stages of $id with their presets', mission =>
+    expect(
+      playLesson(missionLesson(mission.id))
+        .slice(0, 2)
+        .map(({ setup }) => setup),
+    ).toEqual(
+      ROUND_STAGES.map(stage => ({
         ...setupOfStage(mission, stage, 5),
-        ...(stage !== 'challenge' && { minutes: mission.stages[stage].classMinutes ?? 5 }),
+        minutes: mission.stages[stage].classMinutes ?? 5,
       })),
     ),
   )
 
   test.each([firstLesson, conceptsLecture])('gives the rounds of the ready plan $ready their presets', plan => {
-    for (const { setup } of playLesson(plan)) expect(setup).toEqual(setupOfStage(quorumStore, setup.stage!, 5))
+    for (const { setup } of playLesson(plan))
+      expect(setup).toEqual(setupOfStage(quorumStore, setup.stage as RoundStage, 5))
   })
 
   test.each(Object.values(missions).filter(({ setup }) => 'assignRoles' in setup || 'giveHeadStart' in setup))(
@@ -54,21 +60,6 @@ describe('a lesson', () => {
           .map(({ clusters }) => clusters[0]?.turn),
       ).toEqual([1, 2]),
   )
-})
-
-describe('a challenge in a class', () => {
-  test('overrides the level and the length', () => {
-    const preset = setupOfStage(quorumStore, 'challenge', 5)
-    const record = accepted(
-      configureRound(missions, createClassRecord(quorumStore, ''), { ...preset, level: 'L0', minutes: 30 }),
-    )
-    expect(record.setup).toEqual(preset)
-  })
-
-  test('has its own faults in a lesson without any', () => {
-    const { chaos, plan } = playLesson({ ...firstLesson, mission: { ...firstLesson.mission, faults: 'none' } }).at(-1)!
-    expect({ chaos, plan }).toEqual({ chaos: true, plan: undefined })
-  })
 })
 
 describe('stepsOfClassRound', () => {

@@ -351,7 +351,7 @@ export function settingsOf(mission: Mission, options: DecisionCardRoundOptions):
     const solo = soloOptionsOfStage(mission, stage ?? 'guided')
     return setUpSoloRound(mission, { ...solo, seed, isSelfPaced: options.isSelfPaced === true }, solo.seat).settings
   }
-  const { position, parameters, minutes, classMinutes } = stage === undefined ? {} : mission.stages[stage]
+  const { position, parameters, minutes, classMinutes } = (stage && mission.stages[stage]) ?? {}
   const start = findStartPosition(mission, position)
   const {
     level = stage === undefined ? 'L2' : levelOfStage(mission, stage),
@@ -366,7 +366,7 @@ export function settingsOf(mission: Mission, options: DecisionCardRoundOptions):
   const playedBy = nodeIds(nodes).map((_, seat) => (seats.includes(seat) ? ('student' as const) : ('bot' as const)))
   return {
     ...createSettings(mission, seed, nodes, durationMs, level, playedBy, {}, parameters),
-    ...(stage && { stage, ...mission.stages[stage].settings }),
+    ...(stage && { stage, ...mission.stages[stage]?.settings }),
     ...(startsCooperatively(mission, { stage, position, playedBy }) && { isCooperative: true }),
     ...(position && { position }),
     ...(turn !== undefined && { turn }),

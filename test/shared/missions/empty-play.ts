@@ -17,7 +17,6 @@ export const EMPTY_PLAY = {
 export const EMPTY_STAGES = {
   guided: { plans: [] },
   unguided: { plans: [] },
-  challenge: { plans: [], goal: {}, solution: {}, title: '', brief: '', explanation: '', hints: {} },
 }
 
 export const EMPTY_STORY = {

@@ -39,7 +39,7 @@ export async function surveySoloRound(mission: Mission, stage: Stage, seed: numb
   const settings = settingsOf(mission, options)
   const steps = missionSteps(mission, seed, settings.durationMs, settings)
   return {
-    cardCount: mission.play.coach(mission.stages[stage].role).length + answeredAtMs.length,
+    cardCount: mission.play.coach(mission.stages[stage]?.role).length + answeredAtMs.length,
     meetsCentral: meetsCentral && offersCentralMistake,
     plannedFaultCount: steps.filter(step => step.do === 'fault' && step.type !== 'adversary').length,
     metFaultCount: faults.filter(({ fromMs, toMs }) => answeredAtMs.some(ms => ms >= fromMs && ms <= toMs)).length,

@@ -1,15 +1,12 @@
 // Measures how a mission's stages play, with scripted students on the real cards.
 
-import { watchChallenge } from '#shared/analysis/mission-metrics.ts'
 import { actionsOf } from '#shared/analysis/decisions/situations.ts'
-import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { ChallengeOutcome } from '#shared/sim/model/results.ts'
 import { isAdversary } from '#shared/sim/model/secret-roles.ts'
 import type { MissionTypes, NodeId, Self } from '#shared/sim/model/types.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
-import { answerCorrectly, answersOf, judgeOption, runDecisionCards } from './card-students.ts'
-import type { DecisionCardRoundOptions, Strategy } from './card-students.ts'
+import { answerCorrectly, judgeOption, runDecisionCards } from './card-students.ts'
+import type { DecisionCardRoundOptions } from './card-students.ts'
 
 /**
  * Returns whether a card poses the decision that its mission is about, which every seat should meet in a lesson. Each
@@ -52,28 +49,4 @@ export function surveyCards(mission: Mission, isCentral: CentralDecision, option
     },
   })
   return { cards, centralNodes, firstDecisionMs }
-}
-
-/** Plays the challenge, with its stored solution or without touching anything. */
-export function playChallenge(
-  mission: Mission,
-  options: DecisionCardRoundOptions,
-  how: 'solution' | 'untouched',
-): ChallengeOutcome {
-  const { settings, choose } = mission.stages.challenge.solution
-  const solve: Strategy = turn => {
-    const id = choose?.(turn.self, turn.situation)
-    const option = turn.situation.options.find(other => other.id === id)
-    return option === undefined ? answerCorrectly(turn) : (answersOf(turn.situation, option)[0] ?? null)
-  }
-  const facts: Fact[] = []
-  const round = runDecisionCards(mission, {
-    ...(how === 'solution' ? { strategy: solve, settings } : { strategy: () => null }),
-    ...options,
-    stage: 'challenge',
-    onFact: fact => facts.push(fact),
-  })
-  const watcher = watchChallenge(mission, round)
-  for (const fact of facts) watcher.onFact(fact)
-  return watcher.outcome()
 }

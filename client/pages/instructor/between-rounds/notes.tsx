@@ -36,7 +36,6 @@ import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { PrivateNotes, QuestionNotes } from '../lesson/material/parts.tsx'
 import { InstructorText } from '../../../components/slides/instructor-text.tsx'
 import type { PlayedProps, PlayedRound } from './played-round.ts'
-import { texts as stageTexts } from '#text/stages'
 import type { LobbyView } from '../../../room/lobby-view.ts'
 
 interface ProjectedProps {
@@ -136,10 +135,7 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
         <Note title={lessonPlanText.notes.pausedVote} text={`${pausedVote.question} ${pausedVote.answer}`} />
       )}
       {voted?.vote && <IfYouHear replies={repliesTo(voted.vote)} />}
-      {currentResultPart(lobby) === 'chart' && played?.stage === 'challenge' && (
-        <Note title={stageTexts.question} text={played.mission.stages.challenge.explanation} />
-      )}
-      {currentResultPart(lobby) === 'chart' && played?.stage !== 'challenge' && (
+      {currentResultPart(lobby) === 'chart' && (
         <div>
           {played?.mission.play.resultLabels === undefined && (
             <Note title={texts.chart.question} text={texts.chart.answer} />

@@ -17,7 +17,7 @@ import { pausedVoteOf } from './votes.ts'
 import { InlineMarkdown, loadFormulaRenderer, Markdown } from '../../../components/slides/markdown.tsx'
 import { texts as voteTexts } from '#text/vote'
 import { texts as controlTexts } from '#text/lesson-controls'
-import { isChallengeCue, ownMaterialOf } from '#shared/lesson/plans/cues.ts'
+import { ownMaterialOf } from '#shared/lesson/plans/cues.ts'
 import { notesIn, slideWithoutNotes, textsOf } from '#shared/lesson/markup/notes.ts'
 import { FORMULA } from '#shared/lesson/markup/formulas.ts'
 import type { TextSlide } from '#shared/classroom/lesson/slides.ts'
@@ -68,11 +68,6 @@ function LessonNotes({ plan, mission }: { plan: LessonPlan; mission: Mission | n
       {vote !== undefined && (
         <p>
           <b>{texts.notes.pausedVote}:</b> {vote.question} {vote.answer}
-        </p>
-      )}
-      {mission !== null && cues.some(isChallengeCue) && (
-        <p>
-          <b>{texts.steps.challenge}:</b> {mission.stages.challenge.explanation}
         </p>
       )}
       {lateChanges !== '' && (

@@ -20,10 +20,10 @@ import type { LobbyView } from '../../../room/lobby-view.ts'
 import { elapsedMsAt } from '../../../room/lobby-view.ts'
 import { classTimeMs } from '../../../room/class-time.ts'
 
-/** Returns whether the next round has planned faults. A lesson's challenge always has. */
-function runsFaultPlan(session: InstructorSession, { stage }: LobbyView): boolean {
+/** Returns whether the next round has planned faults. */
+function runsFaultPlan(session: InstructorSession): boolean {
   const lesson = session.runningPlan.value?.plan
-  return lesson === undefined ? shouldAutoRunPlan.value : lesson.mission.faults !== 'none' || stage === 'challenge'
+  return lesson === undefined ? shouldAutoRunPlan.value : lesson.mission.faults !== 'none'
 }
 
 /** Lists the faults of a plan with their times. */
@@ -47,12 +47,14 @@ function PresetFaults({ title, steps }: { title: string; steps: readonly { step:
   )
 }
 
-/** Returns the runbook of the round's start position, or else of its stage. A challenge has no cues of its own. */
+/** Returns the runbook of the round's start position, or else of its stage. */
 function runbookOf(session: InstructorSession, lobby: LobbyView): Runbook {
   const mission = session.selectedMission()
   if (mission === null) return { cues: {}, steps: [] }
-  const ofStage = lobby.stage === 'challenge' ? {} : mission.lesson.cues
-  return { cues: findStartPosition(mission, lobby.position)?.cues ?? ofStage, steps: missionStepsOf(mission, lobby) }
+  return {
+    cues: findStartPosition(mission, lobby.position)?.cues ?? mission.lesson.cues,
+    steps: missionStepsOf(mission, lobby),
+  }
 }
 
 /** Returns the cue that is true of a cluster now, if any, and how long ago cues came up, in simulated ms. */
@@ -101,7 +103,7 @@ export function RunbookPanel({ session, lobby, cluster }: SessionProps & { clust
 export function RunbookList({ session }: { session: InstructorSession }) {
   const mission = session.selectedMission()
   const lobby = session.link.lobby.value
-  if (mission === null || lobby === null || !runsFaultPlan(session, lobby)) return null
+  if (mission === null || lobby === null || !runsFaultPlan(session)) return null
   // `lobby.durationMs` belongs to the last round that was started, so compute the duration here.
   const endMs = minutesToSimulatedMs(mission, lobby.level, lobby.minutes)
   const plan = session.plan.value

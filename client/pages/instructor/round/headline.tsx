@@ -13,7 +13,6 @@ import { texts as all } from '#text/instructor-view'
 import { formatNames, formatTables } from '../class/seat-text.ts'
 import { selectedCluster, subscribeToClusters } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
-import { isWaitingToRun } from './time-controls.tsx'
 import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = all.attention
@@ -89,7 +88,6 @@ export function Headline({ session, lobby }: SessionProps) {
 
 /** Describes what holds up the whole class, which takes the place of all alerts. Returns null if nothing does. */
 function describeObstacle({ session, lobby }: SessionProps) {
-  if (isWaitingToRun(lobby)) return { title: texts.notStarted, details: texts.notStartedAdvice }
   if (isInterrupted(lobby)) return { title: texts.interrupted, details: '' }
   if (session.classView.value?.isServerOverloaded !== true) return null
   const canSlowDown = SPEEDS.some(speed => speed < lobby.speed)
@@ -107,10 +105,7 @@ function describeClassStatus({ session, lobby }: SessionProps) {
   const missingCount = away.length + idle.length + (lobby.waiting?.length ?? 0)
   const isAssumptionBroken = clusters.some(({ result }) => result.safety.brokenAssumption !== undefined)
   const safetyNote = violatedCount > 0 || isAssumptionBroken ? texts.saved : texts.noViolation
-  const onTargetCount = clusters.filter(({ result }) => result.challenge?.isMet).length
-  const progress =
-    lobby.stage === 'challenge' ? texts.onTarget({ count: onTargetCount, all: clusters.length }) : texts.nobody
-  const studentStatus = missingCount > 0 ? texts.notPlaying({ count: missingCount }) : progress
+  const studentStatus = missingCount > 0 ? texts.notPlaying({ count: missingCount }) : texts.nobody
   return {
     title: violatedCount > 0 ? texts.violatedCount({ count: violatedCount, all: clusters.length }) : studentStatus,
     details: (

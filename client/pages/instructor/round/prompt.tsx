@@ -15,8 +15,7 @@ import { nextPollAction, withProjectorRestored } from '../lesson/navigation.ts'
 import { hasPausedVote, markPausedVoteAsked, pausedVoteOf, wasPausedVoteAsked } from '../lesson/votes.ts'
 import { subscribeToTicks } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
-import { isWaitingToRun, pauseAction } from './time-controls.tsx'
-import { texts as stageTexts } from '#text/stages'
+import { pauseAction } from './time-controls.tsx'
 import { tryOrReport } from '../../../boot/report-errors.ts'
 
 /** A question is due this long after its cue, so that the students have met the situation. Simulated ms. */
@@ -55,7 +54,6 @@ function choosePrompt({ session, lobby }: SessionProps): RoundPrompt {
       ...(question.open && { skipVote: { ...pause, label: lessonPlanText.next.skipVote } }),
     }
   }
-  if (isWaitingToRun(lobby)) return { prompt: { kind: 'say', text: stageTexts.setFirst }, action: pause }
   const { cue, cueAgeMs, questionAgeMs } = currentRunbookState(session, lobby)
   const wanted = running === null ? cue?.question : plannedQuestion
   const prepared = mission && missionQuestions(mission).find(({ text }) => text === wanted)

@@ -8,8 +8,6 @@ import { Menu } from '../../../components/menu.tsx'
 import type { NavAction } from '../lesson/navigation.ts'
 import { selectedCluster, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
-import { isSliderChallenge } from '#shared/sim/model/stages.ts'
-import { texts as stageTexts } from '#text/stages'
 import { formatTimeLeft } from '../../../room/lobby-view.ts'
 import { classTimeMs } from '../../../room/class-time.ts'
 
@@ -17,13 +15,9 @@ const texts = all.bar
 /** How long End round waits for the second press. */
 const CONFIRM_MS = 10_000
 
-/** Returns whether a challenge is still paused at its start, where students choose their settings. */
-export const isWaitingToRun = (lobby: SessionProps['lobby']): boolean =>
-  isSliderChallenge(lobby) && lobby.paused && lobby.elapsedMs === 0
-
 /** Returns the action that pauses all clusters, or resumes them if they are paused. */
 export const pauseAction = ({ session, lobby }: SessionProps): NavAction => ({
-  label: isWaitingToRun(lobby) ? stageTexts.run : lobby.paused ? texts.resume : texts.pause,
+  label: lobby.paused ? texts.resume : texts.pause,
   run: () => void session.command({ kind: lobby.paused ? 'resume' : 'pause' }),
 })
 

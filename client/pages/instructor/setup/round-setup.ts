@@ -2,20 +2,20 @@
 
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { getMissionIfLoaded } from '../../../loader/missions.ts'
-import { createRandomPlan, isRandomPlan, setAutoRunPlan, shouldAutoRunPlan } from '../faults/plans.ts'
+import { createRandomPlan, isRandomPlan, shouldAutoRunPlan } from '../faults/plans.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { fitClusterSize } from '#shared/classroom/cluster-size.ts'
 import { setupOfStage, stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
-import type { Stage } from '#shared/sim/model/types.ts'
+import type { RoundStage } from '#shared/sim/model/types.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
 
 /** Longest expected delay between the server accepting a setup and the lobby state showing it. */
 const LOBBY_SYNC_MS = 300
 
 export type RoundSetup = Pick<LobbyView, 'missionId' | 'level' | 'clusterSize' | 'minutes' | 'chosen'> & {
-  stage: Stage
+  stage: RoundStage
   position: LobbyView['position']
 }
 
@@ -48,19 +48,19 @@ export function updateSetup({ session, lobby }: SessionProps, change: Partial<Ro
     }, LOBBY_SYNC_MS),
   )
   // A random plan names specific nodes, so regenerate it for a new size or mission.
-  if (mission !== null && isOtherCluster && setup.stage !== 'challenge' && faultSourceOf(session) === 'random')
+  if (mission !== null && isOtherCluster && faultSourceOf(session) === 'random')
     void session.command({ kind: 'plan', plan: createRandomPlan(mission, setup.clusterSize) })
 }
 
 /**
- * Returns the changes that select a stage. A round length that the instructor chose is retained, except in a challenge
- * and from a start position, which have their own.
+ * Returns the changes that select a stage. A round length that the instructor chose is retained, except from a start
+ * position, which has its own.
  */
-function presetOf({ lobby }: SessionProps, mission: Mission, stage: Stage): Partial<RoundSetup> {
+function presetOf({ lobby }: SessionProps, mission: Mission, stage: RoundStage): Partial<RoundSetup> {
   const { minutes, ...preset } = setupOfStage(mission, stage, lobby.clusterSize)
   const current = getMissionIfLoaded(lobby.missionId) ?? mission
   const isChosen = lobby.minutes !== setupOfStage(current, lobby.stage ?? 'guided', lobby.clusterSize).minutes
-  const hasOwnLength = [lobby, preset].some(setup => setup.stage === 'challenge' || setup.position !== undefined)
+  const hasOwnLength = [lobby, preset].some(setup => setup.position !== undefined)
   return isChosen && !hasOwnLength ? preset : { ...preset, minutes }
 }
 
@@ -70,15 +70,10 @@ export function selectMission(props: SessionProps, missionId: string): void {
   updateSetup(props, { missionId, position: undefined, ...(mission && presetOf(props, mission, 'guided')) })
 }
 
-/** Selects a stage of the current mission. A challenge also selects the mission's own faults. */
-export function selectStage(props: SessionProps, stage: Stage): void {
-  const { session } = props
-  const mission = session.selectedMission()
-  if (mission === null) return
-  updateSetup(props, presetOf(props, mission, stage))
-  if (stage !== 'challenge') return
-  setAutoRunPlan(true)
-  if (session.plan.value !== null) void session.command({ kind: 'plan', plan: null })
+/** Selects a stage of the current mission. */
+export function selectStage(props: SessionProps, stage: RoundStage): void {
+  const mission = props.session.selectedMission()
+  if (mission !== null) updateSetup(props, presetOf(props, mission, stage))
 }
 
 /** Returns the mission's fault plan for the running round or, between rounds, for the next one. */

@@ -23,7 +23,7 @@ import { clusterSizeRange } from '#shared/classroom/cluster-size.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 import { texts as stageTexts } from '#text/stages'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { STAGES } from '#shared/sim/model/types.ts'
+import { ROUND_STAGES } from '#shared/sim/model/types.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { findTopic, missionTopics } from '#shared/lesson/topics.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
@@ -58,13 +58,6 @@ export function SetupForm({ session, lobby }: SessionProps) {
       options={sizes.map(value => ({ value, label: String(value) }))}
     />
   )
-  if (lobby.stage === 'challenge')
-    return (
-      <div class="setup">
-        {sizeField}
-        <small>{stageTexts.fixed}</small>
-      </div>
-    )
   const parameters = mission !== null && <ClusterParameters session={session} lobby={lobby} mission={mission} />
   if (session.runningPlan.value !== null)
     return (
@@ -257,26 +250,22 @@ export function StageField({ session, lobby }: SessionProps) {
       class="setup-field"
       label={stageTexts.label}
       value={stage}
-      options={STAGES.map(value => ({ value, label: stageTexts.names[value] }))}
+      options={ROUND_STAGES.map(value => ({ value, label: stageTexts.names[value] }))}
       onChange={next => {
         switchToSingleRound({ session, lobby })
         selectStage({ session, lobby }, next)
       }}
     >
-      <small>
-        {stage === 'challenge' ? session.selectedMission()?.stages.challenge.title : stageTexts.notes[stage]}
-      </small>
-      {stage !== 'challenge' && (
-        <StoredLevelNotice level={lobby.level} onReset={() => selectStage({ session, lobby }, stage)} />
-      )}
+      <small>{stageTexts.notes[stage]}</small>
+      <StoredLevelNotice level={lobby.level} onReset={() => selectStage({ session, lobby }, stage)} />
     </SegmentedField>
   )
 }
 
-/** Turns off the planned faults of a lesson that is about to start, or of single rounds other than a challenge. */
+/** Turns off the planned faults of a lesson that is about to start, or of single rounds. */
 export function OwnFaultsField({ session, lobby }: SessionProps) {
   const lesson = lessonInLobby({ session, lobby })
-  if (lesson === null && (session.runningPlan.value !== null || lobby.stage === 'challenge')) return null
+  if (lesson === null && session.runningPlan.value !== null) return null
   const isOn = lesson === null ? !shouldAutoRunPlan.value : lesson.mission.faults === 'none'
   const toggle = (): void => {
     if (lesson === null) setAutoRunPlan(isOn)

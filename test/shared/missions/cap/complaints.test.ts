@@ -2,10 +2,6 @@ import { describe, expect, test } from 'vitest'
 import { cap } from '#shared/missions/cap/index.ts'
 import { balanceOf, emptyLedger } from '#shared/missions/cap/state.ts'
 import type { Ledgers, Operation, Reply } from '#shared/missions/cap/state.ts'
-import { tierOf } from '../../../helpers/missions.ts'
-import { answerCorrectly } from '../card-students.ts'
-import type { Strategy } from '../card-students.ts'
-import { playChallenge } from '../stages.ts'
 
 type Step = [node: string, operation: Operation, reply: Reply]
 
@@ -45,16 +41,5 @@ describe('a client complains', () => {
   test('about a debt only if the statements add up to an overdraft', () => {
     expect(complaintAfter(statementOf('B', 20), statementOf('A', 30))).toMatch(/overdrawn by 10/)
     expect(complaintAfter(statementOf('B', 10), statementOf('A', 30))).toBeUndefined()
-  })
-})
-
-test.each(['reply-marked', 'refuse'])('always pressing %s misses the goal of the challenge', tierOf('cap'), kind => {
-  const strategy: Strategy = turn => {
-    const answer = answerCorrectly(turn)
-    return answer?.kind === 'reply-marked' ? { ...answer, kind } : answer
-  }
-  expect(playChallenge(cap, { seed: 1, isSolo: true, strategy }, 'solution')).toMatchObject({
-    violations: 0,
-    isMet: false,
   })
 })

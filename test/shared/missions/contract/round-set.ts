@@ -7,9 +7,8 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import { cloneJson } from '#shared/util/json.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { levelOfStage } from '#shared/sim/model/stages.ts'
-import { STAGES } from '#shared/sim/model/types.ts'
-import type { Level, Stage } from '#shared/sim/model/types.ts'
+import { ROUND_STAGES } from '#shared/sim/model/types.ts'
+import type { Level, RoundStage } from '#shared/sim/model/types.ts'
 import type { Situation } from '#shared/sim/model/view/play.ts'
 import type { World } from '#shared/sim/model/world.ts'
 import { deepFreeze, memoize } from '../../../helpers/memoize.ts'
@@ -39,7 +38,7 @@ function frozen<Round extends { facts: readonly Fact[]; recording: Recording }>(
 }
 
 /** Also returns every answered card, and every complaint with its client's history at that time. */
-function playCarelessClass(mission: Mission, stage: Stage) {
+function playCarelessClass(mission: Mission, stage: RoundStage) {
   const cards: Situation[] = []
   const complaints: { fact: FactOf<'complained'>; history: World['clients'][number]['history'] }[] = []
   const round = playCardClass(mission, {
@@ -66,7 +65,7 @@ const LONE_STRATEGIES = {
  * Returns what slow, careless students see in a stage: their cards at every third second, and their waits at every
  * ninth. Seed 1 has the default cluster size, and the others go through all sizes.
  */
-function collectMessyScreens(mission: Mission, stage: Stage, seed: number): Screen[] {
+function collectMessyScreens(mission: Mission, stage: RoundStage, seed: number): Screen[] {
   const screens: Screen[] = []
   runDecisionCards(mission, {
     seed,
@@ -86,8 +85,8 @@ function collectMessyScreens(mission: Mission, stage: Stage, seed: number): Scre
 export function createRoundSet(mission: Mission) {
   const { min, defaultCount, max } = mission.setup.nodes
   // A cooperative setup has cards and waiting lines of its own.
-  const cooperativeStage = STAGES.findLast(stage => mission.stages[stage].cooperative !== undefined)
-  const screenSetups: [nodes: number, Level, round?: { stage: Stage }][] = [
+  const cooperativeStage = ROUND_STAGES.findLast(stage => mission.stages[stage].cooperative !== undefined)
+  const screenSetups: [nodes: number, Level, round?: { stage: RoundStage }][] = [
     cooperativeStage === undefined ? [defaultCount, 'L2'] : [defaultCount, 'L2', { stage: cooperativeStage }],
     [max, 'L2'],
     [min, playsManualLevels(mission) ? 'L1' : 'L2'],
@@ -104,7 +103,7 @@ export function createRoundSet(mission: Mission) {
     ),
     /** The screens of messy classes, in every stage that has cards. Only one round is in memory at a time. */
     *messyScreens() {
-      for (const stage of STAGES.filter(one => levelOfStage(mission, one) !== 'L3'))
+      for (const stage of ROUND_STAGES)
         for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 2 }))) yield* collectMessyScreens(mission, stage, seed)
     },
     /** A class whose students all hold a misconception. */

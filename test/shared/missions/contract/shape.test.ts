@@ -155,7 +155,7 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     }
   })
 
-  const { guided, unguided, challenge } = mission.stages
+  const { guided, unguided } = mission.stages
 
   test('each of the first two stages has several plots, and shares none with the other', () => {
     const plans = [...guided.plans, ...unguided.plans].map(plan => JSON.stringify(plan))
@@ -167,18 +167,6 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     const hasPartitions = ({ plans }: typeof guided): boolean =>
       plans.every(plan => plan.some(step => step.do === 'fault' && step.type === 'partition'))
     expect([guided, unguided].some(hasPartitions)).toBe(true)
-  })
-
-  test('the challenge is explained briefly', () => {
-    expect(countTokens(challenge.title)).toBeLessThanOrEqual(6)
-    expect(countTokens(challenge.brief)).toBeLessThanOrEqual(50)
-    expect(countTokens(challenge.explanation)).toBeLessThanOrEqual(40)
-  })
-
-  test('every objective of the challenge has a brief hint', () => {
-    const { violations: _violations, ...hints } = challenge.hints
-    expect(Object.keys(hints).toSorted()).toEqual(Object.keys(challenge.goal).toSorted())
-    for (const hint of Object.values(challenge.hints)) expect(countTokens(hint), hint).toBeLessThanOrEqual(16)
   })
 
   test('has a file that runs its contract tests', () =>

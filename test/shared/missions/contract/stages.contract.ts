@@ -8,16 +8,14 @@ import { selfPacedStagesOf } from '#shared/recording/solo-round.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { LAP_MS } from '#shared/sim/model/plan.ts'
-import { LEVELS } from '#shared/sim/model/types.ts'
+import { LEVELS, ROUND_STAGES } from '#shared/sim/model/types.ts'
 import { sampleSize } from '../../../helpers/sample-sizes.ts'
 import { runDecisionCards } from '../card-students.ts'
 import { SOLO_CARDS_MAX, surveySoloRound } from '../solo-round.ts'
 import { spanishMissions } from '../spanish-missions.ts'
-import { playChallenge } from '../stages.ts'
 import type { RoundSet } from './round-set.ts'
 import { adversaryPlan, formatViolation, nodeCountForSeed, playChecked } from './rounds.ts'
 
-const CARD_STAGES = ['guided', 'unguided'] as const
 /** The benchmark `safety` plays 2,000. */
 const ADVERSARY_ROUNDS = sampleSize({ test: 12, soak: 20 })
 const COMPLAINT_WORDS_MAX = 24
@@ -33,7 +31,7 @@ export function stagesContract(mission: Mission, rounds: RoundSet): void {
   const complaintsOf = (facts: readonly Fact[]) => facts.filter(fact => fact.kind === 'complained')
 
   test('correct bots play every plot safely, at any cluster size and help level', () => {
-    for (const stage of CARD_STAGES)
+    for (const stage of ROUND_STAGES)
       for (let seed = 0; seed < sampleSize({ test: 6, soak: 12 }); seed++) {
         const round = { seed, stage, nodes: nodeCountForSeed(mission, seed), level: LEVELS[seed % LEVELS.length]! }
         const problems: Fact[] = []
@@ -120,9 +118,9 @@ export function stagesContract(mission: Mission, rounds: RoundSet): void {
     },
   )
 
-  test('every fault of the challenge can start', () => {
+  test.runIf(challenge)('every fault of the challenge can start', () => {
     const refusals: Fact[] = []
-    for (const seed of challenge.plans.keys())
+    for (const seed of challenge!.plans.keys())
       runDecisionCards(mission, {
         seed,
         stage: 'challenge',
@@ -131,14 +129,5 @@ export function stagesContract(mission: Mission, rounds: RoundSet): void {
         onFact: fact => fact.kind === 'fault-refused' && refusals.push(fact),
       })
     expect(refusals).toEqual([])
-  })
-
-  test('touching nothing misses the goal of the challenge', () => {
-    expect(playChallenge(mission, { seed: 1, isSolo: true }, 'untouched')).toMatchObject({ isMet: false })
-  })
-
-  test('the stored solution meets the goal of the challenge', () => {
-    const outcome = playChallenge(mission, { seed: 1, isSolo: true }, 'solution')
-    expect(outcome.isMet, JSON.stringify(outcome)).toBe(true)
   })
 }

@@ -3,10 +3,6 @@ import { crdt } from '#shared/missions/crdt/index.ts'
 import type { ItemState } from '#shared/missions/crdt/or-set.ts'
 import { NEVER_ADDED } from '#shared/missions/crdt/state.ts'
 import type { Operation, Reply } from '#shared/missions/crdt/state.ts'
-import { tierOf } from '../../../helpers/missions.ts'
-import { answersOf } from '../card-students.ts'
-import type { Strategy } from '../card-students.ts'
-import { playChallenge } from '../stages.ts'
 
 type Step = [node: string, operation: Operation, reply: Reply]
 
@@ -51,9 +47,4 @@ describe('a client', () => {
     expect(anomalyAfter(removed('A', 2), read(2, [tag]))?.invariant).toBe('add-wins')
     expect(anomalyAfter(removed('C', 2), read(2, [tag]))).toMatchObject({ code: 'removeLost', invariant: null })
   })
-})
-
-test.each([0, 1])('always pressing option %i misses the goal of the challenge', tierOf('crdt'), index => {
-  const strategy: Strategy = ({ situation }) => answersOf(situation, situation.options[index]!)[0]!
-  expect(playChallenge(crdt, { seed: 1, isSolo: true, strategy }, 'solution').isMet).toBe(false)
 })

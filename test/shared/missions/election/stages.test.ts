@@ -7,7 +7,6 @@ import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import { answerCorrectly, BEGINNER_PACE_MS, classRound, runDecisionCards } from '../card-students.ts'
 import { measureConsequences } from '../consequences.ts'
 import { measurePace } from '../pace.ts'
-import { playChallenge } from '../stages.ts'
 import type { CentralDecision } from '../stages.ts'
 import { isCentralDecision } from './central-decision.ts'
 import { nodeA } from './node.ts'
@@ -164,13 +163,4 @@ test.each([
   election.protocol.onDelivery?.(self, 'B', { kind: 'heartbeat', term: 1, seq: 9 })
   const { summary } = election.play.board(self, { size: WIDE_BOARD, situation: null, explored: {}, names: {} })
   expect(summary).toContain(`B silent for 42 s, ${outcome}`)
-})
-
-test.each([
-  [10_000, 'deposed'],
-  [80_000, 'detection'],
-])('in the challenge, a timeout of %i ms misses the objective %s', (timeoutMs, missed) => {
-  const settings = () => [{ kind: 'set-timeout', timeoutMs }]
-  const { objectives } = playChallenge(missions['election']!, { seed: 1, isSolo: true, settings }, 'solution')
-  expect(objectives.filter(({ isMet }) => !isMet).map(({ metric }) => metric)).toEqual([missed])
 })

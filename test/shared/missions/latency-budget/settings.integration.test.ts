@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { buildSliders } from '#client/model/student/sliders.ts'
-import { watchService } from '#shared/analysis/stars.ts'
+import { watchAvailability } from '#shared/analysis/stars.ts'
 import {
   createMetricFolds,
   foldMissionMetrics,
@@ -51,13 +51,13 @@ describe('the policy', () => {
         ...mission,
         setup: { ...mission.setup, timings: level => ({ ...mission.setup.timings(level), ...policy }) },
       }
-      const [folds, service] = [createMetricFolds(tuned, roundStartOf(plan)), watchService(tuned, roundStartOf(plan))]
+      const [folds, service] = [createMetricFolds(tuned, roundStartOf(plan)), watchAvailability(tuned)]
       playTestRound(tuned, plan, fact => {
         foldMissionMetrics(folds, fact)
         service.onFact(fact)
       })
       const { p99, asks } = metricValues(folds, plan.durationMs)
-      const { served } = service.result().availability
+      const { served } = service.result()
       expect(Number(p99) <= LATENCY_BUDGET_MS).toBe(
         policy.hedgeDelayMs === tunedPolicy('L3').hedgeDelayMs && policy.queueLimit === tunedPolicy('L3').queueLimit,
       )

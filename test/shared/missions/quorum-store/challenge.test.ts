@@ -1,11 +1,7 @@
 import { readFileSync } from 'node:fs'
 import { describe, expect, test } from 'vitest'
-import { recordingHeadersOf } from '#server/round/recordings.ts'
-import { createClassRecord, startBriefing, startRound } from '#shared/classroom/class-phases.ts'
-import type { RoundRecord } from '#shared/classroom/class-record.ts'
-import { setupOfStage } from '#shared/classroom/stage-setup.ts'
 import { faults } from '#shared/faults/index.ts'
-import { missionOf, missions } from '#shared/missions/index.ts'
+import { missionOf } from '#shared/missions/index.ts'
 import type { QuorumSizes } from '#shared/missions/quorum-store/state.ts'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
 import { setUpSoloRound, soloOptionsOfStage } from '#shared/recording/solo-round.ts'
@@ -36,22 +32,10 @@ function play(seed: number, settings: Settings, inputs: readonly Input[]): Fact[
   return facts
 }
 
-function startInClass(): RoundRecord {
-  const setup = setupOfStage(mission, 'challenge', solo.nodes)
-  const briefed = startBriefing(missions, { ...createClassRecord(mission, ''), setup }, ['ada'])
-  assert(briefed.ok, 'the briefing was refused')
-  const started = startRound(missions, briefed.record, [{ recordingId: 'r', seed: 1 }], true, new Set(['ada']))
-  assert(started.ok && started.record.playing !== null, 'the round was refused')
-  return started.record.playing
-}
-
-const classSettings = (playing: RoundRecord): Settings => recordingHeadersOf(playing)[0]!.settings
-
 describe('the challenge', () => {
   test.each([
     ['alone', () => soloSettings(1), 0],
     ['alone, just before they are sent', () => soloSettings(1), 999],
-    ['in a class', () => classSettings(startInClass()), 0],
   ])('sends its first writes with the R and W that were chosen %s', (_title, settings, atMs) => {
     const sizes = { readQuorum: 1, writeQuorum: 5 }
     const facts = play(1, settings(), [choose(sizes, atMs), { kind: 'end', atMs: 2_000 }])
@@ -89,10 +73,5 @@ describe('after an update from version 2.0.0', () => {
     const parsed = parseRecording(readFileSync(new URL('version-2.0.0/challenge.jsonl', import.meta.url), 'utf8'))
     assert(parsed.ok, 'the recording was refused')
     expect(replay(parsed.recording)).toMatchObject({ version: 'other' })
-  })
-
-  test("a class's challenge in progress keeps its settings", () => {
-    const { stageSettings: _added, ...stored } = startInClass()
-    expect(classSettings(stored).refreshesFirstRequests).toBeUndefined()
   })
 })

@@ -5,7 +5,6 @@ import type { FinishedRequest } from '#shared/sim/model/clients.ts'
 import { tierOf } from '../../../helpers/missions.ts'
 import { measureConsequences } from '../consequences.ts'
 import { createInvariantHarness } from '../invariant-harness.ts'
-import { playChallenge } from '../stages.ts'
 
 const key = 'x'
 const sizes = { readQuorum: 3, writeQuorum: 3 }
@@ -81,12 +80,4 @@ test('"Quorum before acknowledging" does not count newer writes on replicas that
   for (const node of ['C', 'D', 'E']) persist(node, [2, 'C1'])
   harness.reply(2, 'A', reply!)
   expect(harness.verdicts).toMatchObject([{ values: { count: 1, writeQuorum: 3 } }])
-})
-
-test.each([
-  [5, 1],
-  [3, 2],
-])('R = %i and W = %i miss the goal of the challenge', tierOf(mission), (readQuorum, writeQuorum) => {
-  const settings = () => [{ kind: 'set-quorum-sizes', readQuorum, writeQuorum }]
-  expect(playChallenge(mission, { seed: 1, isSolo: true, settings }, 'solution').isMet).toBe(false)
 })

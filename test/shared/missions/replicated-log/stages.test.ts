@@ -5,9 +5,7 @@ import { commitCandidates } from '#shared/missions/replicated-log/play/cards.ts'
 import type { Operation, Self } from '#shared/missions/replicated-log/state.ts'
 import { workload } from '#shared/missions/replicated-log/workload.ts'
 import { tierOf } from '../../../helpers/missions.ts'
-import { answersOf, runDecisionCards } from '../card-students.ts'
-import type { Strategy } from '../card-students.ts'
-import { playChallenge } from '../stages.ts'
+import { runDecisionCards } from '../card-students.ts'
 
 const mission = missions['replicated-log']!
 
@@ -76,11 +74,6 @@ test('in a stage, a leader withdraws an acknowledgement that three rejections in
     return (self as Self).memory.matchIndex['B']
   }
   expect([2, 3].map(matchIndexAfter)).toEqual([1, 0])
-})
-
-test.each([0, 1, -1])('always pressing the option at %i misses the challenge', tierOf(mission), position => {
-  const strategy: Strategy = ({ situation }) => answersOf(situation, situation.options.at(position)!)[0] ?? null
-  expect(playChallenge(mission, { seed: 1, isSolo: true, strategy }, 'solution').isMet).toBe(false)
 })
 
 describe('the cards', () => {
