@@ -162,8 +162,8 @@ export async function tourSolo({ url, visit, capture, captureLight }: TourContex
   await stop('retry', '.retry[data-phase="choose"]', [...STUDENT_SCREENS, unscrolled(PHONE_VIEWPORT)])
   await page.getByRole('button', { name: 'Back to your result' }).click()
   while ((await page.locator('.debrief-closing').count()) === 0) await activate(page, '.debrief-buttons .button')
-  await activate(page, '.debrief-exam button')
-  await stop('closing', '.debrief-reason:not(:empty)')
+  await activate(page, '.exam-question button')
+  await stop('closing', '.exam-reason:not(:empty)')
 
   await page.goto(`${url}/course?lang=es#replicated-log`)
   await page.locator('.course-thumbnail .board-picture').waitFor()

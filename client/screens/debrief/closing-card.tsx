@@ -1,56 +1,15 @@
-import { useLayoutEffect, useState } from 'preact/hooks'
+import { useLayoutEffect } from 'preact/hooks'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
+import { findTopic } from '#shared/lesson/topics.ts'
 import { examOfRound } from '#shared/review/debrief/exam.ts'
-import type { ShuffledExam } from '#shared/review/debrief/exam.ts'
-import type { RoundStart } from '#shared/sim/model/types.ts'
+import type { RecordingHeader } from '#shared/recording/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import type { Exam } from '#shared/sim/model/view/play.ts'
 import { Emphasis } from '../../components/emphasis.tsx'
+import { ExamQuestion } from '../../components/exam-question.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { texts } from '#text/student-debrief'
 import { DescriptionList } from '../../components/index.ts'
-
-/** Asks the exam question. It is not scored, and any answer shows the reason. */
-function ExamQuestion({ exam: { question, answers, rightIndex, reason } }: { exam: ShuffledExam }) {
-  const [chosenIndex, setChosenIndex] = useState<number | null>(null)
-  const isAnswered = chosenIndex !== null
-  return (
-    <section class="debrief-exam">
-      <h3>{texts.closing.exam}</h3>
-      <p>
-        <Emphasis text={question} />
-      </p>
-      <div class="debrief-answers">
-        {answers.map((answer, index) => (
-          <button
-            type="button"
-            key={answer}
-            class={isAnswered && index === rightIndex ? 'button is-right' : 'button'}
-            aria-pressed={index === chosenIndex}
-            aria-disabled={isAnswered || undefined}
-            onClick={() => setChosenIndex(chosenIndex ?? index)}
-          >
-            {isAnswered && (index === rightIndex || index === chosenIndex) && (
-              <Icon name={index === rightIndex ? 'check' : 'cross'} />
-            )}
-            <span>{answer}</span>
-          </button>
-        ))}
-      </div>
-      <p class="debrief-reason" role="status">
-        {isAnswered && (
-          <>
-            <b>
-              {chosenIndex === rightIndex
-                ? texts.closing.right
-                : texts.closing.wrong({ answer: answers[rightIndex] ?? '' })}
-            </b>{' '}
-            <Emphasis text={reason} />
-          </>
-        )}
-      </p>
-    </section>
-  )
-}
 
 /** What the course knows about a student who learns alone. */
 export interface CourseStanding {
@@ -62,8 +21,16 @@ export interface CourseStanding {
 
 interface ClosingCardProps {
   mission: Mission
-  round: RoundStart
+  round: RecordingHeader
   course: CourseStanding | undefined
+}
+
+/** The rounds of the course share no seed, so a topic's challenge or final round has the last question to itself. */
+export function examsInCourse({ id, play }: Mission, position: string | undefined): readonly Exam[] {
+  const { exams } = play.closing
+  const { hasChallenge, finalPosition } = findTopic(id) ?? {}
+  if (finalPosition !== undefined && position === finalPosition) return exams.slice(-1)
+  return hasChallenge || finalPosition !== undefined ? exams.slice(0, -1) : exams
 }
 
 /** The last screen of a mission: its source, five terms and an exam question. The course repeats only the last. */
@@ -71,9 +38,7 @@ export function ClosingCard({ mission, round, course }: ClosingCardProps) {
   const { algorithm, origin, terms, exams } = mission.play.closing
   useLayoutEffect(() => course?.onTermsSeen(), [])
   const isShort = course?.hasSeenTerms === true
-  // The rounds of the course share no seed, so the challenge keeps one question to itself.
-  const offered =
-    course === undefined ? exams : round.settings.stage === 'challenge' ? exams.slice(-1) : exams.slice(0, -1)
+  const offered = course === undefined ? exams : examsInCourse(mission, round.settings.position)
   return (
     <div class={isShort ? 'debrief-closing is-short' : 'debrief-closing'}>
       <section>

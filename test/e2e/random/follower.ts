@@ -56,7 +56,7 @@ async function pressSuggested({ draw, declined }: { draw: number; declined: stri
     return [
       ...resuming,
       '.frame-next, .one-screen > footer > :last-child',
-      '.debrief-answers button',
+      '.exam-answers button',
       '.button-primary:not(.frame *)',
       // Continue stands beside a declined Try again.
       '[data-step=challenge] .debrief-buttons > :last-child',

@@ -44,7 +44,7 @@ const ROUND_STEP_MS = 10_000
 const STUDENT_VIEWPORT = SOAK_SEED % 2 === 0 ? PHONE_VIEWPORT : LAPTOP_VIEWPORT
 /** What is on screen at the end of an activity. */
 const ENDS = {
-  debrief: '.debrief-reason b',
+  debrief: '.exam-reason b',
   puzzles: '.puzzle-ending',
   tour: '.demo-tour li:last-child [aria-current]',
 }

@@ -3,6 +3,7 @@ import { missions } from '#shared/missions/index.ts'
 import { PAUSE_MS_MAX } from '#shared/sim/model/limits.ts'
 import { texts as playText } from '#text/play'
 import { texts as soloText } from '#text/solo'
+import { texts as examText } from '#text/exam'
 import { texts as debriefText } from '#text/student-debrief'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
@@ -231,11 +232,11 @@ describe('the debrief', () => {
     const tab = await openDebrief('heartbeat', 4)
     await continueToClosing(tab)
     await tab.find('.debrief-closing', 'Heartbeat failure detector')
-    expect(tab.texts('.debrief-reason')).toEqual([''])
-    const [asked] = tab.texts('.debrief-exam > p')
+    expect(tab.texts('.exam-reason')).toEqual([''])
+    const [asked] = tab.texts('.exam-question > p')
     const exam = missions['heartbeat']!.play.closing.exams.find(({ question }) => question === asked)!
     const [answer = '', wrongAnswer = ''] = exam.answers
-    for (const text of [wrongAnswer, answer]) await tab.user.click(await tab.find('.debrief-exam button', text))
-    await tab.find('.debrief-reason', `${debriefText.closing.wrong({ answer })} ${exam.reason}`)
+    for (const text of [wrongAnswer, answer]) await tab.user.click(await tab.find('.exam-question button', text))
+    await tab.find('.exam-reason', `${examText.wrong({ answer })} ${exam.reason}`)
   })
 })
