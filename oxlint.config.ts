@@ -9,7 +9,7 @@ import type { OxlintOverride } from 'oxlint'
 const LAYERS: Record<string, string[][]> = {
   shared: [
     ['lesson'],
-    ['puzzles'],
+    ['puzzles', 'challenges'],
     ['missions'],
     ['review'],
     ['wire', 'export'],

@@ -153,6 +153,43 @@ export function recordHeadlessRound(
   return recordInputs(mission, options.seed, settings, inputs)
 }
 
+/** A simulation whose inputs and digests are being recorded. */
+interface Recorder {
+  /** Advance it as usual, but give its inputs to `submit`. */
+  sim: Simulation
+  submit(input: Input): void
+  /** Returns the finished recording. `cluster` is the cluster's name. */
+  close(cluster: string): Recording
+}
+
+/** Starts a simulation, which passes each fact to `sink`, and records it. */
+export function startRecording(
+  mission: MissionModel,
+  seed: Seed,
+  settings: Settings,
+  sink?: (fact: Fact) => void,
+): Recorder {
+  const entries: RecordingEntry[] = []
+  const onFact = (fact: Fact): void => {
+    if ((fact.n + 1) % FACTS_PER_DIGEST === 0) entries.push({ t: 'digest', fact: fact.n, digest: sim.digest() })
+    sink?.(fact)
+  }
+  const sim = startSimulation({ mission, faults, sink: onFact }, seed, settings)
+  return {
+    sim,
+    submit(input) {
+      // Append the input before submitting it. A digest must not precede an input that its facts depend on, or a file
+      // truncated between the two would report a false divergence.
+      entries.push({ t: 'input', input })
+      sim.submit(input)
+    },
+    close(cluster) {
+      entries.push({ t: 'closed', atMs: sim.world.nowMs, facts: sim.world.factCount, digest: sim.digest() })
+      return { header: createHeader(mission, seed, settings, cluster, 1), entries }
+    },
+  }
+}
+
 /** Builds a recording from `inputs`, running them to compute the digests. `cluster` is the cluster's name. */
 export function recordInputs(
   mission: MissionModel,
@@ -161,24 +198,7 @@ export function recordInputs(
   inputs: readonly Input[],
   cluster = 'Headless',
 ): Recording {
-  const entries: RecordingEntry[] = []
-  const sim = startSimulation(
-    {
-      mission,
-      faults,
-      sink: fact => {
-        if ((fact.n + 1) % FACTS_PER_DIGEST === 0) entries.push({ t: 'digest', fact: fact.n, digest: sim.digest() })
-      },
-    },
-    seed,
-    settings,
-  )
-  // Append the input before submitting it. A digest must not precede an input that its facts depend on, or a file
-  // truncated between the two would report a false divergence.
-  for (const input of inputs) {
-    entries.push({ t: 'input', input })
-    sim.submit(input)
-  }
-  entries.push({ t: 'closed', atMs: sim.world.nowMs, facts: sim.world.factCount, digest: sim.digest() })
-  return { header: createHeader(mission, seed, settings, cluster, 1), entries }
+  const recorder = startRecording(mission, seed, settings)
+  for (const input of inputs) recorder.submit(input)
+  return recorder.close(cluster)
 }

@@ -26,7 +26,6 @@ export interface SoloRoundOptions {
 /** The length of a solo round without a start position, in wall-clock minutes. */
 const SOLO_MINUTES = 3
 
-
 /** Returns the stages that a student alone plays at their own pace. */
 export const selfPacedStagesOf = ({ lesson }: Mission): RoundStage[] =>
   lesson.soloRounds === undefined ? ['unguided'] : ['guided', 'unguided']
