@@ -30,7 +30,7 @@ function Win({ attempt, children }: { attempt: Attempt; children: ComponentChild
           !merits.isUnaided && texts.notUnaided,
         ]
   return (
-    <section class="puzzle-outcome is-won">
+    <section class="puzzle-outcome win-panel">
       <h3>
         {texts.broken({ count: attempt.picture.value.run.attack.length })}{' '}
         {merits && <Stars stars={starsFor(merits)} />}

@@ -1,5 +1,4 @@
 import '../../style/index.css'
-import './puzzles.css'
 import { mountPage } from '../../components/mount.ts'
 import { texts } from '#text/puzzles/page'
 import { PuzzlesPage } from './puzzles-page.tsx'

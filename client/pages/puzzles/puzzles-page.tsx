@@ -4,23 +4,20 @@
 import { useSignal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { useState } from 'preact/hooks'
-import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import type { Puzzle } from '#shared/puzzles/puzzle.ts'
 import { findPuzzle, puzzles } from '#shared/puzzles/registry.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import { texts } from '#text/puzzles/page'
 import { currentFragment } from '../../boot/query-copy.ts'
 import { ContinueTo } from '../../components/course/continue.tsx'
-import { CourseLink } from '../../components/course/course-link.tsx'
+import { ItemPage, ItemTitle } from '../../components/course/item-page.tsx'
 import { Notice } from '../../components/notice.tsx'
 import { PuzzlePlayer } from '../../components/puzzle/player.tsx'
-import { Stars } from '../../components/stars.tsx'
 import { replaceUrl } from '../../storage/history-entry.ts'
 import { addProgress, loadProgress, loadPuzzleProgress } from '../../storage/progress.ts'
 import { findNext } from '../../model/course/items.ts'
 import { courseItems, endingOf } from '../../model/course/outline.ts'
 import { formatAddress, parseAddress } from '../../model/puzzle/address.ts'
-import { SiteHeader } from '../../components/index.ts'
 import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
 
 const starsOf = ({ id }: Puzzle): number => loadPuzzleProgress(id).stars
@@ -36,13 +33,7 @@ function readAddress() {
 /** Only this component reads `shown`, so that an edit does not render the puzzle twice. */
 function Title({ shown }: { shown: ReadonlySignal<{ puzzle: Puzzle }> }) {
   const { puzzle } = shown.value
-  return (
-    <>
-      <h1>{puzzle.text.title}</h1>
-      <Stars stars={starsOf(puzzle)} />
-      <span class="quiet">{topicHeading(endingOf(puzzle).topicId).name}</span>
-    </>
-  )
+  return <ItemTitle title={puzzle.text.title} stars={starsOf(puzzle)} topicId={endingOf(puzzle).topicId} />
 }
 
 export function PuzzlesPage() {
@@ -53,33 +44,24 @@ export function PuzzlesPage() {
 
   const ending = endingOf(first)
   return (
-    <div class="puzzles">
-      <SiteHeader
-        homeClass="puzzles-home"
-        left={<Title shown={shown} />}
-        right={<CourseLink topicId={ending.topicId} />}
+    <ItemPage title={<Title shown={shown} />} topicId={ending.topicId}>
+      {isDamaged && (
+        <div role="alert">
+          <Notice kind="info">{texts.unknownPuzzle}</Notice>
+        </div>
+      )}
+      <PuzzlePlayer
+        key={visit}
+        puzzleId={first.id}
+        {...attack}
+        onShow={(puzzle, moves) => {
+          replaceUrl(formatAddress(puzzle, moves))
+          shown.value = { puzzle }
+          if (moves.length > 0 && !puzzle.isFixed) addProgress({ lastPlayed: puzzle.id })
+        }}
+        onEnding={() => addProgress({ lastPlayed: ending.id })}
+        next={<ContinueTo item={findNext(courseItems, loadProgress(), ending.id)} topicId={ending.topicId} autofocus />}
       />
-      <main>
-        {isDamaged && (
-          <div role="alert">
-            <Notice kind="info">{texts.unknownPuzzle}</Notice>
-          </div>
-        )}
-        <PuzzlePlayer
-          key={visit}
-          puzzleId={first.id}
-          {...attack}
-          onShow={(puzzle, moves) => {
-            replaceUrl(formatAddress(puzzle, moves))
-            shown.value = { puzzle }
-            if (moves.length > 0 && !puzzle.isFixed) addProgress({ lastPlayed: puzzle.id })
-          }}
-          onEnding={() => addProgress({ lastPlayed: ending.id })}
-          next={
-            <ContinueTo item={findNext(courseItems, loadProgress(), ending.id)} topicId={ending.topicId} autofocus />
-          }
-        />
-      </main>
-    </div>
+    </ItemPage>
   )
 }
