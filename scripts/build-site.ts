@@ -20,6 +20,7 @@ const STANDALONE_PAGES = [
   'demo-view',
   'lab',
   'puzzles',
+  'challenge',
   'cards',
   'sheet',
   'replay',

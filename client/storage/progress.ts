@@ -20,8 +20,16 @@ export interface PuzzleProgress {
   wasHelped: boolean
 }
 
+/** The attempts at one challenge. They hold only for its `version`, and the challenge's page validates them. */
+interface ChallengeProgress {
+  version: string
+  attempts: readonly unknown[]
+}
+
 export interface Progress {
   puzzles: { readonly [id: string]: PuzzleProgress }
+  /** By mission id. A challenge's stars are among those of the rounds. */
+  challenges: { readonly [id: string]: ChallengeProgress }
   /** The most stars, by `roundId`. A round is absent until it has been played to its end. */
   rounds: { readonly [id: string]: number }
   /** The `coachId` of each coach that was finished or skipped. */
@@ -56,11 +64,17 @@ function parsePuzzle(value: unknown): PuzzleProgress {
   }
 }
 
+function parseChallenge(value: unknown): ChallengeProgress {
+  const { version, attempts }: Record<string, unknown> = Object(value)
+  return { version: typeof version === 'string' ? version : '', attempts: Array.isArray(attempts) ? attempts : [] }
+}
+
 /** Treats whatever is missing or damaged as not played. */
 function parseProgress(value: unknown): Progress {
-  const { puzzles, rounds, coached, termsSeen, lastPlayed }: Record<string, unknown> = Object(value)
+  const { puzzles, challenges, rounds, coached, termsSeen, lastPlayed }: Record<string, unknown> = Object(value)
   return {
     puzzles: parseRecord(puzzles, parsePuzzle),
+    challenges: parseRecord(challenges, parseChallenge),
     rounds: parseRecord(rounds, parseStars),
     coached: parseStrings(coached),
     termsSeen: parseStrings(termsSeen),
@@ -98,7 +112,8 @@ function merge(older: Progress, newer: Partial<Progress>): Progress {
   for (const [id, stars] of Object.entries(newer.rounds ?? {})) rounds[id] = Math.max(stars, rounds[id] ?? 0)
   const coached = [...new Set([...older.coached, ...(newer.coached ?? [])])]
   const termsSeen = [...new Set([...older.termsSeen, ...(newer.termsSeen ?? [])])]
-  return { puzzles, rounds, coached, termsSeen, lastPlayed: newer.lastPlayed ?? older.lastPlayed }
+  const challenges = { ...older.challenges, ...newer.challenges }
+  return { puzzles, challenges, rounds, coached, termsSeen, lastPlayed: newer.lastPlayed ?? older.lastPlayed }
 }
 
 /** What the browser refused to store, which is then remembered until the page closes. */

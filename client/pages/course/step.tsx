@@ -1,3 +1,4 @@
+import { loadChallenge } from '#shared/challenges/registry.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { texts } from '#text/course'
@@ -53,11 +54,14 @@ interface StepSectionProps {
 /** One step of a topic: its picture, its name, and a link to each of its items. */
 export function StepSection({ topicId, step: { kind, items }, next, progress }: StepSectionProps) {
   const mission = getMissionIfLoaded(topicId)
+  const challenge = useLoaded(() => (kind === 'challenge' ? loadChallenge(topicId) : undefined), [topicId, kind])
   const thumbnails = useLoaded(() => import('./thumbnail.tsx'), [])
   return (
     <section class="course-step">
       <div class="course-thumbnail" inert>
-        <ErrorBoundary>{thumbnails && items[0] && <thumbnails.Thumbnail item={items[0]} />}</ErrorBoundary>
+        <ErrorBoundary>
+          {thumbnails && items[0] && <thumbnails.Thumbnail item={items[0]} challenge={challenge} />}
+        </ErrorBoundary>
       </div>
       <header>
         <h2>{texts.steps[kind].name}</h2>
@@ -67,7 +71,7 @@ export function StepSection({ topicId, step: { kind, items }, next, progress }: 
         {items.map(item => (
           <Row
             path={pathOf(item)}
-            title={titleOf(item, mission)}
+            title={challenge?.text.title ?? titleOf(item, mission)}
             stars={starsOf(item, progress)}
             isNext={item === next}
             note={isPostponed(item) ? texts.harder : null}

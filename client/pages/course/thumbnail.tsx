@@ -1,6 +1,7 @@
 // The pictures of the course page. They run the simulation, so the page loads them after it has appeared.
 
 import { useMemo } from 'preact/hooks'
+import type { Challenge } from '#shared/challenges/challenge.ts'
 import { drawAttack } from '#shared/puzzles/picture.ts'
 import type { Puzzle } from '#shared/puzzles/puzzle.ts'
 import { wholeOf } from '#shared/sim/model/view/sequence.ts'
@@ -9,6 +10,7 @@ import { useGame } from '../../components/puzzle/use-game.ts'
 import { SequenceDrawing } from '../../components/sequence/drawing.tsx'
 import '../../components/sequence/figure.css'
 import { getMissionIfLoaded } from '../../loader/missions.ts'
+import { formatObjective } from '../../model/cluster/format-metric.ts'
 import type { CourseItem } from '../../model/course/items.ts'
 import { layoutOverview } from '../../model/sequence/layout.ts'
 
@@ -24,11 +26,26 @@ function UnsolvedDiagram({ puzzle }: { puzzle: Puzzle }) {
   }, [game])
 }
 
+/** Draws the two objectives of a challenge, each as a scale on which the allowed side is filled. */
+function GoalScales({ challenge }: { challenge: Challenge }) {
+  return (
+    <div class="course-goals">
+      {challenge.goal.map(metric => (
+        <p class={'atLeast' in metric.objective ? 'is-minimum' : undefined}>
+          <b>{metric.title}</b>
+          <i />
+          <span>{formatObjective(metric)}</span>
+        </p>
+      ))}
+    </div>
+  )
+}
+
 /** Shows what an item looks like, or nothing until its mission has loaded. */
-export function Thumbnail({ item }: { item: CourseItem }) {
+export function Thumbnail({ item, challenge }: { item: CourseItem; challenge: Challenge | null }) {
   if ('puzzle' in item) return <UnsolvedDiagram puzzle={item.puzzle} />
   const mission = getMissionIfLoaded(item.topicId)
   if (mission === null) return null
-  if (item.kind === 'challenge') return null
+  if (item.kind === 'challenge') return challenge && <GoalScales challenge={challenge} />
   return <SampleBoard mission={mission} role={mission.stages[item.stage].role} />
 }

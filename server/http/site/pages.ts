@@ -18,11 +18,11 @@ const API_PATHS = /^\/(?:api|assets|matchmake|servers)(?:\/|$)/i
 /** Paths with another server's route, or with a prefix that is not this server's base path. */
 const MISROUTED_PATHS = /^\/servers\/|^(?!\/api\/)\/.+\/(?:api|matchmake|servers)\//
 const PAGE_PATHS =
-  /^\/(?:(play|instructor|projector|course|lab|puzzles|solo|cards|sheet|grades|homework|preflight|privacy|styleguide|demo|demo-view)|(replay|report)(?:\/[^/]+)?)(?:\.html|\/)?$/i
+  /^\/(?:(play|instructor|projector|course|lab|puzzles|challenge|solo|cards|sheet|grades|homework|preflight|privacy|styleguide|demo|demo-view)|(replay|report)(?:\/[^/]+)?)(?:\.html|\/)?$/i
 
 /** The pages that the public link serves. */
 const STUDENT_PAGES =
-  /^(?:index|missing|play|sheet|homework|replay|report|course|puzzles|solo|cards|lab|preflight|privacy)$/
+  /^(?:index|missing|play|sheet|homework|replay|report|course|puzzles|challenge|solo|cards|lab|preflight|privacy)$/
 
 /** Returns whether a path collides with one of the server's routes, and so cannot be the base path. */
 export const isReservedPath = (path: string): boolean => API_PATHS.test(path) || PAGE_PATHS.test(path)

@@ -33,6 +33,7 @@ describe('the stored progress', () => {
     expect([...stored.keys()]).toEqual(['netsplit-progress'])
     expect((await openTab()).loadProgress()).toEqual({
       puzzles: { 'stale-read': WON },
+      challenges: {},
       rounds: { 'heartbeat:guided': 0, 'election:guided': 3, 'election:challenge': 1 },
       coached: ['election', 'lease:worker'],
       termsSeen: [],
@@ -68,6 +69,7 @@ describe('the stored progress', () => {
     stored.set('netsplit-progress', text)
     expect((await openTab()).loadProgress()).toEqual({
       puzzles: {},
+      challenges: {},
       rounds: {},
       coached: [],
       termsSeen: [],

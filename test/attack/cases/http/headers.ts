@@ -11,6 +11,7 @@ const PAGES = [
   '/solo',
   '/lab',
   '/puzzles',
+  '/challenge',
   '/preflight',
   '/privacy',
   '/replay',

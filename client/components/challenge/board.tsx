@@ -1,0 +1,184 @@
+// The screen of a challenge, alone and in a class: the verdict on one run, the sliders with that run's evidence, and
+// the plot of all runs. Its owner decides how a setting comes to be run.
+
+import type { ComponentChildren } from 'preact'
+import { useEffect, useState } from 'preact/hooks'
+import type { Challenge } from '#shared/challenges/challenge.ts'
+import { isMet } from '#shared/challenges/run.ts'
+import type { ChallengeRun } from '#shared/challenges/run.ts'
+import { encodeRecording } from '#shared/recording/format.ts'
+import type { ChallengeAttempt, ChallengeSetting } from '#shared/sim/model/challenge.ts'
+import { texts } from '#text/challenges/page'
+import { texts as common } from '#text/common'
+import { describePoint, formatValue, verdictOf } from '../../model/challenge/format.ts'
+import { runChallenge } from '../../model/challenge/runs.ts'
+import { formatObjective } from '../../model/cluster/format-metric.ts'
+import { openReplay } from '../../navigation/open-replay.ts'
+import { Button } from '../controls.tsx'
+import { useLoaded } from '../hooks/use-loaded.ts'
+import { Icon } from '../icon.tsx'
+import { Stars } from '../stars.tsx'
+import { ChallengePlot } from './plot.tsx'
+import type { PlotPoint } from './plot.tsx'
+import { EvidenceSlider } from './slider.tsx'
+import './board.css'
+
+/** The player's place in a challenge. Runs are numbered from 1, and 0 is that of the starting setting. */
+export interface Selection {
+  /** What the sliders show. It need not have been run. */
+  draft: ChallengeSetting
+  /** The run whose verdict and evidence are shown. */
+  number: number
+}
+
+/** Returns the selection of a run, by default the latest, with the sliders at its setting. */
+export const selectRun = (
+  { start }: Challenge,
+  attempts: readonly ChallengeAttempt[],
+  number = attempts.length,
+): Selection => ({ draft: attempts[number - 1]?.setting ?? start, number })
+
+type NumberedRun = ChallengeRun & { number: number }
+
+/** Computes the selected run. The one before stays until it is ready. */
+function useSelectedRun(challenge: Challenge, attempts: readonly ChallengeAttempt[], number: number) {
+  const { draft: setting } = selectRun(challenge, attempts, number)
+  const [latest, setLatest] = useState<NumberedRun | null>(null)
+  const loaded = useLoaded(
+    async () => ({ ...(await runChallenge(challenge, setting)), number }),
+    [challenge, number, JSON.stringify(setting)],
+  )
+  useEffect(() => setLatest(before => loaded ?? before), [loaded])
+  return loaded ?? latest
+}
+
+function ReplayButton({ run: { recording }, children }: { run: ChallengeRun; children: ComponentChildren }) {
+  const [error, setError] = useState<Awaited<ReturnType<typeof openReplay>>>(null)
+  return (
+    <>
+      <Button onClick={() => void openReplay(encodeRecording(recording), '').then(setError)}>{children}</Button>
+      {error !== null && <p role="alert">{texts[error]}</p>}
+    </>
+  )
+}
+
+/** Quotes the client of an unsafe run. */
+export function ComplaintQuote({ challenge, run }: { challenge: Challenge; run: ChallengeRun }) {
+  return (
+    run.complaint && (
+      <p class="challenge-complaint">
+        <b>{texts.complaint}</b>{' '}
+        <span>{texts.quote({ text: challenge.mission.view.describeComplaint(run.complaint) })}</span>
+      </p>
+    )
+  )
+}
+
+function Verdict({ challenge, run }: { challenge: Challenge; run: NumberedRun | null }) {
+  const verdict = run && verdictOf(run.attempt)
+  return (
+    <section class={verdict === 'won' ? 'challenge-head win-panel' : 'challenge-head'}>
+      <div>
+        {verdict !== 'won' && <p>{challenge.text.task}</p>}
+        <div role="status">
+          <h2 key={run?.number}>
+            {run && verdict ? [texts.verdicts[verdict](run), ...run.sentences].join(' ') : texts.running}{' '}
+            {verdict === 'won' && <Stars stars={3} />}
+          </h2>
+          {verdict === 'won' && <p>{challenge.text.explanation}</p>}
+          {verdict === 'won' && challenge.text.note !== undefined && <p>{challenge.text.note}</p>}
+        </div>
+      </div>
+      {run && verdict === 'unsafe' && (
+        <div class="challenge-harm">
+          <ComplaintQuote challenge={challenge} run={run} />
+          <ReplayButton run={run}>{texts.story}</ReplayButton>
+        </div>
+      )}
+    </section>
+  )
+}
+
+/** Lists the three conditions of a win, each with the attempt's value. */
+function Objectives({ challenge: { goal }, attempt }: { challenge: Challenge; attempt: ChallengeAttempt }) {
+  const { values, violations } = attempt
+  const objectives = [
+    ...goal.map((metric, axis) => ({
+      title: metric.title,
+      value: formatValue(metric, values[axis] ?? null),
+      bound: formatObjective(metric),
+      isMet: isMet(metric, values[axis] ?? null),
+    })),
+    { title: texts.safety, value: String(violations), bound: texts.none, isMet: violations === 0 },
+  ]
+  return objectives.map(objective => (
+    <li class={objective.isMet ? undefined : 'is-missed'}>
+      <span>{objective.title}</span>{' '}
+      <b>
+        <Icon name={objective.isMet ? 'check' : 'cross'} label={objective.isMet ? common.met : common.missed} />{' '}
+        {objective.value}
+      </b>{' '}
+      <span>{objective.bound}</span>
+    </li>
+  ))
+}
+
+interface ChallengeBoardProps {
+  challenge: Challenge
+  /** The finished runs, in order. */
+  attempts: readonly ChallengeAttempt[]
+  selection: Selection
+  onSelect(selection: Selection): void
+  /** The owner's controls, at the start of the footer. */
+  children: ComponentChildren
+}
+
+/** Renders a challenge. It fills its container. */
+export function ChallengeBoard({ challenge, attempts, selection, onSelect, children }: ChallengeBoardProps) {
+  const start = useLoaded(() => runChallenge(challenge, challenge.start), [challenge])
+  const run = useSelectedRun(challenge, attempts, selection.number)
+  const rowsOf = (id: string | undefined) => run?.evidence.filter(({ slider }) => slider === id) ?? []
+
+  function toPoint(attempt: ChallengeAttempt, number: number): PlotPoint {
+    const verdict = verdictOf(attempt)
+    const setting = challenge.describeSetting(attempt.setting)
+    const notes = [number === 0 && texts.plot.start, verdict === 'unsafe' && texts.plot.unsafe]
+    return {
+      values: attempt.values,
+      verdict,
+      number: number === 0 ? undefined : number,
+      lines: [setting, ...notes.filter(note => note !== false)],
+      description: describePoint(challenge, attempt, texts.verdicts[verdict]({ number }), setting),
+      emphasis: number === run?.number ? 'current' : undefined,
+      onSelect: () => onSelect(selectRun(challenge, attempts, number)),
+    }
+  }
+
+  return (
+    <div class={run?.attempt.isWon ? 'challenge is-won' : 'challenge'}>
+      <Verdict challenge={challenge} run={run} />
+      <ul class="challenge-objectives">{run && <Objectives challenge={challenge} attempt={run.attempt} />}</ul>
+      <div class="challenge-sliders" role="group" aria-label={texts.sliders}>
+        {Object.entries(challenge.sliders).map(([id, slider], index, all) => (
+          <EvidenceSlider
+            slider={slider}
+            value={selection.draft[id] ?? slider.min}
+            onChange={value => onSelect({ ...selection, draft: { ...selection.draft, [id]: value } })}
+            rows={rowsOf(id)}
+            sharedCaption={rowsOf(all[index - 1]?.[0]).at(-1)?.caption}
+            triedValues={attempts.map(({ setting }) => setting[id] ?? slider.min)}
+          />
+        ))}
+      </div>
+      <div class="challenge-footer">
+        {children}
+        {run?.attempt.violations === 0 && (
+          <div class="challenge-replay">
+            <ReplayButton run={run}>{texts.replay(run)}</ReplayButton>
+          </div>
+        )}
+      </div>
+      <ChallengePlot challenge={challenge} points={start === null ? [] : [start.attempt, ...attempts].map(toPoint)} />
+    </div>
+  )
+}

@@ -1,0 +1,142 @@
+// The plot of a challenge's trade-off. All its sizes follow the font size, so it serves a phone and a projector.
+
+import { useRef } from 'preact/hooks'
+import type { Challenge } from '#shared/challenges/challenge.ts'
+import type { ChallengeAttempt } from '#shared/sim/model/challenge.ts'
+import { texts } from '#text/challenges/page'
+import { formatValue } from '../../model/challenge/format.ts'
+import type { Verdict } from '../../model/challenge/format.ts'
+import { goalSpanOf, placeLabels, shareOf, shareOfMetric, sizeOfLabel } from '../../model/challenge/plot-layout.ts'
+import { useSize } from '../hooks/use-size.ts'
+import { Icon } from '../icon.tsx'
+import './plot.css'
+
+export interface PlotPoint {
+  values: ChallengeAttempt['values']
+  verdict: Verdict
+  /** Is drawn in the mark, in place of the verdict's symbol. */
+  number?: number | undefined
+  /** The label's lines. The first is bold. */
+  lines: readonly string[]
+  /** The whole point as text, for a screen reader. */
+  description: string
+  /** A `current` point is highlighted, and a `faint` one is smaller. */
+  emphasis?: 'current' | 'faint' | undefined
+  /** Makes the point a button. */
+  onSelect?: () => void
+}
+
+export const toPercent = (share: number): string => `${100 * share}%`
+
+/** The symbol of a verdict. Its shape differs as well as its colour. */
+export function VerdictMark({ verdict, number }: Pick<PlotPoint, 'verdict' | 'number'>) {
+  return (
+    <span class={`challenge-mark is-${verdict}`} aria-hidden="true">
+      {number ?? (verdict !== 'missed' && <Icon name={verdict === 'won' ? 'check' : 'cut'} />)}
+    </span>
+  )
+}
+
+/** Returns a line for each value that is missing or beyond its axis, and so is drawn on the plot's edge. */
+const describeEdges = ({ goal }: Pick<Challenge, 'goal'>, { values }: PlotPoint): string[] =>
+  goal.flatMap((metric, axis) => {
+    const value = values[axis] ?? null
+    if (value === null) return texts.plot.noValue
+    const isWithin = value >= Math.min(...metric.ticks) && value <= Math.max(...metric.ticks)
+    return isWithin ? [] : texts.plot.beyond({ value: formatValue(metric, value) })
+  })
+
+interface ChallengePlotProps {
+  challenge: Pick<Challenge, 'goal'>
+  /** In reading order. If labels do not all fit, the current point has one, and then those that come last. */
+  points: readonly PlotPoint[]
+}
+
+/** Plots attempts by the two metrics of the goal. It fills its container. */
+export function ChallengePlot({ challenge, points }: ChallengePlotProps) {
+  const [xMetric, yMetric] = challenge.goal
+  const areaRef = useRef<HTMLDivElement>(null)
+  const sizePx = useSize(areaRef)
+  const fontSizePx = areaRef.current === null ? 1 : Number.parseFloat(getComputedStyle(areaRef.current).fontSize)
+  const area = { width: sizePx.width / fontSizePx, height: sizePx.height / fontSizePx }
+
+  const [left, right] = goalSpanOf(xMetric)
+  const [bottom, top] = goalSpanOf(yMetric)
+  const goalName = points.some(({ verdict }) => verdict === 'unsafe') ? texts.plot.goalIfSafe : texts.plot.goal
+  const goalLabel = { left: left * area.width, top: (1 - top) * area.height, ...sizeOfLabel([`${goalName}  `]) }
+
+  const placed = points.map(point => ({
+    point,
+    x: shareOfMetric(xMetric, point.values[0]) * area.width,
+    y: (1 - shareOfMetric(yMetric, point.values[1])) * area.height,
+    lines: point.lines.length === 0 ? [] : [...point.lines, ...describeEdges(challenge, point)],
+  }))
+  const isCurrent = ({ point }: (typeof placed)[number]): number => Number(point.emphasis === 'current')
+  const byPriority = placed.toReversed().toSorted((a, b) => isCurrent(b) - isCurrent(a))
+  const boxes = placeLabels(byPriority, area, [goalLabel])
+
+  return (
+    <figure class="challenge-plot">
+      <b class="challenge-plot-y" aria-hidden="true">
+        {yMetric.title}
+      </b>
+      <div class="challenge-plot-area" ref={areaRef}>
+        <div aria-hidden="true">
+          <div
+            class="challenge-plot-goal"
+            style={{
+              left: toPercent(left),
+              right: toPercent(1 - right),
+              bottom: toPercent(bottom),
+              top: toPercent(1 - top),
+            }}
+          >
+            {goalName}
+          </div>
+          {xMetric.ticks.map(tick => (
+            <span class="challenge-tick" style={{ left: toPercent(shareOf(xMetric.ticks, tick)) }}>
+              {formatValue(xMetric, tick)}
+            </span>
+          ))}
+          {yMetric.ticks.map(tick => (
+            <span class="challenge-tick is-y" style={{ bottom: toPercent(shareOf(yMetric.ticks, tick)) }}>
+              {formatValue(yMetric, tick)}
+            </span>
+          ))}
+          {byPriority.map(({ point, lines }, index) => {
+            const box = boxes[index]
+            return (
+              box && (
+                <span
+                  class={`challenge-plot-label is-${point.verdict}`}
+                  data-emphasis={point.emphasis}
+                  style={{ left: `${box.left}em`, top: `${box.top}em`, width: `${box.width}em` }}
+                >
+                  {lines.map((line, row) => (row === 0 ? <b>{line}</b> : <span>{line}</span>))}
+                </span>
+              )
+            )
+          })}
+        </div>
+        <ul aria-label={texts.plot.label}>
+          {placed.map(({ point: { verdict, number, description, emphasis, onSelect }, x, y }) => (
+            <li data-emphasis={emphasis} style={{ left: `${x}em`, top: `${y}em` }}>
+              {onSelect ? (
+                <button type="button" aria-label={description} aria-pressed={emphasis === 'current'} onClick={onSelect}>
+                  <VerdictMark verdict={verdict} number={number} />
+                </button>
+              ) : (
+                <span role="img" aria-label={description}>
+                  <VerdictMark verdict={verdict} number={number} />
+                </span>
+              )}
+            </li>
+          ))}
+        </ul>
+      </div>
+      <b class="challenge-plot-x" aria-hidden="true">
+        {xMetric.title}
+      </b>
+    </figure>
+  )
+}

@@ -1,0 +1,123 @@
+// One slider of a challenge, below the evidence that shares its axis.
+
+import { useId, useMemo } from 'preact/hooks'
+import type { EvidenceRow, Slider } from '#shared/challenges/challenge.ts'
+import { percentileOf } from '#shared/challenges/statistics.ts'
+import { texts } from '#text/challenges/page'
+import { formatValue } from '../../model/challenge/format.ts'
+import { shareOf } from '../../model/challenge/plot-layout.ts'
+import { Icon } from '../icon.tsx'
+import { toPercent } from './plot.tsx'
+
+/** Irrational steps, whose multiples spread evenly over a square: the R2 sequence of Roberts, 2018. */
+const SPREAD_STEP = { x: 0.754_877_666, y: 0.569_840_291 }
+/** Equal counts are spread over this share of a step, so that their number shows. */
+const COUNT_SPREAD = 0.24
+
+/** Describes the samples of a row to a screen reader. */
+function describeSamples(slider: Slider, { samples }: EvidenceRow): string {
+  const values = samples.map(({ value }) => value)
+  const at = (percent: number): string => formatValue(slider, percentileOf(values, percent))
+  return texts.samples({ count: samples.length, min: at(0), median: at(50), p90: at(90), max: at(100) })
+}
+
+function drawSamples({ ticks, step, unit }: Slider, row: EvidenceRow) {
+  const spread = unit === 'count' ? COUNT_SPREAD * shareOf(ticks, (ticks[0] ?? 0) + step) : 0
+  const markedLast = row.samples.toSorted((a, b) => Number(a.isMarked) - Number(b.isMarked))
+  return (
+    <svg aria-hidden="true">
+      {markedLast.map(({ value, isMarked }, index) => {
+        const x = toPercent(shareOf(ticks, value) + spread * (((index * SPREAD_STEP.x + 0.5) % 1) - 0.5))
+        const y = toPercent(0.1 + 0.8 * ((index * SPREAD_STEP.y + 0.5) % 1))
+        return isMarked ? (
+          <svg x={x} y={y}>
+            <path d="M-3.5 -3.5l7 7m0 -7l-7 7" />
+          </svg>
+        ) : (
+          <circle cx={x} cy={y} r="2.5" />
+        )
+      })}
+    </svg>
+  )
+}
+
+/** A row has hundreds of samples, which must not be drawn again while its slider moves. */
+const Samples = ({ slider, row }: { slider: Slider; row: EvidenceRow }) =>
+  useMemo(() => drawSamples(slider, row), [row])
+
+interface EvidenceSliderProps {
+  slider: Slider
+  value: number
+  onChange(value: number): void
+  rows: readonly EvidenceRow[]
+  /** The caption that the slider above already shows. */
+  sharedCaption: string | undefined
+  /** This slider's value in each attempt, in order. */
+  triedValues: readonly number[]
+}
+
+export function EvidenceSlider({ slider, value, onChange, rows, sharedCaption, triedValues }: EvidenceSliderProps) {
+  const { label, min, max, step, ticks } = slider
+  const id = useId()
+  const leftOf = (other: number) => ({ left: toPercent(shareOf(ticks, other)) })
+  return (
+    <div class="challenge-slider" style={{ flexGrow: Math.max(1, rows.length) }}>
+      {rows.length === 0 && <b>{label}</b>}
+      {rows.map((row, index) => {
+        const count = row.samples.filter(({ isMarked }) => isMarked).length
+        return (
+          <>
+            <div class="challenge-caption">
+              {index === 0 && <b class={rows.length > 1 ? 'is-heading' : undefined}>{label}</b>}
+              <p id={`${id}-${index}`}>
+                <span class={row.caption === sharedCaption ? 'sr-only' : undefined}>{row.caption}</span>{' '}
+                {row.samples.length > 0 && <span class="sr-only">{describeSamples(slider, row)}</span>}{' '}
+                {count > 0 && (
+                  <strong>
+                    <Icon name="cross" /> {row.describeMarked({ count })}
+                  </strong>
+                )}
+              </p>
+            </div>
+            <div class="challenge-samples">
+              {ticks.map(tick => (
+                <i style={leftOf(tick)} />
+              ))}
+              <Samples slider={slider} row={row} />
+              <i class="is-setting" style={leftOf(value)} />
+            </div>
+          </>
+        )
+      })}
+      <div class="challenge-track">
+        <input
+          aria-label={label}
+          type="range"
+          min={min}
+          max={max}
+          step={step}
+          value={value}
+          aria-valuetext={formatValue(slider, value)}
+          aria-describedby={rows.map((_, index) => `${id}-${index}`).join(' ')}
+          style={{ '--from': leftOf(min).left, '--to': leftOf(max).left }}
+          onInput={event => onChange(event.currentTarget.valueAsNumber)}
+        />
+        <div aria-hidden="true">
+          {ticks.map(tick => (
+            <span class="challenge-tick" style={leftOf(tick)}>
+              {formatValue(slider, tick)}
+            </span>
+          ))}
+          {[...new Set(triedValues)].map(tried => (
+            <span class="challenge-tried" style={leftOf(tried)}>
+              {triedValues.lastIndexOf(tried) + 1}
+            </span>
+          ))}
+          <span class="challenge-thumb" style={leftOf(value)}>
+            {formatValue(slider, value)}
+          </span>
+        </div>
+      </div>
+    </div>
+  )
+}
