@@ -1,5 +1,4 @@
 import type { ComponentChildren, ComponentProps } from 'preact'
-import { useId } from 'preact/hooks'
 import { Icon } from './icon.tsx'
 import type { IconName } from './icon.tsx'
 import { arrowDirectionOf } from '../model/read-key.ts'
@@ -195,90 +194,6 @@ export function Slider(props: SliderProps) {
       <output class="mono" aria-live="off">
         {text}
       </output>
-    </label>
-  )
-}
-
-export interface InlineSliderProps extends SliderProps {
-  /** Keyboard shortcut that focuses the slider, 1 to 6. Null for none. */
-  shortcut: number | null
-  /** A description, or the reason why the slider is disabled. */
-  note: string | null
-  /** The state of the value, for example that a change is pending. */
-  statusText: string | null
-  /**
-   * Turns the displayed value into a reset button, which undoes the user's manual override. `text` is the visible
-   * caption and `label` the full accessible name.
-   */
-  reset?: { text: string; label: string; onPress: () => void } | null
-  isDisabled: boolean
-}
-
-function InlineSliderValue({
-  text,
-  statusText,
-  reset = null,
-}: Pick<InlineSliderProps, 'text' | 'statusText' | 'reset'>) {
-  const valueOutput = (
-    <output class="mono" aria-live="off">
-      {text}
-    </output>
-  )
-  if (reset === null || statusText !== null)
-    return (
-      <span class="open-slider-value">
-        {valueOutput}
-        {statusText !== null && <small>{statusText}</small>}
-      </span>
-    )
-  const press = (event: MouseEvent): void => {
-    // The button disappears after the reset, so move the focus to the slider.
-    if (event.currentTarget instanceof HTMLElement)
-      event.currentTarget.closest('label')?.querySelector('input')?.focus()
-    reset.onPress()
-  }
-  return (
-    <button
-      type="button"
-      class="open-slider-value"
-      aria-label={`${text} ${reset.text}. ${reset.label}`}
-      title={reset.label}
-      onClick={press}
-    >
-      {valueOutput} <small>{reset.text}</small>
-    </button>
-  )
-}
-
-/**
- * A slider that is always expanded and as tall as a `ShortcutButton`. Screen readers announce the value when the user
- * moves it, but not when it changes automatically.
- */
-export function InlineSlider({ shortcut, note, statusText, reset = null, isDisabled, ...slider }: InlineSliderProps) {
-  const { label, text } = slider
-  const noteId = useId()
-  return (
-    <label class={isDisabled ? 'open-slider is-refused' : 'open-slider'}>
-      {shortcut !== null && (
-        <span class="key-cap" aria-hidden="true">
-          {shortcut}
-        </span>
-      )}
-      <span class="open-slider-words">
-        <b>{label}</b>
-        {note !== null && <small>{note}</small>}
-      </span>
-      <input
-        {...rangeAttributes(slider)}
-        aria-label={label}
-        aria-describedby={noteId}
-        aria-disabled={isDisabled || undefined}
-        aria-keyshortcuts={shortcut === null ? undefined : String(shortcut)}
-      />
-      <InlineSliderValue text={text} statusText={statusText} reset={isDisabled ? null : reset} />
-      <span class="sr-only" id={noteId}>
-        {[note, statusText].filter(part => part !== null).join(', ')}
-      </span>
     </label>
   )
 }

@@ -61,7 +61,6 @@ const MESSAGE_TYPES: { readonly [K in keyof MessagesToClient]: true } = {
   question: true,
   session: true,
   result: true,
-  metrics: true,
   plan: true,
   self: true,
   step: true,

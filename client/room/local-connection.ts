@@ -2,7 +2,6 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import { faults } from '#shared/faults/index.ts'
 import { RunningPlan } from '#shared/chaos/plan-runner.ts'
-import { hasLiveMetrics, watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { runPlanUntil } from '#shared/chaos/run-plan.ts'
 import { SimClock } from '#shared/classroom/sim-clock.ts'
@@ -87,8 +86,6 @@ export interface LocalConnection extends RoomConnection {
 /** While skipping ahead, the node's state is checked at this interval of simulated time. */
 const SKIP_STEP_MS = 250
 const TIMER_MS_MAX = 1_000
-/** Shortest wall-clock interval between metrics messages. */
-const METRICS_INTERVAL_MS = 500
 
 /**
  * Starts a round in the page and sends one seat exactly the messages that a room would send. `onFact` receives every
@@ -108,13 +105,10 @@ export function createLocalConnection(
   const leaders = watchLeaders(mission)
   const sink = (fact: Fact): void => {
     leaders.onFact(fact)
-    metrics.onFact(fact)
     onFact(fact)
     view.observe(fact)
   }
   const sim: Simulation = startSimulation({ mission, faults, sink }, seed, settings)
-  const metrics = watchMetrics(mission, sim.world)
-  let metricsSentAtMs = -Infinity
   const view = new SeatView({ header: { round: 1, missionId: mission.id }, mission, sim, results }, seat)
   const page = {
     send: <K extends keyof MessagesToClient>(type: K, message: MessagesToClient[K]): void => {
@@ -247,14 +241,6 @@ export function createLocalConnection(
     run()
     view.flush(page)
     followPacing()
-    // As in a class, metrics that are not live are sent at the end of the round.
-    if (
-      sim.world.ended ||
-      (hasLiveMetrics(mission, settings) && (now() - metricsSentAtMs >= METRICS_INTERVAL_MS || !clock.running))
-    ) {
-      metricsSentAtMs = now()
-      page.send('metrics', metrics.valuesAt(sim.world.nowMs))
-    }
     clearTimeout(timer)
     if (sim.world.ended) {
       if (lobby.value.phase === 'round') {

@@ -10,8 +10,7 @@ import type { SoloRoundOptions } from '#shared/recording/solo-round.ts'
 import { watchRound } from '#shared/review/debrief/debrief.ts'
 import type { RoundEvaluation } from '#shared/review/debrief/debrief.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
-import { nodeIds, seatCountOf } from '#shared/sim/create-world.ts'
-import { fail } from '#shared/sim/model/assert.ts'
+import { seatCountOf } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts } from '#text/solo'
 import { createLocalGame } from './local-game.ts'
@@ -54,12 +53,10 @@ export function createPracticeRound(choice: SoloChoice): Pick<LocalRound, 'missi
 /** Starts a round in this page, or resumes one from `played`, with the settings that it has recorded. */
 export function startSolo(choice: SoloChoice, played?: RoundProgress & Pick<LocalRound, 'settings'>): SoloGame {
   const { mission, seed } = choice
-  const ids = nodeIds(choice.nodes)
   const seat = chooseSeat(choice)
   const round = createPracticeRound(choice)
   const { settings } = played ?? round
-  const node = ids[seat] ?? fail(`a cluster of ${ids.length} has no seat ${seat}`)
-  const evaluation = watchRound(mission, { seed, settings }, node, () => local.link.sim)
+  const evaluation = watchRound(mission, { seed, settings }, () => local.link.sim)
   const { results } = evaluation
   const isOver = signal(false)
   const local = createLocalGame(

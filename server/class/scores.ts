@@ -16,14 +16,11 @@ import { applyChange } from './commands/apply-change.ts'
 import { isAddedFault } from './commands/command-deduplicator.ts'
 import type { ClassContext } from './context.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
-import { ClusterMetrics, LiveMetrics } from './live-metrics.ts'
 import { LiveService } from '../round/live-service.ts'
 import type { Round } from '../round/round.ts'
 
 /** Minimum interval between live score updates to students, in wall-clock ms. */
 const UPDATE_INTERVAL_MS = 1_000
-/** Number of facts that `foldAhead` processes before it yields. */
-const FACTS_PER_STEP = 200
 
 /** Returns what the chart shows. Added faults count only once the round is over, because they may be hidden. */
 function chartResultOf(cluster: Cluster): ClusterResult {
@@ -51,8 +48,6 @@ export class Scores {
   #clusters: readonly Cluster[] = []
   /** The results of a finished round whose clusters were unloaded. */
   #retained: readonly ReturnType<typeof resultsOf>[] = []
-  readonly #folds = new WeakMap<Cluster, ClusterMetrics>()
-  readonly #metrics: LiveMetrics
   readonly #services = new WeakMap<Round, LiveService>()
   #lastSentMs = -Infinity
   /** The last update sent to each student, as JSON. */
@@ -60,7 +55,6 @@ export class Scores {
 
   constructor(context: Dependencies) {
     this.#context = context
-    this.#metrics = new LiveMetrics(context)
   }
 
   /** Whether scores are available, either from a round in memory or retained from an unloaded one. */
@@ -68,16 +62,12 @@ export class Scores {
     return this.#clusters.length > 0 || this.#retained.length > 0
   }
 
-  #metricsOf(cluster: Cluster): ClusterMetrics {
-    return getOrInsert(this.#folds, cluster, () => new ClusterMetrics(cluster))
-  }
-
-  /** Returns the class's totals in a running round. A challenge has none, and nor has a mission without clients. */
+  /** Returns the class's totals in a running round. A mission without clients has none. */
   #serviceOf(round: Round | null): LiveService | null {
     const { record } = this.#context
     const mission = round?.clusters[0]?.mission
     if (round === null || mission === undefined || record.phase !== 'round') return null
-    if (record.setup.stage === 'challenge' || mission.play.resultLabels !== undefined || this.#areSecret) return null
+    if (mission.play.resultLabels !== undefined || this.#areSecret) return null
     const isPractice = isPracticeRound(record, round.number)
     return getOrInsert(this.#services, round, () => new LiveService(round, mission, isPractice))
   }
@@ -88,7 +78,7 @@ export class Scores {
   }
 
   /**
-   * Computes a round's scores and metrics in advance, in small steps, so that the first read does not block the event
+   * Computes a round's scores in advance, in small steps, so that the first read does not block the event
    * loop by processing all facts at once.
    */
   *foldAhead(round: Round): Generator<void, void, void> {
@@ -96,10 +86,6 @@ export class Scores {
       // The cluster caches its result.
       cluster.result()
       yield
-      for (let end = FACTS_PER_STEP; end < cluster.facts.length; end += FACTS_PER_STEP) {
-        this.#metricsOf(cluster).foldTo(end)
-        yield
-      }
     }
     yield* this.#serviceOf(round)?.updateInSteps() ?? []
   }
@@ -109,14 +95,12 @@ export class Scores {
     this.#clusters = round?.clusters ?? []
     this.#retained = []
     this.#lastSent.clear()
-    this.#metrics.follow(this.#clusters.map(cluster => this.#metricsOf(cluster)))
   }
 
   /** Retains the results of a finished round and releases the references to its clusters. */
   retainResults(): void {
     this.#retained = this.#clusters.map(resultsOf)
     this.#clusters = []
-    this.#metrics.follow([])
   }
 
   async setLive(commandId: CommandOrigin, live: boolean): Promise<ServerError | null> {
@@ -125,34 +109,21 @@ export class Scores {
     return refusal
   }
 
-  /**
-   * Sends throttled updates during a round: each student's cluster score if live scores are enabled, and the mission's
-   * metrics at help level L3.
-   */
+  /** Sends each student their cluster's score during a round, throttled, if live scores are enabled. */
   sendLive(wallMs: number): void {
     const { record, round, connections } = this.#context
     if (round === null) return
     // Keep up even if nobody is watching. Otherwise the first read would process the whole round at once.
-    for (const cluster of round.clusters) round.share.run(() => this.#foldNewFacts(cluster))
+    for (const cluster of round.clusters) round.share.run(() => cluster.results.causes())
     this.#serviceOf(round)?.update()
-    this.#metrics.sendThrottled(wallMs)
     if (record.scoresLive !== true || record.phase !== 'round' || wallMs - this.#lastSentMs < UPDATE_INTERVAL_MS) return
     this.#lastSentMs = wallMs
     for (const id of connections.students.keys()) round.share.run(() => this.sendTo(id))
   }
 
-  #foldNewFacts(cluster: Cluster): void {
-    this.#metricsOf(cluster).foldTo()
-    cluster.results.causes()
-  }
-
-  /**
-   * Sends each student the score and mission metrics of their own cluster, if these are visible to them and have
-   * changed.
-   */
+  /** Sends each student the score of their own cluster, if it is visible to them and has changed. */
   sendToAll(): void {
     for (const id of this.#context.connections.students.keys()) this.sendTo(id)
-    this.#metrics.sendToAll()
   }
 
   /** Sends the final scores, and yields after each student, because a lecture hall takes 300 writes to sockets. */
@@ -174,11 +145,10 @@ export class Scores {
     connections.students.get(id)?.send('result', result)
   }
 
-  /** Resends all visible results to a student who has connected from a new page. */
+  /** Resends the visible result to a student who has connected from a new page. */
   resendTo(id: string): void {
     this.#lastSent.delete(id)
     this.sendTo(id)
-    this.#metrics.resendTo(id)
   }
 
   /**

@@ -119,7 +119,6 @@ export type ServerError =
   | { code: 'pause-required' }
   | { code: 'round-loading' }
   | { code: 'out-of-memory' }
-  | { code: 'speed-not-allowed' }
   | { code: 'round-at-max-length'; maxMinutes: number }
   | { code: 'recording-full' }
   | { code: 'too-many-actions' }

@@ -23,7 +23,6 @@ import type { Rejection } from './rejection.ts'
 import type { ServerError, ServerReason } from './errors.ts'
 import type { SimVersions } from '../recording/format.ts'
 import type { ClassService } from '../analysis/class-service.ts'
-import type { MetricsUpdate } from '../analysis/recent-metrics.ts'
 import type { CueOrigins, CuePosition, RunningLesson, LessonPlan } from '../classroom/lesson/plan.ts'
 
 /**
@@ -83,10 +82,7 @@ export interface MessagesToServer {
 }
 
 export type InstructorCommand =
-  /**
-   * Configures the next round. `minutes` is its wall-clock length and defaults to five.
-   * A challenge overrides the level, the length, the parameters and the start position.
-   */
+  /** Configures the next round. `minutes` is its wall-clock length and defaults to five. */
   | ({ kind: 'set-up' } & RoundSetup)
   /** Moves from the lobby or debrief to the briefing. Students keep their seats. */
   | { kind: 'brief' }
@@ -164,9 +160,8 @@ export type InstructorCommand =
   | LessonCommand
   | PuzzleCommand
 
-/** Allowed simulation speeds. The fastest is available only at help level L3, where no student has to keep up. */
-export const SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 10]
-export const allowedSpeeds = (level: Level): readonly number[] => (level === 'L3' ? SPEEDS : SPEEDS.slice(0, -1))
+/** Allowed simulation speeds. */
+export const SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4]
 
 export interface MessagesToClient extends SeatMessages {
   ack: { seq: number }
@@ -227,12 +222,6 @@ export interface MessagesToClient extends SeatMessages {
   question: { question: QuestionView | null }
   /** To a student, while scores are live and after a round: their cluster's result. */
   result: RoundResult
-  /**
-   * To a student: the mission's metrics for their cluster. If the whole cluster plays at L3, it is sent about twice a
-   * wall-clock second during the round. Metrics reveal what no node could know, which is intended at L3, where students
-   * only tune parameters and watch the effect. At other levels it is sent only during a challenge.
-   */
-  metrics: MetricsUpdate
   /** To a student: the class's homework has changed, or one of their submissions or grades. */
   workChanged: Record<string, never>
   /** A one-line notice from an instructor or from the server, e.g. that another tab has taken over the seat. */

@@ -126,7 +126,7 @@ function SliderHandle({ mark, handle, scale, explored, isSelected, ...props }: H
     onTap({ offsetX }) {
       const side = knobSideAt(handle, offsetX / scale)
       if (side === 0) props.onSelect(!isSelected)
-      else release(valueAfterDrag(handle, value, side * Math.abs(handle.pxPerStep)))
+      else release(valueAfterDrag(handle, value, side * handle.pxPerStep))
     },
   })
   const [left, right] = rangeOf(handle, value)

@@ -1,7 +1,5 @@
 import { displayedRound, plannedDurationMs } from '#shared/recording/format.ts'
 import { signal } from '@preact/signals'
-import { hasLiveMetrics, watchMetrics } from '#shared/analysis/recent-metrics.ts'
-import type { MetricsUpdate } from '#shared/analysis/recent-metrics.ts'
 import { SeatReplay } from '#shared/recording/seat-replay.ts'
 import type { TimedPage } from '#shared/recording/seat-replay.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
@@ -30,7 +28,6 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
   const { nodes, settings } = header
   const durationMs = plannedDurationMs(round.replayed.recording)
   const replay = new SeatReplay(round.replayed, nodes.indexOf(node))
-  const metrics = hasLiveMetrics(round.mission, settings) ? createMetricsReplay(round) : null
   let nowMs = 0
   const clustersOf = (playedBy: readonly string[]): LobbyCluster[] => {
     const seats = nodes.map((id, seat) => ({
@@ -74,23 +71,6 @@ export function replayStudentScreen(round: ReplayRound, node: NodeId): StudentSc
       const playedBy = replay.seek(ms, page)
       if (lobby.value.clusters[0]?.seats.some((seat, index) => seat.playedBy !== playedBy[index]))
         lobby.value = { ...lobby.value, clusters: clustersOf(playedBy) }
-      if (metrics !== null) handlers.metrics?.(metrics(ms))
     },
-  }
-}
-
-/** Replays the mission metrics that a student watched during the round. */
-function createMetricsReplay({ mission, replayed: { facts, recording } }: ReplayRound): (ms: SimMs) => MetricsUpdate {
-  let watcher = watchMetrics(mission, recording.header)
-  let next = 0
-  let lastMs = 0
-  return ms => {
-    if (ms < lastMs) {
-      watcher = watchMetrics(mission, recording.header)
-      next = 0
-    }
-    lastMs = ms
-    for (let fact = facts[next]; fact !== undefined && fact.atMs <= ms; fact = facts[++next]) watcher.onFact(fact)
-    return watcher.valuesAt(ms)
   }
 }

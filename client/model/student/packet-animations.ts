@@ -1,12 +1,10 @@
-import type { Level, MissionTypes, NodeId, Self } from '#shared/sim/model/types.ts'
+import type { MissionTypes, NodeId, Self } from '#shared/sim/model/types.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { DEPART_ANIMATION_MS } from '../../phaser/packet-motion.ts'
 import type { StagePacket } from '../../phaser/scene.ts'
 import { packetAppearance } from '../packet-appearance.ts'
 
 export const ANIMATED_PACKETS_MAX = 48
-/** At help level L3 time runs so fast that all packets would hide the node. Only this many are shown at once. */
-const FAST_PACKETS_MAX = 3
 
 type PacketEvent = { body: MissionTypes['message'] } & (
   | { kind: 'sent'; to: NodeId }
@@ -15,7 +13,7 @@ type PacketEvent = { body: MissionTypes['message'] } & (
 
 /** The packets on a student's stage, which are shown only as they leave or approach the student's node. */
 export interface PacketAnimations {
-  add(seat: { mission: Mission; self: Self; level?: Level }, item: PacketEvent, atMs: number): void
+  add(seat: { mission: Mission; self: Self }, item: PacketEvent, atMs: number): void
   at(nowMs: number): StagePacket[]
   clear(): void
 }
@@ -24,11 +22,9 @@ export function createPacketAnimations(): PacketAnimations {
   let packets: StagePacket[] = []
   let count = 0
   return {
-    add({ mission, self, level }, item, atMs) {
+    add({ mission, self }, item, atMs) {
       const spec = mission.protocol.messages[item.body.kind]
       if (spec === undefined) return
-      const recentCount = packets.filter(({ departMs }) => atMs - departMs < DEPART_ANIMATION_MS).length
-      if (level === 'L3' && recentCount >= FAST_PACKETS_MAX) return
       const isOutgoing = item.kind === 'sent'
       const packet: StagePacket = {
         key: String(++count),

@@ -7,7 +7,6 @@ import type { ClockMs, Level, MissionTypes, Self, Stage } from '#shared/sim/mode
 import type { PageState } from '#shared/recording/seat-replay.ts'
 import { addToTally, EMPTY_TALLY } from '#shared/seat/client-tally.ts'
 import type { PressVerdict, VisibleFact } from '#shared/seat/visibility.ts'
-import type { MetricsUpdate } from '#shared/analysis/recent-metrics.ts'
 import { texts } from '#text/play'
 import type { StagePacket } from '../../phaser/scene.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
@@ -95,7 +94,7 @@ export type ActionOutcome =
   | { waiting: readonly MissionTypes['action'][] }
 
 export type Handlers<Name extends keyof MessagesToClient> = { [K in Name]: (message: MessagesToClient[K]) => void }
-export type RoundMessage = 'step' | 'frozen' | 'crashed' | 'recordings' | 'result' | 'metrics'
+export type RoundMessage = 'step' | 'frozen' | 'crashed' | 'recordings' | 'result'
 
 /** See `createStudentModel`. */
 interface PageCallbacks {
@@ -127,12 +126,6 @@ export class StudentRound {
   readonly notice = signal<StudentNotice | null>(null)
   /** The cluster's result, if the student may see it. */
   readonly result = signal<RoundResult | null>(null)
-  /** The cluster's mission metrics over the last few minutes, shown at help level L3. */
-  readonly recentMetrics = signal<MetricsUpdate['recent'] | null>(null)
-  /** The cluster's violations so far and, in a challenge, how it stands against the goal. */
-  readonly standing = signal<Pick<MetricsUpdate, 'violations'> | null>(null)
-  /** Data for the mission's chart at help level L3. */
-  readonly chart = signal<MetricsUpdate['chart']>(undefined)
   readonly #page: PageCallbacks
   readonly #clock = createNodeClock()
   /** Measures how long the node has been paused. */
@@ -311,13 +304,6 @@ export class StudentRound {
     },
     result: message => {
       this.result.value = message
-    },
-    metrics: message => {
-      // A paused node's screen shows nothing new.
-      if (this.isPaused.value) return
-      this.recentMetrics.value = message.recent
-      this.chart.value = message.chart
-      this.standing.value = message
     },
   }
 }

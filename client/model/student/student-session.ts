@@ -21,8 +21,6 @@ import { playUrl } from '../../navigation/seat-urls.ts'
 import type { SavedSeat, Theme } from '../../storage/seats.ts'
 import { withPrerequisites } from '../../room/ordered-handlers.ts'
 import { waitForMission } from '../../loader/missions.ts'
-import { createSliderController } from './sliders.ts'
-import type { SliderController } from './sliders.ts'
 import { createActionQueue } from './action-queue.ts'
 import type { ActionQueue } from './action-queue.ts'
 import { createDecisionCardController } from './card-controller.ts'
@@ -51,10 +49,9 @@ export interface StudentSession {
   readonly code: string
   readonly link: RoomConnection
   readonly student: StudentModel
-  /** Like `cards` and `sliders`, it is replaced together with `student.round`. */
+  /** Like `cards`, it is replaced together with `student.round`. */
   readonly actions: ActionQueue
   readonly cards: DecisionCardController
-  readonly sliders: SliderController
   readonly theme: Signal<Theme>
   readonly name: ReadonlySignal<string>
   /** Returns the token with which the page joins, or null if it has none. */
@@ -144,8 +141,7 @@ export function createStudentSession({
     student.setSpeed(isRunning ? lobby.speed : 0)
   })
 
-  function createControls(round: StudentRound): Pick<StudentSession, 'actions' | 'cards' | 'sliders'> {
-    // A debounced slider must not act in the next round.
+  function createControls(round: StudentRound): Pick<StudentSession, 'actions' | 'cards'> {
     const isLive = (): boolean => link.state.value === 'live' && student.round === round
     const warn = (text: string): void => round.notify(text, 'warning')
     const actions = createActionQueue({
@@ -158,7 +154,6 @@ export function createStudentSession({
     return {
       actions,
       cards: createDecisionCardController({ now: animationNow, actions, onActivity, ruleStreaks }),
-      sliders: createSliderController({ actions, isLive, warn, metrics: () => round.recentMetrics.value }),
     }
   }
 
@@ -171,9 +166,6 @@ export function createStudentSession({
     },
     get cards() {
       return controls.value.cards
-    },
-    get sliders() {
-      return controls.value.sliders
     },
     theme,
     name,

@@ -92,7 +92,6 @@ export function createStudentModel(
     frozen: message => round.peek().handlers.frozen(message),
     crashed: message => round.peek().handlers.crashed(message),
     result: message => round.peek().handlers.result(message),
-    metrics: message => round.peek().handlers.metrics(message),
   }
 
   return {

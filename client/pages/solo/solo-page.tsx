@@ -23,7 +23,7 @@ function readChoice(mission: Mission): SoloChoice {
   return parseSoloChoice(location.search, mission, open)
 }
 
-/** Returns the id under which a round's stars are stored. A stage that only a link opens stands for the unguided one. */
+/** Returns the id of a round in the progress. A stage that only a link opens stands for the unguided one. */
 const itemIdOf = ({ mission, stage, position }: SoloChoice): string =>
   roundId(mission.id, position ?? selfPacedStagesOf(mission).find(offered => offered === stage) ?? 'unguided')
 

@@ -18,23 +18,18 @@ export function valueAfterDrag({ min, max, step, pxPerStep }: Slider, value: num
   return Math.min(max, Math.max(min, value + Math.round(byPx / pxPerStep) * step))
 }
 
-/**
- * Returns a slider's value after a key press, or null for a key that sliders do not use. The left and right arrows move
- * the mark in their direction, even if values grow to the left.
- */
+/** Returns a slider's value after a key press, or null for a key that sliders do not use. */
 export function valueAfterKey(slider: Slider, value: number, key: string): number | null {
   const { min, max, pxPerStep } = slider
   if (key === 'Home') return min
   if (key === 'End') return max
-  const stepPx = Math.abs(pxPerStep)
-  const byPx = { ArrowLeft: -stepPx, ArrowRight: stepPx, ArrowUp: pxPerStep, ArrowDown: -pxPerStep }[key]
+  const byPx = { ArrowLeft: -pxPerStep, ArrowRight: pxPerStep, ArrowUp: pxPerStep, ArrowDown: -pxPerStep }[key]
   return byPx === undefined ? null : valueAfterDrag(slider, value, byPx)
 }
 
 /** Returns how far a slider can move to the left (a negative length) and to the right. */
 export function rangeOf({ min, max, step, pxPerStep }: Slider, value: number): [left: number, right: number] {
-  const ends = [min, max].map(end => ((end - value) / step) * pxPerStep)
-  return [Math.min(...ends), Math.max(...ends)]
+  return [((min - value) / step) * pxPerStep, ((max - value) / step) * pxPerStep]
 }
 
 /** Returns the nearest of the targets whose area contains the point. */

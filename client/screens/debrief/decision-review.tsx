@@ -15,7 +15,7 @@ import { texts } from '#text/student-debrief'
 import { describeIsolation } from '#shared/review/debrief/isolation.ts'
 import type { Incident } from '#shared/sim/model/incident.ts'
 import { texts as incidentText } from '#text/incident'
-import { MissionMetrics } from '../round/policy.tsx'
+import { MissionMetrics } from './mission-metrics.tsx'
 
 type Names = BoardContext['names']
 
@@ -120,35 +120,19 @@ export function DecisionReview({ mission, review, names, panelIndex, onSelectPan
   )
 }
 
-/** Shows the mission's metrics, with the time that they cover. */
-export function FinalMetricsTable({ mission, debrief }: { mission: Mission; debrief: Debrief }) {
-  const { sinceMs, values } = debrief.metrics
-  return (
-    <section>
-      <h3>{sinceMs === null ? texts.metrics.wholeRound : texts.metrics.since}</h3>
-      <MissionMetrics mission={mission} values={values} isFinal />
-    </section>
-  )
-}
-
-/** Returns what the mission's chart says about the student's settings, or undefined if the round had no chart. */
-export const chartOutcomeOf = ({ view }: Mission, { metrics }: Debrief): string | undefined =>
-  metrics.chart === undefined ? undefined : view.chart?.outcome(metrics.chart)
-
 /** Takes the place of a decision's review if there is none: the final board beside the metrics. */
 export function MetricsReview({ mission, debrief, names }: { mission: Mission; debrief: Debrief; names: Names }) {
-  const { finalSelf, metrics, level } = debrief
-  const context = { size: COMPACT_BOARD, situation: null, explored: {}, names, chart: metrics.chart }
+  const { finalSelf, metrics } = debrief
+  const context = { size: COMPACT_BOARD, situation: null, explored: {}, names }
   const t = texts.metrics
   const missed = Object.entries(mission.scoring.metrics)
-    .filter(([id, metric]) => meetsObjective(metric, metrics.values[id] ?? null) === false)
+    .filter(([id, metric]) => meetsObjective(metric, metrics[id] ?? null) === false)
     .map(([, { title }]) => title)
   const outcome = missed.length === 0 ? t.noneMissed : t.missed({ titles: missed })
-  const settings = metrics.sinceMs === null ? t.unchanged : t.changed
   return (
     <>
       <h2 class="debrief-headline">
-        {level === 'L3' ? settings : t.noDecision} <em>{chartOutcomeOf(mission, debrief) ?? outcome}</em>
+        {t.noDecision} <em>{outcome}</em>
       </h2>
       <div class="debrief-measured">
         {finalSelf !== null && (
@@ -156,7 +140,7 @@ export function MetricsReview({ mission, debrief, names }: { mission: Mission; d
             <BoardPicture board={mission.play.board(finalSelf, context)} size={COMPACT_BOARD} />
           </div>
         )}
-        <FinalMetricsTable mission={mission} debrief={debrief} />
+        <MissionMetrics mission={mission} values={metrics} />
       </div>
     </>
   )

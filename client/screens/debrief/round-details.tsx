@@ -9,7 +9,7 @@ import { texts } from '#text/student-debrief'
 import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
 import { incidentIdOf } from '#shared/analysis/incidents/builder.ts'
 import { formatClock } from '#shared/i18n/format.ts'
-import { FinalMetricsTable } from './decision-review.tsx'
+import { MissionMetrics } from './mission-metrics.tsx'
 import { Button } from '../../components/controls.tsx'
 import { Emphasis } from '../../components/emphasis.tsx'
 import { Icon } from '../../components/icon.tsx'
@@ -59,7 +59,7 @@ export function RoundDetails({ mission, recordings, debrief }: RoundDetailsProps
     <>
       <IncidentList mission={mission} title={texts.details.own} incidents={reviewed} />
       <IncidentList mission={mission} title={texts.details.others} incidents={best} count={count} />
-      <FinalMetricsTable mission={mission} debrief={debrief} />
+      <MissionMetrics mission={mission} values={debrief.metrics} />
       <Counterfactual mission={mission} recordings={recordings} />
     </>
   )

@@ -24,7 +24,6 @@ import { ClosingCard } from './closing-card.tsx'
 import type { CourseStanding } from './closing-card.tsx'
 import { DebriefFrame, DebriefPlaceholder } from './debrief-frame.tsx'
 import {
-  chartOutcomeOf,
   DecisionReview,
   describeReviewLink,
   MetricsReview,
@@ -167,7 +166,6 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
     setPanelIndex(0)
     setRetrySound(null)
   }
-  const chartOutcome = chartOutcomeOf(mission, debrief)
   const replayHash = fragmentOf(review ? review.incident : debrief.brokenAssumption, debrief.node, review?.fact.n)
   return (
     <DebriefFrame topBar={props.topBar}>
@@ -202,7 +200,6 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
                   onSelectPanel={setPanelIndex}
                 />
               )}
-              {review !== undefined && chartOutcome !== undefined && <p class="debrief-note">{chartOutcome}</p>}
               <ReviewNotes mission={mission} debrief={debrief} review={review} />
               {isRetrySound !== null && <RetryVerdict isSound={isRetrySound} />}
             </section>

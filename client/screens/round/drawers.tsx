@@ -165,7 +165,7 @@ export function RuleList({ mission, level }: { mission: Mission; level: Level })
 export function ScreenGuide({ level }: { level: Level }) {
   return (
     <ul class="how-to" key={level} translate>
-      {(level === 'L3' ? texts.howToPolicy : texts.howTo).map(([part, explanation]) => (
+      {texts.howTo.map(([part, explanation]) => (
         <li>
           <b>{part}</b> {explanation}
         </li>

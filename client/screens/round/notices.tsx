@@ -111,13 +111,13 @@ interface ComplaintAlertProps {
  * Shows the latest complaint. It stays for a while on the node's clock and also on the page's, because a student can
  * pause the round or skip ahead. Where it hides the queue's buttons, the student can dismiss it.
  */
-export function ComplaintAlert({ seat: { mission, self, level }, names, complaints, isReadOnly }: ComplaintAlertProps) {
+export function ComplaintAlert({ seat: { mission, self }, names, complaints, isReadOnly }: ComplaintAlertProps) {
   const count = complaints?.count ?? 0
   const [readCount, setReadCount] = useState(count)
   const [dismissedCount, setDismissedCount] = useState(0)
   const isUnread = !isReadOnly && count > readCount
   useEffect(() => {
-    if (isUnread && level !== 'L3') playSound('glass')
+    if (isUnread) playSound('glass')
     const timer = setTimeout(() => setReadCount(count), VISIBLE_MS)
     return () => clearTimeout(timer)
   }, [count])

@@ -18,8 +18,6 @@ export interface PlayLayoutProps {
   centre?: ComponentChildren
   /** The buttons at the end of the bar. Give them the class `play-tool`. */
   tools?: ComponentChildren
-  /** A row between the bar and the board. */
-  strip?: ComponentChildren
   /**
    * Short messages, with the class `play-alert`. While there is one, it takes the place of the title, or of the strip
    * above the card where the bar is too narrow. It neither covers nor moves the board and the card.
@@ -37,14 +35,12 @@ export interface PlayLayoutProps {
   right?: ComponentChildren
   /** Greys out the board and the dock. */
   isFrozen?: boolean
-  /** Lets the card take the whole width of the dock, without `left` and `right`. */
-  isCardWide?: boolean
 }
 
 /** Lays out a play screen: the bar, the board, and the dock with the card, which is below or beside the board. */
 export function PlayLayout(props: PlayLayoutProps) {
-  const { title, player, goal, isFrozen = false, isCardWide = false } = props
-  const hasSides = !isCardWide && props.left !== undefined
+  const { title, player, goal, isFrozen = false } = props
+  const hasSides = props.left !== undefined
   const hasStrip = useMediaQuery(STRIP_SCREENS)
   const alerts = (
     <div class="play-alerts">
@@ -64,11 +60,6 @@ export function PlayLayout(props: PlayLayoutProps) {
         <div class="play-bar-centre">{props.centre}</div>
         <div class="play-bar-tools">{props.tools}</div>
       </header>
-      {props.strip !== undefined && (
-        <aside>
-          <ErrorBoundary>{props.strip}</ErrorBoundary>
-        </aside>
-      )}
       <main class="play-main">
         <div class="play-board">
           <div class="play-board-content">
@@ -76,7 +67,7 @@ export function PlayLayout(props: PlayLayoutProps) {
           </div>
           <ErrorBoundary>{props.overlay}</ErrorBoundary>
         </div>
-        <div class={isCardWide ? 'play-dock is-wide' : 'play-dock'}>
+        <div class="play-dock">
           {props.remark}
           {hasStrip && alerts}
           {hasSides && (

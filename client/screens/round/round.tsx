@@ -34,7 +34,6 @@ import { GlossaryTooltip } from './glossary-text.tsx'
 import { PlayMenu } from './menu.tsx'
 import type { MenuItem } from './menu.tsx'
 import { PlayLayout } from './play-layout.tsx'
-import { PastSettings, PolicyCard } from './policy.tsx'
 import { answerQuestion, QuestionSheet } from './question.tsx'
 import { ClientTallyView, SituationQueue } from './queue-and-tally.tsx'
 import { RoundTimer } from './round-timer.tsx'
@@ -63,8 +62,6 @@ interface SoloControls {
   pause(isPaused: boolean): void
   /** Advances the round until `isDue` holds for the node's state or, if it has crashed, until it restarts. */
   skipUntil(isDue: (self: Self) => boolean): void
-  /** Simulates the rest of the round at once. */
-  runToEnd(this: void): void
   /** The menu item that ends the round. */
   end: MenuItem
   /** Set in a self-paced round, which has no queue and nothing to skip. */
@@ -82,12 +79,7 @@ interface RoundProps {
 }
 
 /** Plays sounds for a new situation, an answered client, an approaching deadline and an instructor's question. */
-function useRoundSounds(
-  { student }: StudentSession,
-  { self, level }: SeatState,
-  card: DecisionCardView,
-  isEnabled: boolean,
-) {
+function useRoundSounds({ student }: StudentSession, { self }: SeatState, card: DecisionCardView, isEnabled: boolean) {
   const situations = card.situation === null ? card.queue : [card.situation, ...card.queue]
   const isUrgent = ({ deadlineMs }: Situation) => deadlineMs !== null && deadlineMs - self.clockMs < DEADLINE_WARNING_MS
   const { served, declined } = student.round.tally.value
@@ -103,7 +95,7 @@ function useRoundSounds(
     last.current = current
     if (!isEnabled) return
     if (current.question !== undefined && current.question !== previous.question) playSound('freeze')
-    if (student.round.isPaused.value || level === 'L3') return
+    if (student.round.isPaused.value) return
     if (current.keys.some(key => !previous.keys.includes(key))) playSound('tick')
     if (current.answeredCount > previous.answeredCount) playSound('tock')
     if (current.urgentKeys.some(key => !previous.urgentKeys.includes(key))) playSound('knock')
@@ -129,9 +121,7 @@ function listDrawers(game: StudentSession, seat: SeatState): DrawerSpec[] {
   const { level, self } = seat
   const mission = missionForRole(seat.mission, self.role)
   return [
-    level === 'L3' && mission.view.chart !== undefined
-      ? { id: 'history', icon: 'clock', title: texts.history, content: <PastSettings game={game} mission={mission} /> }
-      : { id: 'messages', icon: 'mail', title: texts.messages, content: <MessageList game={game} seat={seat} /> },
+    { id: 'messages', icon: 'mail', title: texts.messages, content: <MessageList game={game} seat={seat} /> },
     {
       id: RULES_DRAWER,
       icon: 'book',
@@ -226,7 +216,6 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
     else if (shortcutOf(event) === SKIP_KEY && drawer.openId === null) skipAhead?.()
   })
 
-  const chart = level === 'L3' ? student.round.chart.value : undefined
   // The board stays at the moment of a mistake while the student reads about it.
   const mistaken = pacing?.verdict?.mistake ? pacing.verdict : null
   const draw = (size: BoardSize, explored: BoardContext['explored']): Board =>
@@ -235,19 +224,13 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
       situation: mistaken?.situation ?? card.boardSituation,
       explored,
       names,
-      chart,
       isUnguided: !showsRule,
     })
 
   const hasKeys = !isReadOnly && !isQuestionOpen
   const pausedForMs = student.round.pausedForMs() ?? 0
   const isFrozen = pausedForMs >= PAUSE_OVERLAY_DELAY_MS && !isReadOnly
-  const canSkip =
-    solo !== undefined &&
-    pacing === undefined &&
-    card.isQuiet &&
-    !student.round.isPaused.value &&
-    (level !== 'L3' || isCrashed)
+  const canSkip = solo !== undefined && pacing === undefined && card.isQuiet && !student.round.isPaused.value
   const skipAhead = canSkip ? () => solo.skipUntil(cards.watchForDecision()) : undefined
   const ownName = names[self.id]
   const drawers = listDrawers(game, seat)
@@ -264,8 +247,6 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
   function renderCard() {
     if (failure !== undefined) return <Rethrow error={failure.error} />
     if (isCrashed) return <CrashedCard />
-    if (level === 'L3' && card.prompt === null)
-      return <PolicyCard game={game} seat={seat} hasKeys={hasKeys} onFinish={solo?.runToEnd} />
     return (
       <SituationCard
         game={game}
@@ -286,7 +267,6 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
       player={ownName && formatPlayer(ownName, self.id)}
       goal={mission.play.goal}
       isFrozen={isFrozen}
-      isCardWide={level === 'L3'}
       centre={<RoundTimer lobby={lobby} nowMs={game.now()} normalSpeed={pacing && mission.setup.speed(level)} />}
       tools={
         <>

@@ -4,12 +4,12 @@ import { useTemporaryFocus } from '../../components/hooks/use-temporary-focus.ts
 import { readKey } from '../../model/read-key.ts'
 import type { DecisionCardView } from '../../model/student/card-controller.ts'
 import type { ActionForm } from '../../model/student/card-state.ts'
-import { formatValueWithUnit } from '../../model/student/sliders.ts'
 import { Form } from '../../components/index.ts'
 import { Icon } from '../../components/icon.tsx'
 import type { PacingView, AnswerVerdict } from '#shared/analysis/decisions/self-pacing.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
+import { texts as common } from '#text/common'
 import { texts } from '#text/play'
 import type { IdleStatus, Situation } from '#shared/sim/model/view/play.ts'
 import { describeWait, withPlayerNames } from '../../model/student/player-names.ts'
@@ -135,6 +135,9 @@ function TimestampInput({
     </fieldset>
   )
 }
+
+const formatValueWithUnit = (value: number, unit: string): string =>
+  unit === 'ms' ? common.seconds.short({ ms: value }) : unit === '' ? String(value) : `${value} ${unit}`
 
 /** Returns zeros for a timestamp. A number starts at its current value, rounded and clamped, or else at its default. */
 function initialValues({ mission, self }: SeatState, { action, fields }: ActionForm): FormValues {

@@ -5,7 +5,6 @@ import { faultRegistry } from '#shared/faults/index.ts'
 import { validateFaultStart, isFaultParams } from '#shared/sim/validate-fault.ts'
 import { findInFlight } from '#shared/sim/network/intercept.ts'
 import { FAULTS_MAX } from '#shared/sim/model/limits.ts'
-import { allowedSpeeds } from '#shared/wire/messages.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { Cluster } from '../../round/cluster/cluster.ts'
 import type { Round } from '../../round/round.ts'
@@ -86,8 +85,6 @@ async function dispatchRoundCommand(
       await round.run(commandId)
       return null
     case 'speed':
-      if (!allowedSpeeds(round.clusters[0]?.header.settings.level ?? 'L2').includes(command.speed))
-        return { code: 'speed-not-allowed' }
       await round.changeSpeed(command.speed, commandId)
       return null
     case 'step':

@@ -415,8 +415,7 @@ export class Cluster {
   /** Returns the simulated time that the cluster should reach at `wallMs`: its clock, less any lag that it skips. */
   dueMs(wallMs: number): number {
     // A press during a stall is applied after it, and the state that the student saw must still be in the grace period.
-    const graceMs = this.header.settings.level === 'L3' ? Infinity : GRACE_MS
-    return this.#limitLag(this.pace.simTimeAt(wallMs), Math.min(CATCH_UP_WALL_MS_MAX * this.pace.speed, graceMs))
+    return this.#limitLag(this.pace.simTimeAt(wallMs), Math.min(CATCH_UP_WALL_MS_MAX * this.pace.speed, GRACE_MS))
   }
 
   /** Returns for how long the cluster has had overdue work, or has waited for a write. */

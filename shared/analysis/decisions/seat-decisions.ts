@@ -115,7 +115,6 @@ export class SeatDecisions {
   /** The codes of the mistakes on the cards that the student has rightly left alone since their last press. */
   readonly #avoidedCodes = new Set<string>()
   #node: NodeWorld
-  #isChallenge = false
   #isSelfPaced = false
   #shown: Situation | null = null
   #lastEventFact: FactNo = 0
@@ -135,7 +134,6 @@ export class SeatDecisions {
   /** Call with every fact of the cluster, in order. `node` is the seat's node in `sim`. */
   onFact(fact: Fact, sim: Simulation, node: NodeWorld): void {
     this.#node = node
-    this.#isChallenge = sim.world.settings.stage === 'challenge'
     this.#isSelfPaced = sim.world.settings.isSelfPaced === true
     const isOwn = fact.node === node.self.id
     const isStudent = node.playedBy === 'student'
@@ -249,7 +247,7 @@ export class SeatDecisions {
 
   /** Adds to `codes` those of the mistakes that would have been held against the student. */
   #meet(mistakes: readonly Mistake[], atMs: SimMs, codes = this.metCodes): void {
-    for (const mistake of mistakes) if (!this.#isExcused(mistake, atMs)) codes.add(mistake.code)
+    if (!this.#isExcused(atMs)) for (const mistake of mistakes) codes.add(mistake.code)
   }
 
   #toDecision(
@@ -411,18 +409,14 @@ export class SeatDecisions {
     this.decisions.splice(this.decisions.lastIndexOf(decision), 1)
   }
 
-  /**
-   * Returns whether the student is not to blame for a mistake. A delayed press was queued behind messages that they
-   * could not see. In a challenge, only the outcome tells what was wasteful.
-   */
-  #isExcused({ severity }: Mistake, atMs: SimMs): boolean {
-    const wasDelayed = this.#responsiveSinceMs === null || this.#responsiveSinceMs === atMs
-    return wasDelayed || (this.#isChallenge && severity === 'wasteful')
+  /** Returns whether a press at `atMs` was queued behind messages that the student could not see. */
+  #isExcused(atMs: SimMs): boolean {
+    return this.#responsiveSinceMs === null || this.#responsiveSinceMs === atMs
   }
 
   /** Sets a decision's mistake aside if it is excused, and returns whether it did. */
   #excuse(decision: NodeDecision): boolean {
-    if (decision.mistake === null || !this.#isExcused(decision.mistake, decision.atMs)) return false
+    if (decision.mistake === null || !this.#isExcused(decision.atMs)) return false
     this.excusedMistakes.push({ ...decision })
     decision.mistake = null
     return true

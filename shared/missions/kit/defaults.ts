@@ -5,8 +5,8 @@ import type { MissionStep, PlannedFault } from '../../sim/model/plan.ts'
 import type { LatencyDistribution, Level } from '../../sim/model/types.ts'
 
 /**
- * Returns the simulation speed for a help level: half speed at L0, where students do everything, ten times the speed at
- * L3, where they only tune parameters, and normal speed otherwise.
+ * Returns the simulation speed for a help level: half speed at L0, where students do everything, and normal speed at
+ * L1 and L2. Nobody plays at L3, whose speed only makes each minute of a headless run ten simulated ones.
  */
 export const defaultSpeed = (level: Level): number => (level === 'L0' ? 0.5 : level === 'L3' ? 10 : 1)
 

@@ -93,7 +93,7 @@ export type ProtocolDefinition<S extends MissionTypes, M extends Mistake = Mista
 /** A mission's views, with typed facts. */
 export interface ViewDefinition<S extends MissionTypes> extends Pick<
   MissionView<S>,
-  'chart' | 'describeMessage' | 'describeReply' | 'describeOperation' | 'badgeOfSubject'
+  'describeMessage' | 'describeReply' | 'describeOperation' | 'badgeOfSubject'
 > {
   badge(self: Self<S>): Omit<NodeBadge, 'isLeader'> & { isLeader?: boolean }
   /** Default: `describeOperation`. */

@@ -17,8 +17,6 @@ import { createCoachLessons } from './play/coach.ts'
 import { createView } from './play/describe.ts'
 import { explainDecision } from './play/explain.ts'
 import { createStory } from './play/story.ts'
-import { createTrafficChart, drawTraffic } from './play/traffic.ts'
-import type { Traffic } from './play/traffic.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
@@ -56,12 +54,9 @@ export const createMission = (t: LogicalClocksText, kit: KitText): Mission<Logic
     },
     buttons: createButtons(t.buttons),
     lesson: { questionFacts: ['right-answer', 'clock-condition', 'causal-delivery', 'settled'] },
-    view: { ...createView(t), chart: createTrafficChart(t.play.traffic) },
+    view: createView(t),
     play: {
-      board: (self, context) =>
-        context.chart === undefined
-          ? drawBoard(self, context, t.play)
-          : drawTraffic(self, context.chart as Traffic, context, t.play),
+      board: (self, context) => drawBoard(self, context, t.play),
       situations: (self, level) => listSituations(self, level, t.play),
       idleStatus: self => describeIdle(self, t.play),
       coach: () => createCoachLessons(t.play),

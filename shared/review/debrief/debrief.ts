@@ -6,7 +6,6 @@ import { countMoves } from '../../analysis/decisions/decision-quality.ts'
 import type { NodeDecision } from '../../analysis/decisions/decision.ts'
 import { isNotable } from '../../analysis/incidents/ranking.ts'
 import { createMetricFolds, foldMissionMetrics, metricValues } from '../../analysis/mission-metrics.ts'
-import { subtractSums } from '../../analysis/recent-metrics.ts'
 import { isUnsafe } from '../../analysis/root-cause.ts'
 import { watchResult } from '../../analysis/stars.ts'
 import { recordingEndMs } from '../../recording/format.ts'
@@ -15,10 +14,9 @@ import { fail } from '../../sim/model/assert.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Incident, IncidentOutline } from '../../sim/model/incident.ts'
 import { brokenAssumptionOf } from '../../sim/model/results.ts'
-import type { MetricTotals } from '../../sim/model/metric.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MoveCounts, RoundResult, StudentScore } from '../../sim/model/results.ts'
-import type { Json, Level, NodeId, RoundStart, Self, SimMs } from '../../sim/model/types.ts'
+import type { NodeId, RoundStart, Self } from '../../sim/model/types.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import { findIsolations } from './isolation.ts'
 import type { Isolation } from './isolation.ts'
@@ -30,20 +28,9 @@ import type { Review } from './reviews.ts'
 /** The number of incidents that the details list, apart from the reviewed ones. */
 const OTHER_INCIDENTS_MAX = 5
 
-/** The mission's metrics at the end of a round. */
-interface FinalMetrics {
-  /** By id. They cover the time since `sinceMs`, if the metric can be computed for a part of a round. */
-  values: { readonly [id: string]: number | null }
-  /** When the student last changed a setting at help level L3, or else null. */
-  sinceMs: SimMs | null
-  /** The data of the mission's chart, at help level L3. */
-  chart: Json | undefined
-}
-
 /** One student's debrief. Its text is in the language of the mission that produced it. */
 export interface Debrief {
   node: NodeId
-  level: Level
   /** The cluster's result. */
   result: RoundResult
   /** The student's own moves. */
@@ -61,64 +48,33 @@ export interface Debrief {
   isolations: readonly Isolation[]
   /** The student's incidents, in rank order. Without a mistake it is one good decision, if there was any. */
   reviews: readonly Review[]
-  metrics: FinalMetrics
+  /** The mission's metrics at the end of the round, by id. */
+  metrics: { readonly [id: string]: number | null }
   /** The node's state at the end of the round. Null if it was down, because a crashed node has no memory. */
   finalSelf: Self | null
   /** All facts of the round if the mission draws illustrations, and otherwise none. */
   illustratedFacts: readonly Fact[]
 }
 
-/** Measures the student's last settings, because an average over the round would include all their experiments. */
-function watchFinalMetrics(
-  mission: Mission,
-  round: RoundStart,
-  node: NodeId,
-): { onFact(fact: Fact): void; result(endMs: SimMs): FinalMetrics } {
-  const folds = createMetricFolds(mission, round)
-  const hasSettings = round.settings.level === 'L3'
-  const chart = hasSettings ? mission.view.chart : undefined
-  const chartState = chart?.init() ?? {}
-  let lastChange: { atMs: SimMs; totals: (MetricTotals | undefined)[] } | null = null
-  return {
-    onFact(fact) {
-      foldMissionMetrics(folds, fact)
-      chart?.fold(chartState, fact)
-      if (hasSettings && fact.kind === 'acted' && fact.node === node && fact.rule === null)
-        lastChange = { atMs: fact.atMs, totals: folds.map(({ metric, state }) => metric.totals?.at(state, fact.atMs)) }
-    },
-    result(endMs) {
-      const values = metricValues(folds, endMs)
-      for (const [index, { id, metric, state }] of folds.entries())
-        if (lastChange !== null && metric.totals !== undefined)
-          values[id] = metric.totals.value(subtractSums(metric.totals.at(state, endMs), lastChange.totals[index]))
-      return { values, sinceMs: lastChange?.atMs ?? null, chart: chart?.data(chartState) }
-    },
-  }
-}
-
 /** Evaluates a running simulation for a seat's debrief. Call `onFact` with every fact, in order from fact 0. */
-export function watchRound(mission: Mission, round: RoundStart, node: NodeId, getSim: () => Simulation) {
+export function watchRound(mission: Mission, round: RoundStart, getSim: () => Simulation) {
   const results = watchResult(mission, round, getSim)
-  const metrics = watchFinalMetrics(mission, round, node)
+  const metrics = createMetricFolds(mission, round)
   return {
     results,
     metrics,
     getSim,
     onFact(fact: Fact): void {
       results.onFact(fact)
-      metrics.onFact(fact)
+      foldMissionMetrics(metrics, fact)
     },
   }
 }
 export type RoundEvaluation = ReturnType<typeof watchRound>
 
-function* evaluateInSteps(
-  mission: Mission,
-  recording: Recording,
-  node: NodeId,
-): Generator<void, RoundEvaluation, void> {
+function* evaluateInSteps(mission: Mission, recording: Recording): Generator<void, RoundEvaluation, void> {
   let replayed: Simulation | null = null
-  const evaluation = watchRound(mission, recording.header, node, () => replayed ?? fail('the replay has not started'))
+  const evaluation = watchRound(mission, recording.header, () => replayed ?? fail('the replay has not started'))
   const observer: ReplayObserver = {
     onFact(fact, sim) {
       replayed = sim
@@ -155,20 +111,18 @@ export function* openDebriefInSteps(
   const { header } = recording
   const node = header.nodes[seat] ?? fail(`a cluster of ${header.nodes.length} has no seat ${seat}`)
   const endMs = recordingEndMs(recording)
-  const { results, metrics, getSim } = liveEvaluation ?? (yield* evaluateInSteps(mission, recording, node))
-  const level = getSim().world.nodes[seat]?.level ?? header.settings.level
+  const { results, metrics, getSim } = liveEvaluation ?? (yield* evaluateInSteps(mission, recording))
   const decisions = results.quality.result().find(quality => quality.seat === seat)?.decisions ?? []
   const { incidents } = results
   const ownMistakes = findOwnMistakes(results, node)
   const isBlamed = incidents.outlines().some(outline => ownMistakes.has(outline.id) && costsStar(outline))
   const brokenAssumption = incidents.best(isExcused)
   const isolations = findIsolations(mission, results.trace, node)
-  const reviews = watchReviews(mission, { seat, level, results, decisions, ownMistakes, brokenAssumption, isolations })
+  const reviews = watchReviews(mission, { seat, results, decisions, ownMistakes, brokenAssumption, isolations })
   const replay = replayWithObservers(mission, recording, [reviews])
   while (!reviews.isFirstFinal() && replay.next().done !== true) yield
   const debrief: Debrief = {
     node,
-    level,
     result: results.result(),
     moves: countMoves(decisions),
     decisions,
@@ -178,7 +132,7 @@ export function* openDebriefInSteps(
     unreviewed: { best: [], count: 0 },
     isolations,
     reviews: reviews.result().slice(0, 1),
-    metrics: metrics.result(endMs),
+    metrics: metricValues(metrics, endMs),
     finalSelf: getSim().world.nodes[seat]?.isUp === true ? getSim().self(seat) : null,
     illustratedFacts: mission.play.illustrate === undefined ? [] : results.trace.facts,
   }

@@ -15,7 +15,7 @@ import type { Incident, IncidentId } from '../../sim/model/incident.ts'
 import { cloneJson } from '../../util/json.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import { isGuided } from '../../sim/model/stages.ts'
-import type { Level, NodeId, SimMs } from '../../sim/model/types.ts'
+import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import type { ReviewedDecision } from '../../sim/model/view/play.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import type { Isolation } from './isolation.ts'
@@ -51,7 +51,6 @@ interface Candidate extends Pick<Review, 'kind' | 'fact' | 'incident'> {
 
 interface SeatEvaluation {
   seat: number
-  level: Level
   results: ResultWatcher
   decisions: readonly NodeDecision[]
   ownMistakes: ReadonlyMap<IncidentId, NodeDecision>
@@ -74,10 +73,7 @@ export function findOwnMistakes({ quality, trace }: ResultWatcher, node: NodeId)
 }
 
 /** Returns the student's best incident of each kind of mistake. A broken assumption teaches more than a delay. */
-function listIncidents(
-  mission: Mission,
-  { results, ownMistakes, brokenAssumption, level }: SeatEvaluation,
-): Candidate[] {
+function listIncidents(mission: Mission, { results, ownMistakes, brokenAssumption }: SeatEvaluation): Candidate[] {
   const candidates: Candidate[] = []
   const lessons = new Set<string | undefined>()
   while (candidates.length < REVIEWS_MAX) {
@@ -88,7 +84,7 @@ function listIncidents(
     const kind = source?.choice === 'nothing' && !isNotable(mission, incident) ? 'delay' : 'mistake'
     candidates.push({ kind, fact: incident.decision, incident, source })
   }
-  if (brokenAssumption === null || !mission.play.reviewsBrokenAssumptions || level === 'L3') return candidates
+  if (brokenAssumption === null || !mission.play.reviewsBrokenAssumptions) return candidates
   const excused: Candidate = {
     kind: 'broken-assumption',
     fact: brokenAssumption.decision,
@@ -100,10 +96,10 @@ function listIncidents(
     .slice(0, REVIEWS_MAX)
 }
 
-/** Returns the right answers. At L3 there are none, because the metrics say whether a setting was good. */
-const listSoundDecisions = ({ decisions, level, results }: SeatEvaluation): Candidate[] =>
+/** Returns the right answers. */
+const listSoundDecisions = ({ decisions, results }: SeatEvaluation): Candidate[] =>
   decisions
-    .filter(({ mistake, isCounted, kind }) => level !== 'L3' && mistake === null && (isCounted || kind === 'wait'))
+    .filter(({ mistake, isCounted, kind }) => mistake === null && (isCounted || kind === 'wait'))
     .map(source => {
       const fact = results.trace.facts[source.fact] ?? fail(`the round has no fact ${source.fact}`)
       return { kind: 'sound', fact, incident: null, source }

@@ -51,8 +51,6 @@ export interface Effects<S extends MissionTypes> {
 
 /** One kind of action: its parameters and its effect. */
 export interface ActionModel<S extends MissionTypes, A extends S['action']> {
-  /** The only role that gets this action's sliders. Default: all roles. The engine does not filter by it. */
-  role?: string
   fields: Fields
   /**
    * Returns the field values that are filled in automatically at help level L1 and above. At L0 the student enters

@@ -1,7 +1,7 @@
 // What playing a protocol in a class adds to its model (mission-model.ts): text, buttons, a judge, metrics, screens
 // and a lesson. See docs/contributors/writing-a-mission.md.
 
-import type { Chart, Counterfactual, Lesson, NodeBadge, TimedText } from './view/screen.ts'
+import type { Counterfactual, Lesson, NodeBadge, TimedText } from './view/screen.ts'
 import type { AdversaryContext, AdversaryVerdict } from './adversary.ts'
 import type { Complaint } from './clients.ts'
 import type { StagesDefinition } from './stages.ts'
@@ -30,7 +30,7 @@ import type { ActionRefusal, RefusalFormatters } from './refusals.ts'
 
 /** A kind of action with its button. */
 export interface ActionSpec<S extends MissionTypes, A extends S['action']> extends ActionModel<S, A> {
-  /** Marks an action that no decision card offers. Only a rule or a slider performs it. */
+  /** Marks an action that no decision card offers. Only a rule, the board or a challenge performs it. */
   isNeverOffered?: true
   /**
    * Marks an action that declines to serve a client or a peer. A wrong refusal costs availability but never safety, so
@@ -39,18 +39,8 @@ export interface ActionSpec<S extends MissionTypes, A extends S['action']> exten
   refuses?: true
   /** Returns the button's label: a verb and its object. */
   label(self: Self<S>): string
-  /**
-   * Returns the current values of the numeric fields, for a form or a slider. If absent, the form shows the defaults
-   * and there is no slider.
-   */
+  /** Returns the current values of the numeric fields, for a form. If absent, the form shows the defaults. */
   currentValues?(self: Self<S>, to: NodeId | null): { readonly [field: string]: number }
-  /** The trade-off shown below the slider, e.g. `sooner: more asks`. Keyed by field if there are several sliders. */
-  tradeoff?: string | { readonly [field: string]: string }
-  /**
-   * For values that a rule also sets: returns the actions that give control back to the rule, or none if the rule
-   * already has it. A value set by hand stays until then. Absent or null if no rule sets the values.
-   */
-  resetToAuto?(self: Self<S>, to: NodeId | null): readonly S['action'][] | null
   /** Returns whether a routine step's card may offer the action now. It is not a permission check. */
   isOffered(self: Self<S>, subject: InboxMessage<S['message']> | PendingRequest<S['operation']> | null): boolean
 }
@@ -193,7 +183,6 @@ export interface Scoring<S extends MissionTypes = MissionTypes> {
 
 /** What the screens show during a round. */
 export interface MissionView<S extends MissionTypes = MissionTypes> {
-  chart?: Chart
   describeMessage(self: Self<S>, message: InboxMessage<S['message']>): string
   describeRequest(self: Self<S>, request: PendingRequest<S['operation']>): string
   describeReply(reply: S['reply']): string

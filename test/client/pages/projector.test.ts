@@ -40,9 +40,8 @@ test('says when no invariant was exercised, on the projector and on student page
   expect(describeResults({ round: 1, clusters: [result] }, null)).toContain('not exercised')
   const debrief = {
     result: INITIAL_RESULT,
-    level: 'L2',
     moves: INITIAL_RESULT.moves,
-    metrics: { values: {} },
+    metrics: {},
   } as Debrief
   const band = ResultBand({ mission: missions['election']!, debrief, reviewed: null, previousStars: undefined })
   expect(JSON.stringify(band)).toContain('not exercised')
@@ -55,9 +54,8 @@ test.each([
 ])('a student’s result speaks of luck only above an unsafe move: %j', (reviewed, isLucky) => {
   const debrief = {
     result: { ...INITIAL_RESULT, safety: { ...INITIAL_RESULT.safety, isLucky: true } },
-    level: 'L2',
     moves: INITIAL_RESULT.moves,
-    metrics: { values: {} },
+    metrics: {},
   } as Debrief
   const band = ResultBand({ mission: missions['election']!, debrief, reviewed, previousStars: undefined })
   expect(JSON.stringify(band).includes('by luck')).toBe(isLucky)

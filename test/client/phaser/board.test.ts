@@ -67,8 +67,8 @@ describe('pointOnArc', () => {
   })
 })
 
-describe('a slider whose values grow to the left', () => {
-  const range = { value: 20, min: 10, max: 40, step: 2, pxPerStep: -30 }
+describe('a slider', () => {
+  const range = { value: 20, min: 10, max: 40, step: 2, pxPerStep: 30 }
   const slider: Slider = {
     kind: 'slide',
     label: 'Timeout',
@@ -79,16 +79,16 @@ describe('a slider whose values grow to the left', () => {
   }
 
   test('follows a drag in whole steps, within its range', () => {
-    expect([-14, -16, 60, 900, -900].map(byPx => valueAfterDrag(slider, 20, byPx))).toEqual([20, 22, 16, 10, 40])
+    expect([-14, -16, 60, 900, -900].map(byPx => valueAfterDrag(slider, 20, byPx))).toEqual([20, 18, 24, 40, 10])
   })
 
-  test('moves left with the left arrow, and grows with the up arrow', () => {
+  test('grows with the right and the up arrow', () => {
     const keys = ['ArrowLeft', 'ArrowRight', 'ArrowUp', 'ArrowDown', 'Home', 'End', '1']
-    expect(keys.map(key => valueAfterKey(slider, 20, key))).toEqual([22, 18, 22, 18, 10, 40, null])
+    expect(keys.map(key => valueAfterKey(slider, 20, key))).toEqual([18, 22, 22, 18, 10, 40, null])
   })
 
-  test('has its maximum at the left end of its track', () => {
-    expect(rangeOf(slider, 20)).toEqual([-300, 150])
+  test('has a track from its minimum to its maximum', () => {
+    expect(rangeOf(slider, 20)).toEqual([-150, 300])
   })
 })
 

@@ -2,9 +2,7 @@ import type { Page } from 'playwright-core'
 import { describe, expect, onTestFinished, test } from 'vitest'
 import { findSeries } from '#shared/puzzles/registry.ts'
 import { texts as joinText } from '#text/join'
-import { texts as playText } from '#text/play'
 import { texts as soloText } from '#text/solo'
-import { texts as stageText } from '#text/stages'
 import { isMissing } from '../../helpers/needs.ts'
 import { setUpApp } from '../browser.ts'
 import { chooseMenuItem, leaveBriefing, waitForCanvas } from '../student/steps.ts'
@@ -47,9 +45,6 @@ async function playRounds(page: Page): Promise<void> {
   await chooseMenuItem(page, soloText.end)
   await finishDebrief(page)
   await continueTo(page, 'Challenge')
-  await leaveBriefing(page)
-  for (const name of [stageText.run, playText.skipToEnd]) await page.getByRole('button', { name }).click()
-  await finishDebrief(page)
 }
 
 const titleOf = (id: string): string => findSeries(id)!.puzzles[0]!.text.title

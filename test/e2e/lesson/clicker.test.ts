@@ -6,7 +6,6 @@ import { texts as homeText } from '#text/class-home'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts as lessonPlanText } from '#text/lesson-plans'
-import { texts as stageText } from '#text/stages'
 import { isMissing } from '../../helpers/needs.ts'
 import { createTestClass, until } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
@@ -77,7 +76,7 @@ describe.skipIf(isMissing('chromium'))('a clicker', () => {
     await play()
     await view.locator('.projector-chart').waitFor()
     await pressToProject('[data-card=cap]', '.slide-sheet')
-    await pressFor(lessonPlanText.challenge, next.start, stageText.run)
+    await pressFor(lessonPlanText.challenge, next.start)
     await play()
     await pressThroughStory()
     await pressFor(lessonPlanText.cues.mistakes, lessonPlanText.cues.home, next.end)

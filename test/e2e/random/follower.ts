@@ -2,7 +2,6 @@
 // button, and lets time pass. It knows no order of screens, only what the end of an activity looks like.
 import type { Page } from 'playwright-core'
 import { texts as viewTexts } from '#text/instructor-view'
-import { texts as stageTexts } from '#text/stages'
 import { passTime } from './page-time.ts'
 import { takeStep } from './step.ts'
 
@@ -58,8 +57,6 @@ async function pressSuggested({ draw, declined }: { draw: number; declined: stri
       '.frame-next, .one-screen > footer > :last-child',
       '.exam-answers button',
       '.button-primary:not(.frame *)',
-      // Continue stands beside a declined Try again.
-      '[data-step=challenge] .debrief-buttons > :last-child',
       '.puzzle-hint button',
     ]
   }
@@ -122,8 +119,6 @@ export async function follow(
       if (outcome === 'covered') await page.keyboard.press('Escape')
       if (outcome === 'ignored') ignoredCount++
       if (outcome === 'answer') ignoredCount = 0
-      // A challenge suggests another round until its goal is met, which random play may never achieve.
-      if (label.includes(stageTexts.tryAgain)) declined.push(stageTexts.tryAgain)
       if (!seenTexts.has(text)) progress = { step, atMs: performance.now() }
       seenTexts.add(text)
       const reason = findDeadEnd(step)

@@ -69,7 +69,7 @@ describe.skipIf(isMissing('chromium'))("a student's screens", () => {
   const app = setUpApp('student-screens', () => ({ clock, newSeed: () => 1 }))
 
   /** Opens a class in which Ada plays A. */
-  async function joinClass(missionId: string, options: { level?: 'L3'; position?: string } = {}) {
+  async function joinClass(missionId: string, options: { position?: string } = {}) {
     const { opened, instructor } = await createTestClass(app.served.url, 0)
     const command = async (next: InstructorCommand): Promise<void> => {
       await expectOk(instructor.command(next))
@@ -195,22 +195,6 @@ describe.skipIf(isMissing('chromium'))("a student's screens", () => {
     await cdp.send('Page.setWebLifecycleState', { state: 'active' })
     await electionButton(page).click()
     expect(await page.getByText(playText.backAgain).count()).toBe(0)
-  })
-
-  test('have sliders that follow the keyboard and are tall enough for touch', async () => {
-    const { page, start, instructor } = await joinClass('heartbeat', { level: 'L3' })
-    await start()
-    const timeouts = page.getByRole('slider', { name: 'All timeouts' })
-    await timeouts.press('Home')
-    await page.locator('.open-slider', { hasText: playText.pending }).waitFor()
-    await clock.advanceUntil('the move', () => factsOf(instructor, 0).some(isMove))
-    const handBack = page.getByRole('button', { name: playText.handBackLong({ label: 'All timeouts' }) })
-    await handBack.waitFor()
-    await expectLayoutFits(page, [LAPTOP_VIEWPORT, SHORT_VIEWPORT])
-    for (const control of [handBack, ...(await page.locator('.open-slider input').all())])
-      expect((await control.boundingBox())?.height).toBeGreaterThanOrEqual(41)
-    for (const slider of await page.locator('.open-slider').all())
-      expect((await slider.boundingBox())?.height).toBeGreaterThanOrEqual(44)
   })
 
   test.each([

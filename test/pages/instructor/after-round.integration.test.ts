@@ -14,15 +14,7 @@ import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as voteText } from '#text/vote'
 import { pausedLesson, startGuidedRound } from '../../server/harness/lesson.ts'
 import { setUpSite } from '../harness/site.ts'
-import {
-  advanceUntilShown,
-  openClass,
-  openPausedRound,
-  pressSpaceFor,
-  setAdvanced,
-  showDrawerSection,
-  withPages,
-} from './steps.ts'
+import { openClass, openPausedRound, pressSpaceFor, setAdvanced, showDrawerSection, withPages } from './steps.ts'
 
 describe('the instructor view after a round', () => {
   let aheadMs = 0
@@ -144,9 +136,6 @@ describe('the instructor view after a round', () => {
       await view.find('.frame-step b', frameText.phases.round({ n: 1 }))
       const challenge = positions.find(at => isChallengeCue(cueAt(firstLesson, at)))!
       await command({ kind: 'session-go', ...challenge }, { kind: 'start', chaos: true })
-      await view.find('h2', viewText.attention.notStarted)
-      await command({ kind: 'resume' })
-      await advanceUntilShown(site, view, 'h2', viewText.attention.onTarget({ count: 0, all: 1 }))
       await endRound()
       await command({ kind: 'session-go', ...positions.at(-1)! })
       await student.find('.shown-words')

@@ -23,7 +23,7 @@ describe('heartbeat', () => {
     await story.end()
     expect(await reviewKind(a)).not.toBe('sound')
     await a.click('button', debriefText.details.link)
-    await a.find('.debrief-details .policy-metrics')
+    await a.find('.debrief-details .mission-metrics')
   })
 })
 

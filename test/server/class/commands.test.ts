@@ -104,7 +104,6 @@ describe('a command in a running round', () => {
     [{ kind: 'close' }, 'round-in-progress'],
     [{ kind: 'resume' }, 'already-running'],
     [{ kind: 'step', cluster: null }, 'pause-required'],
-    [{ kind: 'speed', speed: 10 }, 'speed-not-allowed'],
     [{ kind: 'halt', cluster: 1 }, 'cluster-not-found'],
     [{ kind: 'heal', cluster: 0, id: 'none' }, 'fault-ended'],
     [{ kind: 'drop-message', cluster: 0, message: 'none', copy: 0 }, 'message-not-in-flight'],

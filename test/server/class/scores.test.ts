@@ -1,9 +1,7 @@
 import { gunzipSync } from 'node:zlib'
 import { describe, expect, test, vi } from 'vitest'
-import { ClusterMetrics, LiveMetrics } from '#server/class/live-metrics.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
-import { partial } from '../../helpers/partial.ts'
 import { INITIAL_RESULT } from '../../shared/analysis/results.ts'
 import { holdNext } from '../store/hold.ts'
 import { addFacts, noticesOf, openSmallClass, OVERLOADED, spyPage } from './small-class.ts'
@@ -82,55 +80,6 @@ describe("a cluster's result", () => {
     expect(session.scores.chartResults()).toMatchObject([{ addedFaultCount: 0 }])
     await end()
     expect(session.scores.chartResults()).toMatchObject([{ addedFaultCount: 1 }])
-  })
-})
-
-describe('live metrics', () => {
-  test.each([
-    ['L2', undefined],
-    ['L3', 2],
-  ] as const)('at %s are sent %s times for a start, a rejoin, and a rejoin in the debrief', async (level, count) => {
-    const { session, ada, end } = await openSmallClass('round', { setup: { level } })
-    session.scores.sendToAll()
-    await ada.rejoin()
-    expect(ada.received.metrics?.length).toBe(count)
-    await end()
-    ada.received.metrics = []
-    await ada.rejoin()
-    expect(ada.received.metrics).toEqual([])
-  })
-
-  test('are hidden if one node of the cluster has cards', async () => {
-    const cluster = (await openSmallClass('round', { setup: { level: 'L3' } })).session.round!.clusters[0]!
-    cluster.sim.world.nodes[1]!.level = 'L2'
-    expect(new ClusterMetrics(cluster).areVisibleLive).toBe(false)
-  })
-
-  test.each([
-    [true, [0, 400]],
-    [false, [0, 399, 400]],
-  ])("of a student's own cluster are throttled only while the round runs (%s)", (running, sentAtMs) => {
-    const page = spyPage()
-    const metrics = new LiveMetrics(
-      partial({
-        record: { phase: 'round', clusters: [{ seats: ['ben'] }, { seats: ['ada'] }] },
-        round: { running, share: { run: task => task() } },
-        connections: {
-          students: new Map([
-            ['ben', spyPage()],
-            ['ada', page],
-          ]),
-        },
-      }),
-    )
-    let nowMs = 0
-    metrics.follow(
-      [0, 1].map(cluster =>
-        partial<ClusterMetrics>({ areVisibleLive: true, current: () => ({ recent: { cluster, nowMs } }) }),
-      ),
-    )
-    for (nowMs of [0, 399, 400]) metrics.sendThrottled(nowMs)
-    expect(page.sent('metrics')).toEqual(sentAtMs.map(ms => ({ recent: { cluster: 1, nowMs: ms } })))
   })
 })
 

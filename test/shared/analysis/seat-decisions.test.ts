@@ -246,13 +246,6 @@ describe('an excused mistake', () => {
     expect(round.moves.wrong).toBe(wrong)
   })
 
-  test('is a wasteful move in a challenge, but not an unsafe one', () => {
-    const round = withCard(false, { stage: 'challenge' })
-    round.answer('refuse')
-    round.answer('accept')
-    expect([round.moves, excusedIn(round)]).toEqual([{ ...NONE, wrong: 1 }, ['needless']])
-  })
-
   test.each([
     ['accept', ['early']],
     ['pong', []],
@@ -282,7 +275,11 @@ describe('an excused mistake', () => {
   })
 
   test('is not listed as a mistake, also if no card offered the move', () => {
-    const round = new TinyRound({ stage: 'challenge' })
+    const round = new TinyRound()
+    round.node.pausedAtMs = 0
+    round.advance(100)
+    round.node.pausedAtMs = null
+    round.advance(100)
     round.press({ kind: 'refuse' })
     expect(round.watcher.quality.decisions()).toMatchObject([{ mistake: null, isCounted: false }])
   })

@@ -66,11 +66,6 @@ describe('a student among bots', () => {
     const settings = () => sizes.map(size => ({ kind: 'set-quorum-sizes', readQuorum: size, writeQuorum: size }))
     expect(play({ stage: 'challenge', settings })).toEqual({ noOverlap })
   })
-
-  test('meets no wasteful mistake in a challenge, where it would not count', () => {
-    expect(play({})).toHaveProperty('needlessRefusal')
-    expect(play({ stage: 'challenge', level: 'L2' })).not.toHaveProperty('needlessRefusal')
-  })
 })
 
 test('a secret adversary neither meets nor makes a mistake, whatever judge says', () => {

@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks'
-import { allowedSpeeds } from '#shared/wire/messages.ts'
+import { SPEEDS } from '#shared/wire/messages.ts'
 import { Button } from '../../../components/index.ts'
 import { formatNumber } from '../../../model/faults/form.ts'
 import { texts as all } from '#text/instructor-view'
@@ -40,7 +40,7 @@ export function TimeControls({ session, lobby }: SessionProps) {
         {session.question.value === null ? voteTexts.key : voteTexts.voteButton}
       </Button>
       <Menu label={texts.speed({ times: formatNumber(lobby.speed) })}>
-        {allowedSpeeds(lobby.level).map(speed => (
+        {SPEEDS.map(speed => (
           <Button
             key={speed}
             kind="quiet"

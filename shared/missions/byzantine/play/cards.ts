@@ -35,7 +35,7 @@ import {
   usesSignatures,
 } from '../state.ts'
 import type { ByzantineTypes, Order, Self } from '../state.ts'
-import { attackThresholdOf, couldBeTraitor, heldOrderOf, voteFrom, tallyOf, votesOf } from '../votes.ts'
+import { couldBeTraitor, heldOrderOf, voteFrom, tallyOf, votesOf } from '../votes.ts'
 import { expectedByTraitor } from './board.ts'
 import { outcomeOf } from './overview.ts'
 
@@ -171,8 +171,6 @@ export function createButtons(t: ButtonsText): ActionButtons<ByzantineTypes> {
       label: t.setThreshold,
       isNeverOffered: true,
       fields: { votes: { label: t.thresholdField } },
-      currentValues: self => ({ votes: attackThresholdOf(self) }),
-      tradeoff: t.thresholdTradeoff,
     },
   }
 }

@@ -193,7 +193,7 @@ const offeredFor =
 const isReadOfReply = (self: Self, { operation }: Request): boolean =>
   operation.kind === 'read' && currentThread(self).length > 1
 
-/** Returns the buttons, which also supply the routine cards and the sliders. */
+/** Returns the buttons, which also supply the routine cards. */
 export const createButtons = (t: CapText['buttons']): ActionButtons<CapTypes> => ({
   pay: {
     label: t.pay,
@@ -239,12 +239,9 @@ export const createButtons = (t: CapText['buttons']): ActionButtons<CapTypes> =>
   'send-ledgers': { label: t.sendLedgers },
   merge: { label: t.merge },
   gossip: { label: t.gossip },
-  // A student sets the policy only with the sliders of help level L3. At lower levels the student decides for each
-  // request.
   'set-policy': {
     label: t.setPolicy,
     fields: { balanceTimeoutMs: { label: t.balanceTimeoutField }, credit: { label: t.creditField } },
-    currentValues: self => ({ ...self.disk.policy }),
     isNeverOffered: true,
   },
 })

@@ -7,7 +7,7 @@ import { aboutRequest, requestOption, waitOption } from '../../kit/play.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import { tagName } from '../or-set.ts'
 import { canMerge, isReadable, openQuestion, questionKey } from '../protocol.ts'
-import { gossipIntervalOf, itemsOf, silentPeersOf, stateOf } from '../state.ts'
+import { itemsOf, silentPeersOf, stateOf } from '../state.ts'
 import type { CrdtTypes, Operation, Request, Self } from '../state.ts'
 
 function mergeCards(self: Self, { cards: t, items }: PlayText): Situation<CrdtTypes>[] {
@@ -90,8 +90,6 @@ export const createButtons = (t: ButtonsText): ActionButtons<CrdtTypes> => ({
     label: t.setGossip,
     isNeverOffered: true,
     fields: { intervalMs: { label: t.gossipField } },
-    currentValues: self => ({ intervalMs: gossipIntervalOf(self) }),
-    tradeoff: t.gossipTradeoff,
   },
   sell: { label: t.sell, isOffered: offeredFor('book') },
   'refuse-sale': { label: t.refuseSale, isOffered: offeredFor('book') },

@@ -12,7 +12,6 @@ import {
   electionDueAtMs,
   electionTimeoutMs,
   firstOfEachBatch,
-  hasClusterTimeout,
   hasWonElection,
   holdsLease,
   isCandidate,
@@ -179,7 +178,7 @@ export function describeIdle(self: Self, { idle: t }: PlayText): IdleStatus {
   return { facts: hasVotedForPeer ? t.voted({ node: votedFor, term }) : t.noLeader, note: t.awaitsLeader }
 }
 
-/** Returns the buttons of the routine cards and the sliders. */
+/** Returns the buttons of the routine cards. */
 export const createButtons = (t: ButtonsText): ActionButtons<ElectionTypes> => ({
   'start-election': {
     label: t.startElection,
@@ -204,20 +203,9 @@ export const createButtons = (t: ButtonsText): ActionButtons<ElectionTypes> => (
   'set-timeout': {
     label: t.changeTimeout,
     fields: { timeoutMs: { label: t.timeoutField } },
-    currentValues: self => ({
-      timeoutMs: hasClusterTimeout(self)
-        ? self.timings.clusterTimeoutMs
-        : Math.max(MANUAL_TIMEOUT_MS_MIN, electionTimeoutMs(self)),
-    }),
-    resetToAuto(self) {
-      if (hasClusterTimeout(self)) return null
-      return self.disk.manualTimeoutMs === null
-        ? []
-        : [{ kind: 'set-random-timeout', timeoutMs: self.memory.randomTimeoutMs }]
-    },
+    currentValues: self => ({ timeoutMs: Math.max(MANUAL_TIMEOUT_MS_MIN, electionTimeoutMs(self)) }),
     isOffered: self => !isLeader(self),
   },
-  // A student takes this action only through the slider's reset button.
   'set-random-timeout': {
     label: t.drawTimeout,
     fields: { timeoutMs: { label: t.timeoutField } },

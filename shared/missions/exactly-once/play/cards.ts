@@ -13,7 +13,7 @@ import {
   requestOnCard,
   waitOption,
 } from '../../kit/play.ts'
-import { slider } from '../../kit/view.ts'
+import { setterButton } from '../../kit/view.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   awaitsAdmission,
@@ -167,7 +167,7 @@ const awaitsConfirmation = (self: Self, { n }: PendingRequest): boolean =>
   self.memory.attempts[n]?.confirmedKey === null
 const hasReadyCharge = (self: Self): boolean => readyCharge(self) !== undefined
 
-/** Returns the buttons, which also supply the routine cards and the sliders. */
+/** Returns the buttons, which also supply the routine cards. */
 export const createButtons = (t: ExactlyOnceText['buttons']): ActionButtons<ExactlyOnceTypes> => ({
   charge: {
     label: t.charge,
@@ -189,11 +189,9 @@ export const createButtons = (t: ExactlyOnceText['buttons']): ActionButtons<Exac
     label: t.unpaid,
     isOffered: awaitsConfirmation,
   },
-  // Shown only as sliders at help level L3. At lower levels the student decides when to retry.
   'set-backoff': {
     label: t.setBackoff,
     fields: { initialTimeoutMs: { label: t.initialTimeoutField }, backoffMultiplier: { label: t.multiplierField } },
-    currentValues: ({ disk: { initialTimeoutMs, backoffMultiplier } }) => ({ initialTimeoutMs, backoffMultiplier }),
     isNeverOffered: true,
   },
   'send-statement': { label: t.sendStatement, isOffered: isBank },
@@ -210,6 +208,5 @@ export const createButtons = (t: ExactlyOnceText['buttons']): ActionButtons<Exac
     isOffered: hasReadyCharge,
   },
   'ack-duplicate': { label: t.ackDuplicate, isOffered: hasReadyCharge },
-  // Shown only as a slider at help level L3. At lower levels the student decides which charges to accept.
-  'set-queue-capacity': slider('queueCapacity', t.queueCapacity, ({ disk }) => disk.queueCapacity),
+  'set-queue-capacity': setterButton('queueCapacity', t.queueCapacity),
 })

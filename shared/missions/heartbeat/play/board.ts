@@ -1,96 +1,30 @@
-// The board of `heartbeat`: the peers' strips, the timeout, and below them its costs. Only in the challenge can the
-// student drag the timeout.
+// The board of `heartbeat`: the peers' strips, the timeout, and below them its costs.
 
 import type { PlayText } from '#text/missions/heartbeat'
 import type { NodeId } from '../../../sim/model/types.ts'
 import { estimateTextWidth } from '../../../sim/model/view/board.ts'
-import type { Board, BoardMark, BoardSize, Handle, PartialAction, Point } from '../../../sim/model/view/board.ts'
+import type { Board, BoardMark, BoardSize, Handle, PartialAction } from '../../../sim/model/view/board.ts'
 import type { BoardContext } from '../../../sim/model/view/play.ts'
-import { centredRect, grip, mark, polyline, strong, text, textMark } from '../../../sim/model/view/shapes.ts'
-import {
-  longestWaitMs,
-  MANUAL_TIMEOUT_MS_MAX,
-  peerState,
-  silenceLimitMs,
-  stalledMsAt,
-  timeoutMsFor,
-} from '../protocol.ts'
+import { mark, strong, text, textMark } from '../../../sim/model/view/shapes.ts'
+import { peerState, silenceLimitMs, stalledMsAt, timeoutMsFor } from '../protocol.ts'
 import type { HeartbeatTypes, Self } from '../state.ts'
 import { heartbeatOnCard, isOverdue, peerOf, wholeSeconds } from './cards.ts'
 import { layoutOf } from './layout.ts'
 import type { Layout } from './layout.ts'
-import { drawFixedTimeout, drawStrips, timeoutLabelOf, timeoutLineOf } from './strips.ts'
+import { drawTimeout, drawStrips } from './strips.ts'
 
 type Context = BoardContext<HeartbeatTypes>
 
-const WIDE = { stripsBottom: 382, gripY: 50 }
-const COMPACT = { stripsBottom: 230, gripY: 24 }
-const STEP_MS = 1_000
-/** The name of the slider for all timeouts. A peer's slider has the peer's name. */
-const ALL_PEERS = 'all'
-
-const geometryOf = ({ isCompact }: BoardSize) => (isCompact ? COMPACT : WIDE)
+const STRIPS_BOTTOM = { wide: 382, compact: 230 }
 
 /**
  * Returns the node with the timeouts to draw. For the peer on the card, that is the limit that `judge` applies,
- * even if the node has a timeout that the invariants do not allow. A slider that is being moved overrides it.
+ * even if the node has a timeout that the invariants do not allow.
  */
-function withDrawnTimeouts(self: Self, focus: NodeId | null, explored: Context['explored']): Self {
+function withDrawnTimeouts(self: Self, focus: NodeId | null): Self {
   const manualTimeoutsMs = { ...self.disk.manualTimeoutsMs }
   if (focus !== null) manualTimeoutsMs[focus] = silenceLimitMs(self, focus)
-  for (const peer of self.peers) {
-    const timeoutMs = explored[peer] ?? explored[ALL_PEERS]
-    if (timeoutMs !== undefined) manualTimeoutsMs[peer] = timeoutMs
-  }
   return { ...self, disk: { ...self.disk, manualTimeoutsMs } }
-}
-
-/** Returns a slider over the timeouts that the invariants allow. */
-function timeoutSlider(self: Self, name: string, timeoutMs: number, action: PartialAction, { pxPerMs }: Layout) {
-  const min = self.timings.normalGapMs
-  const max = Math.min(MANUAL_TIMEOUT_MS_MAX, longestWaitMs(self))
-  return {
-    kind: 'slide',
-    name,
-    value: Math.max(min, Math.min(max, STEP_MS * wholeSeconds(timeoutMs))),
-    min,
-    max,
-    step: STEP_MS,
-    pxPerStep: -pxPerMs * STEP_MS,
-    sets: { action, field: 'timeoutMs' },
-  } as const
-}
-
-/** Draws the timeout line with its sliders: one for all peers and, in the wide size, one on each strip. */
-function drawTimeoutSliders(self: Self, layout: Layout, size: BoardSize, t: PlayText): BoardMark[] {
-  const { gripY } = geometryOf(size)
-  const { top, xOf, yOf, labelPx } = layout
-  const timeoutMs = longestTimeoutMs(self)
-  const x = xOf(timeoutMs)
-  const line: Point[] = [[x, gripY], [x, top], ...timeoutLineOf(self, layout)]
-  const { shapes, width } = grip(timeoutLabelOf(self, t), labelPx, 'accent', true)
-  const peerSlider = (peer: NodeId): BoardMark =>
-    mark(
-      `timeout ${peer}`,
-      [xOf(timeoutMsFor(self, peer)), yOf(peer)],
-      [centredRect(11, 28, { fill: 'accent', stroke: 'accent-ink' }, 5)],
-      {
-        ...timeoutSlider(self, peer, timeoutMsFor(self, peer), { kind: 'set-timeout', peer }, layout),
-        label: t.board.timeoutFor({ peer }),
-        valueText: t.board.timeout({ seconds: String(wholeSeconds(timeoutMsFor(self, peer))) }),
-        size: [28, layout.stripHeight],
-      },
-    )
-  return [
-    mark('timeout line', [0, 0], [polyline(line, { stroke: 'accent-ink', strokeWidth: size.isCompact ? 3 : 4 })]),
-    mark('timeout', [Math.max(x, width / 2 + 2), gripY], shapes, {
-      ...timeoutSlider(self, ALL_PEERS, timeoutMs, { kind: 'set-all-timeouts' }, layout),
-      label: t.board.allTimeouts,
-      valueText: timeoutLabelOf(self, t),
-      size: [width, 44],
-    }),
-    ...(size.isCompact ? [] : self.peers.map(peerSlider)),
-  ]
 }
 
 /** Returns what touching a node does: it answers the question about a peer, or sets our own heartbeat interval. */
@@ -115,14 +49,13 @@ function drawCaptions(self: Self, layout: Layout, size: BoardSize, t: PlayText):
   ]
 }
 
-/** Draws the board. While the student drags a timeout, it shows the effects of the dragged value. */
 export function drawBoard(actual: Self, context: Context, t: PlayText): Board {
-  const { size, names, situation, explored, hasSliders } = context
+  const { size, names, situation } = context
   const focus = situation === null ? null : peerOf(situation)
-  const self = withDrawnTimeouts(actual, focus, explored)
-  const layout = layoutOf(self, { size, names }, geometryOf(size).stripsBottom)
+  const self = withDrawnTimeouts(actual, focus)
+  const layout = layoutOf(self, { size, names }, STRIPS_BOTTOM[size.isCompact ? 'compact' : 'wide'])
   const costs = drawCosts(self, layout, size, t)
-  const timeout = hasSliders ? drawTimeoutSliders(self, layout, size, t) : drawFixedTimeout(self, layout, t)
+  const timeout = drawTimeout(self, layout, t)
   const strips = drawStrips(self, layout, { size, names, focus }, [...costs.marks, ...timeout], t)
   const withHandle = (one: BoardMark): BoardMark => {
     const handle = one.node === undefined ? undefined : handleOf(actual, one.node, t)

@@ -9,8 +9,6 @@ import type { ActionButtons } from '../../kit/view.ts'
 import { hasFinishedJob, hasResult, needsWorker, runningAt } from '../jobs.ts'
 import {
   canConfirm,
-  estimateTimeoutMs,
-  hasManualTimeout,
   isHeartbeatFromSuspect,
   isUnheardSinceSuspicion,
   longestWaitMs,
@@ -27,7 +25,7 @@ import {
   timeoutTimer,
 } from '../protocol.ts'
 import { isConfirmed, isUnconfirmed, needsSecondOpinion } from '../quorum.ts'
-import type { Action, HeartbeatTypes, Self } from '../state.ts'
+import type { HeartbeatTypes, Self } from '../state.ts'
 
 type Card = Situation<HeartbeatTypes>
 
@@ -143,16 +141,6 @@ export function listSituations(self: Self, t: PlayText): Card[] {
 
 // Buttons, for the routine steps and the settings
 
-/** Returns the actions that replace the manual timeouts of `peers` with adaptive ones. */
-const resetToAdaptive = (self: Self, peers: readonly NodeId[]): Action[] =>
-  peers
-    .filter(peer => hasManualTimeout(self, peer))
-    .map(peer => ({
-      kind: 'adapt-timeout',
-      peer,
-      timeoutMs: estimateTimeoutMs(self, peer) ?? peerState(self, peer).adaptiveTimeoutMs,
-    }))
-
 export const createButtons = (t: HeartbeatText['buttons']): ActionButtons<HeartbeatTypes> => ({
   heartbeat: { label: t.heartbeat },
   suspect: {
@@ -178,21 +166,17 @@ export const createButtons = (t: HeartbeatText['buttons']): ActionButtons<Heartb
     label: t.setTimeout,
     fields: { timeoutMs: { label: t.timeoutField } },
     currentValues: (self, to) => (to !== null && self.peers.includes(to) ? { timeoutMs: timeoutMsFor(self, to) } : {}),
-    resetToAuto: (self, to) => resetToAdaptive(self, to === null ? [] : [to]),
   },
   'set-all-timeouts': {
     label: t.setAllTimeouts,
-    tradeoff: t.allTimeoutsNote,
     fields: { timeoutMs: { label: t.timeoutField } },
     currentValues: self => ({ timeoutMs: Math.max(...self.peers.map(peer => timeoutMsFor(self, peer))) }),
-    resetToAuto: self => resetToAdaptive(self, self.peers),
   },
   'set-interval': {
     label: t.setInterval,
     fields: { intervalMs: { label: t.intervalField } },
     currentValues: self => ({ intervalMs: self.disk.heartbeatIntervalMs }),
   },
-  // A student takes this action only through a slider's reset button.
   'adapt-timeout': {
     label: t.adaptTimeout,
     fields: { timeoutMs: { label: t.timeoutField } },

@@ -292,8 +292,8 @@ export function timeoutLabelOf(self: Self, t: PlayText): string {
   return t.board.timeout({ seconds: [...new Set([Math.min(...seconds), Math.max(...seconds)])].join('-') })
 }
 
-/** Draws the timeout line and its label, without sliders. */
-export function drawFixedTimeout(self: Self, layout: Layout, t: PlayText): BoardMark[] {
+/** Draws the timeout line and its label. */
+export function drawTimeout(self: Self, layout: Layout, t: PlayText): BoardMark[] {
   const steps = timeoutLineOf(self, layout)
   const label = timeoutLabelOf(self, t)
   const font = strong(layout.labelPx + 2, 'accent-ink')
@@ -308,7 +308,7 @@ export function drawFixedTimeout(self: Self, layout: Layout, t: PlayText): Board
 /** Draws the strips alone and without handles, for the coach and the debrief. */
 export function drawStill(self: Self, options: StripOptions, t: PlayText): Board {
   const layout = layoutOf(self, options, options.size.height - 24)
-  return drawStrips(self, layout, options, drawFixedTimeout(self, layout, t), t)
+  return drawStrips(self, layout, options, drawTimeout(self, layout, t), t)
 }
 
 // Draws each client beside the peer that runs its job, above a bar for the time that the job has run. A suspicion moves

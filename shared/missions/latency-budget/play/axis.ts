@@ -1,4 +1,4 @@
-// The latency axis that the trace of one page and the histogram of many pages share.
+// The latency axis of the trace of a page.
 
 import type { PlayText } from '#text/missions/latency-budget'
 import { formatSeconds } from '../../../i18n/format.ts'

@@ -1,5 +1,5 @@
-// The board of `latency-budget`: the trace of one page or, at help level L3, the histogram of all pages. Beside it are
-// the nodes, with a line to each replica that owes the student a part, and the student's own queue.
+// The board of `latency-budget`: the trace of one page. Beside it are the nodes, with a line to each replica that owes
+// the student a part, and the student's own queue.
 
 import type { PlayText } from '#text/missions/latency-budget'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
@@ -8,11 +8,7 @@ import type { BoardContext, Situation } from '../../../sim/model/view/play.ts'
 import { line, mark, nodeMark, packet, rect, strong, text } from '../../../sim/model/view/shapes.ts'
 import { messageOnCard } from '../../kit/play.ts'
 import { findRequest, isStalled, needsFanOut, outstandingGets, queueLimit } from '../protocol.ts'
-import { hasSliders } from '../state.ts'
 import type { LatencyBudgetTypes, Message, PageRequest, Self } from '../state.ts'
-import { createLatencyTracker, summarizeLatency } from '../tracking.ts'
-import type { LatencySummary } from '../tracking.ts'
-import { drawHistogram } from './histogram.ts'
 import { drawQueues, knownQueues, QUEUE_SLOTS_MAX } from './queues.ts'
 import { drawnAgeMs, drawTrace, traceOf } from './trace.ts'
 import type { Trace } from './trace.ts'
@@ -23,7 +19,6 @@ const WIDE_FAN = { own: [1030, 226] as Point, peerX: 1160, height: 300, spacingM
 const COMPACT_ROW = { margin: 28, y: 17 }
 const WIDE_QUEUE = { at: [1000, 466] as Point, label: [0, -38] as Point, width: 250, slotMax: 44 }
 const COMPACT_QUEUE = { at: [100, 303] as Point, label: [-92, 0] as Point, width: 240, slotMax: 26 }
-const SMALL_SLOT_PX = 10
 
 /** Returns the request on the card, or else the oldest. */
 function requestInFocus(self: Self, situation: Situation<LatencyBudgetTypes> | null): PageRequest | undefined {
@@ -65,17 +60,6 @@ function drawNodes(self: Self, context: Context, t: PlayText): BoardMark[] {
     ...self.peers.map(id => nodeMark(id, positionOf(self, id, size), context, { state: 'known', nameSide })),
   ]
 }
-
-/** Draws the peers' queues, which the cluster's metrics reveal at help level L3. */
-const drawPeerQueues = (self: Self, { queueLengths }: LatencySummary, { size, names }: Context): BoardMark[] =>
-  self.peers.map(peer => {
-    const [x, y] = positionOf(self, peer, size)
-    const length = queueLengths[peer] ?? 0
-    const slots = Array.from({ length: Math.min(QUEUE_SLOTS_MAX, Math.max(length, queueLimit(self))) }, (_, slot) =>
-      rect([slot * SMALL_SLOT_PX, -8], SMALL_SLOT_PX - 2, 16, { fill: slot < length ? 'ask-line' : 'line' }, 1),
-    )
-    return mark(`queue ${peer}`, [x + 30, names[peer] === undefined ? y : y + 21], slots)
-  })
 
 /** Draws the node's own queue, head first, and behind it the GET that the card is about. */
 function drawOwnQueue(self: Self, incoming: InboxMessage<Message> | undefined, size: BoardSize, t: PlayText) {
@@ -125,29 +109,20 @@ export function drawTraceBoard(self: Self, trace: Trace, context: Context, t: Pl
 }
 
 export function drawBoard(self: Self, context: Context, t: PlayText): Board {
-  const { size, situation, chart } = context
-  if (!hasSliders(self.timings)) {
-    const request = requestInFocus(self, situation)
-    // Until its first client arrives, a node is only a replica.
-    if (request === undefined && self.memory.lastReply === null && incomingGet(self, situation) === undefined)
-      return drawQueues({ ownId: self.id, queues: knownQueues(self, []), limit: queueLimit(self) }, context, t)
-    const canHedge = request !== undefined && !needsFanOut(self, request)
-    return drawTraceBoard(
-      self,
-      {
-        ...traceOf(self, request, t),
-        ...(request && { nowMs: drawnAgeMs(self, request) }),
-        ...(canHedge && { hedgeRequest: request.n }),
-      },
-      context,
-      t,
-    )
-  }
-  // The page passes on what this mission's own chart has computed.
-  const latency = (chart as LatencySummary | undefined) ?? summarizeLatency(createLatencyTracker())
-  const { summary, marks } = drawHistogram(latency, self.timings, context, t)
-  const queues = size.isCompact
-    ? []
-    : [...drawPeerQueues(self, latency, context), ...drawOwnQueue(self, undefined, size, t)]
-  return { summary, marks: [...marks, ...drawNodes(self, context, t), ...queues] }
+  const { situation } = context
+  const request = requestInFocus(self, situation)
+  // Until its first client arrives, a node is only a replica.
+  if (request === undefined && self.memory.lastReply === null && incomingGet(self, situation) === undefined)
+    return drawQueues({ ownId: self.id, queues: knownQueues(self, []), limit: queueLimit(self) }, context, t)
+  const canHedge = request !== undefined && !needsFanOut(self, request)
+  return drawTraceBoard(
+    self,
+    {
+      ...traceOf(self, request, t),
+      ...(request && { nowMs: drawnAgeMs(self, request) }),
+      ...(canHedge && { hedgeRequest: request.n }),
+    },
+    context,
+    t,
+  )
 }

@@ -4,7 +4,7 @@
 import type { ButtonsText, PlayText } from '#text/missions/latency-budget'
 import type { IdleStatus, MissingAnswers, Situation } from '../../../sim/model/view/play.ts'
 import { aboutMessage, aboutRequest, actionOption, requestOnCard, requestOption, waitOption } from '../../kit/play.ts'
-import { slider } from '../../kit/view.ts'
+import { setterButton } from '../../kit/view.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   BUSY_USEFUL_WITHIN_MS,
@@ -143,13 +143,7 @@ export const createButtons = (t: ButtonsText): ActionButtons<LatencyBudgetTypes>
     label: t.serve,
     isOffered: isHeadReady,
   },
-  // Students take the remaining actions only through the sliders at help level L3.
-  'set-hedge-delay': slider('hedgeDelayMs', t.hedgeDelay, self => self.timings.hedgeDelayMs, t.hedgeDelayTradeoff),
-  'set-give-up-delay': slider(
-    'giveUpDelayMs',
-    t.giveUpDelay,
-    self => self.timings.giveUpDelayMs,
-    t.giveUpDelayTradeoff,
-  ),
-  'set-queue-limit': slider('queueLimit', t.queueLimit, self => queueLimit(self), t.queueLimitTradeoff),
+  'set-hedge-delay': setterButton('hedgeDelayMs', t.hedgeDelay),
+  'set-give-up-delay': setterButton('giveUpDelayMs', t.giveUpDelay),
+  'set-queue-limit': setterButton('queueLimit', t.queueLimit),
 })

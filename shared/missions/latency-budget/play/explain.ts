@@ -1,4 +1,4 @@
-// The debrief of one decision in `latency-budget`. It is about a page, about the student's queue or about a setting.
+// The debrief of one decision in `latency-budget`. It is about a page or about the student's queue.
 
 import type { PlayText } from '#text/missions/latency-budget'
 import { formatText, messageOrOther } from '../../../i18n/message.ts'
@@ -23,24 +23,16 @@ import {
   stallRemainingMs,
 } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
-import {
-  HEDGE_DELAY_MS_MIN,
-  LATENCY_BUDGET_MS,
-  QUEUE_LIMIT_MIN,
-  hasSliders,
-  receivedCount,
-  tunedPolicy,
-} from '../state.ts'
+import { receivedCount } from '../state.ts'
 import type { Action, LatencyBudgetTypes, PageRequest, Self } from '../state.ts'
 import { drawTraceBoard } from './board.ts'
 import { drawQueues, knownQueues } from './queues.ts'
 import type { NodeQueue, QueuedGet, QueuesPicture } from './queues.ts'
-import { delayMarker, hasArrived, traceOf, withSpans } from './trace.ts'
+import { hasArrived, traceOf, withSpans } from './trace.ts'
 import type { Span, Trace } from './trace.ts'
 
 type Decision = ReviewedDecision<LatencyBudgetTypes, Mistake>
 type DebriefText = PlayText['debrief']
-type Setting = Extract<Action, { kind: `set-${string}` }>
 
 /** The length of the bar that stands for an advised GET. */
 const ADVISED_SPAN_MS = 6_000
@@ -175,58 +167,6 @@ function explainGet(decision: Decision, from: NodeId, panels: Panels, t: Debrief
   }
 }
 
-// A setting
-
-/** Returns whether a setting is too low to be of use. Trying it is no wrong move. */
-function isTooLow(action: Setting): boolean {
-  if (action.kind === 'set-hedge-delay') return action.hedgeDelayMs < HEDGE_DELAY_MS_MIN
-  if (action.kind === 'set-give-up-delay') return action.giveUpDelayMs < LATENCY_BUDGET_MS
-  return action.queueLimit < QUEUE_LIMIT_MIN
-}
-
-function explainSetting(decision: Decision, action: Setting, panels: Panels, t: PlayText): DecisionPictures {
-  const { self } = decision
-  const { debrief } = t
-  // The hedging delay that the coach teaches also meets the goal at L3.
-  const tuned = { ...tunedPolicy(hasSliders(self.timings) ? 'L3' : 'L2'), hedgeDelayMs: tunedPolicy('L2').hedgeDelayMs }
-  const truth = panels.allQueues(debrief.truth.loadBeforeChange({ count: countQueued(decision) }))
-  const ifSound = isTooLow(action) ? debrief.harm[action.kind] : debrief.benefit.setting
-  if (action.kind === 'set-queue-limit')
-    return {
-      decision: debrief.setQueueLimit({ limit: action.queueLimit }),
-      ifSound,
-      saw: panels.ownQueue(
-        debrief.saw.queue({ count: self.memory.queue.length, limit: action.queueLimit }),
-        action.queueLimit,
-      ),
-      truth,
-      advice: panels.ownQueue(debrief.advice.queueLimit({ limit: tuned.queueLimit }), tuned.queueLimit),
-    }
-  const [name, valueMs] =
-    action.kind === 'set-hedge-delay'
-      ? (['hedgeDelayMs', action.hedgeDelayMs] as const)
-      : (['giveUpDelayMs', action.giveUpDelayMs] as const)
-  const trace = traceOf(self, undefined, t)
-  const slowerCount = trace.earlierMs.filter(ms => ms > valueMs).length
-  const saw =
-    trace.earlierMs.length === 0
-      ? debrief.saw.noParts
-      : debrief.saw.slower({ count: slowerCount, total: trace.earlierMs.length, ms: valueMs })
-  return {
-    decision: debrief.setDelay[name]({ ms: valueMs }),
-    ifSound,
-    saw: panels.trace(
-      { ...trace, marker: delayMarker(name, valueMs, t, isTooLow(action) ? 'fault' : 'accent-ink') },
-      saw,
-    ),
-    truth,
-    advice: panels.trace(
-      { ...trace, marker: delayMarker(name, tuned[name], t) },
-      debrief.advice[name]({ ms: tuned[name] }),
-    ),
-  }
-}
-
 /** Explains a step that has no alternative, such as sending a part that is ready, or its omission. */
 function explainRoutine(decision: Decision, panels: Panels, t: PlayText): DecisionPictures {
   const { self, action } = decision
@@ -240,17 +180,13 @@ function explainRoutine(decision: Decision, panels: Panels, t: PlayText): Decisi
   }
 }
 
-const isSetting = (action: Action): action is Setting => action.kind.startsWith('set-')
-
-/** Explains a decision by its page, its GET or its setting. */
+/** Explains a decision by its page or its GET. */
 export function explainDecision(
   decision: Decision,
   context: BoardContext<LatencyBudgetTypes>,
   t: PlayText,
 ): DecisionPictures {
-  const { action } = decision
   const panels = createPanels(decision, context, t)
-  if (action !== 'nothing' && isSetting(action)) return explainSetting(decision, action, panels, t)
   const { message, request } = subjectOfDecision(decision)
   if (request !== undefined) return explainPage(decision, request, panels, t)
   if (message?.body.kind === 'get') return explainGet(decision, message.from, panels, t.debrief)

@@ -40,7 +40,7 @@ export interface Trace {
   /** The age of a pending page, on a live board. No bar shows it if every GET was rejected. */
   nowMs?: number
   /** A time to point out, such as the end of the hedging delay. */
-  marker: { atMs: number; label: string; color: BoardColor } | null
+  marker: { atMs: number; label: string } | null
   /** The latencies of the node's latest parts. */
   earlierMs: readonly number[]
   /** Marks the missing parts as a fault. */
@@ -132,16 +132,15 @@ function nextStepMarker(self: Self, request: PageRequest, t: PlayText): Trace['m
   if (hedge === undefined || atMs >= giveUpDelayMs) return delayMarker('giveUpDelayMs', giveUpDelayMs, t)
   // A later hedge counts from the latest GET, so its time on the axis is not the delay in the rule.
   const isFirst = fanOutOf(self, request)?.[hedge.part].attempts.length === 1
-  return isFirst ? delayMarker('hedgeDelayMs', atMs, t) : { atMs, label: t.board.nextHedge, color: 'accent-ink' }
+  return isFirst ? delayMarker('hedgeDelayMs', atMs, t) : { atMs, label: t.board.nextHedge }
 }
 
 /** Returns the marker for the end of a delay. */
-export const delayMarker = (
-  name: 'hedgeDelayMs' | 'giveUpDelayMs',
-  atMs: number,
-  t: PlayText,
-  color: BoardColor = 'accent-ink',
-): Trace['marker'] => ({ atMs, label: t.board[name]({ ms: floorToSecond(atMs) }), color })
+const delayMarker = (name: 'hedgeDelayMs' | 'giveUpDelayMs', atMs: number, t: PlayText): Trace['marker'] => ({
+  atMs,
+  label: t.board[name]({ ms: floorToSecond(atMs) }),
+  color: 'accent-ink',
+})
 
 const WIDE = {
   plot: { left: 330, right: 950, top: 96, bottom: 426 },
@@ -321,14 +320,14 @@ function describeTrace({ page, spans, reply, marker, nowMs }: Trace, { board: t 
 export function drawTrace(trace: Trace, size: BoardSize, t: PlayText): Board {
   const layout = size.isCompact ? COMPACT : WIDE
   const { plot } = layout
-  const markers = (trace.marker === null ? [] : [trace.marker]).map(({ atMs, label, color }) => {
+  const markers = (trace.marker === null ? [] : [trace.marker]).map(({ atMs, label }) => {
     const x = xOf(plot, atMs)
     return mark(
       'marker',
       [x, plot.top],
       [
-        line([0, -2], [0, plot.bottom - plot.top], { stroke: color, strokeWidth: 2.5, dash: 'dashed' }),
-        labelWithin(plot, x, -size.fontPxMin, label, strong(size.isCompact ? size.fontPxMin : 22, color)),
+        line([0, -2], [0, plot.bottom - plot.top], { stroke: 'accent-ink', strokeWidth: 2.5, dash: 'dashed' }),
+        labelWithin(plot, x, -size.fontPxMin, label, strong(size.isCompact ? size.fontPxMin : 22, 'accent-ink')),
       ],
     )
   })

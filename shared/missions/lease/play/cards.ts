@@ -7,7 +7,7 @@ import type { PartialAction } from '../../../sim/model/view/board.ts'
 import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { aboutMessage, aboutRequest, aboutTimer, actionOption, waitOption } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
-import { slider } from '../../kit/view.ts'
+import { setterButton } from '../../kit/view.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   activeWaiters,
@@ -339,7 +339,7 @@ export const createButtons = (t: LeaseText['buttons']): ActionButtons<LeaseTypes
     label: t.retry,
     isOffered: canRetry,
   },
-  'set-margin': slider('marginMs', t.margin, ({ disk }) => disk.marginMs, t.marginTradeoff),
+  'set-margin': setterButton('marginMs', t.margin, ({ disk }) => disk.marginMs),
   'accept-grant': {
     label: t.take,
     fields: { start: { label: t.take } },
@@ -358,7 +358,7 @@ export const createButtons = (t: LeaseText['buttons']): ActionButtons<LeaseTypes
   },
   'resend-grant': messageButton(t.resend, isGrantedAcquire),
   'free-lock': messageButton(t.acceptRelease, releasesLatestGrant),
-  'set-lease': slider('leaseMs', t.leaseDuration, ({ disk }) => disk.leaseMs, t.leaseTradeoff),
+  'set-lease': setterButton('leaseMs', t.leaseDuration, ({ disk }) => disk.leaseMs),
 
   'serve-read': {
     label: t.serveRead,
@@ -373,10 +373,5 @@ export const createButtons = (t: LeaseText['buttons']): ActionButtons<LeaseTypes
     isOffered: needsDecision,
   },
   'resend-reply': messageButton(t.resend, isDuplicateAccess),
-  'set-fence-tolerance': slider(
-    'fenceTolerance',
-    t.fenceTolerance,
-    ({ disk }) => disk.fenceTolerance,
-    t.fenceToleranceTradeoff,
-  ),
+  'set-fence-tolerance': setterButton('fenceTolerance', t.fenceTolerance, ({ disk }) => disk.fenceTolerance),
 })

@@ -212,12 +212,9 @@ export const createButtons = (t: ButtonsText): ActionButtons<PaxosTypes> => ({
     label: t.announce,
     isOffered: shouldAnnounce,
   },
-  // Appears only as sliders at help level L3. At lower levels the student decides when to retry.
   'set-backoff': {
     label: t.setBackoff,
     fields: { backoffMs: { label: t.backoffField }, jitterMs: { label: t.jitterField } },
-    tradeoff: t.backoffTradeoff,
-    currentValues: ({ disk: { backoffMs, jitterMs } }) => ({ backoffMs, jitterMs }),
     isNeverOffered: true,
   },
 })

@@ -125,18 +125,6 @@ function worstQuorums(self: Self, { kind, members, size, otherSize }: Tally, t: 
   return [{ ...outlineAround(self, worst), label, color: 'ink', isHypothetical: true }]
 }
 
-/**
- * Returns the request to draw. A request keeps the R and W with which its client prepared it, and the first ones are
- * prepared before any setting. They would contradict the challenge's sliders, so they are not drawn there.
- */
-function requestOnBoard(self: Self, { situation, hasSliders }: Context): ActiveRequest | undefined {
-  if (!hasSliders) return requestInFocus(self, situation)
-  const { readQuorum, writeQuorum } = quorumSizes(self.timings)
-  return activeRequests(self).find(
-    ({ request: { operation } }) => operation.readQuorum === readQuorum && operation.writeQuorum === writeQuorum,
-  )
-}
-
 /** Draws the node's replica of the key that it last stored, or was told about. */
 function drawWaiting(self: Self, context: Context, t: PlayText): Board {
   const key = self.inbox.findLast(({ body }) => body.kind !== 'query')?.body.key ?? keyInFocus(self, undefined)
@@ -144,27 +132,16 @@ function drawWaiting(self: Self, context: Context, t: PlayText): Board {
   return drawQuorums({ ownId: self.id, replicas: onlyOwnReplica(self, key), quorums: [], title }, context, t)
 }
 
-/** Draws the card's store, or else a request. Between requests, only a challenge has quorums: those of its sliders. */
+/** Draws the card's store, or else a request. */
 export function drawBoard(self: Self, context: Context, t: PlayText): Board {
   const message = messageOnCard(context.situation)
   if (isMessage(message, 'store') && needsDecision(self, message)) return drawStore(self, message, context, t)
-  const active = requestOnBoard(self, context)
-  if (active === undefined && !context.hasSliders) return drawWaiting(self, context, t)
-  const { readQuorum, writeQuorum } = sizesInFocus(self, active)
-  // In the challenge a request ends within a second or two, so its responses stay until the next one.
-  const ended = activeRequests(self).length === 0 ? Object.values(self.memory.coordinations).at(-1) : undefined
-  const replicas = ended
-    ? columnIds(self).map(id => ({ id, copy: reportedCopy(ended, id) }))
-    : knownReplicas(self, active)
-  const own: Quorum =
-    active === undefined
-      ? { first: 0, count: readQuorum, color: 'accent', label: t.board.readQuorum({ size: readQuorum }) }
-      : gatheredQuorum(self, active, t, context.isUnguided)
+  const active = requestInFocus(self, context.situation)
+  if (active === undefined) return drawWaiting(self, context, t)
+  const replicas = knownReplicas(self, active)
+  const own = gatheredQuorum(self, active, t, context.isUnguided)
   const handle: Handle = { kind: 'act', label: t.board.setQuorums, size: [0, 0], action: { kind: 'set-quorum-sizes' } }
-  const tally: Tally = active
-    ? tallyOf(active)
-    : { kind: 'replied', members: columnIds(self).slice(0, readQuorum), size: readQuorum, otherSize: writeQuorum }
-  const quorums = [{ ...own, handle }, ...worstQuorums(self, tally, t)]
-  const newestHandle = active && writeBackHandle(active, replicas, context.size, t)
+  const quorums = [{ ...own, handle }, ...worstQuorums(self, tallyOf(active), t)]
+  const newestHandle = writeBackHandle(active, replicas, context.size, t)
   return drawQuorums({ ownId: self.id, replicas, quorums, ...(newestHandle && { newestHandle }) }, context, t)
 }

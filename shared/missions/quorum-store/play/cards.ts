@@ -1,5 +1,5 @@
 // The decision cards of `quorum-store`: one for each request that the node coordinates and, in the cooperative setup,
-// one for each version that its replica is sent. The buttons at the end label the routine steps and the sliders.
+// one for each version that its replica is sent. The buttons at the end label the routine steps and the quorums.
 
 import type { ButtonsText, PlayText } from '#text/missions/quorum-store'
 import type { IdleStatus, Situation } from '../../../sim/model/view/play.ts'

@@ -242,7 +242,7 @@ export function describeIdle(self: Self, t: PlayText['idle']): IdleStatus {
   return { facts: (lastRejection?.term === term ? t.rejected : t.following)({ node: leader }), note }
 }
 
-/** Returns the buttons of the routine cards and the sliders. */
+/** Returns the buttons of the routine cards. */
 export const createButtons = (t: ButtonsText): ActionButtons<ReplicatedLogTypes> => ({
   accept: { label: t.accept },
   reject: { label: t.reject },
@@ -275,12 +275,9 @@ export const createButtons = (t: ButtonsText): ActionButtons<ReplicatedLogTypes>
     label: t.requestAgain,
     isOffered: isCandidate,
   },
-  // Appears only as sliders, at help level L3. At lower levels, students decide for themselves when to start an
-  // election.
   'set-timing': {
     label: t.setTiming,
     fields: { timeoutMinMs: { label: t.timeoutField }, heartbeatIntervalMs: { label: t.heartbeatField } },
-    tradeoff: t.timingTradeoff,
     currentValues: self => ({ timeoutMinMs: timeoutMinMs(self), heartbeatIntervalMs: heartbeatIntervalMs(self) }),
     isNeverOffered: true,
   },

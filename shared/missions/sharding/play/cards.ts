@@ -5,7 +5,7 @@ import type { NodeId } from '../../../sim/model/types.ts'
 import type { DecisionOption, IdleStatus, Situation } from '../../../sim/model/view/play.ts'
 import { sumBy } from '../../../util/arithmetic.ts'
 import { aboutMessage, aboutTimer, actionOption, awaitAll, waitOption } from '../../kit/play.ts'
-import { slider } from '../../kit/view.ts'
+import { setterButton } from '../../kit/view.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
   hasOpenOffer,
@@ -190,12 +190,7 @@ export const createButtons = (t: ButtonsText): ActionButtons<ShardingTypes> => (
     label: self => t.keepServing({ shard: self.disk.outgoingMove?.shard.shardId ?? 0 }),
     isOffered: ({ disk }) => disk.outgoingMove?.isServed === false,
   },
-  'set-overload-threshold': slider(
-    'overloadThreshold',
-    t.overloadThreshold,
-    ({ disk }) => disk.overloadThreshold,
-    t.overloadTradeoff,
-  ),
+  'set-overload-threshold': setterButton('overloadThreshold', t.overloadThreshold),
   'install-shard': {
     label: t.takeOver,
   },

@@ -14,7 +14,6 @@ import {
   findUncommittedWrite,
   forwardedReads,
   isDue,
-  pollIntervalOf,
   tasksOf,
   uncommittedWrites,
   versionAt,
@@ -152,7 +151,5 @@ export const createButtons = ({ buttons: t, play }: TruetimeText): ActionButtons
     label: t.setPollInterval,
     isNeverOffered: true,
     fields: { intervalMs: { label: t.pollIntervalField } },
-    currentValues: self => ({ intervalMs: pollIntervalOf(self) }),
-    tradeoff: t.pollIntervalTradeoff,
   },
 })

@@ -101,8 +101,8 @@ export type Handle = {
   | { kind: 'explore'; values: { readonly [name: string]: number }; isPressed?: boolean }
   /**
    * A horizontal slider. While it moves, `BoardContext.explored[name]` holds its value, and the mission draws the mark
-   * at the matching place. `pxPerStep` is negative if values grow to the left. With `sets`, releasing the slider
-   * performs that action with the value in that field, and the entry of `explored` is then removed.
+   * at the matching place. With `sets`, releasing the slider performs that action with the value in that field, and the
+   * entry of `explored` is then removed.
    */
   | {
       kind: 'slide'

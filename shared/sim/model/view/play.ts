@@ -3,7 +3,7 @@
 
 import type { Fact, FactOf } from '../facts.ts'
 import type { Mistake } from '../mistake.ts'
-import type { ClockMs, Json, Level, MissionTypes, NodeEvent, NodeId, Self } from '../types.ts'
+import type { ClockMs, Level, MissionTypes, NodeEvent, NodeId, Self } from '../types.ts'
 import type { Board, BoardSize, PartialAction } from './board.ts'
 import type { GlobalState } from './screen.ts'
 
@@ -84,14 +84,10 @@ export interface BoardContext<S extends MissionTypes = MissionTypes> {
   situation: Situation<S> | null
   /** Set after the guided stage. The board then shows the facts, but draws no conclusion from them. */
   isUnguided?: boolean
-  /** Set if the sliders of a challenge show the current settings next to the board. */
-  hasSliders?: boolean
   /** The values that the student has set by touching the board. They are reset when the card changes. */
   explored: { readonly [name: string]: number }
   /** The names of the students who play the nodes. Bots have none. */
   names: { readonly [node: NodeId]: string }
-  /** The data of the mission's chart, which is visible only at help level L3. */
-  chart?: Json | undefined
 }
 
 /** One step of a coach's script. The other nodes are not simulated: the script says what they send. */

@@ -1,8 +1,7 @@
 // The data that a mission supplies to the screens: a node's badge, the lesson, prediction questions and the
 // debrief.
 
-import type { Json, MissionTypes, NodeId, Self } from '../types.ts'
-import type { Fact } from '../facts.ts'
+import type { MissionTypes, NodeId, Self } from '../types.ts'
 
 /** A node's summary in the instructor view. The server sends it, so it is the same in every language. */
 export interface NodeBadge<Summary = { code: string }> {
@@ -90,34 +89,6 @@ export interface GlobalState<S extends MissionTypes = MissionTypes> {
   /** Indexed by seat. */
   nodes: readonly GlobalNodeState<S>[]
   link(from: NodeId, to: NodeId): 'open' | 'cut' | 'held'
-}
-
-/** A table of earlier settings and their results. `empty` replaces it while it has no rows. */
-export interface HistoryPanel {
-  title: string
-  head: readonly string[]
-  rows: readonly { key: string; cells: readonly string[] }[]
-  empty: string
-}
-
-/**
- * A chart of the whole cluster's behaviour, whose state `fold` updates with each fact. It reveals what a node cannot
- * know, so it is sent with the cluster's metrics and, like them, shown only at help level L3. There the mission's
- * board draws it, from `BoardContext.chart`.
- */
-export interface Chart<State extends object = object, Data = Json> {
-  /** The ids of the metrics to show beside the sliders. The board shows what the others would. */
-  metricIds: readonly string[]
-  init(): State
-  fold(state: State, fact: Fact): void
-  /** Returns the data sent to the pages a few times a second. It must be small, plain JSON and contain no text. */
-  data(state: State): Data
-  /** Says in one line above the sliders what students should do next, or that they have met the goal. */
-  task(data: Data): { text: string; isMet: boolean }
-  /** Says in one sentence, for the debrief, how the last settings did in comparison with the first. */
-  outcome(data: Data): string
-  /** Returns a panel of earlier settings and their results. It replaces the inbox, which is too fast to read at L3. */
-  historyPanel(data: Data): HistoryPanel
 }
 
 /** The numbers of correct and wrong answers to clients, summed over several runs. */

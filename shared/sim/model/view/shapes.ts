@@ -157,15 +157,11 @@ export const client = (sizePx: number, color: BoardColor = 'ink'): Shape[] => [
   polygon(arcPoints([0, 0.32 * sizePx], -0.25, 0.25, 0.25 * sizePx), { fill: 'stage' }),
 ]
 
-/**
- * Returns the sign for something that can be dragged sideways: a label between two knobs. It is 44 px high. If the
- * value grows to the left, arrows would mislead, so the knobs show a plus and a minus.
- */
+/** Returns the sign for something that can be dragged sideways: a label between two knobs. It is 44 px high. */
 export function grip(
   content: string,
   fontPx: number,
   outline: BoardColor = 'accent',
-  growsLeft = false,
 ): { shapes: Shape[]; width: number } {
   const width = estimateTextWidth(content, fontPx) + 84
   const knob = (side: number): Shape[] => {
@@ -175,15 +171,7 @@ export function grip(
       [x + 4 * side, 0],
       [x - 2 * side, 6],
     ]
-    const bar = (dx: number, dy: number): Point[] => [
-      [x - dx, -dy],
-      [x + dx, dy],
-    ]
-    const sign = side < 0 ? [bar(7, 0), bar(0, 7)] : [bar(7, 0)]
-    const lines = (growsLeft ? sign : [chevron]).map(points =>
-      polyline(points, { stroke: 'on-accent', strokeWidth: 2.5 }),
-    )
-    return [circle([x, 0], 15, { fill: 'accent' }), ...lines]
+    return [circle([x, 0], 15, { fill: 'accent' }), polyline(chevron, { stroke: 'on-accent', strokeWidth: 2.5 })]
   }
   const body = centredRect(width, 44, { fill: 'ground', stroke: outline, strokeWidth: 2.5 }, 22)
   return { width, shapes: [body, ...knob(-1), ...knob(1), text(ORIGIN, content, strong(fontPx))] }

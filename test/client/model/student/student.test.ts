@@ -105,17 +105,6 @@ describe('StudentModel', () => {
     expect(student.round.seat.value).toBe(before)
   })
 
-  test('freezes recent metrics during a pause, and forgets them in the next round', () => {
-    student.handlers.self(snapshot())
-    student.handlers.metrics({ recent: { leaderless: 10 }, violations: 0 })
-    student.handlers.frozen({ frozen: true })
-    student.handlers.metrics({ recent: { leaderless: 90 }, violations: 0 })
-    student.handlers.self(snapshot())
-    expect(student.round.recentMetrics.value).toEqual({ leaderless: 10 })
-    student.handlers.self(snapshot({ round: 2 }))
-    expect(student.round.recentMetrics.value).toBeNull()
-  })
-
   test("reports the outcomes of the student's live actions, but not of rules or history", () => {
     const act = (rule: string | null): VisibleFact => ({
       kind: 'acted',
@@ -247,9 +236,9 @@ describe('StudentModel', () => {
 
   test('retains nothing of its node when the student moves to another in the same round', () => {
     student.handlers.self(snapshot())
-    student.handlers.metrics({ recent: { leaderless: 10 }, violations: 0 })
+    student.handlers.frozen({ frozen: true })
     student.handlers.self(snapshot({ self: { ...self(20_000), id: 'B' } }))
-    expect(student.round.recentMetrics.value).toBeNull()
+    expect(student.round.isPaused.value).toBe(false)
   })
 
   test('counts and lists a request once, however often a snapshot repeats it', () => {

@@ -152,15 +152,3 @@ test('a lone candidate who also votes for their rival gets a complaint', () => {
   })
   expect(codes).toContain('election-safety')
 })
-
-test.each([
-  [1, 'then back'],
-  [2, 'replaced though alive'],
-])('the challenge shows a node in term %i how long the leader of term 1 was silent', (term, outcome) => {
-  const lastMessage = { B: { atMs: 58_000, term: 1, kind: 'heartbeat' } } as const
-  const node = nodeA(5, { clockMs: 100_000, disk: { term }, memory: { lastMessage } })
-  const self = { ...node, timings: { ...node.timings, clusterTimeoutMs: 34_000 } }
-  election.protocol.onDelivery?.(self, 'B', { kind: 'heartbeat', term: 1, seq: 9 })
-  const { summary } = election.play.board(self, { size: WIDE_BOARD, situation: null, explored: {}, names: {} })
-  expect(summary).toContain(`B silent for 42 s, ${outcome}`)
-})

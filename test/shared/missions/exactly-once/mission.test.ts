@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { buildSliders } from '#client/model/student/sliders.ts'
 import { missionForRole } from '#shared/describe/resolve-text.ts'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import { describeFact } from '#shared/describe/facts.ts'
@@ -196,16 +195,11 @@ describe('each role', tierOf(mission), () => {
         protocol: { rules },
         lesson,
       } = missionForRole(mission, self.role)
-      return [
-        lesson.ruleCard.title,
-        'retry' in rules,
-        'reject' in rules,
-        buildSliders(mission, self, null).map(({ name }) => name),
-      ]
+      return [lesson.ruleCard.title, 'retry' in rules, 'reject' in rules]
     })
     expect(screens).toEqual([
-      ['Rules of the bank', false, true, ['queueCapacity']],
-      ['Rules of the shop', true, false, ['initialTimeoutMs', 'backoffMultiplier']],
+      ['Rules of the bank', false, true],
+      ['Rules of the shop', true, false],
     ])
   })
 

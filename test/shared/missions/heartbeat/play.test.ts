@@ -52,8 +52,8 @@ const allowedOptions = (self: Self): string[][] =>
     situation.options.filter(option => isOptionAllowed(mission, self, situation, option)).map(({ id }) => id),
   )
 
-const markOf = (self: Self, key: string, explored = {}): BoardMark =>
-  play.board(self, { size: WIDE_BOARD, situation: null, explored, names: {} }).marks.find(one => one.key === key)!
+const markOf = (self: Self, key: string): BoardMark =>
+  play.board(self, { size: WIDE_BOARD, situation: null, explored: {}, names: {} }).marks.find(one => one.key === key)!
 
 describe('the cards', () => {
   test.each([
@@ -164,18 +164,11 @@ describe('the board', () => {
     expect(checkBoardSigns(mission, signs as BoardSign[], cards).contradictions).toEqual({})
   })
 
-  test.each([
-    [true, 1 + PEERS.length],
-    [false, 0],
-  ])('with hasSliders %s, has %i sliders for the timeouts', (hasSliders, count) => {
-    const { marks } = play.board(after(), { size: WIDE_BOARD, situation: null, explored: {}, names: {}, hasSliders })
-    expect(marks.filter(({ handle }) => handle?.kind === 'slide')).toHaveLength(count)
-  })
-
-  test('marks a gap that exceeds the timeout while the student drags it', () => {
-    const self = after(...silenceOfB(17), from('B', 6))
-    expect(markOf(self, 'longest gap B', { all: 16_000 }).shapes[0]).toHaveProperty('isBold', true)
-    expect(markOf(self, 'longest gap B', { all: 17_000 }).shapes[0]).not.toHaveProperty('isBold')
+  test('marks a gap that exceeds the timeout', () => {
+    const gapWith = (timeoutS: number) =>
+      markOf(after(...silenceOfB(17), from('B', 6), setTimeouts(timeoutS)), 'longest gap B').shapes[0]
+    expect(gapWith(16)).toHaveProperty('isBold', true)
+    expect(gapWith(17)).not.toHaveProperty('isBold')
   })
 
   test('does not count a gap that ended with a restart, but counts the next one', () => {

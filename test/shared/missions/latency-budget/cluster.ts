@@ -1,9 +1,7 @@
 import { createMetricFolds, foldMissionMetrics, metricValues } from '#shared/analysis/mission-metrics.ts'
-import { watchMetrics } from '#shared/analysis/recent-metrics.ts'
 import { watchResult } from '#shared/analysis/stars.ts'
 import { faults } from '#shared/faults/index.ts'
 import { missions } from '#shared/missions/index.ts'
-import type { LatencySummary } from '#shared/missions/latency-budget/tracking.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { RecordedAction } from '#shared/sim/model/inputs.ts'
@@ -19,13 +17,11 @@ const mission = missions['latency-budget']!
  */
 export function startCluster(level: Level = 'L3', nodes = 5) {
   const round = { seed: 1, settings: createSettings(mission, 1, nodes, 7_200_000, level, Array(nodes).fill('student')) }
-  const metrics = watchMetrics(mission, round)
   const folds = createMetricFolds(mission, round)
   const watcher = watchResult(mission, round, () => sim)
   const facts: Fact[] = []
   const sink = (fact: Fact): void => {
     facts.push(fact)
-    metrics.onFact(fact)
     foldMissionMetrics(folds, fact)
     if (level !== 'L3') watcher.onFact(fact)
   }
@@ -36,9 +32,8 @@ export function startCluster(level: Level = 'L3', nodes = 5) {
     watcher,
     p99Ms: () => metricValues(folds, sim.world.nowMs)['p99'],
     act: (seat: number, action: RecordedAction) => sim.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action }),
-    after(ms: number): LatencySummary {
+    after(ms: number): void {
       sim.runUntil(sim.world.nowMs + ms)
-      return metrics.valuesAt(sim.world.nowMs).chart as LatencySummary
     },
     /** Runs until A has a client request, and returns its id. */
     awaitRequest(): RequestId {

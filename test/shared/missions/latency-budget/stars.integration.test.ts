@@ -2,12 +2,8 @@ import { describe, expect, test } from 'vitest'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
 import { describeFact } from '#shared/describe/facts.ts'
 import { missions } from '#shared/missions/index.ts'
-import { tunedPolicy } from '#shared/missions/latency-budget/state.ts'
-import type { ClusterPolicy } from '#shared/missions/latency-budget/state.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import type { Input } from '#shared/sim/model/inputs.ts'
 import { texts } from '#text/missions/latency-budget'
-import { sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { play } from '../../analysis/scripted-students.ts'
 import type { PlayOptions } from '../../analysis/scripted-students.ts'
@@ -16,46 +12,6 @@ import { startCluster } from './cluster.ts'
 const mission = missions['latency-budget']!
 
 const watch = (options: PlayOptions) => runToCompletion(computeResultInSteps(play(mission, options).recording, mission))
-
-describe('the third star at L3', () => {
-  /** Returns the inputs with which A moves all three sliders to the tuned policy, except for `changes`. */
-  function sliders(atMs: number, changes: Partial<ClusterPolicy> = {}): Input[] {
-    const { hedgeDelayMs, giveUpDelayMs, queueLimit } = { ...tunedPolicy('L3'), ...changes }
-    return [
-      { kind: 'set-hedge-delay', hedgeDelayMs },
-      { kind: 'set-give-up-delay', giveUpDelayMs },
-      { kind: 'set-queue-limit', queueLimit },
-    ].map(action => ({ kind: 'act', atMs, seat: 0, action }))
-  }
-  const shortfallAfter = (extraInputs: Input[], seed = 1, minutes = 7) =>
-    watch({ seed, level: 'L3', strategy: 'idle', minutes, extraInputs }).result().shortfall
-
-  test('goes to the tuned policy in at least 95% of rounds', () => {
-    const seeds = seedsUpTo(sampleSize({ test: 1, soak: 4 }))
-    const missed = seeds.filter(seed => shortfallAfter(sliders(1_000), seed, 20) !== null)
-    expect(missed.length, `seeds ${missed.join()}`).toBeLessThanOrEqual(0.05 * seeds.length)
-  })
-
-  test.each<[string, Partial<ClusterPolicy>, string]>([
-    ['giving up after 20 s', { hedgeDelayMs: 40_000, giveUpDelayMs: 20_000 }, 'goal-missed'],
-    ['giving up just as the budget ends', { hedgeDelayMs: 40_000, giveUpDelayMs: 30_000 }, 'goal-missed'],
-    ['shedding every GET that would wait', { queueLimit: 1 }, 'goal-missed'],
-    ['hedging every GET', { hedgeDelayMs: 2_000 }, 'goal-missed'],
-    ['a low p99 that takes too many GETs', { hedgeDelayMs: 3_000, queueLimit: 12 }, 'goal-missed'],
-    ['hedging late', { hedgeDelayMs: 25_000 }, 'goal-missed'],
-  ])('is not earned by %s', (_what, changes, shortfall) =>
-    expect(shortfallAfter(sliders(1_000, changes))).toBe(shortfall),
-  )
-
-  test('goes to the delay that the coach teaches, whatever was tried before', () => {
-    const { hedgeDelayMs } = tunedPolicy('L2')
-    const trials = [...sliders(1_000, { hedgeDelayMs: 3_000 }), ...sliders(60_000, { hedgeDelayMs })]
-    expect(shortfallAfter(trials, 1, 10)).toBeNull()
-  })
-
-  test('is not earned by restarting the measurement just before the end', () =>
-    expect(shortfallAfter(sliders(410_000, { hedgeDelayMs: 39_000 }))).toBe('goal-missed'))
-})
 
 describe('root causes', () => {
   test('a timeout costs no star for safety', () => {

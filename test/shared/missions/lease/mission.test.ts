@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { buildSliders } from '#client/model/student/sliders.ts'
 import { judgeUnprompted } from '#shared/analysis/decisions/judge-move.ts'
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { watchResult } from '#shared/analysis/stars.ts'
@@ -515,12 +514,6 @@ test('each seat is the lock service once and the file server once per rotation, 
           .toSorted((a = '', b = '') => a.localeCompare(b)),
       ).toEqual(['file', 'lock'])
   }
-  const cluster = startCluster([])
-  expect(['A', 'B', 'C'].map(id => buildSliders(mission, cluster.self(id), null).map(({ name }) => name))).toEqual([
-    ['leaseMs'],
-    ['marginMs'],
-    ['fenceTolerance'],
-  ])
 })
 
 test(

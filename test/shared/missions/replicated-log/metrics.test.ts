@@ -1,8 +1,7 @@
 import { expect, test } from 'vitest'
-import { buildSliders } from '#client/model/student/sliders.ts'
 import type { ClusterInfo } from '#shared/sim/model/invariant.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
-import { createNode, mission } from './node.ts'
+import { mission } from './node.ts'
 
 test('recovery time counts from the heal, and only while a request is pending', () => {
   const recovery = mission.scoring.metrics['recovery']!
@@ -18,11 +17,4 @@ test('recovery time counts from the heal, and only while a request is pending', 
   ])
     recovery.fold(state, fact as unknown as Fact)
   expect(recovery.value(state, 90_000)).toBe(7_000)
-})
-
-test('each timing slider shows its own trade-off', () => {
-  expect(buildSliders(mission, createNode([]).self, null).map(({ note }) => note)).toEqual([
-    'shorter: more elections',
-    'shorter: more messages',
-  ])
 })

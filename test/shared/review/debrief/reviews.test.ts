@@ -5,7 +5,6 @@ import { buildDebriefInSteps, openDebriefInSteps } from '#shared/review/debrief/
 import { createRetryScript } from '#shared/review/debrief/retry.ts'
 import { kindOf } from '#shared/missions/kit/play.ts'
 import { missions } from '#shared/missions/index.ts'
-import { inputsOf } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { texts } from '#text/student-debrief'
@@ -78,24 +77,6 @@ describe('the reviewed decision', () => {
     )
     expect(reviews.slice(0, 2).map(({ kind }) => kind)).toEqual(['mistake', 'delay'])
   })
-})
-
-test('at L3 the debrief reviews no decision, and measures the last settings', () => {
-  const mission = missions['latency-budget']!
-  const untouched = playDecisionCards(mission, { seed: 1, level: 'L3', seats: [0], durationMs: 240_000 })
-  const change = {
-    kind: 'act',
-    atMs: 120_000,
-    seat: 0,
-    action: { kind: 'set-hedge-delay', hedgeDelayMs: 8_000 },
-  } as const
-  const inputs = [...inputsOf(untouched), change].toSorted((a, b) => a.atMs - b.atMs)
-  const changed: Recording = { ...untouched, entries: inputs.map(input => ({ t: 'input', input })) }
-  const debriefs = [untouched, changed].map(round => runToCompletion(buildDebriefInSteps(mission, round, 0)))
-  expect(debriefs).toMatchObject([
-    { reviews: [], metrics: { sinceMs: null, chart: expect.anything() } },
-    { reviews: [], metrics: { sinceMs: 120_000 } },
-  ])
 })
 
 describe('a retry', { tags: 'slow' }, () => {
