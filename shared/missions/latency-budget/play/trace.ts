@@ -139,7 +139,6 @@ function nextStepMarker(self: Self, request: PageRequest, t: PlayText): Trace['m
 const delayMarker = (name: 'hedgeDelayMs' | 'giveUpDelayMs', atMs: number, t: PlayText): Trace['marker'] => ({
   atMs,
   label: t.board[name]({ ms: floorToSecond(atMs) }),
-  color: 'accent-ink',
 })
 
 const WIDE = {
