@@ -93,8 +93,13 @@ export const challenge: ChallengeDefinition<HeartbeatTypes, Peer> = {
   start: forEachPeer(() => 20_000),
   solution: { B: 15_000, C: 25_000, D: 15_000, E: 15_000 },
   goal: [
-    { title: texts.detection, unit: 'ms', objective: { atMost: 20_000 }, ticks: [10_000, 20_000, 30_000, 40_000] },
-    { title: texts.falseShare, unit: 'percent', objective: { atMost: 10 }, ticks: [0, 10, 25, 50, 75] },
+    {
+      title: texts.detection,
+      unit: 'ms',
+      objective: { atMost: 20_000 },
+      ticks: [10_000, 15_000, 20_000, 25_000, 30_000],
+    },
+    { title: texts.falseShare, unit: 'percent', objective: { atMost: 10 }, ticks: [0, 10, 30, 50] },
   ],
   describeSetting(setting) {
     const seconds = PEERS.map(peer => setting[peer] / 1_000)

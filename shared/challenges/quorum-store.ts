@@ -113,7 +113,7 @@ export const challenge: ChallengeDefinition<QuorumStoreTypes, 'readQuorum' | 'wr
   solution: { readQuorum: 4, writeQuorum: 2 },
   goal: [
     { title: texts.writeTime, unit: 'ms', objective: { atMost: 18_000 }, ticks: [0, 10_000, 18_000, 30_000, 40_000] },
-    { title: texts.answered, unit: 'percent', objective: { atLeast: 85 }, ticks: [0, 25, 50, 85, 100] },
+    { title: texts.answered, unit: 'percent', objective: { atLeast: 85 }, ticks: [55, 70, 85, 100] },
   ],
   describeSetting: texts.setting,
   actions: setting => [{ kind: 'set-quorum-sizes', ...setting }],

@@ -80,8 +80,8 @@ export function ChallengePage({ challenge }: { challenge: Challenge }) {
       <ChallengeBoard challenge={challenge} attempts={attempts} selection={selection} onSelect={setSelection}>
         <div class="challenge-run">
           <Button
-            kind={isAtWin ? 'plain' : 'primary'}
-            disabledReason={status === 'running' ? texts.running : isDraftShown ? texts.move : null}
+            kind={isDraftShown ? 'plain' : 'primary'}
+            disabledReason={isDraftShown ? texts.move : null}
             onClick={() => void run()}
           >
             {texts.run}
