@@ -127,7 +127,7 @@ export function toSimRequest(options: OptionsOf<typeof declareSim>): SimRequest 
   const mission = missionOf({ missionId: options.mission })
   const preset = options.stage && mission.stages[options.stage]
   if (options.stage && preset === undefined) throw new UsageError(`${mission.id} has no ${options.stage}.`)
-  const { minutes, stage, level = preset?.level ?? 'L2', position = preset?.position } = options
+  const { minutes, stage, level = preset?.level ?? 'L2', position } = options
   const { seed, seeds } = parseSeeds(options.seeds ?? '1', options.seed)
   const { min, defaultCount, max } = mission.setup.nodes
   const usualNodes = findStartPosition(mission, position)?.nodes ?? defaultCount

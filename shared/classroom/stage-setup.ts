@@ -5,7 +5,6 @@ import { nodeCountOf, parameterRange } from '../sim/create-world.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { MissionStep } from '../sim/model/plan.ts'
 import { levelOfStage } from '../sim/model/stages.ts'
-import { findStartPosition } from '../sim/model/start-position.ts'
 import type { RoundStage, SimMs, Stage } from '../sim/model/types.ts'
 import { mapValues } from '../util/map-values.ts'
 import type { RoundSetup } from './class-record.ts'
@@ -20,15 +19,15 @@ export const parametersOfStage = (mission: Mission, stage: Stage, nodeCount: num
 
 /** Returns the settings that a stage presets, for the allowed cluster size that is closest to `preferredSize`. */
 export function setupOfStage(mission: Mission, stage: RoundStage, preferredSize: number) {
-  const { position, minutes, classMinutes } = mission.stages[stage]
-  const clusterSize = fitClusterSize(mission, position, preferredSize)
+  const { minutes, classMinutes } = mission.stages[stage]
+  const clusterSize = fitClusterSize(mission, undefined, preferredSize)
   return {
     missionId: mission.id,
     stage,
     level: levelOfStage(mission, stage),
     clusterSize,
-    minutes: classMinutes ?? minutes ?? findStartPosition(mission, position)?.minutes ?? ROUND_MINUTES_DEFAULT,
-    position,
+    minutes: classMinutes ?? minutes ?? ROUND_MINUTES_DEFAULT,
+    position: undefined,
     chosen: parametersOfStage(mission, stage, nodeCountOf(mission, clusterSize)),
   } satisfies RoundSetup
 }

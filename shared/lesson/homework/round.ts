@@ -13,6 +13,6 @@ export const studentSeatOf = (mission: Mission): number => soloOptionsOfStage(mi
 export function homeworkRoundOf(mission: Mission, exercise: SoloRoundOptions): SoloRoundOptions {
   const { seat, ...preset } = soloOptionsOfStage(mission, HOMEWORK_STAGE)
   const { level, nodes, minutes, seed, role = preset.role } = exercise
-  const fitsStage = preset.position === undefined && seat < seatCountOf(mission, nodes)
+  const fitsStage = seat < seatCountOf(mission, nodes)
   return { ...preset, level, minutes, seed, role, nodes: fitsStage ? nodes : preset.nodes }
 }

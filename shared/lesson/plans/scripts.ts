@@ -2,6 +2,7 @@
 // its place in the plan, so an instructor's own plan has scripts too. The texts are in
 // the catalogue `lesson-scripts.json`.
 
+import { findTopic } from '../topics.ts'
 import type { Cue, CuePosition, LessonPlan } from '../../classroom/lesson/plan.ts'
 import type { ResultPart } from '../../classroom/lesson/slides.ts'
 import type { Mission } from '../../sim/model/mission.ts'
@@ -47,7 +48,7 @@ export function scriptIdAt(plan: LessonPlan, position: CuePosition, mission: Mis
     case 'result': {
       const [last, beforeLast] = earlierRounds.toReversed()
       if (isChallengeCue(last) && cue.part === 'chart') return 'challenge-outcome'
-      const startPosition = isChallengeCue(last) ? mission?.stages.challenge?.position : last?.position
+      const startPosition = isChallengeCue(last) ? findTopic(mission?.id ?? '')?.finalPosition : last?.position
       if (startPosition !== undefined) return cue.part === 'cause' ? 'position-question' : cue.part
       if (cue.part !== 'chart' || beforeLast === undefined) return cue.part
       return last?.stage === 'unguided' && beforeLast.stage !== 'unguided' ? 'compare-stages' : 'compare'

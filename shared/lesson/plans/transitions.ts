@@ -207,7 +207,7 @@ function configureCue(
   if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
   const before = record.setup
   const stage = stageOfCue(cue) === 'guided' ? 'guided' : 'unguided'
-  const position = cue.position ?? mission.stages[stage].position
+  const { position } = cue
   const clusterSize = fitClusterSize(mission, position, before.clusterSize)
   const preset = setupOfStage(mission, stage, clusterSize)
   const isSameCluster = before.missionId === missionId && before.clusterSize === clusterSize

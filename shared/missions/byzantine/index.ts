@@ -63,7 +63,7 @@ const COST_BY_TRAITORS = [
 export const createMission = (t: ByzantineText, kit: KitText): Mission<ByzantineTypes> =>
   defineMission<ByzantineTypes, Mistake>(t, kit, {
     id: 'byzantine',
-    version: 3,
+    version: 4,
     setup: {
       nodes: { min: 4, defaultCount: 5, max: 7 },
       timings,

@@ -1,6 +1,6 @@
 // No metric reads the secret roles, because students see the metrics during a round at help level L3.
 
-import { countRatio, medianLatency, recoveryTime, servedShare } from '../kit/checks.ts'
+import { countRatio, medianLatency, recoveryTime } from '../kit/checks.ts'
 import { SCHEDULE } from './state.ts'
 import type { ByzantineTypes } from './state.ts'
 
@@ -14,7 +14,6 @@ const attackShare = countRatio<ByzantineTypes>({
 export const metrics = {
   'decision-time': medianLatency('decision', SCHEDULE.relayDeadlineMs - SCHEDULE.armyAsksMs),
   attacks: attackShare,
-  decided: servedShare<ByzantineTypes>(() => true),
   // A fault may end just after all armies have been answered, so the next answer can take until the next deadline.
   recovery: recoveryTime({ 100: 60_000 }),
 }

@@ -6,6 +6,7 @@ import type { PositionModel } from '../../sim/model/start-position.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { faultBetween } from '../kit/stages.ts'
+import { scoutingArmies } from './adversary.ts'
 import type { ByzantineTypes, Variant } from './state.ts'
 
 const SLOW_LINK = { from: 'C', to: 'A' }
@@ -36,13 +37,19 @@ export const SETUPS = {
   'three-generals': setupOf('attack-only', { nodes: 3, minutes: 2 }),
   'two-traitors': setupOf('oral', { nodes: 7, minutes: 5 }),
   'slow-link': { ...setupOf('attack-only', { nodes: 5, minutes: 3 }), faultPlan: [slowLinkFault] },
-  signed: setupOf('signed', { nodes: 3, minutes: 3 }),
+  signed: { ...setupOf('signed', { nodes: 3, minutes: 4 }), clients: scoutingArmies },
 }
 
 export type PositionId = keyof typeof SETUPS
 
+/** In this battle of `signed`, a student among bots meets a lying lieutenant, and so a relay without a signature. */
+const LYING_LIEUTENANT_BATTLE = 3
+
 /** Returns the traitors of a battle, or null if the round draws them as usual. */
-export function drawTraitorsInPosition({ position, nodes, pick }: SecretRoleDraw, commander: NodeId): NodeId[] | null {
+export function drawTraitorsInPosition(
+  { position, nodes, students, period, pick }: SecretRoleDraw,
+  commander: NodeId,
+): NodeId[] | null {
   const lieutenants = nodes.filter(node => node !== commander)
   switch (position) {
     case 'three-generals':
@@ -53,6 +60,10 @@ export function drawTraitorsInPosition({ position, nodes, pick }: SecretRoleDraw
     // A traitor at either end of the link would be the only faulty general, which OM(1) tolerates.
     case 'slow-link':
       return [pick(lieutenants.filter(node => !Object.values(SLOW_LINK).includes(node)))]
+    case 'signed':
+      return students.length === 1 && period === LYING_LIEUTENANT_BATTLE
+        ? [pick(lieutenants.filter(node => !students.includes(node)))]
+        : null
     default:
       return null
   }

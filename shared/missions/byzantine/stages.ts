@@ -43,6 +43,4 @@ export const stages: StagesDefinition<ByzantineTypes> = {
       [...adversaryAround(partitionIn(6)), duplicatesIn(4, 'students-peer')],
     ],
   },
-  // Agreement has no trade-off. This is the only start position in which loyal generals can always win.
-  challenge: { clients, position: 'signed', minutes: 4, plans: [] },
 }

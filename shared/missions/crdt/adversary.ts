@@ -159,18 +159,17 @@ function nextOfOwner(context: Context, item: Item): NextStep {
 
 /**
  * The owners. A guided round opens with a plain add, of the eggs that no replica has. An unguided one opens with the
- * milk and the bread, whose adds each meet a concurrent remove. A start position keeps its own clients.
+ * milk and the bread, whose adds each meet a concurrent remove.
  */
 export const probingClients: StageClients<CrdtTypes> = {
   ...scheduledClients,
   script(context) {
-    if (context.position !== undefined) return scheduledClients.script(context)
     const item = (context.stage === 'guided' ? GROCERIES.toReversed() : GROCERIES)[context.client]
     return item === undefined ? null : nextOfOwner(context, item)
   },
 }
 
-/** When the owner of the eggs looks whether the challenge is done. The last time leaves 40 s for a few verdicts. */
+/** When the owner of the eggs looks whether the lists are equal. The last time leaves 40 s for a few verdicts. */
 const LATE_TURNS_AT_MS = [28_000, 56_000, 84_000, 112_000, 140_000]
 
 /** Adds and removes the eggs concurrently, which gives every replica a merge, but only if all lists are equal. */
@@ -190,8 +189,8 @@ function nextOfLateOwner(context: Context): NextStep {
   return { decideAtMs: nowMs - (nowMs % POLL_MS) + POLL_MS }
 }
 
-/** The clients of the challenge: those of its start position, and an owner for a cluster that finishes early. */
-export const challengeClients: StageClients<CrdtTypes> = {
+/** The clients of the position `five-lists`: the scheduled ones, and an owner for a cluster that finishes early. */
+export const fiveListsClients: StageClients<CrdtTypes> = {
   clientCount: (nodes, level) => scheduledClients.clientCount(nodes, level) + 1,
   script: context =>
     context.client === context.cluster.clients.length - 1 ? nextOfLateOwner(context) : scheduledClients.script(context),

@@ -28,7 +28,7 @@ import { workload } from './workload.ts'
 export const createMission = (t: CrdtText, kit: KitText): Mission<CrdtTypes> =>
   defineMission<CrdtTypes, Mistake>(t, kit, {
     id: 'crdt',
-    version: 4,
+    version: 5,
     setup: { timings, positions: createPositions(t.positions) },
     protocol,
     workload,

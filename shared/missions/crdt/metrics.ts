@@ -1,5 +1,5 @@
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
-import { countMetric, defineMetric, medianLatency, recoveryTime, sumMetric } from '../kit/checks.ts'
+import { countMetric, medianLatency, recoveryTime, sumMetric } from '../kit/checks.ts'
 import { tagName } from './or-set.ts'
 import { itemsOf, stateOf } from './state.ts'
 import type { CrdtTypes, Disk } from './state.ts'
@@ -35,20 +35,6 @@ const divergence = sumMetric<DivergenceState, CrdtTypes>({
   sum: divergedAt,
 })
 
-/** The largest share of the replicas that hold the same tags. A replica that has never changed counts as different. */
-const agreement = defineMetric<Pick<DivergenceState, 'contents'>, CrdtTypes>({
-  unit: 'percent',
-  init: ({ nodes }) => ({ contents: Object.fromEntries(nodes.map(id => [id, null])) }),
-  fold({ contents }, fact) {
-    if (fact.kind === 'stored') contents[fact.node] = contentOf(fact.disk)
-  },
-  value({ contents }) {
-    const all = Object.values(contents)
-    const counts = all.flatMap(content => (content === null ? [] : all.filter(other => other === content).length))
-    return counts.length === 0 ? null : Math.floor((100 * Math.max(...counts)) / all.length)
-  },
-})
-
 const messages = countMetric(fact => fact.kind === 'sent')
 
 export const metrics = {
@@ -56,5 +42,4 @@ export const metrics = {
   divergence,
   messages,
   recovery: recoveryTime({ 90: 15_000, 100: 45_000 }),
-  agreement,
 }

@@ -4,6 +4,7 @@ import type { PositionModel } from '../../sim/model/start-position.ts'
 import { NODE_IDS } from '../../sim/model/types.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import { cued, partitionBetween } from '../kit/stages.ts'
+import { fiveListsClients } from './adversary.ts'
 import { add, correctVerdict, merge, nextTag, remove } from './or-set.ts'
 import type { ItemState } from './or-set.ts'
 import { GROCERIES, initialDisk, NEVER_ADDED, stateOf } from './state.ts'
@@ -109,5 +110,6 @@ export const fiveLists: PositionModel<CrdtTypes> = {
     disk: diskAfterOutage(id),
     memory: { ...memory, gossipAtMs: clockMs + 100, gossipCount: 0 },
   }),
+  clients: fiveListsClients,
   faultPlan: [],
 }

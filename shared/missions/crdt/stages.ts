@@ -3,7 +3,7 @@
 
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryAround, cued, cuedPartition, faultBetween } from '../kit/stages.ts'
-import { challengeClients, probingClients as clients } from './adversary.ts'
+import { probingClients as clients } from './adversary.ts'
 import type { CrdtTypes } from './state.ts'
 
 export const stages: StagesDefinition<CrdtTypes> = {
@@ -36,11 +36,5 @@ export const stages: StagesDefinition<CrdtTypes> = {
         }),
       ),
     ],
-  },
-  // A merge has one right result, so there is nothing to trade.
-  challenge: {
-    position: 'five-lists',
-    clients: challengeClients,
-    plans: [],
   },
 }

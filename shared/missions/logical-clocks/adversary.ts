@@ -358,20 +358,3 @@ export const cooperativeClients: Clients = {
     return home === undefined ? readGaps(context) : relayAnswers(context, home)
   },
 }
-
-const STEADY_REST_MS = [3_000, 7_000] as const
-
-/** One client that places a steady stream of operations at the students' nodes, whose settings thus decide the lag. */
-export const steadyClient: Clients = {
-  clientCount: () => 1,
-  script(context) {
-    const { cluster, nodes, nowMs, rng, n } = context
-    const students = nodes.filter(id => observeNode(cluster, id).playedBy !== 'bot')
-    return place(
-      nowMs + rng.between('rest', String(n), ...STEADY_REST_MS),
-      pickOne(context, 'node', students.length > 0 ? students : nodes) ?? 'A',
-      'create',
-      n,
-    )
-  },
-}

@@ -30,7 +30,7 @@ const { 'power-cut': _powerFailure, ...randomLimits } = FAULT_LIMITS_WITH_CLOCKS
 export const createMission = (t: LogicalClocksText, kit: KitText): Mission<LogicalClocksTypes> =>
   defineMission<LogicalClocksTypes, Mistake>(t, kit, {
     id: 'logical-clocks',
-    version: 12,
+    version: 13,
     setup: { timings },
     protocol,
     workload,

@@ -4,7 +4,7 @@ import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryBetween, cued, cuedPartition, faultBetween } from '../kit/stages.ts'
-import { cooperativeClients, probingClients, steadyClient } from './adversary.ts'
+import { cooperativeClients, probingClients } from './adversary.ts'
 import type { LogicalClocksTypes } from './state.ts'
 
 /** The adversary rests for this long on either side of a partition. An operation that it held would block one side. */
@@ -48,12 +48,5 @@ export const stages: StagesDefinition<LogicalClocksTypes> = {
         faultBetween(140_000, 146_000, 'crash', { nodes: ['student'] }),
       ],
     ],
-  },
-  // A lost operation blocks all its effects until it is retransmitted, but an acknowledgement takes about 5 s.
-  challenge: {
-    clients: steadyClient,
-    level: 'L3',
-    minutes: 2,
-    plans: [[lossBetween(0, LAP_MS, 30)], [lossBetween(0, 150_000, 25), lossBetween(150_000, LAP_MS, 35)]],
   },
 }

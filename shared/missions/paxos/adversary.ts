@@ -62,19 +62,9 @@ function delayRequest(arrival: Arrival): AdversaryVerdict {
   return delayBy(arrival, isFirstOfDuel ? STALL_MS : NEEDED_DELAY_MS)
 }
 
-/** In the challenge, the delay of every message. A round trip then takes about 9 s. */
-const SLOW_LINK_MS = 2_000
-
-/** Loses a flight's first ballot, its first two, or none. */
-function loseEarlyBallots(arrival: Arrival): AdversaryVerdict {
-  const { flight, ballot } = arrival.body
-  return roundOf(ballot) <= flight % 3 ? 'drop' : delayBy(arrival, SLOW_LINK_MS)
-}
-
 /** Keeps a proposal short of its majority, and hides it from the next proposer. */
 export function adversary(arrival: Arrival): AdversaryVerdict {
-  const { body, to, cluster, stage } = arrival
-  if (stage === 'challenge') return loseEarlyBallots(arrival)
+  const { body, to, cluster } = arrival
   if (body.kind === 'prepare' || body.kind === 'accept') return delayRequest(arrival)
   const { self, isUp } = observeNode(cluster, to)
   if (body.kind === 'promise' && body.accepted !== null) {
@@ -207,18 +197,5 @@ export const probingClients: StageClients<PaxosTypes> = {
     if (request !== undefined) return request
     if (client < count) return nextForPassenger(context, count)
     return client < 2 * count ? nextForRival(context, client - count) : nextForLatecomer(context)
-  },
-}
-
-const CHALLENGE_CLIENT_COUNT = 2
-
-/** Each client of the challenge asks a student about one new flight after another. */
-export const steadyClients: StageClients<PaxosTypes> = {
-  clientCount: () => CHALLENGE_CLIENT_COUNT,
-  script(context) {
-    const { client, n, nowMs, nodes } = context
-    const flight = (n - 1) * CHALLENGE_CLIENT_COUNT + client + 1
-    const operation = { kind: 'assign-gate', flight, requestedValue: drawGate(context) } as const
-    return { atMs: nowMs + LOOK_INTERVAL_MS, node: leastBusyOf(context, nodes), operation }
   },
 }

@@ -28,7 +28,7 @@ import { workload } from './workload.ts'
 export const createMission = (t: PaxosText, kit: KitText): Mission<PaxosTypes> =>
   defineMission<PaxosTypes, Mistake>(t, kit, {
     id: 'paxos',
-    version: 6,
+    version: 7,
     setup: { timings, positions: createPositions(t) },
     protocol,
     workload,

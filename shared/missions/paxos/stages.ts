@@ -1,9 +1,8 @@
 // The stages of `paxos`. Every node is a proposer and an acceptor, so only the seat and the faults differ.
 
-import { LAP_MS } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
-import { adversaryAround, adversaryBetween, cued, cuedPartition, faultBetween } from '../kit/stages.ts'
-import { probingClients as clients, steadyClients } from './adversary.ts'
+import { adversaryAround, cued, cuedPartition, faultBetween } from '../kit/stages.ts'
+import { probingClients as clients } from './adversary.ts'
 import type { PaxosTypes } from './state.ts'
 
 const powerFailsAt = (atMs: number, nodes: string) =>
@@ -28,15 +27,5 @@ export const stages: StagesDefinition<PaxosTypes> = {
         faultBetween(120_000, 150_000, 'crash', { nodes: ['students-peer'] }),
       ],
     ],
-  },
-  // Three ballots must fit into a client's minute, but each needs a round trip before it can be given up.
-  challenge: {
-    clients: steadyClients,
-    level: 'L3',
-    minutes: 2,
-    plans: [100_000, 220_000].map(atMs => [
-      adversaryBetween(0, LAP_MS),
-      faultBetween(atMs, atMs + 4_000, 'pause', { nodes: ['students-peer'] }),
-    ]),
   },
 }

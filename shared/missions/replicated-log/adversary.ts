@@ -187,7 +187,7 @@ export const probingClients: StageClients<ReplicatedLogTypes> = {
 /** Until then, the partitioned leader of Figure 8 has the log of the paper. */
 const FIGURE_8_QUIET_MS = 40_000
 
-/** The clients of the challenge. One that waits at the old leader is one more reason for it to commit. */
+/** The clients of Figure 8. One that waits at the old leader is one more reason for it to commit. */
 export const figure8Clients: StageClients<ReplicatedLogTypes> = {
   ...probingClients,
   clientCount: () => 6,

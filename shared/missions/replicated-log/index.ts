@@ -28,7 +28,7 @@ import { workload } from './workload.ts'
 export const createMission = (t: ReplicatedLogText, kit: KitText): Mission<ReplicatedLogTypes> =>
   defineMission<ReplicatedLogTypes, Mistake>(t, kit, {
     id: 'replicated-log',
-    version: 5,
+    version: 6,
     setup: { timings, giveHeadStart, positions: createPositions(t.positions) },
     protocol,
     workload,

@@ -5,7 +5,7 @@ import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryBetween, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
-import { figure8Clients, probingClients as clients } from './adversary.ts'
+import { probingClients as clients } from './adversary.ts'
 import type { ReplicatedLogTypes } from './state.ts'
 
 const timings = { patienceMs: 2_000, votingTimeMs: 21_000 }
@@ -49,12 +49,5 @@ export const stages: StagesDefinition<ReplicatedLogTypes> = {
       [...twoPartitions(32_000, ['leader', 'student'], 161_000), outdatedCandidateAt(161_000)],
       [...twoPartitions(35_000, ['leader', 'student'], 164_000), outdatedCandidateAt(164_000)],
     ],
-  },
-  // Raft has no setting that trades safety for anything, so the challenge is its hardest position.
-  challenge: {
-    position: 'figure-8',
-    clients: figure8Clients,
-    minutes: 3,
-    plans: [],
   },
 }

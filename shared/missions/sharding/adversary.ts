@@ -206,32 +206,3 @@ export const probingClients: StageClients<ShardingTypes> = {
     return nextForCrowd(context, client - FIRST_CROWD_CLIENT)
   },
 }
-
-/** A crowd of the challenge comes once in a period, and leaves this long before its end. */
-const PERIOD_MS = 150_000
-const QUIET_MS = 50_000
-/** One node serves a small crowd in good time, although they queue. A rush needs two nodes. */
-const SMALL_CROWD_SIZE = 5
-const RUSH_SIZE = 8
-const PERIODS_PER_RUSH = 4
-
-/** Crowds of two sizes visit the students in turn, and read two of a node's shards through any node. */
-export const rushingClients: StageClients<ShardingTypes> = {
-  clientCount: () => RUSH_SIZE,
-  script(context) {
-    const { client, n, nowMs, previous, cluster, nodes, rng } = context
-    const period = Math.floor(nowMs / PERIOD_MS)
-    const endMs = (period + 1) * PERIOD_MS
-    const size = period % PERIODS_PER_RUSH === 2 ? RUSH_SIZE : SMALL_CROWD_SIZE
-    if (client >= size || nowMs >= endMs - QUIET_MS) return { decideAtMs: endMs }
-    const students = cluster.nodes.filter(({ playedBy }) => playedBy === 'student')
-    const hosts = students.length > 0 ? students : cluster.nodes
-    const shards = hosts[period % hosts.length]?.self.disk.shards ?? []
-    const isStaying = previous !== null && previous.startedMs >= endMs - PERIOD_MS
-    const shardId = isStaying
-      ? shardIdOf(previous.operation)
-      : (shards.at(client % 3 === 1 ? -1 : 0)?.shardId ?? client)
-    const node = nodes[rng.between('node', String(n), 0, nodes.length - 1)] ?? 'A'
-    return { atMs: Math.max(restEndMs(context), endMs - PERIOD_MS + 2_000 * client), node, operation: readOf(shardId) }
-  },
-}

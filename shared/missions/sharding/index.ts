@@ -27,7 +27,7 @@ import { workload } from './workload.ts'
 export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTypes> {
   const mission: Mission<ShardingTypes> = defineMission<ShardingTypes, Mistake>(t, kit, {
     id: 'sharding',
-    version: 7,
+    version: 8,
     setup: { timings },
     protocol,
     workload,

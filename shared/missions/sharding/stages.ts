@@ -2,7 +2,7 @@
 
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryAround, cued, cuedPartition, faultBetween } from '../kit/stages.ts'
-import { probingClients as clients, rushingClients } from './adversary.ts'
+import { probingClients as clients } from './adversary.ts'
 import type { ShardingTypes } from './state.ts'
 
 const peerCrashesAt = (atMs: number) =>
@@ -29,13 +29,5 @@ export const stages: StagesDefinition<ShardingTypes> = {
       ],
       [...adversaryAround(cuedPartition(120_000, 150_000, 'students-minority')), peerCrashesAt(70_000)],
     ],
-  },
-  // A small crowd leaves three clients queued, and a rush six. Only a limit in between tells them apart.
-  challenge: {
-    clients: rushingClients,
-    level: 'L3',
-    minutes: 2,
-    seat: 2,
-    plans: [[lossAt(40_000)], [lossAt(190_000)]],
   },
 }

@@ -41,7 +41,6 @@ import {
   mustCommit,
   newWrites,
   openReads,
-  pollIntervalOf,
   readableVersion,
   readIdOf,
   rightSourceFor,
@@ -98,7 +97,7 @@ function narrowBounds(self: Self, reported: Bounds, pollSentAtMs: ClockMs): void
   if (poll === undefined) return
   poll.result ??= { atMs: clockMs, narrowedByMs: 0 }
   poll.result.narrowedByMs += widthMs(before ?? reported) - widthMs(memory.bounds)
-  if (poll === memory.polls.at(-1)) memory.nextPollAtMs = pollSentAtMs + pollIntervalOf(self)
+  if (poll === memory.polls.at(-1)) memory.nextPollAtMs = pollSentAtMs + self.timings.pollIntervalMs
 }
 
 function forwardRead(self: Self, request: Request, out: Out): void {
@@ -262,13 +261,6 @@ const actions: ActionDefinitions<TrueTimeTypes> = {
   retransmit: {
     perform(self, _action, out) {
       for (const { request } of forwardedReads(self)) forwardRead(self, request, out)
-    },
-  },
-  'set-poll-interval': {
-    fields: { intervalMs: field.integer({ min: 15_000, max: 90_000, defaultValue: 30_000, step: 5_000, unit: 'ms' }) },
-    perform(self, { intervalMs }, out) {
-      self.disk.pollIntervalMs = intervalMs
-      out.sync()
     },
   },
 }

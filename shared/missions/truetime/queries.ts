@@ -16,8 +16,6 @@ export function intervalNow(self: Self): Interval | null {
   return bounds && toInterval(bounds)
 }
 
-export const pollIntervalOf = ({ disk, timings }: Self): number => disk.pollIntervalMs ?? timings.pollIntervalMs
-
 export interface StartedRequest extends Progress {
   request: Request
 }

@@ -2,10 +2,10 @@
 
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryAround, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
-import { driftStep, opposedDrifts, outageStep } from './positions.ts'
+import { opposedDrifts, outageStep } from './positions.ts'
 import { nodesOf } from './state.ts'
 import type { Self, TrueTimeTypes } from './state.ts'
-import { patientClients, writingClients } from './workload.ts'
+import { patientClients } from './workload.ts'
 
 /** Returns a plan in which the adversary rests while all nodes are partitioned from the time masters. */
 const mastersLostAt = (atMs: number) =>
@@ -58,12 +58,5 @@ export const stages: StagesDefinition<TrueTimeTypes> = {
         ...opposedDrifts(120_000),
       ],
     ],
-  },
-  // Commit wait is as long as the interval is wide, and that grows with the time since the last poll.
-  challenge: {
-    clients: writingClients,
-    level: 'L3',
-    minutes: 2,
-    plans: [[driftStep(['odd-seats'], 5, 290_000)], [driftStep(['odd-seats'], -5, 290_000)]],
   },
 }

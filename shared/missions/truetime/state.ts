@@ -38,8 +38,6 @@ interface Disk {
   lastUsed: Timestamp
   /** The answered read with the highest timestamp, and its answer. Only the screens use it. */
   lastRead: { timestamp: Timestamp; value: number } | null
-  /** Set if a student has replaced the default poll interval. */
-  pollIntervalMs?: number
   /** The drift that the node allows for, in place of `DRIFT_PERCENT_MAX`. Only puzzles set it. */
   driftPercentMax?: number
 }
@@ -102,7 +100,6 @@ export type Action =
   | { kind: 'repeat-answer'; message: MessageRef<'read'> }
   | { kind: 'relay-answer'; message: MessageRef<'read-reply'> }
   | { kind: 'retransmit' }
-  | { kind: 'set-poll-interval'; intervalMs: number }
 
 export type AssignDetails = { key: Key; timestamp: Timestamp; latest: Timestamp; lastUsed: Timestamp }
 export type CommitDetails = { key: Key; timestamp: Timestamp; earliest: Timestamp }

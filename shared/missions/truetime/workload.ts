@@ -157,27 +157,11 @@ function writeIfIdle(context: Client): Choice {
   return node !== undefined && freeOwners(context).some(({ id }) => id === node) ? writeAt(node, context) : undefined
 }
 
-/** The clients of the first two stages. They keep all nodes but one busy, and outlast a long commit wait. */
+/** The clients of the stages. They keep all nodes but one busy, and outlast a long commit wait. */
 export const patientClients: StageClients<TrueTimeTypes> = {
   clientCount: nodes => 2 * (nodes - MASTER_COUNT) - 1,
   script: scriptOf(context => chooseRequest(context) ?? writeIfIdle(context)),
   deadlineMs: DEADLINE_MS_MAX,
-}
-
-/** No poll interval is a multiple of this, so writes arrive at every point between two polls. */
-const WRITE_PERIOD_MS = 26_000
-
-/** The clients of the challenge only write, and only to the students' keys if there are students. */
-export const writingClients: StageClients<TrueTimeTypes> = {
-  clientCount: nodes => nodes - MASTER_COUNT,
-  script: scriptOf(context => {
-    const { client, cluster, nodes, nowMs } = context
-    if (nowMs % WRITE_PERIOD_MS >= 2 * LOOK_INTERVAL_MS) return undefined
-    const isStudent = cluster.nodes.map(({ playedBy }) => playedBy === 'student')
-    if (!isStudent[client] && isStudent.includes(true)) return undefined
-    const owner = freeOwners(context).find(({ id }) => id === nodes[client])
-    return owner && writeAt(owner.id, context)
-  }),
 }
 
 /** Models each key as a register. A read at a timestamp of the client's choice asks for an old value on purpose. */

@@ -1,4 +1,4 @@
-// A stage is a preset of a round's other settings (help level, role, start position and fault plan), and decides
+// A stage is a preset of a round's other settings (help level, role and fault plans), and decides
 // whether the screen prints the rules.
 //
 //   guided      The card prints its rule, and an unsafe move warns.
@@ -28,8 +28,6 @@ interface CooperativeSetup<S extends MissionTypes> {
 
 /** What the simulation does differently in one stage. */
 export interface StageModel<S extends MissionTypes = MissionTypes> {
-  /** The id of a start position. It brings its own cluster size, length and fault plan. */
-  position?: string
   /** Clients that look for mistakes or pose the challenge. Default: those of the mission's workload. */
   clients?: StageClients<S>
   /** Changes a node's initial disk and memory, so that the round opens in the middle of the action. */
@@ -50,7 +48,7 @@ interface StageSetup<S extends MissionTypes = MissionTypes> extends StageModel<S
   level?: Level
   /**
    * The fault plans, of which a round's seed selects one. There are at least two, so that the next round can have
-   * another plot, or none if the stage has a start position.
+   * another plot.
    */
   plans: readonly (readonly MissionStep[])[]
   /** The length of a round in wall-clock minutes, if the stage needs a particular one. */
@@ -59,7 +57,7 @@ interface StageSetup<S extends MissionTypes = MissionTypes> extends StageModel<S
   classMinutes?: number
   /** The role of a student who plays alone, in a mission with roles. */
   role?: string
-  /** The seat of a student who plays alone. Default: the start position's first, or else 0. */
+  /** The seat of a student who plays alone. Default: 0. */
   seat?: number
   /** Set if `MissionSetup.giveHeadStart` should favour a peer of a student who plays alone, and not the student. */
   favoursPeer?: true
@@ -95,7 +93,7 @@ export function startsCooperatively(
   }: { stage?: Stage | undefined; position?: string | undefined } & Pick<Settings, 'playedBy'>,
 ): boolean {
   const model = stage && stages?.[stage]
-  if (model?.cooperative === undefined || position !== model.position) return false
+  if (model?.cooperative === undefined || position !== undefined) return false
   const studentCount = playedBy.filter(player => player === 'student').length
   return studentCount >= 2 && playedBy.length >= (model.cooperative.nodesMin ?? 0)
 }
@@ -109,16 +107,21 @@ export function timingsOfStage(
   return { ...model?.timings, ...(isCooperative && model?.cooperative?.timings) }
 }
 
-/**
- * Returns the clients that send the requests of a round. A start position other than the stage's own was written for
- * the mission's workload, and keeps it.
- */
-export const clientsOfStage = (
-  { stages, workload }: { stages?: StageModels; workload: Workload<MissionTypes> },
+/** The parts of a mission that have clients. */
+interface HasClients {
+  stages?: StageModels
+  setup: { positions?: { readonly [id: string]: Pick<StageModel, 'clients'> } }
+  workload: Workload<MissionTypes>
+}
+
+/** Returns the clients that send the requests of a round. A start position never gets those of the stage. */
+export function clientsOfStage(
+  { stages, setup, workload }: HasClients,
   { stage, position, isCooperative }: Pick<Settings, 'stage' | 'position' | 'isCooperative'>,
-) => {
+) {
   const model = stage && stages?.[stage]
-  if (model === undefined || (position !== undefined && position !== model.position)) return workload
+  if (model === undefined) return workload
+  if (position !== undefined) return setup.positions?.[position]?.clients ?? workload
   return (isCooperative && model.cooperative?.clients) ?? model.clients ?? workload
 }
 

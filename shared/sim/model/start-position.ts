@@ -4,6 +4,7 @@
 
 import type { Fact } from './facts.ts'
 import type { MissionStep } from './plan.ts'
+import type { StageClients } from './stages.ts'
 import type { NodeId, Self, MissionTypes, SimMs } from './types.ts'
 import type { Cue } from './view/screen.ts'
 
@@ -55,6 +56,8 @@ export interface PositionModel<S extends MissionTypes = MissionTypes> {
     id: NodeId,
     initial: Pick<Self<S>, 'disk' | 'memory' | 'clockMs' | 'timings'>,
   ): Pick<Self<S>, 'disk' | 'memory'>
+  /** The clients in a round with a stage, in place of the stage's. Default: those of the mission's workload. */
+  clients?: StageClients<S>
   /** The first request of each client, by client number. Later requests and further clients follow the workload. */
   firstRequests?: readonly { atMs: SimMs; node: NodeId; operation: S['operation'] }[]
   /** The position's fault plan, which runs once. */

@@ -5,6 +5,7 @@ import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { cuePositionsOf } from '#shared/lesson/plans/cues.ts'
 import { firstLesson, missionLesson } from '#shared/lesson/plans/presets.ts'
 import { scriptIdAt } from '#shared/lesson/plans/scripts.ts'
+import { findTopic } from '#shared/lesson/topics.ts'
 import { missionOf, missions as allMissions } from '#shared/missions/index.ts'
 
 const spanish = textsIn('es')
@@ -34,9 +35,9 @@ describe('the script of a cue', () => {
     )
   })
 
-  test.each(Object.values(allMissions))('asks the closing question if the challenge of $id has one', ({ id, stages }) =>
+  test.each(Object.values(allMissions))('asks the closing question if the challenge of $id has one', ({ id }) =>
     expect(scriptIdsOf(missionLesson(id)).includes('challenge-outcome position-question answer')).toBe(
-      stages.challenge?.position !== undefined,
+      findTopic(id)?.finalPosition !== undefined,
     ),
   )
 

@@ -7,13 +7,14 @@ import type { SoloGame } from '#client/solo/solo-game.ts'
 import { correctAnswerTo } from '#shared/analysis/decisions/correct-answer.ts'
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import { topics } from '#shared/lesson/topics.ts'
 import { missions } from '#shared/missions/index.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { parseRecording } from '#shared/recording/replay.ts'
 import { judgeOption } from '../../shared/missions/card-students.ts'
 
-const mission = missions['quorum-store']!
+const quorumStore = missions['quorum-store']!
 /** Waiting for acknowledgements, on a card that also offers to confirm the write. */
 const SERIOUS_KIND = 'wait earlyAck'
 
@@ -30,7 +31,7 @@ afterEach(() => {
 async function reload(solo: SoloGame): Promise<SoloGame> {
   saveRound(solo)
   solo.game.close()
-  const resumed = resumeRound(formatSoloChoice(solo.choice), mission)!
+  const resumed = resumeRound(formatSoloChoice(solo.choice), solo.choice.mission)!
   await vi.advanceTimersByTimeAsync(0)
   resumed.link.pause(false)
   return resumed
@@ -45,8 +46,12 @@ interface Student {
 }
 
 /** Plays a round to its end. Returns the cards that were asked, and the wall-clock time for which none was. */
-async function play({ thinkMs = 0, errsOn, reloadsAfter }: Student = {}) {
-  let solo = startSolo(parseSoloChoice('?seed=3', mission))
+async function play(
+  { thinkMs = 0, errsOn, reloadsAfter }: Student = {},
+  choice = parseSoloChoice('?seed=3', quorumStore),
+) {
+  const { mission } = choice
+  let solo = startSolo(choice)
   const cards: { kind: string; atMs: number; showsRule: boolean; isSpotCheck: boolean }[] = []
   let runningMs = 0
   for (; !solo.isOver.value; runningMs += 250) {
@@ -82,7 +87,7 @@ describe('a self-paced round', () => {
   })
 
   test('slows down for a new status, but only while it is true', async () => {
-    const { link } = startSolo(parseSoloChoice('?seed=3', mission))
+    const { link } = startSolo(parseSoloChoice('?seed=3', quorumStore))
     const speeds: number[] = []
     // The node awaits its first client for one simulated second.
     for (const ms of [300, 600]) {
@@ -120,8 +125,20 @@ describe('a self-paced round', () => {
     const { solo, cards, inputs } = await play()
     const parsed = parseRecording(missions, encodeRecording(solo.recording()))
     assert(parsed.ok)
-    const { quality } = runToCompletion(computeResultInSteps(parsed.recording, mission))
+    const { quality } = runToCompletion(computeResultInSteps(parsed.recording, quorumStore))
     expect(inputs.filter(({ kind }) => kind === 'act').length).toBeGreaterThan(cards.length)
     expect(quality.decisions().map(({ atMs }) => atMs)).toEqual(cards.map(({ atMs }) => atMs))
   })
 })
+
+test.each(topics.filter(topic => topic.finalPosition))(
+  'the final round of $id waits for a slow student, survives a reload, and ends with three stars',
+  { tags: 'slow' },
+  async ({ id, finalPosition }) => {
+    const choice = parseSoloChoice(`?position=${finalPosition}&seed=3`, missions[id]!)
+    const { solo, inputs } = await play({ thinkMs: 15_000, reloadsAfter: 2 }, choice)
+    expect(inputs).toEqual((await play({}, choice)).inputs)
+    expect(solo.link.sim.world.nowMs).toBe(solo.link.sim.world.settings.durationMs)
+    expect(solo.result().stars).toBe(3)
+  },
+)

@@ -86,6 +86,8 @@ export interface DecisionCardRoundOptions {
   seed: number
   /** Default: none, so that the round has the mission's default fault plan. */
   stage?: Stage
+  /** The id of a start position. */
+  position?: string
   /** Plays the stage as one student among bots. The clock runs, as in homework. */
   isSolo?: boolean
   /** With `isSolo`: the clock stops for the student, and the node answers what they have mastered. */
@@ -346,12 +348,12 @@ const CLASS_MINUTES = 5
 
 /** Returns the settings of a round as a class or solo practice sets it up. */
 export function settingsOf(mission: Mission, options: DecisionCardRoundOptions): Settings {
-  const { seed, stage, turn } = options
+  const { seed, stage, position, turn } = options
   if (options.isSolo) {
-    const solo = soloOptionsOfStage(mission, stage ?? 'guided')
+    const solo = soloOptionsOfStage(mission, stage ?? 'guided', position)
     return setUpSoloRound(mission, { ...solo, seed, isSelfPaced: options.isSelfPaced === true }, solo.seat).settings
   }
-  const { position, parameters, minutes, classMinutes } = (stage && mission.stages[stage]) ?? {}
+  const { parameters, minutes, classMinutes } = (stage && mission.stages[stage]) ?? {}
   const start = findStartPosition(mission, position)
   const {
     level = stage === undefined ? 'L2' : levelOfStage(mission, stage),
@@ -359,7 +361,7 @@ export function settingsOf(mission: Mission, options: DecisionCardRoundOptions):
     durationMs = minutesToSimulatedMs(
       mission,
       stage === undefined ? 'L2' : level,
-      classMinutes ?? minutes ?? start?.minutes ?? CLASS_MINUTES,
+      start?.minutes ?? classMinutes ?? minutes ?? CLASS_MINUTES,
     ),
     seats = nodeIds(seatCountOf(mission, nodes)).map((_, seat) => seat),
   } = options

@@ -60,8 +60,7 @@ function presetOf({ lobby }: SessionProps, mission: Mission, stage: RoundStage):
   const { minutes, ...preset } = setupOfStage(mission, stage, lobby.clusterSize)
   const current = getMissionIfLoaded(lobby.missionId) ?? mission
   const isChosen = lobby.minutes !== setupOfStage(current, lobby.stage ?? 'guided', lobby.clusterSize).minutes
-  const hasOwnLength = [lobby, preset].some(setup => setup.position !== undefined)
-  return isChosen && !hasOwnLength ? preset : { ...preset, minutes }
+  return isChosen && lobby.position === undefined ? preset : { ...preset, minutes }
 }
 
 /** Selects a mission's guided stage. */

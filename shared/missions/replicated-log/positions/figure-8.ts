@@ -11,6 +11,7 @@ import type { MissionStep } from '../../../sim/model/plan.ts'
 import type { PositionModel } from '../../../sim/model/start-position.ts'
 import type { NodeId, SimMs } from '../../../sim/model/types.ts'
 import { faultBetween, partitionBetween } from '../../kit/stages.ts'
+import { figure8Clients } from '../adversary.ts'
 import { lastEntryId } from '../log.ts'
 import type { Disk, EntryId, ReplicatedLogFactTypes, ReplicatedLogTypes } from '../state.ts'
 import { createDisk, LogTracker, withJitter } from './logs.ts'
@@ -143,9 +144,10 @@ export function watchFigure8() {
 
 export const figure8: PositionModel<ReplicatedLogTypes> = {
   nodes: 5,
-  minutes: 5,
+  minutes: 3,
   seats: ['A', 'E', 'B', 'C'],
   initialState,
+  clients: figure8Clients,
   firstRequests: firstRequestsTo('E'),
   faultPlan: faultPlanD,
   milestones: {
@@ -156,9 +158,10 @@ export const figure8: PositionModel<ReplicatedLogTypes> = {
 }
 
 export const figure8e: PositionModel<ReplicatedLogTypes> = {
-  ...figure8,
+  nodes: 5,
   minutes: 3,
   seats: ['A', 'B', 'C', 'D'],
+  initialState,
   firstRequests: firstRequestsTo('A'),
   faultPlan: faultPlanE,
   milestones: {

@@ -147,9 +147,4 @@ export const createButtons = ({ buttons: t, play }: TruetimeText): ActionButtons
   },
   'relay-answer': { label: t.relayAnswer },
   retransmit: { label: t.retransmit, isOffered: self => forwardedReads(self).length > 0 },
-  'set-poll-interval': {
-    label: t.setPollInterval,
-    isNeverOffered: true,
-    fields: { intervalMs: { label: t.pollIntervalField } },
-  },
 })

@@ -1,6 +1,7 @@
 // The rounds that the contracts of one mission share. Each is played when a test first needs it, and is released after
 // the test file. Facts, recordings and states are frozen, so that no contract can change what the next one reads.
 
+import { findTopic } from '#shared/lesson/topics.ts'
 import { waitActionFor } from '#shared/analysis/decisions/situations.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
@@ -65,12 +66,12 @@ const LONE_STRATEGIES = {
  * Returns what slow, careless students see in a stage: their cards at every third second, and their waits at every
  * ninth. Seed 1 has the default cluster size, and the others go through all sizes.
  */
-function collectMessyScreens(mission: Mission, stage: RoundStage, seed: number): Screen[] {
+function collectMessyScreens(mission: Mission, stage: RoundStage, seed: number, position?: string): Screen[] {
   const screens: Screen[] = []
   runDecisionCards(mission, {
     seed,
     stage,
-    ...(seed > 1 && mission.stages[stage].position === undefined && { nodes: nodeCountForSeed(mission, seed) }),
+    ...(position === undefined ? seed > 1 && { nodes: nodeCountForSeed(mission, seed) } : { position }),
     paceMs: 5_000,
     strategy: answerCarelessly(25),
     onLook({ atMs, self, situations: [situation = null] }) {
@@ -101,10 +102,12 @@ export function createRoundSet(mission: Mission) {
     carelessClasses: memoize(
       () => [playCarelessClass(mission, 'guided'), playCarelessClass(mission, 'unguided')] as const,
     ),
-    /** The screens of messy classes, in every stage that has cards. Only one round is in memory at a time. */
+    /** The screens of messy classes, in both stages and the final round. Only one round is in memory at a time. */
     *messyScreens() {
       for (const stage of ROUND_STAGES)
         for (const seed of seedsUpTo(sampleSize({ test: 1, soak: 2 }))) yield* collectMessyScreens(mission, stage, seed)
+      const position = findTopic(mission.id)?.finalPosition
+      if (position !== undefined) yield* collectMessyScreens(mission, 'unguided', 1, position)
     },
     /** A class whose students all hold a misconception. */
     misledClass: memoize((misconception: string) => frozen(playMisledClass(mission, misconception, 1, defaultCount))),

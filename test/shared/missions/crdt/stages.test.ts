@@ -22,15 +22,16 @@ test.each([3, 5])('all %i students have a card late in a long partition', tierOf
   expect(answeringNodes(80_000, { seed: 3, stage: 'unguided', nodes, untilMs: 115_000 }).size).toBe(nodes)
 })
 
-test('all students who finish the challenge early have another card in its last minute', tierOf('crdt'), () => {
-  expect(answeringNodes(120_000, { seed: 1, stage: 'challenge' }).size).toBe(5)
+test('all students who merge the five lists early have another card in the last minute', tierOf('crdt'), () => {
+  expect(answeringNodes(120_000, { seed: 1, stage: 'unguided', position: 'five-lists' }).size).toBe(5)
 })
 
-test('no client changes a list in the challenge while the lists differ', tierOf('crdt'), () => {
+test('no client changes one of the five lists while they differ', tierOf('crdt'), () => {
   const replies = new Set<string>()
   runDecisionCards(crdt, {
     seed: 1,
-    stage: 'challenge',
+    stage: 'unguided',
+    position: 'five-lists',
     untilMs: 60_000,
     strategy: () => null,
     onFact: fact => void (fact.kind === 'replied' && replies.add(fact.reply.kind)),

@@ -7,7 +7,7 @@ import { measurePace } from '../pace.ts'
 
 const mission = missions['paxos']!
 
-test('a start position keeps the clients that it was written for, in any stage', () => {
+test('a start position without clients of its own has those of the workload, in any stage', () => {
   expect(clientsOfStage(mission, { stage: 'guided' })).not.toBe(mission.workload)
   expect(clientsOfStage(mission, { stage: 'guided', position: 'two-gates' })).toBe(mission.workload)
 })

@@ -1,0 +1,53 @@
+import { describe, expect, test } from 'vitest'
+import { topics } from '#shared/lesson/topics.ts'
+import { missionOf } from '#shared/missions/index.ts'
+import { isAdversary } from '#shared/sim/model/secret-roles.ts'
+import { clientsOfStage } from '#shared/sim/model/stages.ts'
+import { tierOf } from '../../helpers/missions.ts'
+import { answerCorrectly, answersOf, scoreDecisionCards } from './card-students.ts'
+import type { DecisionCardRoundOptions, Strategy } from './card-students.ts'
+
+const SLOW_PACE_MS = 15_000
+const ALONE = { isSolo: true, isSelfPaced: true }
+
+/** Always presses one key, or the last if a card has fewer. A traitor's keys only change its draft, so it plays well. */
+const pressKey =
+  (key: number): Strategy =>
+  turn => {
+    const { mission, self, situation } = turn
+    const numbered = situation.options.filter(({ choice }) => choice !== 'wait')
+    const option = numbered[key - 1] ?? numbered.at(-1)
+    return option === undefined || isAdversary(mission, self)
+      ? answerCorrectly(turn)
+      : (answersOf(situation, option)[0] ?? null)
+  }
+
+const finalRounds = topics.flatMap(({ id, finalPosition: position }) => (position ? { id, position } : []))
+
+describe.each(finalRounds)('the final round of $id', ({ id, position }) => {
+  const mission = missionOf({ missionId: id })
+  const round = { seed: 1, stage: 'unguided', position, paceMs: SLOW_PACE_MS } as const
+  const starsWith = (options: Partial<DecisionCardRoundOptions>): number =>
+    scoreDecisionCards(mission, { ...round, ...options }).result().stars
+
+  test('has clients of its own', () => expect(clientsOfStage(mission, round)).not.toBe(mission.workload))
+
+  describe.each([
+    { who: 'a student alone', players: ALONE },
+    { who: 'a class', players: {} },
+  ])('played by $who', ({ players }) => {
+    test('gives three stars for slow, faultless play', tierOf(mission), () => expect(starsWith(players)).toBe(3))
+
+    test.each([1, 2])('gives at most one star for always pressing key %i', tierOf(mission), key =>
+      expect(starsWith({ ...players, strategy: pressKey(key) })).toBeLessThanOrEqual(1),
+    )
+  })
+})
+
+test('a student alone in `signed` meets a lying commander and a lying lieutenant', () => {
+  const { secretRoles } = missionOf({ missionId: 'byzantine' }).setup
+  const draw = { nodes: ['A', 'B', 'C'], students: ['A'], stage: 'unguided', position: 'signed' } as const
+  const traitorsIn = (period: number) => secretRoles?.assign({ ...draw, period, pick: nodes => nodes.at(-1) ?? '' })
+  // B commands the first battle, and C the third.
+  expect([1, 3].map(period => Object.keys(traitorsIn(period) ?? {}))).toEqual([['B'], ['B']])
+})
