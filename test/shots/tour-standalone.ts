@@ -39,7 +39,7 @@ export async function tourStandalonePages(tour: TourContext): Promise<void> {
     ['projector-no-key', '/projector', 'text=needs the key'],
     ['play-no-class', '/play?code=AAAAAA', '#app button'],
     ['privacy', '/privacy', 'text=after its last use'],
-    ['solo-challenge', '/solo?mission=election&stage=challenge', '.solo-briefing'],
+    ['solo-final-round', '/solo?mission=crdt&position=five-lists', '.solo-briefing'],
     ['lab', '/lab', '.curve'],
     ['replay-empty', '/replay', '#app h1'],
     ['replay-unknown', '/replay/none', 'text=no recording under this address'],

@@ -1,6 +1,8 @@
 import type { Page } from 'playwright-core'
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { loadChallenge } from '#shared/challenges/registry.ts'
 import { findSeries } from '#shared/puzzles/registry.ts'
+import { texts as challengeText } from '#text/challenges/page'
 import { texts as joinText } from '#text/join'
 import { texts as soloText } from '#text/solo'
 import { isMissing } from '../../helpers/needs.ts'
@@ -37,14 +39,23 @@ async function finishDebrief(page: Page): Promise<void> {
     await page.locator('.debrief-buttons > :last-child').press('Enter')
 }
 
-/** Gives up the round, and runs the challenge as it is set. Neither earns a star, and neither waits for a clock. */
-async function playRounds(page: Page): Promise<void> {
+/** Gives up the round, which then earns no star and waits for no clock. */
+async function giveUpRound(page: Page): Promise<void> {
   await continueTo(page, 'Play the node')
   await leaveBriefing(page)
   await waitForCanvas(page)
   await chooseMenuItem(page, soloText.end)
   await finishDebrief(page)
+}
+
+/** Runs the solution of a topic's challenge, and opens its closing question. */
+async function winChallenge(page: Page, topicId: string): Promise<void> {
+  const { sliders, solution } = (await loadChallenge(topicId))!
   await continueTo(page, 'Challenge')
+  for (const [name, { label }] of Object.entries(sliders))
+    await page.getByRole('slider', { name: label, exact: true }).fill(String(solution[name]))
+  await page.getByRole('button', { name: challengeText.run, exact: true }).click()
+  await continueTo(page, challengeText.toQuestion)
 }
 
 const titleOf = (id: string): string => findSeries(id)!.puzzles[0]!.text.title
@@ -64,16 +75,18 @@ describe.skipIf(isMissing('headless'))('somebody who learns alone', () => {
     await page.goto(app.served.url)
     await page.getByRole('link', { name: joinText.solo }).click()
     await breakSeries(page, 'stale-read')
-    await playRounds(page)
+    await giveUpRound(page)
+    await winChallenge(page, 'quorum-store')
     await continueTo(page, `Failure detection: ${titleOf('false-suspicion')}`)
     await breakSeries(page, 'false-suspicion')
     await continueTo(page, titleOf('no-forgiveness'))
     await breakSeries(page, 'no-forgiveness')
-    await playRounds(page)
+    await giveUpRound(page)
+    await winChallenge(page, 'heartbeat')
     await page.locator('.continue', { hasText: 'Logical clocks' }).waitFor()
     await page.goto(app.served.url)
     await page.getByRole('link', { name: joinText.solo }).click()
-    await page.getByRole('link', { name: /Failure detection.*3 of 5/ }).waitFor()
+    await page.getByRole('link', { name: /Failure detection.*4 of 5/ }).waitFor()
     await continueTo(page, titleOf('last-write-wins'))
   }
 

@@ -13,4 +13,9 @@ describe('the stages of a mission', () => {
     await tab.find('h1', crdtText.positions.fiveLists.title)
     await tab.waitForText(stageText.selfPaced.briefing)
   })
+
+  test('lead from a link of version 2.0 to the page of the challenge', async () => {
+    const tab = await site.visit('/solo?mission=quorum-store&stage=challenge&seed=3')
+    await tab.find('.challenge-run')
+  })
 })
