@@ -7,6 +7,7 @@ import type { Fact } from '../sim/model/facts.ts'
 import type { Metric } from '../sim/model/metric.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { MissionTypes, NodeId, Seed, SimMs } from '../sim/model/types.ts'
+import type { Exam } from '../sim/model/view/play.ts'
 
 /** One number that the player chooses: `min`, or a whole number of steps above it, up to `max`. */
 export interface Slider {
@@ -19,11 +20,15 @@ export interface Slider {
   ticks: readonly number[]
 }
 
+type Objective = { atMost: number } | { atLeast: number }
+
 /** One metric of the goal, and its axis on the plot. */
 export interface GoalMetric {
   title: string
   unit: Metric['unit']
-  objective: { atMost: number } | { atLeast: number }
+  objective: Objective
+  /** A tighter bound, which is offered after a win and earns no star. The solution meets it, and not every win does. */
+  harder?: Objective
   /** The labelled values of its axis, in ascending order. A value beyond them is drawn on the plot's edge. */
   ticks: readonly number[]
 }
@@ -70,6 +75,8 @@ export interface ChallengeText {
   explanation: string
   /** One more sentence after the explanation, if textbooks or real systems differ from it. */
   note?: string
+  /** Asks the winner to apply the same reasoning to other numbers. */
+  exam: Exam
 }
 
 type SettingOf<Id extends string> = { readonly [slider in Id]: number }

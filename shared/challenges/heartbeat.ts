@@ -91,12 +91,13 @@ export const challenge: ChallengeDefinition<HeartbeatTypes, Peer> = {
   durationMs: 600_000,
   sliders: forEachPeer(timeoutSlider),
   start: forEachPeer(() => 20_000),
-  solution: { B: 15_000, C: 25_000, D: 15_000, E: 15_000 },
+  solution: { B: 14_000, C: 24_000, D: 14_000, E: 14_000 },
   goal: [
     {
       title: texts.detection,
       unit: 'ms',
       objective: { atMost: 20_000 },
+      harder: { atMost: 18_000 },
       ticks: [10_000, 15_000, 20_000, 25_000, 30_000],
     },
     { title: texts.falseShare, unit: 'percent', objective: { atMost: 10 }, ticks: [0, 10, 30, 50] },

@@ -11,7 +11,7 @@ import type { NodeId, RequestId, SimMs } from '../sim/model/types.ts'
 import type { ChallengeDefinition, Sample, Slider } from './challenge.ts'
 import { meanMs, percentOf } from './statistics.ts'
 
-/** A reply or a copy counts as fast if the coordinator has it this long after asking for it. */
+/** A replica counts as fast if the coordinator has its reply or acknowledgement this long after asking for it. */
 const FAST_MS = { reply: 15_000, copy: 12_000 }
 
 /** What happened to one client's request. Each set of replicas includes the coordinator. */
@@ -112,7 +112,12 @@ export const challenge: ChallengeDefinition<QuorumStoreTypes, 'readQuorum' | 'wr
   start: { readQuorum: 3, writeQuorum: 3 },
   solution: { readQuorum: 4, writeQuorum: 2 },
   goal: [
-    { title: texts.writeTime, unit: 'ms', objective: { atMost: 18_000 }, ticks: [0, 10_000, 18_000, 30_000, 40_000] },
+    {
+      title: texts.writeTime,
+      unit: 'ms',
+      objective: { atMost: 18_000 },
+      ticks: [10_000, 14_000, 18_000, 24_000, 30_000],
+    },
     { title: texts.answered, unit: 'percent', objective: { atLeast: 85 }, ticks: [55, 70, 85, 100] },
   ],
   describeSetting: texts.setting,
@@ -148,13 +153,13 @@ export const challenge: ChallengeDefinition<QuorumStoreTypes, 'readQuorum' | 'wr
         },
         {
           slider: 'readQuorum',
-          caption: texts.fastReplies({ ms: FAST_MS.reply }),
+          caption: texts.fastReplies,
           describeMarked: texts.slowRequests,
           samples: coordinated.map(({ fastReplies: { size } }) => ({ value: size, isMarked: size < readQuorum })),
         },
         {
           slider: 'writeQuorum',
-          caption: texts.fastCopies({ ms: FAST_MS.copy }),
+          caption: texts.fastCopies,
           describeMarked: texts.slowWrites,
           samples: coordinated
             .filter(({ kind, storedAtMs }) => kind === 'write' && storedAtMs !== null)

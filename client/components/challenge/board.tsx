@@ -109,7 +109,12 @@ function Objectives({ challenge: { goal }, attempt }: { challenge: Challenge; at
       bound: formatObjective(metric),
       isMet: isMet(metric, values[axis] ?? null),
     })),
-    { title: texts.safety, value: String(violations), bound: texts.none, isMet: violations === 0 },
+    {
+      title: texts.safety,
+      value: violations === 0 ? texts.safe : texts.unsafe,
+      bound: texts.required,
+      isMet: violations === 0,
+    },
   ]
   return objectives.map(objective => (
     <li class={objective.isMet ? undefined : 'is-missed'}>
@@ -147,7 +152,10 @@ export function ChallengeBoard({ challenge, attempts, selection, onSelect, child
       values: attempt.values,
       verdict,
       number: number === 0 ? undefined : number,
-      lines: [setting, ...notes.filter(note => note !== false)],
+      lines: [
+        number === 0 ? setting : texts.plot.numbered({ number, setting }),
+        ...notes.filter(note => note !== false),
+      ],
       description: describePoint(challenge, attempt, texts.verdicts[verdict]({ number }), setting),
       emphasis: number === run?.number ? 'current' : undefined,
       onSelect: () => onSelect(selectRun(challenge, attempts, number)),

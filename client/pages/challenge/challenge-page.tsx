@@ -2,8 +2,10 @@
 
 import { useEffect, useState } from 'preact/hooks'
 import type { Challenge } from '#shared/challenges/challenge.ts'
+import { isMet } from '#shared/challenges/run.ts'
 import { examOfRound } from '#shared/review/debrief/exam.ts'
 import { isSameSetting } from '#shared/sim/model/challenge.ts'
+import type { ChallengeAttempt } from '#shared/sim/model/challenge.ts'
 import { texts } from '#text/challenges/page'
 import { ChallengeBoard, selectRun } from '../../components/challenge/board.tsx'
 import { Button } from '../../components/controls.tsx'
@@ -12,9 +14,12 @@ import { ItemPage, ItemTitle } from '../../components/course/item-page.tsx'
 import { Dialog } from '../../components/dialog.tsx'
 import { ExamQuestion } from '../../components/exam-question.tsx'
 import { preload } from '../../loader/lazy-import.ts'
+import { formatValue } from '../../model/challenge/format.ts'
 import { runChallenge } from '../../model/challenge/runs.ts'
 import { itemIdOf, loadAttempts, storeAttempt } from '../../model/challenge/stored-attempts.ts'
+import { formatObjective } from '../../model/cluster/format-metric.ts'
 import { findNext } from '../../model/course/items.ts'
+import { randomSeed } from '../../solo/choice-url.ts'
 import { loadProgress } from '../../storage/progress.ts'
 import './challenge-page.css'
 
@@ -23,9 +28,20 @@ const RUNS_BEFORE_SOLUTION = 3
 
 type Outline = typeof import('../../model/course/outline.ts')
 
-/** Asks the exam question that the topic's rounds have left, and leads on through the course. */
+/** Offers a winner the tighter bound of a metric, if the challenge has one. */
+function describeHarderGoal({ goal }: Challenge, { values }: ChallengeAttempt): string | undefined {
+  const axis = goal.findIndex(({ harder }) => harder !== undefined)
+  const [metric, value = null] = [goal[axis], values[axis]]
+  if (metric?.harder === undefined) return undefined
+  const harder = { ...metric, objective: metric.harder }
+  const parts = { title: metric.title, bound: formatObjective(harder) ?? '', value: formatValue(metric, value) }
+  return isMet(harder, value) ? texts.harderMet(parts) : texts.harder(parts)
+}
+
+/** Asks the challenge's exam question, and leads on through the course. */
 function Ending({ challenge, outline, onClose }: { challenge: Challenge; outline: Outline | null; onClose(): void }) {
-  const { mission, seed, text } = challenge
+  const { mission, text } = challenge
+  const [examSeed] = useState(randomSeed)
   const progress = loadProgress()
   return (
     <Dialog
@@ -34,7 +50,7 @@ function Ending({ challenge, outline, onClose }: { challenge: Challenge; outline
       onClose={onClose}
     >
       <div class="challenge-ending">
-        <ExamQuestion exam={examOfRound(mission.play.closing.exams.slice(-1), seed, 'challenge')} />
+        <ExamQuestion exam={examOfRound([text.exam], examSeed)} />
         <ContinueTo item={findNext(outline?.courseItems ?? [], progress, itemIdOf(challenge))} topicId={mission.id} />
       </div>
     </Dialog>
@@ -54,7 +70,7 @@ export function ChallengePage({ challenge }: { challenge: Challenge }) {
     if (hasWon) void preload(() => import('../../model/course/outline.ts').then(setOutline))
   }, [hasWon])
   const isDraftShown = isSameSetting(selection.draft, selectRun(challenge, attempts, selection.number).draft)
-  const isAtWin = isDraftShown && attempts[selection.number - 1]?.isWon === true
+  const attempt = attempts[selection.number - 1]
 
   async function run(): Promise<void> {
     const { draft } = selection
@@ -74,7 +90,7 @@ export function ChallengePage({ challenge }: { challenge: Challenge }) {
   }
 
   const stars = loadProgress().rounds[itemIdOf(challenge)] ?? 0
-  const note = status !== null ? texts[status] : isDraftShown ? texts.move : texts.sameFaults
+  const hint = attempt?.isWon ? describeHarderGoal(challenge, attempt) : isDraftShown ? texts.move : texts.sameFaults
   return (
     <ItemPage title={<ItemTitle title={text.title} stars={stars} topicId={mission.id} />} topicId={mission.id}>
       <ChallengeBoard challenge={challenge} attempts={attempts} selection={selection} onSelect={setSelection}>
@@ -88,11 +104,9 @@ export function ChallengePage({ challenge }: { challenge: Challenge }) {
           </Button>
         </div>
         {hasWon && <Continue note={texts.toQuestion} opensDialog onClick={() => setShowsEnding(true)} />}
-        {!isAtWin && (
-          <p class="challenge-note" role={status === 'failed' ? 'alert' : undefined}>
-            {note}
-          </p>
-        )}
+        <p class="challenge-note" role={status === 'failed' ? 'alert' : undefined}>
+          {status === null ? hint : texts[status]}
+        </p>
         {!hasWon && attempts.length >= RUNS_BEFORE_SOLUTION && (
           <Button kind="quiet" onClick={() => setSelection({ ...selection, draft: solution })}>
             {texts.solution}

@@ -25,12 +25,12 @@ interface ClosingCardProps {
   course: CourseStanding | undefined
 }
 
-/** The rounds of the course share no seed, so a topic's challenge or final round has the last question to itself. */
+/** The rounds of the course share no seed, so a topic's final round has the last question to itself. */
 export function examsInCourse({ id, play }: Mission, position: string | undefined): readonly Exam[] {
   const { exams } = play.closing
-  const { hasChallenge, finalPosition } = findTopic(id) ?? {}
-  if (finalPosition !== undefined && position === finalPosition) return exams.slice(-1)
-  return hasChallenge || finalPosition !== undefined ? exams.slice(0, -1) : exams
+  const finalPosition = findTopic(id)?.finalPosition
+  if (finalPosition === undefined) return exams
+  return position === finalPosition ? exams.slice(-1) : exams.slice(0, -1)
 }
 
 /** The last screen of a mission: its source, five terms and an exam question. The course repeats only the last. */

@@ -3,7 +3,6 @@ import { examsInCourse } from '#client/screens/debrief/closing-card.tsx'
 import { missions } from '#shared/missions/index.ts'
 
 test.each([
-  ['a round before a challenge', 'quorum-store', undefined, [0, 1]],
   ['a round before a final round', 'crdt', undefined, [0, 1]],
   ['a final round', 'crdt', 'five-lists', [2]],
   ['the round of a topic that has neither', 'paxos', undefined, [0, 1, 2]],

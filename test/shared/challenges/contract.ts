@@ -4,7 +4,7 @@ import { describe, expect, test } from 'vitest'
 import { parseSetting, valuesOf } from '#shared/challenges/challenge.ts'
 import type { Challenge, Measurement, Slider } from '#shared/challenges/challenge.ts'
 import { loadChallenge } from '#shared/challenges/registry.ts'
-import { runChallengeInSteps } from '#shared/challenges/run.ts'
+import { isMet, runChallengeInSteps } from '#shared/challenges/run.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { parseRecording, replay } from '#shared/recording/replay.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -71,6 +71,16 @@ export async function describeChallenge<S extends MissionTypes>(missionId: strin
     )
 
     test('is won by its solution', () => expect(runOf(solution).attempt).toMatchObject({ isWon: true }))
+
+    if (challenge.goal.some(({ harder }) => harder))
+      test('has a harder goal that only some wins meet', () => {
+        const meetsHarder = (setting: ChallengeSetting): boolean =>
+          challenge.goal.every(({ objective, harder = objective }, axis) =>
+            isMet({ objective: harder }, runOf(setting).attempt.values[axis] ?? null),
+          )
+        expect(meetsHarder(solution)).toBe(true)
+        expect(settings.filter(setting => runOf(setting).attempt.isWon && !meetsHarder(setting))).not.toEqual([])
+      })
 
     test('is won by its solution on at least three quarters of other seeds', () => {
       const wins = OTHER_SEEDS.filter(seed => runAndObserve({ ...challenge, seed }, solution).attempt.isWon)

@@ -43,7 +43,7 @@ const { runOf } = await describeChallenge<HeartbeatTypes>('heartbeat', {
     timeouts(30),
     timeouts(12, 25),
     timeouts(15, 22),
-    timeouts(18, 24),
+    timeouts(16, 25),
     timeouts(25, 15),
   ],
   isSafe: setting => Object.values(setting).every(timeoutMs => timeoutMs >= NORMAL_GAP_MS),
