@@ -58,7 +58,7 @@ export function SoloBriefing({ choice, onGo, back }: SoloBriefingProps) {
   return (
     <div class="solo-briefing">
       <FogPanel clearings={CLEARINGS}>
-        <main>
+        <main class={position === undefined ? 'has-board' : undefined}>
           {back}
           <p class="solo-briefing-mission">
             {topicHeading(mission.id).name} · {nameOfRound(choice)}
@@ -67,9 +67,12 @@ export function SoloBriefing({ choice, onGo, back }: SoloBriefingProps) {
           <StageNews mission={mission} round={choice} />
           <p id="solo-briefing-text">{brief}</p>
           <StageBriefing mission={mission} round={choice} />
-          <div class="solo-briefing-board" aria-hidden="true">
-            <SampleBoard mission={mission} role={role} />
-          </div>
+          {/* The sample would contradict a start position, which has other logs, lists or generals. */}
+          {position === undefined && (
+            <div class="solo-briefing-board" aria-hidden="true">
+              <SampleBoard mission={mission} role={role} />
+            </div>
+          )}
           <div class="solo-briefing-role">
             <NodeGlyph glyph={node} isOwn sizePx={72} />
             <p>
