@@ -10,7 +10,7 @@ import type { DecisionCardRoundOptions, Strategy } from './card-students.ts'
 const SLOW_PACE_MS = 15_000
 const ALONE = { isSolo: true, isSelfPaced: true }
 
-/** Always presses one key, or the last if a card has fewer. A traitor's keys only change its draft, so it plays well. */
+/** Always presses one key, or the last if a card has fewer. A traitor is not scored, and plays as a bot would. */
 const pressKey =
   (key: number): Strategy =>
   turn => {

@@ -42,7 +42,7 @@ describe('the outline', () => {
 
   test.each(Object.values(missions))('offers each start position of $id once', mission => {
     const rounds = [...listRounds(mission.id, []), ...listOptionalRounds(mission)]
-    expect(rounds.map(({ position }) => position).toSorted()).toEqual(
+    expect(rounds.map(({ position = '' }) => position).toSorted()).toEqual(
       Object.keys(mission.setup.positions ?? {}).toSorted(),
     )
   })
