@@ -27,7 +27,7 @@ interface CooperativeSetup<S extends MissionTypes> {
 }
 
 /** What the simulation does differently in one stage. */
-export interface StageModel<S extends MissionTypes = MissionTypes> {
+interface StageModel<S extends MissionTypes = MissionTypes> {
   /** Clients that look for mistakes or pose the challenge. Default: those of the mission's workload. */
   clients?: StageClients<S>
   /** Changes a node's initial disk and memory, so that the round opens in the middle of the action. */
