@@ -9,6 +9,7 @@ import type { Metric } from './baseline.ts'
 import { benchCommand, missionOption, report, selectMissions } from './command.ts'
 import { measureReferenceMs } from './measure.ts'
 import { launchBrowser } from './page/browser.ts'
+import { measureChallengeRuns } from './page/challenges.ts'
 import { measurePuzzleEdits } from './page/puzzles.ts'
 import { measureResponses } from './page/response.ts'
 import { CHART_MS, measureStory } from './page/story.ts'
@@ -18,6 +19,7 @@ import { nextMessage } from '../helpers/next-message.ts'
 
 const STORY_MS_MAX = 2_000
 const EDIT_MS_MAX = 100
+const RUN_MS_MAX = { medianMs: 1_000, worstMs: 3_000, frameMs: 200 }
 /** A press waits for the next poll of the projector, which may take about this many reference loops. */
 const ONE_POLL = { absolute: 30 }
 
@@ -47,6 +49,21 @@ const TIMED_PARTS = {
       yield { name: `${id}: edit redrawn, worst ms`, value: worstMs }
     }
   },
+  async *challenges(browser, url, missions) {
+    const ids = missions.map(({ id }) => id)
+    for await (const { id, isSlow, medianMs, worstMs, frameMs } of measureChallengeRuns(browser, url, ids)) {
+      const name = isSlow ? `${id}, slow CPU` : id
+      const goals = isSlow ? undefined : RUN_MS_MAX
+      yield {
+        name: `${name}: Run to result, median ms`,
+        value: medianMs,
+        goal: goals?.medianMs,
+        tolerance: NOISE.wallClock,
+      }
+      yield { name: `${name}: Run to result, worst ms`, value: worstMs, goal: goals?.worstMs }
+      yield { name: `${name}: longest frame meanwhile, ms`, value: frameMs, goal: goals?.frameMs }
+    }
+  },
 } satisfies Record<string, TimedPart>
 
 /** Runs a part against a server in another process. */
@@ -66,7 +83,15 @@ async function measureTimes(part: TimedPart, browser: Browser, missions: readonl
 
 async function measure(): Promise<void> {
   const command = benchCommand('page')
-    .addArgument(new Argument('<part>', 'what to measure').choices(['weight', 'response', 'story', 'puzzles'] as const))
+    .addArgument(
+      new Argument('<part>', 'what to measure').choices([
+        'weight',
+        'response',
+        'story',
+        'puzzles',
+        'challenges',
+      ] as const),
+    )
     .addOption(missionOption())
     .parse()
   const [part] = command.processedArgs

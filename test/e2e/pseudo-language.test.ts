@@ -19,6 +19,7 @@ import type { TestPage } from '../server/harness/classroom.ts'
 import { TestClock } from '../server/harness/clock.ts'
 import { forEachOverlay } from '../shots/layout-problems.ts'
 import { launchForSimulation, setUpApp, WAIT_MS } from './browser.ts'
+import { waitForRun } from './challenges/steps.ts'
 import { viewOf } from './demo/steps.ts'
 import { nextButton } from './instructor/steps.ts'
 import { accent, buildWithPseudoLanguage, PSEUDO_LANGUAGE } from './language/pseudo-build.ts'
@@ -113,10 +114,11 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
     for (const name of files.map(file => basename(file, '.html'))) {
       // The demo has its own test. The style guide is for contributors, and its samples are English like the documents.
       if (['demo', 'demo-view', 'styleguide'].includes(name)) continue
-      // Without a seat, `play` would go to the start page.
-      const seat = name === 'play' ? `&code=${DEMO_CODE}#name=Ana` : ''
-      await page.goto(`${app.served.url}/${name === 'index' ? '' : name}?lang=${PSEUDO_LANGUAGE}${seat}`)
+      // Without a seat or a mission, these two would go to another page.
+      const rest = { play: `&code=${DEMO_CODE}#name=Ana`, challenge: '&mission=quorum-store' }[name] ?? ''
+      await page.goto(`${app.served.url}/${name === 'index' ? '' : name}?lang=${PSEUDO_LANGUAGE}${rest}`)
       await page.locator('#app > :not(.not-running)', { hasText: /\S/ }).first().waitFor({ state: 'attached' })
+      if (name === 'challenge') await waitForRun(page)
       if (name === 'preflight') await waitForCanvasText(page)
       expect(await page.getAttribute('html', 'lang'), name).toBe(PSEUDO_LANGUAGE)
       expect.soft(await findEnglish(page), name).toEqual([])

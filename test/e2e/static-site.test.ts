@@ -9,12 +9,14 @@ import type { RequestHandler } from 'express'
 import type { Locator, Page } from 'playwright-core'
 import { beforeAll, describe, expect, test, vi } from 'vitest'
 import { buildSite } from '#scripts/build-site.ts'
+import { loadChallenge } from '#shared/challenges/registry.ts'
 import { formatSiteLink } from '#shared/lesson/homework/site-link.ts'
 import { closeLater, temporaryFolder } from '../helpers/cleanup.ts'
 import { isMissing } from '../helpers/needs.ts'
 import { taskOf } from '../shared/lesson/homework/solved.ts'
 import { REPO_ROOT } from '../helpers/repo-root.ts'
 import { setUpApp, WAIT_MS } from './browser.ts'
+import { runSetting } from './challenges/steps.ts'
 import { answerClient, viewOf } from './demo/steps.ts'
 import {
   beginAndSuspect,
@@ -296,6 +298,17 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       await secondTab.close()
       await page.reload()
       await page.getByText(WORKS_OFFLINE).waitFor()
+    })
+
+    test('runs a challenge without its host, and opens the story of an unsafe setting', async () => {
+      const host = await startHost()
+      const page = await openNarrowWindow()
+      await visitUntilStored(page, host.url)
+      host.intercept = disconnect
+      await page.goto(`${host.url}/challenge?mission=quorum-store`)
+      await runSetting(page, (await loadChallenge('quorum-store'))!, { readQuorum: 3, writeQuorum: 2 })
+      const replay = await openTab(page.getByRole('button', { name: 'See how it happened' }))
+      await replay.locator('.story-step').waitFor()
     })
 
     test('opens without a host that has removed its trailing slash', async () => {

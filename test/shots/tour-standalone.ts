@@ -1,8 +1,10 @@
 import type { Page } from 'playwright-core'
+import { loadChallenge } from '#shared/challenges/registry.ts'
 import { texts as joinText } from '#text/join'
 import { texts as preflightText } from '#text/preflight'
 import { openClassAt } from '../server/harness/classroom.ts'
 import { mockRecordingsApi, encodeClassRecordings } from '../e2e/replay/report-class.ts'
+import { runSetting } from '../e2e/challenges/steps.ts'
 import { goOn, messageButton } from '../e2e/puzzles/steps.ts'
 import type { TourContext } from './tour-context.ts'
 
@@ -51,6 +53,7 @@ export async function tourStandalonePages(tour: TourContext): Promise<void> {
     await capture(name, page)
   }
   await tourPuzzles(tour, page)
+  await tourChallenge(tour, page)
   await tourReports(tour, page)
 
   await preflight.getByRole('button', { name: preflightText.copy }).waitFor()
@@ -77,6 +80,18 @@ async function tourPuzzles({ url, capture, captureLight }: TourContext, page: Pa
   await goOn(page)
   await page.getByRole('dialog').waitFor()
   await captureLight('puzzle-ending', page)
+}
+
+/** Tours a challenge: an unsafe run, the win and the ending. */
+async function tourChallenge({ url, capture, captureLight }: TourContext, page: Page): Promise<void> {
+  const challenge = (await loadChallenge('quorum-store'))!
+  await page.goto(`${url}/challenge?mission=quorum-store`)
+  await runSetting(page, challenge, { readQuorum: 2, writeQuorum: 2 })
+  await capture('challenge-unsafe', page)
+  await captureLight('challenge-unsafe', page)
+  await runSetting(page, challenge, challenge.solution)
+  await captureLight('challenge-won', page)
+  await capture('challenge-won', page)
 }
 
 /** Tours the report: the instructor's cluster, node and class views, the student's view and the print layout. */

@@ -1,11 +1,13 @@
 // One slider of a challenge, below the evidence that shares its axis.
 
-import { useId, useMemo } from 'preact/hooks'
+import { useId, useMemo, useRef } from 'preact/hooks'
 import type { EvidenceRow, Slider } from '#shared/challenges/challenge.ts'
 import { percentileOf } from '#shared/challenges/statistics.ts'
 import { texts } from '#text/challenges/page'
 import { formatValue } from '../../model/challenge/format.ts'
 import { shareOf } from '../../model/challenge/plot-layout.ts'
+import { readFontScale } from '../../style/rem.ts'
+import { useSize } from '../hooks/use-size.ts'
 import { Icon } from '../icon.tsx'
 import { toPercent } from './plot.tsx'
 
@@ -13,6 +15,9 @@ import { toPercent } from './plot.tsx'
 const SPREAD_STEP = { x: 0.754_877_666, y: 0.569_840_291 }
 /** Equal counts are spread over this share of a step, so that their number shows. */
 const COUNT_SPREAD = 0.24
+/** As in board.css, at the default font size. */
+const THUMB_WIDTH_PX = 56
+const NUMBER_WIDTH_PX = 20
 
 /** Describes the samples of a row to a screen reader. */
 function describeSamples(slider: Slider, { samples }: EvidenceRow): string {
@@ -45,6 +50,18 @@ function drawSamples({ ticks, step, unit }: Slider, row: EvidenceRow) {
 const Samples = ({ slider, row }: { slider: Slider; row: EvidenceRow }) =>
   useMemo(() => drawSamples(slider, row), [row])
 
+/** Returns the runs whose numbers have room on the track, beside the thumb and the numbers of later runs. */
+function listVisibleRuns(triedValues: readonly number[], value: number, toPx: (value: number) => number) {
+  const visible: { number: number; tried: number }[] = []
+  for (const [index, tried] of [...triedValues.entries()].toReversed()) {
+    const distanceTo = (other: number): number => Math.abs(toPx(other) - toPx(tried))
+    const isFree = visible.every(other => distanceTo(other.tried) >= NUMBER_WIDTH_PX)
+    if (isFree && distanceTo(value) >= (THUMB_WIDTH_PX + NUMBER_WIDTH_PX) / 2)
+      visible.push({ number: index + 1, tried })
+  }
+  return visible
+}
+
 interface EvidenceSliderProps {
   slider: Slider
   value: number
@@ -59,6 +76,9 @@ interface EvidenceSliderProps {
 export function EvidenceSlider({ slider, value, onChange, rows, sharedCaption, triedValues }: EvidenceSliderProps) {
   const { label, min, max, step, ticks } = slider
   const id = useId()
+  const trackRef = useRef<HTMLDivElement>(null)
+  const { width } = useSize(trackRef)
+  const toPx = (other: number): number => (width * shareOf(ticks, other)) / readFontScale()
   const leftOf = (other: number) => ({ left: toPercent(shareOf(ticks, other)) })
   return (
     <div class="challenge-slider" style={{ flexGrow: Math.max(1, rows.length) }}>
@@ -89,7 +109,7 @@ export function EvidenceSlider({ slider, value, onChange, rows, sharedCaption, t
           </>
         )
       })}
-      <div class="challenge-track">
+      <div class="challenge-track" ref={trackRef}>
         <input
           aria-label={label}
           type="range"
@@ -108,9 +128,9 @@ export function EvidenceSlider({ slider, value, onChange, rows, sharedCaption, t
               {formatValue(slider, tick)}
             </span>
           ))}
-          {[...new Set(triedValues)].map(tried => (
+          {listVisibleRuns(triedValues, value, toPx).map(({ number, tried }) => (
             <span class="challenge-tried" style={leftOf(tried)}>
-              {triedValues.lastIndexOf(tried) + 1}
+              {number}
             </span>
           ))}
           <span class="challenge-thumb" style={leftOf(value)}>

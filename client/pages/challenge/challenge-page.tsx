@@ -19,6 +19,7 @@ import { runChallenge } from '../../model/challenge/runs.ts'
 import { itemIdOf, loadAttempts, storeAttempt } from '../../model/challenge/stored-attempts.ts'
 import { formatObjective } from '../../model/cluster/format-metric.ts'
 import { findNext } from '../../model/course/items.ts'
+import type * as outlineModule from '../../model/course/outline.ts'
 import { randomSeed } from '../../solo/choice-url.ts'
 import { loadProgress } from '../../storage/progress.ts'
 import './challenge-page.css'
@@ -26,7 +27,7 @@ import './challenge-page.css'
 /** The solution is offered after this many runs without a win. */
 const RUNS_BEFORE_SOLUTION = 3
 
-type Outline = typeof import('../../model/course/outline.ts')
+type Outline = typeof outlineModule
 
 /** Offers a winner the tighter bound of a metric, if the challenge has one. */
 function describeHarderGoal({ goal }: Challenge, { values }: ChallengeAttempt): string | undefined {

@@ -7,6 +7,7 @@ import { texts as joinText } from '#text/join'
 import { texts as soloText } from '#text/solo'
 import { isMissing } from '../../helpers/needs.ts'
 import { setUpApp } from '../browser.ts'
+import { runSetting } from '../challenges/steps.ts'
 import { chooseMenuItem, leaveBriefing, waitForCanvas } from '../student/steps.ts'
 import { newContext } from '../page-pool.ts'
 
@@ -50,11 +51,8 @@ async function giveUpRound(page: Page): Promise<void> {
 
 /** Runs the solution of a topic's challenge, and opens its closing question. */
 async function winChallenge(page: Page, topicId: string): Promise<void> {
-  const { sliders, solution } = (await loadChallenge(topicId))!
-  await continueTo(page, 'Challenge')
-  for (const [name, { label }] of Object.entries(sliders))
-    await page.getByRole('slider', { name: label, exact: true }).fill(String(solution[name]))
-  await page.getByRole('button', { name: challengeText.run, exact: true }).click()
+  const challenge = (await loadChallenge(topicId))!
+  await runSetting(page, challenge, challenge.solution)
   await continueTo(page, challengeText.toQuestion)
 }
 

@@ -105,5 +105,7 @@ describe.skipIf(isMissing('webkit'))('WebKit', () => {
       await expectText(`html:has(script[src*="/${page}-"]) #app h1`)
     }
     await expectText('iframe')
+    await browser.goto(`${app.served.url}/challenge?mission=quorum-store&lang=es`)
+    await expectText('.challenge-objectives .is-missed')
   })
 })
