@@ -27,7 +27,8 @@ import type { Clock } from './infra/clock.ts'
 import { packagePath } from './infra/invocation.ts'
 import { ResultBackfill } from './coursework/result-backfill.ts'
 import { StoryService } from './stories/story-service.ts'
-import { runInStoryThread } from './stories/threads.ts'
+import { ChallengeRunner } from './class/challenge-runner.ts'
+import { runChallengeInThread, runInStoryThread } from './stories/threads.ts'
 import { scaleTimeout } from './infra/timeouts.ts'
 
 /** How long a student may be disconnected before a bot takes over the seat. */
@@ -108,6 +109,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     cluster,
     onResultsMissing: classId => void backfill.fillClass(classId),
     roundListener: stories,
+    challengeRunner: new ChallengeRunner(runChallengeInThread),
     mayClaim: () => lock?.isHeld ?? true,
   })
   const publicLink = options.publicLink === undefined ? null : new PublicLink(options.publicLink, classes, store)

@@ -59,6 +59,8 @@ const MESSAGE_TYPES: { readonly [K in keyof MessagesToClient]: true } = {
   instructors: true,
   looked: true,
   question: true,
+  challenge: true,
+  challengeOverview: true,
   session: true,
   result: true,
   plan: true,

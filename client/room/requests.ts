@@ -2,7 +2,7 @@ import type { MessagesToServer } from '#shared/wire/messages.ts'
 import type { Rejection } from '#shared/wire/rejection.ts'
 import { texts } from '#text/common'
 
-export type RequestType = 'act' | 'play' | 'table' | 'answer' | 'attack' | 'command'
+export type RequestType = 'act' | 'play' | 'table' | 'answer' | 'attack' | 'propose' | 'command'
 /** `reason` is localised text, or the simulation's structured refusal. */
 export type RequestResult = { ok: true } | { ok: false; reason: string | Rejection }
 /** Limits the requests that can pile up on a dead connection. */

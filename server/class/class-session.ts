@@ -26,6 +26,8 @@ import type { CommandContext } from './commands/run-command.ts'
 import { Connections } from './attendance/connections.ts'
 import type { REMOVAL_REASONS } from './attendance/connections.ts'
 import { AutoResume } from './auto-resume.ts'
+import { ChallengeRunner } from './challenge-runner.ts'
+import { Challenges } from './challenges.ts'
 import { FailureHandler } from './failures.ts'
 import { IdleStudents } from './attendance/idle-students.ts'
 import { Newcomers } from './attendance/newcomers.ts'
@@ -71,6 +73,8 @@ export interface ClassSessionOptions {
   /** Called when a round of the class has ended without its results being stored. */
   onResultsMissing?: (classId: string) => void
   roundListener?: RoundListener
+  /** A server's classes share one that uses worker threads. The default, for the demo class, uses time slices. */
+  challengeRunner?: ChallengeRunner
 }
 
 /** Callbacks to the Colyseus room that holds the class's connections. */
@@ -96,6 +100,7 @@ export class ClassSession implements CommandContext {
   readonly connections: Connections
   readonly rateLimits = new UserRateLimits()
   readonly questions = new Questions(this)
+  readonly challenges: Challenges
   readonly scores = new Scores(this)
   readonly failures: FailureHandler = new FailureHandler(this)
   readonly autoResume: AutoResume = new AutoResume(this)
@@ -129,6 +134,7 @@ export class ClassSession implements CommandContext {
     this.clock = config.clock
     this.ownerEpoch = config.ownerEpoch
     this.connections = new Connections(config.clock)
+    this.challenges = new Challenges(this, config.challengeRunner ?? new ChallengeRunner())
     this.recordStore = new RecordStore(
       this,
       config.record,
@@ -175,6 +181,7 @@ export class ClassSession implements CommandContext {
   changed(when?: 'soon'): void {
     if (this.#sentLesson !== this.record.session) this.#sendPlans(this.connections.instructors.values())
     this.#sentLesson = this.record.session
+    this.challenges.update(when)
     this.events.changed(when)
   }
   requestBackfill(): void {
@@ -288,6 +295,7 @@ export class ClassSession implements CommandContext {
     this.connections.flushNotices()
     this.round?.subscribeInstructor(connection)
     this.questions.sendToInstructor(connection)
+    this.challenges.update()
     connection.send('idle', this.idle.report)
     this.rounds.sendRecordings(connection)
   }
@@ -458,6 +466,7 @@ export class ClassSession implements CommandContext {
     this.roundLoader.dispose()
     this.autoResume.dispose()
     this.questions.dispose()
+    this.challenges.dispose()
     this.round?.dispose()
     this.connections.cancelGracePeriods()
     await this.recordStore.settled()

@@ -81,6 +81,9 @@ export async function handleMessage(
     case 'attack':
       assert(who.role === 'student', UNCHECKED)
       return replyWith(connection, message.body.seq, () => submitAttack(session, who.id, message.body))
+    case 'propose':
+      assert(who.role === 'student', UNCHECKED)
+      return replyWith(connection, message.body.seq, () => session.challenges.propose(who.id, message.body))
     case 'command': {
       const { seq, command } = message.body
       assert(who.role === 'instructor', UNCHECKED)

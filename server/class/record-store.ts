@@ -18,7 +18,7 @@ interface QueuedChange {
 }
 
 /** The changes that a whole class makes at the same moment. */
-type BatchKind = 'join' | 'return' | 'establish' | 'table' | 'vote' | 'attack'
+type BatchKind = 'join' | 'return' | 'establish' | 'table' | 'vote' | 'attack' | 'challenge'
 
 /** Time after which no further change is computed for the same write, so that a batch cannot block the event loop. */
 const BATCH_MS_MAX = 4

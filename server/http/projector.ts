@@ -68,6 +68,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
   const faults = record.clusters.map((_, cluster) => faultsOf(session, cluster))
   // The pictures of faults stand beside each cluster's own availability.
   const service = faults.some(cluster => cluster.faults !== undefined) ? null : scores.projectorService()
+  const challenge = session.challenges.overview()
   return {
     title,
     code,
@@ -101,6 +102,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
     ...(service !== null && { service }),
     previous: phase === 'debrief' ? previousResults(record) : null,
     question: session.questions.viewFor({ role: 'projector' }),
+    ...(challenge !== null && { challenge }),
     ...(record.shown?.slide.kind === 'home' && {
       homework: exercisesDue(record.exercises ?? [], session.recordStore.wallMs()),
     }),

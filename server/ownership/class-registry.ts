@@ -84,7 +84,8 @@ interface LoadedClass {
 
 export type CreateClassResult = { ok: true; opened: CreatedClass } | { ok: false; status: number; reason: ServerError }
 
-export interface RegistryOptions extends ClassTimingOptions, Pick<SharedOptions, 'onResultsMissing' | 'roundListener'> {
+export interface RegistryOptions
+  extends ClassTimingOptions, Pick<SharedOptions, 'onResultsMissing' | 'roundListener' | 'challengeRunner'> {
   /** Days after its last use until a class is deleted. */
   retentionDays?: number | undefined
   wallClock?: WallClock

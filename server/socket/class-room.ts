@@ -86,6 +86,7 @@ export class ClassRoom extends Room<{ state: Lobby }> {
     act: (client, body) => this.#enqueue(client, 'act', body),
     answer: (client, body) => this.#enqueue(client, 'answer', body),
     attack: (client, body) => this.#enqueue(client, 'attack', body),
+    propose: (client, body) => this.#enqueue(client, 'propose', body),
     play: (client, body) => this.#enqueue(client, 'play', body),
     table: (client, body) => this.#enqueue(client, 'table', body),
     command: (client, body) => this.#enqueue(client, 'command', body),

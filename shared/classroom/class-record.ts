@@ -3,6 +3,7 @@ import type { Exercise, HomeworkSuggestion, TakeHomeSheet } from './exercises.ts
 import type { GradingScale } from './grading-scale.ts'
 import type { LessonSummary, RoundSummary } from './history.ts'
 import type { PackedSeatings, Seating } from './seatings.ts'
+import type { ChallengeAttempt } from '../sim/model/challenge.ts'
 import type { StageSettings } from '../sim/model/stages.ts'
 import type { Level, PlayedBy, SimMs, Seed, Stage } from '../sim/model/types.ts'
 import type { RunningLesson } from './lesson/plan.ts'
@@ -71,6 +72,8 @@ export interface ClassRecord {
   pastVotes?: readonly PastVote[]
   /** Who has broken the latest puzzle of the running lesson. It is no part of any grade. */
   puzzleWins?: PuzzleWins
+  /** The latest challenge, until the lesson ends. It names no student, and is no part of any grade. */
+  challenge?: ChallengeRecord
   /** The anonymous survey totals of versions up to 1.1. Nothing reads them, but every write must preserve them. */
   survey?: unknown
   /** Whether students and the projector view see scores during a round. They reveal what no node could know. */
@@ -114,6 +117,16 @@ export interface PuzzleWins {
   puzzle: string
   students: readonly string[]
   attack: readonly string[]
+}
+
+/** The runs that the clusters have made in a challenge. See `challenge-step.ts`. */
+export interface ChallengeRecord {
+  missionId: string
+  /** Unix ms. It tells this challenge from an earlier one of the same mission. */
+  openedAtMs: number
+  isClosed: boolean
+  /** `version` is the challenge's when they were computed. Each cluster's attempts are under its name, in order. */
+  runs?: { version: string; attempts: { readonly [cluster: string]: readonly ChallengeAttempt[] } }
 }
 
 /** How a student came onto the roster: from the class list, by joining a game, by enrolling for work, or by import. */

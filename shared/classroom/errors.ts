@@ -152,6 +152,12 @@ export type ServerError =
   | { code: 'unknown-move' }
   | { code: 'move-without-effect' }
   | { code: 'attack-fails' }
+  // Challenges
+  | { code: 'challenge-closed' }
+  | { code: 'invalid-setting' }
+  | { code: 'setting-already-run' }
+  | { code: 'no-runs-left' }
+  | { code: 'run-already-started' }
   // The class list
   | { code: 'class-locked' }
   | { code: 'link-required' }

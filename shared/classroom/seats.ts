@@ -112,18 +112,20 @@ export const isBriefingFull = (record: ClassRecord): boolean =>
   record.phase === 'briefing' && record.clusters.length >= CLUSTERS_MAX && findFreeSeat(record) === null
 
 /**
- * Gives a student a bot's seat, at their table if possible. A briefing adds a cluster if all are full. Does nothing if
- * the student has a seat, or has to wait for the next briefing. Fails if the student is not on the roster, or if the
- * briefing is full.
+ * Gives a student a bot's seat, at their table if possible. A briefing, or a challenge in the lobby, adds a cluster if
+ * all are full. Does nothing if the student has a seat, or has to wait for the next briefing. Fails if the student is
+ * not on the roster, or if the class can have no more clusters.
  */
 export function takeSeat(record: ClassRecord, student: string): ClassChange {
   if (!record.students.some(entry => entry.id === student)) return rejectChange({ code: 'student-not-found' })
   if (record.clusters.length === 0 || seatOf(record, student) !== null) return acceptChange(record)
   const free = findSeatAtTable(record, student) ?? findFreeSeat(record)
   if (free !== null) return acceptChange(withSeat(record, free, student))
-  if (record.phase !== 'briefing') return acceptChange(record)
+  const isLobbyChallenge = record.phase === 'lobby' && record.shown?.slide.kind === 'challenge'
+  if (record.phase !== 'briefing' && !isLobbyChallenge) return acceptChange(record)
   const seated = record.clusters.flatMap(({ seats }) => seats.filter(id => id !== null))
-  const clusters = formClusters([...seated, student], record.setup.clusterSize, record.clusters)
+  const size = record.clusters[0]?.seats.length ?? record.setup.clusterSize
+  const clusters = formClusters([...seated, student], size, record.clusters)
   return clusters === null ? rejectChange({ code: 'no-free-seat' }) : acceptChange({ ...record, clusters })
 }
 

@@ -17,13 +17,15 @@ export interface Topic {
   hasChallenge?: true
   /** The start position of one more unguided round, with which a topic without a challenge may end. */
   finalPosition?: string
+  /** The length of that position, for the lesson plans, which load no mission. */
+  finalMinutes?: number
   /** The ids of its concept cards. */
   cards: readonly (keyof CardIndexText)[]
   hasLab?: true
   sheet?: SheetId
   /** The id of the puzzle with which its ready lesson begins. */
   lessonPuzzle: string
-  /** The puzzles that follow it in the lesson of a topic without a mission. */
+  /** The later puzzles of that lesson, if the topic has neither a challenge nor a final position. */
   laterLessonPuzzles?: readonly string[]
 }
 
@@ -58,6 +60,7 @@ export const topics: readonly Topic[] = [
     cards: ['clocks', 'lamport', 'vectors'],
     sheet: 'stamps',
     lessonPuzzle: 'causal-order',
+    laterLessonPuzzles: ['one-counter'],
   },
   {
     id: 'cap',
@@ -105,6 +108,7 @@ export const topics: readonly Topic[] = [
     cards: ['replication-sharding', 'copy-or-split'],
     sheet: 'explain',
     lessonPuzzle: 'moving-shard',
+    laterLessonPuzzles: ['every-copy'],
   },
   {
     id: 'latency-budget',
@@ -124,6 +128,7 @@ export const topics: readonly Topic[] = [
     hasMission: true,
     hasTwoRounds: true,
     finalPosition: 'figure-8',
+    finalMinutes: 3,
     cards: ['raft', 'ladder'],
     lessonPuzzle: 'early-ack',
   },
@@ -133,6 +138,7 @@ export const topics: readonly Topic[] = [
     hasMission: true,
     cards: ['paxos', 'compared'],
     lessonPuzzle: 'broken-promise',
+    laterLessonPuzzles: ['same-ballot'],
   },
   {
     id: 'two-phase-commit',
@@ -147,6 +153,7 @@ export const topics: readonly Topic[] = [
     icon: { line: 'M-16 -12h6l9 12l-9 12h-6M-1 0h5', solid: 'M4 10v-14l4 -6h6l4 6v14z' },
     hasMission: true,
     finalPosition: 'five-lists',
+    finalMinutes: 3,
     cards: ['crdt', 'or-set'],
     lessonPuzzle: 'lost-add',
   },
@@ -156,12 +163,14 @@ export const topics: readonly Topic[] = [
     hasMission: true,
     cards: ['truetime', 'snapshots'],
     lessonPuzzle: 'past-read',
+    laterLessonPuzzles: ['future-write'],
   },
   {
     id: 'byzantine',
     icon: { line: 'M0 -13A13 13 0 1 1 0 13A13 13 0 1 1 0 -13', solid: 'M0 -13A13 13 0 0 0 0 13z' },
     hasMission: true,
     finalPosition: 'signed',
+    finalMinutes: 4,
     cards: ['byzantine'],
     lessonPuzzle: 'two-orders',
   },

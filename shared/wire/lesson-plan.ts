@@ -46,15 +46,14 @@ const sheet = variant('sheet').extend({
 })
 const home = variant('home').extend({ sheets: z.array(id).max(HOME_SHEETS_MAX) })
 const result = variant('result').extend({ part: z.enum(RESULT_PARTS) })
+const frame = z.int().min(0).max(STORY_FRAME_MAX).exactOptional()
 
 const slide = z.discriminatedUnion('kind', [
   z.strictObject({ kind: z.enum(['code', 'blank', 'terms', 'home']) }),
   card,
   sheet,
-  result.extend({
-    story: z.int().min(0).max(STORY_INDEX_MAX).exactOptional(),
-    frame: z.int().min(0).max(STORY_FRAME_MAX).exactOptional(),
-  }),
+  result.extend({ story: z.int().min(0).max(STORY_INDEX_MAX).exactOptional(), frame }),
+  variant('challenge').extend({ missionId: id, frame }),
   variant('sentences').extend({ count: z.int().min(1).max(SUMMARY_SENTENCE_COUNT) }),
   variant('demo').extend({ missionId: id }),
 ]) satisfies z.ZodType<Slide>

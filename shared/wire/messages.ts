@@ -17,6 +17,8 @@ import type { Seed, Json, Level, MessageId, NodeId, SimMs, Stage } from '../sim/
 import type { NodeBadge } from '../sim/model/view/screen.ts'
 import type { PlanStep } from '../sim/model/plan.ts'
 import type { Disclosure, CorrectAnswer, VotedStory } from '../classroom/questions/question.ts'
+import type { ChallengeSetting } from '../sim/model/challenge.ts'
+import type { ChallengeOverview, ClusterChallenge } from './challenge.ts'
 import type { QuestionView } from './question.ts'
 import type { ActiveSlide, Slide } from '../classroom/lesson/slides.ts'
 import type { Rejection } from './rejection.ts'
@@ -66,6 +68,11 @@ export interface MessagesToServer {
   answer: { seq: number; question: number; option: number; confidence: number | null }
   /** A student's winning attack on the lesson's puzzle, as the codes of its moves. Each student counts once. */
   attack: { seq: number; puzzle: string; moves: readonly string[] }
+  /**
+   * A student proposes a setting for the challenge, or backs the proposal that has it. `run` is the number of their
+   * cluster's next run, from 1, so that a late or repeated vote spends nothing.
+   */
+  propose: { seq: number; missionId: string; run: number; setting: ChallengeSetting }
   command: { seq: number; command: InstructorCommand }
   /** A student takes their node back from the stand-in bot. An `act` has the same effect. */
   play: { seq: number }
@@ -155,6 +162,8 @@ export type InstructorCommand =
   | { kind: 'scores'; live: boolean }
   /** Sets whether the projector view leaves out the running faults. */
   | { kind: 'projector-faults'; hidden: boolean }
+  /** Runs each unfinished cluster's most backed proposal and closes the challenge, or opens it again. */
+  | { kind: 'close-challenge'; on: boolean }
   /** Ends the class permanently. */
   | { kind: 'close' }
   | LessonCommand
@@ -220,6 +229,10 @@ export interface MessagesToClient extends SeatMessages {
   }
   /** To everyone, on joining and on change: the current question, or null. */
   question: { question: QuestionView | null }
+  /** To a student, on joining and on change while a challenge is shown. */
+  challenge: ClusterChallenge
+  /** To instructors, on joining and on change while a challenge is shown. */
+  challengeOverview: ChallengeOverview
   /** To a student, while scores are live and after a round: their cluster's result. */
   result: RoundResult
   /** To a student: the class's homework has changed, or one of their submissions or grades. */
@@ -333,6 +346,8 @@ export interface ProjectorView {
   /** In the debrief, the results of the latest comparable round, if there is one. */
   previous: RoundResults | null
   question: QuestionView | null
+  /** Present while a challenge is shown, once the server has loaded it. */
+  challenge?: ChallengeOverview
   /** While the homework slide is shown, the homework that is due. */
   homework?: readonly Exercise[]
   /** The current slide, how long it has been shown and how many submitted its worksheet or broke its puzzle. */

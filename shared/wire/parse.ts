@@ -37,6 +37,7 @@ const ERROR_DETAIL_LENGTH_MAX = 480
 const seq = z.int().min(1).max(1_000_000_000)
 const cluster = z.int().min(0).max(99)
 const id = z.string().min(1).max(60)
+const numbersByName = boundedKeyCount({ error: `must have at most ${FIELDS_MAX} fields` }).pipe(z.record(id, z.int()))
 
 function isJson(value: unknown, depth = 0): value is Json {
   if (value === null || typeof value === 'boolean') return true
@@ -72,9 +73,7 @@ const commandSchema = (plan: z.ZodType<FaultPlan>) =>
       clusterSize: z.int().min(1).max(99),
       minutes: z.int().min(1).max(ROUND_MINUTES_MAX).optional(),
       position: id.optional(),
-      chosen: boundedKeyCount({ error: `must have at most ${FIELDS_MAX} fields` })
-        .pipe(z.record(id, z.int()))
-        .optional(),
+      chosen: numbersByName.optional(),
     }),
     z.strictObject({ kind: z.literal('brief') }),
     z.strictObject({ kind: z.literal('plan'), plan: plan.nullable() }),
@@ -130,6 +129,7 @@ const commandSchema = (plan: z.ZodType<FaultPlan>) =>
     z.strictObject({ kind: z.literal('real-names'), on: z.boolean() }),
     z.strictObject({ kind: z.literal('scores'), live: z.boolean() }),
     z.strictObject({ kind: z.literal('projector-faults'), hidden: z.boolean() }),
+    z.strictObject({ kind: z.literal('close-challenge'), on: z.boolean() }),
     z.strictObject({ kind: z.literal('close') }),
     ...lessonCommandSchemas,
   ]) satisfies z.ZodType<InstructorCommand>
@@ -156,6 +156,7 @@ const messageSchemas = {
     puzzle: z.string().max(60),
     moves: z.array(z.string().max(MOVE_CODE_LENGTH_MAX)).max(ATTACK_MOVES_MAX),
   }),
+  propose: z.strictObject({ seq, missionId: id, run: z.int().min(1).max(99), setting: numbersByName }),
   answer: z.strictObject({
     seq,
     question: z.int().min(1).max(999),

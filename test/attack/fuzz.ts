@@ -151,6 +151,10 @@ export function fuzzMessage(seed: number, sender: 'student' | 'instructor'): Buf
           () => ['answer', { seq, question: 1, option: 0, confidence: 50 }],
           () => ['watch', { cluster: rng(9) }],
           () => ['look', { cluster: 0, seat: rng(9) }],
+          () => [
+            'propose',
+            { seq, missionId: 'quorum-store', run: 1, setting: { readQuorum: rng(7), writeQuorum: 2 } },
+          ],
           () => ['table', { seq, table: rng(4) }],
           () => ['resync', {}],
           () => ['ping', { n: 1 }],

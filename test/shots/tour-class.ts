@@ -72,7 +72,16 @@ type ClassTour = Awaited<ReturnType<typeof gatherClass>>
 
 export async function tourClass(tour: TourContext): Promise<void> {
   const classTour = await gatherClass(tour)
-  for (const part of [tourLobby, tourRound, tourControls, tourQuestion, tourDebrief, tourEnd, tourReplay])
+  for (const part of [
+    tourLobby,
+    tourRound,
+    tourControls,
+    tourQuestion,
+    tourDebrief,
+    tourChallenge,
+    tourEnd,
+    tourReplay,
+  ])
     await part(classTour)
 }
 
@@ -186,6 +195,23 @@ async function tourDebrief({ student, command, stop, stopInLight }: ClassTour): 
   await stop('instructor', 'lesson', '.between-rounds')
   await command({ kind: 'session-go', step: 7, cue: 0 })
   for (const role of ['student', 'projector'] as const) await stop(role, 'news', '.stage-news')
+}
+
+async function tourChallenge({ students, command, stop, stopInLight }: ClassTour): Promise<void> {
+  const missionId = 'quorum-store'
+  await command({ kind: 'show', slide: { kind: 'challenge', missionId } })
+  await stop('projector', 'challenge-task', '.challenge-mark', [])
+  for (const peer of students) await expectOk(peer.propose(missionId, 1, { readQuorum: 3, writeQuorum: 2 }))
+  await stop('projector', 'challenge', '.challenge-complaint')
+  for (const [index, peer] of students.entries())
+    await expectOk(peer.propose(missionId, 2, { readQuorum: 5, writeQuorum: 1 + index }))
+  await stop('student', 'challenge', '.class-challenge:has(.challenge-complaint) .class-ballot li + li')
+  await stopInLight('student', 'challenge')
+  await stop('instructor', 'challenge', '.notes .votes-count')
+  await command({ kind: 'close-challenge', on: true })
+  await stop('student', 'challenge-closed', '.class-challenge:not(:has(.challenge-complaint)) .class-ballot h3', [])
+  await stop('projector', 'challenge-closed', '.challenge-plot .challenge-mark.is-won')
+  await command({ kind: 'show', slide: null })
 }
 
 /** Tours the notices for a student who cannot play, and the closed class. */

@@ -5,8 +5,8 @@ import { posix } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { readFiles } from './sources.ts'
 
-/** The modules whose dynamic imports load one mission, or the puzzles, when a page is about to show it. */
-const LOADERS = ['shared/missions/registry.ts', 'shared/puzzles/recorded-mission.ts']
+/** The modules whose dynamic imports load one mission, its challenge, or the puzzles, when a page is about to show it. */
+const LOADERS = ['shared/missions/registry.ts', 'shared/challenges/registry.ts', 'shared/puzzles/recorded-mission.ts']
 const STATIC_IMPORT = /^(?:import|export) (?!type )(?:[^'=]* from )?'([^']+)'/gm
 const DYNAMIC_IMPORT = /\bimport\('([^']+)'\)/g
 /** Matches the module that loads every mission, and a mission's own modules. */

@@ -36,8 +36,8 @@ function KeyTermsSlide() {
 }
 
 export interface SlideViewProps {
-  /** Excludes round results and puzzles, which the projector view draws itself. */
-  slide: Exclude<Slide, { kind: 'result' | 'puzzle' | 'code' }>
+  /** Excludes round results, puzzles and challenges, which the projector view draws itself. */
+  slide: Exclude<Slide, { kind: 'result' | 'puzzle' | 'challenge' | 'code' }>
   /** The class code. */
   code: string
   /** Returns how long the slide has been visible. */

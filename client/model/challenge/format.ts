@@ -7,7 +7,7 @@ import { formatMetric } from '../cluster/format-metric.ts'
 
 export type Verdict = keyof typeof texts.verdicts
 
-export const verdictOf = ({ isWon, violations }: ChallengeAttempt): Verdict =>
+export const verdictOf = ({ isWon, violations }: Omit<ChallengeAttempt, 'setting'>): Verdict =>
   isWon ? 'won' : violations > 0 ? 'unsafe' : 'missed'
 
 /** Formats a value of a slider or a metric. A duration has its tenths, because an objective may be missed by one. */

@@ -3,6 +3,7 @@ import type { ReadonlySignal, Signal } from '@preact/signals'
 import type { PageState } from '#shared/recording/seat-replay.ts'
 import type { PressVerdict } from '#shared/seat/visibility.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import type { ClusterChallenge } from '#shared/wire/challenge.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { texts } from '#text/play'
 import { describeNotice } from '../../api/server-errors.ts'
@@ -17,11 +18,13 @@ export interface StudentModel extends Pick<StudentRound, 'notify' | 'setSpeed'> 
   /** The instructor's announcement, until it is dismissed. */
   readonly announcement: Signal<string | null>
   readonly question: ReadonlySignal<QuestionView | null>
+  /** The own cluster's part in the latest challenge. It stays when the slide goes. */
+  readonly challenge: ReadonlySignal<ClusterChallenge | null>
   readonly studentId: ReadonlySignal<string | null>
   /** Increases whenever the student's homework, submissions or grades may have changed. */
   readonly workVersion: ReadonlySignal<number>
   /** Handlers for server messages. */
-  readonly handlers: Handlers<RoundMessage | 'welcome' | 'self' | 'notice' | 'question' | 'workChanged'>
+  readonly handlers: Handlers<RoundMessage | 'welcome' | 'self' | 'notice' | 'question' | 'challenge' | 'workChanged'>
   /** Shows another moment of a finished round. */
   showMoment(moment: PageState): void
 }
@@ -46,6 +49,7 @@ export function createStudentModel(
   const studentId = signal<string | null>(null)
   const announcement = signal<string | null>(null)
   const question = signal<QuestionView | null>(null)
+  const challenge = signal<ClusterChallenge | null>(null)
   let speed = 0
 
   const notify: StudentModel['notify'] = (text, kind) => round.peek().notify(text, kind)
@@ -85,6 +89,7 @@ export function createStudentModel(
     question: message => {
       question.value = message.question
     },
+    challenge: message => void (challenge.value = message),
     workChanged: () => void workVersion.value++,
     self: snapshot => showMoment({ snapshot, selfAt: new Map(), clockMinMs: 0 }),
     recordings: message => batch(() => enterRound(message).handlers.recordings(message)),
@@ -102,6 +107,7 @@ export function createStudentModel(
     workVersion,
     announcement,
     question,
+    challenge,
     handlers,
     notify,
     showMoment,

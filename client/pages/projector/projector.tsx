@@ -93,6 +93,7 @@ function PhaseView({ view, link }: { view: ProjectorView; link: ProjectorConnect
       />
     )
   if (slide?.kind === 'puzzle') return <LazyPuzzle view={view} puzzleId={slide.puzzle} />
+  if (slide?.kind === 'challenge') return <LazyChallenge view={view} slide={slide} />
   if (slide?.kind === 'code') return <ProjectorLobby view={view} />
   if (slide !== null && slide.kind !== 'result') return <ProjectorSlide slide={slide} view={view} link={link} />
   if (view.loadState !== '')
@@ -105,6 +106,7 @@ function PhaseView({ view, link }: { view: ProjectorView; link: ProjectorConnect
 }
 
 const LazyPuzzle = lazyComponent(async () => (await import('./puzzle.tsx')).ProjectorPuzzle)
+const LazyChallenge = lazyComponent(async () => (await import('./challenge.tsx')).ProjectorChallenge)
 
 function describeRound({ phase, round, isPractice }: ProjectorView): string {
   if (phase === 'debrief') return texts.round({ n: round })

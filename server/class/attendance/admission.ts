@@ -170,6 +170,7 @@ const requiredRoles: ReadonlyMap<unknown, RoleRequirement | null> = new Map(
     table: PLAYER_ONLY,
     answer: RESPONDENT_ONLY,
     attack: RESPONDENT_ONLY,
+    propose: RESPONDENT_ONLY,
     ping: null,
     resync: null,
   } satisfies Record<keyof MessagesToServer, RoleRequirement | null>),

@@ -16,6 +16,8 @@ const VIEW_OPENINGS = { points: 30, windowS: 60 }
 const TABLE_CHANGES = { points: 10, windowS: 60 }
 /** Rate limit for a student's attacks on a puzzle, each of which is replayed. A page sends only one. */
 const ATTACKS = { points: 10, windowS: 60 }
+/** Rate limit for a student's votes in a challenge, each of which goes to their whole cluster. */
+const PROPOSALS = { points: 30, windowS: 60 }
 
 function bucketIn(buckets: Map<string, TokenBucket>, key: string, rate: Rate, nowMs: number): TokenBucket {
   const bucket = buckets.get(key) ?? new TokenBucket(...rate, nowMs)
@@ -35,6 +37,7 @@ export class UserRateLimits {
   readonly #openings = new RateLimiter(VIEW_OPENINGS)
   readonly #tableChanges = new RateLimiter(TABLE_CHANGES)
   readonly #attacks = new RateLimiter(ATTACKS)
+  readonly #proposals = new RateLimiter(PROPOSALS)
 
   /** Counts a message `cost` times. Returns false if it exceeds the limit. */
   takeMessage(who: Identity, nowMs: number, cost = 1): boolean {
@@ -60,6 +63,11 @@ export class UserRateLimits {
   /** Counts a student's attack on a puzzle. Resolves to false if it exceeds the limit. */
   takeAttack(student: string): Promise<boolean> {
     return this.#attacks.consume(student)
+  }
+
+  /** Counts a student's vote in a challenge. Resolves to false if it exceeds the limit. */
+  takeProposal(student: string): Promise<boolean> {
+    return this.#proposals.consume(student)
   }
 
   /** Drops the buckets of a student who was removed from the roster. */

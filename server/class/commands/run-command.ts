@@ -19,6 +19,7 @@ import type { OwnedClass } from '../../round/recordings.ts'
 import type { DiskQuota } from '../resources/disk-quota.ts'
 import type { RoundLoader } from '../resources/round-loader.ts'
 import { applyChange, applyChangeSilently } from './apply-change.ts'
+import type { Challenges } from '../challenges.ts'
 import { askForPrediction, hasAllPuzzles, projectAttack } from '../puzzles.ts'
 import type { Questions } from '../questions.ts'
 import type { Scores } from '../scores.ts'
@@ -31,9 +32,9 @@ import {
   blankProjector,
   editLesson,
   goToCue,
+  presentSlide,
   repeatRound,
   shortenStep,
-  showSlide,
 } from '#shared/lesson/plans/transitions.ts'
 import type { LessonContext } from '#shared/lesson/plans/transitions.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
@@ -63,7 +64,7 @@ async function runLessonCommand(
 function applyLessonCommand(record: ClassRecord, command: LessonCommand, moment: LessonContext): ClassChange {
   switch (command.kind) {
     case 'show':
-      return showSlide(record, command.slide, moment.nowMs)
+      return presentSlide(record, command.slide, moment)
     case 'blank':
       return blankProjector(record, command.on)
     case 'session': {
@@ -85,6 +86,7 @@ function applyLessonCommand(record: ClassRecord, command: LessonCommand, moment:
 /** The parts of a class that instructor commands use. */
 export interface CommandContext extends RosterContext, OwnedClass {
   readonly questions: Questions
+  readonly challenges: Challenges
   readonly scores: Scores
   readonly quota: DiskQuota
   readonly rounds: RoundLifecycle
@@ -133,6 +135,8 @@ export async function runCommand(
       return projectAttack(context, commandId)
     case 'predict-attack':
       return askForPrediction(context, commandId)
+    case 'close-challenge':
+      return context.challenges.setClosed(commandId, command.on)
     case 'close-question':
       return context.questions.close(commandId, command.disclosure)
     case 'vote-again':

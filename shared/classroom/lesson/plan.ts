@@ -23,7 +23,7 @@ export interface LessonPlan {
 export const LESSON_FAULTS = ['mission', 'partitions-and-crash', 'cut', 'leader-paused', 'none'] as const
 export type LessonFaults = (typeof LESSON_FAULTS)[number]
 
-/** The mission settings for all rounds of a session. A challenge has its own level and faults. */
+/** The mission settings for all rounds of a session. */
 export interface LessonMission {
   /** The id of the lesson's topic. If that has no mission, the lesson has no cue that `needsMission`. */
   missionId: string
@@ -69,7 +69,7 @@ export type LateCuePolicy = (typeof LATE_CUE_POLICIES)[number]
  * that is not a slide, the projector view shows the usual screen for the class's phase.
  */
 export type Cue = { late?: LateCuePolicy } & (
-  | Exclude<Slide, { kind: 'card' | 'demo' | 'sentences' | 'mistakes' | 'result' | 'home' | 'puzzle' }>
+  | Exclude<Slide, { kind: 'card' | 'demo' | 'sentences' | 'mistakes' | 'result' | 'home' | 'puzzle' | 'challenge' }>
   | { kind: 'puzzle'; puzzle: string }
   /** `sheets` prefill the form that sets homework. */
   | { kind: 'home'; sheets: readonly string[] }
@@ -82,7 +82,7 @@ export type Cue = { late?: LateCuePolicy } & (
   /**
    * Like `rules`, and the next press starts the round. `position` is the id of a start position of the mission. A
    * practice round has no faults and no result. With `isVoted`, one of the mission's questions is due during the round.
-   * The stage is guided by default, and always in practice. A challenge has its own length and start position.
+   * The stage is guided by default, and always in practice. For the stage `challenge`, see `resolveCue`.
    */
   | { kind: 'round'; minutes: number; stage?: Stage; position?: string; isPractice?: boolean; isVoted?: boolean }
   /** The instructor opens the lab, which is another page. */
@@ -94,6 +94,9 @@ export type Cue = { late?: LateCuePolicy } & (
 export type QuestionCue = { kind: 'question' } & Pick<Question, 'text' | 'options' | 'right'>
 
 export type RoundCue = Extract<Cue, { kind: 'round' }>
+
+/** What a stored cue does in the topic of its lesson. */
+export type ResolvedCue = Cue | { kind: 'challenge'; late?: LateCuePolicy }
 
 export const CUE_KINDS = [
   'card',

@@ -27,6 +27,14 @@ export interface ResultSlide {
   frame?: number
 }
 
+/** A mission's challenge, on whose setting each cluster votes. */
+export interface ChallengeSlide {
+  kind: 'challenge'
+  missionId: string
+  /** Once the challenge is closed, a step in the story of its commonest unsafe setting. */
+  frame?: number
+}
+
 /** A slide that the instructor wrote. Its title may be empty. Pages must treat both texts as hostile. */
 export interface TextSlide {
   kind: 'text'
@@ -56,6 +64,7 @@ export type Slide =
   | { kind: 'demo'; missionId: string }
   /** A puzzle that every student attacks or, with `attack`, the codes of a win that the class looks at. */
   | { kind: 'puzzle'; puzzle: string; attack?: readonly string[] }
+  | ChallengeSlide
   | ResultSlide
   | TextSlide
 

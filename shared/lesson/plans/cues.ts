@@ -2,9 +2,18 @@
 // as a slide or a round.
 
 import { roundMinutesOf } from '../../classroom/round-length.ts'
-import type { Cue, CuePosition, RoundCue, RunningLesson, LessonPlan, LessonStep } from '../../classroom/lesson/plan.ts'
+import type {
+  Cue,
+  CuePosition,
+  ResolvedCue,
+  RoundCue,
+  RunningLesson,
+  LessonPlan,
+  LessonStep,
+} from '../../classroom/lesson/plan.ts'
 import type { ResultPart } from '../../classroom/lesson/slides.ts'
 import type { Stage } from '../../sim/model/types.ts'
+import { findTopic } from '../topics.ts'
 
 /** A plan and the indices of its shortened steps. */
 export type PlanWithShortenedSteps = Pick<RunningLesson, 'plan' | 'shortened'>
@@ -12,14 +21,43 @@ export type PlanWithShortenedSteps = Pick<RunningLesson, 'plan' | 'shortened'>
 export const isSameCue = (position: CuePosition, other: CuePosition): boolean =>
   position.step === other.step && position.cue === other.cue
 
-export const cueAt = ({ steps }: LessonPlan, { step, cue }: CuePosition): Cue | undefined => steps[step]?.cues[cue]
+/**
+ * Returns what a stored cue does. A round of the stage `challenge` stands for the end of its topic: the challenge, the
+ * unguided round from the final position, or else the next puzzle. Any other cue stands for itself.
+ */
+export function resolveCue({ mission }: Pick<LessonPlan, 'mission'>, cue: Cue): ResolvedCue {
+  const topic = isChallengeCue(cue) ? findTopic(mission.missionId) : undefined
+  if (topic === undefined) return cue
+  const late = cue.late && { late: cue.late }
+  const { finalPosition: position, finalMinutes: minutes } = topic
+  if (topic.hasChallenge) return { kind: 'challenge', ...late }
+  if (position && minutes) return { kind: 'round', minutes, stage: 'unguided', position, ...late }
+  return { kind: 'puzzle', puzzle: topic.laterLessonPuzzles?.[0] ?? topic.lessonPuzzle, ...late }
+}
+
+export const storedCueAt = ({ steps }: LessonPlan, { step, cue }: CuePosition): Cue | undefined =>
+  steps[step]?.cues[cue]
+
+/** Returns the resolved cue at a position. */
+export function cueAt(plan: LessonPlan, position: CuePosition): ResolvedCue | undefined {
+  const cue = storedCueAt(plan, position)
+  return cue && resolveCue(plan, cue)
+}
+
+/** Returns the kind of a step. That of a challenge follows what its cue resolves to. */
+export function stepKindAt(plan: LessonPlan, index: number): LessonStep['kind'] | undefined {
+  const step = plan.steps[index]
+  const cue = step?.kind === 'challenge' ? step.cues.find(isChallengeCue) : undefined
+  const kind = cue && resolveCue(plan, cue).kind
+  return kind === 'round' ? 'play' : kind === 'puzzle' ? kind : step?.kind
+}
 
 /** Returns the positions of all cues, in order. */
 export const cuePositionsOf = ({ steps }: LessonPlan): CuePosition[] =>
   steps.flatMap(({ cues }, step) => cues.map((_, cue) => ({ step, cue })))
 
 /** Returns whether a cue is a slide or question that the instructor wrote. */
-export const isOwnMaterial = (cue: Cue) => cue.kind === 'text' || cue.kind === 'question'
+export const isOwnMaterial = (cue: ResolvedCue) => cue.kind === 'text' || cue.kind === 'question'
 
 /** Returns the slides and questions that the instructor wrote, in order. */
 export const ownMaterialOf = ({ steps }: LessonPlan) => steps.flatMap(({ cues }) => cues.filter(isOwnMaterial))
@@ -27,8 +65,18 @@ export const ownMaterialOf = ({ steps }: LessonPlan) => steps.flatMap(({ cues })
 /** Returns whether the session is at a prepared question. */
 export const isAtQuestion = ({ plan, at }: RunningLesson): boolean => cueAt(plan, at)?.kind === 'question'
 
+/** Returns whether a cue is a result of a stored round that does not resolve to a round. */
+export function isResultWithoutRound(plan: LessonPlan, position: CuePosition): boolean {
+  if (storedCueAt(plan, position)?.kind !== 'result') return false
+  const round = plan.steps
+    .slice(0, position.step + 1)
+    .flatMap(({ cues }, step) => (step === position.step ? cues.slice(0, position.cue) : cues))
+    .findLast(({ kind }) => kind === 'round')
+  return round !== undefined && resolveCue(plan, round).kind !== 'round'
+}
+
 export const isSkipped = ({ plan, shortened }: PlanWithShortenedSteps, position: CuePosition): boolean =>
-  shortened.includes(position.step) && cueAt(plan, position)?.late === 'skip'
+  (shortened.includes(position.step) && cueAt(plan, position)?.late === 'skip') || isResultWithoutRound(plan, position)
 
 /** Returns the index of a step's first cue that is not skipped, or 0 if all are. */
 export const firstUnskippedCueIndex = (effectivePlan: PlanWithShortenedSteps, step: number): number =>
@@ -54,7 +102,7 @@ export const shortenedCueMinutes = ({ kind, minutes }: Extract<Cue, { minutes: n
 export const stageOfCue = ({ stage = 'guided', isPractice }: Pick<RoundCue, 'stage' | 'isPractice'>): Stage =>
   isPractice === true ? 'guided' : stage
 
-/** Returns whether a cue is the round of a challenge, whose length and start position are fixed. */
+/** Returns whether a stored cue stands for the end of its topic: see `resolveCue`. */
 export const isChallengeCue = (cue: Cue | undefined): boolean =>
   cue?.kind === 'round' && stageOfCue(cue) === 'challenge'
 

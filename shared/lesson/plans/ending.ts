@@ -45,7 +45,15 @@ export const suggestedHomeworkOf = ({ session, suggestedHomework }: ClassRecord)
 
 /** Ends the lesson, and discards the settings that it made. A round in progress continues as a single round. */
 export function endLesson(missions: MissionsById, record: ClassRecord): ClassRecord {
-  const { session, plan, shown: _slide, isProjectorBlank: _blank, puzzleWins: _wins, ...rest } = record
+  const {
+    session,
+    plan,
+    shown: _slide,
+    isProjectorBlank: _blank,
+    puzzleWins: _wins,
+    challenge: _runs,
+    ...rest
+  } = record
   const lessons = lessonsOf(record)
   const isFalseStart = lessons.at(-1) === record.lessons?.at(-1)
   const suggestedHomework = isFalseStart ? undefined : suggestedHomeworkOf(record)

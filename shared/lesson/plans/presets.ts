@@ -1,6 +1,7 @@
 // The built-in lesson plans. The first lesson and the mission lessons have one shape: break a puzzle, practise, play a
-// guided round, discuss the cause of a violation, learn the concept, play unguided, compare, and take the challenge.
-// A topic without a mission has a short lesson. The concepts lecture covers many ideas in one hour, with one round.
+// guided round, discuss the cause of a violation, learn the concept, play unguided, compare, and end with a challenge,
+// a final round or another puzzle. A topic without a mission has a short lesson. The concepts lecture covers many ideas
+// in one hour, with one round.
 
 import { LESSON_FORMAT } from '../../classroom/lesson/plan.ts'
 import type { Cue, LessonPlan, LessonStep, LateCuePolicy } from '../../classroom/lesson/plan.ts'
@@ -12,6 +13,7 @@ import type { ConceptCardId } from '../cards/ids.ts'
 import type { SheetId } from '../sheets/ids.ts'
 import { findTopic } from '../topics.ts'
 import type { Topic } from '../topics.ts'
+import { resolveCue } from './cues.ts'
 import { PUZZLE_MINUTES } from './puzzle-step.ts'
 
 const topicOf = (id: string): Topic => findTopic(id) ?? fail(`there is no topic ${id}`)
@@ -52,14 +54,16 @@ const untilFirstDebrief = ({ lessonPuzzle }: Topic, minutes: Omit<LessonMinutes,
 const unguidedStep = (minutes: number): LessonStep =>
   step('play', minutes, { kind: 'round', minutes, stage: 'unguided' })
 
-/** It follows the worksheet, which asks about the decisions of the latest round. */
-const challengeStep = (...parts: ResultPart[]): LessonStep =>
-  step(
-    'challenge',
-    7,
-    whenLate('skip', { kind: 'round', minutes: 5, stage: 'challenge' }),
-    ...parts.map(part => whenLate('skip', result(part))),
-  )
+const FINAL_STEP_MINUTES = 7
+
+/** Returns the topic's ending. It follows the worksheet, which asks about the decisions of the latest round. */
+function finalStep(missionId: string): LessonStep {
+  const stored = whenLate('skip', { kind: 'round', minutes: 5, stage: 'challenge' })
+  const cue = resolveCue({ mission: { missionId, faults: 'mission' } }, stored)
+  if (cue.kind === 'challenge') return step('challenge', FINAL_STEP_MINUTES, stored)
+  if (cue.kind === 'puzzle') return step('puzzle', FINAL_STEP_MINUTES, cue)
+  return step('play', FINAL_STEP_MINUTES, cue, ...RESULT_PARTS.map(part => whenLate('skip', result(part))))
+}
 
 /** The first hour of a course. */
 export const firstLesson: LessonPlan = {
@@ -72,7 +76,7 @@ export const firstLesson: LessonPlan = {
     unguidedStep(4),
     step('compare', 5, result('chart'), card('cap')),
     step('worksheet', 6, whenLate('skip', sheet('partition-table', 6))),
-    challengeStep('chart', 'story'),
+    finalStep('quorum-store'),
     step('slack', 3, { kind: 'mistakes' }, home('reflection')),
   ],
 }
@@ -83,8 +87,6 @@ interface LessonContents {
   cards?: readonly ConceptCardId[]
   /** The number of the worksheet question to use. */
   question?: number
-  /** Set if the challenge has a start position, whose question then follows its outcome. */
-  hasClosingQuestion?: true
   minutes?: LessonMinutes
 }
 
@@ -93,14 +95,14 @@ const CONTENTS: { readonly [missionId: string]: LessonContents } = {
   heartbeat: { cards: ['slow-or-dead', 'measure-first'], minutes: THREE_MINUTE_ROUNDS },
   'logical-clocks': { cards: ['vectors', 'dynamo'], minutes: THREE_MINUTE_ROUNDS },
   cap: { cards: ['cap', 'ladder'], question: 3 },
-  crdt: { cards: ['or-set', 'crdt', 'ladder'], question: 3, hasClosingQuestion: true },
+  crdt: { cards: ['or-set', 'crdt', 'ladder'], question: 3 },
   election: { cards: ['silence', 'lease', 'loop'] },
   lease: { cards: ['fencing', 'compared', 'truetime'], question: 2 },
   'exactly-once': { question: 4 },
   sharding: { cards: ['copy-or-split', 'crdt'] },
   'latency-budget': { cards: ['tail', 'circuit-breaker'] },
-  'replicated-log': { cards: ['raft', 'ladder', 'idempotency'], question: 5, hasClosingQuestion: true },
-  byzantine: { cards: ['byzantine', 'failures'], hasClosingQuestion: true },
+  'replicated-log': { cards: ['raft', 'ladder', 'idempotency'], question: 5 },
+  byzantine: { cards: ['byzantine', 'failures'] },
   paxos: { cards: ['paxos', 'quorum', 'compared'], question: 1 },
   truetime: { cards: ['truetime', 'snapshots', 'clocks'] },
 }
@@ -108,7 +110,7 @@ const CONTENTS: { readonly [missionId: string]: LessonContents } = {
 /** Returns a mission's lesson of 50 minutes. */
 export function missionLesson(missionId: string): LessonPlan {
   const topic = topicOf(missionId)
-  const { cards = topic.cards, question, hasClosingQuestion, minutes = MINUTES_DEFAULT } = CONTENTS[missionId] ?? {}
+  const { cards = topic.cards, question, minutes = MINUTES_DEFAULT } = CONTENTS[missionId] ?? {}
   const lab = topic.hasLab ? [whenLate('skip', { kind: 'lab' })] : []
   return {
     format: LESSON_FORMAT,
@@ -120,7 +122,7 @@ export function missionLesson(missionId: string): LessonPlan {
       unguidedStep(minutes.round),
       step('compare', 4, result('chart'), ...cards.slice(1, 2).map(optionalCard), ...lab),
       step('worksheet', 6, whenLate('skip', sheet(topic.sheet ?? 'reflection', 6, question))),
-      hasClosingQuestion ? challengeStep(...RESULT_PARTS) : challengeStep('chart', 'story'),
+      finalStep(missionId),
       step('slack', 3, ...cards.slice(2).map(optionalCard), { kind: 'mistakes' }, home()),
     ],
   }

@@ -2,15 +2,13 @@
 // its place in the plan, so an instructor's own plan has scripts too. The texts are in
 // the catalogue `lesson-scripts.json`.
 
-import { findTopic } from '../topics.ts'
-import type { Cue, CuePosition, LessonPlan } from '../../classroom/lesson/plan.ts'
+import type { CuePosition, LessonPlan, ResolvedCue } from '../../classroom/lesson/plan.ts'
 import type { ResultPart } from '../../classroom/lesson/slides.ts'
-import type { Mission } from '../../sim/model/mission.ts'
 import { lacksMission } from '../topics.ts'
-import { cueAt, isChallengeCue, roundsBefore } from './cues.ts'
+import { cueAt, roundsBefore } from './cues.ts'
 
 export type ScriptId =
-  | Exclude<Cue['kind'], 'result'>
+  | Exclude<ResolvedCue['kind'], 'result'>
   | ResultPart
   | 'code-without-rounds'
   | 'voted-card'
@@ -24,11 +22,9 @@ export type ScriptId =
   | 'compare'
   /** The comparison of a round on one's own with the easier, guided one before it. */
   | 'compare-stages'
-  | 'challenge'
-  | 'challenge-outcome'
 
-/** Returns the id of the script of the cue at `position`, or null if there is none. `mission` is the plan's. */
-export function scriptIdAt(plan: LessonPlan, position: CuePosition, mission: Mission | null): ScriptId | null {
+/** Returns the id of the script of the cue at `position`, or null if there is none. */
+export function scriptIdAt(plan: LessonPlan, position: CuePosition): ScriptId | null {
   const cue = cueAt(plan, position)
   if (cue === undefined) return null
   const earlierRounds = roundsBefore(plan, position)
@@ -41,15 +37,12 @@ export function scriptIdAt(plan: LessonPlan, position: CuePosition, mission: Mis
       return earlierRounds.length > 0 ? 'agree' : 'rules'
     case 'round':
       if (cue.isPractice === true) return 'practice'
-      if (cue.stage === 'challenge') return 'challenge'
       if (cue.position !== undefined) return 'position'
       if (cue.stage === 'unguided') return 'unguided'
       return earlierRounds.length > 0 ? 'round-again' : 'round'
     case 'result': {
       const [last, beforeLast] = earlierRounds.toReversed()
-      if (isChallengeCue(last) && cue.part === 'chart') return 'challenge-outcome'
-      const startPosition = isChallengeCue(last) ? findTopic(mission?.id ?? '')?.finalPosition : last?.position
-      if (startPosition !== undefined) return cue.part === 'cause' ? 'position-question' : cue.part
+      if (last?.position !== undefined) return cue.part === 'cause' ? 'position-question' : cue.part
       if (cue.part !== 'chart' || beforeLast === undefined) return cue.part
       return last?.stage === 'unguided' && beforeLast.stage !== 'unguided' ? 'compare-stages' : 'compare'
     }

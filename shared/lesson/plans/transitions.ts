@@ -8,10 +8,10 @@ import type { ClassChange, ClassRecord, RoundSetup } from '../../classroom/class
 import { isPracticeRound, roundNumberOf } from '../../classroom/practice.ts'
 import { openQuestion } from '../../classroom/questions/questions.ts'
 import type {
-  Cue,
   CueOrigins,
   QuestionCue,
   CuePosition,
+  ResolvedCue,
   RoundCue,
   RunningLesson,
   LessonMission,
@@ -23,10 +23,12 @@ import type { Slide } from '../../classroom/lesson/slides.ts'
 import { countedSummariesOf, withProjectedStory } from '../../classroom/round-results.ts'
 import { lacksMission } from '../topics.ts'
 import { lessonTrends } from '../mistakes/trends.ts'
+import { openChallenge } from './challenge-step.ts'
 import {
   cueAt,
   earlierRoundsOf,
   isAtQuestion,
+  isResultWithoutRound,
   isSameCue,
   isSkipped,
   cuePositionsFrom,
@@ -84,6 +86,12 @@ export function showSlide(record: ClassRecord, slide: Slide | null, nowMs: numbe
   return acceptChange(slide.part === 'chart' ? changed : withProjectedStory(changed, story))
 }
 
+/** Like `showSlide`, but a challenge is also opened for the connected students. */
+export function presentSlide(record: ClassRecord, slide: Slide | null, context: LessonContext): ClassChange {
+  const change = showSlide(record, slide, context.nowMs)
+  return change.ok && slide?.kind === 'challenge' ? openChallenge(change.record, slide.missionId, context) : change
+}
+
 /** Blanks or restores the projector view. */
 export function blankProjector({ isProjectorBlank: _before, ...record }: ClassRecord, isOn: boolean): ClassChange {
   return acceptChange(isOn ? { ...record, isProjectorBlank: true } : record)
@@ -106,7 +114,7 @@ export function beginLesson(record: ClassRecord, plan: LessonPlan | null, contex
   const position = isPlayingForResult && firstRound !== undefined ? firstRound : { step: 0, cue: 0 }
   const lastSynced = { round: record.round, isPlaying: false }
   const earlierRounds = roundNumberOf(record, record.round) - Number(isPlayingForResult)
-  const { puzzleWins: _wins, ...cleared } = withoutPreparedQuestion(record)
+  const { puzzleWins: _wins, challenge: _challenge, ...cleared } = withoutPreparedQuestion(record)
   const started = {
     ...(cueAt(plan, position)?.kind === 'code' ? openLobby(missions, cleared, plan) : cleared),
     lessons: lessonsOf(record, earlierRounds),
@@ -238,9 +246,9 @@ function instructorsParameters(
  */
 function validateLessonPlan(missions: MissionsById, record: ClassRecord, plan: LessonPlan): ServerError | null {
   if (findUnknownIdInPlan(plan) !== null) return UNKNOWN_ID
-  const { mission, steps } = plan
+  const { mission } = plan
   if (lacksMission(mission.missionId)) return record.phase === 'round' ? ROUND_IN_PROGRESS : null
-  const rounds = steps.flatMap(({ cues }) => cues.filter(cue => cue.kind === 'round'))
+  const rounds = cuePositionsOf(plan).flatMap(position => roundCueAt(plan, position) ?? [])
   for (const cue of [{ kind: 'round', minutes: 1 } as const, ...rounds]) {
     const configured = configureCue(missions, { ...record, phase: 'lobby' }, mission, cue)
     if (!configured.ok) return configured.reason
@@ -257,17 +265,16 @@ const movedTo = (running: RunningLesson, position: CuePosition, nowMs: number): 
 })
 
 /** Moves to a cue between rounds and performs it: shows its slide, asks its question, or briefs its round. */
-export function goToCue(
-  record: ClassRecord,
-  position: CuePosition,
-  { missions, connected, nowMs }: LessonContext,
-): ClassChange {
+export function goToCue(record: ClassRecord, position: CuePosition, context: LessonContext): ClassChange {
+  const { missions, connected, nowMs } = context
   if (record.session === undefined) return rejectChange(NO_LESSON)
   if (record.phase === 'round') return rejectChange(ROUND_IN_PROGRESS)
   const session = movedTo(record.session, position, nowMs)
   const cue = cueAt(session.plan, position)
   const moved = { ...withoutPreparedQuestion(record), session }
   if (cue === undefined) return rejectChange(NO_CUE)
+  const [next] = isResultWithoutRound(session.plan, position) ? cuePositionsFrom(session, position, 1) : []
+  if (next !== undefined) return goToCue(record, next, context)
   const round = nextUnplayedRound(session, position)
   // Paging back through a finished round leaves its results on all screens.
   const isOver =
@@ -276,7 +283,7 @@ export function goToCue(
       : cuePositionsFrom(session, position, 1).some(later => wasPlayed(session, later))
   if ((cue.kind === 'rules' || cue.kind === 'round') && !isOver)
     return briefRound(missions, moved, session, round, connected)
-  const change = showSlide(moved, slideOf(record, session, cue), nowMs)
+  const change = presentSlide(moved, slideOf(record, session, cue), context)
   return change.ok && cue.kind === 'question' ? askPrepared(change.record, cue) : change
 }
 
@@ -288,7 +295,7 @@ export function repeatRound(record: ClassRecord, context: LessonContext): ClassC
   return goToCue({ ...record, session: { ...record.session, repeating } }, repeating, context)
 }
 
-function slideOf(record: ClassRecord, running: RunningLesson, cue: Cue): Slide | null {
+function slideOf(record: ClassRecord, running: RunningLesson, cue: ResolvedCue): Slide | null {
   const { late, ...slide } = cue
   const isShort = late === 'short' && running.shortened.includes(running.at.step)
   switch (slide.kind) {
@@ -302,7 +309,8 @@ function slideOf(record: ClassRecord, running: RunningLesson, cue: Cue): Slide |
       // Every page receives the slide, so it must not hold the right answer.
       return { kind: 'text', title: slide.text, markdown: '' }
     case 'demo':
-      return { kind: 'demo', missionId: running.plan.mission.missionId }
+    case 'challenge':
+      return { kind: slide.kind, missionId: running.plan.mission.missionId }
     case 'sentences':
       return { kind: 'sentences', count: isShort ? SENTENCE_COUNT_SHORT : SUMMARY_SENTENCE_COUNT }
     case 'sheet':
@@ -343,10 +351,9 @@ function briefRound(
   const minutes = isShort ? shortenedCueMinutes(cue) : cue?.minutes
   const configured = configureCue(missions, record, mission, { ...cue, minutes })
   if (!configured.ok) return configured
-  const { stage, clusterSize, position: startPosition } = configured.record.setup
-  const faults = stage === 'challenge' ? 'mission' : mission.faults
+  const { clusterSize, position: startPosition } = configured.record.setup
   const earlierRounds = roundsBefore(running.plan, cuePosition ?? running.at).length
-  const faultPlan = faultPlanFor(cue?.isPractice === true ? 'none' : faults, { clusterSize, earlierRounds })
+  const faultPlan = faultPlanFor(cue?.isPractice === true ? 'none' : mission.faults, { clusterSize, earlierRounds })
   const planned = setFaultPlan(configured.record, faultPlan)
   if (!planned.ok) return planned
   // A class that is already in a briefing retains its seating, which the instructor may have changed.

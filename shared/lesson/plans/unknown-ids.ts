@@ -18,15 +18,19 @@ const KNOWN_IDS: { readonly [What in UnknownId['what']]: readonly string[] } = {
   mission: missionTopics.map(({ id }) => id),
 }
 
-function firstUnknown(what: UnknownId['what'], names: readonly string[]): UnknownId | null {
-  const unknownName = names.find(name => !KNOWN_IDS[what].includes(name))
-  return unknownName === undefined ? null : { what, unknownName, known: KNOWN_IDS[what] }
+function firstUnknown(what: UnknownId['what'], names: readonly string[], known = KNOWN_IDS[what]): UnknownId | null {
+  const unknownName = names.find(name => !known.includes(name))
+  return unknownName === undefined ? null : { what, unknownName, known }
 }
 
 /** Returns the first unknown id in a slide or cue, or null. */
 export function findUnknownId(item: Slide | Cue): UnknownId | null {
   if (item.kind === 'card') return firstUnknown('card', [item.card])
   if (item.kind === 'sheet') return firstUnknown('sheet', [item.sheet])
+  if (item.kind === 'challenge') {
+    const known = missionTopics.flatMap(({ id, hasChallenge }) => (hasChallenge ? id : []))
+    return firstUnknown('mission', [item.missionId], known)
+  }
   if ('sheets' in item) return firstUnknown('sheet', item.sheets)
   return 'missionId' in item ? firstUnknown('mission', [item.missionId]) : null
 }

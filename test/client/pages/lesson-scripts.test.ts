@@ -6,7 +6,7 @@ import { cuePositionsOf } from '#shared/lesson/plans/cues.ts'
 import { firstLesson, missionLesson } from '#shared/lesson/plans/presets.ts'
 import { scriptIdAt } from '#shared/lesson/plans/scripts.ts'
 import { findTopic } from '#shared/lesson/topics.ts'
-import { missionOf, missions as allMissions } from '#shared/missions/index.ts'
+import { missions as allMissions } from '#shared/missions/index.ts'
 
 const spanish = textsIn('es')
 
@@ -14,13 +14,13 @@ const SENTENCE_WORDS_MAX = 16
 
 const scriptIdsOf = (plan: LessonPlan): string =>
   cuePositionsOf(plan)
-    .map(position => scriptIdAt(plan, position, missionOf(plan.mission)))
+    .map(position => scriptIdAt(plan, position))
     .join(' ')
 
 describe('the script of a cue', () => {
   test('depends on the rounds before it', () => {
     expect(scriptIdsOf(firstLesson)).toBe(
-      'code puzzle rules practice round chart cause answer story card card agree unguided compare-stages card sheet challenge challenge-outcome story mistakes home',
+      'code puzzle rules practice round chart cause answer story card card agree unguided compare-stages card sheet challenge mistakes home',
     )
     const round = { kind: 'round', minutes: 5 } as const
     const cues = [
@@ -35,8 +35,8 @@ describe('the script of a cue', () => {
     )
   })
 
-  test.each(Object.values(allMissions))('asks the closing question if the challenge of $id has one', ({ id }) =>
-    expect(scriptIdsOf(missionLesson(id)).includes('challenge-outcome position-question answer')).toBe(
+  test.each(Object.values(allMissions))('asks the closing question if $id has a final round', ({ id }) =>
+    expect(scriptIdsOf(missionLesson(id)).includes('position chart position-question answer')).toBe(
       findTopic(id)?.finalPosition !== undefined,
     ),
   )

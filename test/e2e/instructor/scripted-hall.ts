@@ -4,13 +4,15 @@ import type { Page } from 'playwright-core'
 import type { ClassService } from '#shared/analysis/class-service.ts'
 import { CLUSTER_NAMES } from '#shared/classroom/form-clusters.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
+import { overviewOf } from '#shared/lesson/plans/proposals.ts'
+import type { Ballot } from '#shared/lesson/plans/proposals.ts'
 import { exampleParamsOf } from '../../shared/faults/examples.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { PublicFault } from '#shared/seat/visibility.ts'
 import { nodeIds } from '#shared/sim/create-world.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
-import { openProjector } from './scripted-projector.ts'
+import { openProjector, showing } from './scripted-projector.ts'
 
 const mission = missions['quorum-store']!
 
@@ -31,6 +33,21 @@ function drawResult(round: number, index: number): ClusterResult {
     },
     addedFaultCount: 0,
   }
+}
+
+/** Returns a cluster's two runs of the challenge. Equal settings have equal outcomes. */
+function drawBallot(index: number): Ballot {
+  const attempts = [2, 3].map(readQuorumMin => {
+    const readQuorum = drawBetween(1, 'read', readQuorumMin, index, readQuorumMin, 2 * readQuorumMin - 1)
+    const writeQuorum = drawBetween(1, 'write', readQuorumMin, index, 2, 5)
+    return {
+      setting: { readQuorum, writeQuorum },
+      values: [7_000 * writeQuorum + 500 * readQuorum, 100 - 10 * Math.abs(readQuorum - 4) - 3 * writeQuorum] as const,
+      violations: readQuorum + writeQuorum > 5 ? 0 : 1,
+      isWon: readQuorum === 4 && writeQuorum === 2,
+    }
+  })
+  return { proposals: [], voters: [], attempts }
 }
 
 const fault = (type: string, params: PublicFault['params']): PublicFault => ({
@@ -92,6 +109,8 @@ export async function* walkHall(page: Page, url: string, count: number, size: nu
     fault('crash', { nodes: [ids[index % size]!] }),
     ...extras.slice(index, index + 1),
   ]
+  const ballots = new Map(clusters.map(({ name }, index) => [name, drawBallot(index)]))
+  const challenge = overviewOf({ missionId: mission.id, status: 'open' }, ballots)
   const screens = [
     ['lobby', { phase: 'lobby' }, '.projector-sea svg'],
     ['briefing', { phase: 'briefing' }, '.projector-brief'],
@@ -102,6 +121,7 @@ export async function* walkHall(page: Page, url: string, count: number, size: nu
     ['vote', { question: VOTE }, '.has-result'],
     ['chart', {}, '.result-mark'],
     ['arrows', { round: 2, previous: { round: 1, clusters: resultsOf(1) } }, '.result-previous'],
+    ['challenge', { ...showing({ kind: 'challenge', missionId: mission.id }), challenge }, '.challenge-plot-label'],
   ] as const
   const { show } = await openProjector(page, url, mission, [], lang)
   for (const [name, changes, selector] of screens) {

@@ -7,7 +7,7 @@ import { texts as viewText } from '#text/instructor-view'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts as lessonPlanText } from '#text/lesson-plans'
 import { isMissing } from '../../helpers/needs.ts'
-import { createTestClass, until } from '../../server/harness/classroom.ts'
+import { createTestClass, expectOk, until } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { setUpApp } from '../browser.ts'
 import { nextButton } from '../instructor/steps.ts'
@@ -21,7 +21,7 @@ describe.skipIf(isMissing('chromium'))('a clicker', () => {
   const app = setUpApp('clicker', () => ({ clock }))
 
   test('runs the first lesson with Page Down alone, pressed in each tab in turn', async () => {
-    const { opened, instructor } = await createTestClass(app.served.url, 1)
+    const { opened, instructor, students } = await createTestClass(app.served.url, 1)
     const { links } = await instructor.first('instructorWelcome')
     const view = await app.visit(`/instructor#${opened.code}.${opened.secret}`)
     const projector = await view.context().newPage()
@@ -42,8 +42,8 @@ describe.skipIf(isMissing('chromium'))('a clicker', () => {
         await press()
       }
     }
-    async function pressThroughStory(): Promise<void> {
-      await pressFor(results.story)
+    async function pressThroughStory(label: string): Promise<void> {
+      await pressFor(label)
       await projector.locator('.projector-story').waitFor()
       let sentence = await view.locator('.read-aloud p').innerText()
       while (await view.getByText(betweenText.story.end).isHidden()) {
@@ -70,15 +70,17 @@ describe.skipIf(isMissing('chromium'))('a clicker', () => {
     await pressFor(controlText.poll.button, next.votes, next.answer, viewText.bar.resume)
     await play()
     await pressFor(results.cause, next.vote, next.answer)
-    await pressThroughStory()
+    await pressThroughStory(results.story)
     await pressToProject('[data-card=silence]', '[data-card=quorum]')
     await pressFor(next.brief, next.start)
     await play()
     await view.locator('.projector-chart').waitFor()
     await pressToProject('[data-card=cap]', '.slide-sheet')
-    await pressFor(lessonPlanText.challenge, next.start)
-    await play()
-    await pressThroughStory()
+    await pressFor(next.challenge)
+    await students[0]!.first('challenge')
+    await expectOk(students[0]!.propose('quorum-store', 1, { readQuorum: 3, writeQuorum: 2 }))
+    await pressFor(next.closeChallenge)
+    await pressThroughStory(next.unsafeStory)
     await pressFor(lessonPlanText.cues.mistakes, lessonPlanText.cues.home, next.end)
     await offering(homeText.start).waitFor()
 

@@ -2,7 +2,7 @@
 // server. The student takes part in every cue, and the page's timers run for its planned time.
 
 import type { Page } from 'playwright-core'
-import type { Cue, LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import type { Cue, LessonPlan, ResolvedCue } from '#shared/classroom/lesson/plan.ts'
 import { cueAt, cuePositionsOf } from '#shared/lesson/plans/cues.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { expectOk, until } from '../../server/harness/classroom.ts'
@@ -96,7 +96,7 @@ export async function countLesson(lesson: Lesson): Promise<LessonRequests> {
     if (hasJoined && !isPractice) await readDebrief(page)
   }
 
-  async function follow(cue: Cue): Promise<void> {
+  async function follow(cue: ResolvedCue): Promise<void> {
     if (cue.kind === 'round') return playRound(cue)
     if (!hasJoined) return
     if (cue.kind === 'puzzle') {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { DAY_MS } from '#server/ownership/wall-clock.ts'
-import { cueAt, cuePositionsOf, isChallengeCue } from '#shared/lesson/plans/cues.ts'
+import { cueAt, cuePositionsOf } from '#shared/lesson/plans/cues.ts'
 import { firstLesson, missionLesson } from '#shared/lesson/plans/presets.ts'
 import { texts as betweenText } from '#text/between-rounds'
 import { texts as homeText } from '#text/class-home'
@@ -134,9 +134,10 @@ describe('the instructor view after a round', () => {
       await command({ kind: 'session-go', ...practice }, { kind: 'start', chaos: true })
       await endRound()
       await view.find('.frame-step b', frameText.phases.round({ n: 1 }))
-      const challenge = positions.find(at => isChallengeCue(cueAt(firstLesson, at)))!
-      await command({ kind: 'session-go', ...challenge }, { kind: 'start', chaos: true })
-      await endRound()
+      const challenge = positions.find(at => cueAt(firstLesson, at)?.kind === 'challenge')!
+      await command({ kind: 'session-go', ...challenge })
+      await pressSpaceFor(view, lessonPlanText.next.closeChallenge)
+      await view.find('.frame-next', lessonPlanText.cues.mistakes)
       await command({ kind: 'session-go', ...positions.at(-1)! })
       await student.find('.shown-words')
       await pressSpaceFor(view, lessonPlanText.next.end)

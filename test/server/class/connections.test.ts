@@ -120,7 +120,7 @@ describe('UserRateLimits', () => {
 
 test.each([
   [ADA, ['command', 'watch', 'look']],
-  [INSTRUCTOR, ['act', 'play', 'table', 'answer', 'attack']],
+  [INSTRUCTOR, ['act', 'play', 'table', 'answer', 'attack', 'propose']],
 ])('checkPermission refuses %o the messages %j', (who, refused) => {
   const types = [
     'command',
@@ -131,6 +131,7 @@ test.each([
     'table',
     'answer',
     'attack',
+    'propose',
     'ping',
     'resync',
     'constructor',

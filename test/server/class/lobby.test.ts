@@ -68,6 +68,7 @@ describe('the child schemas', () => {
     home: { kind: 'home' },
     demo: { kind: 'demo', missionId: 'election' },
     puzzle: { kind: 'puzzle', attack: ['pause A 400'], puzzle: 'gc-pause' },
+    challenge: { kind: 'challenge', missionId: 'lease', frame: 0 },
     result: { kind: 'result', part: 'story', story: 0, frame: 0 },
     text: { kind: 'text', title: '', markdown: '# ¿Qué?' },
   }

@@ -41,7 +41,7 @@ export function addFacts({ sim, facts }: Cluster, count: number): void {
     sim.submit({ kind: 'level', atMs: sim.world.nowMs, seat: 2, level: n % 2 === 0 ? 'L0' : 'L1' })
 }
 
-interface Options extends Partial<Pick<ClassSessionOptions, 'memory' | 'diskBytesMax'>> {
+interface Options extends Partial<Pick<ClassSessionOptions, 'memory' | 'diskBytesMax' | 'challengeRunner'>> {
   /** Default: 2, which leaves a bot in the one cluster of three. */
   studentCount?: number
   setup?: Partial<RoundSetup>

@@ -127,6 +127,11 @@ export class TestPage {
     return this.answer(this.#seq)
   }
 
+  async propose(missionId: string, run: number, setting: unknown): Promise<Reply> {
+    this.room.send('propose', { seq: ++this.#seq, missionId, run, setting })
+    return this.answer(this.#seq)
+  }
+
   /** Continues the sequence numbers at `nextSeq`, as a returning page does. */
   countFrom(nextSeq: number): void {
     this.#seq = nextSeq - 1

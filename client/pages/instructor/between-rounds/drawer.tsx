@@ -15,6 +15,7 @@ import { texts as voteTexts } from '#text/vote'
 import type { Slide } from '#shared/classroom/lesson/slides.ts'
 import { CONCEPT_CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
+import { findTopic } from '#shared/lesson/topics.ts'
 import { SHEET_MINUTES_DEFAULT } from '#shared/classroom/lesson/plan.ts'
 import { formatSafety } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -35,7 +36,7 @@ import { formatMetric, formatObjective } from '../../../model/cluster/format-met
 import { describeQuestionEvidence } from '../../../model/cluster/question-evidence.ts'
 import { subscribeToClusters } from '../state/session.ts'
 import { clustersByStars, recordingIdOf } from './results.tsx'
-import { conceptCardName, sheetName } from '../lesson/names.ts'
+import { conceptCardName, missionName, sheetName } from '../lesson/names.ts'
 import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = allTexts.drawer
@@ -111,7 +112,10 @@ function SectionContent({ section, played, isInLobby, ...props }: DrawerProps & 
         <>
           {running !== null && <LessonStrip {...props} />}
           {running !== null && <ShortenControls {...props} running={running} />}
-          <SlidePicker onShow={slide => void session.command({ kind: 'show', slide })} />
+          <SlidePicker
+            missionId={lobby.shortLessonTopic ?? lobby.missionId}
+            onShow={slide => void session.command({ kind: 'show', slide })}
+          />
           {lobby.shown?.slide.kind === 'card' && <LazyCardTools {...props} />}
         </>
       )
@@ -122,10 +126,10 @@ function SectionContent({ section, played, isInLobby, ...props }: DrawerProps & 
 const LazyCardTools = lazyComponent(async () => (await import('./notes.tsx')).ConceptCardTools)
 
 /**
- * Projects a card or worksheet only when its button is pressed. Otherwise arrow keys in the list would project every
- * entry.
+ * Projects a card, a worksheet or the mission's challenge only when its button is pressed. Otherwise arrow keys in a
+ * list would project every entry.
  */
-function SlidePicker({ onShow }: { onShow(slide: Slide): void }) {
+function SlidePicker({ missionId, onShow }: { missionId: string; onShow(slide: Slide): void }) {
   const [card, setCard] = useState<string>(CONCEPT_CARD_IDS[0] ?? '')
   const [sheet, setSheet] = useState<string>(SHEET_IDS[0] ?? '')
   return (
@@ -148,6 +152,11 @@ function SlidePicker({ onShow }: { onShow(slide: Slide): void }) {
         onChange={setSheet}
       />
       <Button onClick={() => onShow({ kind: 'sheet', sheet, minutes: SHEET_MINUTES_DEFAULT })}>{t.sheet}</Button>
+      {findTopic(missionId)?.hasChallenge && (
+        <Button onClick={() => onShow({ kind: 'challenge', missionId })}>
+          {t.challenge({ topic: missionName(missionId) })}
+        </Button>
+      )}
     </div>
   )
 }

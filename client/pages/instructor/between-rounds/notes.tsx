@@ -25,6 +25,7 @@ import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import { RunbookList } from '../lesson/runbook-panel.tsx'
 import { startConceptCardPoll, useConceptCardQuestion } from '../lesson/card-question.ts'
 import { EditLessonLink } from '../lesson/lesson-links.tsx'
+import type { ProjectedChallenge } from '../lesson/challenge.ts'
 import { currentGuidance } from '../lesson/names.ts'
 import { currentResultPart, storyChoices } from '../lesson/navigation.ts'
 import type { Navigation } from '../lesson/navigation.ts'
@@ -58,11 +59,12 @@ function votedStory({ lobby, played }: ProjectedProps): ClassStory | undefined {
 const sentenceOf = (frame: StoryFrame | undefined): string | undefined => frame?.story.steps[frame.step]?.sentence
 
 /** The text below the preview: the explanation of a card, the answer about the round, or the story's sentence. */
-export function ReadAloud({ lobby, played }: ProjectedProps) {
+export function ReadAloud({ lobby, played, challenge }: ProjectedProps & { challenge: ProjectedChallenge | null }) {
   const card = projectedCard(lobby)
   const closing = isQuestionProjected(lobby) ? played?.position?.closing : undefined
   const answer = closing?.answer ?? votedStory({ lobby, played })?.account?.decision?.sentence
-  const text = card === null ? (answer ?? sentenceOf(played?.frame)) : getConceptCard(card).speakerNotes
+  const sentence = challenge?.steps[challenge.frame]?.sentence ?? sentenceOf(played?.frame)
+  const text = card === null ? (answer ?? sentence) : getConceptCard(card).speakerNotes
   if (text === undefined) return null
   return (
     <div class="read-aloud" tabIndex={0}>
@@ -75,7 +77,8 @@ export function ReadAloud({ lobby, played }: ProjectedProps) {
 }
 
 /** The contents of the panel right of the preview. */
-export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navigation, 'played' | 'skip'>) {
+export function Notes(props: SessionProps & Pick<Navigation, 'played' | 'challenge' | 'skip'>) {
+  const { session, lobby, played, challenge, skip } = props
   useConceptCardQuestion({ session, lobby })
   const question = useDescribedQuestion(session.question.value)
   const running = session.runningPlan.value
@@ -106,15 +109,17 @@ export function Notes({ session, lobby, played, skip }: SessionProps & Pick<Navi
           {skipButton}
         </div>
       )}
-      {question === null && !isStory && (activity !== '' || skip !== null) && (
+      {challenge !== null && <LazyChallengeNotes {...challenge} />}
+      {challenge !== null && question === null && skipButton}
+      {question === null && !isStory && challenge === null && (activity !== '' || skip !== null) && (
         <div>
           <Note title={texts.students} text={activity || texts.votesNext} />
           {skipButton}
         </div>
       )}
       {lobby.shown?.slide.kind === 'sheet' && <LazySheetNotes {...lobby.shown.slide} />}
-      {slideKind === 'puzzle' && running !== null && (
-        <Note title={lessonPlanText.steps.puzzle} text={formatStepTimeLeft(session, running)} />
+      {(slideKind === 'puzzle' || slideKind === 'challenge') && running !== null && (
+        <Note title={lessonPlanText.steps[slideKind]} text={formatStepTimeLeft(session, running)} />
       )}
       {lobby.shown?.slide.kind === 'puzzle' && lobby.shown.slide.attack === undefined && (
         <LazySolution puzzleId={lobby.shown.slide.puzzle} />
@@ -165,6 +170,8 @@ const LazySheetNotes = lazyComponent(async () => (await import('./sheet-notes.ts
 
 /** Offers a solution until the class sees one. */
 const LazySolution = lazyComponent(async () => (await import('./puzzle-solution.tsx')).PuzzleSolution)
+
+const LazyChallengeNotes = lazyComponent(async () => (await import('./challenge-notes.tsx')).ChallengeNotes)
 
 function Note({ title, text }: { title: string; text: string }) {
   return (

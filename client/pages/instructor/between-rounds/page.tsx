@@ -12,6 +12,7 @@ import { InstructorFrame, IsolatedPanels } from '../frame/frame.tsx'
 import { EndLessonButton, HomeButton } from '../home/home-switch.tsx'
 import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import { Seating } from '../lobby/seating.tsx'
+import type { ProjectedChallenge } from '../lesson/challenge.ts'
 import { currentGuidance } from '../lesson/names.ts'
 import { currentResultPart, useNavigation } from '../lesson/navigation.ts'
 import { subscribeToTicks } from '../state/session.ts'
@@ -24,7 +25,7 @@ import './between-rounds.css'
 
 export function BetweenRoundsPage({ session, lobby }: SessionProps) {
   const props = { session, lobby }
-  const { next, back, skip, skipStep, played } = useNavigation(props)
+  const { next, back, skip, skipStep, played, challenge } = useNavigation(props)
   const [selection, setSelection] = useState<number | null>(null)
   const isDebrief = lobby.phase === 'debrief'
   const selected = isDebrief ? selection : null
@@ -43,7 +44,7 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
         </>
       }
       advanced={<BetweenRoundsDrawer {...props} played={played} />}
-      prompt={tryOrReport(() => currentPrompt(props, played?.frame)) ?? null}
+      prompt={tryOrReport(() => currentPrompt(props, played?.frame, challenge)) ?? null}
       action={next}
       back={back}
       skipStep={skipStep}
@@ -73,7 +74,7 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
           </header>
           <IsolatedPanels>
             {preview === null ? <div class="preview" /> : <preview.ProjectorPreview session={session} />}
-            {notes && <notes.ReadAloud lobby={lobby} played={played} />}
+            {notes && <notes.ReadAloud lobby={lobby} played={played} challenge={challenge} />}
             {preview && played && <preview.StoryPreview {...props} played={played} />}
           </IsolatedPanels>
         </section>
@@ -85,7 +86,7 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
           )}
           {notes && (
             <ErrorBoundary>
-              <notes.Notes {...props} played={played} skip={skip} />
+              <notes.Notes {...props} played={played} challenge={challenge} skip={skip} />
             </ErrorBoundary>
           )}
         </section>
@@ -106,7 +107,11 @@ function LessonClock({ session }: { session: InstructorSession }) {
 }
 
 /** Returns the sentence for the running vote or a story's later step, else the plan's, else the slide's usual one. */
-function currentPrompt({ session, lobby }: SessionProps, frame: StoryFrame | undefined): Prompt | null {
+function currentPrompt(
+  { session, lobby }: SessionProps,
+  frame: StoryFrame | undefined,
+  challenge: ProjectedChallenge | null,
+): Prompt | null {
   const question = session.question.value
   const running = session.runningPlan.value
   const say = (text: string): Prompt => ({ kind: 'say', text })
@@ -116,10 +121,12 @@ function currentPrompt({ session, lobby }: SessionProps, frame: StoryFrame | und
   }
   if (question?.puzzle !== undefined) return say(texts.say.prediction)
   if (shownAttackOf(lobby) !== undefined) return say(texts.say.attack)
-  const step = frame !== undefined && frame.step > 0 ? frame.story.steps[frame.step] : undefined
+  const step = frame !== undefined && frame.step > 0 ? frame.story.steps[frame.step] : challenge?.steps[challenge.frame]
   if (step !== undefined) return say(texts.say.storySteps[step.kind])
+  if (challenge?.overview?.status === 'closed') return say(texts.say.solution)
   const planned = running === null ? '' : currentGuidance(running).talkingPoints
   if (planned !== '') return say(planned)
+  if (challenge !== null) return say(texts.say.challenge)
   const part = currentResultPart(lobby)
   if (part !== null) return say(texts.say[part])
   return say(lobby.shown === undefined ? texts.say.briefing : texts.say.slide)

@@ -17,7 +17,7 @@ import { pausedVoteOf } from './votes.ts'
 import { InlineMarkdown, loadFormulaRenderer, Markdown } from '../../../components/slides/markdown.tsx'
 import { texts as voteTexts } from '#text/vote'
 import { texts as controlTexts } from '#text/lesson-controls'
-import { ownMaterialOf } from '#shared/lesson/plans/cues.ts'
+import { cuePositionsOf, isResultWithoutRound, ownMaterialOf, resolveCue } from '#shared/lesson/plans/cues.ts'
 import { notesIn, slideWithoutNotes, textsOf } from '#shared/lesson/markup/notes.ts'
 import { FORMULA } from '#shared/lesson/markup/formulas.ts'
 import type { TextSlide } from '#shared/classroom/lesson/slides.ts'
@@ -45,10 +45,10 @@ export async function printLessonNotes(plan: LessonPlan): Promise<void> {
 
 function LessonNotes({ plan, mission }: { plan: LessonPlan; mission: Mission | null }) {
   const { missionId, level, faults } = plan.mission
-  const cues = plan.steps.flatMap(step => step.cues)
+  const cues = plan.steps.flatMap(step => step.cues.map(cue => resolveCue(plan, cue)))
   const hasVote = cues.some(cue => cue.kind === 'round' && cue.isVoted === true)
   const vote = hasVote && mission !== null ? pausedVoteOf(mission) : undefined
-  const lateChanges = describeLateChanges(plan, cues)
+  const lateChanges = describeLateChanges(plan, cuePositionsOf(plan))
   return (
     <>
       <h1>{planNameAndLength(plan)}</h1>
@@ -121,11 +121,13 @@ function Answers({ options, right }: QuestionCue) {
 }
 
 function StepRows({ plan, step }: { plan: LessonPlan; step: number }) {
-  const cues = plan.steps[step]?.cues ?? []
+  const cues = (plan.steps[step]?.cues ?? [])
+    .map((cue, index) => ({ cue: resolveCue(plan, cue), at: { step, cue: index } }))
+    .filter(({ at }) => !isResultWithoutRound(plan, at))
   return (
     <tbody>
-      {cues.map((cue, index) => {
-        const { students, talkingPoints } = currentGuidance({ plan, shortened: [], at: { step, cue: index } })
+      {cues.map(({ cue, at }, index) => {
+        const { students, talkingPoints } = currentGuidance({ plan, shortened: [], at })
         const puzzle = cue.kind === 'puzzle' ? findPuzzle(cue.puzzle) : undefined
         return (
           <tr key={index}>

@@ -2,16 +2,19 @@
 // items to show or run, such as a card, a worksheet or a round.
 
 import { roundMinutesOf } from '#shared/classroom/round-length.ts'
-import type { Cue, CuePosition, RunningLesson, LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import type { CuePosition, ResolvedCue, RunningLesson, LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
 import {
   cueAt,
   firstUnskippedCueIndex,
+  isResultWithoutRound,
+  resolveCue,
   roundNumberOfStep,
   shortenedCueMinutes,
   stageOfCue,
+  stepKindAt,
 } from '#shared/lesson/plans/cues.ts'
 import type { PlanWithShortenedSteps } from '#shared/lesson/plans/cues.ts'
 import { conceptsLecture, firstLesson } from '#shared/lesson/plans/presets.ts'
@@ -59,17 +62,18 @@ export const planNameAndLength = (plan: LessonPlan): string =>
  * Returns a step's name, numbered if the plan has several steps of that kind. A round is named by its stage instead,
  * because its number depends on the rounds that the class has played before.
  */
-export function stepName({ steps }: LessonPlan, index: number): string {
-  const kind = steps[index]?.kind ?? 'orient'
-  const round = steps[index]?.cues.find(cue => cue.kind === 'round')
+export function stepName(plan: LessonPlan, index: number): string {
+  const { steps } = plan
+  const kind = stepKindAt(plan, index) ?? 'orient'
+  const round = steps[index]?.cues.map(cue => resolveCue(plan, cue)).find(cue => cue.kind === 'round')
   if (kind === 'play') return round === undefined ? texts.steps.play : stageTexts.names[stageOfCue(round)]
-  const sameKindIndexes = steps.flatMap((step, stepIndex) => (step.kind === kind ? [stepIndex] : []))
+  const sameKindIndexes = steps.flatMap((_, stepIndex) => (stepKindAt(plan, stepIndex) === kind ? [stepIndex] : []))
   return sameKindIndexes.length > 1 ? `${texts.steps[kind]} ${sameKindIndexes.indexOf(index) + 1}` : texts.steps[kind]
 }
 
 /** Like `stepName`, but a round has its number in the term, as on every other screen. */
 export function runningStepName(running: RunningLesson, index: number, lobby: { roundNumber: number }): string {
-  if (running.plan.steps[index]?.kind !== 'play') return stepName(running.plan, index)
+  if (stepKindAt(running.plan, index) !== 'play') return stepName(running.plan, index)
   const number = roundNumberOfStep(running, index, lobby.roundNumber)
   return number === null ? texts.steps.play : `${texts.steps.play} ${number}`
 }
@@ -77,7 +81,8 @@ export function runningStepName(running: RunningLesson, index: number, lobby: { 
 /** Returns the first line of an instructor's text, without notes. */
 export const headlineOf = (text: string): string => withoutNotes(text).split('\n', 1).join('')
 
-export function cueName(plan: LessonPlan, cue: Cue): string {
+export function cueName(plan: LessonPlan, given: ResolvedCue): string {
+  const cue = given.kind === 'round' ? resolveCue(plan, given) : given
   switch (cue.kind) {
     case 'card':
       return conceptCardName(cue.card)
@@ -85,11 +90,12 @@ export function cueName(plan: LessonPlan, cue: Cue): string {
       return texts.sheet({ title: sheetName(cue.sheet) })
     case 'round':
       if (cue.isPractice === true) return texts.practice({ minutes: roundMinutesOf(cue) })
-      if (cue.stage === 'challenge') return texts.challenge
       return texts[cue.stage === 'unguided' ? 'unguidedRound' : 'round']({
         minutes: roundMinutesOf(cue),
         mission: roundName(plan.mission.missionId, cue.position),
       })
+    case 'challenge':
+      return texts.challenge
     case 'result':
       return texts.results[cue.part]
     case 'text':
@@ -110,7 +116,7 @@ interface Guidance {
 /** Returns the built-in script of a cue. */
 export function builtInGuidance(plan: LessonPlan, position: CuePosition): Guidance {
   const cue = cueAt(plan, position)
-  const id = scriptIdAt(plan, position, getMissionIfLoaded(plan.mission.missionId))
+  const id = scriptIdAt(plan, position)
   if (id === null) return { students: '', talkingPoints: '' }
   const [students, general] = scriptTexts.scripts[id]
   const byMission: { readonly [missionId: string]: { readonly [Id in ScriptId]?: string } } = scriptTexts.missions
@@ -131,8 +137,9 @@ export function currentGuidance(running: PlanWithShortenedSteps & { at: CuePosit
   return { students: step?.students || builtIn.students, talkingPoints: ownSentence || builtIn.talkingPoints }
 }
 
-/** Describes how these cues change when the session runs late. Returns '' if none does. */
-export function describeLateChanges(plan: LessonPlan, cues: readonly Cue[]): string {
+/** Describes how the cues at these positions change when the session runs late. Returns '' if none does. */
+export function describeLateChanges(plan: LessonPlan, positions: readonly CuePosition[]): string {
+  const cues = positions.flatMap(at => (isResultWithoutRound(plan, at) ? [] : (cueAt(plan, at) ?? [])))
   const changes = cues.flatMap(cue => {
     if (cue.late === 'skip')
       return cue.kind === 'sheet'

@@ -1,8 +1,8 @@
 // Determines what Next and Back do outside a round. A lesson plan has its own order of cues. Without one, the order
 // is: lobby, briefing, round, chart, cause with its vote, answer, story, and the next briefing. A story takes one press
-// for each of its frames.
+// for each of its frames. A challenge is closed by one press, and then has a story too.
 
-import type { Cue, CuePosition, RunningLesson, LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import type { CuePosition, ResolvedCue, RunningLesson, LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { RESULT_PARTS, STORY_FRAME_MAX } from '#shared/classroom/lesson/slides.ts'
 import type { ResultPart, ResultSlide } from '#shared/classroom/lesson/slides.ts'
 import { isRoundTooShort } from '#shared/classroom/stored-results.ts'
@@ -12,10 +12,12 @@ import {
   cueAt,
   cuePositionsFrom,
   isAtQuestion,
+  isChallengeCue,
   isOwnMaterial,
   isPracticeNext,
   presentableCuesFrom,
   resultPartsFrom,
+  storedCueAt,
   wasPlayed,
 } from '#shared/lesson/plans/cues.ts'
 import { shownAttackOf } from '#shared/lesson/plans/puzzle-step.ts'
@@ -34,6 +36,8 @@ import { updateSetup } from '../setup/round-setup.ts'
 import { subscribeToClusters } from '../state/session.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
+import { useProjectedChallenge } from './challenge.ts'
+import type { ProjectedChallenge } from './challenge.ts'
 import { cueName } from './names.ts'
 import { conceptCardToVoteOn } from './votes.ts'
 
@@ -52,6 +56,7 @@ export interface Navigation {
   /** Leaves the current step. Null without a lesson plan. */
   skipStep: NavAction | null
   played: PlayedRound | null
+  challenge: ProjectedChallenge | null
 }
 
 type NavigationProps = SessionProps & Pick<Navigation, 'played'>
@@ -59,9 +64,11 @@ type NavigationProps = SessionProps & Pick<Navigation, 'played'>
 /** Returns the actions outside a round, and binds the keys that go back and that shorten the lesson. */
 export function useNavigation({ session, lobby }: SessionProps): Navigation {
   const props = { session, lobby, played: usePlayedRound({ session, lobby }) }
+  const challenge = useProjectedChallenge(props)
   const running = session.runningPlan.value
-  const { next, skip } = forwardActions(props)
-  const back = backAction(props)
+  const ofChallenge = challenge && session.question.value === null ? challengeActions(props, challenge) : null
+  const { next, skip } = ofChallenge ?? forwardActions(props)
+  const back = ofChallenge?.back ?? backAction(props)
   useKeyActions({
     back: back?.run,
     shorten() {
@@ -76,6 +83,7 @@ export function useNavigation({ session, lobby }: SessionProps): Navigation {
     skip,
     skipStep,
     played: props.played,
+    challenge,
   }
 }
 
@@ -224,6 +232,27 @@ function forwardActions(props: NavigationProps): Pick<Navigation, 'next' | 'skip
   return { next: { label: texts.next.vote, run }, skip }
 }
 
+/** Leads through a challenge: the close, and then each step of its story. `back` is null until it is closed. */
+function challengeActions(
+  props: NavigationProps,
+  { slide: { missionId }, overview, isPending, steps, frame }: ProjectedChallenge,
+): Pick<Navigation, 'next' | 'skip' | 'back'> {
+  const { session } = props
+  const showFrame = (label: string, index: number): NavAction =>
+    commandAction(session, label, {
+      kind: 'show',
+      slide: { kind: 'challenge', missionId, ...(index >= 0 && { frame: index }) },
+    })
+  const close = (label: string, on: boolean) => commandAction(session, label, { kind: 'close-challenge', on })
+  if (overview?.status === 'open') return { next: close(texts.next.closeChallenge, true), skip: null, back: null }
+  const back = frame >= 0 ? showFrame(texts.next.back, frame - 1) : close(texts.next.back, false)
+  if (isPending) return { next: waitAction(), skip: null, back: overview?.status === 'closed' ? back : null }
+  const step = steps[frame + 1]
+  if (step === undefined) return { next: advanceAction(props), skip: null, back }
+  const next = showFrame(frame < 0 ? texts.next.unsafeStory : step.heading, frame + 1)
+  return { next, skip: skipAction(props, texts.next.skipStory), back }
+}
+
 /** The vote on a story ends with the answer slide, while the students' screens show the votes and the answer. */
 function storyVoteActions(props: NavigationProps, question: QuestionView): Pick<Navigation, 'next' | 'skip'> {
   const { session } = props
@@ -285,6 +314,10 @@ function advancePlanAction({ session, lobby, played }: NavigationProps, running:
     return commandAction(session, label, { kind: 'start', chaos: true })
   }
   if (isUnplayedRound(position)) return moveAction(session, texts.next.brief, { kind: 'session-go', ...position })
+  const current = cueAt(plan, position)
+  // Version 2.0 left the lesson in the briefing of a round that is now a slide.
+  if (isBriefing && current && isChallengeCue(storedCueAt(plan, position)) && !wasPlayed(running, position))
+    return moveAction(session, cueLabel(plan, current), { kind: 'session-go', ...position })
   const cue = next && cueAt(plan, next)
   if (next !== undefined && cue !== undefined)
     return moveAction(session, cueLabel(plan, cue), { kind: 'session-go', ...next })
@@ -292,9 +325,11 @@ function advancePlanAction({ session, lobby, played }: NavigationProps, running:
 }
 
 /** Returns the label of the button that goes to a cue. */
-function cueLabel(plan: LessonPlan, cue: Cue): string {
+function cueLabel(plan: LessonPlan, cue: ResolvedCue): string {
   if (cue.kind === 'rules') return texts.next.brief
-  return isOwnMaterial(cue) || cue.kind === 'puzzle' ? texts.next[cue.kind] : cueName(plan, cue)
+  return isOwnMaterial(cue) || cue.kind === 'puzzle' || cue.kind === 'challenge'
+    ? texts.next[cue.kind]
+    : cueName(plan, cue)
 }
 
 /** Passes over a vote or a story. Null at the end of a step, where skipping the step does the same. */

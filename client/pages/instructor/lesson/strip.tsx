@@ -9,7 +9,7 @@ import {
   stepMinutes,
   stepToShorten,
 } from '#shared/lesson/plans/clock.ts'
-import { firstUnskippedCueIndex } from '#shared/lesson/plans/cues.ts'
+import { cuePositionsOf, firstUnskippedCueIndex } from '#shared/lesson/plans/cues.ts'
 import { Button } from '../../../components/index.ts'
 import { texts } from '#text/lesson-plans'
 import { subscribeToTicks } from '../state/session.ts'
@@ -101,10 +101,11 @@ export function ShortenControls({ session, lobby, running }: RunningLessonProps)
   const stepToRestore = shortened.findLast(index => index >= position.step)
   const shorten = (stepIndex: number, on: boolean): void =>
     void session.command({ kind: 'session-shorten', step: stepIndex, on })
-  const changesText =
-    step === null
-      ? ''
-      : describeLateChanges(plan, plan.steps[step]?.cues.slice(step === position.step ? position.cue : 0) ?? [])
+  const firstCue = step === position.step ? position.cue : 0
+  const changesText = describeLateChanges(
+    plan,
+    cuePositionsOf(plan).filter(at => at.step === step && at.cue >= firstCue),
+  )
   return (
     <div class={isLate ? 'session-late is-late' : 'session-late'}>
       {(isLate || step !== null) && (

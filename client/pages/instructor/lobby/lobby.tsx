@@ -7,6 +7,7 @@ import { getJoinBaseUrl, joinUrl, stripProtocol } from '../../../api/origins.ts'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { texts } from '#text/instructor'
 import type { RunningLesson, LessonPlan } from '#shared/classroom/lesson/plan.ts'
+import { resolveCue, stepKindAt } from '#shared/lesson/plans/cues.ts'
 import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
 import { texts as directTexts } from '#text/lesson-controls'
 import { texts as stageTexts } from '#text/stages'
@@ -165,11 +166,12 @@ function ActivityOption({ activity, lobby }: Pick<SessionProps, 'lobby'> & { act
 }
 
 /** Draws the steps of a plan to scale, with those in which students play highlighted. */
-function PlanOutline({ plan: { steps } }: { plan: LessonPlan }) {
-  const isPlay = steps.map(({ cues }) => cues.some(({ kind }) => kind === 'round'))
-  const kinds = steps.map(({ kind }) => kind)
+function PlanOutline({ plan }: { plan: LessonPlan }) {
+  const { steps } = plan
+  const isPlay = steps.map(({ cues }) => cues.some(cue => ['round', 'challenge'].includes(resolveCue(plan, cue).kind)))
+  const kinds = steps.map((_, index) => stepKindAt(plan, index))
   const labels = new Map([
-    [steps.length - 1, stageTexts.names.challenge],
+    [kinds.includes('challenge') ? steps.length - 1 : -1, stageTexts.names.challenge],
     [kinds.lastIndexOf('play', kinds.indexOf('compare')), stageTexts.names.unguided],
     [isPlay.indexOf(true), stageTexts.names.guided],
   ])

@@ -7,6 +7,7 @@ import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { RunningLesson } from '#shared/classroom/lesson/plan.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import type { ChallengeOverview } from '#shared/wire/challenge.ts'
 import type { InstructorCommand, MessagesToClient } from '#shared/wire/messages.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import type { MessageHandlers, RoomConnection } from '../../../room/connection.ts'
@@ -57,6 +58,8 @@ export class InstructorSession {
   readonly plan = signal<FaultPlan | null>(null)
   /** The current poll with its tally, or null. */
   readonly question = signal<QuestionView | null>(null)
+  /** The runs of the latest challenge. It stays when the slide goes. */
+  readonly challenge = signal<ChallengeOverview | null>(null)
   /** Secrets of the projector and co-instructor links. Null for a co-instructor, and until the server has sent them. */
   readonly links = signal<MessagesToClient['instructorWelcome']['links']>(null)
   /** The lesson plan that the class is following, or null. */
@@ -93,6 +96,9 @@ export class InstructorSession {
       },
       question: message => {
         this.question.value = message.question
+      },
+      challengeOverview: message => {
+        this.challenge.value = message
       },
       session: message => {
         this.#clockOffsetMs = message.nowMs - Date.now()

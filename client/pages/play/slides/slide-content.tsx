@@ -1,5 +1,5 @@
-// The slides that a student's page shows, except for puzzles. This module loads all concept cards, so import it on
-// demand.
+// The slides that a student's page shows, except for puzzles and challenges. This module loads all concept cards, so
+// import it on demand.
 
 import type { Slide } from '#shared/classroom/lesson/slides.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
@@ -25,7 +25,7 @@ import { NewTabLink } from '../../../components/index.ts'
 
 export interface SlideContentProps {
   game: StudentSession
-  slide: Exclude<Slide, { kind: 'puzzle' | 'code' | 'blank' | 'demo' | 'result' }>
+  slide: Exclude<Slide, { kind: 'puzzle' | 'challenge' | 'code' | 'blank' | 'demo' | 'result' }>
   /** When the slide was first shown, as Unix time. */
   sinceMs: number
   work: SeatWork | null

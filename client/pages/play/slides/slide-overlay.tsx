@@ -66,6 +66,8 @@ function renderSlide({ game, activeSlide: { slide, sinceMs }, work }: SlideOverl
   switch (slide.kind) {
     case 'puzzle':
       return <LazyPuzzle key={slide.puzzle} game={game} {...slide} />
+    case 'challenge':
+      return <LazyChallenge game={game} missionId={slide.missionId} />
     case 'code':
     case 'blank':
     case 'demo':
@@ -89,6 +91,11 @@ function LazyPuzzle({ game, puzzle, attack }: { game: StudentSession } & Extract
   ) : (
     <module.ClassPuzzle game={game} puzzleId={puzzle} />
   )
+}
+
+function LazyChallenge(props: { game: StudentSession; missionId: string }) {
+  const module = useLoaded(() => import('./challenge.tsx'), [])
+  return module === null ? <div /> : <module.ClassChallenge {...props} />
 }
 
 /** Returns null if this tab is no longer in a class. */

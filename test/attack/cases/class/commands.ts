@@ -55,6 +55,7 @@ const commandBuilders: {
   'session-shorten': () => ({ kind: 'session-shorten', step: 0, on: true }),
   'show-attack': () => ({ kind: 'show-attack' }),
   'predict-attack': () => ({ kind: 'predict-attack' }),
+  'close-challenge': () => ({ kind: 'close-challenge', on: true }),
   end: () => ({ kind: 'end' }),
   close: () => ({ kind: 'close' }),
 }

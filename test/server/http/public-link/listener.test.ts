@@ -32,7 +32,7 @@ const STUDENT_ROUTES = [
   'POST /matchmake/joinById/TRIAL2',
   'PUT /api/classes/:code/work/own/:item',
 ]
-const STUDENT_MESSAGES = ['act', 'answer', 'attack', 'ping', 'play', 'resync', 'table']
+const STUDENT_MESSAGES = ['act', 'answer', 'attack', 'ping', 'play', 'propose', 'resync', 'table']
 
 const FORGED_HEADERS = {
   'x-forwarded-for': '127.0.0.1',

@@ -6,7 +6,7 @@ import { previousResults, withResults } from '#shared/classroom/round-results.ts
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import type { RunningLesson, LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { behindMs, plannedMinutes, stepLeftMs, stepToShorten } from '#shared/lesson/plans/clock.ts'
-import { cueAt, cuePositionsFrom, cuePositionsOf } from '#shared/lesson/plans/cues.ts'
+import { cueAt, cuePositionsFrom, cuePositionsOf, isChallengeCue } from '#shared/lesson/plans/cues.ts'
 import {
   beginLesson,
   blankProjector,
@@ -62,7 +62,7 @@ function stepsByHand(first: ClassRecord, rounds: number): number[] {
 }
 
 test('the session follows rounds that the instructor starts manually', () => {
-  expect(stepsByHand(begun(election), 4)).toEqual([0, 3, 4, 4, 4, 5, 5, 7, 8, 8, 10, 10])
+  expect(stepsByHand(begun(election), 4)).toEqual([0, 3, 4, 4, 4, 5, 5, 7, 8, 8, 8, 8])
   expect(stepsByHand(begun(lesson), 2)).toEqual([0, 2, 3, 3, 3, 3])
 })
 
@@ -193,15 +193,15 @@ test('a lesson file of version 1.1 plays at its help level, for at most ten minu
   })
 })
 
-test('each preset round but the practice is followed by a result, and only the challenge is ever skipped', () => {
+test('each preset round but the practice is followed by a result, and only a final round is ever skipped', () => {
   for (const { steps } of [lesson, firstLesson, ...missionLessons]) {
     const cues = steps.flatMap(step => step.cues)
     const after = cues.filter((_, index) => {
       const before = cues[index - 1]
-      return before?.kind === 'round' && before.isPractice !== true
+      return before?.kind === 'round' && before.isPractice !== true && !isChallengeCue(before)
     })
     expect(new Set(after.map(({ kind }) => kind))).toEqual(new Set(['result']))
-    const required = steps.flatMap(step => (step.kind === 'challenge' ? [] : step.cues))
+    const required = steps.slice(0, -2).flatMap(step => step.cues)
     expect(required.filter(({ kind, late }) => ['round', 'result'].includes(kind) && late === 'skip')).toEqual([])
   }
 })

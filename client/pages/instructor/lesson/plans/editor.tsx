@@ -11,7 +11,13 @@ import type {
 } from '#shared/classroom/lesson/plan.ts'
 import { SLIDE_MARKDOWN_LENGTH_MAX } from '#shared/classroom/lesson/slides.ts'
 import { plannedMinutes } from '#shared/lesson/plans/clock.ts'
-import { cueAt, cuePositionsOf, isOwnMaterial } from '#shared/lesson/plans/cues.ts'
+import {
+  cueAt,
+  cuePositionsOf,
+  isChallengeCue,
+  isOwnMaterial,
+  isResultWithoutRound,
+} from '#shared/lesson/plans/cues.ts'
 import { parseLessonPlan } from '#shared/lesson/plans/plan-file.ts'
 import type { LessonPlanError } from '#shared/lesson/plans/plan-file.ts'
 import { lacksMission, missionTopics } from '#shared/lesson/topics.ts'
@@ -262,7 +268,8 @@ function Outline({ draft, onChange }: DraftProps) {
             <label key={index}>
               {radio(step, index)}
               <div>
-                <InstructorText text={cueName(plan, cue)} />
+                <InstructorText text={cueName(plan, cue)} />{' '}
+                {isResultWithoutRound(plan, { step, cue: index }) && <small class="quiet">{t.withoutRound}</small>}
               </div>
               {isOwnMaterial(cue) && <MaterialIcon cue={cue} />}
             </label>
@@ -300,7 +307,8 @@ function SelectedEntry({
     if (field?.value === '') field.focus()
   }, [cueCount])
   if (step === undefined) return null
-  const heading = cue === undefined ? t.step({ n: stepIndex + 1 }) : texts.cues[cue.kind]
+  const heading =
+    cue === undefined ? t.step({ n: stepIndex + 1 }) : isChallengeCue(cue) ? cueName(plan, cue) : texts.cues[cue.kind]
   const changeStep = (next: LessonStep): void => onChange(withSteps(draft, plan.steps.with(stepIndex, next)))
   const changeCue = (next: Cue, maySplit = false): void => {
     const deck = maySplit && next.kind === 'text' ? splitDeck(next) : null

@@ -9,7 +9,7 @@ import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { CONCEPT_CARD_IDS, isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { hasShortForm, isChallengeCue, stageOfCue } from '#shared/lesson/plans/cues.ts'
 import { canPrefillFrom, SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
-import { lacksMission } from '#shared/lesson/topics.ts'
+import { findTopic, lacksMission } from '#shared/lesson/topics.ts'
 import { useLoaded } from '../../../../components/hooks/use-loaded.ts'
 import { PositionField } from '../../../../components/position/position-field.tsx'
 import { getMissionIfLoaded } from '../../../../loader/missions.ts'
@@ -23,7 +23,7 @@ import { SlideBox } from '../../../../components/slides/slide.tsx'
 import { FittedTextSlide } from '../../../../components/slides/text-slide.tsx'
 import { PrivateNotes, MarkupField } from '../material/parts.tsx'
 import { UnusableList } from '../material/unusable.tsx'
-import { STAGES } from '#shared/sim/model/types.ts'
+import { ROUND_STAGES, STAGES } from '#shared/sim/model/types.ts'
 import { texts as stageTexts } from '#text/stages'
 import type { TextSlide } from '#shared/classroom/lesson/slides.ts'
 import { slideWithoutNotes, textsOf } from '#shared/lesson/markup/notes.ts'
@@ -130,7 +130,7 @@ export function CueFields({
         <SelectField
           label={stageTexts.label}
           value={stageOfCue(cue)}
-          options={STAGES}
+          options={findTopic(missionId)?.hasChallenge || isChallengeCue(cue) ? STAGES : ROUND_STAGES}
           nameOf={stage => stageTexts.names[stage]}
           onChange={stage => onChange({ ...cue, stage })}
         />
