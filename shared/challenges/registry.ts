@@ -9,6 +9,7 @@ const register = (load: () => Promise<{ challenge: unknown }>) => async () =>
 const challengeRegistry: { readonly [missionId: string]: () => Promise<ChallengeDefinition> } = {
   'quorum-store': register(() => import('./quorum-store.ts')),
   heartbeat: register(() => import('./heartbeat.ts')),
+  cap: register(() => import('./cap.ts')),
 }
 
 /** The ids of the missions that have a challenge. */

@@ -3,13 +3,13 @@
 // its share, further clients withdraw what the other nodes hold, so that the account is in fact overdrawn.
 
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'
+import { fail } from '../../sim/model/assert.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { ScriptContext } from '../../sim/model/workload.ts'
 import { sumBy } from '../../util/arithmetic.ts'
 import { observeNode, pickOne } from '../kit/stages.ts'
-import { heardAndSilentShares } from './protocol.ts'
-import { COIN_VALUE, INITIAL_SHARE, ledgerOf, localShare, shareOf } from './state.ts'
+import { balanceOf, COIN_VALUE, INITIAL_SHARE, ledgerOf, shareOf } from './state.ts'
 import type { CapTypes, Operation, Self } from './state.ts'
 import { composePost } from './workload.ts'
 
@@ -142,48 +142,55 @@ export const probingClients: Clients = {
   },
 }
 
-// The clients of the challenge
+// The clients of the challenge. The first node is cut off, and the account changes only at the second.
 
-/** How much of the silent peers' last known shares each purchase needs, in percent. About half of them is left. */
-const PURCHASES = [-10, 90, 20, 0, 55, 100, 15]
-/** A client moves money once, and then makes three purchases of two requests each. */
-const REQUESTS_PER_VISIT = 7
-const SHOPPING_REST_MS = 3_000
+/** A range of amounts, and the percentage of draws that fall into it. */
+type AmountRange = { min: number; max: number; percent: number }
 
-/** Sets the node's share to between a quarter and three quarters of what it was before the partition. */
-function moveMoney(context: Context, self: Self): NextStep {
-  const changes = [1, 2, 3].map(coins => coins * COIN_VALUE - localShare(self)).filter(change => change !== 0)
-  const change = pickOne(context, 'change', changes) ?? COIN_VALUE
-  return send(context, self.id, { kind: change > 0 ? 'deposit' : 'withdraw', amount: Math.abs(change) })
+/** The true balance. It is usually well below the last one that the first node knows, and at times just its share. */
+const BALANCES: readonly AmountRange[] = [
+  { min: 60, max: 75, percent: 88 },
+  { min: INITIAL_SHARE, max: 35, percent: 12 },
+]
+const PRICES: readonly AmountRange[] = [
+  { min: 10, max: 30, percent: 30 },
+  { min: 50, max: 60, percent: 42 },
+  { min: 65, max: 100, percent: 28 },
+]
+/** In each turn the balance changes, and half a turn later a buyer comes. */
+const TURN_MS = 2_000
+
+function drawAmount({ rng, n }: Context, ranges: readonly AmountRange[]): number {
+  let rest = rng.between('range', String(n), 1, 100)
+  const { min, max } = ranges.find(({ percent }) => (rest -= percent) <= 0) ?? fail('the ranges lack a percentage')
+  return COIN_VALUE * rng.between('amount', String(n), min / COIN_VALUE, max / COIN_VALUE)
+}
+
+/** Withdraws or deposits so that the account has a newly drawn balance. If it has that already, deposits a coin. */
+function changeBalance(context: Context, { id, disk }: Self): NextStep {
+  const change = drawAmount(context, BALANCES) - balanceOf(disk.ledgers)
+  return send(context, id, { kind: change < 0 ? 'withdraw' : 'deposit', amount: Math.abs(change) || COIN_VALUE })
 }
 
 /**
- * Each student's client asks for the balance before a purchase, and then gets a statement on the other side of the
- * partition. The price depends only on what the student's node knows, and so reveals nothing to it.
+ * The first client stands for the buyers. It asks the isolated node for the balance before each purchase, and then gets
+ * a statement across the partition. The second keeps changing the balance there. Prices and balances are drawn
+ * independently, so a price reveals nothing to the node.
  */
 export const shoppingClients: Clients = {
-  clientCount: nodes => nodes,
+  clientCount: () => 2,
   script(context) {
-    const { client, n, nowMs, previous, cluster, nodes, timings, rng } = context
-    const { self, playedBy, isUp } = observeNode(cluster, nodes[client] ?? 'A')
-    if (!isUp) return { decideAtMs: nowMs + POLL_MS }
-    if (previous === null) return moveMoney(context, self)
-    if (previous.operation.kind === 'balance')
-      return send(context, distantNode(context, self.id), { kind: 'statement' })
-    const restMs = playedBy === 'bot' ? BOT_REST_MS : SHOPPING_REST_MS
-    const dueMs = Math.max(previous.endedMs + restMs, timings.silenceTimeoutMs + POLL_MS)
-    if (nowMs < dueMs) return { decideAtMs: dueMs }
-    if (playedBy === 'bot' || n % REQUESTS_PER_VISIT === 1) return moveMoney(context, self)
-    const purchaseCount = (n - Math.ceil(n / REQUESTS_PER_VISIT)) >> 1
-    const offset = rng.between(
-      'first purchase',
-      String(Math.floor(purchaseCount / PURCHASES.length)),
-      1,
-      PURCHASES.length,
-    )
-    const percent = PURCHASES[(purchaseCount + offset) % PURCHASES.length] ?? 0
-    const { heard, silent } = heardAndSilentShares(self)
-    const price = Math.max(COIN_VALUE, heard + COIN_VALUE * Math.round((silent * percent) / 100 / COIN_VALUE))
-    return send(context, self.id, { kind: 'balance', price })
+    const { client, nowMs, previous, cluster, nodes, timings } = context
+    const [isolated = 'A', distant = 'B'] = nodes
+    if (previous?.operation.kind === 'balance') return send(context, distant, { kind: 'statement' })
+    const isBuyer = client === 0
+    const turnMs = (nowMs + (isBuyer ? TURN_MS / 2 : 0)) % TURN_MS
+    // A withdrawal that waits for a loan could be paid between a buyer's two requests.
+    const isBusy = cluster.clients.some(({ pending }) => pending !== null)
+    if (turnMs > 0 || isBusy || nowMs < timings.silenceTimeoutMs + TURN_MS)
+      return { decideAtMs: nowMs + TURN_MS - turnMs }
+    return isBuyer
+      ? send(context, isolated, { kind: 'balance', price: drawAmount(context, PRICES) })
+      : changeBalance(context, observeNode(cluster, distant).self)
   },
 }

@@ -46,7 +46,7 @@ const priceParameter = (t: CapText, name: keyof Prices): ClusterParameter => ({
 export const createMission = (t: CapText, kit: KitText): Mission<CapTypes> =>
   defineMission<CapTypes, Mistake>(t, kit, {
     id: 'cap',
-    version: 5,
+    version: 6,
     setup: {
       timings,
       latency,

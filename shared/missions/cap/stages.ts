@@ -40,11 +40,5 @@ export const stages: StagesDefinition<CapTypes> = {
       ),
     ],
   },
-  // The prices are equal, so neither a refusal nor "maybe stale" is a wrong move. Only the outcome tells them apart.
-  challenge: {
-    clients: shoppingClients,
-    minutes: 3,
-    parameters: { refusalPrice: 1, markedBalancePrice: 1 },
-    plans: [[partitionBetween(0, LAP_MS, 'students-minority')], [partitionBetween(0, LAP_MS, 'students-majority')]],
-  },
+  challenge: { clients: shoppingClients, plans: [[partitionBetween(0, LAP_MS, 'student')]] },
 }

@@ -81,7 +81,7 @@ function withdrawalCard(self: Self, request: Request, amount: number, t: CardTex
   }
 }
 
-function balanceCard(self: Self, request: Request, price: number | undefined, t: CardText): Card {
+function balanceCard(self: Self, request: Request, t: CardText): Card {
   const balance = balanceToReport(self, request)
   const confirmedCount = self.peers.length - unconfirmedPeers(self, request).length
   const isComplete = confirmedCount === self.peers.length
@@ -92,8 +92,7 @@ function balanceCard(self: Self, request: Request, price: number | undefined, t:
     // Neither one confirmation nor another attempt is a revision: a student who waits would only have to wait again.
     revision: `${isComplete} ${hasTimedOut} ${hasSilentPeer}`,
     facts: describe({ count: confirmedCount, peers: self.peers.length }),
-    subject:
-      price === undefined ? t.subject.balance(pricesFromParameters(self.timings)) : t.subject.purchase({ price }),
+    subject: t.subject.balance(pricesFromParameters(self.timings)),
     rule: markingAdvantage(self.timings) >= 0 ? t.balanceRule : t.balanceRuleWithRefusal,
     options: [
       {
@@ -125,7 +124,7 @@ function cardFor(self: Self, request: Request, t: CardText): Card | null {
     case 'withdraw':
       return withdrawalCard(self, request, operation.amount, t)
     case 'balance':
-      return nextRequestStep(self, request) === 'query-peers' ? null : balanceCard(self, request, operation.price, t)
+      return nextRequestStep(self, request) === 'query-peers' ? null : balanceCard(self, request, t)
     case 'read':
       return currentThread(self).length > 1 ? readCard(request, t) : null
     case 'deposit':
@@ -242,6 +241,11 @@ export const createButtons = (t: CapText['buttons']): ActionButtons<CapTypes> =>
   'set-policy': {
     label: t.setPolicy,
     fields: { balanceTimeoutMs: { label: t.balanceTimeoutField }, credit: { label: t.creditField } },
+    isNeverOffered: true,
+  },
+  'set-price-limit': {
+    label: t.setPriceLimit,
+    fields: { priceLimit: { label: t.priceLimitField } },
     isNeverOffered: true,
   },
 })

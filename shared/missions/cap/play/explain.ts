@@ -177,7 +177,6 @@ function adviceFor({ self, request, action, situation }: Decision): Advice {
   }
   const isWithdrawal = request.operation.kind === 'withdraw'
   const step = nextRequestStep(self, request)
-  if (step === 'reply-marked' && 'price' in request.operation) return 'weigh-price'
   switch (step) {
     case null:
       return isWithdrawal ? 'await-loan' : 'await-confirmations'

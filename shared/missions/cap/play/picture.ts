@@ -12,7 +12,6 @@ import {
   balanceToReport,
   changedPeers,
   currentThread,
-  heardAndSilentShares,
   isSilent,
   nextRequestStep,
   pendingLender,
@@ -147,9 +146,8 @@ function withSilentSharesSpent(picture: Picture, { board: t }: PlayText): Pictur
   }
 }
 
-/** Says how the query for a request stands. For a purchase, it says how much of the balance is in doubt. */
+/** Says how the query for a request stands. */
 function describeQuery(self: Self, request: Request, { board: t }: PlayText): string | undefined {
-  if ('price' in request.operation) return t.split(heardAndSilentShares(self))
   const query = queryFor(self, request)
   if (query === undefined) return undefined
   const expiresAtMs = queryExpiresAtMs(self, request)

@@ -40,6 +40,15 @@ describe('the bank', () => {
     expect(steps()).toEqual(['pay', 'pay', 'refuse'])
   })
 
+  test('gives a stale balance only to a buyer whose price is within its limit', () => {
+    const { self, addRequest, perform } = createNode('A')
+    perform({ kind: 'set-price-limit', priceLimit: 30 })
+    const requests = [30, 35].map(price => addRequest({ kind: 'balance', price }))
+    for (const { n } of requests) perform({ kind: 'query-peers', request: n })
+    self.clockMs = 20_000
+    expect(requests.map(request => nextRequestStep(self, request))).toEqual(['reply-marked', 'refuse'])
+  })
+
   test('does not count gossip as an answer to a balance query, because it may be older', () => {
     const [a, b, c] = [createNode('A'), createNode('B'), createNode('C')]
     const request = a.addRequest({ kind: 'balance' })
