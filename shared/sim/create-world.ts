@@ -55,15 +55,13 @@ export const specialSeatOf = ({ seed, settings: { nodes, turn: specialSeat } }: 
  * Returns what invariants and metrics know about the cluster. It reflects the start of the round, not later changes.
  */
 export function clusterInfoOf(mission: MissionModel, round: RoundStart): ClusterInfo {
-  const { nodes, level, chosen: parameters, playedBy } = round.settings
+  const { nodes, level, chosen: parameters } = round.settings
   const ids = nodeIds(nodes)
-  const students = ids.filter((_, seat) => playedBy?.[seat] === 'student')
   const roles = mission.setup.assignRoles?.(ids, specialSeatOf(round))
   return {
     nodes: ids,
     timings: { ...initialTimings(mission, level, nodes, parameters), ...timingsOfStage(mission, round.settings) },
     majority: majorityOf(nodes),
-    ...(students.length === 0 ? {} : { students }),
     ...(roles === undefined ? {} : { roles }),
   }
 }

@@ -101,11 +101,10 @@ export const stages: StagesDefinition<HeartbeatTypes> = {
   challenge: {
     clients,
     timings,
-    level: 'L3',
-    minutes: 2,
     prepareNode(self) {
       for (const peer of self.peers) self.disk.manualTimeoutsMs[peer] = self.timings.initialTimeoutMs
     },
+    // The run lasts two laps, and has one of these plans in each.
     plans: [
       [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 15, 55, 95, 135, 175, 215, 255)],
       [adversaryBetween(0, LAP_MS), ...stopsAt('crash', 25, 62, 105, 142, 185, 222, 262)],

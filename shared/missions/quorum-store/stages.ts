@@ -18,12 +18,13 @@ const withPartition = (fromMs: number, toMs: number, side: string): MissionStep[
 ]
 
 const DOWN_MS = 30_000
+const MAINTENANCE_PERIOD_MS = 37_500
 
 /** One node is down at the end of every period. */
-const rollingMaintenance = (periodMs: number): MissionStep[] => [
+const rollingMaintenance: MissionStep[] = [
   adversaryBetween(0, LAP_MS),
-  ...Array.from({ length: LAP_MS / periodMs }, (_, index) => {
-    const endMs = (index + 1) * periodMs
+  ...Array.from({ length: LAP_MS / MAINTENANCE_PERIOD_MS }, (_, index) => {
+    const endMs = (index + 1) * MAINTENANCE_PERIOD_MS
     return faultBetween(endMs - DOWN_MS, endMs, 'crash', { nodes: ['students-peer'] })
   }),
 ]
@@ -54,8 +55,6 @@ export const stages: StagesDefinition<QuorumStoreTypes> = {
   challenge: {
     clients: writers,
     settings: { refreshesFirstRequests: true },
-    level: 'L3',
-    minutes: 2,
-    plans: [rollingMaintenance(30_000), rollingMaintenance(37_500)],
+    plans: [rollingMaintenance],
   },
 }

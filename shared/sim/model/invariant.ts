@@ -20,8 +20,6 @@ export interface ClusterInfo<S extends MissionTypes = MissionTypes> {
   nodes: readonly NodeId[]
   timings: TimingsOf<S>
   majority: number
-  /** The nodes that students play at the start, for a goal that bots should not affect. Absent if there are none. */
-  students?: readonly NodeId[]
   /** Absent in a mission without roles. */
   roles?: Roles
 }

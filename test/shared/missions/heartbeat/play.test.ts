@@ -197,18 +197,15 @@ describe('the board', () => {
     expect(rowOfClient(after(...requests(1), suspect('B')))).toBe('C')
   })
 
-  test('fits with every timeout, and with many clients that have no worker', () => {
+  test('fits with many clients that have no worker', () => {
     const steps = [...requests(12), ...silenceOfB(17), from('B', 6), { afterMs: 20_000 }]
     const states = [after(...steps), after(...steps, ...PEERS.map(suspect))]
-    const contexts = [WIDE_BOARD, COMPACT_BOARD].flatMap(size =>
-      [10_000, 25_000, 40_000].map(all => ({
-        size,
-        situation: null,
-        explored: { all },
-        names: PLAYER_NAMES,
-        hasSliders: true,
-      })),
-    )
+    const contexts = [WIDE_BOARD, COMPACT_BOARD].map(size => ({
+      size,
+      situation: null,
+      explored: {},
+      names: PLAYER_NAMES,
+    }))
     for (const { board } of [mission.play, spanishMissions['heartbeat']!.play])
       for (const context of contexts)
         expect(states.flatMap(self => findBoardErrors(board(self, context), context.size))).toEqual([])

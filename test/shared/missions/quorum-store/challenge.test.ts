@@ -15,7 +15,7 @@ import { parseRecording, replay } from '../../../helpers/recordings.ts'
 import { sampleCases, sampleSize, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 
 const mission = missionOf({ missionId: 'quorum-store' })
-const solo = soloOptionsOfStage(mission, 'challenge')
+const solo = { ...soloOptionsOfStage(mission, 'challenge'), level: 'L3', minutes: 2 } as const
 const soloSettings = (seed: number): Settings => setUpSoloRound(mission, { ...solo, seed }, solo.seat).settings
 
 const choose = (sizes: QuorumSizes, atMs = 0): Input => ({

@@ -7,7 +7,6 @@ import type { QuorumStoreTypes } from '#shared/missions/quorum-store/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Settings } from '#shared/sim/model/types.ts'
-import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { tierOf } from '../../../helpers/missions.ts'
@@ -110,15 +109,6 @@ describe('quorum-before-ack', () => {
     sim.runUntil(sim.world.nowMs + 1_000)
     expect(violationSentences(round).join()).toMatch(/W was 3\.$/)
   })
-})
-
-test('the board of a challenge shows the chosen R and W, although an earlier request is pending', () => {
-  const { round } = playUntilAcks(2)
-  const context = { size: WIDE_BOARD, situation: null, isUnguided: true, hasSliders: true, explored: {}, names: {} }
-  const summary = (): string => store.play.board(round.sim.self(0), context).summary
-  expect(summary()).toMatch(/\([RW] = 3\)/)
-  click(round, { kind: 'set-quorum-sizes', readQuorum: 4, writeQuorum: 2 })
-  expect(summary().match(/[RW] = \d/g)).toEqual(['R = 4', 'W = 2'])
 })
 
 /** Returns the facts of a run with random faults, in which R and W change after 90 s. */
