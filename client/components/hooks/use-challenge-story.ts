@@ -11,7 +11,9 @@ export function useChallengeStory(overview: ChallengeOverview | null): Story | '
     () =>
       setting === null
         ? undefined
-        : import('../../model/challenge/story.ts').then(module => module.loadChallengeStory(missionId, setting)),
+        : import('../../model/challenge/story.ts').then(({ loadChallengeStory }) =>
+            loadChallengeStory(missionId, setting),
+          ),
     [missionId, JSON.stringify(setting)],
   )
   return setting === null ? 'none' : (story ?? 'pending')
