@@ -5,7 +5,6 @@ import { RESULT_PARTS } from '#shared/classroom/lesson/slides.ts'
 import type { ResultPart, ResultSlide } from '#shared/classroom/lesson/slides.ts'
 import type { ClassStory } from '#shared/review/story/class-stories.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { Stage } from '#shared/sim/model/types.ts'
 
 /** What one press of Space shows: a story, and the index of one of its steps. */
 export interface StoryFrame {
@@ -34,18 +33,18 @@ function sequelOf(mission: Mission, stories: readonly ClassStory[], story: Class
 }
 
 /**
- * Returns the discussion of the `chosen` story, or of the default. Null if the round has no story. A challenge or a
- * start position poses a problem that the mission's example does not show, so there the example is not the default.
+ * Returns the discussion of the `chosen` story, or of the default. Null if the round has no story. A start position
+ * poses a problem that the mission's example does not show, so there the example is not the default.
  */
 export function discussionOf(
   mission: Mission,
-  round: { stage?: Stage | undefined; position?: string | undefined },
+  round: { position?: string | undefined },
   stories: readonly ClassStory[] | 'pending',
   chosen: number | undefined,
 ): Discussion | 'pending' | null {
   if (stories === 'pending') return stories
   if (stories.length === 0) return null
-  const hasOwnProblem = round.stage === 'challenge' || round.position !== undefined
+  const hasOwnProblem = round.position !== undefined
   const firstOwn = stories.findIndex(({ cluster }) => cluster !== null)
   const index = chosen ?? (hasOwnProblem ? Math.max(0, firstOwn) : 0)
   const story = stories[index]

@@ -9,6 +9,7 @@ import { setTabItem, getTabItem } from '../storage/tab-storage.ts'
 import { formatSoloChoice } from './choice-url.ts'
 import { startSolo } from './solo-game.ts'
 import type { SoloGame, SoloChoice } from './solo-game.ts'
+import { isPlayable } from '#shared/sim/model/stages.ts'
 
 /**
  * Serialises a round in progress: a line with the simulated time and the previous attempt's stars, then the recording.
@@ -17,14 +18,14 @@ export const serializeRound = ({ choice, partialRecording, link: { sim } }: Solo
   `${`${sim.world.nowMs} ${choice.previousStars ?? ''}`.trim()}\n${encodeRecording(partialRecording())}`
 
 /**
- * Resumes a serialised round. Returns null if it is corrupt, or from another version, in which the same inputs would
- * give a different round.
+ * Resumes a serialised round. Returns null if it is corrupt, no longer playable, or from another version, in which the
+ * same inputs would give a different round.
  */
 export function deserializeRound(text: string, choice: Pick<SoloChoice, 'mission' | 'role'>): SoloGame | null {
   const [time = '', ...lines] = text.split('\n')
   const [untilMs = NaN, previousStars] = time.split(' ').map(Number)
   const recording = untilMs >= 0 ? parseOwnRecording(lines.join('\n'), choice.mission) : null
-  if (recording === null) return null
+  if (recording === null || !isPlayable(recording.header.settings)) return null
   const { seed, settings } = recording.header
   return startSolo(
     {

@@ -21,6 +21,7 @@ import { findMission } from '#shared/sim/model/missions-by-id.ts'
 import { unprocessableError } from '../infra/refusal.ts'
 import type { ReplayPool } from './replay/pool.ts'
 import type { WorkContext } from './roster.ts'
+import { isPlayable } from '#shared/sim/model/stages.ts'
 
 export const UNKNOWN_HOMEWORK: ServerError = { code: 'homework-not-found' }
 
@@ -44,6 +45,7 @@ export function withExercise(record: ClassRecord, id: string, wanted: ExerciseSp
   const mission = findMission(missions, wanted.mission)
   if (exercises.length >= EXERCISES_MAX) return rejectChange({ code: 'too-many-assignments', max: EXERCISES_MAX })
   if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
+  if (!isPlayable(wanted)) return rejectChange({ code: 'round-not-playable' })
   if (nodes < mission.setup.nodes.min || nodes > mission.setup.nodes.max)
     return rejectChange({
       code: 'cluster-size-out-of-range',

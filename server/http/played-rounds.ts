@@ -10,6 +10,7 @@ import { simVersionMismatch } from '#shared/recording/header.ts'
 import type { ClassHistory, PlayedRound } from '#shared/wire/rounds.ts'
 import type { NewRecording } from '../store/types.ts'
 import type { Requester } from './bearer-keys.ts'
+import { isPlayable } from '#shared/sim/model/stages.ts'
 
 const summariesByRound = (record: ClassRecord | null) =>
   new Map((record === null ? [] : countedSummariesOf(record)).map(summary => [summary.round, summary]))
@@ -39,14 +40,17 @@ export function roundsFor(
     const { clusters } = rounds.get(item.round) ?? { clusters: [] }
     const round = record === null ? item.round : roundNumberOf(record, item.round)
     const stars = summaries.get(round)?.stars[item.cluster]
+    const isOutdated =
+      'missionId' in header &&
+      (header.missionVersion !== missions[header.missionId]?.version ||
+        (header.settings && !isPlayable(header.settings)))
     rounds.set(item.round, {
       round,
       startedAtMs: item.startedAtMs,
       mission: 'missionId' in header ? header.missionId : header.scenario,
       ...(header.settings?.stage && { stage: header.settings.stage }),
       ...(simVersions === null ? {} : { simVersions }),
-      ...('missionId' in header &&
-        header.missionVersion !== missions[header.missionId]?.version && { isOutdated: true }),
+      ...(isOutdated && { isOutdated }),
       ...(record !== null && !isCounted(record, round) && { isUncounted: true }),
       clusters: [...clusters, { id: item.recordingId, name: header.cluster, stars }],
     })

@@ -1,4 +1,4 @@
-import { dropUnknownParameters } from '#shared/classroom/class-phases.ts'
+import { dropUnknownParameters, replaceUnplayableSetup } from '#shared/classroom/class-phases.ts'
 import { upgradeResultSlides } from '#shared/sim/model/stored-names.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -55,7 +55,8 @@ export async function restoreClass(
       return null
     }
     // The cast is safe because this program stored the body, which carries its own version.
-    const record = { ...dropUnknownParameters(missions, upgradeResultSlides(row.body) as ClassRecord) }
+    const stored = upgradeResultSlides(row.body) as ClassRecord
+    const record = { ...dropUnknownParameters(missions, replaceUnplayableSetup(missions, stored)) }
     // An earlier version did not store the time of the last command.
     record.commandedAtMs ??=
       record.session?.sinceMs ?? (await store.readRetention(classId))?.usedAtMs ?? row.createdAtMs

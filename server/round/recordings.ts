@@ -34,7 +34,6 @@ export function recordingHeadersOf(playing: RoundRecord): RecordingHeader[] {
     const settings = {
       ...createSettings(mission, seed, nodes, durationMs, level, playedBy, {}, chosen),
       ...(stage === undefined ? {} : { stage }),
-      ...playing.stageSettings,
       ...(startsCooperatively(mission, { stage, position, playedBy }) && { isCooperative: true as const }),
       ...(turn === undefined ? {} : { turn }),
       ...(position === undefined ? {} : { position }),

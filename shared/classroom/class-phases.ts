@@ -12,6 +12,7 @@ import { nextSoloRoleSeat, recordSeating } from './seatings.ts'
 import { formClusters } from './form-clusters.ts'
 import { moveToPreferredSeats } from './seats.ts'
 import { tablesOf } from './tables.ts'
+import { isPlayable } from '../sim/model/stages.ts'
 import { findStartPosition } from '../sim/model/start-position.ts'
 import { clusterSizeRange, fitClusterSize } from './cluster-size.ts'
 import type { Mission } from '../sim/model/mission.ts'
@@ -43,6 +44,7 @@ export function configureRound(missions: MissionsById, record: ClassRecord, setu
   if (record.phase === 'round' || record.phase === 'closed') return rejectChange({ code: 'mission-locked' })
   const mission = findMission(missions, setup.missionId)
   if (mission === undefined) return rejectChange({ code: 'mission-not-found' })
+  if (!isPlayable(setup)) return rejectChange({ code: 'round-not-playable' })
   const { min, max } = clusterSizeRange(mission)
   if (setup.position === undefined && (setup.clusterSize < min || setup.clusterSize > max))
     return rejectChange({ code: 'cluster-size-out-of-range', min, max })
@@ -66,6 +68,21 @@ export function configureRound(missions: MissionsById, record: ClassRecord, setu
       return rejectChange({ code: 'parameter-out-of-range', name, min: low, max: high })
   }
   return acceptChange({ ...record, phase: record.phase === 'briefing' ? 'lobby' : record.phase, setup })
+}
+
+/**
+ * Replaces a stored class's setup with an ordinary round, if it is a challenge or has help level L3. The size and the
+ * start position stay, because the class may already be seated for them.
+ */
+export function replaceUnplayableSetup(missions: MissionsById, record: ClassRecord): ClassRecord {
+  const { setup } = record
+  const mission = findMission(missions, setup.missionId)
+  if (mission === undefined || isPlayable(setup)) return record
+  if (setup.stage !== 'challenge') return { ...record, setup: { ...setup, level: 'L2' } }
+  const { clusterSize, position } = setup
+  const preset = setupOfStage(mission, 'unguided', clusterSize)
+  const minutes = findStartPosition(mission, position)?.minutes ?? preset.minutes
+  return { ...record, setup: { ...preset, clusterSize, position, minutes } }
 }
 
 /** Removes from a stored class's setup the parameters that its mission no longer has. */
@@ -131,12 +148,10 @@ export function startRound(
     mission.setup.assignRoles === undefined && !hasHeadStart
       ? undefined
       : { missionId: id, seats: record.clusters.map(({ seats }) => nextSoloRoleSeat(record, id, seats)) }
-  const stageSettings = stage && mission.stages[stage]?.settings
   const playing: RoundRecord = {
     round,
     ...(record.practiceRounds === undefined ? {} : { roundNumber: roundNumberOf(record, round) }),
     setup: record.setup,
-    ...(stageSettings && { stageSettings }),
     durationMs: minutesToSimulatedMs(mission, level, roundMinutesOf(record.setup)),
     chaos,
     ...(record.plan === undefined ? {} : { plan: record.plan }),

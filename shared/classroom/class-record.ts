@@ -4,7 +4,6 @@ import type { GradingScale } from './grading-scale.ts'
 import type { LessonSummary, RoundSummary } from './history.ts'
 import type { PackedSeatings, Seating } from './seatings.ts'
 import type { ChallengeAttempt } from '../sim/model/challenge.ts'
-import type { StageSettings } from '../sim/model/stages.ts'
 import type { Level, PlayedBy, SimMs, Seed, Stage } from '../sim/model/types.ts'
 import type { RunningLesson } from './lesson/plan.ts'
 import type { ActiveSlide } from './lesson/slides.ts'
@@ -210,8 +209,6 @@ export interface RoundRecord {
   /** The number without earlier practice rounds, if there were any. */
   roundNumber?: number
   setup: RoundSetup
-  /** Those of the stage when the round started. An update must not change them for a round in progress. */
-  stageSettings?: StageSettings
   durationMs: SimMs
   /** The index of the story that the instructor has chosen to project, if any. */
   chosenStory?: number

@@ -99,6 +99,7 @@ export type ServerError =
   // Setting up a round
   | { code: 'mission-not-found' }
   | { code: 'mission-locked' }
+  | { code: 'round-not-playable' }
   | { code: 'plan-locked' }
   | { code: 'cluster-size-out-of-range'; min: number; max: number }
   | { code: 'position-not-found'; mission: string; position: string; known: readonly string[] }

@@ -19,7 +19,7 @@ export interface SoloRoundOptions {
   role?: string | undefined
   /** The start position, which must allow `nodes` nodes. Defaults to the mission's initial state. */
   position?: string | undefined
-  /** Whether the clock follows the student. Homework and challenges have a running clock. */
+  /** Whether the clock follows the student. Homework has a running clock. */
   isSelfPaced?: boolean
 }
 

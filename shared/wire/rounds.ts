@@ -14,7 +14,7 @@ export interface PlayedRound {
   stage?: Stage
   /** Present if another simulation version recorded the round, so that it cannot be replayed. */
   simVersions?: SimVersions
-  /** Set if another version of the mission was played. */
+  /** Set if another version of the mission was played, or a kind of round that no longer exists. */
   isOutdated?: true
   /** Set if an instructor has left the round out of the results. It then has no stars and no summary. */
   isUncounted?: true

@@ -104,9 +104,6 @@ async function tourInSpanish({ capture, captureLayout }: TourContext, page: Page
     await activate(page, '.debrief-buttons .button')
     await captureLayout(`${name}-debrief-${number}`, page, NARROWEST)
   }
-
-  await showRoundAt(page, mission, { seed: 7, level: 'L3' }, ROUND_MS / 2)
-  await captureLayout(`${name}-sliders`, page, NARROWEST)
 }
 
 /** English gets the shortest and the narrowest screen, and those on which nothing may scroll. */
@@ -132,7 +129,7 @@ export async function tourMissions(tour: TourContext): Promise<void> {
   }
 }
 
-/** Tours what all missions share: the course page, the briefing, the coach, the sliders, a retry and the closing. */
+/** Tours what all missions share: the course page, the briefing, the coach, a retry and the closing. */
 export async function tourSolo({ url, visit, capture, captureLight }: TourContext): Promise<void> {
   const page = await visit('/course')
   async function stop(name: string, selector: string, screens = ROOMY_SCREENS): Promise<void> {
@@ -152,8 +149,6 @@ export async function tourSolo({ url, visit, capture, captureLight }: TourContex
   await skipCoachButton(page).click()
   await activate(page, '[data-ready] [data-option="store"]')
   await stop('mistake', '[data-option="continue"]', NARROWEST)
-  await showRoundAt(page, mission, { seed: 1, level: 'L3' }, 60_000)
-  await stop('sliders', '.policy', [unscrolled(SHORT_VIEWPORT)])
 
   const { recording } = playSoloRound(mission, { seed: 1, durationMs: ROUND_MS, mistakePercent: 10 })
   await restartSolo(page, savedSoloRound(mission, recording, ROUND_MS))

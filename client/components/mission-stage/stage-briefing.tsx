@@ -66,10 +66,10 @@ export function StageBriefing({ mission, round }: StageProps) {
   return hasAdversary ? <p class="stage-note">{texts.adversary}</p> : null
 }
 
-/** Asks students who share a cluster not to tell each other what their nodes cannot know. A challenge needs talk. */
-export function SilenceRequest({ round, clusters }: { round: BriefedRound; clusters: BriefedClusters }) {
+/** Asks students who share a cluster not to tell each other what their nodes cannot know. */
+export function SilenceRequest({ clusters }: { clusters: BriefedClusters }) {
   const hasClassmates = clusters.some(playedBy => playedBy.filter(player => player === 'student').length > 1)
-  if (!hasClassmates || round.stage === 'challenge') return null
+  if (!hasClassmates) return null
   return (
     <p class="silence-request">
       <Icon name="mute" /> {texts.silence}

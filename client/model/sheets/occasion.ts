@@ -13,9 +13,8 @@ export const piecesForSheet = ({ pieces }: Pick<OwnWork, 'pieces'>, sheet: Sheet
 
 /**
  * Chooses the round that a worksheet refers to when the URL does not say. A student continues a started sheet, and sees
- * a submitted one until they play another round that it applies to. A lesson's closing challenge is passed over,
- * because it may have no decisions to ask about. A worksheet that was just assigned to take home opens as that
- * assignment. `played` has the latest round first.
+ * a submitted one until they play another round that it applies to. A worksheet that was just assigned to take home
+ * opens as that assignment.
  */
 export function defaultSheetRound(
   sheet: SheetId,
@@ -29,13 +28,7 @@ export function defaultSheetRound(
       return occasion !== null && 'round' in occasion ? [{ round: occasion.round, handed }] : []
     })
     .toSorted((a, b) => b.round - a.round)
-  const [last, beforeLast] = played
-  const endsWithChallenge =
-    last?.round === own.round && last.stage === 'challenge' && beforeLast?.mission === last.mission
-  const current = endsWithChallenge ? beforeLast.round : own.round
-  if (latest === undefined) return current
-  const hasPlayedSince = played
-    .slice(endsWithChallenge ? 1 : 0)
-    .some(({ round, mission }) => round > latest.round && canPrefillFrom(sheet, mission))
-  return latest.handed !== null && hasPlayedSince ? current : latest.round
+  if (latest === undefined) return own.round
+  const hasPlayedSince = played.some(({ round, mission }) => round > latest.round && canPrefillFrom(sheet, mission))
+  return latest.handed !== null && hasPlayedSince ? own.round : latest.round
 }

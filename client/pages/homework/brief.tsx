@@ -22,6 +22,7 @@ import { isRoundOutdated } from '../../solo/saved-round.ts'
 import { waitForRefusal } from './enrolment.tsx'
 import type { Attempt, Homework } from './homework.ts'
 import { useAttemptScore } from './homework.ts'
+import { isPlayable } from '#shared/sim/model/stages.ts'
 
 /** Shows the exercise, the student's name and their attempts so far. */
 export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay: () => void }) {
@@ -48,6 +49,7 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
     setNameError(refusal)
     setRefusedName(name)
   }
+  const canPlay = isPlayable(exercise)
   return (
     <div class="homework-brief">
       <section>
@@ -62,8 +64,12 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
           <dd>
             {texts.roundIs({ minutes: exercise.minutes, bots: round.nodes - 1 })} {role?.description}
           </dd>
-          <dt>{stageTexts.names[HOMEWORK_STAGE]}</dt>
-          <dd>{playTexts.levels[exercise.level]}</dd>
+          {canPlay && (
+            <>
+              <dt>{stageTexts.names[HOMEWORK_STAGE]}</dt>
+              <dd>{playTexts.levels[exercise.level]}</dd>
+            </>
+          )}
           {exercise.sheets.filter(isSheetId).map((sheet, index) => (
             <>
               <dt>{texts.sheet({ n: index + 1 })}</dt>
@@ -77,45 +83,54 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
         </dl>
         <p class="quiet">{homework.hasServer ? texts.offline : texts.byCode.note}</p>
       </section>
-      <Form onSubmit={() => void play()}>
-        {seat === null ? (
-          <label class="homework-name">
-            <b>{texts.name}</b>
-            <input
-              class="field"
-              autocomplete="name"
-              value={name}
-              aria-invalid={nameError !== ''}
-              onInput={event => homework.save({ name: event.currentTarget.value })}
-            />
-            <small role={nameError === '' ? undefined : 'alert'}>
-              {nameError || (homework.hasServer ? texts.nameNote : texts.byCode.nameNote)}
-            </small>
-          </label>
-        ) : (
-          <p>
-            {texts.youAre}{' '}
-            <b>
-              <bdi>{seat.name}</bdi>
-            </b>
-            . <span class="quiet">{texts.notYou}</span>
-          </p>
-        )}
-        {isSubmissionOutdated && <Notice kind="info">{texts.outdatedSubmission}</Notice>}
-        {!isSubmissionOutdated && hasOutdatedWork && <Notice kind="info">{texts.outdated}</Notice>}
-        {homework.unseatedName.value !== null && (
-          <Notice kind="info" action={<Button onClick={() => homework.adoptUnseatedWork()}>{texts.adoptWork}</Button>}>
-            {texts.unseatedWork({ name: homework.unseatedName.value })}
-          </Notice>
-        )}
-        {attempts.length > 0 && <AttemptPicker homework={homework} />}
-        <div>
-          <Button kind={attempts.length === 0 && !isRefused ? 'primary' : 'plain'} type="submit" icon="play">
-            {isRefused ? identityTexts.startAnyway : attempts.length === 0 ? texts.start : texts.again}
-          </Button>
-        </div>
-        <p class="quiet">{texts.triesNote}</p>
-      </Form>
+      {!canPlay ? (
+        <section>
+          <Notice kind="info">{texts.notPlayable}</Notice>
+        </section>
+      ) : (
+        <Form onSubmit={() => void play()}>
+          {seat === null ? (
+            <label class="homework-name">
+              <b>{texts.name}</b>
+              <input
+                class="field"
+                autocomplete="name"
+                value={name}
+                aria-invalid={nameError !== ''}
+                onInput={event => homework.save({ name: event.currentTarget.value })}
+              />
+              <small role={nameError === '' ? undefined : 'alert'}>
+                {nameError || (homework.hasServer ? texts.nameNote : texts.byCode.nameNote)}
+              </small>
+            </label>
+          ) : (
+            <p>
+              {texts.youAre}{' '}
+              <b>
+                <bdi>{seat.name}</bdi>
+              </b>
+              . <span class="quiet">{texts.notYou}</span>
+            </p>
+          )}
+          {isSubmissionOutdated && <Notice kind="info">{texts.outdatedSubmission}</Notice>}
+          {!isSubmissionOutdated && hasOutdatedWork && <Notice kind="info">{texts.outdated}</Notice>}
+          {homework.unseatedName.value !== null && (
+            <Notice
+              kind="info"
+              action={<Button onClick={() => homework.adoptUnseatedWork()}>{texts.adoptWork}</Button>}
+            >
+              {texts.unseatedWork({ name: homework.unseatedName.value })}
+            </Notice>
+          )}
+          {attempts.length > 0 && <AttemptPicker homework={homework} />}
+          <div>
+            <Button kind={attempts.length === 0 && !isRefused ? 'primary' : 'plain'} type="submit" icon="play">
+              {isRefused ? identityTexts.startAnyway : attempts.length === 0 ? texts.start : texts.again}
+            </Button>
+          </div>
+          <p class="quiet">{texts.triesNote}</p>
+        </Form>
+      )}
     </div>
   )
 }

@@ -258,7 +258,7 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
                 </p>
               </div>
               <SeatList seats={place.seats.filter(seat => seat !== place.own)} />
-              <SilenceRequest round={lobby} clusters={clusters} />
+              <SilenceRequest clusters={clusters} />
             </section>
           )}
           {isCoachDue && <CoachButton coach={coach} canSkip />}

@@ -153,7 +153,7 @@ function Briefing({ view }: { view: ProjectorView }) {
             {texts.briefing}
             {view.stage !== undefined && ` · ${stageTexts.names[view.stage]}`}
           </p>
-          <SilenceRequest round={view} clusters={clusters} />
+          <SilenceRequest clusters={clusters} />
         </div>
         <h1>{briefing?.title}</h1>
         <div class="projector-brief">
@@ -171,7 +171,7 @@ function Briefing({ view }: { view: ProjectorView }) {
           <p>{texts.rulesOnCards}</p>
         </section>
       )}
-      {view.isPractice !== true && view.stage !== 'challenge' && (
+      {view.isPractice !== true && (
         <section>
           <h2>
             {mission?.lesson.ruleCard.title}

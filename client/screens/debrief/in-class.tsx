@@ -15,6 +15,7 @@ import { runInSlices } from '../../model/run-in-slices.ts'
 import { texts } from '#text/student-debrief'
 import { StudentDebrief } from './student-debrief.tsx'
 import type { StudentDebriefProps } from './student-debrief.tsx'
+import { isPlayable } from '#shared/sim/model/stages.ts'
 
 interface RecordedDebriefProps extends Omit<StudentDebriefProps, 'recording' | 'seat' | 'onReplay'> {
   id: string
@@ -28,7 +29,7 @@ export function RecordedDebrief({ id, node, placeholder, ...props }: RecordedDeb
   const recordings = useRecordings(props.mission, [id])
   if (recordings === null) return placeholder(null)
   const [recording] = recordings
-  if (recording === undefined) return placeholder(texts.unavailable)
+  if (recording === undefined || !isPlayable(recording.header.settings)) return placeholder(texts.unavailable)
   const openReplay = (hash: string): void => void window.open(pathTo(`/replay/${id}${hash}`), '_blank', 'noopener')
   return <StudentDebrief {...props} recording={recording} seat={NODE_IDS.indexOf(node)} onReplay={openReplay} />
 }

@@ -4,7 +4,7 @@ import type { ServerError, ServerReason } from '#shared/wire/errors.ts'
 import { MB, ROW_BYTES } from '../../store/limits.ts'
 import type { NewRecord } from '../../store/types.ts'
 
-/** Default storage quota of a class. 300 students use up to 15 MB in a round, and 30 MB in a challenge. */
+/** Default storage quota of a class. 300 students use up to 15 MB in a round. */
 export const CLASS_BYTES_MAX = 1_000 * MB
 /** Fraction of a storage limit at which instructors are warned. */
 export const WARNING_SHARE = 0.8

@@ -26,6 +26,7 @@ import type { ClusterLog } from '../../round/class-log.ts'
 import { readInBatches } from '../../store/read-in-batches.ts'
 import type { StoredRecord } from '../../store/types.ts'
 import { simVersionMismatch } from '#shared/recording/header.ts'
+import { isPlayable } from '#shared/sim/model/stages.ts'
 
 // Operations on a round in the store that do not need its simulation. Those that read reject with `StoreError`.
 
@@ -309,7 +310,7 @@ export class RoundLoader implements MemoryTenant {
     await context.log.settled()
     const headers = await readStoredHeaders(context, playing)
     signal.throwIfAborted()
-    if (!headers.every(isCurrentVersion))
+    if (!headers.every(header => isCurrentVersion(header) && isPlayable(header.settings)))
       return this.#markUnreadable(playing, loading, 'round-closed-by-update', simVersionMismatch(headers[0]))
     const logged = headers.map(header => ({ header, entries: [] as RecordingEntry[] }))
     for await (const batch of readRoundBatches(context, playing)) {

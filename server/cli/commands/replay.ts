@@ -11,6 +11,8 @@ import { RECORDING_DESCRIPTION } from '../options.ts'
 import type { OptionsOf } from '../options.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { readRecording } from '../parse-recording.ts'
+import { isPlayable } from '#shared/sim/model/stages.ts'
+import { texts as reportText } from '#text/report-metrics'
 
 const DESCRIPTION = `Runs a recording again, compares its digests on the way, and prints its stars,
 its main incidents with their witnesses, and the metrics that missed
@@ -36,7 +38,9 @@ function runReplay(file: string, options: OptionsOf<typeof declareReplay>): Comm
   const replayed = replay(mission, recording, damage)
   const { header } = replayed.recording
   const outcome = computeOutcome(replayed.recording, mission, replayed.facts, replayed.endMs)
-  const { result, incidents, violations } = outcome
+  const { incidents, violations } = outcome
+  // The rule for a student's stars counts answers to cards, which a challenge does not have.
+  const result = isPlayable(header.settings) || outcome.result.scoredBy === 'outcome' ? outcome.result : null
   const missed = measureRound(mission, header, replayed.facts, replayed.endMs).filter(({ met }) => met === false)
   const status = violations.length > 0 || !replayed.digestOk || replayed.damage !== null ? 1 : 0
   if (options.json === true) {
@@ -57,6 +61,7 @@ function runReplay(file: string, options: OptionsOf<typeof declareReplay>): Comm
       divergedAtFact: replayed.divergedAtFact,
       damage: replayed.damage,
       ...outcome,
+      result,
       // The value of each metric that missed its objective.
       missed: Object.fromEntries(missed.map(({ id, value }) => [id, value])),
     }
@@ -77,10 +82,10 @@ function runReplay(file: string, options: OptionsOf<typeof declareReplay>): Comm
       digestLine(replayed),
       ...(replayed.damage === null ? [] : [`Damaged: ${replayed.damage}`]),
       '',
-      ...(replayed.version === 'same'
+      ...(replayed.version === 'same' || result === null
         ? []
         : ['Scored by the rules of this version, which may differ from those of the round:']),
-      ...formatResult(result),
+      ...(result === null ? [reportText.noResult] : formatResult(result)),
       '',
       ...formatIncidents(incidents, violations.length, violations),
       ...missed.map(

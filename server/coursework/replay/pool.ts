@@ -28,13 +28,11 @@ const BACKOFF = { freeFailures: 3, windowS: 600, waitSMax: 30 }
 /** The longest round of the costliest mission takes about 15 s on a laptop, and a typical round 0.1 s. */
 const CPU_MS_MAX = 120_000
 const HEAP_MB_MAX = 512
-/** Rounds with more simulated time than this are long. Only rounds at help level L3 are. */
-const SHORT_ROUND_MS_MAX = 600_000
 const IDLE_THREAD_MS = 60_000
 /** Running classes get the CPU first. A lower priority than this would starve replays on a busy machine. */
 const NICE_INCREMENT = 5
 /** All scoring shares the turns of one network, and leaves a thread to homework. The cost is a typical round's. */
-const SCORING_TICKET = { network: 'scoring', cost: 5 * SHORT_ROUND_MS_MAX, isLong: true }
+const SCORING_TICKET = { network: 'scoring', cost: 5 * 600_000, isLong: true }
 
 const isOutOfMemory = (error: unknown): boolean =>
   error instanceof Error && 'code' in error && error.code === 'ERR_WORKER_OUT_OF_MEMORY'
@@ -92,7 +90,7 @@ export class ReplayPool {
       group,
       rank: sender.rank,
       cost: durationMs * exercise.nodes,
-      isLong: durationMs > SHORT_ROUND_MS_MAX,
+      isLong: false,
     }
     const verdict = await this.#queue.run(ticket, signal, () => this.#run({ exercise, homeworkCode }, signal))
     // A cancelled replay counts too, or a sender could avoid the wait by disconnecting just before the verdict.

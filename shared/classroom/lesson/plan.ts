@@ -27,7 +27,7 @@ export type LessonFaults = (typeof LESSON_FAULTS)[number]
 export interface LessonMission {
   /** The id of the lesson's topic. If that has no mission, the lesson has no cue that `needsMission`. */
   missionId: string
-  /** Only in a lesson of version 1.1 or earlier. Default: the level of each round's stage. */
+  /** Only in a lesson of version 1.1 or earlier. Default, and in place of L3: the level of each round's stage. */
   level?: Level
   faults: LessonFaults
 }

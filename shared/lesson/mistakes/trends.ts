@@ -35,7 +35,7 @@ function trendOf(code: MistakeKindId, summaries: readonly RoundSummary[]): Ranke
   // A single round is paired with the next one in which the situation could have come up.
   const next = all.find(other => other.round > first.round && other.missionId === missionId && !other.isChallenge)
   const listed = [first, ...(later.length === 0 && next !== undefined ? [next] : later.slice(-LATER_ROUNDS_MAX))]
-  // A challenge asks other questions, often of few students, so it cannot show that a mistake is gone.
+  // A challenge of version 2.0 asked other questions, often of few students, so it cannot show that a mistake is gone.
   const lastOrdinary = rounds.findLast(({ isChallenge }) => !isChallenge) ?? later.at(-1) ?? first
   const weigh = (counts: number[]): number => WEIGHTS[mistakeKinds[code].severity] * Math.max(...counts)
   return {

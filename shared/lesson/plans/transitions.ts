@@ -222,7 +222,7 @@ function configureCue(
   const chosen = { ...preset.chosen, ...(isSameCluster && instructorsParameters(mission, before)) }
   const setup = {
     ...preset,
-    level: level ?? preset.level,
+    level: level === undefined || level === 'L3' ? preset.level : level,
     minutes: cue.minutes ?? preset.minutes,
     clusterSize,
     position,

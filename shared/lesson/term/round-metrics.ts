@@ -7,6 +7,7 @@ import { parseOutdatedRecording } from '../../recording/header.ts'
 import { parseRecording, replay } from '../../recording/replay.ts'
 import { runToCompletion } from '../../recording/run-to-completion.ts'
 import type { Mission } from '../../sim/model/mission.ts'
+import { isPlayable } from '../../sim/model/stages.ts'
 
 /** Parses a recording. Returns null unless its replay reproduces it exactly. */
 function parseVerified(mission: Mission, text: string): Recording | null {
@@ -17,8 +18,9 @@ function parseVerified(mission: Mission, text: string): Recording | null {
 }
 
 /**
- * Computes the metrics of a recording from its text, or returns null if it is damaged. A round of another version
- * yields only the time played: it is never scored by rules under which it was not played.
+ * Computes the metrics of a recording from its text, or returns null if it is damaged. A round of another version, or
+ * one that is no longer playable, yields only the time played: it is never scored by rules under which it was not
+ * played.
  */
 export function computeRoundMetrics(mission: Mission, text: string): RoundMetrics | null {
   const outdated = parseOutdatedRecording(text, mission)
@@ -26,6 +28,7 @@ export function computeRoundMetrics(mission: Mission, text: string): RoundMetric
   if (recording === null) return null
   const { header } = recording
   const endMs = recordingEndMs(recording)
-  const watcher = outdated === null ? runToCompletion(computeResultInSteps(recording, mission, endMs)) : null
+  const isScored = outdated === null && isPlayable(header.settings)
+  const watcher = isScored ? runToCompletion(computeResultInSteps(recording, mission, endMs)) : null
   return roundMetricsOf({ header, inputs: inputsOf(recording), endMs }, watcher)
 }

@@ -24,6 +24,7 @@ import { watchRequests } from './requests.ts'
 import { watchSeats } from './seats.ts'
 import { watchSkew } from './skew.ts'
 import { invariantName } from '../../describe/invariant-name.ts'
+import { isPlayable } from '../../sim/model/stages.ts'
 
 /** Number of facts processed between yields, so that the page stays responsive. */
 const FACTS_PER_SLICE = 2_000
@@ -71,7 +72,7 @@ export function* buildReportInSteps(
   }
   // A round of another version may replay exactly, and yet have been played under another rule for stars.
   const watcher =
-    fromCache || replayed.version === 'other'
+    fromCache || replayed.version === 'other' || !isPlayable(settings)
       ? null
       : (evaluation ?? (yield* computeResultInSteps(recording, mission, endMs)))
   const quality = watcher?.quality.result() ?? []

@@ -35,12 +35,10 @@ interface StageModel<S extends MissionTypes = MissionTypes> {
   /** Timings that differ from the mission's. Rules and briefings do not know them, and must not print them. */
   timings?: Timings
   /** Settings that new rounds of the stage record. They change its behaviour without a new version of the mission. */
-  settings?: StageSettings
+  settings?: Pick<Settings, 'refreshesFirstRequests'>
   /** Applies to a round with `Settings.isCooperative`. */
   cooperative?: CooperativeSetup<S>
 }
-
-export type StageSettings = Pick<Settings, 'refreshesFirstRequests'>
 
 /** How the rounds of one stage are set up. */
 interface StageSetup<S extends MissionTypes = MissionTypes> extends StageModel<S> {
@@ -76,6 +74,13 @@ export interface StagesDefinition<S extends MissionTypes = MissionTypes> {
 export type StageModels<S extends MissionTypes = MissionTypes> = { readonly [Name in RoundStage]: StageModel<S> } & {
   readonly challenge?: StageModel<S>
 }
+
+/**
+ * Returns whether people can play a round with these settings. Up to version 2.0 they also played challenges and help
+ * level L3, which had their own rule for stars. Such a round still replays, but is never resumed or scored again.
+ */
+export const isPlayable = ({ stage, level }: { stage?: Stage | undefined; level: Level }): boolean =>
+  stage !== 'challenge' && level !== 'L3'
 
 /** Returns whether the screen prints rules and warns of unsafe moves. So it does in a round without a stage. */
 export const isGuided = (stage: Stage | undefined): boolean => stage === undefined || stage === 'guided'

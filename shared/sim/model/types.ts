@@ -19,7 +19,7 @@ export type MessageId = string
 /** The id of a client request: `c0/4` is the fourth request of client 0. */
 export type RequestId = string
 
-/** A help level: how much of a student's node is automated, from nothing (L0) to everything (L3). */
+/** A help level: how much of a student's node is automated, from nothing (L0) to everything (L3, only headless). */
 export type Level = 'L0' | 'L1' | 'L2' | 'L3'
 export const LEVELS: readonly Level[] = ['L0', 'L1', 'L2', 'L3']
 /** The stages of a mission, in the order in which they are played. See `stages.ts`. */

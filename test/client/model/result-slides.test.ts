@@ -21,7 +21,6 @@ describe('discussionOf', () => {
     ['a central mistake alone', {}, [central, example], [central]],
     ['the example after another mistake', {}, [other, example, central], [other, example]],
     ['what a faultless class did after the example', {}, [example, correct], [example, correct]],
-    ['no example after a challenge', { stage: 'challenge' }, [other, example], [other]],
     ["the class's own story after a start position", { position: 'any' }, [example, correct], [correct]],
   ] as const)('tells %s', (_, round, stories, told) =>
     expect(discussionOf(mission, round, stories, undefined)).toMatchObject({ frames: told.map(story => ({ story })) }),

@@ -166,12 +166,10 @@ test.each(['bank', 'till'])('practice as the %s assigns that role for any seed, 
   }
 })
 
-test('a challenge that version 2.0.0 saved resumes with its recorded settings', () => {
-  const solo = startSolo({ ...choiceOf('quorum-store', 1), stage: 'challenge', level: 'L3' })
+test.each([{ stage: 'challenge' }, { level: 'L3' }] as const)('a saved round with %j is dropped', changes => {
+  const solo = startSolo(choiceOf('quorum-store', 1))
   solo.game.close()
   const { header, entries } = solo.partialRecording()
-  const { refreshesFirstRequests: _added, ...settings } = header.settings
-  const resumed = deserializeRound(`0\n${encodeRecording({ header: { ...header, settings }, entries })}`, solo.choice)!
-  resumed.game.close()
-  expect(resumed.link.sim.world.settings.refreshesFirstRequests).toBeUndefined()
+  const recording = { header: { ...header, settings: { ...header.settings, ...changes } }, entries }
+  expect(deserializeRound(`0\n${encodeRecording(recording)}`, solo.choice)).toBeNull()
 })

@@ -69,11 +69,9 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     ])
   })
 
-  // `sharding` lazily loads a counterfactual for its debrief, and L3 has a screen of its own.
-  test.each([
-    ['sharding', 'L2'],
-    ['latency-budget', 'L3'],
-  ] as const)('%s works offline at %s, in Spanish and with its worksheets', async (mission, level) => {
+  // `sharding` lazily loads a counterfactual for its debrief.
+  test('works offline, in Spanish and with its worksheets', async () => {
+    const [mission, level] = ['sharding', 'L2'] as const
     const sheets = sheetsForMission(mission).slice(0, 3)
     const { exercise, path } = await createClassWithHomework(app.served.url, { mission, sheets, level })
     const ana = await app.visit(`${path}&lang=es`)

@@ -20,15 +20,14 @@ export interface PartitionedClass {
   token: string
 }
 
-/** Creates a class and plays `quorum-store` through a partition, at L3 and ten times the normal speed. */
+/** Creates a class and plays `quorum-store` through a partition, at four times the normal speed. */
 export async function playPartitionedRound(url: string, clock?: TestClock): Promise<PartitionedClass> {
   const { code, secret } = await openClassAt(url)
   const instructor = await joinAt(url, code, { role: 'instructor', secret })
   const ana = await joinAt(url, code, { role: 'student', name: 'Ana' })
   const { token } = await ana.first('welcome')
   await expectOk(instructor.command({ kind: 'plan', plan }))
-  await startRound(instructor, 5, true, { mission: 'quorum-store', level: 'L3' })
-  await expectOk(instructor.command({ kind: 'speed', speed: 10 }))
+  await startRound(instructor, 5, true, { mission: 'quorum-store', level: 'L2' })
   await (clock?.advanceUntil.bind(clock) ?? until)('the end of the cut', () =>
     factsOf(instructor, 0).some(fact => fact.kind === 'fault-ended' && fact.type === 'partition'),
   )

@@ -12,7 +12,7 @@ describe.skipIf(isMissing('chromium'))("the runbook's table of quorum costs", ()
 
   test('fits its column', async () => {
     const { opened, instructor } = await createTestClass(app.served.url, 1)
-    await startRound(instructor, 5, true, { mission: 'quorum-store', level: 'L3' })
+    await startRound(instructor, 5, true, { mission: 'quorum-store', level: 'L2' })
     const { lesson, stages } = missions['quorum-store']!
     const step = stages.guided.plans[0]!.findIndex(({ cues }) => lesson.cues[cues?.end ?? '']?.table)
     const isShown = () =>

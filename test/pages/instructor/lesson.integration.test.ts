@@ -191,14 +191,14 @@ describe('a lesson', () => {
     const { text: cue } = heartbeatText.lesson.cues.crash
     const { question, answers } = heartbeatText.lesson.questions[1]
     const { poll } = controlText
-    await command({ kind: 'set-up', missionId: 'heartbeat', level: 'L3', clusterSize: 3 }, { kind: 'brief' })
+    await command({ kind: 'set-up', missionId: 'heartbeat', level: 'L2', clusterSize: 3 }, { kind: 'brief' })
     await view.find('.runbook-list li', cue)
     await command({ kind: 'start', chaos: true }, { kind: 'session', plan: missionLesson('heartbeat') })
     await showSection(view, 'lesson')
     await view.find('.frame-step', new RegExp(`${frameText.onTime}.*${frameText.phases.round({ n: 1 })}`))
     await view.find('.runbook', heartbeatText.lesson.cues.opening.text)
     expect(view.texts('.runbook').join()).not.toContain(cue)
-    await command({ kind: 'speed', speed: 10 })
+    await command({ kind: 'speed', speed: 4 })
     await advanceUntilShown(site, view, '.runbook', cue)
     await command({ kind: 'pause' })
     const reloaded = await openView()

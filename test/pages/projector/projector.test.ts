@@ -70,8 +70,8 @@ describe('the projector view', () => {
   test("counts down the same wall-clock time as a student's page and the instructor view", async () => {
     const { instructor, command, join, openView, openProjector } = await openClass(site)
     const student = await join()
-    await startRound(instructor, 5, false, { mission: 'quorum-store', level: 'L3' })
-    await command({ kind: 'speed', speed: 10 })
+    await startRound(instructor, 5, false, { mission: 'quorum-store', level: 'L2' })
+    await command({ kind: 'speed', speed: 1 })
     await site.clock.advance(2_500)
     await command({ kind: 'pause' })
     const timeLeft = formatDuration(instructor.lobby.minutes * 60_000 - 2_500)

@@ -18,6 +18,8 @@ import type { Tab } from '../harness/tab.ts'
 import { openClass } from '../instructor/steps.ts'
 import { waitForDebrief } from '../student/steps.ts'
 import { chooseFile, openReplay, showAllMessages } from './steps.ts'
+import { loadChallenge } from '#shared/challenges/registry.ts'
+import { runChallengeInSteps } from '#shared/challenges/run.ts'
 
 const site = setUpSite()
 
@@ -184,4 +186,16 @@ describe("a replay of a class's round", () => {
     await tab.press('{Home}')
     await expect.poll(() => readScreen(tab)[0]).not.toEqual(live[0])
   })
+})
+
+test("a challenge's run opens with its story, and shows the screen of the node that chose the setting", async () => {
+  const challenge = (await loadChallenge('quorum-store'))!
+  const { recording } = runToCompletion(runChallengeInSteps(challenge, { readQuorum: 3, writeQuorum: 2 }))
+  const tab = await openReplay(site, recording)
+  await showAllMessages(tab)
+  await tab.find('.replay-toolbar')
+  await tab.user.click(tab.all('.replay-toolbar [role="radio"]')[2]!)
+  await tab.press('{End}')
+  await tab.find('.play-screen .play-dock-card > *')
+  expect(tab.all('.panel-error')).toEqual([])
 })

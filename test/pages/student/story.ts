@@ -57,11 +57,7 @@ async function briefClass(site: Site, names: readonly string[], setUp: SetUp) {
   }
 
   /** Runs the round until `probe` returns a truthy value. */
-  async function runUntil<T>(
-    what: string,
-    probe: () => T | Promise<T>,
-    stepMs = setUp.level === 'L3' ? STEP_MS / 2 : STEP_MS,
-  ): Promise<NonNullable<T>> {
+  async function runUntil<T>(what: string, probe: () => T | Promise<T>, stepMs = STEP_MS): Promise<NonNullable<T>> {
     for (let elapsedMs = 0; elapsedMs < RUN_MS_MAX; elapsedMs += stepMs) {
       const value = await probe()
       if (value) return value

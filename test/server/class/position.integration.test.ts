@@ -10,7 +10,7 @@ test('starts a round from a start position with students in its key seats, and r
   const setUpCommand = {
     kind: 'set-up',
     missionId: 'replicated-log',
-    level: 'L3',
+    level: 'L2',
     clusterSize: 5,
     position: 'figure-8',
   } as const

@@ -125,7 +125,7 @@ describe.for([
         recordings: await Promise.all(recordings.map(async ({ id }) => (await get(`/api/recordings/${id}`)).text())),
       })
       instructor.clearReceived()
-      await startRound(instructor, 3, false, { level: 'L3' })
+      await startRound(instructor, 3, false, { level: 'L2' })
       await until('some facts', () => factsOf(instructor, 0).length > 10)
       const before = await readAll()
       expect(before.pieces).toMatchObject([{ grade: { level: 'excellent' } }, { grade: { level: 'excellent' } }])

@@ -68,7 +68,7 @@ describe('FairQueue', () => {
 })
 
 describe('ReplayPool', () => {
-  const long = taskOf('logical-clocks', { level: 'L3', nodes: 7, minutes: 10 })
+  const long = taskOf('logical-clocks', { level: 'L2', nodes: 7, minutes: 10 })
   const longCode = encodeAttempt(long, { moves: [], fingerprint: 0 })
   const sender = (code: string, signal = never) => ({
     code,

@@ -238,6 +238,8 @@ describe('RoundLoader', () => {
   test.each([
     [{ missionVersion: 0 }, 'round-closed-by-update'],
     [{ simVersion: 0 }, 'round-closed-by-update'],
+    [{ settings: { stage: 'challenge', level: 'L2' } }, 'round-closed-by-update'],
+    [{ settings: { level: 'L3' } }, 'round-closed-by-update'],
     [{ settings: null }, 'round-closed-by-bug'],
   ])('ends a round whose stored header has %j', async (fields, notice) => {
     const { session, store, instructor, roundLoader, isLoadedAfter } = await setUp('round')

@@ -79,11 +79,10 @@ describe('the streak in the projector view', () => {
   })
 
   test.each([
-    ['in a challenge', { stage: 'challenge' }, []],
-    ['beside the faults', {}, [{ kind: 'projector-faults', hidden: false }]],
-    ['with live scores', {}, [{ kind: 'scores', live: true }]],
-  ] as const)("gives way to each cluster's availability %s", async (_title, setup, commands) => {
-    const { session, run } = await openSmallClass('round', { setup })
+    ['beside the faults', [{ kind: 'projector-faults', hidden: false }]],
+    ['with live scores', [{ kind: 'scores', live: true }]],
+  ] as const)("gives way to each cluster's availability %s", async (_title, commands) => {
+    const { session, run } = await openSmallClass('round')
     await run(...commands)
     const { service, clusters } = buildProjectorView(session)
     expect([service, clusters[0]?.availability]).toEqual([undefined, { served: 0, ended: 0 }])

@@ -16,7 +16,7 @@ const DURATION_MS = 300_000
 /** Creates a cluster of bots that runs at ten times normal speed from wall time 0. */
 function startCluster(steps: readonly MissionStep[]): Cluster {
   const mission = missionOf({ missionId: 'heartbeat' })
-  const settings = createSettings(mission, 1, 5, DURATION_MS, 'L3', ['bot', 'bot', 'bot', 'bot', 'bot'])
+  const settings = createSettings(mission, 1, 5, DURATION_MS, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
   const events = { fact: () => {}, entry: () => {}, due: () => {} }
   const header = createHeader(mission, 1, settings, 'Busy', 1)
   const cluster = restoreCluster(0, header, [], 10, { steps, name: '', seed: null }, events)
@@ -37,7 +37,7 @@ test('an instructor view that opens late gets every fact, and then the same mess
   const feed = new InstructorFeed(new LoopShare(() => 0), systemClock, {
     round: 1,
     mission: 'heartbeat',
-    level: 'L3',
+    level: 'L2',
   })
   feed.add(cluster)
   const openPage = (): unknown[] => {

@@ -9,7 +9,6 @@ import type { Self } from '#shared/missions/byzantine/state.ts'
 import { orderToRelay } from '#shared/missions/byzantine/votes.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { Level } from '#shared/sim/model/types.ts'
 import type { ProjectorView } from '#shared/wire/messages.ts'
 import { createTestClass, expectOk, factsOf } from '../harness/classroom.ts'
 import { framesOf, framesToText, startRecordingFrames, stopRecordingFrames } from '../harness/frames.ts'
@@ -60,11 +59,11 @@ afterAll(() => {
 })
 
 /** Plays until A's army asks for a decision, by when all relays have arrived. Live stars are switched on. */
-async function playWithTraitor(node: string, level: Level = 'L2') {
+async function playWithTraitor(node: string) {
   traitor = node
   const { opened, instructor, students } = await createTestClass(server.url, 1)
   const student = students[0]!
-  await expectOk(instructor.command({ kind: 'set-up', missionId: 'planted', level, clusterSize: 5 }))
+  await expectOk(instructor.command({ kind: 'set-up', missionId: 'planted', level: 'L2', clusterSize: 5 }))
   await expectOk(instructor.command({ kind: 'stand-in', afterS: 0 }))
   await expectOk(instructor.command({ kind: 'scores', live: true }))
   await expectOk(instructor.command({ kind: 'brief' }))
@@ -126,10 +125,6 @@ describe('what a student receives over the wire in a mission with secret roles',
       // The same search finds both in the instructor's frames.
       expect([ROLE_WORDS.test(instructorFrames), containsSeed(instructorFrames)]).toEqual([true, true])
     }
-  })
-
-  test('has no live metrics at help level L3', async () => {
-    expect((await playWithTraitor('D', 'L3')).types).toEqual(['self', 'step', 'welcome'])
   })
 
   test('includes the role if the student is the traitor', async () => {

@@ -29,12 +29,13 @@ const delay = (from: string[], to: string[]): PlannedFault => ({
   durationMs: null,
 })
 
-/** Returns the mission with a fixed true time, and one more fault in its plan. */
+/** Returns the mission with a fixed true time and one more fault in its plan. A student's node runs every rule. */
 function withTrueTime(id: string, offsetMs: number, fault: PlannedFault): Mission {
   const mission = missions['truetime']!
   return {
     ...withPlan(mission, [fault, ...testPlanOf(mission)]),
     id,
+    protocol: { ...mission.protocol, levels: { ...mission.protocol.levels, L2: mission.protocol.levels.L3 } },
     setup: { ...mission.setup, drawClockOffsets: () => [0, 0, 0, offsetMs, offsetMs] },
   }
 }
@@ -57,7 +58,7 @@ async function playRound(offsetMs: number, fault: PlannedFault) {
   registry['planted'] = withTrueTime('planted', offsetMs, fault)
   const { instructor, students } = await createTestClass(server.url, 1)
   const student = students[0]!
-  const setUp = { missionId: 'planted', level: 'L3', clusterSize: OWNERS.length } as const
+  const setUp = { missionId: 'planted', level: 'L2', clusterSize: OWNERS.length } as const
   await expectOk(instructor.command({ kind: 'set-up', ...setUp }))
   await expectOk(instructor.command({ kind: 'brief' }))
   await expectOk(instructor.command({ kind: 'start', chaos: true }))

@@ -20,7 +20,6 @@ import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts
 import { answerWithoutSeat, openQuestion, closeQuestion } from '#shared/classroom/questions/questions.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import { missions, firstMission } from '#shared/missions/index.ts'
-import { LEVELS } from '#shared/sim/model/types.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'
 import { recordingHeadersOf } from '#server/round/recordings.ts'
 import { propertyRuns } from '../../helpers/sample-sizes.ts'
@@ -164,7 +163,7 @@ describe('ClassRecord', () => {
 
   test("converts a round's wall-clock minutes at the speed of its help level", () => {
     for (const [missionId, mission] of Object.entries(missions)) {
-      for (const level of LEVELS) {
+      for (const level of ['L0', 'L1', 'L2'] as const) {
         for (const minutes of [undefined, 3, 10]) {
           const record = unwrap(
             startBriefing(

@@ -1,5 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { createClassRecord, startDebrief, startRound } from '#shared/classroom/class-phases.ts'
+import {
+  configureRound,
+  createClassRecord,
+  replaceUnplayableSetup,
+  startDebrief,
+  startRound,
+} from '#shared/classroom/class-phases.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import type { LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { setupOfStage, stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
@@ -47,7 +53,7 @@ describe('a lesson', () => {
   )
 
   test.each([firstLesson, conceptsLecture])('gives the rounds of the ready plan $ready their presets', plan => {
-    for (const { setup } of playLesson(plan))
+    for (const { setup } of playLesson(plan).slice(0, 2))
       expect(setup).toEqual(setupOfStage(quorumStore, setup.stage as RoundStage, 5))
   })
 
@@ -72,4 +78,25 @@ describe('stepsOfClassRound', () => {
     expect(stepsOfClassRound(quorumStore, {}, 2, LAP_MS)).toEqual(
       stepsOfClassRound(quorumStore, { stage: 'guided' }, 2, LAP_MS),
     ))
+})
+
+describe('a round that is no longer playable', () => {
+  const lobby = createClassRecord(quorumStore, '')
+
+  test.each([{ stage: 'challenge' }, { level: 'L3' }] as const)('cannot be set up with %j', changes =>
+    expect(configureRound(missions, lobby, { ...lobby.setup, ...changes })).toEqual({
+      ok: false,
+      reason: { code: 'round-not-playable' },
+    }),
+  )
+
+  test('at L3 keeps its other settings in a stored class', () => {
+    const setup = { ...lobby.setup, minutes: 8, chosen: { readQuorum: 2 } }
+    expect(replaceUnplayableSetup(missions, { ...lobby, setup: { ...setup, level: 'L3' } }).setup).toEqual(setup)
+  })
+
+  test('at L3 is played at L2 in a stored lesson', () => {
+    const rounds = playLesson({ ...firstLesson, mission: { ...firstLesson.mission, level: 'L3' } })
+    expect(new Set(rounds.map(({ setup }) => setup.level))).toEqual(new Set(['L2']))
+  })
 })

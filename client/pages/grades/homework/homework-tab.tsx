@@ -28,6 +28,7 @@ import { ExerciseResults } from './results.tsx'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { formatLocalDate } from '../../../storage/document-name.ts'
 import { Form } from '../../../components/index.ts'
+import { isPlayable } from '#shared/sim/model/stages.ts'
 import './homework-tab.css'
 
 type View = 'form' | 'codes' | { id: string; isGrading?: boolean }
@@ -197,6 +198,7 @@ function ExerciseView({ task, children, ...props }: RenderableProps<ClassWorkPro
       </header>
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       <StoredLevelNotice level={exercise.level} />
+      {!isPlayable(exercise) && <Notice kind="info">{texts.notPlayable}</Notice>}
       {children}
       <ExerciseResults {...props} task={task} />
       {isWithdrawing && (

@@ -15,6 +15,7 @@ import { CODE_CHARS_MAX, unwrapCode, wrapCode } from './base32.ts'
 import type { CodeDamage } from './base32.ts'
 import { readMoves, writeMoves } from './moves.ts'
 import type { SimVersions } from '../../../recording/format.ts'
+import { isPlayable } from '../../../sim/model/stages.ts'
 
 /** Increment whenever the encoding changes. */
 const FORMAT = 3
@@ -97,7 +98,8 @@ function readSolutionBits(reader: BitReader, tasks: readonly HomeworkTask[]): De
   const recorded = reader.natural()
   if (recorded !== SIM_VERSION)
     return { ok: false, refusal: { code: 'other-version', simVersions: { recorded, current: SIM_VERSION } } }
-  if (reader.natural() !== mission.version) return { ok: false, refusal: { code: 'other-version' } }
+  if (reader.natural() !== mission.version || !isPlayable(exercise))
+    return { ok: false, refusal: { code: 'other-version' } }
   const name = reader.text(NAME_UNITS_MAX)
   const pass = reader.flag() ? reader.fixed(PASS_BITS) : null
   const createdAtMs = reader.fixed(MINUTE_BITS) * MINUTE_MS

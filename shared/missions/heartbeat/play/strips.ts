@@ -185,7 +185,7 @@ function drawPeer(self: Self, peer: NodeId, layout: Layout, options: StripOption
 }
 
 /** Returns the points of the timeout line within the strips. It has a step wherever two peers' timeouts differ. */
-export const timeoutLineOf = (self: Self, { xOf, yOf, pitch }: Layout): Point[] =>
+const timeoutLineOf = (self: Self, { xOf, yOf, pitch }: Layout): Point[] =>
   self.peers.flatMap(peer =>
     [-0.5, 0.5].map((side): Point => [xOf(timeoutMsFor(self, peer)), yOf(peer) + side * pitch]),
   )
@@ -287,7 +287,7 @@ export function drawStrips(
 }
 
 /** Returns the label of the timeout line, which gives a range if the peers' timeouts differ. */
-export function timeoutLabelOf(self: Self, t: PlayText): string {
+function timeoutLabelOf(self: Self, t: PlayText): string {
   const seconds = self.peers.map(peer => wholeSeconds(timeoutMsFor(self, peer)))
   return t.board.timeout({ seconds: [...new Set([Math.min(...seconds), Math.max(...seconds)])].join('-') })
 }

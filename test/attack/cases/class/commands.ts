@@ -42,7 +42,7 @@ const commandBuilders: {
   'real-names': () => ({ kind: 'real-names', on: true }),
   scores: () => ({ kind: 'scores', live: true }),
   'projector-faults': () => ({ kind: 'projector-faults', hidden: true }),
-  'set-up': () => ({ kind: 'set-up', missionId: 'election', level: 'L3', clusterSize: 5 }),
+  'set-up': () => ({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 5 }),
   brief: () => ({ kind: 'brief' }),
   start: () => ({ kind: 'start', chaos: true }),
   extend: () => ({ kind: 'extend' }),

@@ -31,11 +31,11 @@ export const resyncFlood: Attack = {
     }
     for (let n = 0; n < loadSize(STUDENTS); n++) await join({ role: 'student', name: `Seat ${n}` })
     await expectOk(
-      instructor.command({ kind: 'set-up', missionId: 'election', level: 'L3', clusterSize: 7, minutes: 5 }),
+      instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 7, minutes: 5 }),
     )
     await expectOk(instructor.command({ kind: 'brief' }))
     await expectOk(instructor.command({ kind: 'start', chaos: true }))
-    await expectOk(instructor.command({ kind: 'speed', speed: 10 }))
+    await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
     await sleep(loadSize(WARM_UP_MS))
     const startMs = performance.now()
     let snapshots = 0

@@ -21,10 +21,10 @@ async function startFullClass({ target: { url }, loadSize }: AttackContext, miss
   const { opened, instructor, students } = await createTestClass(url, loadSize(STUDENTS))
   const openPage = (device: string): Promise<TestPage> =>
     joinAt(url, opened.code, { role: 'instructor', secret: opened.secret, device })
-  await expectOk(instructor.command({ kind: 'set-up', missionId, level: 'L3', clusterSize: CLUSTER_SIZE_MAX }))
+  await expectOk(instructor.command({ kind: 'set-up', missionId, level: 'L2', clusterSize: CLUSTER_SIZE_MAX }))
   await expectOk(instructor.command({ kind: 'brief' }))
   await expectOk(instructor.command({ kind: 'start', chaos: true }))
-  await expectOk(instructor.command({ kind: 'speed', speed: 10 }))
+  await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
   const openPages = (): Promise<TestPage[]> =>
     Promise.all(Array.from({ length: INSTRUCTOR_PAGES - 1 }, (_, n) => openPage(`page${n}`)))
   return { instructor, students, openPages }

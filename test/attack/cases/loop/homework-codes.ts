@@ -14,7 +14,7 @@ import type { Attack } from '../../attack.ts'
 import { createClassWithAdaAndEve, firstWrite } from '../work/fixtures.ts'
 
 /** The costliest exercise: the longest round of the largest cluster, in the mission with the largest state. */
-export const COSTLIEST_EXERCISE = { mission: 'logical-clocks', level: 'L3', nodes: 7, minutes: 10 } as const
+export const COSTLIEST_EXERCISE = { mission: 'logical-clocks', level: 'L2', nodes: 7, minutes: 10 } as const
 const CLASSES = 6
 /** How long a page waits for the response to an ordinary request. */
 const PAGE_TIMEOUT_MS = 10_000
@@ -76,24 +76,22 @@ export const costlyHomework: Attack = {
   description: 'six classes hand in the costliest homework round, and then hang up',
   async run({ target: { url }, assertFast }) {
     const hostile = await Promise.all(Array.from({ length: CLASSES }, () => openHomeworkClass(url, COSTLIEST_EXERCISE)))
-    const timeHonestSubmission = async (level: Exercise['level']): Promise<number> => {
-      const { task, ada, handIn } = await openHomeworkClass(url, { mission: 'election', level })
+    const timeHonestSubmission = async (): Promise<number> => {
+      const { task, ada, handIn } = await openHomeworkClass(url, { mission: 'election' })
       const code = encodeAttempt(task, solve(task).solution)
       const startMs = performance.now()
       const status = await handIn(ada, code, AbortSignal.timeout(HUNG_MS))
-      assertBlocked(status === 200, `an honest round at ${level} was answered ${status ?? 'too late'}`)
+      assertBlocked(status === 200, `an honest round was answered ${status ?? 'too late'}`)
       const tookMs = Math.round(performance.now() - startMs)
-      assertFast(tookMs < PAGE_TIMEOUT_MS, `an honest round at ${level} took ${tookMs} ms`)
+      assertFast(tookMs < PAGE_TIMEOUT_MS, `an honest round took ${tookMs} ms`)
       return tookMs
     }
     const hangUp = new AbortController()
     try {
       void Promise.allSettled(hostile.map(({ eve, forge, handIn }) => handIn(eve, forge([]), hangUp.signal)))
       await sleep(500)
-      const duringMs = await timeHonestSubmission('L2')
-      hangUp.abort()
-      // A long round needs the thread that the abandoned ones had.
-      return `an honest round took ${duringMs} ms meanwhile, and a long one ${await timeHonestSubmission('L3')} ms afterwards`
+      const duringMs = await timeHonestSubmission()
+      return `an honest round took ${duringMs} ms meanwhile`
     } finally {
       hangUp.abort()
     }

@@ -27,11 +27,12 @@ export const leftRunning: Attack = {
     for (let n = 0; n < CLASSES; n++) {
       const { opened, instructor, students } = await createTestClass(first.url, STUDENTS)
       await expectOk(
-        instructor.command({ kind: 'set-up', missionId: 'quorum-store', level: 'L3', clusterSize: 7, minutes: 10 }),
+        instructor.command({ kind: 'set-up', missionId: 'quorum-store', level: 'L2', clusterSize: 7, minutes: 10 }),
       )
       await expectOk(instructor.command({ kind: 'brief' }))
       await Promise.all(students.map(page => page.leave()))
       await expectOk(instructor.command({ kind: 'start', chaos: false }))
+      await expectOk(instructor.command({ kind: 'speed', speed: 4 }))
       await instructor.leave()
       abandoned.push(opened)
     }

@@ -398,11 +398,3 @@ test("defaults to the started sheet's round until it is submitted and a newer ro
     defaultRound([submitted], 'sharding'),
   ]).toEqual([2, 1, 1, 2])
 })
-
-test("a worksheet refers to the round before a lesson's closing challenge", () => {
-  const played = [
-    { round: 3, mission: 'cap', stage: 'challenge', clusters: [] },
-    { round: 2, mission: 'cap', stage: 'unguided', clusters: [] },
-  ] as const
-  expect(defaultSheetRound('reflection', { round: 3, pieces: [] }, played)).toBe(2)
-})

@@ -7,20 +7,8 @@
 // - `playing` is paused in a 20-minute round at L0, with one seed for all clusters and a plan of rare faults.
 // - `closed` played a round with an oscillating clock. `empty` has not met.
 
-import { readFileSync } from 'node:fs'
-import { join } from 'node:path'
-import { vi } from 'vitest'
-import { DATA_FILE } from '#server/store/lock.ts'
-import { withDatabase } from '#server/store/sqlite-connection.ts'
-import { closeLater, temporaryFolder } from '../../../helpers/cleanup.ts'
+import { restoreDataFolder } from '../restore-dump.ts'
 import stored from './classes.json' with { type: 'json' }
 
-/** Creates the data folder, and sets the date to the day on which it was written, so that its classes never expire. */
-export function createDataFolder(): string {
-  const folder = temporaryFolder()
-  const dump = readFileSync(new URL('database.sql', import.meta.url), 'utf8')
-  withDatabase(join(folder, DATA_FILE), {}, db => db.exec(dump))
-  vi.useFakeTimers({ now: stored.stoppedAtMs, toFake: ['Date'], shouldAdvanceTime: true })
-  closeLater(() => vi.useRealTimers())
-  return folder
-}
+export const createDataFolder = (): string =>
+  restoreDataFolder(new URL('database.sql', import.meta.url), stored.stoppedAtMs)

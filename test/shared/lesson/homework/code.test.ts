@@ -25,9 +25,9 @@ const findCodes = (text: string): string[] => new CodeFinder().find(text).map(({
 
 const rounds: [string, Level, role?: string][] = [
   ...Object.keys(missions).map((id): [string, Level] => [id, 'L2']),
-  // These cover typed timestamps and parameter changes.
+  // These cover typed timestamps and a role.
   ['logical-clocks', 'L0'],
-  ['exactly-once', 'L3', 'till'],
+  ['exactly-once', 'L2', 'till'],
 ]
 
 describe.each(rounds)('the homework code for %s at %s', (id, level, role?: string) => {

@@ -11,6 +11,9 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { missions } from '#shared/missions/index.ts'
 import { POLICY_RESULTS } from '#shared/missions/latency-budget/index.ts'
 import { CLIENT_DEADLINE_MS, LATENCY_BUDGET_MS, tunedPolicy } from '#shared/missions/latency-budget/state.ts'
+import { createLatencyTracker, trackLatency } from '#shared/missions/latency-budget/tracking.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { LatencyBudgetTypes } from '#shared/missions/latency-budget/state.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { startCluster } from './cluster.ts'
@@ -91,9 +94,13 @@ describe('the p99', () => {
     ['crash', {}, 30_000],
     ['slow-node', { workMs: 5_000 }, 4 * MINUTE_MS],
   ])('counts the requests that a node never takes up during the fault %s', (type, params, durationMs) => {
-    const { sim, after, p99Ms } = startCluster()
+    const { sim, after, facts } = startCluster()
     sim.submit({ kind: 'fault', atMs: 0, id: type, type, params: { nodes: ['A'], ...params }, durationMs })
     after(4 * MINUTE_MS)
-    expect(p99Ms()).toBe(CLIENT_DEADLINE_MS)
+    const tracker = createLatencyTracker()
+    for (const fact of facts) trackLatency(tracker, fact as Fact<LatencyBudgetTypes>)
+    const count = (...kinds: string[]): number => facts.filter(({ kind }) => kinds.includes(kind)).length
+    expect(count('expired', 'unreachable')).toBeGreaterThan(0)
+    expect(tracker.samples).toHaveLength(count('replied', 'expired', 'unreachable'))
   })
 })
