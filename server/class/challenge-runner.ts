@@ -3,30 +3,13 @@
 
 import { versionOf } from '#shared/challenges/challenge.ts'
 import type { Challenge } from '#shared/challenges/challenge.ts'
-import { loadChallenge } from '#shared/challenges/registry.ts'
-import { fail } from '#shared/sim/model/assert.ts'
 import type { ChallengeAttempt, ChallengeSetting } from '#shared/sim/model/challenge.ts'
 import { runInSlices } from '../infra/time-slices.ts'
+import { runChallengeJob } from './challenge-job.ts'
+import type { ChallengeJob } from './challenge-job.ts'
 
 /** An outcome takes a few hundred bytes, and a class has at most 300. */
 const CACHED_OUTCOMES_MAX = 5_000
-
-/** `setting` is a result of `parseSetting`. */
-export interface ChallengeJob {
-  missionId: string
-  setting: ChallengeSetting
-}
-
-/** Runs a job with `run`: in a worker thread or, in the demo class, in time slices. */
-export async function runChallengeJob(
-  { missionId, setting }: ChallengeJob,
-  run: <Result>(steps: Generator<void, Result, void>) => Promise<Result> | Result,
-): Promise<ChallengeAttempt> {
-  // Imported on demand, because the demo class seldom needs the download.
-  const { runChallengeInSteps } = await import('#shared/challenges/run.ts')
-  const challenge = (await loadChallenge(missionId)) ?? fail(`${missionId} has no challenge`)
-  return (await run(runChallengeInSteps(challenge, setting))).attempt
-}
 
 const keyOf = (challenge: Challenge, setting: ChallengeSetting): string =>
   JSON.stringify([challenge.mission.id, versionOf(challenge), setting])

@@ -5,7 +5,7 @@
 import { availableParallelism } from 'node:os'
 import { Piscina } from 'piscina'
 import type { ChallengeAttempt } from '#shared/sim/model/challenge.ts'
-import type { ChallengeJob } from '../class/challenge-runner.ts'
+import type { ChallengeJob } from '../class/challenge-job.ts'
 import type { StoryJob, StoryJobResult } from './jobs.ts'
 
 const HEAP_MB_MAX = 512

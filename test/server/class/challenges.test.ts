@@ -1,6 +1,6 @@
 import { describe, expect, test, vi } from 'vitest'
 import { ChallengeRunner } from '#server/class/challenge-runner.ts'
-import type { ChallengeJob } from '#server/class/challenge-runner.ts'
+import type { ChallengeJob } from '#server/class/challenge-job.ts'
 import { buildProjectorView } from '#server/http/projector.ts'
 import { loadChallenge } from '#shared/challenges/registry.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'

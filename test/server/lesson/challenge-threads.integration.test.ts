@@ -1,7 +1,7 @@
 // The threads that run challenges also build stories, and have their catalogues in a pseudo-language.
 
 import { expect, test } from 'vitest'
-import { runChallengeJob } from '#server/class/challenge-runner.ts'
+import { runChallengeJob } from '#server/class/challenge-job.ts'
 import { runInSlices } from '#server/infra/time-slices.ts'
 import { runChallengeInThread, runInStoryThread } from '#server/stories/threads.ts'
 import { challengeIds, loadChallenge } from '#shared/challenges/registry.ts'
