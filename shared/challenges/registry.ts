@@ -10,6 +10,8 @@ const challengeRegistry: { readonly [missionId: string]: () => Promise<Challenge
   'quorum-store': register(() => import('./quorum-store.ts')),
   heartbeat: register(() => import('./heartbeat.ts')),
   cap: register(() => import('./cap.ts')),
+  election: register(() => import('./election.ts')),
+  lease: register(() => import('./lease.ts')),
 }
 
 /** The ids of the missions that have a challenge. */

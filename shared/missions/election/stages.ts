@@ -11,16 +11,12 @@ import type { ElectionTypes } from './state.ts'
 
 const timings = { timeoutMarginMs: 5_000, votingTimeMs: 20_000, batchSize: 32 }
 
-/** The leader crashes, and its successor is cut off twice for `outageMs`. */
-const crashAndOutages = (outageMs: number): MissionStep[] => [
+/** Stops the leader for so many seconds, from the given second on or as soon as there is one. */
+const stopLeader = (type: 'crash' | 'pause', fromSecond: number, seconds: number): MissionStep =>
   onceLeaderExists(
-    { atMs: 40_000, jitterMs: 10_000, type: 'crash', params: { nodes: ['leader'] }, durationMs: 30_000 },
+    { atMs: 1_000 * fromSecond, jitterMs: 6_000, type, params: { nodes: ['leader'] }, durationMs: 1_000 * seconds },
     10_000,
-  ),
-  ...[175_000, 245_000].map(atMs =>
-    onceLeaderExists({ ...partitionBetween(atMs, atMs + outageMs, 'leader'), jitterMs: 0 }, 10_000),
-  ),
-]
+  )
 
 const adversary = adversaryBetween(0, LAP_MS)
 
@@ -50,10 +46,18 @@ export const stages: StagesDefinition<ElectionTypes> = {
       [adversary, cutOff(265_000, 300_000, 'leaders-minority')],
     ],
   },
+  // A timeout can outlast the three short pauses. One that outlasts the long pause is too slow after the crash.
   challenge: {
-    level: 'L3',
-    minutes: 2,
-    timings: { clusterTimeoutMs: 18_000 },
-    plans: [crashAndOutages(36_000), crashAndOutages(33_000)],
+    // The random part is at most 10 s. A wider one would hide which silences the chosen timeout outlasts.
+    timings: { clusterTimeoutMs: 18_000, timeoutMaxMs: 28_000 },
+    plans: [
+      [
+        stopLeader('crash', 15, 30),
+        stopLeader('pause', 90, 18),
+        stopLeader('pause', 130, 22),
+        stopLeader('pause', 170, 24),
+        stopLeader('pause', 220, 45),
+      ],
+    ],
   },
 }

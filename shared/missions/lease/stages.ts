@@ -54,12 +54,19 @@ export const stages: StagesDefinition<LeaseTypes> = {
       withPauses(partitionLockAt(145_000), { 50: 36, 95: 8, 161: 36, 200: 30, 240: 30 }),
     ],
   },
-  // A paused holder blocks everybody until its lease expires. A short lease is over before its work can begin.
+  // A lease can outlast the three short pauses. One that outlasts the long pause blocks the other workers for too long.
   challenge: {
     clients,
     role: 'lock',
-    level: 'L3',
-    minutes: 2,
-    plans: [withPauses([], { 30: 45, 130: 45, 230: 45 }), withPauses([], { 50: 45, 140: 45, 240: 45 })],
+    // Without a margin a holder always begins its work, so that every lease shows how long it would have had to be.
+    timings: { marginMs: 0, workMs: 6_000 },
+    plans: [
+      [
+        pauseHolder(20_000, 26_000),
+        pauseHolder(80_000, 45_000),
+        pauseHolder(165_000, 26_000),
+        pauseHolder(230_000, 26_000),
+      ],
+    ],
   },
 }
