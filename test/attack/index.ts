@@ -16,6 +16,7 @@ import { lookAlikes } from './cases/seats/look-alikes.ts'
 import { ranges } from './cases/http/ranges.ts'
 import { metrics } from './cases/leaks/metrics.ts'
 import { typedNames } from './cases/leaks/typed-names.ts'
+import { winningSetting } from './cases/leaks/winning-setting.ts'
 import { nextRound } from './cases/leaks/next-round.ts'
 import { pushedOut } from './cases/seats/pushed-out.ts'
 import { rejoinRace } from './cases/seats/rejoin-race.ts'
@@ -103,6 +104,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'full-disk': fullDisk,
   'reading-again': repeatedReads,
   'many-answers': manyAnswers,
+  'winning-setting': winningSetting,
   'everything-again': resyncFlood,
   preflight,
   malformed,

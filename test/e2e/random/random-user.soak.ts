@@ -5,6 +5,7 @@ import type { Page } from 'playwright-core'
 import { describe, expect, onTestFailed, test } from 'vitest'
 import { deriveKeys } from '#server/infra/secrets.ts'
 import { createRandom } from '#shared/analysis/paced-student.ts'
+import { challengeIds } from '#shared/challenges/registry.ts'
 import { setupOfStage } from '#shared/classroom/stage-setup.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { createRng } from '#shared/sim/engine/rng.ts'
@@ -26,6 +27,7 @@ import { TestClock } from '../../server/harness/clock.ts'
 import { joinMessyClass } from '../../server/harness/messy-class.ts'
 import { LAPTOP_VIEWPORT, launchForSimulation, PHONE_VIEWPORT, setUpApp, visit } from '../browser.ts'
 import { createClassWithHomework } from '../homework/steps.ts'
+import { openClass } from '../journeys/steps.ts'
 import type { Activity } from './follower.ts'
 import { visitWithFakeClock } from './page-time.ts'
 import { RandomUser } from './random-user.ts'
@@ -154,6 +156,19 @@ describe.skipIf(isMissing('headless'))('a random user meets no error and no dead
       await user.finish(teaching(instructor, control, () => control.lobby.phase === 'round'))
     }
     expect(hasRetried(user), 'the student has played a second try').toBe(true)
+  })
+
+  test("in a class's challenge", async () => {
+    const user = createUser()
+    const { code, secret, instructor: control } = await openClass(app)
+    const student = await visitAsStudent(`/play?code=${code}#name=Ana`)
+    await student.locator('.meet').waitFor()
+    const slide = { kind: 'challenge', missionId: pick('challenge', challengeIds) } as const
+    expect(await isAccepted(control, { kind: 'show', slide })).toBe(true)
+    await student.locator('.class-ballot').waitFor()
+    await user.use(student, STEPS.debrief)
+    const page = await app.visit(`/instructor#${code}.${deriveKeys(secret).coInstructor}`)
+    await user.finish(teaching(page, control, () => control.lobby.shown === undefined))
   })
 
   test('in a lesson', async () => {
