@@ -6,7 +6,15 @@ import type { ChallengeAttempt } from '#shared/sim/model/challenge.ts'
 import { texts } from '#text/challenges/page'
 import { formatValue } from '../../model/challenge/format.ts'
 import type { Verdict } from '../../model/challenge/format.ts'
-import { goalSpanOf, placeLabels, shareOf, shareOfMetric, sizeOfLabel } from '../../model/challenge/plot-layout.ts'
+import {
+  goalSpanOf,
+  leaderEndOf,
+  placeLabels,
+  separateMarks,
+  shareOf,
+  shareOfMetric,
+  sizeOfLabel,
+} from '../../model/challenge/plot-layout.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { Icon } from '../icon.tsx'
 import './plot.css'
@@ -50,10 +58,12 @@ interface ChallengePlotProps {
   challenge: Pick<Challenge, 'goal'>
   /** In reading order. If labels do not all fit, the current point has one, and then those that come last. */
   points: readonly PlotPoint[]
+  /** Joins each label to its point with a line, so that a crowded plot has room for more labels. */
+  hasLeaders?: boolean
 }
 
 /** Plots attempts by the two metrics of the goal. It fills its container. */
-export function ChallengePlot({ challenge, points }: ChallengePlotProps) {
+export function ChallengePlot({ challenge, points, hasLeaders = false }: ChallengePlotProps) {
   const [xMetric, yMetric] = challenge.goal
   const areaRef = useRef<HTMLDivElement>(null)
   const sizePx = useSize(areaRef)
@@ -65,15 +75,28 @@ export function ChallengePlot({ challenge, points }: ChallengePlotProps) {
   const goalName = points.some(({ verdict }) => verdict === 'unsafe') ? texts.plot.goalIfSafe : texts.plot.goal
   const goalLabel = { left: left * area.width, top: (1 - top) * area.height, ...sizeOfLabel([`${goalName}  `]) }
 
-  const placed = points.map(point => ({
+  const exact = points.map(point => ({
     point,
     x: shareOfMetric(xMetric, point.values[0]) * area.width,
     y: (1 - shareOfMetric(yMetric, point.values[1])) * area.height,
     lines: point.lines.length === 0 ? [] : [...point.lines, ...describeEdges(challenge, point)],
   }))
+  const isInGoal = (x: number, y: number): boolean =>
+    x >= left * area.width && x <= right * area.width && y >= (1 - top) * area.height && y <= (1 - bottom) * area.height
+  // Only buttons need room of their own. None may leave the plot, or cross the edge of the goal.
+  const placed = separateMarks(
+    exact,
+    (mark, { x, y }) =>
+      mark.point.onSelect !== undefined &&
+      x >= 0 &&
+      x <= area.width &&
+      y >= 0 &&
+      y <= area.height &&
+      isInGoal(x, y) === isInGoal(mark.x, mark.y),
+  )
   const isCurrent = ({ point }: (typeof placed)[number]): number => Number(point.emphasis === 'current')
   const byPriority = placed.toReversed().toSorted((a, b) => isCurrent(b) - isCurrent(a))
-  const boxes = placeLabels(byPriority, area, [goalLabel])
+  const boxes = placeLabels(byPriority, area, [goalLabel], hasLeaders)
 
   return (
     <figure class="challenge-plot">
@@ -103,14 +126,27 @@ export function ChallengePlot({ challenge, points }: ChallengePlotProps) {
               {formatValue(yMetric, tick)}
             </span>
           ))}
-          {byPriority.map(({ point, lines }, index) => {
+          {hasLeaders && (
+            <svg class="challenge-plot-leaders">
+              {byPriority.map((from, index) => {
+                const to = boxes[index] && leaderEndOf(from, boxes[index])
+                return to && <line x1={`${from.x}em`} y1={`${from.y}em`} x2={`${to.x}em`} y2={`${to.y}em`} />
+              })}
+            </svg>
+          )}
+          {byPriority.map(({ point, lines, x }, index) => {
             const box = boxes[index]
             return (
               box && (
                 <span
                   class={`challenge-plot-label is-${point.verdict}`}
                   data-emphasis={point.emphasis}
-                  style={{ left: `${box.left}em`, top: `${box.top}em`, width: `${box.width}em` }}
+                  style={{
+                    left: `${box.left}em`,
+                    top: `${box.top}em`,
+                    width: `${box.width}em`,
+                    justifyItems: box.left >= x ? 'start' : box.left + box.width <= x ? 'end' : 'center',
+                  }}
                 >
                   {lines.map((line, row) => (row === 0 ? <b>{line}</b> : <span>{line}</span>))}
                 </span>

@@ -24,17 +24,64 @@ export interface Box {
   height: number
 }
 
-/** A point and the lines of its label, if it has one. */
-interface LabelledPoint {
+interface Position {
   x: number
   y: number
+}
+
+/** A point and the lines of its label, if it has one. */
+interface LabelledPoint extends Position {
   lines: readonly string[]
 }
 
 const MARK_RADIUS = 1
+const MARK_SPACING = 2.25
 const GAP = 0.25
 const CHARACTER_WIDTH = 0.56
 const LINE_HEIGHT = 1.15
+/** The distances from a point at which a label with a leader line may begin. */
+const LEADER_LENGTHS = [2, 3.5, 5, 7, 9]
+const DIRECTIONS = Array.from({ length: 16 }, (_, index) => ({
+  x: Math.cos((index * Math.PI) / 8),
+  y: Math.sin((index * Math.PI) / 8),
+}))
+
+const distanceOf = (a: Position, b: Position): number => Math.hypot(a.x - b.x, a.y - b.y)
+
+/**
+ * Moves each mark that would cover an earlier one to the nearest free place, so that both can be pressed. `isAllowed`
+ * says whether a mark may stand somewhere else. One that finds no room within two marks' widths stays.
+ */
+export function separateMarks<T extends Position>(
+  marks: readonly T[],
+  isAllowed: (mark: T, place: Position) => boolean,
+): T[] {
+  const placed: T[] = []
+  for (const mark of marks) {
+    const places = [0, 0.5, 1, 1.5, 2, 3, 4].flatMap(radii =>
+      DIRECTIONS.map(({ x, y }) => ({ x: mark.x + x * radii * MARK_RADIUS, y: mark.y + y * radii * MARK_RADIUS })),
+    )
+    const isFree = (place: Position): boolean => placed.every(other => distanceOf(place, other) >= MARK_SPACING)
+    placed.push({ ...mark, ...places.find(place => isFree(place) && isAllowed(mark, place)) })
+  }
+  return placed
+}
+
+/** Returns where the leader line from a point meets its label. */
+export const leaderEndOf = ({ x, y }: Position, { left, top, width, height }: Box): Position => ({
+  x: clamp(x, left, left + width),
+  y: clamp(y, top, top + height),
+})
+
+/** Returns small boxes along a label's leader line, from where it has left the marks that overlap its own. */
+function traceLeader(point: Position, box: Box): Box[] {
+  const end = leaderEndOf(point, box)
+  const length = distanceOf(point, end)
+  return Array.from({ length: Math.max(0, Math.floor((length - 2 * MARK_RADIUS) / GAP)) }, (_, index) => {
+    const share = 1 - (index * GAP) / length
+    return { left: point.x + share * (end.x - point.x), top: point.y + share * (end.y - point.y), width: 0, height: 0 }
+  })
+}
 
 const overlaps = (a: Box, b: Box): boolean =>
   a.left < b.left + b.width && b.left < a.left + a.width && a.top < b.top + b.height && b.top < a.top + a.height
@@ -45,7 +92,7 @@ export const sizeOfLabel = (lines: readonly string[]): Pick<Box, 'width' | 'heig
 })
 
 /** Returns the places for a point's label within the plot: right, left, above and below, and then further out. */
-function candidatesFor({ x, y, lines }: LabelledPoint, plot: Pick<Box, 'width' | 'height'>): Box[] {
+function candidatesFor({ x, y, lines }: LabelledPoint, plot: Pick<Box, 'width' | 'height'>, hasLeader: boolean): Box[] {
   const { width, height } = sizeOfLabel(lines)
   const distance = MARK_RADIUS + GAP
   const [right, left] = [x + distance, x - distance - width]
@@ -59,6 +106,12 @@ function candidatesFor({ x, y, lines }: LabelledPoint, plot: Pick<Box, 'width' |
       [right, top],
       [left, top],
     ]),
+    ...(hasLeader ? LEADER_LENGTHS : []).flatMap(length =>
+      DIRECTIONS.map(to => [
+        x + to.x * (length + width / 2) - width / 2,
+        y + to.y * (length + height / 2) - height / 2,
+      ]),
+    ),
   ] as const
   return places.map(([boxLeft = 0, top = 0]) => ({
     left: clamp(boxLeft, GAP, plot.width - width),
@@ -70,23 +123,27 @@ function candidatesFor({ x, y, lines }: LabelledPoint, plot: Pick<Box, 'width' |
 
 /**
  * Returns a box for each point's label that covers no mark, obstacle or other label, or null if there is no room.
- * Earlier points choose first, and the first always gets a box.
+ * Earlier points choose first, and the first always gets a box. With `hasLeaders`, a label may stand further away, if
+ * its leader line crosses nothing.
  */
 export function placeLabels(
   points: readonly LabelledPoint[],
   plot: Pick<Box, 'width' | 'height'>,
   obstacles: readonly Box[] = [],
+  hasLeaders = false,
 ): (Box | null)[] {
   const size = 2 * MARK_RADIUS
   const marks = points.map(({ x, y }) => ({ left: x - MARK_RADIUS, top: y - MARK_RADIUS, width: size, height: size }))
   const taken = [...obstacles, ...marks]
   return points.map((point, index) => {
     if (point.lines.length === 0) return null
-    const candidates = candidatesFor(point, plot)
-    const coveredCount = (box: Box): number => taken.filter(other => overlaps(box, other)).length
-    const [best] = candidates.toSorted((a, b) => coveredCount(a) - coveredCount(b))
-    if (best === undefined || (index > 0 && coveredCount(best) > 0)) return null
-    taken.push(best)
-    return best
+    const candidates = candidatesFor(point, plot, hasLeaders).map(box => {
+      const parts = [box, ...(hasLeaders ? traceLeader(point, box) : [])]
+      return { box, parts, coveredCount: taken.filter(other => parts.some(part => overlaps(part, other))).length }
+    })
+    const [best] = candidates.toSorted((a, b) => a.coveredCount - b.coveredCount)
+    if (best === undefined || (index > 0 && best.coveredCount > 0)) return null
+    taken.push(...best.parts)
+    return best.box
   })
 }

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { goalSpanOf, placeLabels, shareOfMetric } from '#client/model/challenge/plot-layout.ts'
+import { goalSpanOf, placeLabels, separateMarks, shareOfMetric } from '#client/model/challenge/plot-layout.ts'
 import type { GoalMetric } from '#shared/challenges/challenge.ts'
 
 const latency: GoalMetric = { title: '', unit: 'ms', objective: { atMost: 15 }, ticks: [10, 15, 30] }
@@ -40,4 +40,30 @@ describe('placeLabels', () => {
     const everywhere = { left: 0, top: 0, ...PLOT }
     expect(placeLabels([point(10, 10), point(20, 5)], PLOT, [everywhere])).toEqual([expect.any(Object), null])
   })
+})
+
+describe('placeLabels with leader lines', () => {
+  test('labels all of seven points that nearly coincide', () => {
+    const crowd = Array.from({ length: 7 }, (_, index) => ({ x: 15 + index / 10, y: 12, lines: ['R = 3', 'Heron'] }))
+    const plot = { width: 32, height: 24 }
+    expect(placeLabels(crowd, plot)).toContain(null)
+    expect(placeLabels(crowd, plot, [], true)).not.toContain(null)
+  })
+})
+
+describe('separateMarks', () => {
+  const marks = [
+    { x: 5, y: 5 },
+    { x: 5.5, y: 5 },
+    { x: 20, y: 5 },
+  ]
+
+  test('moves only a mark that covers an earlier one, to a place that is allowed', () => {
+    const [first, second, third] = separateMarks(marks, (_, { x }) => x <= 5.5)
+    expect([first, third]).toEqual([marks[0], marks[2]])
+    expect(second!.x).toBeLessThanOrEqual(5.5)
+    expect(Math.hypot(second!.x - 5, second!.y - 5)).toBeGreaterThanOrEqual(2)
+  })
+
+  test('leaves a mark that may stand nowhere else', () => expect(separateMarks(marks, () => false)).toEqual(marks))
 })
