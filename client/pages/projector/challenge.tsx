@@ -64,7 +64,7 @@ function ClassPlot({ challenge, overview: { points, status, wonCount } }: Overvi
     ...ofClusters.toReversed(),
     ...(solution ? [toPoint(solution.attempt, texts.solution, true, false)] : []),
   ]
-  return <ChallengePlot challenge={challenge} points={all} />
+  return <ChallengePlot challenge={challenge} points={all} hasLeaders />
 }
 
 function UnsafeSetting({ challenge, setting }: { challenge: Challenge; setting: ChallengeSetting }) {

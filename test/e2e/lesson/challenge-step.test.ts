@@ -1,5 +1,6 @@
 import type { Page } from 'playwright-core'
-import { describe, expect, test } from 'vitest'
+import { describe, expect, test, vi } from 'vitest'
+import { ChallengeRunner } from '#server/class/challenge-runner.ts'
 import { firstLesson } from '#shared/lesson/plans/presets.ts'
 import { texts as classText } from '#text/challenges/class'
 import { texts as challengeText } from '#text/challenges/quorum-store'
@@ -74,15 +75,26 @@ describe('the challenge step of a lesson', () => {
     expect(await proposalsOf(ben).count()).toBe(0)
     await projector.locator('.challenge-complaint').waitFor()
 
-    // A restart keeps the run, and loses only the proposal.
+    // A restart keeps that run, and the one that it cuts off does not count.
+    const stalled = vi.spyOn(ChallengeRunner.prototype, 'run').mockReturnValueOnce(new Promise(() => {}))
     await propose(cy, 5, 5)
+    await ben.getByRole('button', { name: `${classText.back}: ${nameOf(5, 5)}` }).click()
+    await ada
+      .getByRole('status')
+      .getByText(classText.running({ setting: nameOf(5, 5) }))
+      .waitFor()
+    stalled.mockRestore()
     const { port } = app.served.running
     await app.served.stop()
     await ada.getByRole('status').getByText(classText.offline).waitFor()
     app.served = await startTestServer({ folder: app.folder, port })
     await cy.reload()
-    for (const page of students) await page.getByText(classText.rule({ needed: 2, total: 3 })).waitFor()
+    for (const page of students) {
+      await proposalsOf(page).waitFor({ state: 'detached' })
+      await page.getByText(classText.rule({ needed: 2, total: 3 })).waitFor()
+    }
     await cy.getByRole('heading', { name: 'Run 1 is unsafe.' }).waitFor()
+    await ada.getByText(classText.failed).waitFor()
     await cy.getByText('2 runs left').waitFor()
 
     // In a tie nothing runs, until the close runs the earlier proposal.

@@ -15,5 +15,5 @@ test('a thread that has run a challenge still builds stories without English', a
   const missionId = 'quorum-store'
   await runChallengeInThread({ missionId, setting: (await loadChallenge(missionId))!.solution })
   const { story } = await runInStoryThread({ kind: 'example', missionId })
-  expect(JSON.stringify(story)).toContain(`"key":"missions/${missionId}.`)
+  expect(JSON.stringify(story)).toContain(`"key":"missions/${missionId}.mistakes.`)
 })

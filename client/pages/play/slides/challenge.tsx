@@ -61,7 +61,6 @@ function ProposalList({ challenge, view, ownId, draft, onShow, actionFor }: Prop
   const undecided = namesOf(id => !proposals.some(({ backers }) => backers.includes(id)))
   return (
     <>
-      {proposals.length === 0 && <p>{texts.rule({ needed, total: voters.length })}</p>}
       <ul aria-label={texts.proposals}>
         {proposals.map(({ setting, authorName, backers }) => {
           const name = challenge.describeSetting(setting)
@@ -89,7 +88,8 @@ function ProposalList({ challenge, view, ownId, draft, onShow, actionFor }: Prop
           )
         })}
       </ul>
-      {undecided.length > 0 && voters.length > 1 && <p>{texts.undecided({ names: undecided })}</p>}
+      {undecided.length > 0 && proposals.length > 0 && <p>{texts.undecided({ names: undecided })}</p>}
+      <p>{texts.rule({ needed, total: voters.length })}</p>
     </>
   )
 }
@@ -102,7 +102,7 @@ function Solution({ challenge, onShow }: Pick<ProposalListProps, 'challenge' | '
       <h3>{texts.solution({ setting: challenge.describeSetting(solution) })}</h3>
       <p>{text.explanation}</p>
       {text.note !== undefined && <p>{text.note}</p>}
-      <Button onClick={() => onShow(solution)}>{pageTexts.solution}</Button>
+      <Button onClick={() => onShow(solution)}>{texts.showSolution}</Button>
     </>
   )
 }
@@ -139,12 +139,12 @@ function ClusterBoard({ game, challenge, view }: ClusterProps & { game: StudentS
   const newest = proposals.at(-1)
   const news = newest && texts.proposed({ name: newest.authorName, setting: challenge.describeSetting(newest.setting) })
   const isVoting = status === 'open' && !isFinished(attempts)
-  const showsWin = attempts[selection.number - 1]?.isWon === true
+  const showsSolution = status === 'closed' && attempts[selection.number - 1]?.isWon !== true
   return (
     <div class="class-challenge">
       <ChallengeBoard challenge={challenge} attempts={attempts} selection={selection} onSelect={setSelection}>
         {isVoting && (
-          <Button kind="primary" {...action}>
+          <Button kind={action.disabledReason === null ? 'primary' : 'plain'} {...action}>
             {label}
           </Button>
         )}
@@ -152,15 +152,17 @@ function ClusterBoard({ game, challenge, view }: ClusterProps & { game: StudentS
           {stop ?? refusal ?? (hasFailed ? texts.failed : (news ?? action.disabledReason ?? pageTexts.sameFaults))}
         </p>
       </ChallengeBoard>
-      <section class="class-ballot" aria-label={texts.cluster({ name: cluster })} tabIndex={0}>
+      <section
+        class={showsSolution ? 'class-ballot has-solution' : 'class-ballot'}
+        aria-label={texts.cluster({ name: cluster })}
+        tabIndex={0}
+      >
         <header>
           <h2>{texts.cluster({ name: cluster })}</h2>
           {isVoting && <b>{texts.runsLeft({ count: RUNS_MAX - attempts.length })}</b>}
         </header>
         {isVoting && <ProposalList {...{ challenge, view, ownId, onShow, actionFor }} draft={selection.draft} />}
-        <div aria-live="polite">
-          {status === 'closed' && !showsWin && <Solution challenge={challenge} onShow={onShow} />}
-        </div>
+        <div aria-live="polite">{showsSolution && <Solution challenge={challenge} onShow={onShow} />}</div>
         <small>{texts.notGraded}</small>
       </section>
     </div>
