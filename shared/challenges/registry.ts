@@ -12,6 +12,8 @@ const challengeRegistry: { readonly [missionId: string]: () => Promise<Challenge
   cap: register(() => import('./cap.ts')),
   election: register(() => import('./election.ts')),
   lease: register(() => import('./lease.ts')),
+  'exactly-once': register(() => import('./exactly-once.ts')),
+  'latency-budget': register(() => import('./latency-budget.ts')),
 }
 
 /** The ids of the missions that have a challenge. */

@@ -27,6 +27,17 @@ const partitionAt = (atMs: SimMs) => cued(partitionBetween(atMs, atMs + 20_000, 
 const bankCrashAt = (atMs: SimMs) =>
   cued(faultBetween(atMs, atMs + 5_000, 'crash', { nodes: ['bank'] }), { end: 'bankRestarted' })
 
+/** One response in ten is so late that a timeout which outlasts it is too long for the charges that are lost. */
+const lateResponses = faultBetween(0, LAP_MS, 'latency', {
+  from: ['bank'],
+  to: ['all'],
+  extraMs: 16_000,
+  spreadMs: 2_000,
+  share: 10,
+  shape: 'uniform',
+  correlation: 0,
+})
+
 export const stages: StagesDefinition<ExactlyOnceTypes> = {
   guided: {
     clients,
@@ -63,12 +74,10 @@ export const stages: StagesDefinition<ExactlyOnceTypes> = {
       ],
     ],
   },
-  // A response takes longer than the default timeout, so every charge is sent twice. A long timeout delays lost ones.
   challenge: {
     clients: { ...clients, clientCount: () => 4 },
     role: 'till',
     level: 'L3',
-    minutes: 2,
-    plans: [100_000, 220_000].map(atMs => [adversaryBetween(0, LAP_MS), bankCrashAt(atMs)]),
+    plans: [[adversaryBetween(0, LAP_MS), lateResponses]],
   },
 }

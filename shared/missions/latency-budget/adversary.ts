@@ -6,7 +6,7 @@ import type { AdversaryContext, AdversaryVerdict } from '../../sim/model/adversa
 import type { StageClients } from '../../sim/model/stages.ts'
 import { delayBy, runningNodes } from '../kit/stages.ts'
 import { findRequest, possibleHedges, replicasOf } from './protocol.ts'
-import { CLIENT_DEADLINE_MS, isAtLevelL3, PAGE_PARTS } from './state.ts'
+import { CLIENT_DEADLINE_MS, PAGE_PARTS } from './state.ts'
 import type { LatencyBudgetTypes, PartRef, Self } from './state.ts'
 import { drawPage, thinkTimeMs, workload } from './workload.ts'
 
@@ -24,11 +24,11 @@ function isHedgeOverdue(self: Self, { request: n, part }: PartRef): boolean {
   return hedges.some(hedge => hedge.part === part && self.clockMs >= hedge.dueAtMs + OVERDUE_MS)
 }
 
-/** Delays one part of some pages. It rests at help level L3, where it would put the p99 objective out of reach. */
+/** Delays one part of some pages. */
 export function adversary(arrival: AdversaryContext<LatencyBudgetTypes>): AdversaryVerdict {
   const { from, to, body, stage, rng } = arrival
   const self = runningNodes(arrival).find(({ id }) => id === to)
-  if (body.kind !== 'part' || self === undefined || isAtLevelL3(self.timings)) return 'deliver'
+  if (body.kind !== 'part' || self === undefined) return 'deliver'
   if (isHedgeOverdue(self, body)) return 'hold'
   const request = `${to} ${body.request}`
   if (PAGE_PARTS[rng.between('straggler', request, 0, PAGE_PARTS.length - 1)] !== body.part) return 'deliver'

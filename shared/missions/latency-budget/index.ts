@@ -46,7 +46,7 @@ export const POLICY_RESULTS: readonly (readonly string[])[] = [
 export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<LatencyBudgetTypes> =>
   defineMission<LatencyBudgetTypes, Mistake>(t, kit, {
     id: 'latency-budget',
-    version: 4,
+    version: 5,
     setup: { timings },
     protocol,
     workload,
@@ -71,7 +71,7 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
     },
     buttons: createButtons(t.buttons),
     lesson: {
-      questionFacts: ['p99', 'asks', 'short-line', 'bounded-wait', 'whole-means-whole'],
+      questionFacts: ['in-budget', 'asks', 'short-line', 'bounded-wait', 'whole-means-whole'],
       cueRows: { policies: POLICY_RESULTS },
     },
     view: createView(t),

@@ -6,13 +6,8 @@ import { adversaryAround, cued, faultBetween, partitionBetween } from '../kit/st
 import { homeClients as clients } from './adversary.ts'
 import type { LatencyBudgetTypes } from './state.ts'
 
-/**
- * In addition to the periodic stalls, one node is slow, then 2% of the messages are very late, and then 2% are lost. No
- * node crashes, to show that a long tail needs no outage. The faults are mild enough for a good policy to meet the p99
- * objective in nearly every round, in a cluster of any size.
- */
-const faultPlan: readonly MissionStep[] = [
-  { ...faultBetween(10_000, 60_000, 'slow-node', { nodes: ['any'], workMs: 500 }), jitterMs: 8_000 },
+/** In addition to the periodic stalls, 2% of the messages are very late, and then 2% are lost. */
+const networkFaults: readonly MissionStep[] = [
   {
     ...faultBetween(100_000, 160_000, 'latency', {
       from: ['all'],
@@ -37,9 +32,6 @@ const slowPeer = (fromMs: number) =>
   cued(faultBetween(fromMs, fromMs + 50_000, 'slow-node', { nodes: ['students-peer'], workMs: 500 }), {
     start: 'slowNode',
   })
-
-/** The late and the lost messages. */
-const networkFaults = faultPlan.slice(1)
 
 export const stages: StagesDefinition<LatencyBudgetTypes> = {
   guided: {
@@ -72,10 +64,6 @@ export const stages: StagesDefinition<LatencyBudgetTypes> = {
       ],
     ],
   },
-  // A late hedge leaves the tail long, and an early one sends too many GETs.
-  challenge: {
-    level: 'L3',
-    minutes: 2,
-    plans: [faultPlan, [...networkFaults, slowPeer(40_000)]],
-  },
+  // The periodic stalls alone make the tail: it needs no fault.
+  challenge: { level: 'L3', plans: [[]] },
 }

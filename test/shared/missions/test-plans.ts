@@ -211,8 +211,7 @@ const heartbeat: readonly MissionStep[] = [
 
 /**
  * In addition to the periodic stalls, one node is slow, then 2% of the messages are very late, and then 2% are lost. No
- * node crashes, to show that a long tail needs no outage. The faults are mild enough for a good policy to meet the p99
- * objective in nearly every round, in a cluster of any size.
+ * node crashes, to show that a long tail needs no outage.
  */
 const latencyBudget: readonly MissionStep[] = [
   {

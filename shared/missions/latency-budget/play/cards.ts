@@ -144,6 +144,4 @@ export const createButtons = (t: ButtonsText): ActionButtons<LatencyBudgetTypes>
     isOffered: isHeadReady,
   },
   'set-hedge-delay': setterButton('hedgeDelayMs', t.hedgeDelay),
-  'set-give-up-delay': setterButton('giveUpDelayMs', t.giveUpDelay),
-  'set-queue-limit': setterButton('queueLimit', t.queueLimit),
 })

@@ -4,7 +4,7 @@ import type { PlayText } from '#text/missions/latency-budget'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { CoachLesson, ScriptStep } from '../../../sim/model/view/play.ts'
 import { queueLimit } from '../protocol.ts'
-import { STALL_MS, tunedPolicy } from '../state.ts'
+import { STALL_MS, timings } from '../state.ts'
 import type { LatencyBudgetTypes, PagePart } from '../state.ts'
 import { drawTraceBoard } from './board.ts'
 import { drawQueues } from './queues.ts'
@@ -18,7 +18,7 @@ type Lesson = CoachLesson<LatencyBudgetTypes>
 const PAGE = 40
 /** How long a part takes if its GET arrives as a stall begins. */
 const STALLED_PART_MS = STALL_MS + 8_000
-const { hedgeDelayMs, giveUpDelayMs } = tunedPolicy('L2')
+const { hedgeDelayMs, giveUpDelayMs } = timings('L2')
 
 const seconds = (count: number): Step => ({ afterMs: count * 1_000 })
 const receive = (from: NodeId, kind: 'get' | 'part', part: PagePart): Step => ({

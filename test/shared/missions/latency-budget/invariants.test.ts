@@ -107,13 +107,11 @@ describe('bounded-wait', () => {
 })
 
 describe('short-line', () => {
-  /** Records A's actions, one per second. A number makes B change the queue limit, which starts at 3. */
-  function after(...steps: (string | number)[]): InvariantHarness {
+  /** Records A's actions, one per second. The queue limit is 3. */
+  function after(...steps: string[]): InvariantHarness {
     const run = createInvariantHarness(mission, 'short-line')
     for (const [index, step] of steps.entries()) {
-      const setting = { kind: 'set-queue-limit', queueLimit: step }
-      if (typeof step === 'number') run.act(index * 1_000, 'B', setting)
-      else if (step === 'crash') run.crash(index * 1_000, 'A')
+      if (step === 'crash') run.crash(index * 1_000, 'A')
       else run.act(index * 1_000, 'A', { kind: step })
     }
     return run
@@ -131,10 +129,4 @@ describe('short-line', () => {
 
   test('treats the queue as empty after a crash', () =>
     expect(reportedValues(after(...full, 'crash', ...full))).toEqual([]))
-
-  test('applies the current limit, and only when a GET is enqueued', () => {
-    expect(reportedValues(after(4, ...full, 'enqueue', 1))).toEqual([])
-    expect(after(...full, 2, 'enqueue').verdicts).toMatchObject([{ witness: [0, 1, 2, 3, 4] }])
-    expect(after(5, 3, ...full, 'enqueue').verdicts).toMatchObject([{ witness: [2, 3, 4, 5] }])
-  })
 })

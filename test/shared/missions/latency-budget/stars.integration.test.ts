@@ -21,7 +21,7 @@ describe('root causes', () => {
   })
 
   test('an incomplete page is traced to the reply, not to an early hedge for the same page', () => {
-    const { act, watcher, awaitRequest } = startCluster('L2')
+    const { act, watcher, awaitRequest } = startCluster()
     const request = awaitRequest()
     act(0, { kind: 'hedge', request })
     act(0, { kind: 'reply-complete', request })
@@ -33,7 +33,7 @@ describe('root causes', () => {
   })
 
   test('a wrong move at a slow node is named as the cause, but is not counted against the student', () => {
-    const { sim, act, after, watcher, awaitRequest } = startCluster('L2')
+    const { sim, act, after, watcher, awaitRequest } = startCluster()
     const request = awaitRequest()
     const params = { nodes: ['A'], workMs: 500 }
     sim.submit({ kind: 'fault', atMs: sim.world.nowMs, id: 'slow', type: 'slow-node', params, durationMs: 20_000 })
