@@ -96,15 +96,16 @@ export const challenge: ChallengeDefinition<LeaseTypes, 'leaseMs'> = {
   ],
   describeSetting: ({ leaseMs }) => common.seconds.whole({ ms: leaseMs }),
   actions: setting => [{ kind: 'set-lease', ...setting }],
-  measure(facts, { endMs }) {
+  measure(facts, { setting, endMs }) {
     const leases = traceLeases(facts)
     const jobs = leases.flatMap(neededLength)
     const count = jobs.filter(({ isMarked }) => isMarked).length
     const holdsMs = leases.map(({ grantedAtMs, freedAtMs }) => roundMs((freedAtMs ?? endMs) - grantedAtMs))
     const longestMs = Math.max(...holdsMs)
+    const describeHold = longestMs > setting.leaseMs ? texts.blockedPastLease : texts.blocked
     return {
       metrics: [
-        { value: longestMs, sentence: texts.blocked({ ms: longestMs }) },
+        { value: longestMs, sentence: describeHold({ ms: longestMs }) },
         { value: percentOf(count, jobs.length), sentence: texts.lost({ count, total: jobs.length }) },
       ],
       evidence: [

@@ -11,7 +11,7 @@ const lease = (seconds: number) => ({ leaseMs: 1_000 * seconds })
 const { challenge, runOf } = await describeChallenge<LeaseTypes>('lease', {
   grid: SECONDS.map(lease),
   isSafe: () => true,
-  recount(facts) {
+  recount(facts, { leaseMs = 0 }) {
     const sent = factsOfKind(facts, 'sent')
     const delivered = factsOfKind(facts, 'delivered')
     const begun = factsOfKind(facts, 'acted').filter(({ action }) => action.kind === 'begin-batch')
@@ -31,7 +31,7 @@ const { challenge, runOf } = await describeChallenge<LeaseTypes>('lease', {
     const ms = Math.max(...holdsMs)
     return {
       metrics: [
-        { value: ms, sentence: texts.blocked({ ms }) },
+        { value: ms, sentence: ms <= leaseMs ? texts.blocked({ ms }) : texts.blockedPastLease({ ms }) },
         { value: Math.round((100 * count) / total), sentence: texts.lost({ count, total }) },
       ],
       marked: [count, holdsMs.filter(holdMs => holdMs > 45_000).length],
