@@ -51,7 +51,7 @@ export interface EvidenceRow<Id extends string = string> {
 }
 
 /** A metric's value in one run. Null if nothing could be measured, which misses the objective. */
-export interface Measured {
+interface Measured {
   value: number | null
   /** States what was counted for this metric. It is shown if the objective is missed, and must not guess a cause. */
   sentence: string
@@ -66,7 +66,7 @@ export interface Measurement<Id extends string = string> {
   unsafeSentence?: string | undefined
 }
 
-export interface ChallengeText {
+interface ChallengeText {
   /** The task as an imperative, in at most six words. */
   title: string
   /** The situation and the trade-off, in at most 35 words. */

@@ -53,13 +53,14 @@ function* playInSteps(challenge: Challenge, setting: ChallengeSetting) {
     plan.markApplied(input)
   }
   for (const action of challenge.actions(setting)) submit({ kind: 'act', atMs: 0, seat, action })
-  assert(!facts.some(({ kind }) => kind === 'refused'), `${mission.id} refused the setting of its challenge`)
   for (let atMs = STEP_MS; atMs <= durationMs; atMs += STEP_MS) {
     runPlanUntil(sim, leaders, plan, atMs, submit)
     sim.runUntil(atMs - 1)
     yield
   }
   submit({ kind: 'end', atMs: durationMs })
+  const isRefusal = ({ kind, atMs }: Fact): boolean => kind === 'fault-refused' || (kind === 'refused' && atMs === 0)
+  assert(!facts.some(isRefusal), `${mission.id} refused the setting or a fault of its challenge`)
   return { facts, recording: recorder.close(text.title), node: sim.ids[seat] ?? fail(`there is no seat ${seat}`) }
 }
 

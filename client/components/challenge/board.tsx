@@ -147,15 +147,12 @@ export function ChallengeBoard({ challenge, attempts, selection, onSelect, child
   function toPoint(attempt: ChallengeAttempt, number: number): PlotPoint {
     const verdict = verdictOf(attempt)
     const setting = challenge.describeSetting(attempt.setting)
-    const notes = [number === 0 && texts.plot.start, verdict === 'unsafe' && texts.plot.unsafe]
+    const name = number === 0 ? texts.plot.start : texts.plot.run({ number })
     return {
       values: attempt.values,
       verdict,
       number: number === 0 ? undefined : number,
-      lines: [
-        number === 0 ? setting : texts.plot.numbered({ number, setting }),
-        ...notes.filter(note => note !== false),
-      ],
+      lines: [setting, verdict === 'unsafe' ? texts.plot.unsafe({ name }) : name],
       description: describePoint(challenge, attempt, texts.verdicts[verdict]({ number }), setting),
       emphasis: number === run?.number ? 'current' : undefined,
       onSelect: () => onSelect(selectRun(challenge, attempts, number)),

@@ -3,6 +3,7 @@
 
 import { isSameSetting } from '../../sim/model/challenge.ts'
 import type { ChallengeAttempt, ChallengeSetting } from '../../sim/model/challenge.ts'
+import { majorityOf } from '../../sim/model/types.ts'
 import { groupBy } from '../../util/group-by.ts'
 import type { ChallengeOverview, ChallengePoint, ChallengeStatus, Proposal } from '../../wire/challenge.ts'
 import type { ServerError } from '../../wire/errors.ts'
@@ -27,8 +28,6 @@ export interface Vote {
 }
 
 type VoteResult = { ok: true; proposals: Proposal[]; hasMajority: boolean } | { ok: false; reason: ServerError }
-
-export const majorityOf = (voterCount: number): number => Math.floor(voterCount / 2) + 1
 
 const hasWon = (attempts: readonly ChallengeAttempt[]): boolean => attempts.some(({ isWon }) => isWon)
 
