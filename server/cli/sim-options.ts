@@ -92,7 +92,9 @@ export const declareSim = (command: Command) =>
     )
     .option('--cooperative', 'with --stage, the setup of a cluster in which several students play')
     .addOption(
-      new Option('--level <level>', "help level, which sets the mission's pace; L2 without --stage").choices(LEVELS),
+      new Option('--level <level>', "help level, which sets the mission's pace; L2, or L3 in a challenge").choices(
+        LEVELS,
+      ),
     )
     .option('--json', 'one JSON object instead of text')
     .option(
@@ -127,7 +129,7 @@ export function toSimRequest(options: OptionsOf<typeof declareSim>): SimRequest 
   const mission = missionOf({ missionId: options.mission })
   const preset = options.stage && mission.stages[options.stage]
   if (options.stage && preset === undefined) throw new UsageError(`${mission.id} has no ${options.stage}.`)
-  const { minutes, stage, level = preset?.level ?? 'L2', position } = options
+  const { minutes, stage, level = stage === 'challenge' ? 'L3' : 'L2', position } = options
   const { seed, seeds } = parseSeeds(options.seeds ?? '1', options.seed)
   const { min, defaultCount, max } = mission.setup.nodes
   const usualNodes = findStartPosition(mission, position)?.nodes ?? defaultCount

@@ -40,8 +40,6 @@ const REPLAY_STEP_MS = 1_000
  * See docs/decisions/47-the-server-catches-up.md.
  */
 const CATCH_UP_WALL_MS_MAX = 1_000
-/** Maximum simulated time that one call of `advance` catches up on, so that a fast round cannot block the server. */
-const CATCH_UP_STEP_MS = 2_000
 
 interface QueuedInput {
   readonly input: Input
@@ -324,7 +322,7 @@ export class Cluster {
    */
   pause(wallMs: number): void {
     this.#delays.clear()
-    const displayedMs = Math.min(this.#limitLag(this.dueMs(wallMs), CATCH_UP_STEP_MS), this.durableMs)
+    const displayedMs = Math.min(this.dueMs(wallMs), this.durableMs)
     this.pace.pause(wallMs)
     this.pace.set(Math.max(this.nowMs, displayedMs, this.#queued.at(-1)?.input.atMs ?? 0), wallMs)
   }
@@ -337,7 +335,7 @@ export class Cluster {
       // All messages in flight are now later than any arrival delay would make them.
       this.#delays.clear()
     }
-    const target = this.#delays.limit(Math.floor(this.#limitLag(dueMs, CATCH_UP_STEP_MS)), wallMs, this.pace)
+    const target = this.#delays.limit(Math.floor(dueMs), wallMs, this.pace)
     while (!this.ended) {
       const first = this.#queued[0]
       const isFirstDue = first !== undefined && first.durable && first.input.atMs <= target
@@ -415,16 +413,13 @@ export class Cluster {
   /** Returns the simulated time that the cluster should reach at `wallMs`: its clock, less any lag that it skips. */
   dueMs(wallMs: number): number {
     // A press during a stall is applied after it, and the state that the student saw must still be in the grace period.
-    return this.#limitLag(this.pace.simTimeAt(wallMs), Math.min(CATCH_UP_WALL_MS_MAX * this.pace.speed, GRACE_MS))
+    const lagMsMax = Math.min(CATCH_UP_WALL_MS_MAX * this.pace.speed, GRACE_MS)
+    return Math.min(this.pace.simTimeAt(wallMs), this.#upToDateUntilMs() + lagMsMax)
   }
 
   /** Returns for how long the cluster has had overdue work, or has waited for a write. */
   lagWallMs(wallMs: number): number {
     return Math.max(0, (this.pace.simTimeAt(wallMs) - this.#upToDateUntilMs()) / this.pace.speed)
-  }
-
-  #limitLag(atMs: number, lagMsMax: number): number {
-    return Math.min(atMs, this.#upToDateUntilMs() + lagMsMax)
   }
 
   /** Returns the time until which the cluster needs neither the processor nor a write. Only a running one can lag. */

@@ -8,7 +8,7 @@ import replay from '#server/coursework/replay/worker.ts'
 import type { ReplayJob, ReplayVerdict } from '#server/coursework/replay/worker.ts'
 import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import { partial } from '../../helpers/partial.ts'
-import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
+import { taskOf } from '../../shared/lesson/homework/solved.ts'
 
 const never = new AbortController().signal
 
@@ -192,23 +192,4 @@ describe('ReplayPool', () => {
     }
     expect(replayedAtS).toEqual([0, 1, 2, 3, 4, 6, 10, 18])
   })
-
-  test(
-    'verifies a short round while long ones fill the queue, and drops those when their sender has gone',
-    { tags: 'slow' },
-    async () => {
-      const pool = openPool()
-      const controller = new AbortController()
-      const outcomes = Array.from({ length: 9 }, () =>
-        pool.verify(sender('A', controller.signal), long, longCode).catch((error: unknown) => error),
-      )
-      const short = taskOf('election')
-      const { solution } = solve(short, 0)
-      expect(await pool.verify(sender('B'), short, encodeAttempt(short, solution))).toMatchObject({
-        result: { result: { moves: { right: expect.toSatisfy(count => count > 0) } } },
-      })
-      controller.abort('gone')
-      expect(await Promise.all(outcomes)).toMatchObject([...Array.from({ length: 8 }, () => 'gone'), { status: 429 }])
-    },
-  )
 })

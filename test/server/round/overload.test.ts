@@ -13,13 +13,13 @@ import { restoreCluster } from '../harness/restore.ts'
 
 const DURATION_MS = 300_000
 
-/** Creates a cluster of bots that runs at ten times normal speed from wall time 0. */
+/** Creates a cluster of bots that runs at four times normal speed from wall time 0. */
 function startCluster(steps: readonly MissionStep[]): Cluster {
   const mission = missionOf({ missionId: 'heartbeat' })
   const settings = createSettings(mission, 1, 5, DURATION_MS, 'L2', ['bot', 'bot', 'bot', 'bot', 'bot'])
   const events = { fact: () => {}, entry: () => {}, due: () => {} }
   const header = createHeader(mission, 1, settings, 'Busy', 1)
-  const cluster = restoreCluster(0, header, [], 10, { steps, name: '', seed: null }, events)
+  const cluster = restoreCluster(0, header, [], 4, { steps, name: '', seed: null }, events)
   cluster.durableMs = DURATION_MS
   cluster.pace.run(0)
   return cluster
@@ -62,12 +62,10 @@ test('an instructor view that opens late gets every fact, and then the same mess
   expect(late.at(-1)).toBe(early.at(-1))
 })
 
-test('a fast cluster catches up on a second in several short steps', () => {
+test('a fast cluster catches up on half a second', () => {
   const cluster = startCluster([])
-  cluster.advance(1_000)
-  expect(cluster.nowMs).toBeLessThan(5_000)
-  while (cluster.nextWallMs() <= 1_000) cluster.advance(1_000)
-  expect([cluster.dueMs(1_000), cluster.lagWallMs(1_000)]).toEqual([10_000, 0])
+  cluster.advance(500)
+  expect([cluster.dueMs(500), cluster.lagWallMs(500)]).toEqual([2_000, 0])
 })
 
 test.each([

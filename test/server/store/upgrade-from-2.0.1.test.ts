@@ -4,7 +4,9 @@ import { fetchSeatings } from '#client/api/rounds.ts'
 import { createPieceWriter, fetchClassWork } from '#client/api/work.ts'
 import { loadRecordingById } from '#client/pages/replay/load.ts'
 import type { LoadState } from '#client/pages/replay/load.ts'
+import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import { buildTermTable } from '#shared/lesson/term/table.ts'
+import { missions } from '#shared/missions/index.ts'
 import { buildReport } from '#shared/review/report/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
@@ -80,7 +82,11 @@ describe('a class of version 2.0.1', { tags: 'slow' }, () => {
   test('keeps its homework at L3 as it was graded, and accepts no further round for it', async () => {
     const { exercises } = await unwrap(fetchClassWork(finished))
     const writer = createPieceWriter({ ...finished, key: stored.studentKey }, roundItemOf(exercises[0]!), 1)
-    expect(await writer.submit(stored.homeworkCode)).toMatchObject({ reason: textOf({ code: 'round-outdated' }) })
+    const code = encodeAttempt(
+      { exercise: exercises[0]!, mission: missions['election']! },
+      { moves: [], fingerprint: 0 },
+    )
+    expect(await writer.submit(code)).toMatchObject({ reason: textOf({ code: 'round-outdated' }) })
     expect((await unwrap(fetchClassWork(finished))).pieces).toEqual(stored.pieces)
   })
 })
