@@ -13,7 +13,7 @@ import { formatInteger } from './print.ts'
 import { MINUTES_MAX } from './sim-request.ts'
 import type { SimRequest } from './sim-request.ts'
 import { parseChoice, parseInteger, UsageError } from './usage.ts'
-import { parametersOfStage } from '#shared/classroom/stage-setup.ts'
+import { levelOfStage } from '#shared/sim/model/stages.ts'
 
 const SEEDS_MAX = 1_000_000
 const JOBS_MAX = 64
@@ -129,7 +129,7 @@ export function toSimRequest(options: OptionsOf<typeof declareSim>): SimRequest 
   const mission = missionOf({ missionId: options.mission })
   const preset = options.stage && mission.stages[options.stage]
   if (options.stage && preset === undefined) throw new UsageError(`${mission.id} has no ${options.stage}.`)
-  const { minutes, stage, level = stage === 'challenge' ? 'L3' : 'L2', position } = options
+  const { minutes, stage, level = levelOfStage(stage), position } = options
   const { seed, seeds } = parseSeeds(options.seeds ?? '1', options.seed)
   const { min, defaultCount, max } = mission.setup.nodes
   const usualNodes = findStartPosition(mission, position)?.nodes ?? defaultCount
@@ -172,7 +172,7 @@ export function toSimRequest(options: OptionsOf<typeof declareSim>): SimRequest 
       durationMs: minutes * 60_000,
       level,
       nodes,
-      ...(stage && { stage, parameters: parametersOfStage(mission, stage, nodes) }),
+      ...(stage && { stage }),
       ...(options.cooperative && { isCooperative: true }),
       ...(position === undefined ? {} : { position }),
       rules: rules[0] ?? 'good',

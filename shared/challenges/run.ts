@@ -39,7 +39,7 @@ export const isMet = (metric: Pick<GoalMetric, 'objective'>, value: number | nul
 function* playInSteps(challenge: Challenge, setting: ChallengeSetting) {
   const { mission, seed, durationMs, text } = challenge
   const { seat, ...options } = soloOptionsOfStage(mission, 'challenge')
-  const { settings } = setUpSoloRound(mission, { ...options, level: 'L3', seed }, seat)
+  const { settings } = setUpSoloRound(mission, { ...options, seed }, seat)
   const facts: Fact[] = []
   const leaders = watchLeaders(mission)
   const recorder = startRecording(mission, seed, { ...settings, durationMs }, fact => {

@@ -1,34 +1,26 @@
 // How a class plays a mission's stages: the settings that a stage presets, and the fault plan that a round gets.
 
 import { fitStepsToRound } from '../chaos/mission-plan.ts'
-import { nodeCountOf, parameterRange } from '../sim/create-world.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { MissionStep } from '../sim/model/plan.ts'
 import { levelOfStage } from '../sim/model/stages.ts'
-import type { RoundStage, SimMs, Stage } from '../sim/model/types.ts'
-import { mapValues } from '../util/map-values.ts'
+import type { RoundStage, SimMs } from '../sim/model/types.ts'
 import type { RoundSetup } from './class-record.ts'
 import { fitClusterSize } from './cluster-size.ts'
 import { ROUND_MINUTES_DEFAULT } from './round-length.ts'
 
-/** Returns the cluster-wide parameters that a stage presets, each limited to what `nodeCount` nodes allow. */
-export const parametersOfStage = (mission: Mission, stage: Stage, nodeCount: number): { [name: string]: number } =>
-  mapValues(mission.stages[stage]?.parameters ?? {}, (value, name) =>
-    Math.min(value, parameterRange(mission, nodeCount, name)[1]),
-  )
-
 /** Returns the settings that a stage presets, for the allowed cluster size that is closest to `preferredSize`. */
 export function setupOfStage(mission: Mission, stage: RoundStage, preferredSize: number) {
-  const { minutes, classMinutes } = mission.stages[stage]
+  const { classMinutes = ROUND_MINUTES_DEFAULT } = mission.stages[stage]
   const clusterSize = fitClusterSize(mission, undefined, preferredSize)
   return {
     missionId: mission.id,
     stage,
-    level: levelOfStage(mission, stage),
+    level: levelOfStage(stage),
     clusterSize,
-    minutes: classMinutes ?? minutes ?? ROUND_MINUTES_DEFAULT,
+    minutes: classMinutes,
     position: undefined,
-    chosen: parametersOfStage(mission, stage, nodeCountOf(mission, clusterSize)),
+    chosen: {},
   } satisfies RoundSetup
 }
 

@@ -39,14 +39,14 @@ export function soloOptionsOfStage(
   stage: Stage,
   position?: string,
 ): Omit<SoloRoundOptions, 'seed'> & { seat: number } {
-  const { role, seat = 0, minutes = SOLO_MINUTES } = mission.stages[stage] ?? {}
+  const { role, seat = 0 } = mission.stages[stage] ?? {}
   const start = findStartPosition(mission, position)
   const nodes = start?.nodes ?? mission.setup.nodes.defaultCount
   return {
     stage,
-    level: levelOfStage(mission, stage),
+    level: levelOfStage(stage),
     nodes,
-    minutes: start?.minutes ?? minutes,
+    minutes: start?.minutes ?? SOLO_MINUTES,
     role,
     position,
     seat: start === undefined ? seat : nodeIds(nodes).indexOf(start.seats[0] ?? 'A'),
@@ -68,7 +68,7 @@ export function setUpSoloRound(
   const setup = stage && mission.stages[stage]
   return {
     settings: {
-      ...createSettings(mission, seed, nodes, durationMs, level, playedBy, {}, setup?.parameters),
+      ...createSettings(mission, seed, nodes, durationMs, level, playedBy),
       ...(stage && { stage }),
       ...setup?.settings,
       ...(isSelfPaced && { isSelfPaced }),

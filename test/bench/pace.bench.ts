@@ -27,7 +27,7 @@ const GAP_MS_MAX = { core: 30_000, other: 45_000 }
 const { command, missions, seeds } = parsePlayCommand('pace', 20)
 
 function measure(mission: Mission, stage: Stage, paceMs: number) {
-  const speed = mission.setup.speed(levelOfStage(mission, stage))
+  const speed = mission.setup.speed(levelOfStage(stage))
   const rounds = seeds.map(seed => measurePace(mission, seed, stage, paceMs).map(pace => ({ ...pace, seed })))
   const gapsMs = rounds.map(seats => Math.max(...seats.map(({ longestGapMs }) => longestGapMs)) / speed)
   const played = rounds.flat()

@@ -4,7 +4,7 @@
 
 import { startBriefing, setFaultPlan, configureRound } from '../../classroom/class-phases.ts'
 import { rejectChange, acceptChange } from '../../classroom/class-record.ts'
-import type { ClassChange, ClassRecord, RoundSetup } from '../../classroom/class-record.ts'
+import type { ClassChange, ClassRecord } from '../../classroom/class-record.ts'
 import { isPracticeRound, roundNumberOf } from '../../classroom/practice.ts'
 import { openQuestion } from '../../classroom/questions/questions.ts'
 import type {
@@ -47,9 +47,7 @@ import type { ServerError } from '../../wire/errors.ts'
 import { fitClusterSize } from '../../classroom/cluster-size.ts'
 import { findMission } from '../../sim/model/missions-by-id.ts'
 import type { MissionsById } from '../../sim/model/missions-by-id.ts'
-import type { Mission } from '../../sim/model/mission.ts'
-import { nodeCountOf } from '../../sim/create-world.ts'
-import { parametersOfStage, setupOfStage } from '../../classroom/stage-setup.ts'
+import { setupOfStage } from '../../classroom/stage-setup.ts'
 import { PLAN_FORMAT } from '../../chaos/plan.ts'
 import type { FaultPlan } from '../../chaos/plan.ts'
 import type { PlannedFault } from '../../sim/model/plan.ts'
@@ -219,7 +217,7 @@ function configureCue(
   const clusterSize = fitClusterSize(mission, position, before.clusterSize)
   const preset = setupOfStage(mission, stage, clusterSize)
   const isSameCluster = before.missionId === missionId && before.clusterSize === clusterSize
-  const chosen = { ...preset.chosen, ...(isSameCluster && instructorsParameters(mission, before)) }
+  const chosen = { ...(isSameCluster && before.chosen) }
   const setup = {
     ...preset,
     level: level === undefined || level === 'L3' ? preset.level : level,
@@ -229,15 +227,6 @@ function configureCue(
     chosen,
   }
   return configureRound(missions, record, setup)
-}
-
-/** Returns the parameters of a setup that its stage did not preset. */
-function instructorsParameters(
-  mission: Mission,
-  { stage, clusterSize, chosen = {} }: RoundSetup,
-): RoundSetup['chosen'] {
-  const preset = stage === undefined ? {} : parametersOfStage(mission, stage, nodeCountOf(mission, clusterSize))
-  return Object.fromEntries(Object.entries(chosen).filter(([name, value]) => preset[name] !== value))
 }
 
 /**

@@ -77,7 +77,6 @@ export const stages: StagesDefinition<ExactlyOnceTypes> = {
   challenge: {
     clients: { ...clients, clientCount: () => 4 },
     role: 'till',
-    level: 'L3',
     plans: [[adversaryBetween(0, LAP_MS), lateResponses]],
   },
 }

@@ -42,16 +42,12 @@ interface StageModel<S extends MissionTypes = MissionTypes> {
 
 /** How the rounds of one stage are set up. */
 interface StageSetup<S extends MissionTypes = MissionTypes> extends StageModel<S> {
-  /** Default: L2. */
-  level?: Level
   /**
-   * The fault plans, of which a round's seed selects one. There are at least two, so that the next round can have
-   * another plot.
+   * The fault plans, of which a round's seed selects one. A round's stage has at least two, so that the next round
+   * can have another plot.
    */
   plans: readonly (readonly MissionStep[])[]
-  /** The length of a round in wall-clock minutes, if the stage needs a particular one. */
-  minutes?: number
-  /** Replaces `minutes` in a class. Every plan must then fit its faults into this length. */
+  /** The length of a round in a class, in wall-clock minutes, if not the default. Every plan must fit into it. */
   classMinutes?: number
   /** The role of a student who plays alone, in a mission with roles. */
   role?: string
@@ -59,8 +55,6 @@ interface StageSetup<S extends MissionTypes = MissionTypes> extends StageModel<S
   seat?: number
   /** Set if `MissionSetup.giveHeadStart` should favour a peer of a student who plays alone, and not the student. */
   favoursPeer?: true
-  /** Cluster-wide parameters that differ from their defaults. */
-  parameters?: Settings['chosen']
 }
 
 /** A mission's stages. An old recording or result may have the stage `challenge` although its mission has none. */
@@ -130,6 +124,5 @@ export function clientsOfStage(
   return (isCooperative && model.cooperative?.clients) ?? model.clients ?? workload
 }
 
-/** Returns the help level of a stage. */
-export const levelOfStage = ({ stages }: { stages: StagesDefinition }, stage: Stage): Level =>
-  stages[stage]?.level ?? 'L2'
+/** Returns the help level of a stage. A round without a stage counts as guided. */
+export const levelOfStage = (stage: Stage | undefined): Level => (stage === 'challenge' ? 'L3' : 'L2')

@@ -67,7 +67,7 @@ export function playPacedClass(
     strategyOf = () => 'good',
     lagMs = 0,
     stage,
-    level = stage === undefined ? 'L2' : levelOfStage(mission, stage),
+    level = levelOfStage(stage),
     nodes = nodeCountOf(mission, 5),
     minutes = 4,
     faultSteps,

@@ -353,21 +353,21 @@ export function settingsOf(mission: Mission, options: DecisionCardRoundOptions):
     const solo = soloOptionsOfStage(mission, stage ?? 'guided', position)
     return setUpSoloRound(mission, { ...solo, seed, isSelfPaced: options.isSelfPaced === true }, solo.seat).settings
   }
-  const { parameters, minutes, classMinutes } = (stage && mission.stages[stage]) ?? {}
+  const { classMinutes } = (stage && mission.stages[stage]) ?? {}
   const start = findStartPosition(mission, position)
   const {
-    level = stage === undefined ? 'L2' : levelOfStage(mission, stage),
+    level = levelOfStage(stage),
     nodes = start?.nodes ?? nodeCountOf(mission, 5),
     durationMs = minutesToSimulatedMs(
       mission,
       stage === undefined ? 'L2' : level,
-      start?.minutes ?? classMinutes ?? minutes ?? CLASS_MINUTES,
+      start?.minutes ?? classMinutes ?? CLASS_MINUTES,
     ),
     seats = nodeIds(seatCountOf(mission, nodes)).map((_, seat) => seat),
   } = options
   const playedBy = nodeIds(nodes).map((_, seat) => (seats.includes(seat) ? ('student' as const) : ('bot' as const)))
   return {
-    ...createSettings(mission, seed, nodes, durationMs, level, playedBy, {}, parameters),
+    ...createSettings(mission, seed, nodes, durationMs, level, playedBy),
     ...(stage && { stage, ...mission.stages[stage]?.settings }),
     ...(startsCooperatively(mission, { stage, position, playedBy }) && { isCooperative: true }),
     ...(position && { position }),
