@@ -11,6 +11,7 @@ import { STORY_RESOURCES } from '#shared/review/story/stored-story.ts'
 import { draw } from '#shared/sim/engine/random.ts'
 import { assert, fail } from '#shared/sim/model/assert.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
+import type { ClusterChallenge } from '#shared/wire/challenge.ts'
 import type { DemoKeys, DemoResponse } from '#shared/wire/demo.ts'
 import { DEMO_CODE, DEMO_MISSION_ID } from '#shared/wire/demo.ts'
 import { formatServerReason } from '#shared/wire/error-text.ts'
@@ -92,8 +93,11 @@ export class DemoClass {
     const index = this.students.length
     const name = suggestName(draw(seed, 'name', index, 0))
     let token = ''
-    const send: Connection['send'] = (_type, body) => {
+    const send: Connection['send'] = (type, body) => {
       if ('token' in body) token = body.token
+      const student = this.students[index]
+      // The cast is safe because `send` pairs each type with its body.
+      if (type === 'challenge' && student !== undefined) student.challenge = body as ClusterChallenge
     }
     const who = await this.session.join({ role: 'student', name }, { ...createSilentConnection(), send })
     assert(who.role === 'student', 'a student joins as a student')

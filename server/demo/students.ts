@@ -2,11 +2,17 @@
 // decide from their own node's state. Only the time at which they may lose patience is scripted.
 
 import { createRandom, manualRulesOf, PacedStudent } from '#shared/analysis/paced-student.ts'
+import { valuesOf } from '#shared/challenges/challenge.ts'
+import { loadChallenge } from '#shared/challenges/registry.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
+import { challengeSlideOf } from '#shared/lesson/plans/challenge-step.ts'
+import { closingSettingOf, isFinished } from '#shared/lesson/plans/proposals.ts'
 import { activeRequests, preconditions } from '#shared/missions/quorum-store/protocol.ts'
 import type { Action as QuorumStoreAction, Self as QuorumStoreSelf } from '#shared/missions/quorum-store/state.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
 import type { MissionTypes, Seed, SimMs } from '#shared/sim/model/types.ts'
+import { mapValues } from '#shared/util/map-values.ts'
+import type { ClusterChallenge } from '#shared/wire/challenge.ts'
 import { DEMO_MISSION_ID } from '#shared/wire/demo.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
 import type { ClassSession } from '../class/class-session.ts'
@@ -46,6 +52,7 @@ const PACE_MS = { min: 2_000, max: 6_000 }
 const PATIENCE_MS = 8_000
 const SLIP_PERCENT = 20
 const VOTE_DELAY_MS = { min: 1_000, max: 12_000 }
+const PROPOSAL_INTERVAL_MS = { min: 4_000, max: 15_000 }
 /** The share of students who know the answer in the first vote, and after a discussion. The others guess. */
 const RIGHT_PERCENT = { first: 25, second: 70 }
 
@@ -83,6 +90,8 @@ interface Part {
 
 export class SimulatedStudent {
   readonly id: string
+  /** What the student's page would show of the latest challenge. */
+  challenge: ClusterChallenge | null = null
   readonly #session: ClassSession
   readonly #index: number
   readonly #seed: Seed
@@ -91,6 +100,7 @@ export class SimulatedStudent {
   #seq = 0
   #part: Part | null = null
   #vote: { question: number; atMs: number } | null = null
+  #proposalDueMs: number | null = null
 
   /** `index` is the student's position in the order of joining. */
   constructor(session: ClassSession, id: string, index: number, seed: Seed) {
@@ -104,6 +114,7 @@ export class SimulatedStudent {
   step(nowMs: number): void {
     this.#play(nowMs)
     this.#voteIfDue(nowMs)
+    this.#proposeIfDue(nowMs)
   }
 
   #draw(purpose: string, n: number, { min, max }: { min: number; max: number }): number {
@@ -168,5 +179,27 @@ export class SimulatedStudent {
     const knows = this.#draw('knows', n, { min: 1, max: 100 }) <= RIGHT_PERCENT[first ? 'second' : 'first']
     const option = (knows ? right?.option : undefined) ?? this.#draw('guess', n, { min: 0, max: options.length - 1 })
     this.#send({ type: 'answer', body: { seq: --this.#seq, question: n, option, confidence: null } })
+  }
+
+  #proposeIfDue(nowMs: number): void {
+    const view = challengeSlideOf(this.#session.record) && this.challenge
+    if (view?.status !== 'open' || isFinished(view.attempts)) return
+    this.#proposalDueMs ??= nowMs + this.#draw('proposal', -this.#seq, PROPOSAL_INTERVAL_MS)
+    if (nowMs < this.#proposalDueMs) return
+    this.#proposalDueMs = null
+    this.#propose(view).catch((error: unknown) => this.#session.failures.reportBug('A simulated student', error))
+  }
+
+  /** Backs the leading proposal, or else makes one at random. The visitor's cluster, the first, leaves that to them. */
+  async #propose({ missionId, proposals, voters, attempts }: ClusterChallenge): Promise<void> {
+    const leading = closingSettingOf({ proposals, attempts, voters: voters.map(({ id }) => id) })
+    const challenge = await loadChallenge(missionId)
+    if (challenge === null || (leading === null && seatOf(this.#session.record, this.id)?.cluster === 0)) return
+    const seq = --this.#seq
+    const guess = mapValues(challenge.sliders, (slider, id) => {
+      const values = valuesOf(slider)
+      return values[this.#draw(id, -seq, { min: 0, max: values.length - 1 })] ?? slider.min
+    })
+    this.#send({ type: 'propose', body: { seq, missionId, run: attempts.length + 1, setting: leading ?? guess } })
   }
 }

@@ -7,6 +7,7 @@ import { texts } from '#text/challenges/page'
 import { formatValue } from '../../model/challenge/format.ts'
 import type { Verdict } from '../../model/challenge/format.ts'
 import {
+  alignmentOf,
   goalSpanOf,
   leaderEndOf,
   placeLabels,
@@ -145,7 +146,7 @@ export function ChallengePlot({ challenge, points, hasLeaders = false }: Challen
                     left: `${box.left}em`,
                     top: `${box.top}em`,
                     width: `${box.width}em`,
-                    justifyItems: box.left >= x ? 'start' : box.left + box.width <= x ? 'end' : 'center',
+                    justifyItems: alignmentOf(box, x),
                   }}
                 >
                   {lines.map((line, row) => (row === 0 ? <b>{line}</b> : <span>{line}</span>))}

@@ -67,6 +67,10 @@ export function separateMarks<T extends Position>(
   return placed
 }
 
+/** Returns the side of its box at which a label's text is closest to its point, which is at `x`. */
+export const alignmentOf = ({ left, width }: Box, x: number): 'start' | 'center' | 'end' =>
+  x < left + width / 3 ? 'start' : x > left + (2 * width) / 3 ? 'end' : 'center'
+
 /** Returns where the leader line from a point meets its label. */
 export const leaderEndOf = ({ x, y }: Position, { left, top, width, height }: Box): Position => ({
   x: clamp(x, left, left + width),

@@ -34,23 +34,25 @@ interface OverviewProps {
 const useRun = (challenge: Challenge, setting: ChallengeSetting | null) =>
   useLoaded(() => (setting ? runChallenge(challenge, setting) : undefined), [challenge, JSON.stringify(setting)])
 
-function describeClusters({ clusters }: ChallengePoint): string {
-  if (clusters.length === 0) return texts.earlier
-  return clusters.length > NAMES_MAX ? texts.clusterCount({ count: clusters.length }) : clusters.join(', ')
+/** Returns the lines that say who ran a setting. A third name has its own, to keep the label narrow. */
+function describeClusters({ clusters }: ChallengePoint): string[] {
+  if (clusters.length === 0) return [texts.earlier]
+  if (clusters.length > NAMES_MAX) return [texts.clusterCount({ count: clusters.length })]
+  return [clusters.slice(0, 2).join(', '), ...clusters.slice(2)]
 }
 
 function ClassPlot({ challenge, overview: { points, status, wonCount } }: OverviewProps) {
   const start = useRun(challenge, challenge.start)
   const solution = useRun(challenge, status === 'closed' && wonCount === 0 ? challenge.solution : null)
 
-  function toPoint(run: ChallengePoint | ChallengeAttempt, who: string, isLabelled: boolean, isFaint: boolean) {
+  function toPoint(run: ChallengePoint | ChallengeAttempt, who: string[], isLabelled: boolean, isFaint: boolean) {
     const verdict = verdictOf(run)
     const setting = run.setting === null ? texts.hidden : challenge.describeSetting(run.setting)
     return {
       values: run.values,
       verdict,
-      lines: isLabelled ? [setting, who] : [],
-      description: describePoint(challenge, run, `${who}. ${texts.legend[verdict]}.`, setting),
+      lines: isLabelled ? [setting, ...who] : [],
+      description: describePoint(challenge, run, `${who.join(', ')}. ${texts.legend[verdict]}.`, setting),
       emphasis: isFaint ? 'faint' : undefined,
     } satisfies PlotPoint
   }
@@ -60,9 +62,9 @@ function ClassPlot({ challenge, overview: { points, status, wonCount } }: Overvi
   )
   // Later points are drawn on top, and choose the place of their labels first.
   const all = [
-    ...(start ? [toPoint(start.attempt, pageTexts.plot.start, true, true)] : []),
+    ...(start ? [toPoint(start.attempt, [pageTexts.plot.start], true, true)] : []),
     ...ofClusters.toReversed(),
-    ...(solution ? [toPoint(solution.attempt, texts.solution, true, false)] : []),
+    ...(solution ? [toPoint(solution.attempt, [texts.solution], true, false)] : []),
   ]
   return <ChallengePlot challenge={challenge} points={all} hasLeaders />
 }

@@ -154,6 +154,26 @@ describe('a lesson', () => {
     await view.find('.frame-next', next.text)
   })
 
+  test('leads to the challenge from the briefing at which version 2.0 has left it', async () => {
+    const { command, openView } = await openClass(site, 1)
+    const plan = missionLesson('heartbeat')
+    const step = plan.steps.findIndex(({ kind }) => kind === 'challenge')
+    await command({ kind: 'session', plan }, { kind: 'session-go', step, cue: 0 }, { kind: 'brief' })
+    const view = await openView()
+    await pressSpaceFor(view, next.challenge)
+    await view.find('.frame-next', next.closeChallenge)
+  })
+
+  test("is not needed for the mission's challenge, whose close Back undoes", async () => {
+    const view = await (await openClass(site, 1)).openView()
+    await showDrawerSection(view, 'lesson')
+    await view.click('button', choose.challenge({ topic: topicHeading('quorum-store').name }))
+    await pressSpaceFor(view, next.closeChallenge)
+    await view.find('.frame-next', next.takeOff)
+    await view.click('button', next.back)
+    await view.find('.frame-next', next.closeChallenge)
+  })
+
   test('shows the instructor what a worksheet asks', async () => {
     const { command, openView } = await openClass(site)
     await command({ kind: 'show', slide: { kind: 'sheet', sheet: 'reflection', minutes: 5, question: 2 } })

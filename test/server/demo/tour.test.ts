@@ -164,3 +164,12 @@ test('the demo class serves its roster to the student list', () =>
     const { body } = await demo.respond(`/api/classes/${DEMO_CODE}/work`)
     expect(JSON.parse(body)).toHaveProperty('students.0.name', student.name)
   }))
+
+test("in a challenge, the simulated students agree on settings, but leave the visitor's cluster to the visitor", () =>
+  withTour(async ({ demo }) => {
+    while (demo.students.length < 10) await demo.addStudent()
+    await demo.command({ kind: 'show', slide: { kind: 'challenge', missionId: 'quorum-store' } })
+    const overview = () => demo.session.challenges.overview()
+    while (overview()?.finishedCount !== 1) await demo.tick(true)
+    expect(overview()?.points.flatMap(({ clusters }) => clusters)).toEqual(['Plover'])
+  }))

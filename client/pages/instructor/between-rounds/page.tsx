@@ -2,6 +2,7 @@
 
 import { useState } from 'preact/hooks'
 import { elapsedMinutes, plannedMinutes } from '#shared/lesson/plans/clock.ts'
+import { cueAt } from '#shared/lesson/plans/cues.ts'
 import { shownAttackOf } from '#shared/lesson/plans/puzzle-step.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { StoryFrame } from '../../../model/result-slides.ts'
@@ -124,9 +125,10 @@ function currentPrompt(
   const step = frame !== undefined && frame.step > 0 ? frame.story.steps[frame.step] : challenge?.steps[challenge.frame]
   if (step !== undefined) return say(texts.say.storySteps[step.kind])
   if (challenge?.overview?.status === 'closed') return say(texts.say.solution)
+  const isPlanned = running !== null && cueAt(running.plan, running.at)?.kind === 'challenge'
+  if (challenge !== null && !isPlanned) return say(texts.say.challenge)
   const planned = running === null ? '' : currentGuidance(running).talkingPoints
   if (planned !== '') return say(planned)
-  if (challenge !== null) return say(texts.say.challenge)
   const part = currentResultPart(lobby)
   if (part !== null) return say(texts.say[part])
   return say(lobby.shown === undefined ? texts.say.briefing : texts.say.slide)
