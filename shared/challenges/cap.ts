@@ -57,7 +57,13 @@ export const challenge: ChallengeDefinition<CapTypes, 'priceLimit'> = {
   start: { priceLimit: PRICE_LIMIT_MAX },
   solution: { priceLimit: 65 },
   goal: [
-    { title: texts.refusedShare, unit: 'percent', objective: { atMost: 40 }, ticks: [0, 20, 40, 60, 80, 100] },
+    {
+      title: texts.refusedShare,
+      unit: 'percent',
+      objective: { atMost: 40 },
+      harder: { atMost: 30 },
+      ticks: [0, 20, 40, 60, 80],
+    },
     { title: texts.misledShare, unit: 'percent', objective: { atMost: 10 }, ticks: [0, 10, 20, 30, 40] },
   ],
   describeSetting: texts.setting,
@@ -76,14 +82,15 @@ export const challenge: ChallengeDefinition<CapTypes, 'priceLimit'> = {
         {
           slider: 'priceLimit',
           caption: texts.prices,
-          describeMarked: texts.refusedBuyers,
-          samples: buyers.map(buyer => ({ value: buyer.price, isMarked: isRefused(buyer) })),
+          describeMarked: texts.misledBuyers,
+          metric: 1,
+          riskySide: 'above',
+          samples: buyers.map(buyer => ({ value: buyer.price, isMarked: isMisled(buyer) })),
         },
         {
           slider: 'priceLimit',
           caption: texts.trueBalances,
-          describeMarked: texts.misledBuyers,
-          samples: buyers.map(buyer => ({ value: buyer.trueBalance, isMarked: isMisled(buyer) })),
+          samples: buyers.map(buyer => ({ value: buyer.trueBalance, isMarked: false })),
         },
       ],
     }

@@ -27,7 +27,7 @@ export interface GoalMetric {
   title: string
   unit: Metric['unit']
   objective: Objective
-  /** A tighter bound, which is offered after a win and earns no star. The solution meets it, and not every win does. */
+  /** A tighter bound, which is offered after a win and earns no star. Only some winning settings meet it. */
   harder?: Objective
   /** The labelled values of its axis, in ascending order. A value beyond them is drawn on the plot's edge. */
   ticks: readonly number[]
@@ -46,8 +46,14 @@ export interface EvidenceRow<Id extends string = string> {
   /** What one sample is, such as "Gaps between a live peer's heartbeats". */
   caption: string
   samples: readonly Sample[]
-  /** Says what the marked samples are, such as "17 false suspicions". */
-  describeMarked(values: { count: number }): string
+  /** Says what the marked samples are, such as "17 false suspicions". A row without it marks none. */
+  describeMarked?(values: { count: number }): string
+  /** The index of the metric that the marks count against. Its objective may allow them. Absent for unsafe ones. */
+  metric?: 0 | 1
+  /** The side of the slider's value, or else of `limit`, on which a sample is at risk. The page shades it. */
+  riskySide?: 'below' | 'above'
+  /** A fixed value, such as a deadline, with which the samples are compared. */
+  limit?: number
 }
 
 /** A metric's value in one run. Null if nothing could be measured, which misses the objective. */
@@ -95,6 +101,8 @@ export interface ChallengeDefinition<S extends MissionTypes = MissionTypes, Id e
   /** A setting that wins. */
   solution: SettingOf<NoInfer<Id>>
   goal: readonly [x: GoalMetric, y: GoalMetric]
+  /** Set if some setting violates safety. The page then lists safety among the objectives. */
+  canBeUnsafe?: true
   /** Names a setting in a few characters, such as "R = 3, W = 2". */
   describeSetting(setting: SettingOf<Id>): string
   /** Returns the actions with which the player's node applies a setting at time 0. They must outlast its crashes. */
@@ -110,6 +118,12 @@ export interface Challenge extends ChallengeDefinition {
 
 /** Returns the version with which attempts are stored. Those of another version may have another outcome today. */
 export const versionOf = ({ mission, version }: Challenge): string => `${mission.version}.${version}`
+
+/** Returns a metric with its harder objective, if it has one. */
+export const harderOf = (metric: GoalMetric): GoalMetric => ({
+  ...metric,
+  objective: metric.harder ?? metric.objective,
+})
 
 /** Returns every value of a slider, in ascending order. */
 export const valuesOf = ({ min, max, step }: Slider): number[] =>

@@ -111,6 +111,8 @@ export const challenge: ChallengeDefinition<ExactlyOnceTypes, 'timeoutMs'> = {
           slider: 'timeoutMs',
           caption: texts.responseTimes,
           describeMarked: texts.unnecessaryRetries,
+          metric: 0,
+          riskySide: 'above',
           samples: arrived.map(({ startedAtMs, respondedAtMs = endMs, isRetried }) => ({
             value: respondedAtMs - startedAtMs,
             isMarked: isRetried,
@@ -120,6 +122,9 @@ export const challenge: ChallengeDefinition<ExactlyOnceTypes, 'timeoutMs'> = {
           slider: 'timeoutMs',
           caption: texts.waitsAfterLoss,
           describeMarked: ({ count }) => texts.longWaits({ count, ms: WAIT_MS_MAX }),
+          metric: 1,
+          riskySide: 'above',
+          limit: WAIT_MS_MAX,
           samples: purchases.filter(({ isLost }) => isLost).map(waitOf),
         },
       ],

@@ -102,6 +102,7 @@ export const challenge: ChallengeDefinition<HeartbeatTypes, Peer> = {
     },
     { title: texts.falseShare, unit: 'percent', objective: { atMost: 10 }, ticks: [0, 10, 30, 50] },
   ],
+  canBeUnsafe: true,
   describeSetting(setting) {
     const seconds = PEERS.map(peer => setting[peer] / 1_000)
     return new Set(seconds).size === 1
@@ -129,6 +130,8 @@ export const challenge: ChallengeDefinition<HeartbeatTypes, Peer> = {
         slider: peer,
         caption: texts.gaps,
         describeMarked: texts.falseSuspicions,
+        metric: 1,
+        riskySide: 'above',
         samples: gapsOf(silences[peer], endMs),
       })),
     }

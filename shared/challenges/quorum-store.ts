@@ -120,6 +120,7 @@ export const challenge: ChallengeDefinition<QuorumStoreTypes, 'readQuorum' | 'wr
     },
     { title: texts.answered, unit: 'percent', objective: { atLeast: 85 }, ticks: [55, 70, 85, 100] },
   ],
+  canBeUnsafe: true,
   describeSetting: texts.setting,
   actions: setting => [{ kind: 'set-quorum-sizes', ...setting }],
   measure(facts, { setting: { readQuorum, writeQuorum } }) {
@@ -149,18 +150,23 @@ export const challenge: ChallengeDefinition<QuorumStoreTypes, 'readQuorum' | 'wr
           slider: 'readQuorum',
           caption: texts.repliesNeeded,
           describeMarked: texts.staleReads,
+          riskySide: 'above',
           samples: reads.map(repliesUntilLatest),
         },
         {
           slider: 'readQuorum',
           caption: texts.fastReplies,
           describeMarked: texts.slowRequests,
+          metric: 0,
+          riskySide: 'below',
           samples: coordinated.map(({ fastReplies: { size } }) => ({ value: size, isMarked: size < readQuorum })),
         },
         {
           slider: 'writeQuorum',
           caption: texts.fastCopies,
           describeMarked: texts.slowWrites,
+          metric: 0,
+          riskySide: 'below',
           samples: coordinated
             .filter(({ kind, storedAtMs }) => kind === 'write' && storedAtMs !== null)
             .map(({ fastCopies: { size } }) => ({ value: size, isMarked: size < writeQuorum })),

@@ -32,8 +32,7 @@ export interface ChallengeRun {
 }
 
 /** Returns whether a metric's value meets its objective. A missing value does not. */
-export const isMet = (metric: Pick<GoalMetric, 'objective'>, value: number | null): boolean =>
-  meetsObjective(metric, value) === true
+export const isMet = (metric: GoalMetric, value: number | null): boolean => meetsObjective(metric, value) === true
 
 /** Plays the run, and yields after each simulated second. */
 function* playInSteps(challenge: Challenge, setting: ChallengeSetting) {

@@ -86,7 +86,7 @@ function Verdict({ challenge, run }: { challenge: Challenge; run: NumberedRun | 
             {verdict === 'won' && <Stars stars={3} />}
           </h2>
           {verdict === 'won' && <p>{challenge.text.explanation}</p>}
-          {verdict === 'won' && challenge.text.note !== undefined && <p>{challenge.text.note}</p>}
+          {verdict === 'won' && challenge.text.note !== undefined && <small>{challenge.text.note}</small>}
         </div>
       </div>
       {run && verdict === 'unsafe' && (
@@ -99,9 +99,22 @@ function Verdict({ challenge, run }: { challenge: Challenge; run: NumberedRun | 
   )
 }
 
-/** Lists the three conditions of a win, each with the attempt's value. */
-function Objectives({ challenge: { goal }, attempt }: { challenge: Challenge; attempt: ChallengeAttempt }) {
+/** Lists the conditions of a win, each with the attempt's value. */
+function Objectives({
+  challenge: { goal, canBeUnsafe },
+  attempt,
+}: {
+  challenge: Challenge
+  attempt: ChallengeAttempt
+}) {
   const { values, violations } = attempt
+  const isSafe = violations === 0
+  const safety = {
+    title: texts.safety,
+    value: isSafe ? texts.safe : texts.unsafe,
+    bound: texts.required,
+    isMet: isSafe,
+  }
   const objectives = [
     ...goal.map((metric, axis) => ({
       title: metric.title,
@@ -109,12 +122,7 @@ function Objectives({ challenge: { goal }, attempt }: { challenge: Challenge; at
       bound: formatObjective(metric),
       isMet: isMet(metric, values[axis] ?? null),
     })),
-    {
-      title: texts.safety,
-      value: violations === 0 ? texts.safe : texts.unsafe,
-      bound: texts.required,
-      isMet: violations === 0,
-    },
+    ...(canBeUnsafe || !isSafe ? [safety] : []),
   ]
   return objectives.map(objective => (
     <li class={objective.isMet ? undefined : 'is-missed'}>
@@ -134,12 +142,15 @@ interface ChallengeBoardProps {
   attempts: readonly ChallengeAttempt[]
   selection: Selection
   onSelect(selection: Selection): void
+  /** Draws the harder goal on the plot, if the challenge has one. */
+  showsHarderGoal?: boolean
   /** The owner's controls, at the start of the footer. */
   children: ComponentChildren
 }
 
 /** Renders a challenge. It fills its container. */
-export function ChallengeBoard({ challenge, attempts, selection, onSelect, children }: ChallengeBoardProps) {
+export function ChallengeBoard(props: ChallengeBoardProps) {
+  const { challenge, attempts, selection, onSelect, showsHarderGoal = false, children } = props
   const start = useLoaded(() => runChallenge(challenge, challenge.start), [challenge])
   const run = useSelectedRun(challenge, attempts, selection.number)
   const rowsOf = (id: string | undefined) => run?.evidence.filter(({ slider }) => slider === id) ?? []
@@ -170,6 +181,9 @@ export function ChallengeBoard({ challenge, attempts, selection, onSelect, child
             value={selection.draft[id] ?? slider.min}
             onChange={value => onSelect({ ...selection, draft: { ...selection.draft, [id]: value } })}
             rows={rowsOf(id)}
+            isAccepted={({ metric }) =>
+              metric !== undefined && isMet(challenge.goal[metric], run?.attempt.values[metric] ?? null)
+            }
             sharedCaption={rowsOf(all[index - 1]?.[0]).at(-1)?.caption}
             triedValues={attempts.map(({ setting }) => setting[id] ?? slider.min)}
           />
@@ -183,7 +197,11 @@ export function ChallengeBoard({ challenge, attempts, selection, onSelect, child
           </div>
         )}
       </div>
-      <ChallengePlot challenge={challenge} points={start === null ? [] : [start.attempt, ...attempts].map(toPoint)} />
+      <ChallengePlot
+        challenge={challenge}
+        showsHarderGoal={showsHarderGoal}
+        points={start === null ? [] : [start.attempt, ...attempts].map(toPoint)}
+      />
     </div>
   )
 }

@@ -1,7 +1,8 @@
 // The plot of a challenge's trade-off. All its sizes follow the font size, so it serves a phone and a projector.
 
 import { useRef } from 'preact/hooks'
-import type { Challenge } from '#shared/challenges/challenge.ts'
+import { harderOf } from '#shared/challenges/challenge.ts'
+import type { Challenge, GoalMetric } from '#shared/challenges/challenge.ts'
 import type { ChallengeAttempt } from '#shared/sim/model/challenge.ts'
 import { texts } from '#text/challenges/page'
 import { formatValue } from '../../model/challenge/format.ts'
@@ -55,16 +56,24 @@ const describeEdges = ({ goal }: Pick<Challenge, 'goal'>, { values }: PlotPoint)
     return isWithin ? [] : texts.plot.beyond({ value: formatValue(metric, value) })
   })
 
+/** Returns the place of the region that meets the objectives of both metrics. */
+function insetOf(xMetric: GoalMetric, yMetric: GoalMetric) {
+  const [left, right] = goalSpanOf(xMetric)
+  const [bottom, top] = goalSpanOf(yMetric)
+  return { inset: [1 - top, 1 - right, bottom, left].map(toPercent).join(' ') }
+}
+
 interface ChallengePlotProps {
   challenge: Pick<Challenge, 'goal'>
   /** In reading order. If labels do not all fit, the current point has one, and then those that come last. */
   points: readonly PlotPoint[]
   /** Joins each label to its point with a line, so that a crowded plot has room for more labels. */
   hasLeaders?: boolean
+  showsHarderGoal?: boolean
 }
 
 /** Plots attempts by the two metrics of the goal. It fills its container. */
-export function ChallengePlot({ challenge, points, hasLeaders = false }: ChallengePlotProps) {
+export function ChallengePlot({ challenge, points, hasLeaders = false, showsHarderGoal = false }: ChallengePlotProps) {
   const [xMetric, yMetric] = challenge.goal
   const areaRef = useRef<HTMLDivElement>(null)
   const sizePx = useSize(areaRef)
@@ -106,17 +115,12 @@ export function ChallengePlot({ challenge, points, hasLeaders = false }: Challen
       </b>
       <div class="challenge-plot-area" ref={areaRef}>
         <div aria-hidden="true">
-          <div
-            class="challenge-plot-goal"
-            style={{
-              left: toPercent(left),
-              right: toPercent(1 - right),
-              bottom: toPercent(bottom),
-              top: toPercent(1 - top),
-            }}
-          >
+          <div class="challenge-plot-goal" style={insetOf(xMetric, yMetric)}>
             {goalName}
           </div>
+          {showsHarderGoal && (xMetric.harder ?? yMetric.harder) && (
+            <div class="challenge-plot-goal is-harder" style={insetOf(harderOf(xMetric), harderOf(yMetric))} />
+          )}
           {xMetric.ticks.map(tick => (
             <span class="challenge-tick" style={{ left: toPercent(shareOf(xMetric.ticks, tick)) }}>
               {formatValue(xMetric, tick)}

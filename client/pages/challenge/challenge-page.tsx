@@ -1,6 +1,7 @@
 // `/challenge?mission=ID`: a challenge for a student alone, who may run any number of settings.
 
 import { useEffect, useState } from 'preact/hooks'
+import { harderOf } from '#shared/challenges/challenge.ts'
 import type { Challenge } from '#shared/challenges/challenge.ts'
 import { isMet } from '#shared/challenges/run.ts'
 import { examOfRound } from '#shared/review/debrief/exam.ts'
@@ -13,8 +14,8 @@ import { Continue, ContinueTo } from '../../components/course/continue.tsx'
 import { ItemPage, ItemTitle } from '../../components/course/item-page.tsx'
 import { Dialog } from '../../components/dialog.tsx'
 import { ExamQuestion } from '../../components/exam-question.tsx'
+import { Icon } from '../../components/icon.tsx'
 import { preload } from '../../loader/lazy-import.ts'
-import { formatValue } from '../../model/challenge/format.ts'
 import { runChallenge } from '../../model/challenge/runs.ts'
 import { itemIdOf, loadAttempts, storeAttempt } from '../../model/challenge/stored-attempts.ts'
 import { formatObjective } from '../../model/cluster/format-metric.ts'
@@ -30,13 +31,17 @@ const RUNS_BEFORE_SOLUTION = 3
 type Outline = typeof outlineModule
 
 /** Offers a winner the tighter bound of a metric, if the challenge has one. */
-function describeHarderGoal({ goal }: Challenge, { values }: ChallengeAttempt): string | undefined {
+function HarderGoal({ challenge: { goal }, attempt }: { challenge: Challenge; attempt: ChallengeAttempt }) {
   const axis = goal.findIndex(({ harder }) => harder !== undefined)
-  const [metric, value = null] = [goal[axis], values[axis]]
-  if (metric?.harder === undefined) return undefined
-  const harder = { ...metric, objective: metric.harder }
-  const parts = { title: metric.title, bound: formatObjective(harder) ?? '', value: formatValue(metric, value) }
-  return isMet(harder, value) ? texts.harderMet(parts) : texts.harder(parts)
+  const metric = goal[axis] && harderOf(goal[axis])
+  if (metric === undefined) return null
+  return isMet(metric, attempt.values[axis] ?? null) ? (
+    <b class="is-met">
+      <Icon name="check" /> {texts.harderMet}
+    </b>
+  ) : (
+    <b>{texts.harder({ title: metric.title, bound: formatObjective(metric) ?? '' })}</b>
+  )
 }
 
 /** Asks the challenge's exam question, and leads on through the course. */
@@ -91,10 +96,22 @@ export function ChallengePage({ challenge }: { challenge: Challenge }) {
   }
 
   const stars = loadProgress().rounds[itemIdOf(challenge)] ?? 0
-  const hint = attempt?.isWon ? describeHarderGoal(challenge, attempt) : isDraftShown ? texts.move : texts.sameFaults
+  const hint = attempt?.isWon ? (
+    <HarderGoal challenge={challenge} attempt={attempt} />
+  ) : isDraftShown ? (
+    texts.move
+  ) : (
+    texts.sameFaults
+  )
   return (
     <ItemPage title={<ItemTitle title={text.title} stars={stars} topicId={mission.id} />} topicId={mission.id}>
-      <ChallengeBoard challenge={challenge} attempts={attempts} selection={selection} onSelect={setSelection}>
+      <ChallengeBoard
+        challenge={challenge}
+        attempts={attempts}
+        selection={selection}
+        onSelect={setSelection}
+        showsHarderGoal={hasWon}
+      >
         <div class="challenge-run">
           <Button
             kind={isDraftShown ? 'plain' : 'primary'}
@@ -105,7 +122,7 @@ export function ChallengePage({ challenge }: { challenge: Challenge }) {
           </Button>
         </div>
         {hasWon && <Continue note={texts.toQuestion} opensDialog onClick={() => setShowsEnding(true)} />}
-        <p class="challenge-note" role={status === 'failed' ? 'alert' : undefined}>
+        <p class="challenge-note" aria-live="polite">
           {status === null ? hint : texts[status]}
         </p>
         {!hasWon && attempts.length >= RUNS_BEFORE_SOLUTION && (

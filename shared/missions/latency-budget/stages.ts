@@ -65,5 +65,5 @@ export const stages: StagesDefinition<LatencyBudgetTypes> = {
     ],
   },
   // The periodic stalls alone make the tail: it needs no fault.
-  challenge: { level: 'L3', plans: [[]] },
+  challenge: { plans: [[]] },
 }

@@ -1,5 +1,4 @@
 import { describe, expect, test } from 'vitest'
-import { INITIAL_SHARE } from '#shared/missions/cap/state.ts'
 import type { CapTypes } from '#shared/missions/cap/state.ts'
 import { texts } from '#text/challenges/cap'
 import { describeChallenge, factsOfKind } from './contract.ts'
@@ -22,7 +21,7 @@ const { challenge, runOf } = await describeChallenge<CapTypes>('cap', {
         },
         { value: Math.round((100 * misled.length) / total), sentence: texts.misled({ count: misled.length, total }) },
       ],
-      marked: [refused.length, misled.length],
+      marked: [misled.length, 0],
     }
   },
 })
@@ -36,22 +35,14 @@ describe('the price limit of the challenge', () => {
       60, 65, 70,
     ]))
 
-  test.each(grid)('of $priceLimit marks exactly the prices above it', ({ priceLimit }) => {
-    const prices = samplesOf(priceLimit, 0)
-    expect(prices.filter(({ isMarked }) => isMarked)).toEqual(prices.filter(({ value }) => value > priceLimit))
+  test.each(grid)('of $priceLimit refuses exactly the prices above it', setting => {
+    const refusals = factsOfKind(runOf(setting).facts, 'replied').filter(
+      ({ node, reply }) => node === 'A' && reply.kind === 'refused',
+    )
+    expect(valuesOf(setting.priceLimit, 0).filter(price => price > setting.priceLimit)).toHaveLength(refusals.length)
   })
-
-  test.each(grid)('of $priceLimit marks only true balances below it', ({ priceLimit }) =>
-    expect(samplesOf(priceLimit, 1).filter(({ value, isMarked }) => isMarked && value >= priceLimit)).toEqual([]),
-  )
 
   test.each([0, 1] as const)('moves no dot of row %i', row => expect(valuesOf(0, row)).toEqual(valuesOf(100, row)))
-
-  test('refuses most buyers and misleads none if it is the node’s own share, as the explanation says', () => {
-    const [refusedPercent, misledPercent] = runOf({ priceLimit: INITIAL_SHARE }).attempt.values
-    expect(refusedPercent).toBeGreaterThan(50)
-    expect(misledPercent).toBe(0)
-  })
 })
 
 describe('the balance in the challenge', () => {

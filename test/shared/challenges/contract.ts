@@ -1,7 +1,7 @@
 // What every challenge must satisfy. A challenge's own test file calls `describeChallenge`.
 
 import { describe, expect, test } from 'vitest'
-import { parseSetting, valuesOf } from '#shared/challenges/challenge.ts'
+import { harderOf, parseSetting, valuesOf } from '#shared/challenges/challenge.ts'
 import type { Challenge, Measurement, Slider } from '#shared/challenges/challenge.ts'
 import { loadChallenge } from '#shared/challenges/registry.ts'
 import { isMet, runChallengeInSteps } from '#shared/challenges/run.ts'
@@ -75,11 +75,9 @@ export async function describeChallenge<S extends MissionTypes>(missionId: strin
     if (challenge.goal.some(({ harder }) => harder))
       test('has a harder goal that only some wins meet', () => {
         const meetsHarder = (setting: ChallengeSetting): boolean =>
-          challenge.goal.every(({ objective, harder = objective }, axis) =>
-            isMet({ objective: harder }, runOf(setting).attempt.values[axis] ?? null),
-          )
-        expect(meetsHarder(solution)).toBe(true)
-        expect(settings.filter(setting => runOf(setting).attempt.isWon && !meetsHarder(setting))).not.toEqual([])
+          challenge.goal.every((metric, axis) => isMet(harderOf(metric), runOf(setting).attempt.values[axis] ?? null))
+        const wins = settings.filter(setting => runOf(setting).attempt.isWon)
+        expect(new Set(wins.map(meetsHarder))).toEqual(new Set([true, false]))
       })
 
     test('is won by its solution on at least three quarters of other seeds', () => {
@@ -90,6 +88,9 @@ export async function describeChallenge<S extends MissionTypes>(missionId: strin
     test.each(grid.filter(([, setting]) => spec.isSafe(setting)))('has no violation with %s', (_name, setting) =>
       expect(runOf(setting).attempt.violations).toBe(0),
     )
+
+    test('says whether it can be unsafe', () =>
+      expect(settings.some(setting => runOf(setting).attempt.violations > 0)).toBe(challenge.canBeUnsafe === true))
 
     test.each(grid)('reports what the facts show with %s', (_name, setting) => {
       const { facts, measurement } = runOf(setting)

@@ -61,12 +61,15 @@ describe('the timeout of the challenge', () => {
     expect(samples.filter(({ isMarked }) => isMarked)).toEqual(samples.filter(({ value }) => value > 1_000 * seconds))
   })
 
-  test.each([16, ...WINNING_SECONDS])('of %i s shows three responses in four within 20 s, and some far later', seconds => {
-    const { samples } = runOf(timeout(seconds)).evidence[0]!
-    const shareOver = (ms: number): number => samples.filter(({ value }) => value > ms).length / samples.length
-    expect(shareOver(20_000)).toBeLessThan(0.25)
-    expect(shareOver(28_000)).toBeGreaterThan(0.05)
-  })
+  test.each([16, ...WINNING_SECONDS])(
+    'of %i s shows three responses in four within 20 s, and some far later',
+    seconds => {
+      const { samples } = runOf(timeout(seconds)).evidence[0]!
+      const shareOver = (ms: number): number => samples.filter(({ value }) => value > ms).length / samples.length
+      expect(shareOver(20_000)).toBeLessThan(0.25)
+      expect(shareOver(28_000)).toBeGreaterThan(0.05)
+    },
+  )
 
   test('shows the response to the first charge, and not that to a retry', () => {
     const medianMs = (seconds: number): number =>

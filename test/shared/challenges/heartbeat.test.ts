@@ -80,7 +80,7 @@ describe('the timeouts of the challenge', () => {
       )
   })
 
-  test('meet the gaps that the explanation names', () => {
+  test('meet longer gaps of node C than of the others, as the explanation says', () => {
     const longestS = runOf(timeouts(30)).evidence.map(({ samples }) =>
       Math.ceil(Math.max(...samples.map(({ value }) => value)) / 1_000),
     )
