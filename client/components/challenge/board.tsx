@@ -2,7 +2,7 @@
 // the plot of all runs. Its owner decides how a setting comes to be run.
 
 import type { ComponentChildren } from 'preact'
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
 import type { Challenge } from '#shared/challenges/challenge.ts'
 import { isMet } from '#shared/challenges/run.ts'
 import type { ChallengeRun } from '#shared/challenges/run.ts'
@@ -74,10 +74,13 @@ export function ComplaintQuote({ challenge, run }: { challenge: Challenge; run: 
   )
 }
 
-function Verdict({ challenge, run }: { challenge: Challenge; run: NumberedRun | null }) {
+function Verdict({ challenge, run, runCount }: { challenge: Challenge; run: NumberedRun | null; runCount: number }) {
   const verdict = run && verdictOf(run.attempt)
+  const ref = useRef<HTMLElement>(null)
+  // On a phone, the reader may have scrolled to the plot when a result arrives.
+  useEffect(() => void ref.current?.scrollIntoView({ block: 'nearest' }), [runCount])
   return (
-    <section class={verdict === 'won' ? 'challenge-head win-panel' : 'challenge-head'}>
+    <section ref={ref} class={verdict === 'won' ? 'challenge-head win-panel' : 'challenge-head'}>
       <div>
         {verdict !== 'won' && <p>{challenge.text.task}</p>}
         <div role="status">
@@ -172,7 +175,7 @@ export function ChallengeBoard(props: ChallengeBoardProps) {
 
   return (
     <div class={run?.attempt.isWon ? 'challenge is-won' : 'challenge'}>
-      <Verdict challenge={challenge} run={run} />
+      <Verdict challenge={challenge} run={run} runCount={attempts.length} />
       <ul class="challenge-objectives">{run && <Objectives challenge={challenge} attempt={run.attempt} />}</ul>
       <div class="challenge-sliders" role="group" aria-label={texts.sliders}>
         {Object.entries(challenge.sliders).map(([id, slider], index, all) => (

@@ -47,14 +47,15 @@ export function VerdictMark({ verdict, number }: Pick<PlotPoint, 'verdict' | 'nu
   )
 }
 
-/** Returns a line for each value that is missing or beyond its axis, and so is drawn on the plot's edge. */
-const describeEdges = ({ goal }: Pick<Challenge, 'goal'>, { values }: PlotPoint): string[] =>
-  goal.flatMap((metric, axis) => {
-    const value = values[axis] ?? null
-    if (value === null) return texts.plot.noValue
-    const isWithin = value >= Math.min(...metric.ticks) && value <= Math.max(...metric.ticks)
-    return isWithin ? [] : texts.plot.beyond({ value: formatValue(metric, value) })
+/** Returns a line with the values that are missing or beyond their axes, and so are drawn on the plot's edge. */
+function describeEdges({ goal }: Pick<Challenge, 'goal'>, point: PlotPoint): string[] {
+  const values = goal.flatMap((metric, axis) => {
+    const value = point.values[axis] ?? null
+    const isWithin = value !== null && value >= Math.min(...metric.ticks) && value <= Math.max(...metric.ticks)
+    return isWithin ? [] : formatValue(metric, value)
   })
+  return values.length === 0 ? [] : [texts.plot.beyond({ values })]
+}
 
 /** Returns the place of the region that meets the objectives of both metrics. */
 function insetOf(xMetric: GoalMetric, yMetric: GoalMetric) {
@@ -83,7 +84,9 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
   const [left, right] = goalSpanOf(xMetric)
   const [bottom, top] = goalSpanOf(yMetric)
   const goalName = points.some(({ verdict }) => verdict === 'unsafe') ? texts.plot.goalIfSafe : texts.plot.goal
-  const goalLabel = { left: left * area.width, top: (1 - top) * area.height, ...sizeOfLabel([`${goalName}  `]) }
+  // Most wins lie near the objectives, so the goal's name stands on the plot's edge.
+  const nameSize = sizeOfLabel([`${goalName}  `])
+  const goalLabel = { left: left * area.width, top: bottom === 0 ? area.height - nameSize.height : 0, ...nameSize }
 
   const exact = points.map(point => ({
     point,
@@ -115,7 +118,10 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
       </b>
       <div class="challenge-plot-area" ref={areaRef}>
         <div aria-hidden="true">
-          <div class="challenge-plot-goal" style={insetOf(xMetric, yMetric)}>
+          <div
+            class={bottom === 0 ? 'challenge-plot-goal is-at-bottom' : 'challenge-plot-goal'}
+            style={insetOf(xMetric, yMetric)}
+          >
             {goalName}
           </div>
           {showsHarderGoal && (xMetric.harder ?? yMetric.harder) && (

@@ -77,6 +77,14 @@ export const leaderEndOf = ({ x, y }: Position, { left, top, width, height }: Bo
   y: clamp(y, top, top + height),
 })
 
+/** Returns whether a label is nearer to a mark that touches its own, and so would be read as that mark's. */
+function seemsToNameNeighbour(point: Position, box: Box, points: readonly Position[]): boolean {
+  const end = leaderEndOf(point, box)
+  return points.some(
+    other => distanceOf(other, point) < MARK_SPACING && distanceOf(other, end) < distanceOf(point, end),
+  )
+}
+
 /** Returns small boxes along a label's leader line, from where it has left the marks that overlap its own. */
 function traceLeader(point: Position, box: Box): Box[] {
   const end = leaderEndOf(point, box)
@@ -143,9 +151,12 @@ export function placeLabels(
     if (point.lines.length === 0) return null
     const candidates = candidatesFor(point, plot, hasLeaders).map(box => {
       const parts = [box, ...(hasLeaders ? traceLeader(point, box) : [])]
-      return { box, parts, coveredCount: taken.filter(other => parts.some(part => overlaps(part, other))).length }
+      const coveredCount = taken.filter(other => parts.some(part => overlaps(part, other))).length
+      return { box, parts, coveredCount, isMisleading: seemsToNameNeighbour(point, box, points) }
     })
-    const [best] = candidates.toSorted((a, b) => a.coveredCount - b.coveredCount)
+    const [best] = candidates.toSorted(
+      (a, b) => a.coveredCount - b.coveredCount || Number(a.isMisleading) - Number(b.isMisleading),
+    )
     if (best === undefined || (index > 0 && best.coveredCount > 0)) return null
     taken.push(...best.parts)
     return best.box

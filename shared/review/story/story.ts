@@ -149,7 +149,9 @@ function* incidentStory(run: TracedRun, { incidents }: ResultWatcher, incident: 
   // A fork cannot undo an earlier mistake, which its diagram would then show as if it were right.
   const isDrawnBefore = ({ fact, atMs }: RelatedMistake): boolean =>
     (fact < decision.n || atMs < decision.atMs) && atMs >= diagram.fromMs
-  const canFork = harmOf(incident) !== null && !related.some(isDrawnBefore)
+  // Another setting changes a challenge's whole run, so its fork would have none of the diagram's requests.
+  const isChallenge = run.recording.header.settings.stage === 'challenge'
+  const canFork = harmOf(incident) !== null && !related.some(isDrawnBefore) && !isChallenge
   const whatIf = canFork ? yield* whatIfInSteps({ ...run, incident: context, scene, diagram }) : null
   const prevention = mission.scoring.invariants[violation?.invariant ?? '']?.prevention
   const rule =

@@ -27,7 +27,11 @@ describe.skipIf(isMissing('chromium'))('the page of a challenge', () => {
     const page = await open()
     await page.getByRole('slider', { name: 'Read quorum R' }).focus()
     for (const key of ['ArrowRight', 'Tab', 'ArrowLeft', 'Tab', 'Enter']) await page.keyboard.press(key)
-    await page.getByRole('status').filter({ hasText: 'Run 1 meets the goal!' }).filter({ hasText: 'W > N/2' }).waitFor()
+    await page
+      .getByRole('status')
+      .filter({ hasText: 'Run 1 meets the goal!' })
+      .filter({ hasText: quorums.text.note! })
+      .waitFor()
     for (const key of ['Tab', 'Enter']) await page.keyboard.press(key)
     await page.getByRole('dialog').getByText(quorums.text.exam.question).waitFor()
   })

@@ -55,7 +55,7 @@ describe('the challenge step of a lesson', () => {
     await propose(ada, 3, 2)
     await propose(ben, 5, 1)
     await proposalsOf(cy).nth(1).waitFor()
-    expect(await proposalsOf(cy).first().innerText()).toMatch(/1 of 2 needed\s+Proposed by Ada\. Backed by Ada\./)
+    expect(await proposalsOf(cy).first().innerText()).toMatch(/1 of 2 votes\s+Proposed by Ada\. Backed by Ada\./)
     await ada.getByText('No vote yet: Cy.').waitFor()
     expect(await Promise.all(students.map(sliderValues))).toEqual([
       [3, 2],

@@ -95,5 +95,6 @@ describe('the quorums of the challenge', () => {
     const { recording, complaint } = runOf({ readQuorum: 3, writeQuorum: 2 })
     const story = runToCompletion(buildStoryInSteps(challenge.mission, recording))
     expect(story?.incident).toMatchObject({ mistake: { code: 'noOverlap' }, complaint: { complaint } })
+    expect(story?.steps.at(-1)?.kind).toBe('rule')
   })
 })

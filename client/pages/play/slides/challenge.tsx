@@ -91,6 +91,7 @@ function ProposalList({ challenge, view, ownId, draft, onShow, actionFor }: Prop
       </ul>
       {undecided.length > 0 && proposals.length > 0 && <p>{texts.undecided({ names: undecided })}</p>}
       <p>{texts.rule({ needed, total: voters.length })}</p>
+      <p>{proposals.length > 0 ? texts.stuck : texts.others}</p>
     </>
   )
 }
@@ -149,7 +150,7 @@ function ClusterBoard({ game, challenge, view }: ClusterProps & { game: StudentS
             {label}
           </Button>
         )}
-        <p class="class-challenge-news" role="status">
+        <p class="challenge-note" role="status">
           {stop ?? refusal ?? (hasFailed ? texts.failed : (news ?? action.disabledReason ?? pageTexts.sameFaults))}
         </p>
       </ChallengeBoard>

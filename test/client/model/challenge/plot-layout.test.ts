@@ -43,6 +43,19 @@ describe('placeLabels', () => {
 })
 
 describe('placeLabels with leader lines', () => {
+  test('leads no line through the mark beside its own', () => {
+    const [box] = placeLabels(
+      [
+        { x: 10, y: 10, lines: ['unsafe'] },
+        { x: 11, y: 10, lines: [] },
+      ],
+      PLOT,
+      [{ left: 0, top: 9, width: 9, height: 2 }],
+      true,
+    )
+    expect(box!.left).toBeLessThan(10)
+  })
+
   test('labels all of seven points that nearly coincide', () => {
     const crowd = Array.from({ length: 7 }, (_, index) => ({ x: 15 + index / 10, y: 12, lines: ['R = 3', 'Heron'] }))
     const plot = { width: 32, height: 24 }
