@@ -231,6 +231,23 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
       await expectNoEnglish()
     })
 
+    test('in a challenge, before and after its close', async () => {
+      const missionId = 'quorum-store'
+      const peer = await joinAt(app.served.url, code, { role: 'student', name: accent('Ben') })
+      closeLater(async () => {
+        await expectOk(control.command({ kind: 'show', slide: null }))
+        await removeStudentAt(app.served.url, opened, (await peer.first('welcome')).student)
+      })
+      await expectOk(control.command({ kind: 'show', slide: { kind: 'challenge', missionId } }))
+      await expectOk(peer.propose(missionId, 1, { readQuorum: 3, writeQuorum: 2 }))
+      await student.locator('.class-ballot li').waitFor()
+      await Promise.all([student, projector].map(page => page.locator('.challenge-mark').first().waitFor()))
+      await nextButton(instructor).getByText(accent(lessonPlanText.next.closeChallenge)).click()
+      await student.locator('.challenge-complaint').waitFor()
+      await projector.locator('.challenge-plot .challenge-mark.is-won').waitFor()
+      await expectNoEnglish()
+    })
+
     test.each(Object.values(missions))('in a round of $id', async ({ id, setup }) => {
       await startRound(control, setup.nodes.defaultCount, true, { mission: id, level: 'L2' })
       closeLater(async () => {

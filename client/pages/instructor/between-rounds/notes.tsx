@@ -109,7 +109,12 @@ export function Notes(props: SessionProps & Pick<Navigation, 'played' | 'challen
           {skipButton}
         </div>
       )}
-      {challenge !== null && <LazyChallengeNotes {...challenge} />}
+      {challenge?.frame === -1 && <LazyChallengeNotes {...challenge} />}
+      {challenge !== null && challenge.frame >= 0 && (
+        <div class="story-notes">
+          <NextSentence text={challenge.steps[challenge.frame + 1]?.sentence} />
+        </div>
+      )}
       {challenge !== null && question === null && skipButton}
       {question === null && !isStory && challenge === null && (activity !== '' || skip !== null) && (
         <div>
@@ -209,16 +214,25 @@ function StoryAccount({ session, story, played }: PlayedProps & { story: ClassSt
   )
 }
 
+/** Announces the next step of a story, or its end. */
+function NextSentence({ text = texts.story.end }: { text: string | undefined }) {
+  return (
+    <>
+      <h2 class="frame-label">{texts.story.next}</h2>
+      <p>
+        <Emphasis text={text} />
+      </p>
+    </>
+  )
+}
+
 function StoryNotes(props: PlayedProps) {
   const { frame, nextFrame, previewed } = props.played
   return (
     <>
       {frame !== undefined && previewed === undefined && (
         <>
-          <h2 class="frame-label">{texts.story.next}</h2>
-          <p>
-            <Emphasis text={sentenceOf(nextFrame) ?? texts.story.end} />
-          </p>
+          <NextSentence text={sentenceOf(nextFrame)} />
           <p class="quiet">{describeSource(props.session, frame.story)}</p>
         </>
       )}
