@@ -202,10 +202,12 @@ async function tourChallenge({ students, command, stop, stopInLight }: ClassTour
   await command({ kind: 'show', slide: { kind: 'challenge', missionId } })
   await stop('projector', 'challenge-task', '.challenge-mark', [])
   for (const peer of students) await expectOk(peer.propose(missionId, 1, { readQuorum: 3, writeQuorum: 2 }))
+  // They are no majority, so the close runs their proposal.
+  for (const on of [true, false]) await command({ kind: 'close-challenge', on })
   await stop('projector', 'challenge', '.challenge-complaint')
   for (const [index, peer] of students.entries())
     await expectOk(peer.propose(missionId, 2, { readQuorum: 5, writeQuorum: 1 + index }))
-  await stop('student', 'challenge', '.class-challenge:has(.challenge-complaint) .class-ballot li + li')
+  await stop('student', 'challenge', '.class-challenge:has(.challenge-complaint) .class-ballot li')
   await stopInLight('student', 'challenge')
   await stop('instructor', 'challenge', '.notes .votes-count')
   await command({ kind: 'close-challenge', on: true })
