@@ -158,7 +158,7 @@ export class Challenges {
     return { live, stored, status: stored.isClosed ? 'closed' : live.closingCount > 0 ? 'closing' : 'open' }
   }
 
-  /** Loads the shown challenge, if necessary, and then updates the pages. After a failure, the next call tries again. */
+  /** Loads the shown challenge, if necessary, and updates the pages. After a failure, the next call tries again. */
   async #load(): Promise<void> {
     const key = shownChallengeOf(this.#context.record)
     if (key === null || this.#shown() !== null) return

@@ -56,7 +56,7 @@ async function runProposingClass(): Promise<void> {
   process.send?.(performance.now() - startMs)
 }
 
-/** Starts a round. Returns a function that lets its students act until a promise resolves, and returns the latencies. */
+/** Starts a round. Returns a function that lets its students act until `end` resolves, and returns the latencies. */
 async function startPlaying(url: string): Promise<(end: Promise<unknown>) => Promise<number[]>> {
   const { instructor, students } = await createTestClass(url, ROUND_STUDENTS)
   const setup = { missionId: 'election', level: 'L2', clusterSize: CLUSTER_SIZE, minutes: 10 } as const
@@ -98,14 +98,16 @@ async function measure(): Promise<void> {
     const lastResultMs = nextMessage<number>(proposer)
     proposer.send('start')
     const during = await playUntil(lastResultMs)
-    const quiet = [...before, ...(await playUntil(sleep(QUIET_MS)))]
+    const after = await playUntil(sleep(QUIET_MS))
     const percents = [50, 95, 99, 100]
-    const ratioAt = (percent: number): number => percentile(during, percent) / percentile(quiet, percent)
+    // The better period counts, so that a disturbance in the other cannot flatter the ratio.
+    const ratioAt = (percent: number): number =>
+      percentile(during, percent) / Math.min(percentile(before, percent), percentile(after, percent))
     const name = 'action latency in another class, burst / quiet'
     report(command, {
       table: [
         ['action latency, ms', 'actions', ...percents.map(percent => `p${percent}`)],
-        ...Object.entries({ quiet, burst: during }).map(([period, latenciesMs]) => [
+        ...Object.entries({ before, burst: during, after }).map(([period, latenciesMs]) => [
           period,
           String(latenciesMs.length),
           ...percents.map(percent => percentile(latenciesMs, percent).toFixed(1)),

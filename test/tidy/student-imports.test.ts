@@ -5,7 +5,7 @@ import { posix } from 'node:path'
 import { describe, expect, test } from 'vitest'
 import { readFiles } from './sources.ts'
 
-/** The modules whose dynamic imports load one mission, its challenge, or the puzzles, when a page is about to show it. */
+/** The modules whose dynamic imports load one mission, its challenge, or the puzzles, when a page needs it. */
 const LOADERS = ['shared/missions/registry.ts', 'shared/challenges/registry.ts', 'shared/puzzles/recorded-mission.ts']
 const STATIC_IMPORT = /^(?:import|export) (?!type )(?:[^'=]* from )?'([^']+)'/gm
 const DYNAMIC_IMPORT = /\bimport\('([^']+)'\)/g

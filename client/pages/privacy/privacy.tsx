@@ -39,7 +39,15 @@ export function PrivacyPage() {
           <section>
             <h2>{server.title}</h2>
             <DescriptionList
-              items={[server.name, server.list, server.rounds, server.puzzles, server.work, server.address]}
+              items={[
+                server.name,
+                server.list,
+                server.rounds,
+                server.puzzles,
+                server.challenges,
+                server.work,
+                server.address,
+              ]}
             />
           </section>
           <section>
