@@ -1,8 +1,8 @@
 // Choose a timeout for each peer. One timeout for all either suspects the far peer in each of its stalls, or is slow to
 // detect the others' crashes. The metrics follow the detection time and the mistakes of Chen, Toueg and Aguilera, 2002.
 
-import { texts as common } from '#text/common'
 import { texts } from '#text/challenges/heartbeat'
+import { timings } from '../missions/heartbeat/state.ts'
 import type { HeartbeatTypes } from '../missions/heartbeat/state.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { MessageId, NodeId, SimMs } from '../sim/model/types.ts'
@@ -104,10 +104,8 @@ export const challenge: ChallengeDefinition<HeartbeatTypes, Peer> = {
   ],
   canBeUnsafe: true,
   describeSetting(setting) {
-    const seconds = PEERS.map(peer => setting[peer] / 1_000)
-    return new Set(seconds).size === 1
-      ? texts.allEqual({ ms: setting.B })
-      : `${seconds.slice(0, -1).join(', ')}, ${common.seconds.whole({ ms: setting.E })}`
+    const { B: b, C: c, D: d, E: e } = forEachPeer(peer => setting[peer] / 1_000)
+    return new Set([b, c, d, e]).size === 1 ? texts.allEqual({ ms: setting.B }) : texts.each({ b, c, d, e })
   },
   actions: setting => PEERS.map(peer => ({ kind: 'set-timeout', peer, timeoutMs: setting[peer] })),
   measure(facts, { node, endMs }) {
@@ -118,7 +116,12 @@ export const challenge: ChallengeDefinition<HeartbeatTypes, Peer> = {
     const count = all.filter(isFalselySuspected).length
     const total = all.filter(({ suspectedAtMs }) => suspectedAtMs !== null).length
     const peers = PEERS.filter(peer => silences[peer].some(isFalselySuspected))
+    const { normalGapMs } = timings('L3')
+    const prematureCount = all.filter(
+      ({ sinceMs, suspectedAtMs }) => (suspectedAtMs ?? Infinity) - sinceMs < normalGapMs,
+    ).length
     return {
+      unsafeSentence: prematureCount === 0 ? undefined : texts.premature({ count: prematureCount, ms: normalGapMs }),
       metrics: [
         { value: detectionMs, sentence: texts.slow({ count: timesMs.length, ms: detectionMs ?? 0 }) },
         {

@@ -17,6 +17,7 @@ import {
   shareOfMetric,
   sizeOfLabel,
 } from '../../model/challenge/plot-layout.ts'
+import type { Position } from '../../model/challenge/plot-layout.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { Icon } from '../icon.tsx'
 import './plot.css'
@@ -64,6 +65,9 @@ function insetOf(xMetric: GoalMetric, yMetric: GoalMetric) {
   return { inset: [1 - top, 1 - right, bottom, left].map(toPercent).join(' ') }
 }
 
+const drawLine = (from: Position, to: Position | null | undefined) =>
+  to && <line x1={`${from.x}em`} y1={`${from.y}em`} x2={`${to.x}em`} y2={`${to.y}em`} />
+
 interface ChallengePlotProps {
   challenge: Pick<Challenge, 'goal'>
   /** In reading order. If labels do not all fit, the current point has one, and then those that come last. */
@@ -96,9 +100,10 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
   }))
   const isInGoal = (x: number, y: number): boolean =>
     x >= left * area.width && x <= right * area.width && y >= (1 - top) * area.height && y <= (1 - bottom) * area.height
-  // Only buttons need room of their own. None may leave the plot, or cross the edge of the goal.
+  // Buttons need room of their own, so an earlier one makes way, and a line joins it to its true place. None may leave
+  // the plot, or cross the edge of the goal.
   const placed = separateMarks(
-    exact,
+    exact.toReversed(),
     (mark, { x, y }) =>
       mark.point.onSelect !== undefined &&
       x >= 0 &&
@@ -106,7 +111,7 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
       y >= 0 &&
       y <= area.height &&
       isInGoal(x, y) === isInGoal(mark.x, mark.y),
-  )
+  ).toReversed()
   const isCurrent = ({ point }: (typeof placed)[number]): number => Number(point.emphasis === 'current')
   const byPriority = placed.toReversed().toSorted((a, b) => isCurrent(b) - isCurrent(a))
   const boxes = placeLabels(byPriority, area, [goalLabel], hasLeaders)
@@ -137,14 +142,11 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
               {formatValue(yMetric, tick)}
             </span>
           ))}
-          {hasLeaders && (
-            <svg class="challenge-plot-leaders">
-              {byPriority.map((from, index) => {
-                const to = boxes[index] && leaderEndOf(from, boxes[index])
-                return to && <line x1={`${from.x}em`} y1={`${from.y}em`} x2={`${to.x}em`} y2={`${to.y}em`} />
-              })}
-            </svg>
-          )}
+          <svg class="challenge-plot-leaders">
+            {placed.map((from, index) => drawLine(from, exact[index]))}
+            {hasLeaders &&
+              byPriority.map((from, index) => drawLine(from, boxes[index] && leaderEndOf(from, boxes[index])))}
+          </svg>
           {byPriority.map(({ point, lines, x }, index) => {
             const box = boxes[index]
             return (

@@ -24,7 +24,7 @@ export interface Box {
   height: number
 }
 
-interface Position {
+export interface Position {
   x: number
   y: number
 }

@@ -31,16 +31,17 @@ const RUNS_BEFORE_SOLUTION = 3
 type Outline = typeof outlineModule
 
 /** Offers a winner the tighter bound of a metric, if the challenge has one. */
-function HarderGoal({ challenge: { goal }, attempt }: { challenge: Challenge; attempt: ChallengeAttempt }) {
+function HarderGoal({ challenge: { goal }, wins }: { challenge: Challenge; wins: readonly ChallengeAttempt[] }) {
   const axis = goal.findIndex(({ harder }) => harder !== undefined)
   const metric = goal[axis] && harderOf(goal[axis])
   if (metric === undefined) return null
-  return isMet(metric, attempt.values[axis] ?? null) ? (
+  const parts = { title: metric.title, bound: formatObjective(metric) ?? '' }
+  return wins.some(({ values }) => isMet(metric, values[axis] ?? null)) ? (
     <b class="is-met">
-      <Icon name="check" /> {texts.harderMet}
+      <Icon name="check" /> {texts.harderMet(parts)}
     </b>
   ) : (
-    <b>{texts.harder({ title: metric.title, bound: formatObjective(metric) ?? '' })}</b>
+    <b>{texts.harder(parts)}</b>
   )
 }
 
@@ -69,14 +70,14 @@ export function ChallengePage({ challenge }: { challenge: Challenge }) {
   const [selection, setSelection] = useState(() => selectRun(challenge, attempts))
   const [status, setStatus] = useState<'running' | 'failed' | null>(null)
   const [showsEnding, setShowsEnding] = useState(false)
-  const hasWon = attempts.some(({ isWon }) => isWon)
+  const wins = attempts.filter(({ isWon }) => isWon)
+  const hasWon = wins.length > 0
   // The outline holds all puzzles, so it loads after a win. Until then, Continue leads to the course page.
   const [outline, setOutline] = useState<Outline | null>(null)
   useEffect(() => {
     if (hasWon) void preload(() => import('../../model/course/outline.ts').then(setOutline))
   }, [hasWon])
   const isDraftShown = isSameSetting(selection.draft, selectRun(challenge, attempts, selection.number).draft)
-  const attempt = attempts[selection.number - 1]
 
   async function run(): Promise<void> {
     const { draft } = selection
@@ -96,13 +97,8 @@ export function ChallengePage({ challenge }: { challenge: Challenge }) {
   }
 
   const stars = loadProgress().rounds[itemIdOf(challenge)] ?? 0
-  const hint = attempt?.isWon ? (
-    <HarderGoal challenge={challenge} attempt={attempt} />
-  ) : isDraftShown ? (
-    texts.move
-  ) : (
-    texts.sameFaults
-  )
+  const nextStep = isDraftShown ? texts.move : texts.notRun
+  const hint = hasWon ? <HarderGoal challenge={challenge} wins={wins} /> : nextStep
   return (
     <ItemPage title={<ItemTitle title={text.title} stars={stars} topicId={mission.id} />} topicId={mission.id}>
       <ChallengeBoard

@@ -57,9 +57,12 @@ function ClassPlot({ challenge, overview: { points, status, wonCount } }: Overvi
     } satisfies PlotPoint
   }
 
-  const ofClusters = points.map((point, rank) =>
-    toPoint(point, describeClusters(point), rank < LABELS_MAX, point.clusters.length === 0),
-  )
+  const ofClusters = points.map((point, rank) => {
+    const isEarlier = point.clusters.length === 0
+    // A setting that every cluster has left behind is worth a label only as a warning.
+    const isLabelled = rank < LABELS_MAX && (!isEarlier || point.violations > 0)
+    return toPoint(point, describeClusters(point), isLabelled, isEarlier)
+  })
   // Later points are drawn on top, and choose the place of their labels first.
   const all = [
     ...(start ? [toPoint(start.attempt, [pageTexts.plot.start], true, true)] : []),

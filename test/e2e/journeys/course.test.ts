@@ -52,6 +52,7 @@ async function giveUpRound(page: Page): Promise<void> {
 /** Runs the solution of a topic's challenge, and opens its closing question. */
 async function winChallenge(page: Page, topicId: string): Promise<void> {
   const challenge = (await loadChallenge(topicId))!
+  await continueTo(page, 'Challenge')
   await runSetting(page, challenge, challenge.solution)
   await continueTo(page, challengeText.toQuestion)
 }

@@ -54,7 +54,9 @@ const { runOf } = await describeChallenge<HeartbeatTypes>('heartbeat', {
     const count = observed.reduce((all, one) => all + one.count, 0)
     const total = observed.reduce((all, one) => all + one.total, 0)
     const peers = observed.filter(one => one.count > 0).map(({ peer }) => peer)
+    const premature = factsOfKind(facts, 'violated').filter(({ invariant }) => invariant === 'suspicion-earned').length
     return {
+      unsafeSentence: premature === 0 ? undefined : texts.premature({ count: premature, ms: NORMAL_GAP_MS }),
       metrics: [
         { value: ms, sentence: texts.slow({ count: waitsMs.length, ms }) },
         {

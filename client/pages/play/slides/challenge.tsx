@@ -151,7 +151,7 @@ function ClusterBoard({ game, challenge, view }: ClusterProps & { game: StudentS
           </Button>
         )}
         <p class="challenge-note" role="status">
-          {stop ?? refusal ?? (hasFailed ? texts.failed : (news ?? action.disabledReason ?? pageTexts.sameFaults))}
+          {stop ?? refusal ?? (hasFailed ? texts.failed : (news ?? action.disabledReason ?? pageTexts.notRun))}
         </p>
       </ChallengeBoard>
       <section
