@@ -9,6 +9,7 @@ import type { ChallengeRecord, CommandOrigin } from '#shared/classroom/class-rec
 import { nameInGame } from '#shared/classroom/students.ts'
 import {
   attemptsOf,
+  clusterOfVoter,
   isSameChallenge,
   membersByCluster,
   recordRun,
@@ -91,8 +92,9 @@ export class Challenges {
     const { live } = shown
     const setting = parseSetting(live.challenge, vote.setting)
     if (setting === null) return { code: 'invalid-setting' }
-    const [cluster, ballot] = [...this.#ballotsOf(shown)].find(([, { voters }]) => voters.includes(student)) ?? []
-    if (cluster === undefined || ballot === undefined) return { code: 'not-seated' }
+    const cluster = clusterOfVoter(this.#context.record, student)
+    const ballot = cluster === undefined ? undefined : this.#ballotOf(shown, cluster)
+    if (cluster === undefined || !ballot?.voters.includes(student)) return { code: 'not-seated' }
     const state = stateOf(live, cluster)
     if (state.running !== null) return { code: 'run-already-started' }
     const result = castVote(ballot, live.challenge.start, { student, run: vote.run, setting })
@@ -176,18 +178,22 @@ export class Challenges {
     ))
   }
 
-  /** Returns the ballot of each cluster, without the votes of students who have left it. */
-  #ballotsOf({ live, stored }: ShownChallenge): Map<string, Ballot> {
+  /** Returns the ballot of a cluster, without the votes of students who have left it. */
+  #ballotOf({ live, stored }: ShownChallenge, cluster: string): Ballot {
     const { record, connections } = this.#context
-    const members = membersByCluster(record)
-    return new Map(
-      record.clusters.map(({ name }) => {
-        const ids = members.get(name)?.map(({ id }) => id) ?? []
-        const proposals = backedBy(stateOf(live, name).proposals, ids)
-        const voters = ids.filter(id => connections.students.has(id))
-        return [name, { proposals, voters, attempts: attemptsOf(stored, versionOf(live.challenge), name) }]
-      }),
-    )
+    const ids =
+      membersByCluster(record)
+        .get(cluster)
+        ?.map(({ id }) => id) ?? []
+    return {
+      proposals: backedBy(stateOf(live, cluster).proposals, ids),
+      voters: ids.filter(id => connections.students.has(id)),
+      attempts: attemptsOf(stored, versionOf(live.challenge), cluster),
+    }
+  }
+
+  #ballotsOf(shown: ShownChallenge): Map<string, Ballot> {
+    return new Map(this.#context.record.clusters.map(({ name }) => [name, this.#ballotOf(shown, name)]))
   }
 
   #startRun(live: LiveChallenge, cluster: string, number: number, setting: ChallengeSetting): void {

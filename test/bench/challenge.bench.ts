@@ -3,7 +3,6 @@
 // server and each class have their own process.
 
 import { once } from 'node:events'
-import { Argument } from '@commander-js/extra-typings'
 import { integerOption } from '#server/cli/options.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { nextMessage } from '../helpers/next-message.ts'
@@ -82,7 +81,6 @@ async function startPlaying(url: string): Promise<(end: Promise<unknown>) => Pro
 
 async function measure(): Promise<void> {
   const command = benchCommand('challenge')
-    .addArgument(new Argument('<part>', 'what to measure').choices(['class'] as const))
     .addOption(integerOption('--clusters <n>', 'how many propose', 1, STUDENTS_MAX / CLUSTER_SIZE).default(60))
     .parse()
   const server = forkBenchProcess(import.meta.url)

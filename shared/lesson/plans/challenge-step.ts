@@ -9,6 +9,7 @@ import { CLUSTERS_MAX } from '../../classroom/limits.ts'
 import { seatOf } from '../../classroom/seats.ts'
 import { tablesOf } from '../../classroom/tables.ts'
 import type { ChallengeAttempt } from '../../sim/model/challenge.ts'
+import { getOrInsert } from '../../util/collections.ts'
 import { groupBy } from '../../util/group-by.ts'
 
 /** Returns the slide of the challenge on the class's screens, or null. */
@@ -46,11 +47,21 @@ export function openChallenge(
   return acceptChange({ ...record, clusters, challenge })
 }
 
+/** A record never changes, and a whole class may vote between two of them. */
+const cachedMembers = new WeakMap<ClassRecord, ReadonlyMap<string, readonly Student[]>>()
+
 /**
  * Returns the students of each cluster that has any, by its name. A debrief cannot add a cluster, so a student without
  * a seat votes as a guest, in the cluster that their place on the roster selects.
  */
-export function membersByCluster(record: ClassRecord): Map<string, Student[]> {
+export const membersByCluster = (record: ClassRecord): ReadonlyMap<string, readonly Student[]> =>
+  getOrInsert(cachedMembers, record, () => groupMembers(record))
+
+/** Returns the name of the cluster in which a student votes, or undefined if the class has none for them. */
+export const clusterOfVoter = (record: ClassRecord, student: string): string | undefined =>
+  [...membersByCluster(record)].find(([, members]) => members.some(({ id }) => id === student))?.[0]
+
+function groupMembers(record: ClassRecord): Map<string, Student[]> {
   const { students, clusters } = record
   const seated = clusters.filter(({ seats }) => seats.some(id => id !== null))
   const hosts = seated.length > 0 ? seated : clusters

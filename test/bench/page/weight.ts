@@ -114,7 +114,7 @@ async function weighPages(browser: Browser, url: string, clock: TestClock): Prom
   ]
 }
 
-/** Weighs a mission's code and English text. The build has one version for pages and one for workers. */
+/** Weighs the code and English text of a mission and its challenge, each built once for pages and once for workers. */
 function weighMission({ id }: Mission): Metric {
   const pattern = new RegExp(`^(text\\.en\\.)?${id}-[\\w-]{8}\\.js$`)
   const files = readdirSync(join(DIST, 'assets')).filter(file => pattern.test(file))
