@@ -11,13 +11,14 @@ import {
   alignmentOf,
   goalSpanOf,
   leaderEndOf,
+  overlaps,
+  placeGoalName,
   placeLabels,
   separateMarks,
   shareOf,
   shareOfMetric,
-  sizeOfLabel,
 } from '../../model/challenge/plot-layout.ts'
-import type { Position } from '../../model/challenge/plot-layout.ts'
+import type { Box, Position } from '../../model/challenge/plot-layout.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { Icon } from '../icon.tsx'
 import './plot.css'
@@ -65,6 +66,8 @@ function insetOf(xMetric: GoalMetric, yMetric: GoalMetric) {
   return { inset: [1 - top, 1 - right, bottom, left].map(toPercent).join(' ') }
 }
 
+const styleOfBox = ({ left, top, width }: Box) => ({ left: `${left}em`, top: `${top}em`, width: `${width}em` })
+
 const drawLine = (from: Position, to: Position | null | undefined) =>
   to && <line x1={`${from.x}em`} y1={`${from.y}em`} x2={`${to.x}em`} y2={`${to.y}em`} />
 
@@ -88,9 +91,12 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
   const [left, right] = goalSpanOf(xMetric)
   const [bottom, top] = goalSpanOf(yMetric)
   const goalName = points.some(({ verdict }) => verdict === 'unsafe') ? texts.plot.goalIfSafe : texts.plot.goal
-  // Most wins lie near the objectives, so the goal's name stands on the plot's edge.
-  const nameSize = sizeOfLabel([`${goalName}  `])
-  const goalLabel = { left: left * area.width, top: bottom === 0 ? area.height - nameSize.height : 0, ...nameSize }
+  const goal = {
+    left: left * area.width,
+    top: (1 - top) * area.height,
+    width: (right - left) * area.width,
+    height: (top - bottom) * area.height,
+  }
 
   const exact = points.map(point => ({
     point,
@@ -114,7 +120,10 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
   ).toReversed()
   const isCurrent = ({ point }: (typeof placed)[number]): number => Number(point.emphasis === 'current')
   const byPriority = placed.toReversed().toSorted((a, b) => isCurrent(b) - isCurrent(a))
-  const boxes = placeLabels(byPriority, area, [goalLabel], hasLeaders)
+  const nameBox = placeGoalName(goalName, goal, placed, area)
+  const boxes = placeLabels(byPriority, area, nameBox ? [nameBox] : [], hasLeaders)
+  // The first label is drawn even where it finds no room.
+  const showsName = nameBox !== null && !(boxes[0] && overlaps(boxes[0], nameBox))
 
   return (
     <figure class="challenge-plot">
@@ -123,12 +132,12 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
       </b>
       <div class="challenge-plot-area" ref={areaRef}>
         <div aria-hidden="true">
-          <div
-            class={bottom === 0 ? 'challenge-plot-goal is-at-bottom' : 'challenge-plot-goal'}
-            style={insetOf(xMetric, yMetric)}
-          >
-            {goalName}
-          </div>
+          <div class="challenge-plot-goal" style={insetOf(xMetric, yMetric)} />
+          {showsName && (
+            <b class="challenge-plot-goal-name" style={styleOfBox(nameBox)}>
+              {goalName}
+            </b>
+          )}
           {showsHarderGoal && (xMetric.harder ?? yMetric.harder) && (
             <div class="challenge-plot-goal is-harder" style={insetOf(harderOf(xMetric), harderOf(yMetric))} />
           )}
@@ -154,12 +163,7 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
                 <span
                   class={`challenge-plot-label is-${point.verdict}`}
                   data-emphasis={point.emphasis}
-                  style={{
-                    left: `${box.left}em`,
-                    top: `${box.top}em`,
-                    width: `${box.width}em`,
-                    justifyItems: alignmentOf(box, x),
-                  }}
+                  style={{ ...styleOfBox(box), justifyItems: alignmentOf(box, x) }}
                 >
                   {lines.map((line, row) => (row === 0 ? <b>{line}</b> : <span>{line}</span>))}
                 </span>

@@ -95,13 +95,45 @@ function traceLeader(point: Position, box: Box): Box[] {
   })
 }
 
-const overlaps = (a: Box, b: Box): boolean =>
+export const overlaps = (a: Box, b: Box): boolean =>
   a.left < b.left + b.width && b.left < a.left + a.width && a.top < b.top + b.height && b.top < a.top + a.height
 
-export const sizeOfLabel = (lines: readonly string[]): Pick<Box, 'width' | 'height'> => ({
+const boxOfMark = ({ x, y }: Position): Box => ({
+  left: x - MARK_RADIUS,
+  top: y - MARK_RADIUS,
+  width: 2 * MARK_RADIUS,
+  height: 2 * MARK_RADIUS,
+})
+
+const sizeOfLabel = (lines: readonly string[]): Pick<Box, 'width' | 'height'> => ({
   width: CHARACTER_WIDTH * Math.max(0, ...lines.map(({ length }) => length)),
   height: LINE_HEIGHT * lines.length,
 })
+
+/**
+ * Returns a box for the goal's name that no mark covers: in a corner of the goal, or else just outside it. Most wins
+ * lie near the objectives, so the corners on the plot's edge come first. Returns null if there is no room.
+ */
+export function placeGoalName(
+  name: string,
+  goal: Box,
+  marks: readonly Position[],
+  plot: Pick<Box, 'width' | 'height'>,
+): Box | null {
+  const text = sizeOfLabel([name])
+  const [width, height] = [text.width + 4 * GAP, text.height + 2 * GAP]
+  const bottom = goal.top + goal.height
+  const tops = goal.top === 0 ? [0, bottom - height, bottom] : [bottom - height, goal.top, goal.top - height]
+  const boxes = tops.flatMap(top =>
+    [goal.left, goal.left + goal.width - width].map(left => ({
+      left: clamp(left, 0, plot.width - width),
+      top: clamp(top, 0, plot.height - height),
+      width,
+      height,
+    })),
+  )
+  return boxes.find(box => !marks.some(mark => overlaps(box, boxOfMark(mark)))) ?? null
+}
 
 /** Returns the places for a point's label within the plot: right, left, above and below, and then further out. */
 function candidatesFor({ x, y, lines }: LabelledPoint, plot: Pick<Box, 'width' | 'height'>, hasLeader: boolean): Box[] {
@@ -144,9 +176,7 @@ export function placeLabels(
   obstacles: readonly Box[] = [],
   hasLeaders = false,
 ): (Box | null)[] {
-  const size = 2 * MARK_RADIUS
-  const marks = points.map(({ x, y }) => ({ left: x - MARK_RADIUS, top: y - MARK_RADIUS, width: size, height: size }))
-  const taken = [...obstacles, ...marks]
+  const taken = [...obstacles, ...points.map(boxOfMark)]
   return points.map((point, index) => {
     if (point.lines.length === 0) return null
     const candidates = candidatesFor(point, plot, hasLeaders).map(box => {

@@ -1,5 +1,11 @@
 import { describe, expect, test } from 'vitest'
-import { goalSpanOf, placeLabels, separateMarks, shareOfMetric } from '#client/model/challenge/plot-layout.ts'
+import {
+  goalSpanOf,
+  placeGoalName,
+  placeLabels,
+  separateMarks,
+  shareOfMetric,
+} from '#client/model/challenge/plot-layout.ts'
 import type { GoalMetric } from '#shared/challenges/challenge.ts'
 
 const latency: GoalMetric = { title: '', unit: 'ms', objective: { atMost: 15 }, ticks: [10, 15, 30] }
@@ -21,6 +27,17 @@ describe('an axis of the plot', () => {
       [0, 0.25],
       [0.8, 1],
     ]))
+})
+
+describe('placeGoalName', () => {
+  const goal = { left: 0, top: 10, width: 10, height: 10 }
+  const place = (...marks: { x: number; y: number }[]) => placeGoalName('Goal, if safe', goal, marks, PLOT)
+
+  test('puts the name on the edge of the plot', () => expect(place()!.top).toBeGreaterThan(18))
+
+  test('moves the name away from a mark', () => expect(place({ x: 5, y: 19 })).toMatchObject({ left: 0, top: 10 }))
+
+  test('leaves out a name that finds no room', () => expect(place({ x: 5, y: 19 }, { x: 5, y: 10 })).toBeNull())
 })
 
 describe('placeLabels', () => {
