@@ -75,7 +75,7 @@ interface ChallengePlotProps {
   challenge: Pick<Challenge, 'goal'>
   /** In reading order. If labels do not all fit, the current point has one, and then those that come last. */
   points: readonly PlotPoint[]
-  /** Joins each label to its point with a line, so that a crowded plot has room for more labels. */
+  /** Joins each label to its point with a line, not only the first, so that a crowded plot has room for more labels. */
   hasLeaders?: boolean
   showsHarderGoal?: boolean
 }
@@ -153,8 +153,9 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
           ))}
           <svg class="challenge-plot-leaders">
             {placed.map((from, index) => drawLine(from, exact[index]))}
-            {hasLeaders &&
-              byPriority.map((from, index) => drawLine(from, boxes[index] && leaderEndOf(from, boxes[index])))}
+            {(hasLeaders ? byPriority : byPriority.slice(0, 1)).map((from, index) =>
+              drawLine(from, boxes[index] && leaderEndOf(from, boxes[index])),
+            )}
           </svg>
           {byPriority.map(({ point, lines, x }, index) => {
             const box = boxes[index]

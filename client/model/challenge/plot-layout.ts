@@ -126,7 +126,7 @@ export function placeGoalName(
   const tops = goal.top === 0 ? [0, bottom - height, bottom] : [bottom - height, goal.top, goal.top - height]
   const boxes = tops.flatMap(top =>
     [goal.left, goal.left + goal.width - width].map(left => ({
-      left: clamp(left, 0, plot.width - width),
+      left: Math.max(0, Math.min(left, plot.width - width)),
       top: clamp(top, 0, plot.height - height),
       width,
       height,
@@ -167,8 +167,8 @@ function candidatesFor({ x, y, lines }: LabelledPoint, plot: Pick<Box, 'width' |
 
 /**
  * Returns a box for each point's label that covers no mark, obstacle or other label, or null if there is no room.
- * Earlier points choose first, and the first always gets a box. With `hasLeaders`, a label may stand further away, if
- * its leader line crosses nothing.
+ * Earlier points choose first. The first always gets a box, which covers an obstacle rather than a mark. It may stand
+ * further away, if its leader line crosses nothing. With `hasLeaders`, so may the others.
  */
 export function placeLabels(
   points: readonly LabelledPoint[],
@@ -176,16 +176,22 @@ export function placeLabels(
   obstacles: readonly Box[] = [],
   hasLeaders = false,
 ): (Box | null)[] {
-  const taken = [...obstacles, ...points.map(boxOfMark)]
+  const marks = points.map(boxOfMark)
+  const taken = [...obstacles, ...marks]
   return points.map((point, index) => {
     if (point.lines.length === 0) return null
-    const candidates = candidatesFor(point, plot, hasLeaders).map(box => {
-      const parts = [box, ...(hasLeaders ? traceLeader(point, box) : [])]
+    const hasLeader = hasLeaders || index === 0
+    const candidates = candidatesFor(point, plot, hasLeader).map(box => {
+      const parts = [box, ...(hasLeader ? traceLeader(point, box) : [])]
       const coveredCount = taken.filter(other => parts.some(part => overlaps(part, other))).length
-      return { box, parts, coveredCount, isMisleading: seemsToNameNeighbour(point, box, points) }
+      const coversMark = marks.some(mark => overlaps(box, mark))
+      return { box, parts, coveredCount, coversMark, isMisleading: seemsToNameNeighbour(point, box, points) }
     })
     const [best] = candidates.toSorted(
-      (a, b) => a.coveredCount - b.coveredCount || Number(a.isMisleading) - Number(b.isMisleading),
+      (a, b) =>
+        Number(a.coversMark) - Number(b.coversMark) ||
+        a.coveredCount - b.coveredCount ||
+        Number(a.isMisleading) - Number(b.isMisleading),
     )
     if (best === undefined || (index > 0 && best.coveredCount > 0)) return null
     taken.push(...best.parts)

@@ -53,6 +53,12 @@ describe('placeLabels', () => {
     expect(box!.left + box!.width).toBeLessThan(10)
   })
 
+  test('covers an obstacle rather than its own mark in a narrow plot', () => {
+    const obstacles = [0, 12].map(top => ({ left: 0, top, width: 6, height: 8.5 }))
+    const [box] = placeLabels([point(3, 10)], { width: 6, height: 20 }, obstacles)
+    expect(Math.abs(box!.top + box!.height / 2 - 10)).toBeGreaterThan(1.5)
+  })
+
   test('leaves out the labels that find no room, but never the first', () => {
     const everywhere = { left: 0, top: 0, ...PLOT }
     expect(placeLabels([point(10, 10), point(20, 5)], PLOT, [everywhere])).toEqual([expect.any(Object), null])
