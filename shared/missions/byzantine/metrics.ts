@@ -1,4 +1,4 @@
-// No metric reads the secret roles, because students see the metrics during a round at help level L3.
+// The metrics of Byzantine generals. None reads the secret roles.
 
 import { countRatio, medianLatency, recoveryTime } from '../kit/checks.ts'
 import { SCHEDULE } from './state.ts'

@@ -118,9 +118,9 @@ export function stagesContract(mission: Mission, rounds: RoundSet): void {
     },
   )
 
-  test.runIf(challenge)('every fault of the challenge can start', () => {
+  test.each(challenge ? [challenge] : [])('every fault of the challenge can start', ({ plans }) => {
     const refusals: Fact[] = []
-    for (const seed of challenge!.plans.keys())
+    for (const seed of plans.keys())
       runDecisionCards(mission, {
         seed,
         stage: 'challenge',

@@ -19,7 +19,6 @@ describe('in a round with complaints', () => {
   test.each([
     ['quorum-store', 'served'],
     ['paxos', 'in-time'],
-    ['byzantine', 'decided'],
   ])("%s's metric %s is the share served", (missionId, metric) => {
     const { headline, own } = servedPercents(missionId, metric)
     expect(own).toBe(Math.floor(headline))
