@@ -29,7 +29,7 @@ import { LAPTOP_VIEWPORT, launchForSimulation, PHONE_VIEWPORT, setUpApp, visit }
 import { createClassWithHomework } from '../homework/steps.ts'
 import { openClass } from '../journeys/steps.ts'
 import type { Activity } from './follower.ts'
-import { visitWithFakeClock } from './page-time.ts'
+import { passTime, visitWithFakeClock } from './page-time.ts'
 import { RandomUser } from './random-user.ts'
 
 const SCRIPTED_STUDENTS = 7
@@ -165,7 +165,8 @@ describe.skipIf(isMissing('headless'))('a random user meets no error and no dead
     await student.locator('.meet').waitFor()
     const slide = { kind: 'challenge', missionId: pick('challenge', challengeIds) } as const
     expect(await isAccepted(control, { kind: 'show', slide })).toBe(true)
-    await student.locator('.class-ballot').waitFor()
+    const showsVote = () => passTime(student, RETRY.interval).then(() => student.locator('.class-ballot').isVisible())
+    await expect.poll(showsVote).toBe(true)
     await user.use(student, STEPS.debrief)
     const page = await app.visit(`/instructor#${code}.${deriveKeys(secret).coInstructor}`)
     await user.finish(teaching(page, control, () => control.lobby.shown === undefined))
