@@ -93,8 +93,9 @@ export class Challenges {
     const setting = parseSetting(live.challenge, vote.setting)
     if (setting === null) return { code: 'invalid-setting' }
     const cluster = clusterOfVoter(this.#context.record, student)
-    const ballot = cluster === undefined ? undefined : this.#ballotOf(shown, cluster)
-    if (cluster === undefined || !ballot?.voters.includes(student)) return { code: 'not-seated' }
+    if (cluster === undefined) return { code: 'not-seated' }
+    const ballot = this.#ballotOf(shown, cluster)
+    if (!ballot.voters.includes(student)) return { code: 'not-seated' }
     const state = stateOf(live, cluster)
     if (state.running !== null) return { code: 'run-already-started' }
     const result = castVote(ballot, live.challenge.start, { student, run: vote.run, setting })

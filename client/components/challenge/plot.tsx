@@ -94,8 +94,8 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
   const goal = {
     left: left * area.width,
     top: (1 - top) * area.height,
-    width: (right - left) * area.width,
-    height: (top - bottom) * area.height,
+    right: right * area.width,
+    bottom: (1 - bottom) * area.height,
   }
 
   const exact = points.map(point => ({
@@ -105,9 +105,9 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
     lines: point.lines.length === 0 ? [] : [...point.lines, ...describeEdges(challenge, point)],
   }))
   const isInGoal = (x: number, y: number): boolean =>
-    x >= left * area.width && x <= right * area.width && y >= (1 - top) * area.height && y <= (1 - bottom) * area.height
-  // Buttons need room of their own, so an earlier one makes way, and a line joins it to its true place. None may leave
-  // the plot, or cross the edge of the goal.
+    x >= goal.left && x <= goal.right && y >= goal.top && y <= goal.bottom
+  // If two marks that are buttons overlap, the earlier one is moved, and a line joins it to its true place. A moved
+  // mark stays inside the plot, and on its side of the goal's edge.
   const placed = separateMarks(
     exact.toReversed(),
     (mark, { x, y }) =>

@@ -1,6 +1,7 @@
 // Places values on the axes of a challenge, and labels beside the points of its plot. Lengths are in em.
 
 import type { GoalMetric } from '#shared/challenges/challenge.ts'
+import type { Bounds } from '#shared/sim/model/view/board.ts'
 import { clamp } from '#shared/util/arithmetic.ts'
 
 /** Returns where a value lies on the axis with these ticks, from 0 to 1. A value beyond an end lies at that end. */
@@ -116,16 +117,16 @@ const sizeOfLabel = (lines: readonly string[]): Pick<Box, 'width' | 'height'> =>
  */
 export function placeGoalName(
   name: string,
-  goal: Box,
+  goal: Bounds,
   marks: readonly Position[],
   plot: Pick<Box, 'width' | 'height'>,
 ): Box | null {
   const text = sizeOfLabel([name])
   const [width, height] = [text.width + 4 * GAP, text.height + 2 * GAP]
-  const bottom = goal.top + goal.height
+  const { bottom } = goal
   const tops = goal.top === 0 ? [0, bottom - height, bottom] : [bottom - height, goal.top, goal.top - height]
   const boxes = tops.flatMap(top =>
-    [goal.left, goal.left + goal.width - width].map(left => ({
+    [goal.left, goal.right - width].map(left => ({
       left: Math.max(0, Math.min(left, plot.width - width)),
       top: clamp(top, 0, plot.height - height),
       width,

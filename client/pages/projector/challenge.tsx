@@ -59,7 +59,7 @@ function ClassPlot({ challenge, overview: { points, status, wonCount } }: Overvi
 
   const ofClusters = points.map((point, rank) => {
     const isEarlier = point.clusters.length === 0
-    // A setting that every cluster has left behind is worth a label only as a warning.
+    // A setting that is no cluster's latest gets a label only if it is unsafe.
     const isLabelled = rank < LABELS_MAX && (!isEarlier || point.violations > 0)
     return toPoint(point, describeClusters(point), isLabelled, isEarlier)
   })

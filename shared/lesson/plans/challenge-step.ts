@@ -47,7 +47,7 @@ export function openChallenge(
   return acceptChange({ ...record, clusters, challenge })
 }
 
-/** A record never changes, and a whole class may vote between two of them. */
+/** Every vote needs the members. A class record is immutable, so they are computed once for each record. */
 const cachedMembers = new WeakMap<ClassRecord, ReadonlyMap<string, readonly Student[]>>()
 
 /**

@@ -30,7 +30,7 @@ describe('an axis of the plot', () => {
 })
 
 describe('placeGoalName', () => {
-  const goal = { left: 0, top: 10, width: 10, height: 10 }
+  const goal = { left: 0, top: 10, right: 10, bottom: 20 }
   const place = (...marks: { x: number; y: number }[]) => placeGoalName('Goal, if safe', goal, marks, PLOT)
 
   test('puts the name on the edge of the plot', () => expect(place()!.top).toBeGreaterThan(18))
