@@ -20,10 +20,14 @@ export const coInstructor: Attack = {
       const co = await joinAt(url, code, { role: 'instructor', secret: links?.coInstructor ?? '', ...named })
       assertBlocked((await co.first('instructors')).pages === 2, "the host's page was put out")
       await startRound(instructor, 3)
-      // Each plan replaces the one before, so both commands were done if two names appear.
-      for (const page of [co, instructor]) await expectOk(page.command(runPlan, 100))
+      await instructor.first('instructorView')
+      // Each plan replaces the one before, so both commands were done if two names appear. An update carries only the
+      // newest plan, so the second command waits until the first plan has been seen.
       const planNames = () => new Set(instructor.all('plans').flatMap(({ plans }) => plans.map(({ name }) => name)))
-      await until('plans with two names', () => planNames().size === 2)
+      for (const [index, page] of [co, instructor].entries()) {
+        await expectOk(page.command(runPlan, 100))
+        await until(`the name of plan ${index + 1}`, () => planNames().size === index + 1)
+      }
       await expectOk(instructor.command({ kind: 'end' }))
     }
     return 'both pages stayed, and the commands of each were done'
