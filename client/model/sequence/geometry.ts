@@ -103,10 +103,6 @@ export const pointAlong = ([[x1, y1], [x2, y2]]: Segment, share: number): Point 
   y1 + (y2 - y1) * share,
 ]
 
-/** Tests whether two boxes share more than an edge. */
-export const overlaps = (a: Bounds, b: Bounds): boolean =>
-  a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
-
 /** Tests whether a segment, which must not run leftwards, passes through a box. */
 export function crosses(segment: Segment, box: Bounds): boolean {
   if (segment[1][0] < box.left || segment[0][0] > box.right) return false

@@ -2,8 +2,9 @@
 // names and hides the fewest lines. A label without a free position is left out, so labels never overlap.
 
 import { clamp } from '#shared/util/arithmetic.ts'
+import { overlaps } from '#shared/sim/model/view/board.ts'
 import type { Bounds, Point } from '#shared/sim/model/view/board.ts'
-import { LABEL_HEIGHT, PADDING, boxAround, centerOf, crosses, grow, overlaps } from './geometry.ts'
+import { LABEL_HEIGHT, PADDING, boxAround, centerOf, crosses, grow } from './geometry.ts'
 import type { Segment } from './geometry.ts'
 import type { Strip } from './rows.ts'
 

@@ -4,6 +4,7 @@
 import { groupBy } from '#shared/util/group-by.ts'
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import { overlaps } from '#shared/sim/model/view/board.ts'
 import type { Bounds, Point } from '#shared/sim/model/view/board.ts'
 import type {
   FaultSpan,
@@ -27,7 +28,6 @@ import {
   centerOf,
   grow,
   messageWidths,
-  overlaps,
   paddedWidth,
   pointAlong,
   showsDelay,

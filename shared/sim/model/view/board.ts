@@ -149,6 +149,10 @@ export interface Bounds {
   bottom: number
 }
 
+/** Tests whether two boxes share more than an edge. */
+export const overlaps = (a: Bounds, b: Bounds): boolean =>
+  a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom
+
 /** An upper estimate of the average width of a character, as a fraction of the font size. */
 const CHARACTER_WIDTH = 0.56
 

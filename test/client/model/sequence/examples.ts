@@ -1,4 +1,5 @@
-import { overlaps, requestWidths } from '#client/model/sequence/geometry.ts'
+import { requestWidths } from '#client/model/sequence/geometry.ts'
+import { overlaps } from '#shared/sim/model/view/board.ts'
 import type { SequenceLayout } from '#client/model/sequence/layout.ts'
 import type { TextBox } from '#client/model/sequence/geometry.ts'
 import type { Bounds } from '#shared/sim/model/view/board.ts'
