@@ -4,6 +4,8 @@ import { useRef } from 'preact/hooks'
 import { harderOf } from '#shared/challenges/challenge.ts'
 import type { Challenge, GoalMetric } from '#shared/challenges/challenge.ts'
 import type { ChallengeAttempt } from '#shared/sim/model/challenge.ts'
+import { overlaps } from '#shared/sim/model/view/board.ts'
+import type { Bounds } from '#shared/sim/model/view/board.ts'
 import { texts } from '#text/challenges/page'
 import { formatValue } from '../../model/challenge/format.ts'
 import type { Verdict } from '../../model/challenge/format.ts'
@@ -11,14 +13,13 @@ import {
   alignmentOf,
   goalSpanOf,
   leaderEndOf,
-  overlaps,
   placeGoalName,
   placeLabels,
   separateMarks,
   shareOf,
   shareOfMetric,
 } from '../../model/challenge/plot-layout.ts'
-import type { Box, Position } from '../../model/challenge/plot-layout.ts'
+import type { Position } from '../../model/challenge/plot-layout.ts'
 import { useSize } from '../hooks/use-size.ts'
 import { Icon } from '../icon.tsx'
 import './plot.css'
@@ -66,7 +67,11 @@ function insetOf(xMetric: GoalMetric, yMetric: GoalMetric) {
   return { inset: [1 - top, 1 - right, bottom, left].map(toPercent).join(' ') }
 }
 
-const styleOfBox = ({ left, top, width }: Box) => ({ left: `${left}em`, top: `${top}em`, width: `${width}em` })
+const styleOfBox = ({ left, top, right }: Bounds) => ({
+  left: `${left}em`,
+  top: `${top}em`,
+  width: `${right - left}em`,
+})
 
 const drawLine = (from: Position, to: Position | null | undefined) =>
   to && <line x1={`${from.x}em`} y1={`${from.y}em`} x2={`${to.x}em`} y2={`${to.y}em`} />
@@ -75,7 +80,7 @@ interface ChallengePlotProps {
   challenge: Pick<Challenge, 'goal'>
   /** In reading order. If labels do not all fit, the current point has one, and then those that come last. */
   points: readonly PlotPoint[]
-  /** Joins each label to its point with a line, not only the first, so that a crowded plot has room for more labels. */
+  /** Gives every label a leader line, so that more of them fit in a crowded plot. Otherwise only one label has one. */
   hasLeaders?: boolean
   showsHarderGoal?: boolean
 }
@@ -121,8 +126,9 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
   const isCurrent = ({ point }: (typeof placed)[number]): number => Number(point.emphasis === 'current')
   const byPriority = placed.toReversed().toSorted((a, b) => isCurrent(b) - isCurrent(a))
   const nameBox = placeGoalName(goalName, goal, placed, area)
-  const boxes = placeLabels(byPriority, area, nameBox ? [nameBox] : [], hasLeaders)
-  // The first label is drawn even where it finds no room.
+  const leaderCount = hasLeaders ? points.length : 1
+  const boxes = placeLabels(byPriority, area, nameBox ? [nameBox] : [], leaderCount)
+  // The first label is always drawn. If it covers the goal's name, the name is left out.
   const showsName = nameBox !== null && !(boxes[0] && overlaps(boxes[0], nameBox))
 
   return (
@@ -153,9 +159,9 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
           ))}
           <svg class="challenge-plot-leaders">
             {placed.map((from, index) => drawLine(from, exact[index]))}
-            {(hasLeaders ? byPriority : byPriority.slice(0, 1)).map((from, index) =>
-              drawLine(from, boxes[index] && leaderEndOf(from, boxes[index])),
-            )}
+            {byPriority
+              .slice(0, leaderCount)
+              .map((from, index) => drawLine(from, boxes[index] && leaderEndOf(from, boxes[index])))}
           </svg>
           {byPriority.map(({ point, lines, x }, index) => {
             const box = boxes[index]

@@ -1,6 +1,7 @@
 // Places values on the axes of a challenge, and labels beside the points of its plot. Lengths are in em.
 
 import type { GoalMetric } from '#shared/challenges/challenge.ts'
+import { estimateTextWidth, overlaps } from '#shared/sim/model/view/board.ts'
 import type { Bounds } from '#shared/sim/model/view/board.ts'
 import { clamp } from '#shared/util/arithmetic.ts'
 
@@ -18,9 +19,7 @@ export const shareOfMetric = ({ ticks, objective }: GoalMetric, value: number | 
 export const goalSpanOf = ({ ticks, objective }: GoalMetric): [from: number, to: number] =>
   'atMost' in objective ? [0, shareOf(ticks, objective.atMost)] : [shareOf(ticks, objective.atLeast), 1]
 
-export interface Box {
-  left: number
-  top: number
+interface Size {
   width: number
   height: number
 }
@@ -38,7 +37,6 @@ interface LabelledPoint extends Position {
 const MARK_RADIUS = 1
 const MARK_SPACING = 2.25
 const GAP = 0.25
-const CHARACTER_WIDTH = 0.56
 const LINE_HEIGHT = 1.15
 /** The distances from a point at which a label with a leader line may begin. */
 const LEADER_LENGTHS = [2, 3.5, 5, 7, 9]
@@ -46,6 +44,13 @@ const DIRECTIONS = Array.from({ length: 16 }, (_, index) => ({
   x: Math.cos((index * Math.PI) / 8),
   y: Math.sin((index * Math.PI) / 8),
 }))
+
+const boxAt = (left: number, top: number, { width, height }: Size): Bounds => ({
+  left,
+  top,
+  right: left + width,
+  bottom: top + height,
+})
 
 const distanceOf = (a: Position, b: Position): number => Math.hypot(a.x - b.x, a.y - b.y)
 
@@ -69,17 +74,17 @@ export function separateMarks<T extends Position>(
 }
 
 /** Returns the side of its box at which a label's text is closest to its point, which is at `x`. */
-export const alignmentOf = ({ left, width }: Box, x: number): 'start' | 'center' | 'end' =>
-  x < left + width / 3 ? 'start' : x > left + (2 * width) / 3 ? 'end' : 'center'
+export const alignmentOf = ({ left, right }: Bounds, x: number): 'start' | 'center' | 'end' =>
+  x < (2 * left + right) / 3 ? 'start' : x > (left + 2 * right) / 3 ? 'end' : 'center'
 
 /** Returns where the leader line from a point meets its label. */
-export const leaderEndOf = ({ x, y }: Position, { left, top, width, height }: Box): Position => ({
-  x: clamp(x, left, left + width),
-  y: clamp(y, top, top + height),
+export const leaderEndOf = ({ x, y }: Position, { left, top, right, bottom }: Bounds): Position => ({
+  x: clamp(x, left, right),
+  y: clamp(y, top, bottom),
 })
 
 /** Returns whether a label is nearer to a mark that touches its own, and so would be read as that mark's. */
-function seemsToNameNeighbour(point: Position, box: Box, points: readonly Position[]): boolean {
+function seemsToNameNeighbour(point: Position, box: Bounds, points: readonly Position[]): boolean {
   const end = leaderEndOf(point, box)
   return points.some(
     other => distanceOf(other, point) < MARK_SPACING && distanceOf(other, end) < distanceOf(point, end),
@@ -87,27 +92,20 @@ function seemsToNameNeighbour(point: Position, box: Box, points: readonly Positi
 }
 
 /** Returns small boxes along a label's leader line, from where it has left the marks that overlap its own. */
-function traceLeader(point: Position, box: Box): Box[] {
+function traceLeader(point: Position, box: Bounds): Bounds[] {
   const end = leaderEndOf(point, box)
   const length = distanceOf(point, end)
   return Array.from({ length: Math.max(0, Math.floor((length - 2 * MARK_RADIUS) / GAP)) }, (_, index) => {
     const share = 1 - (index * GAP) / length
-    return { left: point.x + share * (end.x - point.x), top: point.y + share * (end.y - point.y), width: 0, height: 0 }
+    return boxAt(point.x + share * (end.x - point.x), point.y + share * (end.y - point.y), { width: 0, height: 0 })
   })
 }
 
-export const overlaps = (a: Box, b: Box): boolean =>
-  a.left < b.left + b.width && b.left < a.left + a.width && a.top < b.top + b.height && b.top < a.top + a.height
+const boxOfMark = ({ x, y }: Position): Bounds =>
+  boxAt(x - MARK_RADIUS, y - MARK_RADIUS, { width: 2 * MARK_RADIUS, height: 2 * MARK_RADIUS })
 
-const boxOfMark = ({ x, y }: Position): Box => ({
-  left: x - MARK_RADIUS,
-  top: y - MARK_RADIUS,
-  width: 2 * MARK_RADIUS,
-  height: 2 * MARK_RADIUS,
-})
-
-const sizeOfLabel = (lines: readonly string[]): Pick<Box, 'width' | 'height'> => ({
-  width: CHARACTER_WIDTH * Math.max(0, ...lines.map(({ length }) => length)),
+const sizeOfLabel = (lines: readonly string[]): Size => ({
+  width: Math.max(0, ...lines.map(line => estimateTextWidth(line, 1))),
   height: LINE_HEIGHT * lines.length,
 })
 
@@ -115,29 +113,21 @@ const sizeOfLabel = (lines: readonly string[]): Pick<Box, 'width' | 'height'> =>
  * Returns a box for the goal's name that no mark covers: in a corner of the goal, or else just outside it. Most wins
  * lie near the objectives, so the corners on the plot's edge come first. Returns null if there is no room.
  */
-export function placeGoalName(
-  name: string,
-  goal: Bounds,
-  marks: readonly Position[],
-  plot: Pick<Box, 'width' | 'height'>,
-): Box | null {
+export function placeGoalName(name: string, goal: Bounds, marks: readonly Position[], plot: Size): Bounds | null {
   const text = sizeOfLabel([name])
   const [width, height] = [text.width + 4 * GAP, text.height + 2 * GAP]
   const { bottom } = goal
   const tops = goal.top === 0 ? [0, bottom - height, bottom] : [bottom - height, goal.top, goal.top - height]
   const boxes = tops.flatMap(top =>
-    [goal.left, goal.right - width].map(left => ({
-      left: Math.max(0, Math.min(left, plot.width - width)),
-      top: clamp(top, 0, plot.height - height),
-      width,
-      height,
-    })),
+    [goal.left, goal.right - width].map(left =>
+      boxAt(Math.max(0, Math.min(left, plot.width - width)), clamp(top, 0, plot.height - height), { width, height }),
+    ),
   )
   return boxes.find(box => !marks.some(mark => overlaps(box, boxOfMark(mark)))) ?? null
 }
 
 /** Returns the places for a point's label within the plot: right, left, above and below, and then further out. */
-function candidatesFor({ x, y, lines }: LabelledPoint, plot: Pick<Box, 'width' | 'height'>, hasLeader: boolean): Box[] {
+function candidatesFor({ x, y, lines }: LabelledPoint, plot: Size, hasLeader: boolean): Bounds[] {
   const { width, height } = sizeOfLabel(lines)
   const distance = MARK_RADIUS + GAP
   const [right, left] = [x + distance, x - distance - width]
@@ -158,30 +148,27 @@ function candidatesFor({ x, y, lines }: LabelledPoint, plot: Pick<Box, 'width' |
       ]),
     ),
   ] as const
-  return places.map(([boxLeft = 0, top = 0]) => ({
-    left: clamp(boxLeft, GAP, plot.width - width),
-    top: clamp(top, 0, plot.height - height),
-    width,
-    height,
-  }))
+  return places.map(([boxLeft = 0, top = 0]) =>
+    boxAt(clamp(boxLeft, GAP, plot.width - width), clamp(top, 0, plot.height - height), { width, height }),
+  )
 }
 
 /**
  * Returns a box for each point's label that covers no mark, obstacle or other label, or null if there is no room.
- * Earlier points choose first. The first always gets a box, which covers an obstacle rather than a mark. It may stand
- * further away, if its leader line crosses nothing. With `hasLeaders`, so may the others.
+ * Earlier points choose first. The first always gets a box, which covers an obstacle rather than a mark. The first
+ * `leaderCount` labels have a leader line, and may stand further away if that line crosses nothing.
  */
 export function placeLabels(
   points: readonly LabelledPoint[],
-  plot: Pick<Box, 'width' | 'height'>,
-  obstacles: readonly Box[] = [],
-  hasLeaders = false,
-): (Box | null)[] {
+  plot: Size,
+  obstacles: readonly Bounds[] = [],
+  leaderCount = 1,
+): (Bounds | null)[] {
   const marks = points.map(boxOfMark)
   const taken = [...obstacles, ...marks]
   return points.map((point, index) => {
     if (point.lines.length === 0) return null
-    const hasLeader = hasLeaders || index === 0
+    const hasLeader = index < leaderCount
     const candidates = candidatesFor(point, plot, hasLeader).map(box => {
       const parts = [box, ...(hasLeader ? traceLeader(point, box) : [])]
       const coveredCount = taken.filter(other => parts.some(part => overlaps(part, other))).length

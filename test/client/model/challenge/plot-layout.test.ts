@@ -45,22 +45,22 @@ describe('placeLabels', () => {
 
   test('moves a label to the left of its point at the right edge', () => {
     const [box] = placeLabels([point(30, 10)], PLOT)
-    expect(box!.left + box!.width).toBeLessThan(29)
+    expect(box!.right).toBeLessThan(29)
   })
 
   test('does not cover a neighbouring point', () => {
     const [box] = placeLabels([point(10, 10), point(13, 10)], PLOT)
-    expect(box!.left + box!.width).toBeLessThan(10)
+    expect(box!.right).toBeLessThan(10)
   })
 
   test('covers an obstacle rather than its own mark in a narrow plot', () => {
-    const obstacles = [0, 12].map(top => ({ left: 0, top, width: 6, height: 8.5 }))
+    const obstacles = [0, 12].map(top => ({ left: 0, top, right: 6, bottom: top + 8.5 }))
     const [box] = placeLabels([point(3, 10)], { width: 6, height: 20 }, obstacles)
-    expect(Math.abs(box!.top + box!.height / 2 - 10)).toBeGreaterThan(1.5)
+    expect(Math.abs((box!.top + box!.bottom) / 2 - 10)).toBeGreaterThan(1.5)
   })
 
   test('leaves out the labels that find no room, but never the first', () => {
-    const everywhere = { left: 0, top: 0, ...PLOT }
+    const everywhere = { left: 0, top: 0, right: PLOT.width, bottom: PLOT.height }
     expect(placeLabels([point(10, 10), point(20, 5)], PLOT, [everywhere])).toEqual([expect.any(Object), null])
   })
 })
@@ -73,8 +73,8 @@ describe('placeLabels with leader lines', () => {
         { x: 11, y: 10, lines: [] },
       ],
       PLOT,
-      [{ left: 0, top: 9, width: 9, height: 2 }],
-      true,
+      [{ left: 0, top: 9, right: 9, bottom: 11 }],
+      2,
     )
     expect(box!.left).toBeLessThan(10)
   })
@@ -83,7 +83,7 @@ describe('placeLabels with leader lines', () => {
     const crowd = Array.from({ length: 7 }, (_, index) => ({ x: 15 + index / 10, y: 12, lines: ['R = 3', 'Heron'] }))
     const plot = { width: 32, height: 24 }
     expect(placeLabels(crowd, plot)).toContain(null)
-    expect(placeLabels(crowd, plot, [], true)).not.toContain(null)
+    expect(placeLabels(crowd, plot, [], crowd.length)).not.toContain(null)
   })
 })
 
