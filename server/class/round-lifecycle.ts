@@ -1,5 +1,5 @@
 import { logger, missions, nextTurn } from '#platform'
-import type { ResultWatcher } from '#shared/analysis/stars.ts'
+import type { ResultWatcher } from '#shared/analysis/round-result.ts'
 import { startDebrief } from '#shared/classroom/class-phases.ts'
 import type { RoundRecord } from '#shared/classroom/class-record.ts'
 import { isPracticeRound } from '#shared/classroom/practice.ts'

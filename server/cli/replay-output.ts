@@ -1,6 +1,6 @@
 import type { Measurement } from '#shared/analysis/mission-metrics.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
-import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import { computeResultInSteps } from '#shared/analysis/round-result.ts'
 import { describeViolation, describeFact } from '#shared/describe/facts.ts'
 import { formatMoves, formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
 import type { Recording } from '#shared/recording/format.ts'

@@ -1,6 +1,6 @@
 // The work on a class's stories that needs a replay. It runs in a worker thread or, in the demo class, in time slices.
 
-import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import { computeResultInSteps } from '#shared/analysis/round-result.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { RecordingEntry } from '#shared/recording/format.ts'
 import { parseOwnRecording } from '#shared/recording/header.ts'

@@ -3,7 +3,7 @@
 // replayed instead. Servers need no coordination: the first write of a batch wins, and only stored batches are served.
 
 import { logger, missions } from '#platform'
-import type { ResultWatcher } from '#shared/analysis/stars.ts'
+import type { ResultWatcher } from '#shared/analysis/round-result.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { summaryOf } from '#shared/classroom/round-results.ts'
 import type { RecordingHeader } from '#shared/recording/format.ts'

@@ -13,7 +13,7 @@ import { groupBy } from '../util/group-by.ts'
 import { SETTLED_AFTER_MS } from './incidents/involvement.ts'
 import { isHarmful } from './incidents/ranking.ts'
 import { isServed } from './served.ts'
-import type { ResultWatcher } from './stars.ts'
+import type { ResultWatcher } from './round-result.ts'
 
 export interface Streak {
   /** The clients served since the last harm. */

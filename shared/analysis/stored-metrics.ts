@@ -5,7 +5,7 @@ import type { RecordingHeader } from '../recording/format.ts'
 import type { Input } from '../sim/model/inputs.ts'
 import type { MoveCounts, RoundResult } from '../sim/model/results.ts'
 import type { Level, NodeId, SimMs } from '../sim/model/types.ts'
-import type { ResultWatcher } from './stars.ts'
+import type { ResultWatcher } from './round-result.ts'
 
 /** The results of one recording: about 600 bytes, with no names. Later versions must be able to read this format. */
 export interface RoundMetrics {

@@ -1,7 +1,7 @@
 // Measures what watching a round adds to simulating it. Watching is what the server does with every fact: it judges the
 // students' moves, computes the result, and sends each seat its updates. Five scripted students play the guided stage.
 
-import { watchResult } from '#shared/analysis/stars.ts'
+import { watchResult } from '#shared/analysis/round-result.ts'
 import { faults } from '#shared/faults/index.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'

@@ -1,6 +1,6 @@
 import type { RoundResult } from '#shared/sim/model/results.ts'
-import { computeResultInSteps } from '#shared/analysis/stars.ts'
-import type { ResultWatcher } from '#shared/analysis/stars.ts'
+import { computeResultInSteps } from '#shared/analysis/round-result.ts'
+import type { ResultWatcher } from '#shared/analysis/round-result.ts'
 import { watchCoverage } from '#shared/analysis/invariant-coverage.ts'
 import { incidentTitle } from '#shared/describe/incident.ts'
 import { harmOf } from '#shared/sim/model/incident.ts'

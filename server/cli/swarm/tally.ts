@@ -8,7 +8,7 @@ import {
 } from '#shared/analysis/mission-metrics.ts'
 import type { Measurement } from '#shared/analysis/mission-metrics.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
-import { resultOf, watchAvailability } from '#shared/analysis/stars.ts'
+import { resultOf, watchAvailability } from '#shared/analysis/round-result.ts'
 import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Seed, SimMs } from '#shared/sim/model/types.ts'

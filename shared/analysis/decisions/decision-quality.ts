@@ -1,5 +1,5 @@
 // Collects the decisions of a cluster's students. A decision is judged by what the node knew, regardless of the
-// outcome. `seat-decisions.ts` says which presses count, and `../stars.ts` turns the counts into a result.
+// outcome. `seat-decisions.ts` says which presses count, and `../round-result.ts` turns the counts into a result.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'

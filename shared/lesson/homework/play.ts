@@ -1,7 +1,7 @@
 // Replays a homework round, which is fully determined by the exercise and the student's moves.
 
-import { watchResult } from '../../analysis/stars.ts'
-import type { ResultWatcher } from '../../analysis/stars.ts'
+import { watchResult } from '../../analysis/round-result.ts'
+import type { ResultWatcher } from '../../analysis/round-result.ts'
 import { watchLeaders } from '../../chaos/leaders.ts'
 import { RunningPlan } from '../../chaos/plan-runner.ts'
 import { runPlanUntil } from '../../chaos/run-plan.ts'

@@ -1,4 +1,4 @@
-import { computeResultInSteps } from '../../analysis/stars.ts'
+import { computeResultInSteps } from '../../analysis/round-result.ts'
 import { roundMetricsOf } from '../../analysis/stored-metrics.ts'
 import type { RoundMetrics } from '../../analysis/stored-metrics.ts'
 import { inputsOf, recordingEndMs } from '../../recording/format.ts'

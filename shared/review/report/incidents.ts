@@ -1,7 +1,7 @@
 // The incidents that a report and the command line show.
 
 import { isHarmful } from '../../analysis/incidents/ranking.ts'
-import type { ResultWatcher } from '../../analysis/stars.ts'
+import type { ResultWatcher } from '../../analysis/round-result.ts'
 import { describeIncident } from '../../describe/incident.ts'
 import type { Incident } from '../../sim/model/incident.ts'
 import type { Mission } from '../../sim/model/mission.ts'

@@ -3,7 +3,7 @@
 
 import { EXAMINED_MAX } from '../../analysis/incidents/builder.ts'
 import { isCentral, isNotable, rankByCriteria, rankIncidents } from '../../analysis/incidents/ranking.ts'
-import type { ResultWatcher } from '../../analysis/stars.ts'
+import type { ResultWatcher } from '../../analysis/round-result.ts'
 import type { IncidentId, IncidentOutline } from '../../sim/model/incident.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { RoundResult } from '../../sim/model/results.ts'

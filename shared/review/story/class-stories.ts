@@ -1,6 +1,6 @@
 // What a story must be like for the projector. `choose.ts` decides which ones a class gets.
 
-import type { ResultWatcher } from '../../analysis/stars.ts'
+import type { ResultWatcher } from '../../analysis/round-result.ts'
 import type { Question } from '../../classroom/questions/question.ts'
 import type { Recording } from '../../recording/format.ts'
 import type { SequenceDiagram } from '../../sim/model/view/sequence.ts'

@@ -3,7 +3,7 @@ import { ClassServiceFold, streakLengths } from '#shared/analysis/class-service.
 import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
 import { SETTLED_AFTER_MS } from '#shared/analysis/incidents/involvement.ts'
 import type { TracedViolation } from '#shared/analysis/root-cause.ts'
-import type { ResultWatcher } from '#shared/analysis/stars.ts'
+import type { ResultWatcher } from '#shared/analysis/round-result.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { IncidentOutline } from '#shared/sim/model/incident.ts'

@@ -2,8 +2,8 @@
 
 import { isDeepStrictEqual } from 'node:util'
 import { createRandom, manualRulesOf, PacedStudent } from '#shared/analysis/paced-student.ts'
-import { watchResult } from '#shared/analysis/stars.ts'
-import type { ResultWatcher } from '#shared/analysis/stars.ts'
+import { watchResult } from '#shared/analysis/round-result.ts'
+import type { ResultWatcher } from '#shared/analysis/round-result.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { RunningPlan } from '#shared/chaos/plan-runner.ts'
 import { planContextOf } from '#shared/chaos/run-plan.ts'

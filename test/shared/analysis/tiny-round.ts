@@ -1,6 +1,6 @@
 import { waitActionFor, warnedActionFor } from '#shared/analysis/decisions/situations.ts'
-import { watchResult } from '#shared/analysis/stars.ts'
-import type { ResultWatcher } from '#shared/analysis/stars.ts'
+import { watchResult } from '#shared/analysis/round-result.ts'
+import type { ResultWatcher } from '#shared/analysis/round-result.ts'
 import type { FactKind, FactOf } from '#shared/sim/model/facts.ts'
 import type { MoveCounts } from '#shared/sim/model/results.ts'
 import type { PlayedBy, SeatReason, Settings } from '#shared/sim/model/types.ts'

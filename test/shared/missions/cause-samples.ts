@@ -1,7 +1,7 @@
 // Rounds of scripted students, scored as they are played.
 
-import { watchResult } from '#shared/analysis/stars.ts'
-import type { ResultWatcher } from '#shared/analysis/stars.ts'
+import { watchResult } from '#shared/analysis/round-result.ts'
+import type { ResultWatcher } from '#shared/analysis/round-result.ts'
 import { createHeader } from '#shared/recording/header.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'

@@ -1,7 +1,7 @@
 // The sentences of the stories of the missions about consensus.
 
 import { describe, expect, test } from 'vitest'
-import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import { computeResultInSteps } from '#shared/analysis/round-result.ts'
 import { election } from '#shared/missions/election/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import { paxos } from '#shared/missions/paxos/index.ts'

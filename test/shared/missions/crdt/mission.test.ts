@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
-import { watchResult } from '#shared/analysis/stars.ts'
+import { watchResult } from '#shared/analysis/round-result.ts'
 import { describeIncident } from '#shared/describe/incident.ts'
 import { crdt } from '#shared/missions/crdt/index.ts'
 import { contentOf } from '#shared/missions/crdt/metrics.ts'

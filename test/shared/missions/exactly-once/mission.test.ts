@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { missionForRole } from '#shared/describe/resolve-text.ts'
-import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import { computeResultInSteps } from '#shared/analysis/round-result.ts'
 import { describeFact } from '#shared/describe/facts.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'

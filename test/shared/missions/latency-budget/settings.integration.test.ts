@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { watchAvailability } from '#shared/analysis/stars.ts'
+import { watchAvailability } from '#shared/analysis/round-result.ts'
 import {
   createMetricFolds,
   foldMissionMetrics,

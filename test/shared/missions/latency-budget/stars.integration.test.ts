@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import { computeResultInSteps } from '#shared/analysis/round-result.ts'
 import { describeFact } from '#shared/describe/facts.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'

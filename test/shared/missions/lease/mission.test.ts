@@ -1,7 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { judgeUnprompted } from '#shared/analysis/decisions/judge-move.ts'
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
-import { watchResult } from '#shared/analysis/stars.ts'
+import { watchResult } from '#shared/analysis/round-result.ts'
 import { describeIncident } from '#shared/describe/incident.ts'
 import { historyOf } from '#shared/export/history.ts'
 import { faults } from '#shared/faults/index.ts'

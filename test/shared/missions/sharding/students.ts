@@ -1,4 +1,4 @@
-import { watchResult } from '#shared/analysis/stars.ts'
+import { watchResult } from '#shared/analysis/round-result.ts'
 import { faults } from '#shared/faults/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'

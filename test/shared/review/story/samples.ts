@@ -1,7 +1,7 @@
 // Stories of rounds that scripted students play through the decision cards.
 
 import { waitActionFor } from '#shared/analysis/decisions/situations.ts'
-import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import { computeResultInSteps } from '#shared/analysis/round-result.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'

@@ -1,5 +1,5 @@
-import { computeResultInSteps } from '#shared/analysis/stars.ts'
-import type { ResultWatcher } from '#shared/analysis/stars.ts'
+import { computeResultInSteps } from '#shared/analysis/round-result.ts'
+import type { ResultWatcher } from '#shared/analysis/round-result.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { fail } from '#shared/sim/model/assert.ts'

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { computeResultInSteps } from '#shared/analysis/stars.ts'
+import { computeResultInSteps } from '#shared/analysis/round-result.ts'
 import { faults } from '#shared/faults/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import { createSettings } from '#shared/recording/header.ts'
