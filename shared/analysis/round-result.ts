@@ -22,6 +22,7 @@ import { isUnsafe, RootCauseFinder } from './root-cause.ts'
 import type { RootCause, TracedViolation } from './root-cause.ts'
 import { RoundTrace } from './round-trace.ts'
 import { isServed } from './served.ts'
+import { studentScoreOf } from './student-score.ts'
 import { watchReplayInSteps } from './watch-replay.ts'
 
 /** The share of right answers that each star requires. */
@@ -47,7 +48,10 @@ interface ResultInputs {
 type Check = readonly [shortfall: RoundResult['shortfall'], applies: boolean, stars: RoundResult['stars']]
 
 /** Returns whether a round was ended before it had tested the cluster. */
-const endedUntested = ({ endedEarlyAtMs, isExercised }: ResultInputs): boolean =>
+const endedUntested = ({
+  endedEarlyAtMs,
+  isExercised,
+}: Pick<ResultInputs, 'endedEarlyAtMs' | 'isExercised'>): boolean =>
   endedEarlyAtMs !== undefined && (endedEarlyAtMs < TESTED_MS_MIN || !isExercised)
 
 /** Applies the rule for stars to the decisions of one student, or of a whole cluster. */
@@ -137,10 +141,7 @@ export interface ResultWatcher {
   onFact(fact: Fact): void
   /** Returns the result if the round were to end now. */
   result(): RoundResult
-  /**
-   * Returns the percentage and the stars of a seat's last student, or null if it had none. A classmate's violation does
-   * not lower them. A student who plays alone has the stars of `result()`.
-   */
+  /** Returns the score of a seat's last student, or null if it had none. */
   studentScore(seat: number): StudentScore | null
   /** Returns the root causes of all violations so far, which the result counts. */
   causes(): readonly RootCause[]
@@ -199,13 +200,10 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
     },
     result: () => resultOf(inputs()),
     studentScore(seat) {
-      const students = quality.result()
-      const own = students.find(student => student.seat === seat)
+      const own = quality.result().find(student => student.seat === seat)
       if (own === undefined) return null
-      const { decisions, attendance } = own
-      const isByClassmate = ({ blamed }: RootCause): boolean =>
-        students.some(student => student !== own && student.node === blamed?.node)
-      return scoreOf({ ...inputs(), decisions, attendance, causes: causes().filter(cause => !isByClassmate(cause)) })
+      const isTooShort = endedUntested({ endedEarlyAtMs, isExercised: coverage.isSafetyExercised() })
+      return studentScoreOf(countMoves(own.decisions), own.attendance, isTooShort)
     },
   }
 }

@@ -1,5 +1,5 @@
 // Collects the decisions of a cluster's students. A decision is judged by what the node knew, regardless of the
-// outcome. `seat-decisions.ts` says which presses count, and `../round-result.ts` turns the counts into a result.
+// outcome. `seat-decisions.ts` says which presses count, and `../student-score.ts` turns the counts into a score.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'
@@ -129,6 +129,7 @@ export const isWrongMove = ({ kind, mistake }: NodeDecision): boolean => mistake
 export const countMoves = (decisions: readonly NodeDecision[]): MoveCounts => ({
   right: decisions.filter(({ isCounted, mistake }) => isCounted && mistake === null).length,
   wrong: decisions.filter(({ isCounted, mistake }) => isCounted && mistake !== null).length,
+  unsafe: decisions.filter(({ isCounted, mistake }) => isCounted && mistake?.severity === 'unsafe').length,
   late: decisions.filter(({ kind }) => kind === 'late').length,
 })
 
@@ -136,6 +137,7 @@ export const countMoves = (decisions: readonly NodeDecision[]): MoveCounts => ({
 export const sumMoves = (counts: readonly MoveCounts[]): MoveCounts => ({
   right: sumBy(counts, ({ right }) => right),
   wrong: sumBy(counts, ({ wrong }) => wrong),
+  unsafe: sumBy(counts, ({ unsafe = 0 }) => unsafe),
   late: sumBy(counts, ({ late }) => late),
 })
 

@@ -10,7 +10,7 @@ export const COUNTING_VERSION = 6
 const TRUSTED_COUNTING_MIN = 2
 
 /** A student's moves. Only version 1.0 counted decisions as `missed`, if the student never answered them. */
-export type GradedMoves = Record<keyof MoveCounts, number> & { missed?: number }
+export type GradedMoves = Pick<MoveCounts, keyof MoveCounts> & { missed?: number }
 
 /** `percent` is the `StudentScore`'s, and absent in what version 1.0 stored. */
 export interface CountedAnswers {

@@ -14,15 +14,16 @@ export type GradeThresholds = { readonly [L in Exclude<GradeLevel, 'not-yet'>]: 
 export const DEFAULT_THRESHOLDS: GradeThresholds = { minimum: 50, target: 75, excellent: 90 }
 export const DEFAULT_SCALE: GradingScale = { points: DEFAULT_POINTS, thresholds: DEFAULT_THRESHOLDS }
 
-/** One fixed key can be right on three cards in four, which earns one star. */
+/** Version 2.0 scored the plain share of right answers, and a round passed only with this many stars. */
 const PASSING_STARS = 2
 
 /**
- * Grades a round by its decision quality. It passes only with two stars, unless version 1.0 scored it. Returns null
- * for a round without cards.
+ * Grades a round by its score. Grades are derived when they are read, so a result that version 2.0 stored is still held
+ * to that version's rule. Returns null for a round without cards.
  */
 export function gradeLevelOf({ quality, result }: HomeworkScore, thresholds: GradeThresholds): GradeLevel | null {
-  if (result?.scoredBy === 'answers' && result.stars < PASSING_STARS) return 'not-yet'
+  const isOfVersion2 = result?.scoredBy === 'answers' && result.moves.unsafe === undefined
+  if (isOfVersion2 && result.stars < PASSING_STARS) return 'not-yet'
   if (quality === null) return null
   return GRADE_LEVELS.findLast(level => level === 'not-yet' || quality >= thresholds[level]) ?? null
 }

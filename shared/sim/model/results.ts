@@ -9,6 +9,8 @@ import type { FactOf } from './facts.ts'
 export interface MoveCounts {
   right: number
   wrong: number
+  /** How many of the wrong answers were unsafe. Absent in results that were scored up to version 2.0, by another rule. */
+  unsafe?: number
   late: number
 }
 
@@ -69,8 +71,8 @@ export interface RoundResult {
 /** One student's own result, which the debrief, homework and the term's table all show. */
 export interface StudentScore extends Pick<RoundResult, 'stars' | 'shortfall' | 'moves'> {
   /**
-   * The share of right answers, rounded down, or 0 if the student was away. Null if they gave no answer, or if the
-   * round is scored by its outcome.
+   * The score from 0 to 100, which is 0 if the student was away, and null if they gave no answer. Without
+   * `moves.unsafe`, it is the share of right answers.
    */
   percent: number | null
 }
