@@ -47,6 +47,6 @@ export function formatSafety(safety: RoundResult['safety'], form: 'long' | 'shor
   return isExercised ? texts.safety.held : texts.safety.notExercised
 }
 
-/** Summarises moves, e.g. `4 of 5 moves right, 1 late`. */
-export const formatMoves = ({ right, wrong, late }: MoveCounts): string =>
-  texts.moves({ right, total: right + wrong, late })
+/** Words the counts of answers, e.g. `17 right, 3 wrong (1 unsafe)`. */
+export const formatMoves = ({ right, wrong, unsafe = 0, late }: MoveCounts): string =>
+  texts.moves({ right, wrong, unsafe, late, total: right + wrong })

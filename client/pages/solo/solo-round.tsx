@@ -67,6 +67,8 @@ interface SoloDebriefProps {
   /** A further button, for the dialog with the details. */
   detailsButton?: ComponentChildren
   course?: CourseStanding
+  /** Takes the place of the stars, as in `StudentDebriefProps`. */
+  grade?: ComponentChildren
   /** Whether to link to worksheets. False for homework, which has worksheets of its own. */
   offersSheets?: boolean
 }
@@ -79,6 +81,7 @@ function SoloDebrief({
   navButtons,
   detailsButton,
   course,
+  grade,
   offersSheets = true,
 }: SoloDebriefProps) {
   const { choice } = solo
@@ -104,6 +107,7 @@ function SoloDebrief({
         previousStars={previousStars}
         topBar={<SiteHeader homeClass="solo-home" left={<h1>{title}</h1>} right={navButtons} />}
         course={course}
+        grade={grade}
         nextSteps={
           <>
             {nextButton}

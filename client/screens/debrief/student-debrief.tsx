@@ -79,6 +79,8 @@ export interface StudentDebriefProps {
   names: BoardContext['names']
   /** The stars of the previous attempt with the same seed and faults. */
   previousStars?: number | undefined
+  /** Unless it is undefined, it takes the place of the stars. Homework passes its grade, or null to show neither. */
+  grade?: ComponentChildren
   /** Set in the course, whose last screen has no Replay, which would be mistaken for Play again. */
   course?: CourseStanding | undefined
   topBar: ComponentChildren
@@ -177,6 +179,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
               debrief={debrief}
               reviewed={review?.decision.mistake ?? null}
               previousStars={props.previousStars}
+              grade={props.grade}
             />
           )}
           {isAnswerHidden && (
@@ -240,7 +243,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
                 {describeReviewLink(review, otherReview)}
               </button>
             )}
-            {isReviewShown && debrief.result.scoredBy === 'answers' && debrief.decisions.length > 0 && (
+            {isReviewShown && debrief.decisions.length > 0 && (
               <button type="button" aria-haspopup="dialog" onClick={() => setOverlay('moves')}>
                 {texts.moves.title}
               </button>

@@ -2,7 +2,6 @@
 // round ran in this page and was evaluated as it went. A second rebuilds the states in which the student made the
 // decisions that are worth a review. The debrief can be shown as soon as the first of those is certain.
 
-import { countMoves } from '../../analysis/decisions/decision-quality.ts'
 import type { NodeDecision } from '../../analysis/decisions/decision.ts'
 import { isNotable } from '../../analysis/incidents/ranking.ts'
 import { createMetricFolds, foldMissionMetrics, metricValues } from '../../analysis/mission-metrics.ts'
@@ -15,7 +14,7 @@ import type { Fact } from '../../sim/model/facts.ts'
 import type { Incident, IncidentOutline } from '../../sim/model/incident.ts'
 import { brokenAssumptionOf } from '../../sim/model/results.ts'
 import type { Mission } from '../../sim/model/mission.ts'
-import type { MoveCounts, RoundResult, StudentScore } from '../../sim/model/results.ts'
+import type { RoundResult, StudentScore } from '../../sim/model/results.ts'
 import type { NodeId, RoundStart, Self } from '../../sim/model/types.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import { findIsolations } from './isolation.ts'
@@ -33,8 +32,6 @@ export interface Debrief {
   node: NodeId
   /** The cluster's result. */
   result: RoundResult
-  /** The student's own moves. */
-  moves: MoveCounts
   /** Every press and every late card of the student, in order. */
   decisions: readonly NodeDecision[]
   /** The student's own result. Null if only a bot played the seat. */
@@ -124,7 +121,6 @@ export function* openDebriefInSteps(
   const debrief: Debrief = {
     node,
     result: results.result(),
-    moves: countMoves(decisions),
     decisions,
     score: results.studentScore(seat),
     incidentOfOthers: isBlamed ? null : incidents.best(costsStar),

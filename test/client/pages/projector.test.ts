@@ -18,7 +18,6 @@ import { describeBriefly } from '#shared/describe/results.ts'
 import type { Debrief } from '#shared/review/debrief/debrief.ts'
 import type { VisibleSeat } from '#shared/review/report/names.ts'
 import { missions } from '#shared/missions/index.ts'
-import { texts as resultText } from '#text/results'
 import { INITIAL_RESULT } from '../../shared/analysis/results.ts'
 
 const result = { ...INITIAL_RESULT, name: 'Heron', addedFaultCount: 0 }
@@ -40,7 +39,6 @@ test('says when no invariant was exercised, on the projector and on student page
   expect(describeResults({ round: 1, clusters: [result] }, null)).toContain('not exercised')
   const debrief = {
     result: INITIAL_RESULT,
-    moves: INITIAL_RESULT.moves,
     metrics: {},
   } as Debrief
   const band = ResultBand({ mission: missions['election']!, debrief, reviewed: null, previousStars: undefined })
@@ -54,20 +52,10 @@ test.each([
 ])('a student’s result speaks of luck only above an unsafe move: %j', (reviewed, isLucky) => {
   const debrief = {
     result: { ...INITIAL_RESULT, safety: { ...INITIAL_RESULT.safety, isLucky: true } },
-    moves: INITIAL_RESULT.moves,
     metrics: {},
   } as Debrief
   const band = ResultBand({ mission: missions['election']!, debrief, reviewed, previousStars: undefined })
   expect(JSON.stringify(band).includes('by luck')).toBe(isLucky)
-})
-
-test.each([
-  ['under-half', false],
-  ['away', true],
-] as const)('explains a student’s missing star only if the count of moves does not: %s', (shortfall, isShown) => {
-  const debrief = { result: INITIAL_RESULT, moves: result.moves, score: { shortfall } } as Debrief
-  const band = ResultBand({ mission: missions['election']!, debrief, reviewed: null, previousStars: undefined })
-  expect(JSON.stringify(band).includes(resultText.shortfall[shortfall])).toBe(isShown)
 })
 
 test('says on the chart that a cluster was lucky, and why it lacks a star', () => {
@@ -101,17 +89,6 @@ test.each([
   [{ causes: 1, violations: 2, isExercised: true }, '2 violations'],
 ])('words the result %j on the chart as on the other screens', (safety, note) => {
   expect(describeBriefly({ safety })).toBe(note)
-})
-
-test.each([true, false])('says that some cards are not scored only if one was not: %s', isCounted => {
-  const decisions: Debrief['decisions'] = [{ kind: 'move', isCounted } as NodeDecision]
-  const debrief = {
-    result: { ...INITIAL_RESULT, scoredBy: 'answers' },
-    moves: INITIAL_RESULT.moves,
-    decisions,
-  } as Debrief
-  const band = ResultBand({ mission: missions['election']!, debrief, reviewed: null, previousStars: undefined })
-  expect(JSON.stringify(band).includes('not scored')).toBe(!isCounted)
 })
 
 test.each([

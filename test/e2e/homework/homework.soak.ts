@@ -81,7 +81,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     ana.on('request', request => /^(data|blob):|\/api\//.test(request.url()) || files.push(request.url()))
     await press(ana, 'Empezar la ronda')
     for (const name of ['Adelante', 'Saltar ejemplos', 'Menú', 'Saltar el resto']) await press(ana, name)
-    const stars = Number(await ana.locator('.debrief-stars').getAttribute('data-stars'))
+    const stars = Number(await ana.locator('.score-stars').getAttribute('data-stars'))
     await press(ana, 'Seguir con las hojas')
     for (const index of sheets.keys()) {
       await ana.getByRole('radio', { name: `Hoja ${index + 1}` }).click()

@@ -109,7 +109,7 @@ describe('the report page', () => {
     expect(tab.texts('.report-seats tbody tr')).toEqual([expect.stringContaining(texts.own)])
     await tab.findControl('button', texts.mine, '.is-own')
     expect(tab.texts(`[aria-label="${texts.views}"] [role="radio"]`)).toEqual([texts.cluster, 'A'])
-    await tab.find('.report-glance', 'moves right')
+    await tab.find('.report-glance', /\d+ right, \d+ wrong/)
     expect(await downloadJson(tab)).toMatchObject({ seats: [{ node: 'A' }] })
   })
 

@@ -180,7 +180,7 @@ describe('the debrief', () => {
   test('compares a second round with the first, also after a reload', async () => {
     const tab = await openDebrief('heartbeat', 4)
     await waitForDebrief(tab)
-    const stars = (await tab.find('.debrief-stars')).getAttribute('aria-label')
+    const stars = (await tab.find('.score-stars')).getAttribute('aria-label')
     await continueToClosing(tab)
     for (const name of [debriefText.details.link, soloText.sameRound]) await tab.click('button', name)
     await tab.find('.round-timer')
@@ -204,10 +204,7 @@ describe('the debrief', () => {
   test('lets the student try the moment again before the answer, and judges each new choice', async () => {
     const tab = await openDebrief('quorum-store', 10)
     const { retry } = debriefText
-    const { textContent: result } = await tab.find(
-      '.debrief-band',
-      /\d+ of \d+\s*decisions were right\s*Your score: \d+%\./,
-    )
+    const { textContent: result } = await tab.find('.debrief-band', /Score \d+\s*\d+ right, [1-9]\d* wrong/)
     for (const name of [retry.start, retry.leave]) await tab.click('button', name)
     expect(tab.texts('.debrief-screen button')).toEqual([retry.start, debriefText.offer.showAnswer, debriefText.replay])
     expect(tab.all('.debrief-panel')).toEqual([])

@@ -89,9 +89,9 @@ describe('the traitor', tierOf(mission), () => {
         return answerCarelessly(100)(turn)
       },
     })
-    const { moves, result } = runToCompletion(buildDebriefInSteps(mission, recording, 0))
+    const { score } = runToCompletion(buildDebriefInSteps(mission, recording, 0))
     expect(traitorTurns).toBeGreaterThan(1)
-    expect([moves.wrong, moves.late, result.stars]).toEqual([0, 0, 3])
+    expect(score).toMatchObject({ moves: { wrong: 0, late: 0 }, stars: 3 })
   })
 
   test('can change one message on the board, and the card then sends that plan', () => {

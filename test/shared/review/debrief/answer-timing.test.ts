@@ -39,7 +39,7 @@ function debriefOfGrant(deliveries: number) {
 
 describe('a right answer to a message', () => {
   test('counts if nothing else has happened in the cluster since the message arrived', () => {
-    expect(debriefOfGrant(1).moves).toEqual({ right: 1, wrong: 0, late: 0 })
+    expect(debriefOfGrant(1).score?.moves).toEqual({ right: 1, wrong: 0, unsafe: 0, late: 0 })
   })
 
   test('is reviewed if a retransmission has just replaced the message on the card', () => {

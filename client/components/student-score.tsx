@@ -1,0 +1,59 @@
+import type { ComponentChildren } from 'preact'
+import { STAR_SCORES } from '#shared/analysis/student-score.ts'
+import { formatMoves } from '#shared/describe/results.ts'
+import type { StudentScore } from '#shared/sim/model/results.ts'
+import { texts as resultText } from '#text/results'
+import { texts } from '#text/student-score'
+import { STAR_PATH } from './stars.tsx'
+import './student-score.css'
+
+/** Shows the three stars, each with what it needs. The stars of an earlier rule needed something else. */
+function StarList({ stars, isOfEarlierRule }: { stars: number; isOfEarlierRule: boolean }) {
+  const needs = [texts.firstStar, ...[STAR_SCORES.second, STAR_SCORES.third].map(score => texts.laterStar({ score }))]
+  return (
+    <ul class="score-stars" aria-label={resultText.stars({ stars })} data-stars={stars}>
+      {needs.map((need, index) => (
+        <li key={need} class={index < stars ? 'is-earned' : undefined}>
+          <svg viewBox="0 0 20 20" role="img" aria-label={texts[index < stars ? 'earned' : 'missed']}>
+            <path d={STAR_PATH} />
+          </svg>
+          {!isOfEarlierRule && need}
+        </li>
+      ))}
+    </ul>
+  )
+}
+
+interface ScoreSummaryProps {
+  score: StudentScore
+  /** Unless it is undefined, it takes the place of the stars. Homework passes its grade, or null to show neither. */
+  grade?: ComponentChildren
+  /** A further short sentence after the counts. */
+  remark?: string | undefined
+}
+
+/** Shows a student's own score, the counts of their answers, their stars or grade, and the rule that gave the score. */
+export function ScoreSummary({ score: { percent, moves, stars, shortfall }, grade, remark }: ScoreSummaryProps) {
+  const isOfEarlierRule = moves.unsafe === undefined
+  const reasons: { readonly [code: string]: string } = texts.shortfall
+  const reason = isOfEarlierRule ? undefined : reasons[shortfall ?? '']
+  return (
+    <div class="score-summary">
+      <p class="score-number">
+        {texts.label} <b>{percent ?? '–'}</b>
+      </p>
+      <p class="score-counts">
+        <b>{moves.right + moves.wrong === 0 ? texts.shortfall['no-answers'] : formatMoves(moves)}</b>{' '}
+        <span>
+          {shortfall !== 'no-answers' && reason} {remark}
+        </span>
+      </p>
+      {grade === undefined ? (
+        <StarList stars={stars} isOfEarlierRule={isOfEarlierRule} />
+      ) : (
+        <p class="score-grade">{grade}</p>
+      )}
+      <p class="score-rule">{isOfEarlierRule ? texts.earlierRule : texts.rule}</p>
+    </div>
+  )
+}
