@@ -1,5 +1,3 @@
-import { shortfallKeyOf } from '#shared/describe/results.ts'
-import type { RoundResult } from '#shared/sim/model/results.ts'
 import { texts as resultText } from '#text/results'
 
 /** The outline of a star in a square of 20 units. */
@@ -15,6 +13,3 @@ export function Stars({ stars }: { stars: number }) {
     </svg>
   )
 }
-
-/** Returns the sentence that says why the next star is missing, or that none is. */
-export const describeShortfall = (result: RoundResult): string => resultText.shortfall[shortfallKeyOf(result)]

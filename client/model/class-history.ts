@@ -62,11 +62,11 @@ export function nextInCourse(entries: readonly Topic[], past: readonly PastLesso
   return [...entries.slice(latest + 1), ...entries].find(({ id }) => !taught.includes(id))
 }
 
-/** Returns the indices of a round's clusters: the `featured` one, those with violations, and then the fewest stars. */
+/** Returns the indices of a round's clusters: the `featured` one, those with violations, and then the others. */
 export function rankClusters({ clusters, summary }: PastRound, featured?: number): number[] {
   const rankOf = (index: number): number => {
     if (index === featured) return -2
-    return summary?.unsafeClusters.includes(index) ? -1 : (summary?.stars[index] ?? 0)
+    return summary?.unsafeClusters.includes(index) ? -1 : 0
   }
   return [...clusters.keys()].toSorted((a, b) => rankOf(a) - rankOf(b))
 }

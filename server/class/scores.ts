@@ -24,13 +24,10 @@ const UPDATE_INTERVAL_MS = 1_000
 
 /** Returns what the chart shows. Added faults count only once the round is over, because they may be hidden. */
 function chartResultOf(cluster: Cluster): ClusterResult {
-  const { scoredBy, stars, shortfall, availability, safety } = cluster.result()
+  const { availability, safety } = cluster.result()
   const { header, ended, results } = cluster
   return {
     name: header.cluster,
-    ...(scoredBy && { scoredBy }),
-    stars,
-    shortfall,
     availability,
     safety,
     addedFaultCount: ended ? results.trace.faults.filter(({ start }) => isAddedFault(start.fault)).length : 0,
@@ -161,7 +158,7 @@ export class Scores {
   }
 
   /**
-   * Whether stars and safety are public: in the debrief, or during a round if live scores are enabled. They are never
+   * Whether the verdicts are public: in the debrief, or during a round if live scores are enabled. They are never
    * live in the second stage, where they would mark each answer.
    */
   get #arePublic(): boolean {

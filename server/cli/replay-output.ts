@@ -2,7 +2,7 @@ import type { Measurement } from '#shared/analysis/mission-metrics.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { computeResultInSteps } from '#shared/analysis/round-result.ts'
 import { describeViolation, describeFact } from '#shared/describe/facts.ts'
-import { formatMoves, formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
+import { formatClusterResult, formatMoves } from '#shared/describe/results.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { reportIncidentsInSteps } from '#shared/review/report/incidents.ts'
@@ -108,13 +108,11 @@ export function computeOutcome(
 export const metricsById = (measurements: readonly Measurement[]) =>
   Object.fromEntries(measurements.map(({ id, metric, value, met }) => [id, { value, unit: metric.unit, met }]))
 
-/** Formats the stars, the reason for them, availability, safety and, if students made any, their moves. */
+/** Formats the verdict with the share served and, if students made any, their moves. */
 export function formatResult(result: RoundResult): string[] {
-  const { stars, availability, safety, moves } = result
+  const { availability, moves } = result
   return [
-    `${resultText.stars({ stars })}. ${resultText.shortfall[shortfallKeyOf(result)]}`,
-    `${resultText.availabilityLabel}: ${resultText.availability(availability)}`,
-    `${resultText.safetyLabel}: ${formatSafety(safety)}`,
+    formatClusterResult(result) + (availability.ended === 0 ? '' : ` (${resultText.availability(availability)})`),
     ...(moves.right + moves.wrong + moves.late === 0 ? [] : [`${resultText.movesLabel}: ${formatMoves(moves)}`]),
   ]
 }

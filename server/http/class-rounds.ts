@@ -94,7 +94,6 @@ function withSeats(
     clusters: played.clusters.map(item => ({
       ...item,
       seats: seatsOf(item.id),
-      stars: played.isOutdated && item.stars,
       metrics: metricsById.get(item.id),
     })),
   }))

@@ -27,7 +27,6 @@ export function roundsFor(
 ): PlayedRound[] {
   const hadSeat = ({ round, cluster }: NewRecording, id: string): boolean =>
     record !== null && seatingOf(record, round)?.clusters[cluster]?.includes(id) === true
-  const summaries = summariesByRound(record)
   const rounds = new Map<number, PlayedRound>()
   for (const item of recordings) {
     if (requester.role === 'anyone' || (requester.role === 'student' && !hadSeat(item, requester.id))) continue
@@ -39,7 +38,6 @@ export function roundsFor(
     const simVersions = simVersionMismatch(header)
     const { clusters } = rounds.get(item.round) ?? { clusters: [] }
     const round = record === null ? item.round : roundNumberOf(record, item.round)
-    const stars = summaries.get(round)?.stars[item.cluster]
     const isOutdated =
       'missionId' in header &&
       (header.missionVersion !== missions[header.missionId]?.version ||
@@ -52,7 +50,7 @@ export function roundsFor(
       ...(simVersions === null ? {} : { simVersions }),
       ...(isOutdated && { isOutdated }),
       ...(record !== null && !isCounted(record, round) && { isUncounted: true }),
-      clusters: [...clusters, { id: item.recordingId, name: header.cluster, stars }],
+      clusters: [...clusters, { id: item.recordingId, name: header.cluster }],
     })
   }
   return [...rounds.values()].toSorted((a, b) => b.round - a.round)

@@ -1,6 +1,5 @@
-// Computes the result of a round: up to three stars, with availability, safety and root causes beside them. Half of
-// the answers right earns one star, 80% two, and 100% three. A cluster of bots is scored by its outcome. Speed
-// earns nothing. Every screen, report and grade takes its result from here. See docs/decisions/24-three-stars.md.
+// Computes the result of a cluster's round: its safety, with the root causes of any violations, and the share of its
+// clients that it served. Every screen and report takes its result from here. See docs/decisions/24-one-score.md.
 
 import { recordingEndMs } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
@@ -22,13 +21,9 @@ import { isUnsafe, RootCauseFinder } from './root-cause.ts'
 import type { RootCause, TracedViolation } from './root-cause.ts'
 import { RoundTrace } from './round-trace.ts'
 import { isServed } from './served.ts'
-import { studentScoreOf } from './student-score.ts'
+import { studentScoreOf, wasAway } from './student-score.ts'
 import { watchReplayInSteps } from './watch-replay.ts'
 
-/** The share of right answers that each star requires. */
-const STAR_PERCENTS = [50, 80, 100] as const
-/** Students who were away for more than this share of their time get no star. */
-const AWAY_PERCENT_MAX = 20
 /** In most missions the first request already exercises an invariant, long before a fault makes a decision hard. */
 const TESTED_MS_MIN = 60_000
 
@@ -44,9 +39,6 @@ interface ResultInputs {
   endedEarlyAtMs?: SimMs | undefined
 }
 
-/** A reason to miss a star, whether it applies, and the stars that it leaves. */
-type Check = readonly [shortfall: RoundResult['shortfall'], applies: boolean, stars: RoundResult['stars']]
-
 /** Returns whether a round was ended before it had tested the cluster. */
 const endedUntested = ({
   endedEarlyAtMs,
@@ -54,45 +46,10 @@ const endedUntested = ({
 }: Pick<ResultInputs, 'endedEarlyAtMs' | 'isExercised'>): boolean =>
   endedEarlyAtMs !== undefined && (endedEarlyAtMs < TESTED_MS_MIN || !isExercised)
 
-/** Applies the rule for stars to the decisions of one student, or of a whole cluster. */
-function scoreOf(inputs: ResultInputs): StudentScore {
-  const { decisions, attendance } = inputs
-  const moves = countMoves(decisions)
-  const answerCount = moves.right + moves.wrong
-  const percent = Math.floor((100 * moves.right) / Math.max(1, answerCount))
-  const isAway = attendance !== null && 100 * attendance.awayMs > AWAY_PERCENT_MAX * attendance.seatedMs
-  const isViolated = inputs.causes.some(({ violations }) => violations.some(isUnsafe))
-  const firstOf = (...checks: Check[]) => {
-    const [shortfall, , stars] = checks.find(([, applies]) => applies) ?? ([null, true, 3] as const)
-    return { stars, shortfall, moves }
-  }
-  if (attendance !== null)
-    return {
-      ...firstOf(
-        ['too-short', endedUntested(inputs), 0],
-        ['away', isAway, 0],
-        ['no-answers', answerCount === 0, 0],
-        ['under-half', percent < STAR_PERCENTS[0], 0],
-        ['under-four-fifths', percent < STAR_PERCENTS[1], 1],
-        ['wrong-answer', percent < STAR_PERCENTS[2], 2],
-        ['violated', isViolated, 2],
-      ),
-      percent: isAway ? 0 : answerCount === 0 ? null : percent,
-    }
-  return {
-    ...firstOf(
-      ['too-short', endedUntested(inputs), 0],
-      ['stalled', inputs.availability.served === 0, 0],
-      ['violated', isViolated, 1],
-    ),
-    percent: null,
-  }
-}
-
 /** Returns a cluster's result. */
 export function resultOf(inputs: ResultInputs): RoundResult {
-  const { availability, decisions, causes, isExercised } = inputs
-  const { stars, shortfall, moves } = scoreOf(inputs)
+  const { availability, decisions, attendance, causes, isExercised } = inputs
+  const moves = countMoves(decisions)
   const unsafeCounts = causes.map(({ violations }) => violations.filter(isUnsafe).length).filter(count => count > 0)
   const brokenAssumption = causes
     .flatMap(({ violations }) => violations.map(brokenAssumptionOf))
@@ -103,10 +60,8 @@ export function resultOf(inputs: ResultInputs): RoundResult {
     unsafeCounts.length === 0 &&
     brokenAssumption === undefined &&
     decisions.some(({ kind, mistake }) => (kind === 'move' || kind === 'wait') && mistake?.severity === 'unsafe')
+  const isUnattended = attendance !== null && (wasAway(attendance) || moves.right + moves.wrong === 0)
   return {
-    scoredBy: inputs.attendance === null ? 'outcome' : 'answers',
-    stars,
-    shortfall,
     availability: { ...availability },
     safety: {
       causes: unsafeCounts.length,
@@ -115,6 +70,7 @@ export function resultOf(inputs: ResultInputs): RoundResult {
       ...(brokenAssumption !== undefined && { brokenAssumption }),
       ...(isLucky && { isLucky }),
       ...(isTooShort && { isTooShort }),
+      ...(isUnattended && { isUnattended }),
     },
     moves,
   }

@@ -3,7 +3,7 @@
 
 import type { RecordingHeader } from '../recording/format.ts'
 import type { Input } from '../sim/model/inputs.ts'
-import type { MoveCounts, RoundResult } from '../sim/model/results.ts'
+import type { MoveCounts, StoredResult, StudentScore } from '../sim/model/results.ts'
 import type { Level, NodeId, SimMs } from '../sim/model/types.ts'
 import type { ResultWatcher } from './round-result.ts'
 
@@ -11,7 +11,7 @@ import type { ResultWatcher } from './round-result.ts'
 export interface RoundMetrics {
   level: Level
   /** The cluster's result, as in its report. Null if the round is unscored: only the time played is known then. */
-  result: RoundResult | null
+  result: StoredResult | null
   seats: readonly SeatMetrics[]
 }
 
@@ -25,7 +25,7 @@ interface SeatMetrics {
   /** As in `StudentScore`. Absent without `moves`, and in results of version 1.0. */
   percent?: number | null
   /** The student's own stars. Absent without `moves`, and in results that a browser uploaded. */
-  stars?: RoundResult['stars']
+  stars?: StudentScore['stars']
 }
 
 /** `inputs` are in order, and need only include the changes of seats. */

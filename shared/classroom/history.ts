@@ -19,8 +19,6 @@ export interface RoundSummary {
   endedAtMs?: number
   missionId?: string | undefined
   stage?: Stage | undefined
-  /** By cluster. */
-  stars: readonly number[]
   /** The indices of the clusters that violated safety. */
   unsafeClusters: readonly number[]
   /** Set if the round was ended before it had tested any cluster. */

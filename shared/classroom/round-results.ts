@@ -51,7 +51,6 @@ const summarize = ({ round, missionId, stage, clusters }: StoredResults): RoundS
   round,
   missionId,
   stage,
-  stars: clusters.map(({ stars }) => stars),
   unsafeClusters: clusters.flatMap(({ safety }, index) => (safety.causes > 0 ? [index] : [])),
   ...(isRoundTooShort(clusters) && { isTooShort: true }),
 })

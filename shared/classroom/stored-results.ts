@@ -1,13 +1,11 @@
 // The results of a round, as the class record stores them.
 
-import type { RoundResult } from '../sim/model/results.ts'
+import type { RoundResult, StoredResult } from '../sim/model/results.ts'
 import type { Stage } from '../sim/model/types.ts'
 
 /** What the chart shows of one cluster's round. */
-export interface ClusterResult extends Pick<RoundResult, 'scoredBy' | 'stars' | 'availability' | 'safety'> {
+export interface ClusterResult extends Pick<StoredResult, 'availability' | 'safety' | 'shortfall'> {
   name: string
-  /** Absent in results that version 1.0 stored. */
-  shortfall?: RoundResult['shortfall']
   /** The number of faults that an instructor added to the preset ones. */
   addedFaultCount: number
 }

@@ -158,7 +158,7 @@ export type InstructorCommand =
   | { kind: 'mark-answer'; right: CorrectAnswer | null }
   /** Removes the question from all screens. */
   | { kind: 'dismiss' }
-  /** Sets whether students and the projector view see stars and safety during the round or only after it. */
+  /** Sets whether students and the projector view see the verdicts during the round or only after it. */
   | { kind: 'scores'; live: boolean }
   /** Sets whether the projector view leaves out the running faults. */
   | { kind: 'projector-faults'; hidden: boolean }

@@ -16,12 +16,11 @@ export interface PlayedRound {
   simVersions?: SimVersions
   /** Set if another version of the mission was played, or a kind of round that no longer exists. */
   isOutdated?: true
-  /** Set if an instructor has left the round out of the results. It then has no stars and no summary. */
+  /** Set if an instructor has left the round out of the results. It then has no summary. */
   isUncounted?: true
   /** In Unix ms. Absent if an earlier version recorded the round. */
   startedAtMs?: number | undefined
-  /** `stars` are known if the round has a `RoundSummary`. */
-  clusters: readonly { id: string; name: string; stars?: number | undefined }[]
+  clusters: readonly { id: string; name: string }[]
 }
 
 /**
@@ -39,8 +38,6 @@ export interface SeatedRound extends PlayedRound {
     name: string
     /** A student id for each seat, or null for an unassigned seat. Empty if the seating is unknown. */
     seats: readonly (string | null)[]
-    /** For an outdated round, the stars in the class's `RoundSummary`, if any. */
-    stars?: number | undefined
     /** Absent until the server has computed them, and null if the recording is unreadable. */
     metrics?: RoundMetrics | null | undefined
   }[]

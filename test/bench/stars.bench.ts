@@ -6,7 +6,8 @@ import { scoreOf } from '#shared/lesson/homework/result.ts'
 import { HOMEWORK_STAGE, studentSeatOf } from '#shared/lesson/homework/round.ts'
 import { DEFAULT_THRESHOLDS, gradeLevelOf } from '#shared/lesson/term/homework-levels.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { RoundResult } from '#shared/sim/model/results.ts'
+import type { ResultWatcher } from '#shared/analysis/round-result.ts'
+import type { StudentScore } from '#shared/sim/model/results.ts'
 import { scoreDecisionCards } from '../shared/missions/card-students.ts'
 import type { DecisionCardRoundOptions } from '../shared/missions/card-students.ts'
 import type { Metric } from './baseline.ts'
@@ -33,15 +34,18 @@ const CARELESS: { readonly [name: string]: Behaviour } = {
   idles: { stopsHalfway: 'idle' },
 }
 
-const playClasses = (mission: Mission, behaviour: Behaviour): RoundResult[] =>
+const playClasses = (mission: Mission, behaviour: Behaviour) =>
   seeds.map(seed =>
     scoreDecisionCards(mission, {
       seed,
       stage: lessonStageOf(seed),
       paceMs: 3_000,
       ...behaviour,
-    }).result(),
+    }),
   )
+
+const scoresOf = (classes: readonly ResultWatcher[]): StudentScore[] =>
+  classes.flatMap(watcher => watcher.quality.result().flatMap(({ seat }) => watcher.studentScore(seat) ?? []))
 
 const playHomework = (mission: Mission, behaviour: Behaviour) =>
   seeds.map(seed => {
@@ -52,21 +56,22 @@ const playHomework = (mission: Mission, behaviour: Behaviour) =>
       stage: HOMEWORK_STAGE,
       isSolo: true,
     })
-    return { ...watcher.result(), ...watcher.studentScore(studentSeatOf(mission)) }
+    return { ...watcher.result(), ...watcher.studentScore(studentSeatOf(mission))! }
   })
 
 function measure(mission: Mission) {
   const classes = PACES_S.map(paceS => playClasses(mission, { paceMs: 1_000 * paceS }))
-  const faultlessRounds = [...classes, playHomework(mission, { paceMs: 10_000 })]
-  const faultless = faultlessRounds.map(scores =>
-    percentOf<Pick<RoundResult, 'stars'>>(scores, ({ stars }) => stars === 3),
-  )
+  const faultlessRounds = [...classes.map(scoresOf), playHomework(mission, { paceMs: 10_000 })]
+  const faultless = faultlessRounds.map(scores => percentOf<StudentScore>(scores, ({ stars }) => stars === 3))
   const total = (field: 'served' | 'ended'): number =>
-    (classes[PACES_S.indexOf(SERVED_PACE_S)] ?? []).reduce((sum, { availability }) => sum + availability[field], 0)
+    (classes[PACES_S.indexOf(SERVED_PACE_S)] ?? []).reduce(
+      (sum, watcher) => sum + watcher.result().availability[field],
+      0,
+    )
   const served = (100 * total('served')) / Math.max(1, total('ended'))
   const careless = Object.entries(CARELESS).map(([name, behaviour]) => ({
     name,
-    atMostOneStar: percentOf(playClasses(mission, behaviour), ({ stars }) => stars <= 1),
+    atMostOneStar: percentOf(scoresOf(playClasses(mission, behaviour)), ({ stars }) => stars <= 1),
     failsHomework: percentOf(
       playHomework(mission, behaviour),
       result => gradeLevelOf(scoreOf(result), DEFAULT_THRESHOLDS) === 'not-yet',
@@ -94,7 +99,7 @@ report(command, {
     `${seeds.length} seeds a cell, in percent.`,
     'Faultless classes, and one student alone at 10 s: rounds with three stars.',
     `Served: requests of the faultless classes at ${SERVED_PACE_S} s.`,
-    'Other columns: classes with at most one star / homework that fails. Each metric is the lowest of its cells.',
+    'Other columns: students of a class with at most one star / homework that fails. Each metric is the lowest of its cells.',
   ],
   metrics: results.flatMap(({ mission, faultless, served, careless }) =>
     [

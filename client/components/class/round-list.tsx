@@ -80,11 +80,9 @@ export function RoundList({ code, secret, beforeRound = Infinity, header, childr
             )}
             {isUncounted && <p class="quiet">{texts.uncounted}</p>}
             <ul>
-              {clusters.map(({ id, name, stars }) => (
+              {clusters.map(({ id, name }) => (
                 <li key={id}>
-                  <b>
-                    {name} {stars !== undefined && <small class="quiet">{texts.stars({ stars })}</small>}
-                  </b>
+                  <b>{name}</b>
                   <ClusterLinks id={id} name={name} round={round} />
                 </li>
               ))}

@@ -5,7 +5,7 @@ import { MissionConceptCardLinks } from '../../components/cards/card-links.tsx'
 import { Button, NewTabLink } from '../../components/controls.tsx'
 import { OpenHomeworkList, WorkLinks } from '../../components/homework/open-homework.tsx'
 import { ClassSheetLinks } from '../../components/sheets/class-sheet-links.tsx'
-import { describeShortfall, Stars } from '../../components/stars.tsx'
+import { formatClusterResult } from '#shared/describe/results.ts'
 import { OWN_SEAT_HASH } from '../../api/recording-info.ts'
 import { pathTo } from '../../navigation/paths.ts'
 import { getMissionIfLoaded } from '../../loader/missions.ts'
@@ -89,11 +89,7 @@ export function ClassDebrief({ game, lobby, work }: { game: StudentSession; lobb
   const nextSteps = <p class="debrief-next-round">{texts.inClass.nextRound}</p>
   const placeholder = (failure: string | null) => (
     <DebriefPlaceholder topBar={topBar} failure={failure}>
-      {result !== null && (
-        <p>
-          <Stars stars={result.stars} /> {describeShortfall(result)}
-        </p>
-      )}
+      {result !== null && <p>{formatClusterResult(result)}</p>}
       {extras}
       {nextSteps}
     </DebriefPlaceholder>

@@ -6,7 +6,9 @@
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import { sum } from '#shared/util/arithmetic.ts'
 import { groupBy } from '#shared/util/group-by.ts'
-import { describeBriefly } from '#shared/describe/results.ts'
+import { formatVerdict } from '#shared/describe/results.ts'
+import { isSafe, percentServed, verdictOf } from '#shared/sim/model/results.ts'
+import type { Verdict } from '#shared/sim/model/results.ts'
 import type { Point } from '../../phaser/scene.ts'
 import { isLargeClass } from './layout.ts'
 
@@ -18,8 +20,8 @@ const TICK_PERCENT = 10
 const RADIUS_MAX = 31
 export const PREVIOUS_RADIUS = 12
 const GAP = 12
-/** A label is a name and three stars. `characterWidth` and `starsWidth` are relative to the font size. */
-const LABEL = { fontSizeMax: 30, characterWidth: 0.56, starsWidth: 2.9 }
+/** A label is a cluster's name. `characterWidth` is relative to the font size. */
+const LABEL = { fontSizeMax: 30, characterWidth: 0.56 }
 /** The font size of the note below a label, relative to the label's. */
 export const NOTE_SIZE = 0.8
 /** The free space beyond a label, so that it is clearly nearer to its own mark than to any other. */
@@ -69,10 +71,14 @@ export interface ChartLayout {
   fontSize: number
 }
 
-export const percentServed = ({ served, ended }: ClusterResult['availability']): number =>
-  Math.floor((100 * served) / Math.max(1, ended))
+/** Returns a cluster's position on the axis, which is 0 if it had no requests. */
+const percentOf = ({ availability }: ClusterResult): number => percentServed(availability) ?? 0
 
-export const isSafe = ({ safety }: ClusterResult): boolean => safety.causes === 0 && !safety.isTooShort
+/** Returns the note below a cluster's name: its verdict, unless its row's heading says it. */
+export function noteOf(result: ClusterResult): string {
+  const isSaidByRow = verdictOf(result) === 'safe' || rowOf(result) > 0
+  return isSaidByRow ? '' : formatVerdict(result)
+}
 
 /** Returns how many added faults every cluster of a round got. */
 export const minAddedFaultCount = (results: readonly ClusterResult[]): number =>
@@ -82,16 +88,16 @@ export const rowOf = ({ safety }: ClusterResult): number => Math.min(ROW_COUNT -
 
 /**
  * Returns the clusters of a large class that are worth discussing. Of each kind it is the one that served the most:
- * safe with the most stars, if possible after an unsafe round; safe by luck; safe without a star; and unsafe.
+ * safe, if possible after an unsafe round; safe by luck; not tested; and unsafe.
  */
 function chooseNotable(current: readonly ClusterResult[], previous: readonly ClusterResult[]): ClusterResult[] {
-  const ranked = current.toSorted((a, b) => percentServed(b.availability) - percentServed(a.availability))
-  const earned = ranked.filter(result => isSafe(result) && !result.safety.isLucky).toSorted((a, b) => b.stars - a.stars)
+  const ranked = current.toSorted((a, b) => percentOf(b) - percentOf(a))
+  const withVerdict = (verdict: Verdict) => ranked.filter(result => verdictOf(result) === verdict)
   const wasUnsafe = ({ name }: ClusterResult): boolean => previous.some(old => old.name === name && rowOf(old) > 0)
   const notable = [
-    earned.find(result => result.stars > 0 && wasUnsafe(result)) ?? earned[0],
-    ranked.find(({ safety }) => safety.isLucky),
-    earned.find(({ stars }) => stars === 0),
+    withVerdict('safe').find(wasUnsafe) ?? withVerdict('safe')[0],
+    withVerdict('lucky')[0],
+    withVerdict('not-tested')[0],
     ranked.find(result => rowOf(result) > 0),
   ]
   return current.filter(result => notable.includes(result))
@@ -136,8 +142,8 @@ interface LabelPlace {
 /** Returns where a label may stand, the left side first: next to the solid mark, and not on an arrow in its lane. */
 function labelSpans(entry: Entry, radius: number, fontSize: number): LabelPlace[] {
   const characters = entry.result.name.length + Number(entry.hasExtraFaults)
-  const noteWidth = NOTE_SIZE * LABEL.characterWidth * describeBriefly(entry.result).length
-  const width = fontSize * Math.max(LABEL.characterWidth * characters + LABEL.starsWidth, noteWidth)
+  const noteWidth = NOTE_SIZE * LABEL.characterWidth * noteOf(entry.result).length
+  const width = fontSize * Math.max(LABEL.characterWidth * characters, noteWidth)
   const [from, to] = around(entry.x, radius)
   const places: LabelPlace[] = [
     { side: 'left', span: [from - GAP / 2 - width, from - GAP / 2] },
@@ -235,8 +241,7 @@ function layOutBars(
   xOf: (percent: number) => number,
 ): ChartBar[] {
   const { lanes, binPercent, countHeight } = HISTOGRAM
-  const binOf = ({ availability }: ClusterResult): number =>
-    binPercent * Math.floor(Math.min(99, percentServed(availability)) / binPercent)
+  const binOf = (result: ClusterResult): number => binPercent * Math.floor(Math.min(99, percentOf(result)) / binPercent)
   const bins = rows.flatMap(({ top, height }, row) =>
     [
       ...groupBy(
@@ -258,13 +263,13 @@ export function layOutChart(current: readonly ClusterResult[], previous: readonl
   const isLarge = isLargeClass(current)
   const named = isLarge ? chooseNotable(current, previous) : current
   const all = [...current, ...named.flatMap(result => earlierOf(result) ?? [])]
-  const lowest = Math.min(100, ...all.map(({ availability }) => percentServed(availability)))
+  const lowest = Math.min(100, ...all.map(percentOf))
   const fromPercent = Math.max(0, TICK_PERCENT * (Math.ceil(lowest / TICK_PERCENT) - 1))
   // The notable clusters served the most, so their arrows come from the left, and their labels need the right.
   const axis = { left: X.left, right: isLarge && previous.length > 0 ? X.rightBeforeLabels : X.right }
   const xOf = (percent: number): number =>
     axis.left + ((axis.right - axis.left) * (percent - fromPercent)) / (100 - fromPercent)
-  const placeOf = (result: ClusterResult): Place => ({ x: xOf(percentServed(result.availability)), row: rowOf(result) })
+  const placeOf = (result: ClusterResult): Place => ({ x: xOf(percentOf(result)), row: rowOf(result) })
   const entryOf = (result: ClusterResult): Entry => {
     const earlier = earlierOf(result)
     const hasExtraFaults =
@@ -282,7 +287,7 @@ export function layOutChart(current: readonly ClusterResult[], previous: readonl
   const entries = named.map(entryOf).toSorted((a, b) => b.x - a.x)
 
   // Smaller marks may need fewer lanes, so shrink them only until they fit.
-  const hasNotes = named.some(result => describeBriefly(result) !== '')
+  const hasNotes = named.some(result => noteOf(result) !== '')
   const fontSizeAt = (size: number): number =>
     Math.min(LABEL.fontSizeMax, (hasNotes ? 2 / (1 + NOTE_SIZE) : 1.3) * size)
   let radius = RADIUS_MAX
@@ -308,7 +313,7 @@ export function layOutChart(current: readonly ClusterResult[], previous: readonl
     const { side, span } = isClear(label.span) ? label : (other ?? label)
     lane.spans.push(withClearance({ side, span }))
     const { result, row, hasExtraFaults } = entry
-    const percent = percentServed(result.availability)
+    const percent = percentOf(result)
     return [{ ...point, result, row, percent, hasExtraFaults, label: { side, left: span[0], right: span[1] } }]
   })
   const ticks = Array.from({ length: (100 - fromPercent) / TICK_PERCENT + 1 }, (_, index) => {
@@ -325,13 +330,20 @@ export const hasBrokenAssumption = ({ safety }: ClusterResult): boolean => safet
 export function chooseChartQuestion(
   current: readonly ClusterResult[],
   isCompared: boolean,
-): 'broken-assumption' | 'lucky' | 'none-safe' | 'unsafe-served-most' | 'safe-served-all' | 'safe-served-fewer' {
-  const best = (results: readonly ClusterResult[]): number =>
-    Math.max(...results.map(({ availability }) => percentServed(availability)))
+):
+  | 'broken-assumption'
+  | 'lucky'
+  | 'none-safe'
+  | 'not-tested'
+  | 'unsafe-served-most'
+  | 'safe-served-all'
+  | 'safe-served-fewer' {
+  const best = (results: readonly ClusterResult[]): number => Math.max(...results.map(percentOf))
   const safe = current.filter(isSafe)
-  if (safe.length === 0) return 'none-safe'
-  if (safe.some(hasBrokenAssumption)) return 'broken-assumption'
+  if (current.some(result => verdictOf(result) === 'broken-assumption')) return 'broken-assumption'
+  if (safe.length === 0) return current.some(result => rowOf(result) > 0) ? 'none-safe' : 'not-tested'
   if (safe.some(({ safety }) => safety.isLucky)) return 'lucky'
-  if (!isCompared && best(current) > best(safe)) return 'unsafe-served-most'
+  if (!isCompared && best(current.filter(result => rowOf(result) > 0)) === best(current) && best(current) > best(safe))
+    return 'unsafe-served-most'
   return best(safe) === 100 ? 'safe-served-all' : 'safe-served-fewer'
 }

@@ -1,13 +1,12 @@
 import { isRoundTooShort } from '#shared/classroom/stored-results.ts'
 import type { ClusterResult, RoundResults } from '#shared/classroom/stored-results.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
-import { groupBy } from '#shared/util/group-by.ts'
 import { assumptionName } from '#shared/describe/invariant-name.ts'
-import { describeBriefly } from '#shared/describe/results.ts'
+import { formatClusterResult } from '#shared/describe/results.ts'
+import { isSafe, verdictOf } from '#shared/sim/model/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as resultText } from '#text/results'
 import { InvariantStatusIcon } from '../../components/panels.tsx'
-import { STAR_PATH } from '../../components/stars.tsx'
 import { texts } from '#text/projector'
 import type { Point } from '../../phaser/scene.ts'
 import {
@@ -15,8 +14,8 @@ import {
   chooseChartQuestion,
   minAddedFaultCount,
   hasBrokenAssumption,
-  isSafe,
   layOutChart,
+  noteOf,
   NOTE_SIZE,
   PREVIOUS_RADIUS,
   rowOf,
@@ -27,8 +26,6 @@ import { Screen } from './screen.tsx'
 import './chart.css'
 
 const t = texts.chart
-/** The size of `STAR_PATH`, and of a star relative to the font. */
-const STAR = { pathSize: 20, size: 0.85 }
 const ARROW_HEAD = 20
 const ICON_PX = 36
 const NOTE_X = 290
@@ -125,39 +122,33 @@ function Legend({ from, to }: { from: number; to: number }) {
   )
 }
 
-/** Draws a cluster's mark with its availability, and beside it its name, its stars and the reason for them. */
+/** Draws a cluster's mark with its availability, and beside it its name and any note. */
 function Mark({ mark, radius, fontSize }: { mark: ChartMark } & Pick<ChartLayout, 'radius' | 'fontSize'>) {
   const { x, y, result, percent, row, label, hasExtraFaults } = mark
-  const starSize = STAR.size * fontSize
   const isLeft = label.side === 'left'
-  // The stars stand next to the mark, and the name beyond them.
-  const starsX = isLeft ? label.right - 3 * starSize : label.left
-  const nameX = isLeft ? starsX - starSize / 3 : starsX + 3 * starSize + starSize / 3
-  const note = describeBriefly(result)
+  const labelX = isLeft ? label.right : label.left
+  const note = noteOf(result)
   const nameY = note === '' ? y : y - (NOTE_SIZE * fontSize) / 2
   const anchor = isLeft ? 'end' : 'start'
   const hasPercent = result.availability.ended > 0
-  const summary = [
-    result.name,
-    describeRow(row, [result]),
-    ...(hasPercent ? [texts.percent({ percent })] : []),
-    ...(note === '' ? [] : [note]),
-    resultText.stars(result),
-  ].join(', ')
   return (
-    <g class={row === 0 ? 'result-mark is-safe' : 'result-mark'} role="img" aria-label={summary}>
+    <g
+      class={row === 0 ? 'result-mark is-safe' : 'result-mark'}
+      role="img"
+      aria-label={`${result.name}: ${formatClusterResult(result)}`}
+    >
       <circle cx={x} cy={y} r={radius} />
       <text class="result-percent" x={x} y={y} font-size={(percent === 100 ? 0.72 : 0.84) * radius}>
         {hasPercent ? percent : '–'}
         {hasPercent && <tspan font-size={0.5 * radius}>%</tspan>}
       </text>
-      <text class="result-name" x={nameX} y={nameY} font-size={fontSize} text-anchor={anchor}>
+      <text class="result-name" x={labelX} y={nameY} font-size={fontSize} text-anchor={anchor}>
         {hasExtraFaults ? `${result.name}*` : result.name}
       </text>
       {note !== '' && (
         <text
           class={result.safety.isLucky ? 'result-note is-lucky' : 'result-note'}
-          x={isLeft ? label.right : label.left}
+          x={labelX}
           y={y + fontSize / 2}
           font-size={NOTE_SIZE * fontSize}
           text-anchor={anchor}
@@ -165,16 +156,6 @@ function Mark({ mark, radius, fontSize }: { mark: ChartMark } & Pick<ChartLayout
           {note}
         </text>
       )}
-      <g transform={`translate(${starsX} ${nameY - starSize / 2}) scale(${starSize / STAR.pathSize})`}>
-        {[0, 1, 2].map(index => (
-          <path
-            key={index}
-            class={index < result.stars ? 'is-earned' : undefined}
-            d={STAR_PATH}
-            transform={`translate(${STAR.pathSize * index})`}
-          />
-        ))}
-      </g>
     </g>
   )
 }
@@ -203,7 +184,7 @@ export function describeResults({ stage, clusters }: RoundResults, previous: Rou
   const untestedCount = clusters.filter(result => rowOf(result) === 0 && !result.safety.isExercised).length
   const faultsDiffer = previous !== null && minAddedFaultCount(previous.clusters) !== minAddedFaultCount(clusters)
   const isHarder = stage === 'unguided' && previous?.stage === 'guided'
-  const remark = faultsDiffer ? t.faultsDiffer : t.starRules[clusters[0]?.scoredBy ?? 'earlier']
+  const remark = faultsDiffer ? t.faultsDiffer : false
   return [
     previous !== null &&
       t.before({
@@ -218,17 +199,10 @@ export function describeResults({ stage, clusters }: RoundResults, previous: Rou
     .join(' ')
 }
 
-/** Says for a large class what the notes of the marks say for a small one: who was lucky, and why stars are missing. */
+/** Says for a large class what the bars are, and how many clusters were lucky. */
 export function describeLargeClass(clusters: readonly ClusterResult[]): string {
-  const luckyCount = clusters.filter(({ safety }) => safety.isLucky).length
-  const words: { readonly [code: string]: string } = resultText.briefShortfall
-  const starless = clusters.filter(({ stars }) => stars === 0)
-  const reasons = [...groupBy(starless, ({ shortfall }) => words[shortfall ?? ''])].flatMap(([reason, { length }]) =>
-    reason === undefined ? [] : `${reason} (${length})`,
-  )
-  return [t.bars, luckyCount > 0 && t.lucky({ count: luckyCount }), reasons.length > 0 && t.noStar({ reasons })]
-    .filter(sentence => sentence !== false)
-    .join(' ')
+  const luckyCount = clusters.filter(result => verdictOf(result) === 'lucky').length
+  return luckyCount > 0 ? `${t.bars} ${t.lucky({ count: luckyCount })}` : t.bars
 }
 
 /** Says in which round all clusters got faults beyond the planned ones, if they did. */
@@ -247,7 +221,7 @@ export function describeQuestion(
   hasClients: boolean,
   discussesLiveness = false,
 ): string {
-  if (isRoundTooShort(clusters)) return t.questions['too-short']
+  if (isRoundTooShort(clusters)) return t.questions['not-tested']
   const question = chooseChartQuestion(clusters, isCompared)
   if (question === 'lucky') return t.luckyQuestion({ name: clusters.find(({ safety }) => safety.isLucky)?.name ?? '' })
   const isAboutClients = question !== 'broken-assumption' && question !== 'none-safe'

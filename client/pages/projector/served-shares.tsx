@@ -1,10 +1,9 @@
 import type { ComponentChildren } from 'preact'
-import { formatSafety } from '#shared/describe/results.ts'
+import { formatVerdict } from '#shared/describe/results.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
+import { isSafe, percentServed } from '#shared/sim/model/results.ts'
 import { sumBy } from '#shared/util/arithmetic.ts'
 import { texts } from '#text/projector'
-import { Stars } from '../../components/stars.tsx'
-import { hasBrokenAssumption, isSafe, percentServed } from './chart-layout.ts'
 import { isLargeClass } from './layout.ts'
 
 interface Share {
@@ -15,13 +14,13 @@ interface Share {
 }
 
 const percentOf = (availability: ProjectorCluster['availability']): number | null =>
-  availability === null || availability.ended === 0 ? null : percentServed(availability)
+  availability && percentServed(availability)
 
 function sumUp(clusters: readonly ProjectorCluster[]): Share[] {
   const sum = (count: 'served' | 'ended'): number => sumBy(clusters, ({ availability }) => availability?.[count] ?? 0)
   const percents = clusters.flatMap(({ availability }) => percentOf(availability) ?? []).toSorted((a, b) => a - b)
   const results = clusters.flatMap(({ result }) => result ?? [])
-  const safe = results.filter(result => isSafe(result) && !hasBrokenAssumption(result))
+  const safe = results.filter(isSafe)
   return [
     {
       name: texts.shares.overall,
@@ -47,14 +46,7 @@ export function ServedShares({ clusters, notes = [], columnsMax = 4 }: ServedSha
     : clusters.map(({ name, availability, result }, index) => ({
         name,
         percent: percentOf(availability),
-        note:
-          result === null ? (
-            notes[index]
-          ) : (
-            <>
-              <Stars stars={result.stars} /> {formatSafety(result.safety)}
-            </>
-          ),
+        note: result === null ? notes[index] : formatVerdict(result),
       }))
   const rows = Math.max(1, Math.ceil(shares.length / columnsMax))
   return (

@@ -1,7 +1,7 @@
 // The page of a replayed round. It opens on the story. "All messages" and the dialogs load on demand.
 
 import { useMemo, useState } from 'preact/hooks'
-import { formatSafety } from '#shared/describe/results.ts'
+import { formatClusterResult } from '#shared/describe/results.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { displayedRound } from '#shared/recording/format.ts'
@@ -57,7 +57,7 @@ function RoundName({ round: { replayed, mission, result } }: { round: ReplayRoun
       data-facts={replayed.facts.length}
     >
       {texts.which({ cluster: header.cluster, round: displayedRound(header), mission: topicHeading(mission.id).name })}{' '}
-      {result !== null && <small>{formatSafety(result.safety, 'short')}</small>}
+      {result !== null && <small>{formatClusterResult(result)}</small>}
       {header.whatIf !== undefined && (
         <small>{texts.whatIfOf({ clock: formatClock(header.whatIf.fromMs), text: header.whatIf.description })}</small>
       )}

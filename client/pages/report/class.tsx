@@ -25,7 +25,6 @@ export interface ClassReports {
 
 /** Short column headings. */
 const COLUMN_LABELS: { readonly [key: string]: string } = {
-  stars: reportText.lines.stars,
   availability: reportText.lines.availability,
   p50: 'p50',
   p95: 'p95',

@@ -1,6 +1,5 @@
 import type { ComponentChildren, RenderableProps } from 'preact'
-import { formatMoves, formatSafety } from '#shared/describe/results.ts'
-import type { RoundResult } from '#shared/sim/model/results.ts'
+import { formatMoves, formatVerdict } from '#shared/describe/results.ts'
 import { totalResult, formatMetricValue } from '#shared/review/report/metric-rows.ts'
 import { isStudentViewer, visibleSeats } from '#shared/review/report/names.ts'
 import type { Report, ReportedIncident } from '#shared/review/report/report.ts'
@@ -15,7 +14,6 @@ import {
   LinkButton,
   NodeGlyph,
 } from '../../components/index.ts'
-import { describeShortfall, Stars } from '../../components/stars.tsx'
 import { formatInvariantStatus } from '../../model/cluster/format-metric.ts'
 import { describeVersions } from '../../model/replay/replay-text.ts'
 import { texts } from '#text/report'
@@ -43,7 +41,7 @@ export function ClusterReportView({ loaded, onSeat }: { loaded: LoadedReport; on
         {texts.facts({ nodes: nodes.length, minutes: endMs / 60_000 })} <WatchLink id={id} />
       </ReportHeading>
       <RecordingWarnings report={report} />
-      <ClusterStars result={report.result} />
+      {report.result === null && <p>{reportText.noResult}</p>}
       <KeyMetrics reports={[report]} />
       <section>
         <h2>{texts.incidents}</h2>
@@ -113,16 +111,6 @@ export function RecordingWarnings({ report }: { report: Report }) {
   )
 }
 
-/** Shows a cluster's stars and the reason for them, or why it has none. */
-export function ClusterStars({ result }: { result: RoundResult | null }) {
-  if (result === null) return <p class="report-stars">{reportText.noResult}</p>
-  return (
-    <p class="report-stars">
-      <Stars stars={result.stars} /> <b>{describeShortfall(result)}</b>
-    </p>
-  )
-}
-
 /** Shows the most important metrics. */
 export function KeyMetrics({ reports }: { reports: readonly Report[] }) {
   const metricRows = metricRowsByKey(reports)
@@ -144,7 +132,7 @@ export function KeyMetrics({ reports }: { reports: readonly Report[] }) {
       'availability',
       resultText.availability({ served: count('answered'), ended: count('ended') }),
     ),
-    total && { label: resultText.safetyLabel, value: formatSafety(total.safety), note: null },
+    total && { label: resultText.safetyLabel, value: formatVerdict(total), note: null },
     total && hasStudents ? { label: resultText.movesLabel, value: formatMoves(total.moves), note: null } : null,
     item(texts.p99, 'p99', texts.p99Note),
     item(

@@ -5,7 +5,7 @@ import { texts as resultText } from '#text/results'
 import { NodeGlyph } from '../../components/index.ts'
 import { texts } from '#text/report'
 import { DecisionReview } from './decisions.tsx'
-import { ClusterStars, IncidentItem, RecordingWarnings } from './cluster.tsx'
+import { IncidentItem, RecordingWarnings } from './cluster.tsx'
 import { MetricList } from './metrics.tsx'
 import type { LoadedReport } from './load-report.ts'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -41,7 +41,6 @@ export function SeatReportView({ loaded, own: { seat, name } }: { loaded: Loaded
         </p>
       </header>
       <RecordingWarnings report={report} />
-      <ClusterStars result={report.result} />
       <div class="report-columns">
         <div>
           {quality === null ? (

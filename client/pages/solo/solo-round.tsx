@@ -112,7 +112,12 @@ function SoloDebrief({
           <>
             {nextButton}
             {onAgain !== undefined && (
-              <Button icon="again" onClick={() => onAgain({ ...choice, previousStars: solo.result().stars })}>
+              <Button
+                icon="again"
+                onClick={() =>
+                  onAgain({ ...choice, previousStars: solo.evaluation.results.studentScore(solo.seat)?.stars })
+                }
+              >
                 {texts.playAgain}
               </Button>
             )}

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import type { Debrief } from '#shared/review/debrief/debrief.ts'
-import { formatSafety } from '#shared/describe/results.ts'
+import { formatVerdict } from '#shared/describe/results.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
@@ -11,7 +11,7 @@ import { texts } from '#text/student-debrief'
 /** The result is the cluster's, so it must not call a safe reviewed move lucky. */
 function describeSafety(safety: RoundResult['safety'], reviewed: Mistake | null): string {
   if (safety.isLucky && reviewed?.severity !== 'unsafe') return texts.result.luckElsewhere
-  return formatSafety(safety)
+  return formatVerdict({ safety })
 }
 
 interface ResultBandProps {

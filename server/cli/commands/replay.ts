@@ -14,7 +14,7 @@ import { readRecording } from '../parse-recording.ts'
 import { isPlayable } from '#shared/sim/model/stages.ts'
 import { texts as reportText } from '#text/report-metrics'
 
-const DESCRIPTION = `Runs a recording again, compares its digests on the way, and prints its stars,
+const DESCRIPTION = `Runs a recording again, compares its digests on the way, and prints its result,
 its main incidents with their witnesses, and the metrics that missed
 their objectives. A damaged recording is replayed up to the damage, and the
 damage is reported.`
@@ -39,8 +39,8 @@ function runReplay(file: string, options: OptionsOf<typeof declareReplay>): Comm
   const { header } = replayed.recording
   const outcome = computeOutcome(replayed.recording, mission, replayed.facts, replayed.endMs)
   const { incidents, violations } = outcome
-  // The rule for a student's stars counts answers to cards, which a challenge does not have.
-  const result = isPlayable(header.settings) || outcome.result.scoredBy === 'outcome' ? outcome.result : null
+  // Students' moves are judged as answers to cards, which earlier kinds of round did not have.
+  const result = isPlayable(header.settings) || !header.settings.playedBy.includes('student') ? outcome.result : null
   const missed = measureRound(mission, header, replayed.facts, replayed.endMs).filter(({ met }) => met === false)
   const status = violations.length > 0 || !replayed.digestOk || replayed.damage !== null ? 1 : 0
   if (options.json === true) {

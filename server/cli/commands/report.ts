@@ -19,7 +19,7 @@ import { UsageError } from '../usage.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { readRecording } from '../parse-recording.ts'
 
-const DESCRIPTION = `Runs a recording again and reports on the round and on each node: stars, the
+const DESCRIPTION = `Runs a recording again and reports on the round and on each node: safety, the
 main incidents, the students' moves, client results and latency, errors,
 queues, replication lag, missed heartbeats, clocks, time without a leader, and
 the mission's metrics. The report contains no student names.`

@@ -65,7 +65,6 @@ function reportOf(request: SimRequest, { totals, failureReport, elapsedMs }: Swa
     seeds: totals.seeds,
     stopped: totals.seeds < request.seeds,
     facts: totals.facts,
-    stars: totals.stars,
     availability: totals.availability,
     failingSeeds: totals.failingSeeds,
     exposedSeeds: totals.exposedSeeds,
@@ -177,7 +176,7 @@ export function formatSwarmReport(request: SimRequest, result: SwarmResult): str
     summarizeSimRequest(request),
     ...stopLines(request, totals),
     `${formatCount(totals.facts, 'fact')}. ${failingSeeds === 0 ? `No invariant was violated in any of ${formatCount(seeds, 'seed')}.` : `An invariant was violated in ${formatInteger(failingSeeds)} of ${formatCount(seeds, 'seed')}, ${formatShareAsPercent(failingSeeds, seeds)}.`}`,
-    `Seeds with 0, 1, 2 and 3 stars: ${totals.stars.map(formatInteger).join(' / ')}. Availability: ${formatShareAsPercent(totals.availability.served, totals.availability.ended)}.`,
+    `Availability: ${formatShareAsPercent(totals.availability.served, totals.availability.ended)}.`,
     ...(exposedSeeds === 0
       ? []
       : [`In ${formatCount(exposedSeeds, 'seed')} an objective was missed that the correct rules meet.`]),

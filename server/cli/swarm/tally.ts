@@ -7,8 +7,8 @@ import {
   measureFolds,
 } from '#shared/analysis/mission-metrics.ts'
 import type { Measurement } from '#shared/analysis/mission-metrics.ts'
-import type { RoundResult } from '#shared/sim/model/results.ts'
-import { resultOf, watchAvailability } from '#shared/analysis/round-result.ts'
+import type { Availability } from '#shared/sim/model/results.ts'
+import { watchAvailability } from '#shared/analysis/round-result.ts'
 import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Seed, SimMs } from '#shared/sim/model/types.ts'
@@ -20,7 +20,7 @@ import type { Metric } from '#shared/sim/model/metric.ts'
 export interface RunSummary {
   facts: number
   /** Null after an error. */
-  result: Pick<RoundResult, 'stars' | 'availability'> | null
+  availability: Availability | null
   /** For each violated invariant, the first violation and the number of violations. */
   violated: { first: FactOf<'violated'>; violations: number }[]
   /** The final values of the mission's metrics, in the order of their declaration. */
@@ -46,19 +46,17 @@ export function runAndSummarize(mission: Mission, options: HeadlessOptions): Run
 /** Returns the summary of a run that threw `error`. */
 export function failedRun(error: unknown): RunSummary {
   const message = error instanceof Error ? error.message : String(error)
-  return { facts: 0, result: null, violated: [], values: [], exposed: false, error: message }
+  return { facts: 0, availability: null, violated: [], values: [], exposed: false, error: message }
 }
 
 function summarizeRun(mission: Mission, options: HeadlessOptions): RunSummary {
   const folds = createMetricFolds(mission, roundStartOf(options))
   const violated: RunSummary['violated'] = []
-  const violations: FactOf<'violated'>[] = []
   const service = watchAvailability(mission)
   const { sim, settings, inputs } = playHeadlessRound(mission, { ...options, skipDigest: true }, fact => {
     foldMissionMetrics(folds, fact)
     service.onFact(fact)
     if (fact.kind !== 'violated') return
-    violations.push(fact)
     const known = violated.find(({ first }) => first.invariant === fact.invariant)
     if (known === undefined) violated.push({ first: fact, violations: 1 })
     else known.violations++
@@ -67,15 +65,7 @@ function summarizeRun(mission: Mission, options: HeadlessOptions): RunSummary {
   const values = measurements.map(({ value }) => value)
   const exposed =
     findExposingMetric(mission, options.rules, { seed: options.seed, settings, inputs }, measurements) !== null
-  // Only bots play, so the stars need neither moves nor root causes, which would slow down every run.
-  const { stars, availability } = resultOf({
-    availability: service.result(),
-    decisions: [],
-    attendance: null,
-    causes: [{ violations }],
-    isExercised: true,
-  })
-  return { facts: sim.world.factCount, result: { stars, availability }, violated, values, exposed, error: null }
+  return { facts: sim.world.factCount, availability: service.result(), violated, values, exposed, error: null }
 }
 
 /**
@@ -126,8 +116,6 @@ export class SwarmTotals {
   readonly rules: string
   seeds = 0
   facts = 0
-  /** Number of seeds with 0, 1, 2 and 3 stars. */
-  readonly stars: [number, number, number, number] = [0, 0, 0, 0]
   /** The requests of all seeds. */
   readonly availability = { served: 0, ended: 0 }
   /** Number of seeds with a violation. */
@@ -156,13 +144,12 @@ export class SwarmTotals {
     this.metrics = new Map(Object.keys(mission.scoring.metrics).map(id => [id, { values: [], met: 0, evaluated: 0 }]))
   }
 
-  add(seed: Seed, { facts, result, violated, values, exposed, error }: RunSummary): void {
+  add(seed: Seed, { facts, availability, violated, values, exposed, error }: RunSummary): void {
     this.seeds++
     this.facts += facts
-    if (result !== null) {
-      this.stars[result.stars]++
-      this.availability.served += result.availability.served
-      this.availability.ended += result.availability.ended
+    if (availability !== null) {
+      this.availability.served += availability.served
+      this.availability.ended += availability.ended
     }
     if (error !== null) this.errors.push({ seed, message: error })
     if (violated.length > 0) this.failingSeeds++

@@ -1,6 +1,6 @@
 // The result of a homework round. This module does not import the simulation.
 
-import type { MoveCounts, RoundResult } from '../../sim/model/results.ts'
+import type { MoveCounts, RoundResult, StoredStars } from '../../sim/model/results.ts'
 import type { Exercise } from '../../classroom/exercises.ts'
 import type { Submission } from '../../wire/work.ts'
 
@@ -19,7 +19,7 @@ export interface CountedAnswers {
 }
 
 /** The result of a homework round. `percent` is as in `CountedAnswers`. */
-export type GradedResult = Omit<RoundResult, 'moves'> & { moves: GradedMoves; percent?: number | null }
+export type GradedResult = Omit<RoundResult, 'moves'> & StoredStars & { moves: GradedMoves; percent?: number | null }
 
 /**
  * The result of replaying a submission. The server stores it with the submission, so that it survives software updates.

@@ -5,12 +5,12 @@ import { texts as t } from '#text/lesson/term'
 import { texts as resultText } from '#text/results'
 import { texts as stageText } from '#text/stages'
 import type { Exercise } from '../../classroom/exercises.ts'
-import { shortfallKeyOf } from '../../describe/results.ts'
+import { formatVerdict } from '../../describe/results.ts'
+import type { StoredResult } from '../../sim/model/results.ts'
 import type { GradedMoves } from '../homework/result.ts'
 import type { Cell, Table } from '../../export/workbook.ts'
 import { gradingStatusOf } from '../../wire/work.ts'
 import type { SubmittedPiece } from '../../wire/work.ts'
-import type { GradedResult } from '../homework/result.ts'
 import { topicHeading } from '../topic-heading.ts'
 import { fullTitle, homeworkResult, itemTitle, latenessOf, occasionTitle } from './items.ts'
 import { pointsFor } from './points.ts'
@@ -82,9 +82,9 @@ const cells = <T>(columns: Columns<T>, item: T | null): Cell[] =>
 const moveColumns = <T>(movesOf: (item: T) => GradedMoves | null | undefined): Columns<T> =>
   (['right', 'wrong', 'late', 'missed'] as const).map(kind => [t.head.moves[kind], item => movesOf(item)?.[kind]])
 
-function resultColumns<T>(resultOf: (item: T) => Omit<GradedResult, 'moves'> | null | undefined): Columns<T> {
-  const columns: Columns<Omit<GradedResult, 'moves'>> = [
-    [t.head.shortfall, result => resultText.shortfall[shortfallKeyOf(result)]],
+function resultColumns<T>(resultOf: (item: T) => Omit<StoredResult, 'moves'> | null | undefined): Columns<T> {
+  const columns: Columns<Omit<StoredResult, 'moves'>> = [
+    [resultText.safetyLabel, formatVerdict],
     [t.head.served, ({ availability }) => availability.served],
     [t.head.ended, ({ availability }) => availability.ended],
     [t.head.causes, ({ safety }) => safety.causes],

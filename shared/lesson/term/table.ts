@@ -4,7 +4,7 @@
 import { sum, sumBy } from '../../util/arithmetic.ts'
 import type { CountedAnswers, GradedMoves } from '../homework/result.ts'
 import { groupByEach } from '../../util/group-by.ts'
-import type { RoundResult } from '../../sim/model/results.ts'
+import type { StoredResult } from '../../sim/model/results.ts'
 import type { NodeId, Stage } from '../../sim/model/types.ts'
 import type { SeatedRound } from '../../wire/rounds.ts'
 import { itemKey, parseOccasion } from '../../wire/work.ts'
@@ -23,7 +23,7 @@ export interface PlayedParticipation extends CountedAnswers {
   /** The student's decision quality, in percent. */
   quality: number | null
   /** Null if the round is unscored. */
-  result: RoundResult | null
+  result: StoredResult | null
   stars: number | null
   /** The student's own stars, if they were stored. */
   ownStars: number | null
@@ -102,7 +102,7 @@ function createParticipationLookup(round: SeatedRound): (student: string) => Par
  */
 function participationOf(student: string, { clusters, stage = 'guided' }: SeatedRound): Participation {
   const seatsPlayed: (Omit<PlayedParticipation, 'quality'> & { played: number })[] = []
-  for (const { id, name, seats, metrics, stars: storedStars = null } of clusters)
+  for (const { id, name, seats, metrics } of clusters)
     for (const [seat, occupant] of seats.entries()) {
       if (occupant !== student) continue
       if (metrics === undefined) return { status: 'pending' }
@@ -110,7 +110,7 @@ function participationOf(student: string, { clusters, stage = 'guided' }: Seated
       if (metrics === null || own === undefined) return { status: 'unscored' }
       const { result } = metrics
       const ownStars = own.stars ?? null
-      const stars = result?.stars ?? storedStars
+      const stars = result?.stars ?? null
       if (own.played > 0)
         seatsPlayed.push({ status: 'played', recording: id, cluster: name, ...own, stage, result, stars, ownStars })
     }

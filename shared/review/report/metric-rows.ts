@@ -52,11 +52,8 @@ function lagRows(metricRow: RowBuilder<'behindMax' | 'behindMean'>, lag: MaxAndM
   ].map(row => (unit === undefined ? row : { ...row, label: t.counted({ label: row.label, unit }) }))
 }
 
-/** The results of several clusters, added up. Stars are not, because they are a rank. */
-export type TotalResult = Omit<RoundResult, 'stars' | 'shortfall'>
-
 /** Adds up the results of reports. Returns null if one of them has none. */
-export function totalResult(reports: readonly Report[]): TotalResult | null {
+export function totalResult(reports: readonly Report[]): RoundResult | null {
   const results = reports.flatMap(({ result }) => result ?? [])
   if (results.length < reports.length) return null
   const violations = sumBy(results, ({ safety }) => safety.violations)
@@ -92,15 +89,8 @@ export function metricGroups(reports: readonly Report[]): MetricGroup[] {
   })
   const hasStudents = reports.some(({ seats }) => seats.some(({ playedBy }) => playedBy !== 'bot'))
   const violations = reports.flatMap(report => report.violations)
-  const isOneCluster = reports.length === 1
   return [
     group('result', [
-      metricRow(
-        'stars',
-        isOneCluster ? (reports[0]?.result?.stars ?? null) : null,
-        'count',
-        isOneCluster ? why.factsOnly : why.perCluster,
-      ),
       metricRow(
         'availability',
         clients === null || clients.ended === 0 ? null : (100 * clients.answered) / clients.ended,

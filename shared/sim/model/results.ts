@@ -14,17 +14,58 @@ export interface MoveCounts {
   late: number
 }
 
-/** The reasons why a round may miss a star. */
+/** How many requests a cluster served. `ended` also counts those that were refused, timed out or reached no node. */
+export type Availability = {
+  served: number
+  ended: number
+}
+
+/** The result of a cluster's round. It has no stars. See docs/decisions/24-one-score.md. */
+export interface RoundResult {
+  availability: Availability
+  safety: {
+    /** The violations of safety invariants, and the number of their root causes. */
+    causes: number
+    violations: number
+    /** False until something has happened that could have violated a safety invariant. */
+    isExercised: boolean
+    /** The first assumption of the algorithm whose failure led to a violation. Such violations are not counted. */
+    brokenAssumption?: string
+    /** Set if there was no violation although a student made an unsafe move. */
+    isLucky?: true
+    /** Set if the round was ended before it had tested the cluster. */
+    isTooShort?: true
+    /** Set if the cluster had students, and they gave no answer or were away. */
+    isUnattended?: true
+  }
+  /** The moves of all students. Bots' moves never count. */
+  moves: MoveCounts
+}
+
+/** One student's own result, which the debrief, homework and the term's table all show. */
+export interface StudentScore {
+  stars: 0 | 1 | 2 | 3
+  /** Why the round can earn no star whatever the answers, or null if the answers decide. */
+  shortfall: 'too-short' | 'away' | 'no-answers' | null
+  moves: MoveCounts
+  /**
+   * The score from 0 to 100, which is 0 if the student was away, and null if they gave no answer. Without
+   * `moves.unsafe`, it is the share of right answers.
+   */
+  percent: number | null
+}
+
+/** The reasons for a missing star that a stored result may have. */
 export const SHORTFALLS = [
   'too-short',
   'away',
   'no-answers',
+  // Only results that were stored up to version 2.0 have the following.
   'under-half',
   'under-four-fifths',
   'wrong-answer',
   'violated',
   'stalled',
-  // Only results that were stored up to version 2.0 have the next four.
   'untouched',
   'goal-missed',
   'wrong-setting',
@@ -40,42 +81,52 @@ export const SHORTFALLS = [
   'objective',
 ] as const
 
-/** The result of a cluster's round. See docs/decisions/24-three-stars.md. */
-export interface RoundResult {
-  /** A cluster of bots is scored by its outcome. Absent in results that version 1.0 stored. */
+/** The stars that were stored with a result: a student's for homework, and up to version 2.0 also a cluster's. */
+export type StoredStars = {
+  /** Only versions 1.1 to 2.0 stored this. They scored a cluster of bots by its outcome. */
   scoredBy?: 'answers' | 'outcome'
-  stars: 0 | 1 | 2 | 3
-  /** Why the next star was not earned. Null with three stars. */
+  stars: StudentScore['stars']
+  /** Why the next star was not earned. */
   shortfall: (typeof SHORTFALLS)[number] | null
-  /** `ended` counts all requests that were served, refused, timed out or reached no node. */
-  availability: { served: number; ended: number }
-  /**
-   * The violations that cost a star, and their number of root causes. `isExercised` is false until something has
-   * happened that could have violated a safety invariant. `brokenAssumption` is the code of the first assumption of the
-   * algorithm whose failure led to a violation, if any did. Such violations are not counted. `isLucky` is set if there
-   * was no violation although a student made an unsafe move. `isTooShort` is set if the round was ended before it had
-   * tested the cluster, which is then not called safe.
-   */
-  safety: {
-    causes: number
-    violations: number
-    isExercised: boolean
-    brokenAssumption?: string
-    isLucky?: true
-    isTooShort?: true
-  }
-  /** The moves of all students. Bots' moves never count. */
-  moves: MoveCounts
 }
 
-/** One student's own result, which the debrief, homework and the term's table all show. */
-export interface StudentScore extends Pick<RoundResult, 'stars' | 'shortfall' | 'moves'> {
-  /**
-   * The score from 0 to 100, which is 0 if the student was away, and null if they gave no answer. Without
-   * `moves.unsafe`, it is the share of right answers.
-   */
-  percent: number | null
+/** A cluster's result as any version stored it. */
+export type StoredResult = RoundResult & Partial<StoredStars>
+
+/** What a verdict is derived from. */
+export type JudgedResult = Pick<StoredResult, 'safety' | 'shortfall'>
+
+/** What can be said of a cluster's invariants. `lucky` is safe in spite of an unsafe move. */
+export type Verdict = 'violated' | 'broken-assumption' | 'lucky' | 'not-tested' | 'safe'
+
+/** How results up to version 2.0 say that a round was too short, or that its students hardly played. */
+const UNTESTED_SHORTFALLS: ReadonlySet<JudgedResult['shortfall']> = new Set([
+  'too-short',
+  'away',
+  'no-answers',
+  'untouched',
+  'absent',
+  'many-late',
+] as const)
+
+/**
+ * Judges a cluster by its invariants. A cluster that does nothing violates none, so `not-tested` replaces `safe` if the
+ * round was too short, exercised no invariant, or was not played by its students. It replaces no other verdict.
+ */
+export function verdictOf({ safety, shortfall }: JudgedResult): Verdict {
+  if (safety.causes > 0) return 'violated'
+  if (safety.brokenAssumption !== undefined) return 'broken-assumption'
+  if (safety.isLucky) return 'lucky'
+  const isUntested = !safety.isExercised || safety.isTooShort || safety.isUnattended
+  return isUntested || UNTESTED_SHORTFALLS.has(shortfall) ? 'not-tested' : 'safe'
 }
+
+/** Returns whether a cluster was tested and violated no safety invariant, if only by luck. */
+export const isSafe = (result: JudgedResult): boolean => ['safe', 'lucky'].includes(verdictOf(result))
+
+/** Returns the share served in whole percent, or null without requests. It rounds down, so that 100 means all. */
+export const percentServed = ({ served, ended }: Availability): number | null =>
+  ended === 0 ? null : Math.floor((100 * served) / ended)
 
 /**
  * Returns the code of the broken assumption from which a violation follows, such as a clock that left its bound. An

@@ -16,8 +16,6 @@ import { sampleSize, seedsUpTo } from '../../helpers/sample-sizes.ts'
 
 const result = (index: number, served: number, causes = 0, addedFaultCount = 0): ClusterResult => ({
   name: CLUSTER_NAMES[index]!,
-  stars: causes === 0 ? 3 : 1,
-  shortfall: causes === 0 ? null : 'under-four-fifths',
   availability: { served, ended: 100 },
   safety: { causes, violations: 5 * causes, isExercised: true },
   addedFaultCount,
@@ -131,7 +129,7 @@ describe('layOutChart', () => {
   test('names only the notable clusters of a large class, and counts all of them in bars', () => {
     const now = Array.from({ length: 60 }, (_, index) => result(index, index < 40 ? 84 : 95, Number(index >= 40)))
     now[5] = { ...now[5]!, safety: { ...now[5]!.safety, isLucky: true } }
-    now[6] = { ...now[6]!, stars: 0, shortfall: 'away' }
+    now[6] = { ...now[6]!, safety: { ...now[6]!.safety, isUnattended: true } }
     now[50] = result(50, 100, 1)
     const { marks, bars, ticks } = layOutChart(now, [result(9, 90, 2)])
     expect(new Set(marks.map(mark => now.indexOf(mark.result)))).toEqual(new Set([5, 6, 9, 50]))

@@ -9,18 +9,18 @@ import {
   describeSafety,
   describeSharedFaults,
 } from '#client/pages/projector/chart.tsx'
-import { percentServed } from '#client/pages/projector/chart-layout.ts'
+import { noteOf } from '#client/pages/projector/chart-layout.ts'
 import { ServedShares } from '#client/pages/projector/served-shares.tsx'
 import { ResultBand } from '#client/screens/debrief/result.tsx'
 import { markOf } from '#client/screens/debrief/round-details.tsx'
 import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
-import { describeBriefly } from '#shared/describe/results.ts'
 import type { Debrief } from '#shared/review/debrief/debrief.ts'
 import type { VisibleSeat } from '#shared/review/report/names.ts'
 import { missions } from '#shared/missions/index.ts'
 import { INITIAL_RESULT } from '../../shared/analysis/results.ts'
 
 const result = { ...INITIAL_RESULT, name: 'Heron', addedFaultCount: 0 }
+const safe = { ...result, safety: { ...result.safety, isExercised: true } }
 
 test('names a broken assumption on the projector, and does not call its cluster safe', () => {
   const broken = { ...result, safety: { ...result.safety, brokenAssumption: 'bounded-drift' } }
@@ -42,7 +42,7 @@ test('says when no invariant was exercised, on the projector and on student page
     metrics: {},
   } as Debrief
   const band = ResultBand({ mission: missions['election']!, debrief, reviewed: null, previousStars: undefined })
-  expect(JSON.stringify(band)).toContain('not exercised')
+  expect(JSON.stringify(band)).toContain('Not tested')
 })
 
 test.each([
@@ -58,25 +58,6 @@ test.each([
   expect(JSON.stringify(band).includes('by luck')).toBe(isLucky)
 })
 
-test('says on the chart that a cluster was lucky, and why it lacks a star', () => {
-  expect(describeBriefly({ shortfall: 'under-half', safety: { ...result.safety, isLucky: true } })).toBe(
-    'safe by luck, mostly mistakes',
-  )
-})
-
-test.each(['under-half', 'under-four-fifths', 'wrong-answer'] as const)(
-  'puts no second kind of percentage on the chart: %s',
-  shortfall => {
-    const cluster = {
-      ...result,
-      scoredBy: 'answers',
-      shortfall,
-      safety: { ...result.safety, isExercised: true },
-    } as const
-    expect(describeBriefly(cluster) + describeResults({ round: 1, clusters: [cluster] }, null)).not.toContain('%')
-  },
-)
-
 test('names the lucky cluster in the question about it', () => {
   const violated = { ...result, safety: { causes: 1, violations: 2, isExercised: true } }
   const lucky = { ...result, name: 'Avocet', safety: { ...result.safety, isLucky: true } } as const
@@ -85,10 +66,10 @@ test('names the lucky cluster in the question about it', () => {
 
 test.each([
   [{ causes: 0, violations: 0, isExercised: true }, ''],
-  [{ causes: 0, violations: 0, isExercised: false }, 'not exercised'],
-  [{ causes: 1, violations: 2, isExercised: true }, '2 violations'],
-])('words the result %j on the chart as on the other screens', (safety, note) => {
-  expect(describeBriefly({ safety })).toBe(note)
+  [{ causes: 0, violations: 0, isExercised: false }, 'Not tested'],
+  [{ causes: 1, violations: 2, isExercised: true }, ''],
+])('notes beside the mark of %j only what its row does not say', (safety, note) => {
+  expect(noteOf({ ...result, safety })).toBe(note)
 })
 
 test.each([
@@ -105,8 +86,8 @@ test('shows availability but no safety while the result is hidden', () => {
   const cluster = { name: 'Heron', seats: [], recording: null, availability: { served: 1, ended: 4 } }
   const hidden = JSON.stringify(ServedShares({ clusters: [{ ...cluster, result: null }] }))
   expect(hidden).toContain('25%')
-  expect(hidden).not.toContain('not exercised')
-  expect(JSON.stringify(ServedShares({ clusters: [{ ...cluster, result }] }))).toContain('not exercised')
+  expect(hidden).not.toContain('Not tested')
+  expect(JSON.stringify(ServedShares({ clusters: [{ ...cluster, result }] }))).toContain('Not tested')
 })
 
 test('sums up the clients of a large class by requests, with the highest and the lowest share', () => {
@@ -119,24 +100,13 @@ test('sums up the clients of a large class by requests, with the highest and the
 
 test('asks about liveness if every cluster was safe in a mission that discusses it', () => {
   const violated = { ...result, safety: { ...result.safety, causes: 1 } }
-  expect(describeQuestion([result], false, true, true)).toContain('liveness')
-  expect(describeQuestion([result, violated], false, true, true)).not.toContain('liveness')
+  expect(describeQuestion([safe], false, true, true)).toContain('liveness')
+  expect(describeQuestion([safe, violated], false, true, true)).not.toContain('liveness')
 })
 
-test("rounds the share served down, as the missions' metrics do", () => {
-  expect(percentServed({ served: 11, ended: 17 })).toBe(64)
-})
-
-test('counts the lucky clusters of a large class, and those without a star by reason', () => {
-  const lucky = { ...result, stars: 2, safety: { ...result.safety, isLucky: true } } as const
-  const starless = (['away', 'under-half', 'away'] as const).map(shortfall => ({
-    ...result,
-    stars: 0 as const,
-    shortfall,
-  }))
-  expect(describeLargeClass([lucky, ...starless])).toContain(
-    'Safe by luck: 1. No star: idle or away (2), mostly mistakes (1).',
-  )
+test('counts the lucky clusters of a large class', () => {
+  const lucky = { ...result, safety: { ...result.safety, isLucky: true } } as const
+  expect(describeLargeClass([lucky, safe, result])).toContain('Safe by luck: 1.')
 })
 
 test("opens the report at the student's own seat only for the own-seat link", () => {

@@ -139,6 +139,6 @@ test.each(topics.filter(topic => topic.finalPosition))(
     const { solo, inputs } = await play({ thinkMs: 15_000, reloadsAfter: 2 }, choice)
     expect(inputs).toEqual((await play({}, choice)).inputs)
     expect(solo.link.sim.world.nowMs).toBe(solo.link.sim.world.settings.durationMs)
-    expect(solo.result().stars).toBe(3)
+    expect(solo.evaluation.results.studentScore(solo.seat)?.stars).toBe(3)
   },
 )

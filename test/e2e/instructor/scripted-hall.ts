@@ -16,19 +16,18 @@ import { openProjector, showing } from './scripted-projector.ts'
 
 const mission = missions['quorum-store']!
 
-/** Cluster 1 is safe by luck, and cluster 2 is safe without a star. */
+/** Cluster 1 is safe by luck, and cluster 2 is not tested. */
 function drawResult(round: number, index: number): ClusterResult {
   const draw = (purpose: string, min: number, max: number) => drawBetween(1, purpose, round, index, min, max)
   const causes = index < 3 ? 0 : Math.max(0, draw('causes', 2 - 3 * round, 3))
   return {
     name: CLUSTER_NAMES[index]!,
-    scoredBy: 'answers',
-    ...(index % 20 === 2 ? { stars: 0, shortfall: 'away' } : { stars: 2, shortfall: 'wrong-answer' }),
     availability: { served: draw('served', 30, 50) + draw('more', 20, 50), ended: 100 },
     safety: {
       causes,
       violations: 2 * causes,
       isExercised: true,
+      ...(index % 20 === 2 && { isUnattended: true }),
       ...(causes === 0 && index % 9 === 1 && { isLucky: true }),
     },
     addedFaultCount: 0,

@@ -179,7 +179,7 @@ describe('the instructor view during a round', () => {
   test('announces a violation, and shows its cluster only when the instructor selects it', async () => {
     const { view, students, command } = await openPausedRound(site, 6)
     const { name: invariant, sentence } = electionText.invariants['quorum-to-lead']
-    await view.find('.safety-verdict', new RegExp(resultText.safety.notExercised, 'i'))
+    await view.find('.safety-verdict', resultText.verdicts['not-tested'])
     await command({ kind: 'resume' })
     await leadWithoutMajority(students[5]!)
     await site.clock.advance(1_000)
@@ -189,7 +189,7 @@ describe('the instructor view during a round', () => {
     await view.user.click(await view.find('.cluster-row', 'Plover'))
     await view.find('.live-incident', sentence({ node: 'C', term: 1, count: 1, nodes: 5, voters: [], majority: 3 }))
     await view.find('[data-invariant="quorum-to-lead"] .invariant-status-broken')
-    await view.findControl('button', new RegExp(`^Plover.*${resultText.safety.violated({ violations: 1 })}`))
+    await view.findControl('button', new RegExp(`^Plover.*${resultText.causes({ causes: 1 })}`))
   })
 
   test('offers Ask, and leaves the vote to the bottom bar', async () => {

@@ -62,7 +62,7 @@ describe('the report page', () => {
       String(asked),
       formatMs(latencyMs['99']),
     ])
-    await tab.find(`.report-stars [aria-label="${resultText.stars(heron.result!)}"]`)
+    await tab.find('.report-glance', resultText.causes(heron.result!.safety))
     await tab.find('.report-glance', resultText.availability(heron.result!.availability))
     expect(tab.texts('.report-incident .chain li')).toEqual(
       heron.incidents.flatMap(({ decision, fault, harm }) =>

@@ -182,11 +182,11 @@ describe('idle students', () => {
     expect(players()).toBe('student student student bot bot')
   })
 
-  test('gives five students who do nothing no star for what their stand-ins serve', async () => {
+  test('does not call five students who do nothing safe for what their stand-ins serve', async () => {
     await play(['Ann', 'Ben', 'Cho', 'Dan', 'Eve'], 5)
     await advanceSeconds(302)
     const { result } = session.scores.projectorView(0)
-    expect(result?.stars).toBe(0)
+    expect(result?.safety).toMatchObject({ causes: 0, isExercised: true, isUnattended: true })
     expect(session.round?.clusters[0]?.results.result().moves.right).toBe(0)
     expect(result?.availability.served).toBeGreaterThan(5)
   })

@@ -83,9 +83,10 @@ describe('the end of a lesson', () => {
     expect(await historyOf(opened)).toMatchObject(ELECTION)
   })
 
-  test('also ends a single round of the previous version, whose stars stay after the next lesson', async () => {
+  test('also ends a single round of the previous version, whose summary stays after the next lesson', async () => {
     const { opened } = await playedClass(server.url, 1)
-    const stars = (await historyOf(opened)).rounds[0]?.summary?.stars
+    const summary = (await historyOf(opened)).rounds[0]?.summary
+    expect(summary).toBeDefined()
     await restartNextDay(opened, true)
     const instructor = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
     await until('the home', () => instructor.lobby.isBetweenLessons)
@@ -95,7 +96,7 @@ describe('the end of a lesson', () => {
     await instructor.first('recordings', ({ round }) => round === 2)
     expect(await historyOf(opened)).toMatchObject({
       lessons: [{ ready: 'first', earlierRounds: 1, roundCount: 1 }],
-      rounds: [{ summary: { stars } }, { summary: { round: 2 } }],
+      rounds: [{ summary }, { summary: { round: 2 } }],
     })
   })
 

@@ -97,8 +97,8 @@ test('unloads a finished round, retains its scores, and reloads it for an instru
   await end()
   const projector = buildProjectorView(session).clusters
   const result = session.round!.clusters[0]!.result()
-  const { stars, availability, safety } = result
-  expect(projector[0]!.result).toMatchObject({ stars, availability, safety })
+  const { availability, safety } = result
+  expect(projector[0]!.result).toMatchObject({ availability, safety })
   const facts = factsIn(session)
   const cluster = new WeakRef(session.round!.clusters[0]!)
   advance(FINISHED_ROUND_LINGER_MS)

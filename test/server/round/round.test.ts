@@ -209,7 +209,7 @@ describe('a round', () => {
     await clock.settle()
     expect(session.record.phase).toBe('round')
     session.roundLoader.check()
-    await expect.poll(() => session.record.summaries?.[0]?.stars, { interval: 1 }).toHaveLength(2)
+    await expect.poll(() => session.record.results?.[0]?.clusters, { interval: 1 }).toHaveLength(2)
   })
 
   test('logs a digest after a thousand facts', async () => {

@@ -6,8 +6,6 @@ import type { FactOf, Severity } from '#shared/sim/model/facts.ts'
 
 /** The result of a round in which nothing has happened yet. */
 export const INITIAL_RESULT: RoundResult = {
-  stars: 3,
-  shortfall: null,
   availability: { served: 0, ended: 0 },
   safety: { causes: 0, violations: 0, isExercised: false },
   moves: { right: 0, wrong: 0, late: 0 },

@@ -5,7 +5,7 @@ import { RecentStates } from '#shared/analysis/decisions/recent-states.ts'
 import { GRACE_MS } from '#shared/sim/model/limits.ts'
 import type { RootCause } from '#shared/analysis/root-cause.ts'
 import { computeResultInSteps, resultOf } from '#shared/analysis/round-result.ts'
-import { formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
+import { formatClusterResult, formatVerdict } from '#shared/describe/results.ts'
 import { missions } from '#shared/missions/index.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
@@ -13,7 +13,6 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Self } from '#shared/sim/model/types.ts'
-import { texts } from '#text/results'
 import { playPacedClass } from './paced-class.ts'
 
 const quorumStore = missions['quorum-store']!
@@ -21,9 +20,6 @@ const quorumStore = missions['quorum-store']!
 const RIGHT = { kind: 'move', isCounted: true, mistake: null } as NodeDecision
 const WRONG: NodeDecision = { ...RIGHT, mistake: unsafe('wrong', {}) }
 const LATE: NodeDecision = { ...RIGHT, kind: 'late', isCounted: false, mistake: DELAY }
-const answers = (right: number, wrong: number) => ({
-  decisions: Array.from({ length: right + wrong }, (_, index) => (index < right ? RIGHT : WRONG)),
-})
 const causeOf = (...violations: object[]) =>
   ({ violations: violations.map(fields => ({ severity: 'severe', values: {}, ...fields })) }) as unknown as RootCause
 
@@ -38,42 +34,51 @@ const resultWith = (inputs: Partial<Inputs>) =>
     ...inputs,
   })
 
-describe('the rule for stars', () => {
-  test.each<[string, Partial<Inputs>, number]>([
-    ['right answers that served nobody', { availability: { served: 0, ended: 100 } }, 3],
-    ['no answers', answers(0, 0), 0],
-    ['just under half right', answers(99, 100), 0],
-    ['half right', answers(1, 1), 1],
-    ['just under four in five right', answers(399, 100), 1],
-    ['four in five right', answers(4, 1), 2],
-    ['one wrong answer in 300', answers(299, 1), 2],
-    ['mostly late answers', { decisions: [RIGHT, LATE, LATE] }, 3],
-    ['a fifth of the time away', { attendance: { seatedMs: 100, awayMs: 20 } }, 3],
-    ['more time away', { attendance: { seatedMs: 100, awayMs: 21 } }, 0],
-    ['a safe round of bots', { attendance: null, decisions: [] }, 3],
-    ['bots that served nobody', { attendance: null, decisions: [], availability: { served: 0, ended: 100 } }, 0],
-    ['bots with a violation', { attendance: null, decisions: [], causes: [causeOf({})] }, 1],
-    ['a whole round that exercised nothing', { isExercised: false }, 3],
-    ['a round ended before it exercised anything', { endedEarlyAtMs: 90_000, isExercised: false }, 0],
-    ['a round ended in its first minute', { endedEarlyAtMs: 59_999 }, 0],
-    ['a round ended after its first minute', { endedEarlyAtMs: 60_000 }, 3],
-    ['a minor violation', { causes: [causeOf({ severity: 'minor' })] }, 2],
-    ['a violation of liveness', { causes: [causeOf({ severity: 'liveness' })] }, 3],
-    ['a violation after a broken assumption', { causes: [causeOf({ values: { assumption: 'clock-drift' } })] }, 3],
-  ])('gives its stars to %s', (_title, inputs, stars) => expect(resultWith(inputs).stars).toBe(stars))
+describe("a cluster's verdict", () => {
+  const away = { attendance: { seatedMs: 100, awayMs: 21 } }
+  const bots = { attendance: null, decisions: [] }
+  const drift = { causes: [causeOf({ values: { assumption: 'clock-drift' } })] }
 
-  test.each<[string, Partial<Inputs>, boolean]>([
-    ['an unsafe move', { decisions: [WRONG] }, true],
-    ['a wasteful move', { decisions: [{ ...WRONG, mistake: NEEDLESS }] }, false],
-    ['a press that a warning stopped', { decisions: [{ ...WRONG, kind: 'warned' }] }, false],
-    ['a violation', { decisions: [WRONG], causes: [causeOf({})] }, false],
-  ])('tells whether a round with %s was safe by luck', (_title, inputs, isLucky) =>
-    expect(resultWith(inputs).safety.isLucky === true).toBe(isLucky),
+  test.each<[string, Partial<Inputs>, string]>([
+    ['right answers that served nobody', { availability: { served: 0, ended: 100 } }, 'Safe'],
+    ['wasteful answers', { decisions: [{ ...WRONG, mistake: NEEDLESS }] }, 'Safe'],
+    ['a press that a warning stopped', { decisions: [RIGHT, { ...WRONG, kind: 'warned', isCounted: false }] }, 'Safe'],
+    ['a fifth of the time away', { attendance: { seatedMs: 100, awayMs: 20 } }, 'Safe'],
+    ['a round of bots', bots, 'Safe'],
+    ['a round ended after its first minute', { endedEarlyAtMs: 60_000 }, 'Safe'],
+    ['a violation of liveness', { causes: [causeOf({ severity: 'liveness' })] }, 'Safe'],
+    ['cards that nobody answered', { decisions: [LATE] }, 'Not tested'],
+    ['more time away', away, 'Not tested'],
+    ['a whole round that exercised nothing', { isExercised: false }, 'Not tested'],
+    ['bots that exercised nothing', { ...bots, isExercised: false }, 'Not tested'],
+    ['a round ended in its first minute', { endedEarlyAtMs: 59_999 }, 'Not tested'],
+    ['an unsafe move in a round that was too short', { endedEarlyAtMs: 20_000, decisions: [WRONG] }, 'Not tested'],
+    ['an unsafe move', { decisions: [WRONG] }, 'Safe by luck'],
+    ['an unsafe move of students who then left', { ...away, decisions: [WRONG] }, 'Safe by luck'],
+    ['a violation after a broken assumption', { ...drift, decisions: [WRONG] }, 'Broken assumption'],
+    ['a broken assumption while the students were away', { ...drift, ...away }, 'Broken assumption'],
+    ['a minor violation', { causes: [causeOf({ severity: 'minor' })] }, '1 cause of violations'],
+    ['three violations from two causes', { causes: [causeOf({}, {}), causeOf({})] }, '2 causes of violations'],
+    ['a violation of students who then left', { ...away, causes: [causeOf({})] }, '1 cause of violations'],
+    ['a violation in a short round', { endedEarlyAtMs: 20_000, causes: [causeOf({})] }, '1 cause of violations'],
+  ])('for %s', (_title, inputs, verdict) => expect(formatVerdict(resultWith(inputs))).toBe(verdict))
+
+  test.each([
+    ['away', 'Not tested'],
+    ['no-answers', 'Not tested'],
+    ['absent', 'Not tested'],
+    ['wrong-answer', 'Safe'],
+    [null, 'Safe'],
+  ] as const)('for a result that an earlier version stored with the shortfall %s is %s', (shortfall, verdict) =>
+    expect(formatVerdict({ shortfall, safety: { causes: 0, violations: 0, isExercised: true } })).toBe(verdict),
   )
 
-  test('keeps the wording of a result that version 1.0 stored', () => {
-    expect(shortfallKeyOf({ shortfall: null, safety: resultWith({}).safety })).toBe('none')
-  })
+  test.each([
+    [{ served: 199, ended: 200 }, 'Safe, 99% served'],
+    [{ served: 0, ended: 0 }, 'Safe'],
+  ])('comes with the share served of %j, rounded down', (availability, text) =>
+    expect(formatClusterResult(resultWith({ availability }))).toBe(text),
+  )
 
   test('records the first broken assumption', () => {
     const causes = [causeOf({}), causeOf({ values: { assumption: 'clock-drift' } })]
@@ -81,42 +86,22 @@ describe('the rule for stars', () => {
     expect(resultWith({ causes: causes.slice(0, 1) }).safety).not.toHaveProperty('brokenAssumption')
   })
 
-  test.each([[RIGHT], [WRONG], [{ ...WRONG, mistake: NEEDLESS }]])(
-    'never calls a round with a broken assumption safe',
-    move => {
-      const result = resultWith({ causes: [causeOf({ values: { assumption: 'clock-drift' } })], decisions: [move] })
-      expect(texts.shortfall[shortfallKeyOf(result)]).not.toMatch(/safe/i)
-      expect(formatSafety(result.safety)).toBe('broken assumption')
-    },
-  )
-
-  test('counts only the causes and violations that cost a star', () => {
+  test('counts only the causes and violations of safety', () => {
     const causes = [causeOf({}, {}, { severity: 'liveness' }), causeOf({ severity: 'liveness' })]
     expect(resultWith({ causes }).safety).toMatchObject({ causes: 1, violations: 2 })
   })
 })
 
 describe('a round that was too short', () => {
-  const endedEarlyAtMs = 20_000
-
-  test.each([[RIGHT], [WRONG]])('is called neither safe nor lucky', move => {
-    expect(formatSafety(resultWith({ endedEarlyAtMs, decisions: [move] }).safety)).toBe(texts.safety.tooShort)
-  })
-
-  test('still shows its violations', () => {
-    const { safety } = resultWith({ endedEarlyAtMs, causes: [causeOf({})] })
-    expect(formatSafety(safety)).toBe(texts.safety.violated({ violations: 1 }))
-  })
-
-  test('takes the stars of the cluster and of its students, unless it was planned to be so short', () => {
+  test('is not tested and earns no star, unless it was planned to be so short', () => {
     const { recording } = playPacedClass(quorumStore, { seed: 1, paceMs: 3_000, minutes: 0.5 })
-    const starsIfPlannedFor = (durationMs: number) => {
+    const ifPlannedFor = (durationMs: number) => {
       const header = { ...recording.header, settings: { ...recording.header.settings, durationMs } }
       const watcher = runToCompletion(computeResultInSteps({ ...recording, header }, quorumStore))
-      return [watcher.result().stars, watcher.studentScore(0)?.stars]
+      return [formatVerdict(watcher.result()), watcher.studentScore(0)?.stars]
     }
-    expect(starsIfPlannedFor(recording.header.settings.durationMs)).toEqual([3, 3])
-    expect(starsIfPlannedFor(300_000)).toEqual([0, 0])
+    expect(ifPlannedFor(recording.header.settings.durationMs)).toEqual(['Safe', 3])
+    expect(ifPlannedFor(300_000)).toEqual(['Not tested', 0])
   })
 })
 
@@ -157,9 +142,9 @@ test('a recording gives the same result and causes as the live round', { tags: '
 })
 
 test.each([
-  [185_000, 'away'],
-  [200_000, null],
-])('students who leave a round of four minutes after %i ms lack: %s', { tags: 'slow' }, (atMs, shortfall) => {
+  [185_000, 'Not tested'],
+  [200_000, 'Safe'],
+])('students who leave a round of four minutes after %i ms are: %s', { tags: 'slow' }, (atMs, verdict) => {
   const { recording } = playPacedClass(quorumStore, { seed: 1, paceMs: 3_000 })
   const leaving = [0, 1, 2, 3, 4].map((seat): Input => ({
     kind: 'seat',
@@ -176,5 +161,5 @@ test.each([
     settings,
     inputs.toSorted((a, b) => a.atMs - b.atMs),
   )
-  expect(runToCompletion(computeResultInSteps(left, quorumStore)).result().shortfall).toBe(shortfall)
+  expect(formatVerdict(runToCompletion(computeResultInSteps(left, quorumStore)).result())).toBe(verdict)
 })

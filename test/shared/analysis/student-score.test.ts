@@ -48,7 +48,7 @@ describe("a student's score", () => {
     round.handOver('bot', 'absent')
     round.advance(3_000)
     expect(round.watcher.studentScore(0)).toMatchObject({ percent: 0, stars: 0, shortfall: 'away' })
-    expect(round.watcher.result().shortfall).not.toBe('away')
+    expect(round.watcher.result().safety).not.toHaveProperty('isUnattended')
   })
 
   test("is not lowered by a classmate's violation", () => {

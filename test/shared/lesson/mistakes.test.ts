@@ -20,7 +20,6 @@ const summary = (
 ): RoundSummary => ({
   round,
   missionId: 'quorum-store',
-  stars: [],
   unsafeClusters: [],
   mistakes: Object.entries(counts).map(([code, [made, met]]) => ({ code, made, met })),
   ...rest,

@@ -27,8 +27,10 @@ const finalRounds = topics.flatMap(({ id, finalPosition: position }) => (positio
 describe.each(finalRounds)('the final round of $id', ({ id, position }) => {
   const mission = missionOf({ missionId: id })
   const round = { seed: 1, stage: 'unguided', position, paceMs: SLOW_PACE_MS } as const
-  const starsWith = (options: Partial<DecisionCardRoundOptions>): number =>
-    scoreDecisionCards(mission, { ...round, ...options }).result().stars
+  function starsWith(options: Partial<DecisionCardRoundOptions>): number[] {
+    const watcher = scoreDecisionCards(mission, { ...round, ...options })
+    return watcher.quality.result().flatMap(({ seat }) => watcher.studentScore(seat)?.stars ?? [])
+  }
 
   test('has clients of its own', () => expect(clientsOfStage(mission, round)).not.toBe(mission.workload))
 
@@ -36,10 +38,12 @@ describe.each(finalRounds)('the final round of $id', ({ id, position }) => {
     { who: 'a student alone', players: ALONE },
     { who: 'a class', players: {} },
   ])('played by $who', ({ players }) => {
-    test('gives three stars for slow, faultless play', tierOf(mission), () => expect(starsWith(players)).toBe(3))
+    test('gives three stars for slow, faultless play', tierOf(mission), () =>
+      expect(new Set(starsWith(players))).toEqual(new Set([3])),
+    )
 
     test.each([1, 2])('gives at most one star for always pressing key %i', tierOf(mission), key =>
-      expect(starsWith({ ...players, strategy: pressKey(key) })).toBeLessThanOrEqual(1),
+      expect(Math.max(...starsWith({ ...players, strategy: pressKey(key) }))).toBeLessThanOrEqual(1),
     )
   })
 })

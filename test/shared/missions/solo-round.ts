@@ -43,6 +43,6 @@ export async function surveySoloRound(mission: Mission, stage: Stage, seed: numb
     meetsCentral: meetsCentral && offersCentralMistake,
     plannedFaultCount: steps.filter(step => step.do === 'fault' && step.type !== 'adversary').length,
     metFaultCount: faults.filter(({ fromMs, toMs }) => answeredAtMs.some(ms => ms >= fromMs && ms <= toMs)).length,
-    stars: watcher.result().stars,
+    stars: watcher.studentScore(settings.playedBy.indexOf('student'))?.stars,
   }
 }

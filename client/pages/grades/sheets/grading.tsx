@@ -25,9 +25,8 @@ import type { SheetWorkParseResult, SheetOrigin } from '#shared/lesson/sheets/sh
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
-import { formatMoves, formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
+import { formatClusterResult, formatMoves } from '#shared/describe/results.ts'
 import type { Report } from '#shared/review/report/report.ts'
-import { texts as resultText } from '#text/results'
 import { fetchSubmission } from '../../../api/work.ts'
 import type { ClassWorkProps } from '../../../api/work.ts'
 import { submissionKey } from '../../../model/grading/outbox.ts'
@@ -415,12 +414,7 @@ function Summary({ report: { seats, result, incidents }, node }: { report: Repor
   return (
     <>
       <p>
-        <b>{resultText.stars(result)}.</b> {resultText.shortfall[shortfallKeyOf(result)]}{' '}
-        {moves !== undefined && `${node}: ${formatMoves(moves)}.`}
-      </p>
-      <p class="quiet">
-        {resultText.availabilityLabel}: {resultText.availability(result.availability)}. {resultText.safetyLabel}:{' '}
-        {formatSafety(result.safety)}.
+        <b>{formatClusterResult(result)}.</b> {moves !== undefined && `${node}: ${formatMoves(moves)}.`}
       </p>
       {incident && <IncidentSummary account={incident} />}
     </>

@@ -3,7 +3,7 @@ import type { StudentRow, PlayedParticipation, TermTableData } from '#shared/les
 import { texts as termText } from '#text/lesson/term'
 import { texts } from '#text/term'
 import type { Exercise } from '#shared/classroom/exercises.ts'
-import { formatMoves, formatSafety, shortfallKeyOf } from '#shared/describe/results.ts'
+import { formatClusterResult, formatMoves } from '#shared/describe/results.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { homeworkResult, itemTitle, latenessOf, occasionTitle } from '#shared/lesson/term/items.ts'
 import type { PointScale } from '#shared/lesson/term/points.ts'
@@ -159,13 +159,7 @@ const formatTooltip = ({ cluster, node, stage, moves, ownStars, result }: Played
     `${texts.seat({ cluster, node })}, ${stageText.names[stage]}`,
     ...(moves === null ? [] : [formatMoves(moves)]),
     ...(ownStars === null ? [] : [`${termText.student}: ${resultText.stars({ stars: ownStars })}`]),
-    ...(result === null
-      ? []
-      : [
-          `${termText.head.cluster}: ${resultText.stars(result)}. ${resultText.shortfall[shortfallKeyOf(result)]}`,
-          `${resultText.availabilityLabel}: ${resultText.availability(result.availability)}`,
-          `${resultText.safetyLabel}: ${formatSafety(result.safety)}`,
-        ]),
+    ...(result === null ? [] : [`${termText.head.cluster}: ${formatClusterResult(result)}`]),
     texts.openReport,
   ].join('\n')
 

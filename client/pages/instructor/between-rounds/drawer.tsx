@@ -17,7 +17,7 @@ import { CONCEPT_CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { findTopic } from '#shared/lesson/topics.ts'
 import { SHEET_MINUTES_DEFAULT } from '#shared/classroom/lesson/plan.ts'
-import { formatSafety } from '#shared/describe/results.ts'
+import { formatVerdict } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as common } from '#text/common'
 import { texts as resultText } from '#text/results'
@@ -30,12 +30,11 @@ import { MissionField, SetupForm, StageField } from '../setup/setup.tsx'
 import { selectMission } from '../setup/round-setup.ts'
 import type { SessionProps, InstructorSession } from '../state/session.ts'
 import type { PlayedRound } from './played-round.ts'
-import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { pathTo } from '../../../navigation/paths.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
 import { describeQuestionEvidence } from '../../../model/cluster/question-evidence.ts'
 import { subscribeToClusters } from '../state/session.ts'
-import { clustersByStars, recordingIdOf } from './results.tsx'
+import { recordingIdOf } from './results.tsx'
 import { conceptCardName, missionName, sheetName } from '../lesson/names.ts'
 import { classTimeMs } from '../../../room/class-time.ts'
 
@@ -219,20 +218,14 @@ const LazyPositionSummary = lazyComponent(
 )
 
 function MetricsTable({ session }: { session: InstructorSession }) {
-  const clusters = clustersByStars(session)
+  const clusters = session.classView.value?.clusters ?? []
   const metricColumns = clusters[0]?.missionMetrics(clusters[0].clock.at(classTimeMs())) ?? []
   return (
     <table class="debrief-metrics">
       <thead>
         <tr>
           <ColumnHeadings
-            titles={[
-              debriefTexts.cluster,
-              instructorViewTexts.metrics.result,
-              resultText.safetyLabel,
-              resultText.availabilityLabel,
-              debriefTexts.p99,
-            ]}
+            titles={[debriefTexts.cluster, resultText.safetyLabel, resultText.availabilityLabel, debriefTexts.p99]}
           />
           {metricColumns.map(metric => (
             <th scope="col" key={metric.id}>
@@ -251,10 +244,7 @@ function MetricsTable({ session }: { session: InstructorSession }) {
           return (
             <tr key={cluster.name}>
               <th scope="row">{cluster.name}</th>
-              <td class="debrief-result">
-                <Stars stars={result.stars} /> {result.shortfall !== null && <small>{describeShortfall(result)}</small>}
-              </td>
-              <td>{formatSafety(result.safety)}</td>
+              <td>{formatVerdict(result)}</td>
               <td>{resultText.availability(result.availability)}</td>
               <td>{p99Ms === null ? debriefTexts.none : common.seconds.tenths({ ms: p99Ms })}</td>
               {cluster.missionMetrics(cluster.clock.at(classTimeMs())).map(metric => (

@@ -152,7 +152,6 @@ export function Notes(props: SessionProps & Pick<Navigation, 'played' | 'challen
           )}
           <Note title={resultText.safetyLabel} text={texts.chart.safety} />
           <Note title={resultText.availabilityLabel} text={texts.chart.availability} />
-          <Note title={texts.chart.stars} text={texts.chart.starRule} />
         </div>
       )}
       {slideKind === 'home' && !lobby.shortLessonTopic && (

@@ -1,30 +1,23 @@
 // The results of a round as the instructor sees them without Advanced.
 
 import { describeIncident } from '#shared/describe/incident.ts'
-import { formatSafety } from '#shared/describe/results.ts'
-import { capitalize } from '#shared/i18n/format.ts'
+import { formatClusterResult, formatShareServed, formatVerdict } from '#shared/describe/results.ts'
 import { cueAt } from '#shared/lesson/plans/cues.ts'
 import { IncidentSummary } from '../../../components/incident.tsx'
 import { GradesLink } from '../../../components/class/grades-link.tsx'
 import { InvariantStatusIcon, NewTabLink } from '../../../components/index.ts'
-import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { pathTo } from '../../../navigation/paths.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts } from '#text/between-rounds'
 import { fragmentOf } from '../../../model/replay/replay-start.ts'
 import { describeLoadState } from '../../../model/load-state.ts'
-import { texts as viewTexts } from '#text/instructor-view'
 import { CountRoundButton } from '../class/count-round.tsx'
 import { ClusterList } from '../frame/cluster-list.tsx'
 import { SetHomeworkLink } from '../home/set-homework-link.tsx'
-import { safetyIconOf, servedPercent } from '../round/safety-panel.tsx'
+import { verdictIconOf } from '../round/safety-panel.tsx'
 import { subscribeToClusters } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import type { PlayedRound } from './played-round.ts'
-
-/** Returns the clusters with the most stars first. Clusters with equal stars tie, and stay in their usual order. */
-export const clustersByStars = (session: InstructorSession): ObservedCluster[] =>
-  (session.classView.value?.clusters ?? []).toSorted((a, b) => b.result.stars - a.result.stars)
 
 /** Returns the id of a cluster's recording, or undefined while it is being saved. */
 export const recordingIdOf = (session: InstructorSession, cluster: number): string | undefined =>
@@ -47,7 +40,7 @@ export function ResultList(props: ResultListProps) {
       {...props}
       title={texts[lobby.isUncounted ? 'uncounted' : 'resultsOf']({ round: lobby.roundNumber })}
       clusters={clusters}
-      renderStatus={({ result }) => <Stars stars={result.stars} />}
+      renderStatus={({ result }) => <span class="cluster-status">{formatShareServed(result.availability)}</span>}
       renderDetails={renderResult}
     >
       {!isLoaded && <p role="status">{describeLoadState(lobby.loadState || 'reading', lobby.simVersions)}</p>}
@@ -57,17 +50,11 @@ export function ResultList(props: ResultListProps) {
 }
 
 function renderResult({ result }: ObservedCluster) {
-  const { causes, brokenAssumption, isLucky } = result.safety
-  // A row has no room for both.
-  const percent = causes === 0 && (isLucky || brokenAssumption !== undefined) ? null : servedPercent(result)
   return (
-    <>
-      <span class={causes > 0 ? 'result-safety is-violated' : 'result-safety'}>
-        <InvariantStatusIcon state={safetyIconOf(result.safety)} sizePx={16} />
-        {capitalize(formatSafety(result.safety, 'short'))}
-      </span>
-      <span>{percent !== null && viewTexts.clusters.served({ percent })}</span>
-    </>
+    <span class={result.safety.causes > 0 ? 'result-safety is-violated' : 'result-safety'}>
+      <InvariantStatusIcon state={verdictIconOf(result)} sizePx={16} />
+      {formatVerdict(result)}
+    </span>
   )
 }
 
@@ -76,7 +63,7 @@ interface ClusterSummaryProps {
   cluster: number
 }
 
-/** Shows a cluster's best incident, and why it lacks a star. */
+/** Shows a cluster's best incident, and its result. */
 export function ClusterSummary({ session, cluster: index }: ClusterSummaryProps) {
   const classView = session.classView.value
   const cluster = classView?.clusters[index]
@@ -86,7 +73,7 @@ export function ClusterSummary({ session, cluster: index }: ClusterSummaryProps)
     <div class="cluster-summary">
       <h2 class="frame-label">{cluster.name}</h2>
       {incident && <IncidentSummary account={describeIncident(incident, classView.mission)} />}
-      <p>{describeShortfall(cluster.result)}</p>
+      <p>{formatClusterResult(cluster.result)}</p>
     </div>
   )
 }

@@ -12,7 +12,6 @@ import { ClusterLinks } from '../../../components/class/round-list.tsx'
 import { useStoredStories } from '../../../components/hooks/use-class-stories.ts'
 import { IncidentSummary } from '../../../components/incident.tsx'
 import { Button, Icon, NewTabLink } from '../../../components/index.ts'
-import { Stars } from '../../../components/stars.tsx'
 import type { ClassAccess } from '../../../api/http.ts'
 import { pathTo } from '../../../navigation/paths.ts'
 import { rankClusters } from '../../../model/class-history.ts'
@@ -109,14 +108,10 @@ function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound
       )}
       {isOpen && (
         <ul>
-          {ranked.map(({ id, name, stars, isUnsafe }) => (
+          {ranked.map(({ id, name, isUnsafe }) => (
             <li key={id}>
               <p>
-                <b>{name}</b>{' '}
-                <small>
-                  {stars !== undefined && <Stars stars={stars} />}{' '}
-                  {isUnsafe && <span class="past-violated">{texts.violated}</span>}
-                </small>
+                <b>{name}</b> <small>{isUnsafe && <span class="past-violated">{texts.violated}</span>}</small>
               </p>
               <ClusterLinks id={id} name={name} round={round} />
             </li>
@@ -128,13 +123,9 @@ function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound
 }
 
 function Result({ summary }: { summary: RoundSummary }) {
-  const { stars, unsafeClusters, isTooShort } = summary
-  const average = sum(stars) / stars.length
+  const { unsafeClusters, isTooShort } = summary
   return (
     <>
-      <p>
-        <Stars stars={Math.round(average)} /> <small>{stars.length > 1 && texts.average({ average })}</small>
-      </p>
       <p class="past-safety">
         <span class={unsafeClusters.length > 0 ? 'past-violated' : undefined}>
           {isTooShort && unsafeClusters.length === 0 ? texts.tooShort : texts.unsafe({ count: unsafeClusters.length })}

@@ -4,7 +4,7 @@ import { DescriptionList, SegmentedControl, ObjectiveVerdict } from '../../../co
 import { KEY_MAP } from '../../../keys/bindings.ts'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts } from '#text/instructor-view'
-import { formatSafety } from '#shared/describe/results.ts'
+import { formatVerdict } from '#shared/describe/results.ts'
 import { texts as resultText } from '#text/results'
 import { ClassActions } from '../class/class-actions.tsx'
 import { ActiveFaults, FaultTimeline } from '../faults/timeline.tsx'
@@ -12,7 +12,6 @@ import { RunbookPanel } from '../lesson/runbook-panel.tsx'
 import { LessonStrip, ShortenControls } from '../lesson/strip.tsx'
 import type { ClusterProps } from '../state/session.ts'
 import { formatMetric, formatObjective } from '../../../model/cluster/format-metric.ts'
-import { describeShortfall, Stars } from '../../../components/stars.tsx'
 import { subscribeToClusters } from '../state/session.ts'
 import { SafetyPanel } from './safety-panel.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
@@ -130,14 +129,13 @@ function MetricValues({ session, cluster }: ClusterProps) {
   subscribeToClusters(session)
   const { result } = cluster
   const resultRows = [
-    { label: texts.metrics.result, value: <Stars stars={result.stars} />, note: describeShortfall(result) },
     { label: resultText.availabilityLabel, value: resultText.availability(result.availability) },
-    { label: resultText.safetyLabel, value: formatSafety(result.safety) },
+    { label: resultText.safetyLabel, value: formatVerdict(result) },
   ]
   return (
     <dl class="metric-list">
-      {resultRows.map(({ label, value, note }) => (
-        <div key={label} title={note}>
+      {resultRows.map(({ label, value }) => (
+        <div key={label}>
           <dt>{label}</dt>
           <dd>
             <b>{value}</b>

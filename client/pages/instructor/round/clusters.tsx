@@ -1,6 +1,5 @@
 import { groupBy } from '#shared/util/group-by.ts'
-import { formatSafety } from '#shared/describe/results.ts'
-import { capitalize } from '#shared/i18n/format.ts'
+import { formatShareServed, formatVerdict } from '#shared/describe/results.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { MiniTopology } from '../../../components/index.ts'
 import type { AttentionItem } from '../../../model/cluster/attention.ts'
@@ -11,7 +10,6 @@ import { ClusterList, isViolated } from '../frame/cluster-list.tsx'
 import { subscribeToClusters } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import { currentAlerts, isAway } from './headline.tsx'
-import { servedPercent } from './safety-panel.tsx'
 import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = all.clusters
@@ -54,14 +52,13 @@ export function LiveClusterList(props: LiveClusterListProps) {
 
   function renderDetails(cluster: ObservedCluster) {
     const nowMs = cluster.clock.at(classTimeMs())
-    const percent = servedPercent(cluster.result)
     // The violations take the place of the need in the first line.
     const need = isViolated(cluster) ? needOf(cluster) : null
     return (
       <>
         {clusters.length <= DRAWN_CLUSTERS_MAX && renderNodes(cluster, nowMs)}
         <span class="cluster-status">
-          {need === null ? percent !== null && texts.served({ percent }) : <b class="needs-help">{need}</b>}
+          {need === null ? formatShareServed(cluster.result.availability) : <b class="needs-help">{need}</b>}
         </span>
       </>
     )
@@ -96,10 +93,10 @@ function MissingStudents({ lobby: { clusters, waiting = [] } }: Pick<SessionProp
   )
 }
 
-/** Shows the number of violations or, in a safe cluster, what it needs. */
+/** Shows the causes of violations or, in a safe cluster, what it needs. */
 function ClusterStatus({ cluster, need }: { cluster: ObservedCluster; need: string | null }) {
   const { safety } = cluster.result
-  const verdict = capitalize(formatSafety(safety, 'short'))
+  const verdict = formatVerdict(cluster.result)
   if (safety.violations > 0) return <b class="is-violated">{verdict}</b>
   if (need !== null) return <b class="needs-help">{need}</b>
   return safety.isLucky ? <b>{verdict}</b> : <>{verdict}</>

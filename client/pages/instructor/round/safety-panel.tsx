@@ -1,9 +1,9 @@
 import { isUnsafe } from '#shared/analysis/root-cause.ts'
 import { describeIncident } from '#shared/describe/incident.ts'
-import { formatSafety } from '#shared/describe/results.ts'
-import { capitalize } from '#shared/i18n/format.ts'
+import { formatVerdict } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import type { RoundResult } from '#shared/sim/model/results.ts'
+import { percentServed, verdictOf } from '#shared/sim/model/results.ts'
+import type { JudgedResult, RoundResult } from '#shared/sim/model/results.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { IncidentSummary } from '../../../components/incident.tsx'
 import { InvariantStatus, InvariantStatusIcon } from '../../../components/index.ts'
@@ -21,10 +21,6 @@ const texts = all.safety
  * that no election took place.
  */
 const NEEDS_RIVAL_CANDIDATES: ReadonlySet<string> = new Set(['one-vote', 'election-safety'])
-
-/** Returns the percentage of requests that were served, or null before the first has ended. */
-export const servedPercent = ({ availability: { served, ended } }: RoundResult): number | null =>
-  ended === 0 ? null : Math.floor((100 * served) / ended)
 
 interface SafetyPanelProps extends ClusterProps {
   mission: Mission
@@ -77,7 +73,7 @@ export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPane
       inert={isCovered}
     >
       <h2 class="frame-label">{texts.title({ cluster: cluster.name })}</h2>
-      <Verdict safety={cluster.result.safety} />
+      <Verdict result={cluster.result} />
       {shownIncident !== null && (
         <div class="live-incident" data-incident={shownIncident.id}>
           {shownIncident.violation && !isUnsafe(shownIncident.violation) && <p class="quiet">{texts.costsNoStar}</p>}
@@ -97,22 +93,21 @@ export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPane
   )
 }
 
-/** Returns the icon that goes with `formatSafety`. */
-export function safetyIconOf({
-  violations,
-  isExercised,
-  brokenAssumption,
-  isLucky,
-  isTooShort,
-}: RoundResult['safety']) {
-  if (violations > 0 || brokenAssumption !== undefined) return 'broken'
-  return isExercised && !isLucky && !isTooShort ? 'kept' : 'untried'
-}
+const VERDICT_ICONS = {
+  violated: 'broken',
+  'broken-assumption': 'broken',
+  lucky: 'untried',
+  'not-tested': 'untried',
+  safe: 'kept',
+} as const
 
-function Verdict({ safety }: Pick<RoundResult, 'safety'>) {
+/** Returns the icon that goes with `formatVerdict`. */
+export const verdictIconOf = (result: JudgedResult) => VERDICT_ICONS[verdictOf(result)]
+
+function Verdict({ result }: { result: RoundResult }) {
   return (
-    <p class={safety.violations > 0 ? 'safety-verdict is-violated' : 'safety-verdict'}>
-      <InvariantStatusIcon state={safetyIconOf(safety)} sizePx={24} /> {capitalize(formatSafety(safety, 'short'))}
+    <p class={result.safety.causes > 0 ? 'safety-verdict is-violated' : 'safety-verdict'}>
+      <InvariantStatusIcon state={verdictIconOf(result)} sizePx={24} /> {formatVerdict(result)}
     </p>
   )
 }
@@ -131,7 +126,7 @@ function describeStatus({ invariant, status }: InvariantStatusView, nowMs: SimMs
 }
 
 function Availability({ result }: { result: RoundResult }) {
-  const percent = servedPercent(result)
+  const percent = percentServed(result.availability)
   if (percent === null) return <p class="quiet">{texts.noRequests}</p>
   return (
     <p class="safety-availability">

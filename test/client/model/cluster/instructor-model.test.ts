@@ -216,10 +216,10 @@ describe('InstructorModel', () => {
     const model = openModel([], 2)
     const incidents = [incidentAt(5_000)]
     model.applyResult({ cluster: 1, result: INITIAL_RESULT, incidents })
-    model.applyResult({ cluster: 1, result: { ...INITIAL_RESULT, stars: 1 } })
+    model.applyResult({ cluster: 1, result: { ...INITIAL_RESULT, availability: { served: 1, ended: 1 } } })
     expect(model.clusters).toMatchObject([
-      { result: { stars: 3 }, incidents: [] },
-      { result: { stars: 1 }, incidents },
+      { result: { availability: { served: 0 } }, incidents: [] },
+      { result: { availability: { served: 1 } }, incidents },
     ])
   })
 

@@ -228,7 +228,6 @@ test('a plan plays Figure 8 with five nodes; unknown positions are rejected', ()
 const RESULTS: ClusterResult[] = [
   {
     name: 'Oak',
-    stars: 2,
     availability: { served: 9, ended: 10 },
     safety: { causes: 0, violations: 0, isExercised: true },
     addedFaultCount: 0,

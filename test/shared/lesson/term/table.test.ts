@@ -175,7 +175,7 @@ describe("a student's results over several seats or rounds", () => {
       result,
       seats: seats.map(seat => ({ node: 'A', played: 100, moves: null, ...seat })),
     } as const
-    const cluster = { id: 'r', name: 'Heron', seats: seats.map(() => 'jose'), stars: 1, metrics }
+    const cluster = { id: 'r', name: 'Heron', seats: seats.map(() => 'jose'), metrics }
     return { round: 1, mission: 'election', clusters: [cluster] }
   }
   const rowOf = (...rounds: SeatedRound[]) => buildTermTable(work, rounds).rows[0]!
@@ -206,10 +206,6 @@ describe("a student's results over several seats or rounds", () => {
       { played: 67, stars: 2 },
     ])
     expect(rowOf(round).participations).toMatchObject([{ ownStars: 2 }])
-  })
-
-  test("have the stars of the class's summary only if the round is unscored", () => {
-    expect(rowOf(roundIn([{}], null), roundIn([{}])).participations).toMatchObject([{ stars: 1 }, { stars: 3 }])
   })
 })
 
@@ -243,7 +239,7 @@ describe('submitted work', () => {
     [2, 100, 'excellent'],
     [0, null, 'not-yet'],
   ] as const)('on a round with %i stars and a quality of %s is graded %s', (stars, quality, level) => {
-    const result = { ...INITIAL_RESULT, scoredBy: 'answers', stars } as const
+    const result = { ...INITIAL_RESULT, scoredBy: 'answers', stars, shortfall: null } as const
     expect(gradeLevelOf({ quality, result }, DEFAULT_THRESHOLDS)).toBe(level)
   })
 

@@ -11,6 +11,7 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { soloOptionsOfStage } from '#shared/recording/solo-round.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { verdictOf } from '#shared/sim/model/results.ts'
 import { memoize } from '../../../helpers/memoize.ts'
 import { sampleCases, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
@@ -38,13 +39,15 @@ export function scoringContract(mission: Mission, rounds: RoundSet): void {
     playCardClass(mission, { ...options, stage: HOMEWORK_STAGE, isSolo: true })
   const faultlessHomework = memoize((seed: number) => playHomework({ seed, paceMs: seed === 1 ? 6_000 : 3_000 }))
 
-  test('a faultless class gets three stars at a human pace', () =>
-    expect(rounds.faultlessClass().watcher.result().stars).toBe(3))
+  test('a faultless class is safe at a human pace, without a wrong answer', () => {
+    const result = rounds.faultlessClass().watcher.result()
+    expect([verdictOf(result), result.moves.wrong]).toEqual(['safe', 0])
+  })
 
-  test('an idle class gets no star', () =>
-    expect(playPacedClass(mission, { seed: 1, paceMs: 3_000, strategyOf: () => 'idle' }).watcher.result().stars).toBe(
-      0,
-    ))
+  test('an idle class is not tested', () => {
+    const { watcher } = playPacedClass(mission, { seed: 1, paceMs: 3_000, strategyOf: () => 'idle' })
+    expect(verdictOf(watcher.result())).toBe('not-tested')
+  })
 
   test.each(LONE_SEEDS)('a faultless student gets three stars and the full grade (seed %i)', seed =>
     expect(rounds.loneStudent('faultless', seed).watcher.studentScore(0)).toMatchObject({ stars: 3, percent: 100 }),

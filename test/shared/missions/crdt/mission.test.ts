@@ -230,7 +230,7 @@ describe('the start position', tierOf(mission), () => {
     const { contents, results, outcome } = playRound({ ...options, position: 'last-seat' })
     expect(contents).toEqual(['A1,C1'])
     expect(outcome?.verdict).toBe(texts.positions.lastSeat.verdicts.oversold)
-    expect(results.result()).toMatchObject({ stars: 3, safety: { violations: 0, brokenAssumption: 'no-coordination' } })
+    expect(results.result()).toMatchObject({ safety: { violations: 0, brokenAssumption: 'no-coordination' } })
     expect(describeIncident(results.incidents.best()!, mission).decision?.sentence).toContain(
       texts.assumptions['no-coordination'],
     )

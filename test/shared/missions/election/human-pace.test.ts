@@ -2,16 +2,17 @@ import { expect, test } from 'vitest'
 import { election } from '#shared/missions/election/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { verdictOf } from '#shared/sim/model/results.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { nodeA } from './node.ts'
 
 const mission = missions['election'] as Mission
 
-test('a faultless class that takes 6 s a decision gets three stars and serves most requests', () => {
+test('a faultless class that takes 6 s a decision makes no mistake, is safe and serves most requests', () => {
   const results = [1, 2, 3].map(seed => playPacedClass(mission, { seed, paceMs: 6_000 }).watcher.result())
   const sumOf = (field: 'served' | 'ended'): number =>
     results.reduce((sum, { availability }) => sum + availability[field], 0)
-  expect(results.map(({ stars }) => stars)).toEqual([3, 3, 3])
+  expect(results.map(result => [verdictOf(result), result.moves.wrong])).toEqual(results.map(() => ['safe', 0]))
   expect(sumOf('served') / sumOf('ended')).toBeGreaterThan(0.5)
 })
 

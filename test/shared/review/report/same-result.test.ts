@@ -12,6 +12,7 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { metricGroups } from '#shared/review/report/metric-rows.ts'
 import { buildReport } from '#shared/review/report/index.ts'
 import { reportJson } from '#shared/review/report/names.ts'
+import { verdictOf } from '#shared/sim/model/results.ts'
 import { texts as reportText } from '#text/report-metrics'
 import { missionOf } from '#shared/missions/index.ts'
 import { temporaryFolder } from '../../../helpers/cleanup.ts'
@@ -44,13 +45,12 @@ test(
       ended: live.availability.ended,
     })
     const lines = metricGroups([named.report]).flatMap(group => group.lines)
-    const { stars, answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves } = reportText.lines
+    const { answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves } = reportText.lines
     expect(
-      [stars, answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves].map(
+      [answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves].map(
         label => lines.find(line => line.label === label)?.value,
       ),
     ).toEqual([
-      live.stars,
       live.availability.served,
       live.availability.ended,
       live.safety.causes,
@@ -78,18 +78,15 @@ test(
   'a round of bots has the same result in `sim`, in a run of many seeds and in its report',
   { tags: 'slow' },
   async () => {
-    const seenStars = new Set<number | undefined>()
+    const verdicts = new Set<string | null>()
     for (const rules of ['good', ...Object.keys(mission.protocol.misconceptions).slice(0, 3)]) {
       const options: HeadlessOptions = { seed: 1, nodes: 5, durationMs: 300_000, rules, chaos: 'default' }
       const { result } = buildReport(replay(recordHeadlessRound(mission, options)), mission)
       const { out } = await netsplit(['sim', '--mission', mission.id, '--rules', rules, '--json'])
       expect(JSON.parse(out)).toHaveProperty('result', result)
-      expect(runAndSummarize(mission, options).result).toEqual({
-        stars: result?.stars,
-        availability: result?.availability,
-      })
-      seenStars.add(result?.stars)
+      expect(runAndSummarize(mission, options).availability).toEqual(result?.availability)
+      verdicts.add(result && verdictOf(result))
     }
-    expect(seenStars).toEqual(new Set([1, 3]))
+    expect(verdicts).toEqual(new Set(['safe', 'violated']))
   },
 )
