@@ -1,5 +1,6 @@
 import { signal } from '@preact/signals'
 import type { PublicLinkStatus } from '#shared/wire/public-link.ts'
+import type { ClassWork } from '#shared/wire/work.ts'
 import { ADDRESS_KEYS_MAX, KEYS_HEADER } from '#shared/wire/headers.ts'
 import { basePath } from '../navigation/paths.ts'
 import { loadSavedClasses, findUrlKey } from '../storage/saved-classes.ts'
@@ -79,6 +80,10 @@ export function addressScopeOf(hostname: string, ofContainer: readonly string[] 
   const isThisMachine = serverUrls.value.some(url => new URL(url).hostname === hostname)
   return isThisMachine || PRIVATE_ADDRESS.test(hostname) || PRIVATE_NAME.test(hostname) ? 'private' : 'public'
 }
+
+/** Tests whether the students of a class can open personal links. At a public address, they need no tunnel. */
+export const canUsePersonalLinks = ({ hasTemporaryHostname }: ClassWork): boolean =>
+  hasTemporaryHostname !== true || addressScopeOf(location.hostname) === 'public'
 
 const POLL_INTERVAL_MS = 3_000
 let isPolling = false

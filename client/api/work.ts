@@ -2,6 +2,7 @@
 // as a worksheet or a homework exercise. No function here rejects.
 
 import type { AdmissionPolicy } from '#shared/classroom/class-record.ts'
+import type { NameConfirmation } from '#shared/classroom/confirmed-names.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { NamesakeChoice } from '#shared/wire/messages.ts'
 import { itemKey, REMOVAL_TIMEOUT_MS, REPLAY_TIMEOUT_MS } from '#shared/wire/work.ts'
@@ -199,7 +200,7 @@ export const removeStudents = (
     timeoutMs: REMOVAL_TIMEOUT_MS,
   })
 
-/** Adds people to the class list, and updates the names of those whose key is known. Removes and merges nobody. */
+/** Adds people to the class list, and updates the names and ids of those whose key is known. Removes and merges nobody. */
 export const addToClassList = (access: ClassAccess, people: readonly ListedPerson[]): Promise<ApiResult<object>> =>
   fetchWorkJson(access, '/list', { method: 'POST', body: { people } })
 
@@ -216,6 +217,12 @@ export const fetchPersonalLinks = (access: ClassAccess): Promise<ApiResult<Perso
 /** Replaces all personal links, which signs out the browsers that used them. */
 export const renewPersonalLinks = (access: ClassAccess): Promise<ApiResult<object>> =>
   fetchWorkJson(access, '/links', { method: 'POST' })
+
+/** Lets typed names count for students on the class list, or undoes that. Merges nothing, and signs nobody out. */
+export const confirmNames = (
+  access: ClassAccess,
+  confirmations: readonly NameConfirmation[],
+): Promise<ApiResult<object>> => fetchWorkJson(access, '/students/confirm', { method: 'POST', body: { confirmations } })
 
 /** Merges pairs of records that each belong to one student, in the given order. */
 export const mergeStudents = (access: ClassAccess, merges: readonly StudentMerge[]): Promise<ApiResult<object>> =>

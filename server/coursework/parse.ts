@@ -5,6 +5,8 @@ import { ADMISSION_POLICIES } from '#shared/classroom/class-record.ts'
 import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { LIST_KEY_LENGTH_MAX, ROSTER_SIZE_MAX } from '#shared/classroom/limits.ts'
+import { LIST_ID_KINDS, LIST_ID_LENGTH_MAX, LIST_IDS_MAX } from '#shared/classroom/list-ids.ts'
+import type { NameConfirmation } from '#shared/classroom/confirmed-names.ts'
 import { NAME_LENGTH_MAX } from '#shared/classroom/names.ts'
 import type { GradingScale } from '#shared/classroom/grading-scale.ts'
 import { parseSiteUrl } from '#shared/lesson/homework/site-link.ts'
@@ -71,11 +73,26 @@ export const parseRemoval = createBodyParser<StudentRemoval>(
   `expected the ids of at most ${ROSTER_SIZE_MAX} "students", and optionally "isProvisionalOnly"`,
 )
 
+const listId = z.strictObject({ kind: z.enum(LIST_ID_KINDS), value: z.string().min(1).max(LIST_ID_LENGTH_MAX) })
+
 export const parseClassList = createBodyParser<{ people: ListedPerson[] }>(
   z.strictObject({
-    people: z.array(z.strictObject({ key: z.string().trim().min(1).max(LIST_KEY_LENGTH_MAX), name: z.string() })),
+    people: z.array(
+      z.strictObject({
+        key: z.string().trim().min(1).max(LIST_KEY_LENGTH_MAX),
+        name: z.string(),
+        ids: z.array(listId).max(LIST_IDS_MAX).optional(),
+      }),
+    ),
   }),
-  `expected "people", each with a "name" and a "key" of 1 to ${LIST_KEY_LENGTH_MAX} characters`,
+  `expected "people", each with a "name", a "key" of 1 to ${LIST_KEY_LENGTH_MAX} characters, and optionally up to ${LIST_IDS_MAX} "ids" with a "kind" and a "value"`,
+)
+
+export const parseConfirmations = createBodyParser<{ confirmations: NameConfirmation[] }>(
+  z.strictObject({
+    confirmations: z.array(z.strictObject({ student: identifier, as: identifier.nullable() })).max(ROSTER_SIZE_MAX),
+  }),
+  `expected at most ${ROSTER_SIZE_MAX} "confirmations", each with the id of a "student", and an id or null in "as"`,
 )
 
 export const parseAdmission = createBodyParser(

@@ -241,7 +241,7 @@ export class Roster {
     session?.changed()
   }
 
-  /** Adds people to the class list, and updates the names of those who are on it. */
+  /** Adds people to the class list, and updates the names and ids of those who are on it. */
   async addToList(context: WorkContext, people: readonly ListedPerson[], coInstructorKey: string): Promise<void> {
     const newToken = (): StoredToken => {
       const id = newStudentId()

@@ -22,11 +22,11 @@ const WEEK_MS = 7 * 24 * 3_600_000
 /** A pause in the arrivals ends a group if it is longer than this, and than this many neighbours took together. */
 const PAUSE = { msMin: 2_000, neighbours: 10 }
 
-/** Returns the names that somebody has typed, and that no instructor has confirmed by a link, a merge or a grade. */
+/** Returns the names that somebody has typed, and that no instructor has confirmed, merged, graded or given a link. */
 const unconfirmedOf = (roster: readonly RosterEntry[], gradedIds: ReadonlySet<string>): RosterEntry[] =>
   roster
     .filter(({ joinedBy }) => joinedBy === 'game' || joinedBy === 'work')
-    .filter(entry => !hasPersonalLink(entry) && !entry.browserCount && !gradedIds.has(entry.id))
+    .filter(entry => !hasPersonalLink(entry) && !entry.browserCount && !entry.confirmedAs && !gradedIds.has(entry.id))
 
 /** Returns the time between two arrivals, or Infinity if either is unknown. */
 const msBetween = (first: RosterEntry | undefined, last: RosterEntry | undefined): number =>

@@ -2,6 +2,7 @@ import type { FaultPlan } from '../chaos/plan.ts'
 import type { Exercise, HomeworkSuggestion, TakeHomeSheet } from './exercises.ts'
 import type { GradingScale } from './grading-scale.ts'
 import type { LessonSummary, RoundSummary } from './history.ts'
+import type { ListId } from './list-ids.ts'
 import type { PackedSeatings, Seating } from './seatings.ts'
 import type { ChallengeAttempt } from '../sim/model/challenge.ts'
 import type { Level, PlayedBy, SimMs, Seed, Stage } from '../sim/model/types.ts'
@@ -94,6 +95,8 @@ export interface ClassRecord {
   session?: RunningLesson
   /** Present from when the class is given the public link with this origin until its lesson ends. Time in Unix ms. */
   publicLink?: { url: string; closesAtMs: number }
+  /** Present if the class's latest public link had a hostname that was not permanent. It outlasts the lesson. */
+  hadTemporaryHostname?: true
   /** Whether one browser may take several seats. Seats that are already taken are unaffected. */
   sharedLaptops?: boolean
   /** Whether the join page asks for a real name instead of proposing a nickname. */
@@ -140,6 +143,10 @@ export interface RosterEntry {
    * student with a key is verified, and any other name is unverified. Only instructors may see it.
    */
   listKey?: string
+  /** The ids that lists have given for the student. Read them with `listIdsOf`. Only instructors may see them. */
+  listIds?: readonly ListId[]
+  /** The id of the student on the class list for whom this typed name counts. See `confirmed-names.ts`. */
+  confirmedAs?: string
   joinedBy?: JoinedBy
   /** Unix ms. */
   joinedAtMs?: number

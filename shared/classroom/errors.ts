@@ -85,6 +85,7 @@ export type ServerError =
   | { code: 'student-not-found' }
   | { code: 'merge-with-self' }
   | { code: 'merge-into-unverified' }
+  | { code: 'confirm-needs-list' }
   | { code: 'merge-during-round' }
   | { code: 'merge-singly' }
   | { code: 'student-not-connected' }

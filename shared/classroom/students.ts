@@ -4,6 +4,9 @@
 import { newNameRefusal } from './admission.ts'
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RosterEntry, StoredToken, Student } from './class-record.ts'
+import { withConfirmation } from './confirmed-names.ts'
+import { limitListIds, listIdsOf } from './list-ids.ts'
+import type { ListId } from './list-ids.ts'
 import { LISTED_NAME_LENGTH_MAX, LISTED_STUDENTS_MAX } from './limits.ts'
 import { distinctName, findLookAlikes, nameFields } from './distinct-name.ts'
 import type { ServerError } from './errors.ts'
@@ -77,32 +80,37 @@ export function claimOf(record: ClassRecord, rawName: string, connectedIds: Read
   return namesake === undefined || others.length > 0 ? {} : { claims: namesake.id }
 }
 
-/** The names of a class list, by key. */
-type ListedNames = ReadonlyMap<string, ReturnType<typeof nameFields>>
+type ListedName = ReturnType<typeof nameFields> & { ids?: readonly ListId[] }
+
+/** The names and ids of a class list, by key. */
+type ListedNames = ReadonlyMap<string, ListedName>
 
 const LIST_TOO_LONG: ServerError = { code: 'list-too-long', max: LISTED_STUDENTS_MAX }
 
 /** Sanitises the names of a class list, one per step. One invalid row rejects the whole list. */
 export function* cleanClassListInSteps(
-  people: readonly { key: string; name: string }[],
+  people: readonly { key: string; name: string; ids?: readonly ListId[] | undefined }[],
 ): Generator<void, { ok: true; names: ListedNames } | { ok: false; reason: ServerError }> {
   if (people.length > LISTED_STUDENTS_MAX) return { ok: false, reason: LIST_TOO_LONG }
-  const names = new Map<string, ReturnType<typeof nameFields>>()
-  for (const [index, { key, name }] of people.entries()) {
+  const names = new Map<string, ListedName>()
+  for (const [index, { key, name, ids = [] }] of people.entries()) {
     const row = index + 1
     const cleaned = cleanListedName(name)
     if (!cleaned.ok) return { ok: false, reason: { code: 'invalid-list-name', row, max: LISTED_NAME_LENGTH_MAX } }
     if ((names.get(key) ?? cleaned).name !== cleaned.name)
       return { ok: false, reason: { code: 'duplicate-list-key', row } }
-    names.set(key, nameFields(cleaned.name))
+    names.set(key, { ...nameFields(cleaned.name), ids })
     yield
   }
   return { ok: true, names }
 }
 
+const withListIds = (student: Student, ids: readonly ListId[] = []): Student =>
+  ids.length === 0 ? student : { ...student, listIds: limitListIds([...(student.listIds ?? []), ...ids]) }
+
 /**
- * Adds people to the class list, and updates the names of those whose key is on it. Names are kept as they are, even if
- * another student has the same one. `newToken` is called for each new student.
+ * Adds people to the class list. Those whose key is on it get the new name, and the new ids beside their others. Names
+ * are kept as they are, even if another student has the same one. `newToken` is called for each new student.
  */
 export function addToClassList(
   record: ClassRecord,
@@ -114,17 +122,14 @@ export function addToClassList(
   const newPeople = [...names].filter(([key]) => !knownKeys.has(key))
   if (knownKeys.size + newPeople.length > LISTED_STUDENTS_MAX) return rejectChange(LIST_TOO_LONG)
   const renamed = record.students.map(student => {
-    const name = student.listKey === undefined ? undefined : names.get(student.listKey)
-    return name === undefined ? student : { ...student, ...name }
+    const listed = student.listKey === undefined ? undefined : names.get(student.listKey)
+    if (listed === undefined) return student
+    const { ids, ...name } = listed
+    return withListIds({ ...student, ...name }, ids)
   })
-  const added = newPeople.map(([listKey, name]): Student => ({
-    ...newToken(),
-    ...name,
-    listKey,
-    joinedBy: 'list',
-    joinedAtMs: nowMs,
-    isLinkUsed: false,
-  }))
+  const added = newPeople.map(([listKey, { ids, ...name }]) =>
+    withListIds({ ...newToken(), ...name, listKey, joinedBy: 'list', joinedAtMs: nowMs, isLinkUsed: false }, ids),
+  )
   return acceptChange({ ...record, students: [...renamed, ...added] })
 }
 
@@ -161,6 +166,7 @@ export function removeStudents(record: ClassRecord, ids: readonly string[]): Cla
   const students = record.students
     .filter(({ id }) => !removed.has(id))
     .map(student => (removed.has(student.claims) ? withClaim(student, null) : student))
+    .map(student => (removed.has(student.confirmedAs) ? withConfirmation(student, null) : student))
   if (!ids.some(id => seatOf(record, id) !== null)) return { ...record, students }
   const clusters = record.clusters.map(cluster => ({
     ...cluster,
@@ -175,8 +181,8 @@ const withClaim = ({ claims: _before, ...student }: Student, claims: string | nu
 
 /**
  * Merges two records of one student. `into` keeps its id, name and list key, so it must be identified at least as well
- * as `from`. It gets the past and current seats of `from`. Where both have one, a student with a personal link keeps
- * only their own. The caller moves the work.
+ * as `from`. It gets the ids and the past and current seats of `from`. Where both have a seat, a student with a personal
+ * link keeps only their own. The caller moves the work.
  */
 export function mergeStudents(record: ClassRecord, from: string, into: string): ClassChange {
   const source = record.students.find(({ id }) => id === from)
@@ -184,11 +190,12 @@ export function mergeStudents(record: ClassRecord, from: string, into: string): 
   if (source === undefined || target === undefined) return rejectChange({ code: 'student-not-found' })
   if (source === target) return rejectChange({ code: 'merge-with-self' })
   if (identityRankOf(source) > identityRankOf(target)) return rejectChange({ code: 'merge-into-unverified' })
-  const merged = withMergedTokens(target, source)
+  const merged = withListIds(withMergedTokens(target, source), listIdsOf(source))
   const students = record.students
     .filter(student => student !== source)
     .map(student => (student === target ? merged : student))
     .map(student => (student.claims === from ? withClaim(student, into) : student))
+    .map(student => (student.confirmedAs === from ? withConfirmation(student, into) : student))
   const keepsOwnSeats = hasPersonalLink(target)
   const areBothSeated = seatOf(record, from) !== null && seatOf(record, into) !== null
   const unseated = areBothSeated ? (keepsOwnSeats ? from : into) : null
@@ -221,11 +228,22 @@ export function toRoster(record: ClassRecord, authorIds: ReadonlySet<string>): R
   })
 }
 
-function toRosterEntry({ id, name, listKey, joinedBy, joinedAtMs, claims }: Student): RosterEntry {
+function toRosterEntry({
+  id,
+  name,
+  listKey,
+  listIds,
+  confirmedAs,
+  joinedBy,
+  joinedAtMs,
+  claims,
+}: Student): RosterEntry {
   return {
     id,
     name,
     ...(listKey !== undefined && { listKey }),
+    ...(listIds !== undefined && { listIds }),
+    ...(confirmedAs !== undefined && { confirmedAs }),
     ...(joinedBy !== undefined && { joinedBy }),
     ...(joinedAtMs !== undefined && { joinedAtMs }),
     ...(claims !== undefined && { claims }),

@@ -4,6 +4,7 @@
 import type { AdmissionPolicy, RosterEntry } from '../classroom/class-record.ts'
 import type { Exercise, HomeworkSuggestion, TakeHomeSheet } from '../classroom/exercises.ts'
 import type { GradingScale } from '../classroom/grading-scale.ts'
+import type { ListId } from '../classroom/list-ids.ts'
 import type { Json } from '../sim/model/types.ts'
 
 export type { RosterEntry }
@@ -148,6 +149,8 @@ export interface ClassWork {
   /** The students who seem to have flooded the class with work: see `findFloodIds`. Absent if there are none. */
   floodIds?: readonly string[]
   admission: AdmissionPolicy
+  /** Present if students come through a public link whose hostname may change, so personal links cannot reach them. */
+  hasTemporaryHostname?: true
   pieces: readonly SubmittedPiece[]
   /** The assigned homework, oldest first. */
   exercises: readonly Exercise[]
@@ -255,6 +258,8 @@ export type EnrolmentResult = StudentCredentials | { hasNamesake: true }
 export interface ListedPerson {
   key: string
   name: string
+  /** The ids in the row, by which another export is recognised. */
+  ids?: readonly ListId[] | undefined
 }
 
 /** The credentials for the personal link of each student who has one, in roster order. */

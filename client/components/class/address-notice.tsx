@@ -5,7 +5,6 @@ import {
   getPermanentLinkUrl,
   getServerUrl,
   getVerifiedLinkUrl,
-  publicLinkStatus,
   startPollingOrigins,
 } from '../../api/origins.ts'
 import { texts } from '#text/address'
@@ -36,7 +35,6 @@ export function AddressNotice({ use }: AddressNoticeProps) {
 function warningsFor(use: AddressNoticeProps['use']): string[] {
   if (use === 'class' && getVerifiedLinkUrl() !== null) return []
   if (use === 'personal' && getPermanentLinkUrl() !== null) return [texts.permanentLink]
-  if (use === 'personal' && publicLinkStatus.value?.link) return [texts.temporaryLink]
   const { hostname } = new URL(getServerUrl())
   const scope = addressScopeOf(hostname, containerHosts.value)
   if (use === 'personal' && scope === 'private') return [texts.private.personal({ hostname })]

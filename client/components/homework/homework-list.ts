@@ -1,5 +1,6 @@
 // The homework of a class, as the class home and the grades page list it.
 
+import { toPeople } from '#shared/classroom/confirmed-names.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
@@ -46,13 +47,15 @@ function createEntry(work: ClassWork, id: string, when: string, items: [WorkItem
   const [first] = items
   const keys = items.map(itemKey)
   const pieces = work.pieces.filter(({ item }) => keys.includes(itemKey(item)))
-  const submitted = pieces.filter(({ item }) => item.kind === first.kind).length
+  const people = toPeople(work.students)
+  const submitters = new Set(pieces.flatMap(({ item, student }) => (item.kind === first.kind ? student : [])))
+  const submitted = people.filter(({ recordIds }) => recordIds.some(id => submitters.has(id))).length
   const ungraded = pieces.filter(piece => piece.item.kind === 'sheet' && needsGrading(piece)).length
   const mixed = countMixedRoster(work.students)
   const details = [
     when,
     mixed === null
-      ? texts.submittedOf({ submitted, all: work.students.length })
+      ? texts.submittedOf({ submitted, all: people.length })
       : texts.submittedAndListed({ submitted, ...mixed }),
     ...(ungraded > 0 ? [texts.toGrade({ count: ungraded })] : []),
   ]

@@ -9,9 +9,9 @@ export const nameWithKey = (name: string, key: string | undefined): string =>
   key === undefined || key === name ? name : `${name} (${key})`
 
 /** Describes whether a student is verified, and how and when they came onto the roster, as far as that is known. */
-export const describeOrigin = ({ listKey, joinedBy, joinedAtMs }: RosterEntry): string =>
+export const describeOrigin = ({ listKey, confirmedAs, joinedBy, joinedAtMs }: RosterEntry): string =>
   [
-    listKey === undefined ? texts.unverified : texts.verified,
+    listKey !== undefined ? texts.verified : confirmedAs === undefined ? texts.unverified : texts.confirmed.label,
     joinedBy && texts.joinedBy[joinedBy],
     joinedAtMs !== undefined && formatDateTime(joinedAtMs),
   ]
@@ -21,17 +21,19 @@ export const describeOrigin = ({ listKey, joinedBy, joinedAtMs }: RosterEntry): 
 interface Student {
   name: string
   listKey?: string | undefined
+  confirmedAs?: string | undefined
 }
 
 /** The students of each list by name. Every row of a list asks for its namesakes. */
 const nameIndexes = new WeakMap<readonly Student[], ReadonlyMap<string, Student[]>>()
 
-/** Shows a name, and marks it if it is unverified. A verified student who has a namesake in `among` gets their key. */
+/** Shows a name, and marks it if it was typed. A verified student who has a namesake in `among` gets their key. */
 export function StudentName({ student, among }: { student: Student; among: readonly Student[] }) {
   const byName = nameIndexes.get(among) ?? groupBy(among, ({ name }) => name)
   nameIndexes.set(among, byName)
   const hasNamesake = (byName.get(student.name)?.length ?? 0) > 1
-  const note = student.listKey === undefined ? texts.unverified : hasNamesake ? student.listKey : null
+  const typedNote = student.confirmedAs === undefined ? texts.unverified : texts.confirmed.label
+  const note = student.listKey === undefined ? typedNote : hasNamesake ? student.listKey : null
   return (
     <>
       <bdi>{student.name}</bdi>

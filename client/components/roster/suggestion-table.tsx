@@ -6,7 +6,7 @@ import type { RosterEntry } from '#shared/wire/work.ts'
 import { Button } from '../index.ts'
 import { language } from '#language'
 import { texts as all } from '#text/students'
-import { describeOrigin } from './student-name.tsx'
+import { describeOrigin, nameWithKey } from './student-name.tsx'
 import './lists.css'
 
 const texts = all.suggestions
@@ -81,7 +81,7 @@ export function SuggestionTable<Person>({
     return (
       <tr key={student.id}>
         <th scope="row">
-          <bdi>{student.name}</bdi>
+          <bdi>{nameWithKey(student.name, student.listKey)}</bdi>
           <small>{describeOrigin(student)}</small>
         </th>
         <td>
@@ -104,6 +104,7 @@ export function SuggestionTable<Person>({
               ? texts.noFit
               : texts.fits[fit]}
           {suggestion.signsIn === true && <b>{texts.signsIn}</b>}
+          {suggestion.hasOtherId === true && <b>{texts.otherId}</b>}
           {holders.map(({ id, name, isLinkUsed }) => (
             <b key={id}>{isLinkUsed === true ? all.linkUsed({ name }) : all.hasWork({ name })}</b>
           ))}

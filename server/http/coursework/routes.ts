@@ -17,6 +17,7 @@ import {
   parseClassList,
   parseAdmission,
   parseRoundState,
+  parseConfirmations,
   parseExercise,
   parseExerciseChange,
   parseGradingScale,
@@ -26,8 +27,10 @@ import type { ClassWork, OwnWork, SubmittedPieceWithContent, PersonalLinks } fro
 import { WorkService, requireSubmission } from '../../coursework/work-service.ts'
 import { parseContent, rowToSubmittedPiece, rowToOwnPieceSummary, toOwnPiece } from '../../coursework/piece.ts'
 import type { ReplayPool } from '../../coursework/replay/pool.ts'
+import { hasTemporaryHostname } from '../public-link/link.ts'
 import type { RouteDependencies } from '../recording-access.ts'
 import { createWorkRouters } from './auth.ts'
+import { confirmNames } from '#shared/classroom/confirmed-names.ts'
 import { hasPersonalLink, mergedTokensOf, validTokensOf } from '#shared/classroom/tokens.ts'
 import type { ClassRecord, RecordUpdate } from '#shared/classroom/class-record.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
@@ -148,6 +151,7 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
       students,
       ...(floodIds.length > 0 && { floodIds }),
       admission: admissionOf(record),
+      ...(hasTemporaryHostname(record, ports.publicLink) && { hasTemporaryHostname: true }),
       pieces,
       exercises,
       takeHome: record.takeHome,
@@ -182,6 +186,11 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
 
   routers.instructor.post('/students/merge', async ({ context, body }) => {
     await workService.mergeAll(context, (await body(parseMerges)).merges)
+  })
+
+  routers.instructor.post('/students/confirm', async ({ context, body }) => {
+    const { confirmations } = await body(parseConfirmations)
+    await workService.roster.change(context, record => confirmNames(record, confirmations))
   })
 
   routers.instructor.post('/students/:student/seat', ({ context, requester, student }) =>

@@ -36,6 +36,15 @@ export interface PublicLinkOptions {
 /** Returns the port of the public listener if the operator has chosen none. */
 export const defaultPublicPort = (port: number): number => (port === 0 ? 0 : port + 1)
 
+/**
+ * Tests whether the students of a class depend on a hostname that may change. Between lessons, a laptop often runs
+ * without its tunnel. The class's latest public link then decides, unless a personal link has proved to work.
+ */
+export const hasTemporaryHostname = (record: ClassRecord, link: PublicLink | null): boolean =>
+  link === null
+    ? record.hadTemporaryHostname === true && !record.students.some(({ isLinkUsed }) => isLinkUsed === true)
+    : !link.isPermanent
+
 interface Holder extends Omit<OpenLink, 'isFlooded'> {
   readonly code: string
   /** When the latest check ended, on the clock of `performance.now()`. Infinity while one runs. */
@@ -53,7 +62,7 @@ export class PublicLink extends EventEmitter<{ close: [] }> {
   readonly secret = newSecret()
   /** Marks the pages of this process's public listener. It is no secret. */
   readonly listenerId = newSecret()
-  readonly #isPermanent: boolean
+  readonly isPermanent: boolean
   readonly #classes: ClassRegistry
   readonly #store: Store
   readonly #changes = new SerialQueue()
@@ -66,7 +75,7 @@ export class PublicLink extends EventEmitter<{ close: [] }> {
     super()
     this.url = new URL(url)
     this.port = port
-    this.#isPermanent = isPermanent
+    this.isPermanent = isPermanent
     this.#classes = classes
     this.#store = store
   }
@@ -99,7 +108,11 @@ export class PublicLink extends EventEmitter<{ close: [] }> {
       if (refusal !== null) return refusal
       const closesAtMs = this.#classes.wallClock.nowMs() + PUBLIC_LINK_HOURS * 3_600_000
       const publicLink = { url: this.url.origin, closesAtMs }
-      const failure = await this.#write(code, network, record => ({ ...record, publicLink }))
+      const failure = await this.#write(code, network, ({ hadTemporaryHostname: _before, ...record }) => ({
+        ...record,
+        publicLink,
+        ...(!this.isPermanent && { hadTemporaryHostname: true }),
+      }))
       if (failure !== null) return failure
       if (this.#holder?.code === code) this.#holder.closesAtMs = closesAtMs
       else this.#setHolder({ code, closesAtMs })
@@ -122,7 +135,7 @@ export class PublicLink extends EventEmitter<{ close: [] }> {
     if (holder !== null && performance.now() >= holder.checkedAtMs + intervalMs) void this.#check(holder)
     return {
       url: this.url.origin,
-      isPermanent: this.#isPermanent,
+      isPermanent: this.isPermanent,
       open: holder && {
         closesAtMs: holder.closesAtMs,
         isVerified: holder.isVerified,

@@ -1,6 +1,7 @@
 // The term table: each student's results over all rounds, worksheets and homework of the school term. Missing data is
 // never shown as zero.
 
+import { toPeople } from '../../classroom/confirmed-names.ts'
 import { sum, sumBy } from '../../util/arithmetic.ts'
 import type { CountedAnswers, GradedMoves } from '../homework/result.ts'
 import { groupByEach } from '../../util/group-by.ts'
@@ -10,6 +11,7 @@ import type { SeatedRound } from '../../wire/rounds.ts'
 import { itemKey, parseOccasion } from '../../wire/work.ts'
 import type { ClassWork, SubmittedPiece, WorkItem } from '../../wire/work.ts'
 import { qualityPercentOf } from '../homework/result.ts'
+import { createPieceLookup } from './counted-piece.ts'
 import { pointsFor } from './points.ts'
 import type { PointScale } from './points.ts'
 
@@ -59,21 +61,21 @@ export interface TermTableData {
 const isUnplayed = ({ clusters }: SeatedRound): boolean =>
   clusters.every(({ metrics }) => metrics?.seats.every(({ played }) => played === 0) === true)
 
-/** Builds the table, with rows in roster order, and without rounds that nobody played. `finished` is oldest first. */
+/** Builds the table, with a row for each person in roster order, and without rounds that nobody played. `finished` is oldest first. */
 export function buildTermTable({ students, pieces }: ClassWork, finished: readonly SeatedRound[]): TermTableData {
   const rounds = finished.filter(round => !isUnplayed(round))
   const items = itemsOf(pieces)
-  const byKey = new Map(pieces.map(piece => [`${piece.student} ${itemKey(piece.item)}`, piece]))
+  const countedPieceOf = createPieceLookup(pieces)
   const lookups = rounds.map(createParticipationLookup)
   return {
     rounds,
     items,
-    rows: students.map(({ id, name, listKey }) => ({
+    rows: toPeople(students).map(({ id, name, listKey, recordIds }) => ({
       id,
       name,
       listKey,
-      participations: lookups.map(lookUp => lookUp(id)),
-      pieces: items.map(item => byKey.get(`${id} ${itemKey(item)}`) ?? null),
+      participations: lookups.map(lookUp => lookUp(recordIds)),
+      pieces: items.map(item => countedPieceOf(recordIds, item)),
     })),
   }
 }
@@ -91,20 +93,23 @@ function itemsOf(pieces: readonly SubmittedPiece[]): WorkItem[] {
 }
 
 /** Returns a function that finds a student's participation in a round without searching all its seats. */
-function createParticipationLookup(round: SeatedRound): (student: string) => Participation {
+function createParticipationLookup(round: SeatedRound): (recordIds: readonly string[]) => Participation {
   if (round.clusters.every(({ seats }) => seats.length === 0)) return () => ({ status: 'unknown' })
   const clustersByStudent = groupByEach(round.clusters, ({ seats }) => new Set(seats))
-  return student => participationOf(student, { ...round, clusters: clustersByStudent.get(student) ?? [] })
+  return recordIds => {
+    const clusters = new Set(recordIds.flatMap(id => clustersByStudent.get(id) ?? []))
+    return participationOf(recordIds, { ...round, clusters: [...clusters] })
+  }
 }
 
 /**
  * For a student who was moved during the round, sums the decisions of all seats and names the one played longest.
  */
-function participationOf(student: string, { clusters, stage = 'guided' }: SeatedRound): Participation {
+function participationOf(recordIds: readonly string[], { clusters, stage = 'guided' }: SeatedRound): Participation {
   const seatsPlayed: (Omit<PlayedParticipation, 'quality'> & { played: number })[] = []
   for (const { id, name, seats, metrics } of clusters)
     for (const [seat, occupant] of seats.entries()) {
-      if (occupant !== student) continue
+      if (occupant === null || !recordIds.includes(occupant)) continue
       if (metrics === undefined) return { status: 'pending' }
       const own = metrics?.seats[seat]
       if (metrics === null || own === undefined) return { status: 'unscored' }

@@ -73,15 +73,18 @@ describe.each([false, true])('a public link whose hostname is permanent: %s', is
     return { ...created, view }
   }
 
-  test('is in personal links only then', async () => {
+  test('offers personal links only then', async () => {
     const { view, code, secret } = await giveLink()
     const people = [{ key: 'ana@example.org', name: 'Ana' }]
     await httpRequest(site.url, `/api/classes/${code}/work/list`, { method: 'POST', keys: [secret], body: { people } })
     await view.click('button', texts.done)
     await view.click('button', instructorText.roster.manage)
-    await view.waitForText(isPermanent ? addressText.permanentLink : addressText.temporaryLink)
+    await view.waitForText(isPermanent ? addressText.permanentLink : studentText.noLinks)
+    const offers = [studentText.links.download, studentText.admission.policies.links]
+    expect(offers.map(offer => view.text().includes(offer))).toEqual([isPermanent, isPermanent])
+    if (!isPermanent) return
     const file = await view.download(studentText.links.download)
-    expect(await file.text()).toContain(`${isPermanent ? tunnel.url : site.url}/sheet?class=${code}#`)
+    expect(await file.text()).toContain(`${tunnel.url}/sheet?class=${code}#`)
   })
 
   if (isPermanent) return

@@ -5,7 +5,7 @@ import { Button, NewTabLink } from '../../../components/controls.tsx'
 import { homeworkOfClass } from '../../../components/homework/homework-list.ts'
 import type { HomeworkEntry } from '../../../components/homework/homework-list.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
-import { startPollingOrigins, getServerUrl } from '../../../api/origins.ts'
+import { canUsePersonalLinks, startPollingOrigins, getServerUrl } from '../../../api/origins.ts'
 import { getMissionIfLoaded, isMissionLoading } from '../../../loader/missions.ts'
 import { texts } from '#text/homework-tab'
 import { isListed } from '#shared/classroom/seats.ts'
@@ -172,7 +172,7 @@ function ExerciseView({ task, children, ...props }: RenderableProps<ClassWorkPro
               <NewTabLink href={url}>{texts.trySite}</NewTabLink>
             </CopyableLink>
           )}
-          {site === undefined && !work.students.some(isListed) && (
+          {site === undefined && canUsePersonalLinks(work) && !work.students.some(isListed) && (
             <p>
               {texts.noList.text} <a href={instructorPath(access, '?students')}>{texts.noList.link}</a>
             </p>

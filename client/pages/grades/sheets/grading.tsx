@@ -1,4 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { toPeople } from '#shared/classroom/confirmed-names.ts'
 import { latenessAt } from '#shared/lesson/homework/result.ts'
 import { belongsToExercise } from '#shared/wire/homework.ts'
 import { GRADE_LEVELS, gradingStatusOf, FEEDBACK_LENGTH_MAX } from '#shared/wire/work.ts'
@@ -321,9 +322,10 @@ function SubmissionList({ pieces, students, openStudent, onOpen }: SubmissionLis
   const list = useRef<HTMLElement>(null)
   const names = new Map(students.map(({ id, name }) => [id, name]))
   const submitters = new Set(pieces.map(({ student }) => student))
-  const missing = students.filter(({ id }) => !submitters.has(id))
+  const people = toPeople(students)
+  const missing = people.filter(({ recordIds }) => !recordIds.some(id => submitters.has(id)))
   const { compare } = new Intl.Collator(language, { numeric: true })
-  const count = pieces.length
+  const count = people.length - missing.length
   const mixed = countMixedRoster(students)
   useEffect(() => {
     list.current?.querySelector('[aria-current="true"]')?.scrollIntoView({ block: 'nearest' })
@@ -332,7 +334,7 @@ function SubmissionList({ pieces, students, openStudent, onOpen }: SubmissionLis
     <nav class="marking-list" ref={list} aria-label={all.sheets.students}>
       <h2>
         {mixed === null
-          ? texts.submittedOf({ count, of: students.length })
+          ? texts.submittedOf({ count, of: people.length })
           : texts.submittedAndListed({ count, ...mixed })}
       </h2>
       <ul>

@@ -3,11 +3,16 @@ import { isListed } from '#shared/classroom/seats.ts'
 import { hasPersonalLink } from '#shared/classroom/tokens.ts'
 import { texts } from '#text/students'
 import { sanitizeText } from '#shared/classroom/sanitize-text.ts'
-import { matchByKey } from '#shared/lesson/term/gradebook/match.ts'
-import { normalizeKey } from '#shared/lesson/term/gradebook/roster.ts'
+import { isClear, matchStudents, toListedPeople } from '#shared/lesson/term/gradebook/match.ts'
+import type { Suggestion } from '#shared/lesson/term/gradebook/match.ts'
+import type { RosterPerson } from '#shared/lesson/term/gradebook/roster.ts'
+import { groupByEach } from '#shared/util/group-by.ts'
+import type { RosterEntry } from '#shared/wire/work.ts'
+import { canUsePersonalLinks } from '../../../api/origins.ts'
+import { nameWithKey } from '../../../components/roster/student-name.tsx'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
-import { Button, Notice } from '../../../components/index.ts'
+import { Button, Notice, SelectField } from '../../../components/index.ts'
 import { useListImport, ColumnPicker, ListFilePicker } from '../../../components/roster/column-picker.tsx'
 import type { ClassWorkProps } from '../../../api/work.ts'
 import { addToClassList } from '../../../api/work.ts'
@@ -27,62 +32,117 @@ export function ClassListControls(props: ClassWorkProps) {
     void list.readFile(file)
   })
   const hasList = work.students.some(isListed)
+  const canUseLinks = canUsePersonalLinks(work)
+  const hasAccessToRenew = (student: RosterEntry): boolean =>
+    student.browserCount !== undefined || (canUseLinks ? hasPersonalLink(student) : student.isLinkUsed === true)
   const stopAdding = (): void => {
     list.readText('')
     setAdding(false)
   }
   return (
     <>
-      <p>{hasList ? texts.hasList : texts.noList}</p>
+      <p>{!canUseLinks ? texts.noLinks : hasList ? texts.hasList : texts.noList}</p>
       <div class="list-line">
-        {work.students.some(student => hasPersonalLink(student) || student.browserCount !== undefined) && (
-          <LinkButtons {...props} onError={setErrorText} />
-        )}
-        <Button kind={hasList ? 'plain' : 'primary'} icon="plus" opensDialog onClick={() => setAdding(true)}>
+        {work.students.some(hasAccessToRenew) && <LinkButtons {...props} onError={setErrorText} />}
+        <Button
+          kind={hasList || !canUseLinks ? 'plain' : 'primary'}
+          icon="plus"
+          opensDialog
+          onClick={() => setAdding(true)}
+        >
           {hasList ? texts.list.addMore : texts.list.add}
         </Button>
       </div>
-      {hasList && <AddressNotice use="personal" />}
+      {canUseLinks ? hasList && <AddressNotice use="personal" /> : <small>{texts.howToGetLinks}</small>}
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       {isAdding && <ClassListDialog {...props} list={list} onClose={stopAdding} />}
     </>
   )
 }
 
-/** Reads a pasted or chosen list, shows what adding it would change, and adds its people to the class list. */
+/** The answer that a person is nobody on the class list. No student has this id. */
+const NEW_STUDENT = 'new student'
+
+/** For each person in doubt, the id of the student who they are, or `NEW_STUDENT`. */
+type Answers = ReadonlyMap<RosterPerson, string>
+
+interface DoubtsProps {
+  /** The people without a match who may be on the class list, and the students who each may be. */
+  doubts: ReadonlyMap<RosterPerson, readonly Suggestion<RosterPerson>[]>
+  answers: Answers
+  onChange: (answers: Answers) => void
+}
+
+/** Asks for each person in doubt whether they are a student on the class list, or a new one. */
+function Doubts({ doubts, answers, onChange }: DoubtsProps) {
+  const clear = [...doubts].flatMap(([person, [suggestion]]) =>
+    suggestion !== undefined && isClear(suggestion) && !answers.has(person)
+      ? [[person, suggestion.student.id] as const]
+      : [],
+  )
+  // A student can be only one person, so choosing them again withdraws the earlier answer.
+  const answer = (person: RosterPerson, id: string | null): void => {
+    const others = [...answers].filter(([other, otherId]) => other !== person && (id === NEW_STUDENT || otherId !== id))
+    onChange(new Map(id === null ? others : [...others, [person, id]]))
+  }
+  return (
+    <section class="suggestions">
+      <header>
+        <h3>{texts.list.doubts({ count: doubts.size })}</h3>
+        {clear.length > 0 && (
+          <Button onClick={() => onChange(new Map([...answers, ...clear]))}>
+            {texts.suggestions.confirmAll({ count: clear.length })}
+          </Button>
+        )}
+      </header>
+      <div class="list-doubts">
+        {[...doubts].map(([person, suggestions]) => {
+          const labels = new Map<string | null, string>([
+            [null, texts.suggestions.pick],
+            ...suggestions.map(({ student: { id, name, listKey } }) => [id, nameWithKey(name, listKey)] as const),
+            [NEW_STUDENT, texts.list.newStudent],
+          ])
+          return (
+            <SelectField
+              key={person.key}
+              class="compact-field"
+              label={texts.suggestions.personFor({ name: nameWithKey(person.name, person.key) })}
+              value={answers.get(person) ?? null}
+              options={[...labels.keys()]}
+              nameOf={id => labels.get(id) ?? ''}
+              onChange={id => answer(person, id)}
+            />
+          )
+        })}
+      </div>
+    </section>
+  )
+}
+
+/** Reads a pasted or chosen list, shows what adding it would change, and adds its new people to the class list. */
 function ClassListDialog({ access, work, refresh, list, onClose }: RosterDialogProps & { list: ListImport }) {
   const { roster } = list
-  const entries = useMemo(() => {
-    const people = roster?.people ?? []
-    const matches = matchByKey(work.students, people)
-    const byKey = new Map(work.students.map(student => [normalizeKey(student.listKey ?? ''), student]))
-    return people.map(person => {
-      // A student keeps their key, even if this export has another key column than the last one.
-      const known = byKey.get(normalizeKey(person.key)) ?? matches.get(person)
-      return { key: known?.listKey ?? person.key, name: person.name, known }
-    })
-  }, [roster, work.students])
-  const newCount = entries.filter(({ known }) => known === undefined).length
-  const renames = entries.flatMap(({ name, known }) =>
-    known === undefined || known.name === sanitizeText(name) ? [] : [`${known.name} → ${name}`],
+  const people = roster?.people ?? []
+  const [answers, setAnswers] = useState<Answers>(new Map())
+  const listed = work.students.filter(isListed)
+  const { matches, suggestions } = useMemo(() => matchStudents(listed, people), [roster, work.students])
+  const doubts = groupByEach(suggestions, ({ candidates }) => candidates)
+  const unanswered = [...doubts.keys()].filter(person => !answers.has(person))
+  const studentOf = (person: RosterPerson): RosterEntry | undefined =>
+    matches.get(person) ?? listed.find(({ id }) => id === answers.get(person))
+  const rows = toListedPeople(listed, people, studentOf)
+  const names = new Map(listed.map(({ listKey, name }) => [listKey, name]))
+  const knownCount = rows.filter(({ key }) => names.has(key)).length
+  const newCount = rows.length - knownCount - unanswered.length
+  const renames = rows.flatMap(({ key, name }) =>
+    !names.has(key) || names.get(key) === sanitizeText(name) ? [] : [`${names.get(key)} → ${name}`],
   )
-  // A listed student whose key is not in this list, but whose name is, is probably about to be added again.
-  const knownStudents = new Set(entries.map(({ known }) => known))
-  const otherNames = new Set(
-    work.students.filter(student => isListed(student) && !knownStudents.has(student)).map(({ name }) => name),
-  )
-  const repeats = entries.filter(({ name, known }) => known === undefined && otherNames.has(name))
   return (
     <ConfirmDialog
       title={texts.list.add}
       confirmLabel={newCount === 0 && roster !== null ? texts.list.update : texts.list.confirm({ count: newCount })}
-      disabledReason={roster === null ? texts.list.paste : null}
-      request={() =>
-        addToClassList(
-          access,
-          entries.map(({ key, name }) => ({ key, name })),
-        )
-      }
+      disabledReason={roster === null ? texts.list.paste : unanswered.length > 0 ? texts.list.answerFirst : null}
+      request={() => addToClassList(access, rows)}
       refresh={refresh}
       onClose={onClose}
     >
@@ -101,11 +161,9 @@ function ClassListDialog({ access, work, refresh, list, onClose }: RosterDialogP
         <small>{texts.list.stored}</small>
       </div>
       <ColumnPicker list={list} />
-      {newCount < entries.length && <p>{texts.list.known({ count: entries.length - newCount })}</p>}
+      {doubts.size > 0 && <Doubts doubts={doubts} answers={answers} onChange={setAnswers} />}
+      {knownCount > 0 && <p>{texts.list.known({ count: knownCount })}</p>}
       {renames.length > 0 && <Notice kind="info">{texts.list.renames({ pairs: renames.join('; ') })}</Notice>}
-      {repeats.length > 0 && (
-        <Notice kind="info">{texts.list.repeats({ names: repeats.map(({ name }) => name).join('; ') })}</Notice>
-      )}
     </ConfirmDialog>
   )
 }

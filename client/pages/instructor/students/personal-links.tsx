@@ -7,7 +7,13 @@ import { csvChunks, csvDialectFor } from '#shared/export/csv-dialect.ts'
 import type { RosterEntry, StudentCredentials } from '#shared/wire/work.ts'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { Button, CopyableLink, Dialog, Notice, QrCode } from '../../../components/index.ts'
-import { getPermanentLinkUrl, getServerUrl } from '../../../api/origins.ts'
+import {
+  addressScopeOf,
+  canUsePersonalLinks,
+  containerHosts,
+  getPermanentLinkUrl,
+  getServerUrl,
+} from '../../../api/origins.ts'
 import { fetchPersonalLinks, renewSeatToken, renewPersonalLinks } from '../../../api/work.ts'
 import type { ClassWorkProps } from '../../../api/work.ts'
 import { basePath } from '../../../navigation/paths.ts'
@@ -25,6 +31,11 @@ const leakedKeyCommand = (code: string): string => `netsplit classes new-key ${c
 
 const linkOf = (code: string, credentials: StudentCredentials): string =>
   (getPermanentLinkUrl() ?? getServerUrl()) + personalUrl(code, credentials).slice(basePath.length)
+
+/** Tests whether links get an address that another machine can reach. If not, `AddressNotice` says what to do. */
+const canLinksBeOpened = (): boolean =>
+  getPermanentLinkUrl() !== null ||
+  ['private', 'public'].includes(addressScopeOf(new URL(getServerUrl()).hostname, containerHosts.value))
 
 /** Shows a student's link, and replaces it on request. An unverified student has none until one is made. */
 export function PersonalLinkDialog({
@@ -115,9 +126,9 @@ export function LinkButtons({
   }
   return (
     <>
-      {work.students.some(hasPersonalLink) && (
+      {canUsePersonalLinks(work) && work.students.some(hasPersonalLink) && (
         <>
-          <Button kind="primary" icon="save" onClick={() => void withRows(download)}>
+          <Button kind={canLinksBeOpened() ? 'primary' : 'plain'} icon="save" onClick={() => void withRows(download)}>
             {texts.download}
           </Button>
           <Button onClick={() => void withRows(setPrintedRows)}>{texts.print}</Button>

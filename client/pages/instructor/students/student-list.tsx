@@ -2,29 +2,30 @@
 
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { ComponentChildren } from 'preact'
+import { toPeople } from '#shared/classroom/confirmed-names.ts'
 import { isListed } from '#shared/classroom/seats.ts'
-import { identityRankOf, hasPersonalLink } from '#shared/classroom/tokens.ts'
+import { identityRankOf } from '#shared/classroom/tokens.ts'
 import { findBulkNames } from '#shared/classroom/bulk-names.ts'
 import { suggestMerges } from '#shared/lesson/term/gradebook/match.ts'
 import { gradedIdsOf } from '#shared/wire/work.ts'
 import type { RosterEntry, ClassWork } from '#shared/wire/work.ts'
 import { language } from '#language'
 import { texts } from '#text/students'
-import { ADMISSION_POLICIES } from '#shared/classroom/class-record.ts'
-import type { AdmissionPolicy } from '#shared/classroom/class-record.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { formatDateTime } from '../../../components/homework/exercise-text.ts'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
-import { Button, Notice, SegmentedField, Checkbox } from '../../../components/index.ts'
-import { MergeDialog, ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
+import { Button, Notice, Checkbox } from '../../../components/index.ts'
+import { ConfirmDialog, confirmPairs, SamePersonDialog } from '../../../components/roster/confirm-dialog.tsx'
 import type { RosterDialogProps } from '../../../components/roster/confirm-dialog.tsx'
 import { describeOrigin, nameWithKey, StudentName } from '../../../components/roster/student-name.tsx'
 import { SuggestionTable } from '../../../components/roster/suggestion-table.tsx'
-import { fetchClassWork, mergeStudents, setAdmission, removeStudents } from '../../../api/work.ts'
+import { confirmNames, fetchClassWork, setAdmission, removeStudents } from '../../../api/work.ts'
 import type { ClassWorkProps } from '../../../api/work.ts'
 import { countMixedRoster } from '../../../model/grading/roster-count.ts'
 import type { InstructorSession } from '../state/session.ts'
 import type { LobbyView } from '../../../room/lobby-view.ts'
+import { canUsePersonalLinks } from '../../../api/origins.ts'
+import { AdmissionControl } from './admission.tsx'
 import { ClassListControls } from './class-list.tsx'
 import { ClassControls, NoticeForm, RenameForm, SeatControls } from './live-controls.tsx'
 import { PersonalLinkDialog } from './personal-links.tsx'
@@ -138,6 +139,7 @@ function LoadedList({
                 </small>
               </header>
               {only?.browserCount !== undefined && <p>{texts.browsers.note({ count: only.browserCount })}</p>}
+              {only?.confirmedAs !== undefined && <ConfirmedName {...roster} student={only} />}
               {only && lobby && (
                 <>
                   <RenameForm
@@ -151,7 +153,7 @@ function LoadedList({
                 </>
               )}
               <div class="list-line">
-                <TickedButtons ticked={ticked} onOpen={setDialog} />
+                <TickedButtons ticked={ticked} canUseLinks={canUsePersonalLinks(work)} onOpen={setDialog} />
                 <Button
                   kind="quiet"
                   onClick={() => setTickedIds(withLaterStudents(students, ticked).map(({ id }) => id))}
@@ -213,7 +215,7 @@ function StudentRows({ students, whereabouts, query, ticked, onToggle }: Student
   const hasList = students.some(isListed)
   return (
     <div>
-      <h3>{mixed === null ? texts.title({ count: students.length }) : texts.titleWithUnverified(mixed)}</h3>
+      <h3>{mixed === null ? texts.title({ count: toPeople(students).length }) : texts.titleWithUnverified(mixed)}</h3>
       <small>{students.length === 0 ? texts.empty : matches.length === 0 ? texts.none : texts.hint}</small>
       <ul class="student-rows" ref={list}>
         {matches.map(student => (
@@ -248,12 +250,18 @@ function WhereaboutsNote({ where }: { where: Whereabouts | undefined }) {
   )
 }
 
+interface TickedButtonsProps {
+  ticked: readonly RosterEntry[]
+  canUseLinks: boolean
+  onOpen: (dialog: OpenDialog) => void
+}
+
 /** Offers the dialogs that fit the ticked students, who are in joining order. */
-function TickedButtons({ ticked, onOpen }: { ticked: readonly RosterEntry[]; onOpen: (dialog: OpenDialog) => void }) {
+function TickedButtons({ ticked, canUseLinks, onOpen }: TickedButtonsProps) {
   const [older, newer] = ticked
   return (
     <>
-      {older && !newer && (
+      {older && !newer && canUseLinks && (
         <Button opensDialog onClick={() => onOpen({ is: 'link', student: older })}>
           {texts.links.open}
         </Button>
@@ -277,14 +285,8 @@ const proposeMerge = (older: RosterEntry, newer: RosterEntry): Merge =>
 function MergeStudentsDialog({ access, proposed, ...props }: RosterDialogProps & { proposed: readonly Merge[] }) {
   const [merges, setMerges] = useState(proposed)
   const canSwap = merges.length === 1 && merges.every(({ from, into }) => identityRankOf(from) === identityRankOf(into))
-  // Newest first, because a student may claim an older record that is itself merged into another.
-  const request = () =>
-    mergeStudents(
-      access,
-      merges.toReversed().map(({ from, into }) => ({ from: from.id, into: into.id })),
-    )
   return (
-    <MergeDialog {...props} merges={merges} request={request}>
+    <SamePersonDialog {...props} pairs={merges} request={() => confirmPairs(access, props.work, merges)}>
       {canSwap && (
         <div>
           <Button onClick={() => setMerges(merges.map(({ from, into }) => ({ from: into, into: from })))}>
@@ -292,45 +294,25 @@ function MergeStudentsDialog({ access, proposed, ...props }: RosterDialogProps &
           </Button>
         </div>
       )}
-    </MergeDialog>
+    </SamePersonDialog>
   )
 }
 
-/** Sets who may enter the class. It asks first if that signs anybody out. */
-function AdmissionControl({ access, work, refresh }: ClassWorkProps) {
+/** Says for whom a confirmed name counts, and can undo that. */
+function ConfirmedName({ access, work, refresh, student }: ClassWorkProps & { student: RosterEntry }) {
   const [errorText, setErrorText] = useState<string | null>(null)
-  const [isConfirming, setConfirming] = useState(false)
-  const withoutLinkCount = work.students.filter(student => !hasPersonalLink(student)).length
-  const choose = async (admission: AdmissionPolicy): Promise<void> => {
-    if (admission === work.admission) return
-    if (admission === 'links' && withoutLinkCount > 0) return setConfirming(true)
-    const response = await setAdmission(access, admission)
+  const { name = '', listKey } = work.students.find(({ id }) => id === student.confirmedAs) ?? {}
+  const undo = async (): Promise<void> => {
+    const response = await confirmNames(access, [{ student: student.id, as: null }])
     setErrorText(response.ok ? null : response.reason)
     await refresh()
   }
   return (
-    <>
-      <SegmentedField
-        class="people-choice"
-        label={texts.admission.label}
-        description={texts.admission.effects[work.admission]}
-        value={work.admission}
-        onChange={admission => void choose(admission)}
-        options={ADMISSION_POLICIES.map(value => ({ value, label: texts.admission.policies[value] }))}
-      />
+    <div class="list-line">
+      <p>{texts.confirmed.note({ name: nameWithKey(name, listKey) })}</p>
+      <Button onClick={() => void undo()}>{texts.confirmed.undo}</Button>
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
-      {isConfirming && (
-        <ConfirmDialog
-          title={texts.admission.confirm.title}
-          confirmLabel={texts.admission.confirm.yes}
-          request={() => setAdmission(access, 'links')}
-          refresh={refresh}
-          onClose={() => setConfirming(false)}
-        >
-          <p>{texts.admission.confirm.effect({ count: withoutLinkCount })}</p>
-        </ConfirmDialog>
-      )}
-    </>
+    </div>
   )
 }
 

@@ -52,18 +52,24 @@ export const canvas: LearningPlatform = {
 /** Moodle's marker for "no grade". In a new grade item, an empty cell would be read as a value. */
 const NO_GRADE = { verbatim: '-' }
 
+/** Headings that only Moodle's exports have: its name for the student number, and the marks of its grade export. */
+const MOODLE_HEADING =
+  /^(?:ID number|Número de ID|ID-Nummer|Numéro d.identification|Last downloaded from this course)$|\(Real\)$/i
+
 /**
  * Moodle's CSV grade import (docs.moodle.org/311/en/Grade_import, `grade/import/csv/classes/load_data.php`): one row of
- * headings, which the instructor maps by hand, and users identified by e-mail address, ID number or username. Any
- * other list of people is exported the same way.
+ * headings, which the instructor maps by hand, and users identified by e-mail address, ID number or username.
  */
 export const moodle: LearningPlatform = {
-  identityColumns: (_, chosen) => chosen,
+  identityColumns: (headings, chosen) => (headings.some(heading => MOODLE_HEADING.test(heading)) ? chosen : null),
   rows: (headings, columns, people) => [
     [...headings, ...columns.map(({ title }) => title)],
     ...people.map(({ identity, points }) => [...identity, ...points.map(value => value ?? NO_GRADE)]),
   ],
 }
+
+/** Any other list. Its file has Moodle's plain layout, because it may be from Moodle in another language. */
+export const other: LearningPlatform = { ...moodle, identityColumns: (_, chosen) => chosen }
 
 const END_OF_LINE_HEADING = 'End-of-Line Indicator'
 

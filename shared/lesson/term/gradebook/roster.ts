@@ -1,15 +1,18 @@
 // Turns the rows of a list into people. The columns are guessed, shown to the instructor and may be corrected, so
 // guessing (`guessColumns`) and reading (`readRoster`) are separate steps. The class list and the gradebook use both.
 
-import { brightspace, canvas, moodle } from './platform.ts'
+import { cleanKey, normalizeKey } from '../../../classroom/list-ids.ts'
+import type { ListId } from '../../../classroom/list-ids.ts'
+import { groupByEach } from '../../../util/group-by.ts'
+import { brightspace, canvas, moodle, other } from './platform.ts'
 import { joinName } from './name-fit.ts'
 import type { ListRows } from './parse-list.ts'
 import type { LearningPlatform } from './platform.ts'
 
-export const platforms = { canvas, brightspace, moodle } as const satisfies Record<string, LearningPlatform>
+export const platforms = { canvas, brightspace, moodle, other } as const satisfies Record<string, LearningPlatform>
 export type PlatformId = keyof typeof platforms
-/** Platforms in detection order. Moodle is last because it accepts any table. */
-export const PLATFORM_IDS: readonly PlatformId[] = ['canvas', 'brightspace', 'moodle']
+/** The platforms whose exports are recognised, in detection order. Any other list is `other`. */
+export const PLATFORM_IDS = ['canvas', 'brightspace', 'moodle'] as const satisfies PlatformId[]
 
 /** Which columns of a list are read. Each is an index, or null for none. */
 export interface ListColumns {
@@ -24,13 +27,13 @@ export interface ListColumns {
 }
 
 export interface RosterPerson {
-  /** Unique in the list. It becomes the student's `listKey`. */
+  /** Unique in the list. It becomes a new student's `listKey`. */
   key: string
   name: string
   /** The same name with the family name at the other end, if the list has it in a column of its own. */
   reversedName?: string
-  /** The key and the person's other addresses and ids, as `normalizeKey` returns them. */
-  identifiers: readonly string[]
+  /** The key and the person's other addresses and ids, without those that somebody else in the list has too. */
+  ids: readonly ListId[]
   /** The cells that are copied into the file for the platform. */
   identity: readonly string[]
 }
@@ -52,12 +55,6 @@ type Row = readonly string[]
 /** A title or a date may stand above the headings, in at most this many rows. */
 const HEADING_ROWS_MAX = 10
 
-/** Removes Brightspace's `#` and the apostrophe with which spreadsheets protect leading zeros. */
-const cleanKey = (cell: string): string => cell.replace(/^[#']/, '').trim()
-
-/** Returns the form in which keys are compared. */
-export const normalizeKey = (key: string): string => cleanKey(key).normalize('NFC').toLowerCase()
-
 /** Also true for `1.23E+11`, which is what a spreadsheet leaves of a long number. */
 const isPlaceholder = (cell: string): boolean =>
   /^([^\p{L}\p{N}]*|0+|n\/a|n\.a\.|none|null|unknown|tbd|\d[.,]\d+e\+\d+)$/u.test(normalizeKey(cell))
@@ -78,7 +75,7 @@ export const columnIndices = (rows: ListRows): number[] =>
 /** Separates the headings from the rows below them, and leaves out the rows that a platform adds to its export. */
 function splitList(rows: ListRows, headingRows: number): { headings: Row; body: ListRows; platform: PlatformId } {
   const headings = rows[headingRows - 1] ?? []
-  const platform = PLATFORM_IDS.find(id => platforms[id].identityColumns(headings, []) !== null) ?? 'moodle'
+  const platform = PLATFORM_IDS.find(id => platforms[id].identityColumns(headings, []) !== null) ?? 'other'
   const format: LearningPlatform = platforms[platform]
   return { headings, platform, body: rows.slice(headingRows).filter(row => format.isPerson?.(headings, row) ?? true) }
 }
@@ -90,9 +87,32 @@ const columnsOfKind = (headings: Row, kind: HeadingKind): number[] =>
 const identifierColumns = (headings: Row, body: ListRows): number[] => [
   ...new Set([
     ...columnIndices(body).filter(column => isMostly(body, column, isEmail)),
-    ...(['email', 'id', 'username'] as const).flatMap(kind => columnsOfKind(headings, kind)),
+    ...columnsOfKind(headings, 'email'),
+    ...[...columnsOfKind(headings, 'id'), ...columnsOfKind(headings, 'sisId')].toSorted((a, b) => a - b),
+    ...columnsOfKind(headings, 'username'),
   ]),
 ]
+
+/** Returns a cell as an id of the kind that its column holds. */
+function toListId(headings: Row, column: number, cell: string): ListId {
+  const value = normalizeKey(cell)
+  const kind = isEmail(value) ? 'email' : kindOfHeading(cellAt(headings, column))
+  if (kind === 'email' || kind === 'username') return { kind, value }
+  if (kind !== 'id' && kind !== 'sisId') return { kind: 'unknown', value }
+  // Canvas calls its own id `ID` or `Student ID`, and that of the student information system (SIS) `SIS ID`.
+  const isCanvas = columnsOfKind(headings, 'sisId').length > 0 || canvas.identityColumns(headings, []) !== null
+  return { kind: kind === 'id' && isCanvas ? 'platform' : 'student-number', value }
+}
+
+/** Drops the ids that several people have. Whoever has no other is known by their key, which is then their name. */
+function withoutSharedIds(people: readonly RosterPerson[]): RosterPerson[] {
+  const textOf = ({ kind, value }: ListId): string => `${kind} ${value}`
+  const holders = groupByEach(people, ({ ids }) => new Set(ids.map(textOf)))
+  return people.map(person => {
+    const ids = person.ids.filter(id => holders.get(textOf(id))?.length === 1)
+    return { ...person, ids: ids.length > 0 ? ids : [{ kind: 'name', value: normalizeKey(person.key) }] }
+  })
+}
 
 function guessHeadingRows(rows: ListRows): number {
   const hasData = (row: Row): boolean => row.some(cell => isEmail(cell) || /^#?\d+$/.test(cell) || isId(cell))
@@ -169,9 +189,11 @@ export function readRoster(
       repeated++
       continue
     }
-    const ids = idColumns.map(column => cellAt(row, column)).filter(cell => !isPlaceholder(cell))
+    const ids = [...new Set(idColumns)]
+      .filter(column => !isPlaceholder(cellAt(row, column)))
+      .map(column => toListId(headings, column, cellAt(row, column)))
     const identity = identityColumns.map(column => cellAt(row, column))
-    people.set(normalizeKey(key), { key, ...names, identifiers: ids.map(normalizeKey), identity })
+    people.set(normalizeKey(key), { key, ...names, ids, identity })
   }
   if (people.size === 0) return { ok: false, reason: { code: 'no-names' } }
   const nameless = rows.length - Math.min(1, columns.headingRows) - people.size - repeated
@@ -180,7 +202,7 @@ export function readRoster(
     roster: {
       platform,
       headings: identityColumns.map(column => cellAt(headings, column)),
-      people: [...people.values()],
+      people: withoutSharedIds([...people.values()]),
       skipped: { nameless, repeated },
     },
   }
@@ -202,10 +224,11 @@ const HEADINGS = {
     nombre y apellidos, apellidos y nombre, alumno, alumno/a, estudiante, vollständiger name, nom, nom complet, étudiant,
     nome, nome completo, aluno, studente, naam, namn, navn, nimi, név, nume, imię i nazwisko, ad soyad, adı soyadı, фио,
     ονοματεπώνυμο, 姓名, 氏名, 名前, 이름, 성명, الاسم, שם`,
-  id: `id, id number, student id, student number, student no, user id, sis user id, org defined id, número de id, dni,
+  id: `id, id number, student id, student number, student no, user id, org defined id, número de id, dni,
     nia, niu, matrícula, código, carné, id-nummer, matrikelnummer, matrikel, matr.-nr., matrikel-nr., numéro étudiant,
     numéro d'identification, matricule, matricola, studentnummer, numer albumu, öğrenci no, 学号, 學號, 学籍番号, 학번`,
-  username: `username, user, login, sis login id, netid, nombre de usuario, usuario, anmeldename, benutzername,
+  sisId: 'sis id, sis user id, student sis id',
+  username: `username, user, login, login id, sis login id, netid, nombre de usuario, usuario, anmeldename, benutzername,
     identifiant, nom d'utilisateur, gebruikersnaam, логин, 用户名`,
   email: `email, email address, mail, correo, correo electrónico, dirección de correo, e-mail-adresse, courriel,
     adresse de courriel, 邮箱, メールアドレス, 이메일`,

@@ -1,13 +1,7 @@
 import { describe, expect, test } from 'vitest'
 import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
 import { findCodeOwner } from '#shared/lesson/homework/owner.ts'
-import {
-  isClear,
-  matchByKey,
-  matchStudents,
-  preselectedOf,
-  suggestMerges,
-} from '#shared/lesson/term/gradebook/match.ts'
+import { isClear, matchStudents, preselectedOf, suggestMerges } from '#shared/lesson/term/gradebook/match.ts'
 import { LIST_ROWS_MAX, parseListFile } from '#shared/lesson/term/gradebook/parse-list.ts'
 import { guessColumns, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
 import { buildTermTable } from '#shared/lesson/term/table.ts'
@@ -175,8 +169,8 @@ describe('matchStudents', () => {
     expect(match([listed('Ana G', '1'), listed('Juergen Gross', 'Juergen Gross')]).matched).toEqual([])
   })
 
-  test('suggests nobody for a verified student who has no work to export', () => {
-    expect(match([listed('Ana Ruiz', 'old@uni.example')], NAMES, []).suggested).toEqual([])
+  test('suggests nobody for a verified student who fits nobody and has no work to export', () => {
+    expect(match([listed('Cy Orr', 'old@uni.example')], NAMES, []).suggested).toEqual([])
   })
 
   test('does not take one numbered name for a spelling of another', () => {
@@ -297,14 +291,14 @@ describe('gradebookCsv', () => {
 
   test('gives no point for a round that the student missed', () => {
     const roster = rosterOf('Name,Mail\nJan,j@uni.example')
-    const matches = matchByKey([{ id: 'jan', name: 'Jan', listKey: 'j@uni.example' }], roster.people)
+    const matches = matchStudents([{ id: 'jan', name: 'Jan', listKey: 'j@uni.example' }], roster.people).matches
     const csv = gradebookCsv(term, roster, matches, { points: POINTS, titleOf: () => 'Item', roundsTitle: 'Rounds' })
     expect(csv).toContain('Jan,j@uni.example,-,-,0\r\n')
   })
 
   test('makes headings unique and safe', () => {
     const roster = rosterOf('Name,Mail\n=cmd(),a@uni.example')
-    const matches = matchByKey([{ id: 'jose', name: 'José', listKey: 'a@uni.example' }], roster.people)
+    const matches = matchStudents([{ id: 'jose', name: 'José', listKey: 'a@uni.example' }], roster.people).matches
     expect(
       gradebookCsv(term, roster, matches, { points: POINTS, titleOf: () => '=DS (12)', roundsTitle: 'Rounds' }),
     ).toBe("Name,Mail,DS 12,DS 12 #2,Rounds\r\n'=cmd(),a@uni.example,7.5,10,2\r\n")

@@ -1,7 +1,7 @@
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
-import { matchByKey } from '#shared/lesson/term/gradebook/match.ts'
+import { matchStudents } from '#shared/lesson/term/gradebook/match.ts'
 import { parseListText } from '#shared/lesson/term/gradebook/parse-list.ts'
 import { guessColumns, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
 import type { PlatformId, Roster } from '#shared/lesson/term/gradebook/roster.ts'
@@ -142,6 +142,12 @@ export const PLATFORM_EXPORTS: { readonly [P in PlatformId]: string } = {
     '#007,#jose,Ñúñez,José,9,#',
     '#008,#zoe,Müller,Zoë,,#',
   ].join('\r\n'),
+  // Blackboard's.
+  other: [
+    '"Last Name","First Name","Username","Student ID","Last Access","Availability"',
+    '"Ñúñez","José","jose","007","2026-10-01 09:30:00","Yes"',
+    '"Müller","Zoë","zoe","008","","Yes"',
+  ].join('\n'),
 }
 
 export function rosterOf(text: string): Roster {
@@ -154,7 +160,7 @@ export function rosterOf(text: string): Roster {
 
 export function gradebookFor(platform: PlatformId, table = term, roundsTitle: string | null = null): string {
   const roster = rosterOf(PLATFORM_EXPORTS[platform])
-  return gradebookCsv(table, roster, matchByKey(work.students, roster.people), {
+  return gradebookCsv(table, roster, matchStudents(work.students, roster.people).matches, {
     points: POINTS,
     titleOf: item => fullTitle(item, exercises),
     roundsTitle,
