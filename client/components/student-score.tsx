@@ -32,7 +32,10 @@ interface ScoreSummaryProps {
   remark?: string | undefined
 }
 
-/** Shows a student's own score, the counts of their answers, their stars or grade, and the rule that gave the score. */
+/**
+ * Shows a student's own score, the three counts behind it, their stars or grade, and the rule. Late cards are left out,
+ * because they cost nothing.
+ */
 export function ScoreSummary({ score: { percent, moves, stars, shortfall }, grade, remark }: ScoreSummaryProps) {
   const isOfEarlierRule = moves.unsafe === undefined
   const reasons: { readonly [code: string]: string } = texts.shortfall
@@ -43,7 +46,7 @@ export function ScoreSummary({ score: { percent, moves, stars, shortfall }, grad
         {texts.label} <b>{percent ?? '–'}</b>
       </p>
       <p class="score-counts">
-        <b>{moves.right + moves.wrong === 0 ? texts.shortfall['no-answers'] : formatMoves(moves)}</b>{' '}
+        <b>{moves.right + moves.wrong === 0 ? texts.shortfall['no-answers'] : formatMoves({ ...moves, late: 0 })}</b>{' '}
         <span>
           {shortfall !== 'no-answers' && reason} {remark}
         </span>

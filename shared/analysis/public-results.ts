@@ -3,7 +3,7 @@
 import type { MoveCounts } from '../sim/model/results.ts'
 import type { Decision } from './decisions/decision.ts'
 
-/** A student's moves, and the first few that were wrong or late. */
+/** A student's moves, and the first few that were wrong or missing. */
 export interface QualitySummary {
   moves: MoveCounts
   mistakes: readonly Decision[]

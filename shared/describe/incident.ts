@@ -30,18 +30,22 @@ export interface IncidentAccount {
 }
 
 /** Returns the title of an incident. Unlike the rest of its account, that needs only the outline. */
-export function incidentTitle({ node, mistake, violation }: IncidentOutline, mission: Mission): string {
+export function incidentTitle(outline: IncidentOutline, mission: Mission): string {
+  const { node, mistake, violation, isOverdue, answeredAtMs } = outline
   if (node === null || mistake === null)
     return t.titles.violated({ name: invariantName(mission, violation?.invariant ?? '') })
+  if (answeredAtMs !== undefined) return t.titles.late({ node })
   const { headline } = mission.view.describeMistake(node, mistake)
-  return headline ?? t.titles[mistake.code === DELAY.code ? 'late' : 'wasteful']({ node })
+  return headline ?? t.titles[isOverdue || mistake.code === DELAY.code ? 'unanswered' : 'wasteful']({ node })
 }
 
-function describeDecision({ node, decision, mistake, violation }: Incident, mission: Mission): string | null {
+function describeDecision(incident: Incident, mission: Mission): string | null {
+  const { node, decision, mistake, violation, answeredAtMs } = incident
   if (node === null || mistake === null) {
     const code = violation === null ? undefined : brokenAssumptionOf(violation)
     return code === undefined ? null : t.assumption({ name: assumptionName(mission, code) })
   }
+  if (answeredAtMs !== undefined) return t.answeredLate({ node, atMs: answeredAtMs })
   if (mistake.code === DELAY.code && decision.kind === 'acted' && isWait(decision.action)) return t.waited({ node })
   return mission.view.describeMistake(node, mistake).sentence
 }

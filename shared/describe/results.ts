@@ -36,5 +36,12 @@ export const formatClusterResult = (result: JudgedResult & Pick<RoundResult, 'av
   [formatVerdict(result), formatShareServed(result.availability)].filter(part => part !== null).join(', ')
 
 /** Words the counts of answers, e.g. `17 right, 3 wrong (1 unsafe)`. */
-export const formatMoves = ({ right, wrong, unsafe = 0, late }: MoveCounts): string =>
-  texts.moves({ right, wrong, unsafe, late, total: right + wrong })
+export const formatMoves = ({ right, wrong, unsafe, late }: MoveCounts): string =>
+  texts.moves({
+    right,
+    wrong,
+    unsafe: unsafe ?? 0,
+    showsUnsafe: unsafe !== undefined && wrong > 0,
+    late,
+    total: right + wrong,
+  })

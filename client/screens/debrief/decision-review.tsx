@@ -77,7 +77,9 @@ export function DecisionReview({ mission, review, names, panelIndex, onSelectPan
   const { play } = mission
   const harm = review.incident && describeIncident(review.incident, mission).harm
   const explanation = useMemo(() => play.explain(review.decision, names), [play, review, JSON.stringify(names)])
-  const decision = uncapitalize(explanation.decision)
+  const answeredAtMs = review.incident?.answeredAtMs
+  const decision =
+    answeredAtMs === undefined ? uncapitalize(explanation.decision) : texts.answeredLate({ atMs: answeredAtMs })
   const headingOf = (panel: (typeof PANELS)[number]): string =>
     explanation[panel].isHypothetical ? texts.hypothetical : texts.panels[panel]
   return (

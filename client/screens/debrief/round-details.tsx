@@ -100,7 +100,7 @@ function Move({ mission, decision, onReplay }: MoveProps & { decision: NodeDecis
   )
 }
 
-/** Lists every press and every late card of the student, with its mark. */
+/** Lists every press and every unanswered card of the student, with its mark. */
 export function MoveList({ mission, decisions, onReplay }: MoveProps & { decisions: readonly NodeDecision[] }) {
   return (
     <>

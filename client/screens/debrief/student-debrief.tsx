@@ -128,7 +128,9 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   const illustration = step === 'illustration' ? illustrations[stepIndex - steps.indexOf(step)] : undefined
   const { reviews } = debrief
   const review = reviews[reviewIndex]
-  const script = useMemo(() => (review === undefined ? null : createRetryScript(recording, seat, review)), [review])
+  // A student who was only late has already found the answer.
+  const hasQuestion = review !== undefined && review.incident?.answeredAtMs === undefined
+  const script = useMemo(() => (hasQuestion ? createRetryScript(recording, seat, review) : null), [review])
   const canRetry = step === 'review' && script !== null
   const isAnswerHidden =
     canRetry && review !== undefined && review.decision.mistake !== null && reviewIndex >= answerCount

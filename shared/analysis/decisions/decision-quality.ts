@@ -122,6 +122,10 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
 export const isLate = ({ kind, mistake }: NodeDecision): boolean =>
   mistake !== null && (kind === 'wait' || kind === 'late')
 
+/** Returns whether a decision is the delay of a right answer, which is no mistake. The answer is a decision too. */
+export const isAnsweredLate = ({ answeredAtMs }: Pick<NodeDecision, 'answeredAtMs'>): boolean =>
+  answeredAtMs !== undefined
+
 /** Returns whether the node performed an action that a correct node could not have. */
 export const isWrongMove = ({ kind, mistake }: NodeDecision): boolean => mistake !== null && kind === 'move'
 
@@ -145,7 +149,7 @@ export const sumMoves = (counts: readonly MoveCounts[]): MoveCounts => ({
 export const summarizeQuality = ({ decisions }: SeatDecisionQuality): QualitySummary => ({
   moves: countMoves(decisions),
   mistakes: decisions
-    .filter(({ mistake }) => mistake !== null)
+    .filter(decision => decision.mistake !== null && !isAnsweredLate(decision))
     .slice(0, MISTAKES_LISTED_MAX)
     // A summary is part of a report's JSON, so it holds no text.
     .map(({ atMs, fact, about, choice, mistake, applicableRules }) => ({

@@ -21,8 +21,13 @@ export interface Decision {
 /** A decision with its node and its part in the result. */
 export interface NodeDecision extends Decision {
   node: NodeId
-  /** `warned`: the student drew back after a warning, so the node did nothing. `late`: a card was left unanswered. */
+  /** `warned`: the student drew back after a warning, so the node did nothing. `late`: a card became overdue. */
   kind: 'move' | 'wait' | 'warned' | 'late'
+  /**
+   * When an overdue card got its right answer after all. `mistake` then says what was left undone meanwhile. It can
+   * explain a harm, but no screen may say that the student made it.
+   */
+  answeredAtMs?: SimMs
   /** Whether it is one of the answers by which the student is scored. */
   isCounted: boolean
   /** The card's key, and its text in the mission's language. Null if no card offered the move. */

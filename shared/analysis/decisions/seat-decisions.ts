@@ -73,6 +73,8 @@ interface OpenQuestion {
 interface CardState {
   /** Null from a press until the next sample. */
   asking: OpenQuestion | null
+  /** The card's late decisions, until it is answered correctly. */
+  overdue: NodeDecision[]
   waitedRevision?: string
   /** The last answer. `question` identifies the card's revision and options. */
   answer?: { question: string; decision: NodeDecision }
@@ -182,7 +184,7 @@ export class SeatDecisions {
   }
 
   #stateOf({ key }: Situation): CardState {
-    return getOrInsert(this.#cards, key, () => ({ asking: null }))
+    return getOrInsert(this.#cards, key, () => ({ asking: null, overdue: [] }))
   }
 
   readonly #isWaitedOn = ({ key, revision }: Situation): boolean => this.#cards.get(key)?.waitedRevision === revision
@@ -238,6 +240,7 @@ export class SeatDecisions {
     asking.delay = delay
     const n = this.#factOf(event) ?? this.#lastEventFact
     const decision = this.#toDecision('late', { atMs, n }, { self, situation, event, mistake }, null)
+    card.overdue.push(decision)
     if (delay === 'shown') {
       this.decisions.push(decision)
       // The student was not watching, so their silence was no choice.
@@ -432,6 +435,7 @@ export class SeatDecisions {
     const isExcused = this.#excuse(decision)
     this.#show(situation, decision.atMs)
     card.asking = null
+    if (decision.mistake === null) for (const late of card.overdue.splice(0)) late.answeredAtMs = decision.atMs
     // The press shows which card was on screen, whatever the samples have assumed.
     for (const { asking } of this.#cards.values()) if (asking !== null) asking.shownMs = 0
     if (!isProvoked || this.#needsAnswer(self, situation)) this.attendance.onPress()

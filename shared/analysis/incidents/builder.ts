@@ -1,5 +1,6 @@
 // Builds the incidents of a round. Every mistake is one, also without a harm, and so are the violations of an invariant
-// for which no node is to blame. The server during a round and a page that replays it get the same incidents.
+// for which no node is to blame. A right answer that came late is one only if the delay did harm. The server during a
+// round and a page that replays it get the same incidents.
 //
 // Listing the outlines is cheap. Completing one searches the round, so that happens only on demand, in rank order.
 
@@ -13,6 +14,7 @@ import { brokenAssumptionOf } from '../../sim/model/results.ts'
 import type { FactNo } from '../../sim/model/types.ts'
 import type { World } from '../../sim/model/world.ts'
 import { groupBy } from '../../util/group-by.ts'
+import { isAnsweredLate } from '../decisions/decision-quality.ts'
 import type { DecisionQualityWatcher } from '../decisions/decision-quality.ts'
 import type { NodeDecision } from '../decisions/decision.ts'
 import type { TracedViolation } from '../root-cause.ts'
@@ -82,7 +84,8 @@ export class IncidentBuilder {
     const traced = this.#round.getViolations()
     // A new setting withdraws the one just before, so the number of mistakes does not show every change.
     const latest = mistakes.reduce((max, { fact }) => Math.max(max, fact), 0)
-    const revision = [mistakes.length, latest, traced.length, this.#complaints.count].join()
+    const answered = [...mistakes, ...traced.flatMap(({ blamed }) => blamed ?? [])].filter(isAnsweredLate)
+    const revision = [mistakes.length, latest, answered.length, traced.length, this.#complaints.count].join()
     if (this.#listed?.revision !== revision) this.#listed = { revision, outlines: this.#list(mistakes, traced) }
     return this.#listed.outlines
   }
@@ -150,7 +153,7 @@ export class IncidentBuilder {
     const { id, decision, violation, complaint, violationCount } = outline
     const last = this.#round.trace.facts.at(-1) ?? decision
     const isSettled = last.kind === 'ended' || last.atMs > (harmOf(outline) ?? decision).atMs + SETTLED_AFTER_MS
-    const revision = [violation?.n, complaint?.n, isSettled].join()
+    const revision = [violation?.n, complaint?.n, outline.answeredAtMs, isSettled].join()
     const cached = this.#completed.get(id)
     const found = cached?.revision === revision ? cached.incident : this.#examine(outline)
     const incident = found.violationCount === violationCount ? found : { ...found, violationCount }
@@ -182,6 +185,8 @@ export class IncidentBuilder {
     const request = isBlamed ? (cause.request ?? null) : null
     return {
       id: isBlamed ? incidentIdOf(cause) : String(cause.n),
+      ...(cause.kind === 'late' && { isOverdue: true }),
+      ...(isBlamed && cause.answeredAtMs !== undefined && { answeredAtMs: cause.answeredAtMs }),
       node: isBlamed ? cause.node : null,
       decision,
       request,
@@ -213,7 +218,8 @@ export class IncidentBuilder {
     const violations = traced.map(({ effect }) => effect)
     const ofStudents = mistakes.flatMap(decision => outlines.get(incidentIdOf(decision)) ?? [])
     this.#complaints.attribute({ outlines: [...outlines.values()], ofStudents, violations, outlineOf })
-    for (const outline of outlines.values()) {
+    const listed = [...outlines.values()].filter(outline => !isAnsweredLate(outline) || harmOf(outline) !== null)
+    for (const outline of listed) {
       const { decision, violation } = outline
       const [first = decision] = witnessOf(trace.facts, violation)
       outline.spanMs = (harmOf(outline) ?? decision).atMs - Math.min(first.atMs, decision.atMs)
@@ -221,7 +227,7 @@ export class IncidentBuilder {
       const source = violation && { fact: violation, mistake: null, operation: undefined, message: undefined }
       if (source !== null && mission.scoring.subjectOf?.(source) === null) outline.subject = null
     }
-    return rankIncidents(mission, [...outlines.values()])
+    return rankIncidents(mission, listed)
   }
 
   #examine(outline: IncidentOutline): Incident {

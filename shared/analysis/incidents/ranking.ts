@@ -10,8 +10,11 @@ export const isCentral = ({ scoring }: Mission, { mistake }: Pick<IncidentOutlin
   mistake !== null && scoring.centralMistakes.includes(mistake.code)
 
 /** Returns whether the mission gives an incident's mistake a headline, as it does every unsafe or central one. */
-export const hasHeadline = ({ view }: Mission, { node, mistake }: IncidentOutline): boolean =>
-  node !== null && mistake !== null && view.describeMistake(node, mistake).headline !== undefined
+export const hasHeadline = ({ view }: Mission, { node, mistake, answeredAtMs }: IncidentOutline): boolean =>
+  node !== null &&
+  mistake !== null &&
+  answeredAtMs === undefined &&
+  view.describeMistake(node, mistake).headline !== undefined
 
 /**
  * Returns whether an incident did harm that a class should hear of. Mere slowness does not count, unless the mission
@@ -43,7 +46,7 @@ export function rankIncidents<I extends IncidentOutline & { isClean?: boolean }>
     rankByCriteria([
       incident.isClean === true,
       isNotable(mission, incident),
-      incident.mistake !== null && incident.mistake.code !== DELAY.code,
+      incident.mistake !== null && incident.mistake.code !== DELAY.code && incident.answeredAtMs === undefined,
       isCentral(mission, incident),
       incident.complaint !== null,
       incident.violation?.severity === 'severe',

@@ -2,6 +2,7 @@
 // round ran in this page and was evaluated as it went. A second rebuilds the states in which the student made the
 // decisions that are worth a review. The debrief can be shown as soon as the first of those is certain.
 
+import { isAnsweredLate } from '../../analysis/decisions/decision-quality.ts'
 import type { NodeDecision } from '../../analysis/decisions/decision.ts'
 import { isNotable } from '../../analysis/incidents/ranking.ts'
 import { createMetricFolds, foldMissionMetrics, metricValues } from '../../analysis/mission-metrics.ts'
@@ -32,7 +33,7 @@ export interface Debrief {
   node: NodeId
   /** The cluster's result. */
   result: RoundResult
-  /** Every press and every late card of the student, in order. */
+  /** Every press of the student, and every overdue card that got no right answer, in order. */
   decisions: readonly NodeDecision[]
   /** The student's own result. Null if only a bot played the seat. */
   score: StudentScore | null
@@ -121,7 +122,7 @@ export function* openDebriefInSteps(
   const debrief: Debrief = {
     node,
     result: results.result(),
-    decisions,
+    decisions: decisions.filter(decision => !isAnsweredLate(decision)),
     score: results.studentScore(seat),
     incidentOfOthers: isBlamed ? null : incidents.best(costsStar),
     brokenAssumption,

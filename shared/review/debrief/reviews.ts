@@ -1,6 +1,7 @@
 // Selects the decisions that a student's debrief is about, and rebuilds the state just before each. They are the
 // student's own incidents, in the ranking that every screen uses. Without any, it is one good decision.
 
+import { isAnsweredLate } from '../../analysis/decisions/decision-quality.ts'
 import { stateBefore } from '../../analysis/decisions/events.ts'
 import type { NodeDecision } from '../../analysis/decisions/decision.ts'
 import { judgeAction } from '../../analysis/decisions/judge-move.ts'
@@ -30,7 +31,7 @@ const COSTLESS_MERIT_MAX = MERITS.restraint + MERITS.whileCutOff + MERITS.during
 
 /** A decision that the debrief shows. */
 export interface Review {
-  /** A delay is a wrong Wait or a late card that did no notable harm. */
+  /** A delay is a wrong Wait or an unanswered card that did no notable harm, or a right answer that came too late. */
   kind: 'mistake' | 'delay' | 'broken-assumption' | 'sound'
   /** The time of the state in `decision`. */
   atMs: SimMs
@@ -81,7 +82,8 @@ function listIncidents(mission: Mission, { results, ownMistakes, brokenAssumptio
     if (incident === null) break
     lessons.add(incident.mistake?.code)
     const source = ownMistakes.get(incident.id) ?? null
-    const kind = source?.choice === 'nothing' && !isNotable(mission, incident) ? 'delay' : 'mistake'
+    const isDelay = isAnsweredLate(incident) || (source?.choice === 'nothing' && !isNotable(mission, incident))
+    const kind = isDelay ? 'delay' : 'mistake'
     candidates.push({ kind, fact: incident.decision, incident, source })
   }
   if (brokenAssumption === null || !mission.play.reviewsBrokenAssumptions) return candidates

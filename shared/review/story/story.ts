@@ -5,6 +5,7 @@
 // has its worst fault, and a rule that kept the cluster safe.
 
 import { texts as t } from '#text/story'
+import { isAnsweredLate } from '../../analysis/decisions/decision-quality.ts'
 import type { NodeDecision } from '../../analysis/decisions/decision.ts'
 import { contextAt, contextOf, evidenceOf, subjectOf } from '../../analysis/incidents/involvement.ts'
 import type { Evidence } from '../../analysis/incidents/involvement.ts'
@@ -119,10 +120,11 @@ function* draftDecision(run: TracedRun, context: IncidentContext, account: Incid
   if (account.decision === null) return []
   const moment = { ...account.decision, facts: [decision] }
   if (node === null) return [{ ...moment, kind: 'assumption', heading: t.headings.assumption }]
-  const mark = { kind: 'mistake', node, label: t.labels.mistake } as const
+  const isLate = isAnsweredLate(context)
+  const mark = { kind: 'mistake', node, label: isLate ? t.labels.late : t.labels.mistake } as const
   return [
     draftKnowledge(run, context, yield* stateAt(run, node, decision)),
-    { ...moment, kind: 'decision', heading: t.headings.decision, mark },
+    { ...moment, kind: 'decision', heading: isLate ? t.headings.delay : t.headings.decision, mark },
   ]
 }
 

@@ -25,15 +25,15 @@ export interface Vote {
 
 /**
  * Returns the vote on a clean incident. The second node on the ballot is the most plausible one that made none of the
- * `wrongPresses` during the diagram, and is no traitor. Returns null if there is none.
+ * `wrongPresses` during the diagram, and is no traitor. Returns null if there is none, or if the culprit was only late.
  */
 export function createVote(
   { mission, trace }: TracedRun,
-  { node: culprit, decision, mistake, violation, complaint, isClean }: Incident,
+  { node: culprit, decision, mistake, violation, complaint, isClean, answeredAtMs }: Incident,
   { lanes, requests, messages, fromMs, toMs }: SequenceDiagram,
   wrongPresses: readonly NodeDecision[],
 ): Vote | null {
-  if (!isClean || culprit === null || mistake === null) return null
+  if (!isClean || culprit === null || mistake === null || answeredAtMs !== undefined) return null
   const { view } = mission
   const traitors = adversariesAt(mission, trace.facts, decision)
   const symptom = view.symptoms[complaint?.complaint.code ?? ''] ?? view.symptoms[violation?.invariant ?? '']

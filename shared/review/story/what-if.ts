@@ -20,6 +20,7 @@ import { inputsOf, recordingEndMs } from '../../recording/format.ts'
 import type { Recording, RecordingHeader } from '../../recording/format.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'
+import { DELAY } from '../../sim/model/mistake.ts'
 import { adversariesAt } from '../../sim/model/secret-roles.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import type { SequenceDiagram } from '../../sim/model/view/sequence.ts'
@@ -73,10 +74,13 @@ function timeBefore({ recording, incident: { decision } }: Reality, seat: number
  */
 function questionOf(reality: Reality): WhatIfQuestion | null {
   const { mission, recording, trace, scene } = reality
-  const { node, mistake } = reality.incident
+  const { node, mistake, answeredAtMs } = reality.incident
   const untilMs = horizonOf(reality)
   if (node !== null && mistake !== null) {
-    const { correction = t.whatIf.followedRules } = mission.view.describeMistake(node, mistake)
+    const { correction = t.whatIf.followedRules } = mission.view.describeMistake(
+      node,
+      answeredAtMs === undefined ? mistake : DELAY,
+    )
     const plan = { atMs: timeBefore(reality, trace.nodes.indexOf(node)), changes: correctSeats(reality) }
     return { premise: t.whatIf.corrected({ node, correction }), plan, untilMs }
   }

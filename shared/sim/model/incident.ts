@@ -22,6 +22,11 @@ interface DecisionWithHarm<S extends MissionTypes = MissionTypes> {
   request: RequestId | null
   /** Null without a node, and in the story of a correct decision. */
   mistake: Mistake | null
+  /**
+   * When the right answer came, if the node's only fault is that it came late. `mistake` then says what was left undone
+   * meanwhile. Its own sentence and headline describe a wrong choice, and must not be shown.
+   */
+  answeredAtMs?: SimMs
   /** The key, Paxos instance or peer that the decision concerns. Null stands for the whole cluster. */
   subject: string | null
   /** The violation that a client complained about, or else the first of the most severe ones. Null without one. */
@@ -33,6 +38,8 @@ interface DecisionWithHarm<S extends MissionTypes = MissionTypes> {
 /** The part of an incident that is known without searching the round. */
 export interface IncidentOutline extends DecisionWithHarm {
   id: IncidentId
+  /** Set if the decision is no press, but a card that became overdue. */
+  isOverdue?: true
   /** The number of violations that the decision caused. */
   violationCount: number
   /** The time from the decision, or from the first fact that proves the harm, to the harm. */

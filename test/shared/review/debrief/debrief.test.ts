@@ -133,7 +133,7 @@ describe('debrief', () => {
   test("gives the cluster's result, the student's moves, and the student's move as the cause", () => {
     expect(debriefOf(heartbeat, 30_000, suspectB(26_000))).toMatchObject({
       result: { safety: { causes: 1, violations: 1 } },
-      moves: { wrong: 1 },
+      score: { moves: { wrong: 1 } },
       reviews: [{ incident: { node: 'A', decision: { atMs: 26_000 } } }],
       incidentOfOthers: null,
     })
