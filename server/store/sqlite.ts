@@ -56,9 +56,19 @@ export function createAndLockFolder(path: string): () => void {
     return unlock
   } catch (error) {
     if (error instanceof StoreError) throw error
-    const why = error instanceof Error ? error.message : String(error)
-    throw new StoreError('storage-failed', `The data folder ${path} cannot be used: ${why}`)
+    throw new StoreError(
+      'storage-failed',
+      `The data folder ${path} cannot be used: ${describeFolderError(path, error)}`,
+    )
   }
+}
+
+/** Describes why a data folder cannot be used, with a remedy if it is for lack of permission. */
+function describeFolderError(path: string, error: unknown): string {
+  if (!(error instanceof Error)) return String(error)
+  const userId = process.geteuid?.()
+  if (!('code' in error) || error.code !== 'EACCES' || userId === undefined) return error.message
+  return `user ${userId} may not write to it. Choose another folder, or run this once as root: mkdir -p "${path}" && chown -R ${userId} "${path}"`
 }
 
 /** Returns whether a write-ahead log has lost its database file. Opening that file would delete the log. */

@@ -66,6 +66,21 @@ if (process.platform !== 'win32')
       expect([folder, file, join(folder, LOCK_FILE)].map(modeOf)).toEqual([expected, 0o600, 0o600])
     })
 
+    test('are told how to get a folder that they may not write to', () => {
+      const path = join(folder, 'data')
+      const ownId = process.geteuid?.() ?? 0
+      // Root may write anywhere, so it acts as `nobody`.
+      const userId = ownId === 0 ? 65_534 : ownId
+      chmodSync(folder, 0o555)
+      process.seteuid?.(userId)
+      try {
+        expect(() => createAndLockFolder(path)).toThrow(`chown -R ${userId} "${path}"`)
+      } finally {
+        process.seteuid?.(ownId)
+        chmodSync(folder, 0o700)
+      }
+    })
+
     test('cannot read a new data file or its log', () => {
       connect()
       expect([file, `${file}-wal`].map(modeOf)).toEqual([0o600, 0o600])
