@@ -81,9 +81,10 @@ export function addressScopeOf(hostname: string, ofContainer: readonly string[] 
   return isThisMachine || PRIVATE_ADDRESS.test(hostname) || PRIVATE_NAME.test(hostname) ? 'private' : 'public'
 }
 
-/** Tests whether the students of a class can open personal links. At a public address, they need no tunnel. */
-export const canUsePersonalLinks = ({ hasTemporaryHostname }: ClassWork): boolean =>
-  hasTemporaryHostname !== true || addressScopeOf(location.hostname) === 'public'
+/** Tests whether a class's students can open personal links. They can again once it has moved from its laptop to a server. */
+export const canUsePersonalLinks = ({ temporaryHostname }: ClassWork): boolean =>
+  temporaryHostname === undefined ||
+  (temporaryHostname === 'earlier' && addressScopeOf(location.hostname) !== 'loopback')
 
 const POLL_INTERVAL_MS = 3_000
 let isPolling = false

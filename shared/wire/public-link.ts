@@ -12,7 +12,17 @@ export const PUBLIC_LINK_META = 'public-link'
 
 /** The first step that failed when the server requested its own start page, and then a WebSocket, through the link. */
 export type LinkFailure =
-  | { code: 'dns' | 'connection' | 'certificate' | 'wrong-port' | 'rewritten-host' | 'rate-limited' | 'websocket' }
+  | {
+      code:
+        | 'dns'
+        | 'connection'
+        | 'certificate'
+        | 'wrong-port'
+        | 'rewritten-host'
+        | 'rate-limited'
+        | 'forbidden'
+        | 'websocket'
+    }
   /** Something other than Netsplit answered, with this HTTP status. */
   | { code: 'page'; status: number }
 

@@ -149,8 +149,11 @@ export interface ClassWork {
   /** The students who seem to have flooded the class with work: see `findFloodIds`. Absent if there are none. */
   floodIds?: readonly string[]
   admission: AdmissionPolicy
-  /** Present if students come through a public link whose hostname may change, so personal links cannot reach them. */
-  hasTemporaryHostname?: true
+  /**
+   * Present if students come through a public link whose hostname may change, so that personal links cannot reach them.
+   * It is `earlier` if the server now runs without a public link.
+   */
+  temporaryHostname?: 'current' | 'earlier' | undefined
   pieces: readonly SubmittedPiece[]
   /** The assigned homework, oldest first. */
   exercises: readonly Exercise[]

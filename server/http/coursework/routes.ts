@@ -27,7 +27,7 @@ import type { ClassWork, OwnWork, SubmittedPieceWithContent, PersonalLinks } fro
 import { WorkService, requireSubmission } from '../../coursework/work-service.ts'
 import { parseContent, rowToSubmittedPiece, rowToOwnPieceSummary, toOwnPiece } from '../../coursework/piece.ts'
 import type { ReplayPool } from '../../coursework/replay/pool.ts'
-import { hasTemporaryHostname } from '../public-link/link.ts'
+import { temporaryHostnameOf } from '../public-link/link.ts'
 import type { RouteDependencies } from '../recording-access.ts'
 import { createWorkRouters } from './auth.ts'
 import { confirmNames } from '#shared/classroom/confirmed-names.ts'
@@ -151,7 +151,7 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
       students,
       ...(floodIds.length > 0 && { floodIds }),
       admission: admissionOf(record),
-      ...(hasTemporaryHostname(record, ports.publicLink) && { hasTemporaryHostname: true }),
+      temporaryHostname: temporaryHostnameOf(record, ports.publicLink),
       pieces,
       exercises,
       takeHome: record.takeHome,

@@ -7,6 +7,7 @@ import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { PUBLIC_LINK_HOURS } from '#shared/wire/public-link.ts'
 import type { OpenLink, PublicLinkStatus, LinkFailure } from '#shared/wire/public-link.ts'
+import type { ClassWork } from '#shared/wire/work.ts'
 import { recordOf } from '../../class/record-store.ts'
 import { logger } from '../../infra/logger.ts'
 import { hashSecret, matchesHash, newSecret } from '../../infra/secrets.ts'
@@ -37,13 +38,14 @@ export interface PublicLinkOptions {
 export const defaultPublicPort = (port: number): number => (port === 0 ? 0 : port + 1)
 
 /**
- * Tests whether the students of a class depend on a hostname that may change. Between lessons, a laptop often runs
+ * Returns whether the students of a class depend on a hostname that may change. Between lessons, a laptop often runs
  * without its tunnel. The class's latest public link then decides, unless a personal link has proved to work.
  */
-export const hasTemporaryHostname = (record: ClassRecord, link: PublicLink | null): boolean =>
-  link === null
-    ? record.hadTemporaryHostname === true && !record.students.some(({ isLinkUsed }) => isLinkUsed === true)
-    : !link.isPermanent
+export function temporaryHostnameOf(record: ClassRecord, link: PublicLink | null): ClassWork['temporaryHostname'] {
+  if (link !== null) return link.isPermanent ? undefined : 'current'
+  const hasLinkWorked = record.students.some(({ isLinkUsed }) => isLinkUsed === true)
+  return record.hadTemporaryHostname === true && !hasLinkWorked ? 'earlier' : undefined
+}
 
 interface Holder extends Omit<OpenLink, 'isFlooded'> {
   readonly code: string
@@ -260,7 +262,8 @@ async function checkPage(url: URL, listenerId: string): Promise<LinkFailure | nu
   if (status === 200 && page.includes(listenerId)) return null
   if (status === 429) return { code: 'rate-limited' }
   if (page.includes('"code":"unknown-host"')) return { code: 'rewritten-host' }
-  return headers.has(BUILD_HEADER) && status !== 308 ? { code: 'wrong-port' } : { code: 'page', status }
+  if (headers.has(BUILD_HEADER) && status !== 308) return { code: 'wrong-port' }
+  return status === 403 ? { code: 'forbidden' } : { code: 'page', status }
 }
 
 /** Node reports the cause of a failed `fetch` with the codes of `getaddrinfo`, OpenSSL or the socket. */

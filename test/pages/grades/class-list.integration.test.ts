@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { createPieceWriter, enrol } from '#client/api/work.ts'
+import { addToClassList, createPieceWriter, enrol, fetchPersonalLinks } from '#client/api/work.ts'
 import { texts as gradeText } from '#text/grades'
 import { texts as identityText } from '#text/identity'
 import { texts as sheetText } from '#text/sheet'
@@ -85,5 +85,32 @@ describe('the class list', () => {
     tab.profile.localStorage.clear()
     await tab.goto(`/grades?class=${code}#${secret}`)
     expect(await exportPoints(1)).toEqual(['101:', '102:100', '103:80', '104:60'])
+  })
+
+  test('adds only the new people of another export, and asks about a name without a shared id', async () => {
+    const { list, suggestions } = studentText
+    routeFetchTo(() => site.url)
+    const { code, secret } = await openClass(site)
+    const access = { code, key: secret }
+    const people = [
+      { key: 'yue@uni.example', name: 'Yue Wang' },
+      { key: 'yu@old.example', name: 'Yu Wang' },
+      { key: 'garcia@uni.example', name: 'Ana García' },
+    ]
+    await unwrap(addToClassList(access, people))
+    const before = await unwrap(fetchPersonalLinks(access))
+    const tab = await site.visit(`/instructor?students#${code}.${secret}`)
+    await tab.click('button', list.addMore)
+    await tab.fill(list.paste, GRADEBOOK)
+    await tab.waitForText(list.doubts({ count: 2 }))
+    await tab.select(suggestions.personFor({ name: 'Wang, Yu (yu@uni.example)' }), 'Yu Wang (yu@old.example)')
+    await tab.select(suggestions.personFor({ name: 'García, Ana (ana@uni.example)' }), list.newStudent)
+    await tab.click('button', list.confirm({ count: 2 }))
+    await tab.waitForText(studentText.title({ count: 5 }))
+    expect((await unwrap(fetchPersonalLinks(access))).links.slice(0, 3)).toEqual(before.links)
+
+    await tab.click('button', list.addMore)
+    await tab.fill(list.paste, GRADEBOOK)
+    await tab.waitForText(list.known({ count: 4 }))
   })
 })

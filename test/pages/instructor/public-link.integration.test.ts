@@ -34,15 +34,15 @@ describe('"Students cannot connect?" on a server without a public link', () => {
     const { view, port } = await openHelp()
     await view.fill(texts.steps.ngrokAddress, ' https://abc.ngrok-free.app/ ')
     expect(view.texts('.tunnel-command code').slice(1)).toEqual([
-      `ngrok http 127.0.0.1:${port + 1}`,
-      `npm start -- --port ${port} --public-url https://abc.ngrok-free.app`,
+      `ngrok http 127.0.0.1:${port + 1} --url https://abc.ngrok-free.app`,
+      `npm start -- --port ${port} --public-url https://abc.ngrok-free.app --permanent-hostname`,
     ])
   })
 
-  test('adds the option for personal links if the instructor says that the hostname is permanent', async () => {
+  test('drops the option for personal links if the instructor says that the hostname may change', async () => {
     const { view } = await openHelp()
     await view.click('checkbox', texts.steps.permanent)
-    expect(view.texts('.tunnel-command code').at(-1)).toMatch(/--public-url \S+ --permanent-hostname$/)
+    expect(view.texts('.tunnel-command code').at(-1)).toMatch(/--public-url \S+$/)
   })
 
   test('puts no text that a shell would run into a command', async () => {
@@ -85,6 +85,21 @@ describe.each([false, true])('a public link whose hostname is permanent: %s', is
     if (!isPermanent) return
     const file = await view.download(studentText.links.download)
     expect(await file.text()).toContain(`${tunnel.url}/sheet?class=${code}#`)
+  })
+
+  test('signs a confirmed student out only then', async () => {
+    const { view, code, secret } = await giveLink()
+    const people = [{ key: 'ana@example.org', name: 'Ana Ruiz' }]
+    await httpRequest(site.url, `/api/classes/${code}/work/list`, { method: 'POST', keys: [secret], body: { people } })
+    await view.click('button', texts.done)
+    const path = `/api/classes/${code}/work`
+    const enrolment = { method: 'POST', body: { name: 'Ana Ruiz', namesake: 'claim' } }
+    const { token } = (await httpRequest<{ token: string }>(tunnel.url, `${path}/students`, enrolment)).body
+    await view.click('button', instructorText.roster.manage)
+    await view.click('button', studentText.suggestions.confirmAll({ count: 1 }))
+    await view.click('button', studentText.merge[isPermanent ? 'yes' : 'yesConfirm'])
+    await view.waitForText(studentText.title({ count: 1 }))
+    expect((await httpRequest(tunnel.url, `${path}/own`, { keys: [token] })).status === 200).toBe(!isPermanent)
   })
 
   if (isPermanent) return

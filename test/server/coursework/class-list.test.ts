@@ -70,6 +70,46 @@ async function changeStoredRecord(
   await store.updateBody(row.classId, (await store.acquire(row.classId)).ownerEpoch, change.record, Date.now())
 }
 
+describe('a confirmed name', () => {
+  async function createConfirmedName() {
+    const listed = await createListedClass()
+    const { student, token } = await unwrap(api.enrol(listed.code, 'Ana G'))
+    await unwrap(api.confirmNames(listed.instructor, [{ student: student.id, as: listed.first.id }]))
+    const confirmedAs = async () => (await listed.roster()).find(({ id }) => id === student.id)?.confirmedAs
+    return { ...listed, typed: { code: listed.code, key: token, id: student.id }, confirmedAs }
+  }
+
+  test('stays signed in as itself, without access to the work of the listed student', async () => {
+    const { first, typed, confirmedAs } = await createConfirmedName()
+    await unwrap(api.createPieceWriter(first, ITEM, 0).submit(makeWorksheet('Private')))
+    expect(await confirmedAs()).toBe(first.id)
+    expect(await unwrap(fetchOwnWork(typed))).toMatchObject({ student: { id: typed.id }, pieces: [] })
+  })
+
+  test('counts for nobody once its student is removed', async () => {
+    const { instructor, first, confirmedAs } = await createConfirmedName()
+    await unwrap(api.removeStudents(instructor, [first.id]))
+    expect(await confirmedAs()).toBeUndefined()
+  })
+
+  test('follows its student into a merge, as do their ids', async () => {
+    const { instructor, first, confirmedAs, roster } = await createConfirmedName()
+    await unwrap(api.addToClassList(instructor, [{ key: '88201', name: 'García, Ana' }]))
+    const into = (await roster()).at(-1)?.id ?? ''
+    await unwrap(api.mergeStudents(instructor, [{ from: first.id, into }]))
+    expect([await confirmedAs(), (await roster()).at(-1)?.listIds]).toEqual([into, [{ kind: 'email', value: ANA.key }]])
+  })
+
+  test('is set only by an instructor, and only from a typed name to a listed student', async () => {
+    const { instructor, first, typed } = await createConfirmedName()
+    expect(await api.confirmNames(typed, [{ student: typed.id, as: null }])).toMatchObject({ ok: false })
+    for (const { id } of [first, typed])
+      expect(await api.confirmNames(instructor, [{ student: id, as: id }])).toMatchObject(
+        refusal({ code: 'confirm-needs-list' }),
+      )
+  })
+})
+
 describe('the class list', () => {
   test('is idempotent by key, updates names, and keeps equal and long names as they are', async () => {
     const { instructor, code, first, roster } = await createListedClass()

@@ -78,19 +78,22 @@ function LinkControls({ session, lobby, status, link: { url, open, isTaken, isPe
         <>
           <Notice kind="error">{formatByCode(texts.failure, { ...open.failure, ...values })}</Notice>
           <p>{texts.retrying}</p>
-          <details>
-            <summary>{texts.commands}</summary>
-            <TunnelSteps {...status} />
-          </details>
         </>
       )}
       {!open?.failure && (
         <ul class="join-help-facts">
           <li>{texts.closes({ hours: PUBLIC_LINK_HOURS })}</li>
-          {isPermanent && <li>{texts.personal}</li>}
+          <li>{isPermanent ? texts.personal : texts.temporary}</li>
           <li>{texts.privacy}</li>
           {(lobby.admission ?? 'open') === 'open' && <li>{texts.strangers}</li>}
         </ul>
+      )}
+      {!isPermanent && lobby.admission === 'links' && <Notice kind="error">{texts.linksOnly}</Notice>}
+      {(open?.failure || !isPermanent) && (
+        <details>
+          <summary>{texts.commands}</summary>
+          <TunnelSteps {...status} />
+        </details>
       )}
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       {isConfirming && <p role="alert">{texts.confirmClose}</p>}
@@ -98,6 +101,11 @@ function LinkControls({ session, lobby, status, link: { url, open, isTaken, isPe
         {open?.isVerified === true && (
           <Button kind="primary" onClick={session.closeSheet}>
             {texts.done}
+          </Button>
+        )}
+        {open?.isVerified === true && isPermanent && lobby.realNames && (
+          <Button opensDialog onClick={() => (session.sheet.value = 'grading-setup')}>
+            {texts.toPersonalLinks}
           </Button>
         )}
         <Button kind={open === null ? 'primary' : 'plain'} onClick={() => void toggle()}>
@@ -118,7 +126,8 @@ function commandsFor({ port, serveCommand }: PublicLinkStatus, hostname: string,
   const target = `127.0.0.1:${port}`
   return {
     ngrokToken: 'ngrok config add-authtoken TOKEN',
-    ngrok: `ngrok http ${target}`,
+    // Without `--url`, ngrok may choose a random hostname.
+    ngrok: `ngrok http ${target} --url https://${hostname}`,
     caddy: `sudo caddy reverse-proxy --from ${hostname} --to ${target}`,
     ssh: `ssh -N -o ExitOnForwardFailure=yes -o ServerAliveInterval=10 -R ${port}:${target} USER@${hostname}`,
     serve: `${serveCommand} --public-url https://${hostname}${isPermanent ? ' --permanent-hostname' : ''}`,
@@ -130,7 +139,7 @@ function TunnelSteps(status: PublicLinkStatus) {
   const { link } = status
   const [tunnel, setTunnel] = useState<Tunnel>(link === null || link.url.includes('ngrok') ? 'ngrok' : 'ssh')
   const [address, setAddress] = useState(link?.url ?? '')
-  const [isPermanent, setIsPermanent] = useState(link?.isPermanent ?? false)
+  const [isPermanent, setIsPermanent] = useState(link?.isPermanent ?? true)
   const hostname = parseHostname(address)
   const commands = commandsFor(status, hostname ?? 'HOSTNAME', isPermanent)
   const needsRestart = link?.url !== `https://${hostname}` || link.isPermanent !== isPermanent
@@ -142,6 +151,7 @@ function TunnelSteps(status: PublicLinkStatus) {
       </label>
       {address.trim() !== '' && hostname === null && <small role="alert">{texts.steps.badAddress}</small>}
       <Checkbox class="list-check" label={texts.steps.permanent} checked={isPermanent} onChange={setIsPermanent} />
+      <small>{texts.steps.changeCost}</small>
     </li>
   )
   return (
@@ -159,8 +169,8 @@ function TunnelSteps(status: PublicLinkStatus) {
         {tunnel === 'ngrok' ? (
           <>
             <Step command={commands.ngrokToken}>{texts.steps.ngrokAccount}</Step>
-            <Step command={commands.ngrok}>{texts.steps.ngrok}</Step>
             {addressStep(texts.steps.ngrokAddress)}
+            <Step command={commands.ngrok}>{texts.steps.ngrok}</Step>
           </>
         ) : (
           <>

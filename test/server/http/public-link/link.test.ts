@@ -12,6 +12,7 @@ import type { CreatedClass, InstructorCommand } from '#shared/wire/messages.ts'
 import { STUDENTS_MAX } from '#shared/classroom/limits.ts'
 import { PREFLIGHT_PATH } from '#shared/wire/preflight.ts'
 import { inBatches } from '../../../helpers/in-batches.ts'
+import type { ClassWork } from '#shared/wire/work.ts'
 import { closeLater } from '../../../helpers/cleanup.ts'
 import { expectOk, factsOf, joinAt, openClassAt, startRound, until } from '../../harness/classroom.ts'
 import { TestClock } from '../../harness/clock.ts'
@@ -140,6 +141,18 @@ describe('the public link', () => {
     expect(linked.server.running.publicLink?.code).toBeNull()
   })
 
+  test.each([
+    [false, 'earlier'],
+    [true, undefined],
+  ])('is remembered without the tunnel unless its hostname is permanent: %s', async (isPermanent, expected) => {
+    const { linked, opened } = await start({ publicLink: { url: 'https://class.example', port: 0, isPermanent } })
+    await linked.open(opened)
+    await linked.restart({ publicLink: undefined })
+    const path = `/api/classes/${opened.code}/work`
+    const { body } = await httpRequest<ClassWork>(linked.server.url, path, { keys: [opened.secret] })
+    expect([body.students, body.temporaryHostname]).toEqual([[], expected])
+  })
+
   test('sends a visitor from HTTP to HTTPS', async () => {
     const { linked } = await start({ publicLink: { url: 'https://class.example', port: 0, isPermanent: false } })
     const headers = { host: 'class.example', 'x-forwarded-proto': 'http' }
@@ -221,6 +234,7 @@ describe('the check of the public link', () => {
     [{ code: 'page', status: 502 }, () => serve((_, response) => response.writeHead(502).end())],
     [{ code: 'page', status: 200 }, () => serve((_, response) => response.end('<h1>Log in to the network</h1>'))],
     [{ code: 'rate-limited' }, () => serve((_, response) => response.writeHead(429).end())],
+    [{ code: 'forbidden' }, () => serve((_, response) => response.writeHead(403).end())],
     [{ code: 'wrong-port' }, ({ server }) => server.running.port],
     [{ code: 'rewritten-host' }, ({ server }) => servePagesOnly(server.running.publicLink?.port, 'localhost')],
     [
