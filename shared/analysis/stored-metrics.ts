@@ -20,6 +20,8 @@ interface SeatMetrics {
   node: NodeId
   /** The percentage of the round that the student played, for attendance. Rounded up, so 0 means never. */
   played: number
+  /** Set if the student answered no card, which is not attendance. Versions up to 2.0 never set it. */
+  isIdle?: true
   /** Null if the seat had no student, or the round is unscored. Only version 1.0 counted `missed`. */
   moves: (MoveCounts & { missed?: number }) | null
   /** As in `StudentScore`. Absent without `moves`, and in results of version 1.0. */
@@ -55,10 +57,15 @@ export function roundMetricsOf(round: FinishedRound, watcher: ResultWatcher | nu
     result: watcher?.result() ?? null,
     seats: round.header.nodes.map((node, seat) => {
       const played = Math.ceil((100 * playedMs(round, seat)) / Math.max(1, round.endMs))
+      const attendance = {
+        node,
+        played,
+        ...(played > 0 && watcher?.quality.wasIdle(seat) === true && { isIdle: true as const }),
+      }
       const score = watcher?.studentScore(seat) ?? null
       return score === null
-        ? { node, played, moves: null }
-        : { node, played, moves: score.moves, percent: score.percent, stars: score.stars }
+        ? { ...attendance, moves: null }
+        : { ...attendance, moves: score.moves, percent: score.percent, stars: score.stars }
     }),
   }
 }

@@ -12,6 +12,7 @@ import type { Simulation } from '../../sim/simulation.ts'
 import { sumBy } from '../../util/arithmetic.ts'
 import { MISTAKES_LISTED_MAX } from '../public-results.ts'
 import type { QualitySummary } from '../public-results.ts'
+import { wasAway } from '../student-score.ts'
 import type { Attendance } from './attendance.ts'
 import type { NodeDecision } from './decision.ts'
 import { stateBefore } from './events.ts'
@@ -43,6 +44,8 @@ export interface DecisionQualityWatcher {
   answerAt(seat: number, press: FactNo): NodeDecision | null
   /** Returns the total attendance of the same students, or null if the cluster never had one. */
   attendance(): Attendance | null
+  /** Returns whether a seat's last student answered no card, although one was offered or a bot had to stand in. */
+  wasIdle(seat: number): boolean
   /** Returns the mistakes of each of the same students. */
   studentMistakes(): StudentMistakes[]
   /** Returns the mistakes that can explain a violation but cost no star, including those of bots' misconceptions. */
@@ -106,6 +109,12 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
       const total = (field: keyof Attendance): number => sumBy(all, one => one[field])
       const hadStudent = total('seatedMs') > 0 || everyone.some(seat => seat.hadStudent)
       return hadStudent ? { seatedMs: total('seatedMs'), awayMs: total('awayMs') } : null
+    },
+    wasIdle(seat) {
+      const own = seats[seat]
+      if (own === undefined || own.participation.hasAnswered) return false
+      // A student who leaves at once is offered no card, because the bot that stands in gets them.
+      return own.participation.wasOfferedCard || wasAway(own.attendance.result())
     },
     studentMistakes: () =>
       everyone

@@ -99,6 +99,8 @@ export class SeatDecisions {
   readonly metCodes = new Set<string>()
   readonly attendance = new AttendanceTracker()
   hadStudent = false
+  /** Whether the student has been shown a card, and whether they have pressed one. Neither need count for the score. */
+  readonly participation = { wasOfferedCard: false, hasAnswered: false }
 
   readonly #mission: Mission
   readonly #seat: number
@@ -159,6 +161,7 @@ export class SeatDecisions {
     if (!isStudent || !node.isUp) return this.#cards.clear()
 
     if (fact.kind === 'acted' && fact.rule === null) {
+      if (isAdversary(this.#mission, node.self)) this.participation.hasAnswered = true
       if (isAdversary(this.#mission, node.self)) return this.attendance.onNothingDue()
       if (isCardNote(fact.action)) this.#onNote(fact)
       else this.#onMove(fact, wasHandled ? node.self : stateBefore(node.self, fact.action))
@@ -191,6 +194,7 @@ export class SeatDecisions {
 
   #show(situation: Situation | null, sinceMs: SimMs): void {
     this.#shown = situation
+    this.participation.wasOfferedCard ||= situation !== null
     this.#recentStates.onCardShown(situation && sinceMs)
   }
 
@@ -433,6 +437,7 @@ export class SeatDecisions {
     const question = JSON.stringify([situation.revision, answersTo(situation)])
     const isAnswered = answer?.question === question
     const isExcused = this.#excuse(decision)
+    this.participation.hasAnswered = true
     this.#show(situation, decision.atMs)
     card.asking = null
     if (decision.mistake === null) for (const late of card.overdue.splice(0)) late.answeredAtMs = decision.atMs

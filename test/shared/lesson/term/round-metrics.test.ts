@@ -4,6 +4,8 @@ import { missions } from '#shared/missions/index.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { buildReport } from '#shared/review/report/index.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import { play as playScripted } from '../../analysis/scripted-students.ts'
 import { playDecisionCards } from '../../missions/card-students.ts'
 
 const mission = missions['election']!
@@ -22,4 +24,20 @@ describe.each([
 
   test(`has stars in its report: ${isScored}`, () =>
     expect(buildReport(replay(mission, play()), mission).result !== null).toBe(isScored))
+})
+
+describe('attendance in a new round', () => {
+  const LEAVES: Input = { kind: 'seat', atMs: 1, seat: 0, playedBy: 'bot', reason: 'absent' }
+
+  test.each<[string, string, Input[], true | undefined, number?]>([
+    ['answers', 'good', [], undefined],
+    ['answers, and leaves after half of it', 'good', [{ ...LEAVES, atMs: 60_000 }], undefined],
+    ['is offered no card before it ends', 'idle', [], undefined, 1 / 60],
+    ['answers none of the cards', 'idle', [], true],
+    ['leaves before the first card', 'idle', [LEAVES], true],
+  ])('is judged for a student who %s', (_what, strategy, extraInputs, isIdle, minutes = 2) => {
+    const { recording } = playScripted(mission, { seed: 4, level: 'L1', strategy, minutes, extraInputs })
+    const seat = computeRoundMetrics(mission, encodeRecording(recording))?.seats[0]
+    expect([Number(seat?.played) > 0, seat?.isIdle]).toEqual([true, isIdle])
+  })
 })
