@@ -174,6 +174,19 @@ export const gradeSubmission = (
 ): Promise<ApiResult<GradeResult>> =>
   retryWithBackoff(() => fetchWorkJson(access, `${submissionPath(piece)}/mark`, { method: 'PUT', body }))
 
+/** Excuses a student from an item, or takes that back. Retries for a minute while the server is unreachable. */
+export const setExcused = (
+  access: ClassAccess,
+  { student, item }: Pick<SubmittedPiece, 'student' | 'item'>,
+  isExcused: boolean,
+): Promise<ApiResult<object>> =>
+  retryWithBackoff(() =>
+    fetchWorkJson(access, `/excused/${itemKey(item)}/${encodeURIComponent(student)}`, {
+      method: 'PUT',
+      body: { isExcused },
+    }),
+  )
+
 /** Submits work on a student's behalf, from a file or a code. The server validates it like any other submission. */
 export const importSubmission = (
   access: ClassAccess,

@@ -58,6 +58,8 @@ export const parseGrade = createBodyParser<GradeRequest>(
   `expected "of", a "level" (${GRADE_LEVELS.join(', ')}) and a "line" of at most ${FEEDBACK_LENGTH_MAX} characters`,
 )
 
+export const parseExcuse = createBodyParser(z.strictObject({ isExcused: z.boolean() }), 'expected "isExcused"')
+
 export const parseSubmissionOnBehalf = createBodyParser<WorkImport>(
   z.strictObject({ who: z.union([z.strictObject({ student: identifier }), z.strictObject({ name })]), content }),
   'expected "content", and "who" with a "student" or a "name"',
@@ -139,6 +141,7 @@ export const parseGradingScale = createBodyParser<GradingScale>(
   z.strictObject({
     points: z.record(z.enum(GRADE_LEVELS), z.number().min(0).max(POINTS_MAX)),
     thresholds: z.strictObject({ minimum: percent, target: percent, excellent: percent }).nullable(),
+    isOverdueZero: z.boolean().optional(),
   }),
-  `expected "points" from 0 to ${POINTS_MAX} for each grade, and "thresholds" from 0 to 100 or null`,
+  `expected "points" from 0 to ${POINTS_MAX} for each grade, "thresholds" from 0 to 100 or null, and optionally "isOverdueZero"`,
 )

@@ -196,16 +196,18 @@ export function mergePieces(from: Piece, into: Piece, nowMs: number): Piece {
 
 /**
  * Like `mergePieces`, for a student with a personal link. Their submission, grade and draft stay as they are. The
- * submission of `from` becomes the current one only if they have none.
+ * submission of `from` becomes the current one only if they have none. An instructor's grade of a round is kept
+ * from either, because the automatic grade would otherwise replace it unnoticed.
  */
 export function mergeIntoVerifiedPiece(from: Piece, into: Piece, nowMs: number): Piece {
   if (into.version === 0) return mergePieces(from, into, nowMs)
   const { handed, mark, content } = into.handed === null ? from : into
+  const override = into.item.kind === 'round' && from.mark !== null ? { ...from.mark, of: 0 } : null
   return {
     ...into,
     ...(from.hasHistory === true && { hasHistory: true }),
     handed,
-    mark,
+    mark: mark ?? override,
     content,
     draft: into.draft === content ? null : into.draft,
     replaced: [...(into.handed === null ? [] : archiveSubmission(from)), ...archiveDraft(from, nowMs)],

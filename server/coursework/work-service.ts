@@ -30,6 +30,7 @@ import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import { setExcused } from '#shared/classroom/students.ts'
 import { hasPersonalLink } from '#shared/classroom/tokens.ts'
 import { isProvisional } from '#shared/classroom/typed-names.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
@@ -307,6 +308,16 @@ export class WorkService {
       this.roster.notifyOfWork(context, student)
       return { outcome: 'kept', piece: requireSubmission(piece) }
     })
+  }
+
+  /** Excuses a student from an assigned item, whether or not they have handed it in, or takes that back. */
+  async setExcused(context: WorkContext, student: string, item: WorkItem, isExcused: boolean): Promise<void> {
+    if (isExcused) {
+      requireAssigned(context.record, item)
+      await this.roster.establish(context, student)
+    }
+    await this.roster.change(context, record => setExcused(record, student, itemKey(item), isExcused))
+    this.roster.notifyOfWork(context, student)
   }
 
   /**

@@ -161,6 +161,8 @@ export interface RosterEntry {
   isProvisional?: true
   /** How many browsers merges have signed in as this typed name, its own included. Absent if there is only that one. */
   browserCount?: number
+  /** The `itemKey` of each piece of work from which an instructor has excused the student. Absent if there is none. */
+  excused?: readonly string[]
 }
 
 /** The hash of a token, and the student id with which the token begins. Tokens themselves are never stored. */

@@ -2,6 +2,8 @@
 export interface GradingScale {
   /** The points for each grade. */
   points: { readonly [level in 'not-yet' | 'minimum' | 'target' | 'excellent']: number }
-  /** The minimum decision quality for each grade, in percent. Null if homework rounds are not graded automatically. */
+  /** The minimum score for each grade. Null if homework rounds are not graded automatically. */
   thresholds: { readonly [level in 'minimum' | 'target' | 'excellent']: number } | null
+  /** Whether homework that is not handed in by its last day gets 0 points. Otherwise it has none. */
+  isOverdueZero?: boolean | undefined
 }

@@ -179,10 +179,21 @@ export function removeStudents(record: ClassRecord, ids: readonly string[]): Cla
 const withClaim = ({ claims: _before, ...student }: Student, claims: string | null): Student =>
   claims === null || claims === student.id ? student : { ...student, claims }
 
+/** Replaces the items from which a student is excused. */
+const withExcuses = ({ excused: _before, ...student }: Student, itemKeys: readonly string[]): Student =>
+  itemKeys.length === 0 ? student : { ...student, excused: [...new Set(itemKeys)] }
+
+/** Excuses a student from the item with the key `itemKey`, or takes that back. */
+export const setExcused = (record: ClassRecord, id: string, itemKey: string, isExcused: boolean): ClassChange =>
+  updateStudent(record, id, student => {
+    const others = (student.excused ?? []).filter(other => other !== itemKey)
+    return withExcuses(student, isExcused ? [...others, itemKey] : others)
+  })
+
 /**
  * Merges two records of one student. `into` keeps its id, name and list key, so it must be identified at least as well
- * as `from`. It gets the ids and the past and current seats of `from`. Where both have a seat, a student with a personal
- * link keeps only their own. The caller moves the work.
+ * as `from`. It gets the ids, the excuses and the past and current seats of `from`. Where both have a seat, a student
+ * with a personal link keeps only their own. The caller moves the work.
  */
 export function mergeStudents(record: ClassRecord, from: string, into: string): ClassChange {
   const source = record.students.find(({ id }) => id === from)
@@ -190,7 +201,8 @@ export function mergeStudents(record: ClassRecord, from: string, into: string): 
   if (source === undefined || target === undefined) return rejectChange({ code: 'student-not-found' })
   if (source === target) return rejectChange({ code: 'merge-with-self' })
   if (identityRankOf(source) > identityRankOf(target)) return rejectChange({ code: 'merge-into-unverified' })
-  const merged = withListIds(withMergedTokens(target, source), listIdsOf(source))
+  const excused = [...(target.excused ?? []), ...(source.excused ?? [])]
+  const merged = withExcuses(withListIds(withMergedTokens(target, source), listIdsOf(source)), excused)
   const students = record.students
     .filter(student => student !== source)
     .map(student => (student === target ? merged : student))
@@ -237,6 +249,7 @@ function toRosterEntry({
   joinedBy,
   joinedAtMs,
   claims,
+  excused,
 }: Student): RosterEntry {
   return {
     id,
@@ -247,5 +260,6 @@ function toRosterEntry({
     ...(joinedBy !== undefined && { joinedBy }),
     ...(joinedAtMs !== undefined && { joinedAtMs }),
     ...(claims !== undefined && { claims }),
+    ...(excused !== undefined && { excused }),
   }
 }

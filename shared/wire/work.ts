@@ -157,6 +157,8 @@ export interface ClassWork {
   pieces: readonly SubmittedPiece[]
   /** The assigned homework, oldest first. */
   exercises: readonly Exercise[]
+  /** The ids of the homework whose last day is over, by the server's clock. Absent if there is none. */
+  pastDueIds?: readonly string[]
   /** The homework that lessons of version 1.1 assigned, oldest first. Absent if there are none. */
   takeHome?: readonly TakeHomeSheet[] | undefined
   /** That of the running or latest lesson. Absent if there is none. */
@@ -202,6 +204,8 @@ export interface OwnWork {
   exercises: readonly Exercise[]
   /** The homework that lessons of version 1.1 assigned, oldest first. Absent if there are none. */
   takeHome?: readonly TakeHomeSheet[] | undefined
+  /** As in `RosterEntry`. */
+  excused?: readonly string[] | undefined
   pieces: readonly OwnPieceSummary[]
 }
 

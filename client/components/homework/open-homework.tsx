@@ -38,17 +38,13 @@ export function OpenHomeworkList({ ownWork, code }: { code: string; ownWork: Own
           {isDone && <small>{texts.open.done}</small>}
         </li>
       ))}
-      {open.map(({ exercise, isDone, lateMs }) => (
+      {open.map(({ exercise, status }) => (
         <li key={exercise.id}>
           <NewTabLink href={homeworkPath(code, exercise.id)}>
             {texts.title}: {exerciseTitle(exercise)}
           </NewTabLink>{' '}
           <small>
-            {isDone
-              ? texts.open.done
-              : lateMs > 0
-                ? texts.open.overdue
-                : texts.open.due({ when: formatDateTime(exercise.dueAtMs) })}
+            {status === 'due' ? texts.open.due({ when: formatDateTime(exercise.dueAtMs) }) : texts.open[status]}
           </small>
         </li>
       ))}
@@ -71,7 +67,7 @@ export function OpenHomeworkList({ ownWork, code }: { code: string; ownWork: Own
  */
 export function WorkLinks({ ownWork, mission, code }: { code: string; ownWork: OwnWork; mission: string }) {
   const sheet = sheetToDo(ownWork, mission)
-  const homework = listHomework(ownWork, Date.now()).find(({ isDone }) => !isDone)
+  const homework = listHomework(ownWork, Date.now()).find(({ status }) => status === 'due' || status === 'overdue')
   const [graded] = gradedSheets(ownWork)
   const renderLink = (label: string, path: string) => (
     <NewTabLink class="work-link" href={path}>

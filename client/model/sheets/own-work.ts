@@ -7,20 +7,29 @@ import { roundItemOf } from '#shared/wire/homework.ts'
 import { itemKey, formatOccasion, parseOccasion, takeHomeItemOf } from '#shared/wire/work.ts'
 import type { WorkItem, Grade, Occasion, OwnPieceSummary, OwnWork } from '#shared/wire/work.ts'
 
-/** How long unsubmitted homework stays listed after its deadline. */
-const OVERDUE_LISTED_MS = 14 * 86_400_000
+/** How long unsubmitted homework stays listed after its deadline, and other homework after an instructor graded it. */
+const LISTED_MS = 14 * 86_400_000
 
 const isSubmitted = ({ pieces }: Pick<OwnWork, 'pieces'>, item: WorkItem): boolean =>
   pieces.some(piece => piece.handed !== null && itemKey(piece.item) === itemKey(item))
 
-/** Returns the homework to list at `nowMs` (Unix time). `lateMs` is negative before the deadline. */
+/** `graded` means that an instructor has overridden the grade of the round. */
+type HomeworkStatus = 'due' | 'overdue' | 'done' | 'graded' | 'excused'
+
+/** Returns the homework to list at `nowMs` (Unix time). */
 export function listHomework(
-  own: Pick<OwnWork, 'pieces' | 'exercises'>,
+  own: Pick<OwnWork, 'pieces' | 'exercises' | 'excused'>,
   nowMs: number,
-): { exercise: Exercise; isDone: boolean; lateMs: number }[] {
-  return own.exercises
-    .map(exercise => ({ exercise, isDone: isSubmitted(own, roundItemOf(exercise)), lateMs: nowMs - exercise.dueAtMs }))
-    .filter(({ isDone, lateMs }) => lateMs <= (isDone ? 0 : OVERDUE_LISTED_MS))
+): { exercise: Exercise; status: HomeworkStatus }[] {
+  return own.exercises.flatMap((exercise): { exercise: Exercise; status: HomeworkStatus }[] => {
+    const key = itemKey(roundItemOf(exercise))
+    const { handed = null, mark = null } = own.pieces.find(({ item }) => itemKey(item) === key) ?? {}
+    const listUntil = (endMs: number, status: HomeworkStatus) => (nowMs <= endMs ? [{ exercise, status }] : [])
+    if (own.excused?.includes(key) === true) return listUntil(exercise.dueAtMs + LISTED_MS, 'excused')
+    if (mark !== null) return listUntil(Math.max(exercise.dueAtMs, mark.atMs + LISTED_MS), 'graded')
+    if (handed !== null) return listUntil(exercise.dueAtMs, 'done')
+    return listUntil(exercise.dueAtMs + LISTED_MS, nowMs > exercise.dueAtMs ? 'overdue' : 'due')
+  })
 }
 
 /** Returns the last homework that a lesson of version 1.1 set. Once submitted, it is listed until the next round. */

@@ -86,7 +86,7 @@ export function SubmitBar({ homework, sheets }: { homework: Homework; sheets: Ho
         : texts.submitted({ when: formatDateTime(submitted.atMs) }),
     result !== null && texts.submittedResult({ grade: formatGrade(result, scale, mark) }),
     result !== null && 'byMs' in result.lateness && texts.wasLate,
-    unsentScore !== null && texts.selectedResult({ grade: formatGrade(unsentScore, scale) }),
+    mark ? texts.overridden : unsentScore !== null && texts.selectedResult({ grade: formatGrade(unsentScore, scale) }),
     wasOutdated && texts.otherPage,
     errorText ?? false,
     conflictText ?? (submitted !== null && hasChanges && texts.changedSince),

@@ -73,6 +73,7 @@ export function HomeworkWorkspace({ homework, startsAtSheets, onPlay }: Props) {
     document.addEventListener('visibilitychange', refreshIfVisible)
     return () => document.removeEventListener('visibilitychange', refreshIfVisible)
   }, [])
+  const round = homework.piece(roundItemOf(exercise))
   const steps = [texts.round, ...titles.map((_, index) => texts.sheet({ n: index + 1 }))]
   return (
     <div class="homework">
@@ -100,6 +101,7 @@ export function HomeworkWorkspace({ homework, startsAtSheets, onPlay }: Props) {
           <Notice kind="error">{homework.needsLinkText}</Notice>
         )}
         {step === 0 && <SignInNotice />}
+        {step === 0 && round !== undefined && <OwnGrade head={round} />}
         {step === 0 && (
           <ErrorBoundary>
             <ExerciseBrief homework={homework} onPlay={onPlay} />

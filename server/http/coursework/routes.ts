@@ -9,6 +9,7 @@ import { toRoster } from '#shared/classroom/students.ts'
 import { refreshMistakesSlide } from '#shared/lesson/plans/transitions.ts'
 import {
   parseEnrolment,
+  parseExcuse,
   parseGrade,
   parseSubmissionOnBehalf,
   parseMerges,
@@ -107,6 +108,7 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
       round: roundNumberOf(record, record.round),
       exercises: record.exercises ?? [],
       takeHome: record.takeHome,
+      excused: entry?.excused,
       pieces,
     }
   })
@@ -138,6 +140,7 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
     const pieces = rows.flatMap(row => rowToSubmittedPiece(row) ?? [])
     const { title, exercises = [], seatings = [] } = record
     const { studentBytes: storedBytes } = await store.measureWork(code)
+    const pastDueIds = exercises.filter(({ dueAtMs }) => dueAtMs < ports.wallMs()).map(({ id }) => id)
     const floodIds = findFloodIds(students, {
       storedBytes,
       seatings,
@@ -154,6 +157,7 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
       temporaryHostname: temporaryHostnameOf(record, ports.publicLink),
       pieces,
       exercises,
+      ...(pastDueIds.length > 0 && { pastDueIds }),
       takeHome: record.takeHome,
       suggestedHomework: suggestedHomeworkOf(record),
       scale: record.scale,
@@ -179,6 +183,10 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
   routers.instructor.put('/handed/:item/:student/mark', async ({ context, student, item, body }) =>
     workService.setGrade(context, student, item(), await body(parseGrade)),
   )
+
+  routers.instructor.put('/excused/:item/:student', async ({ context, student, item, body }) => {
+    await workService.setExcused(context, student, item(), (await body(parseExcuse)).isExcused)
+  })
 
   routers.instructor.post('/handed/:item', async ({ context, item, body }) =>
     workService.submitOnBehalf(context, item(), await body(parseSubmissionOnBehalf)),

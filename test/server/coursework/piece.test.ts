@@ -11,8 +11,9 @@ import {
   withSubmission,
 } from '#server/coursework/piece.ts'
 import type { Piece } from '#server/coursework/piece.ts'
+import { roundItemOf } from '#shared/wire/homework.ts'
 import type { GradeLevel, PieceWrite } from '#shared/wire/work.ts'
-import { ITEM } from './work-fixtures.ts'
+import { EXERCISE, ITEM } from './work-fixtures.ts'
 
 const WRITE: PieceWrite = { baseRevision: 0, writer: 'laptop', count: 2, content: null, submit: false }
 
@@ -108,4 +109,18 @@ test('mergeIntoVerifiedPiece takes the graded submission of a typed name, but no
   const merged = mergeIntoVerifiedPiece(typed, pieceAfter(save('own draft')), 9)
   expect(merged).toMatchObject({ content: 'typed', mark: { level: 'target', of: 1 }, draft: 'own draft' })
   expect(archivedTexts(merged)).toEqual(['typed draft'])
+})
+
+describe("an instructor's grade of a round", () => {
+  const roundAfter = (...steps: Step[]): Piece => ({ ...pieceAfter(...steps), item: roundItemOf(EXERCISE) })
+  const overridden = roundAfter(submit('first', 1), grade('target'))
+
+  test.each<[string, () => Piece]>([
+    ['a later attempt', () => submit('later', 2)(overridden)],
+    ['a merge with a later attempt', () => mergePieces(overridden, roundAfter(submit('later', 2)), 9)],
+    ['a merge into a verified attempt', () => mergeIntoVerifiedPiece(overridden, roundAfter(submit('later', 2)), 9)],
+  ])('survives %s, and is marked as given for another one', (_what, change) => {
+    const { content, mark, handed } = change()
+    expect([content, mark?.level, mark?.of === handed?.n]).toEqual(['later', 'target', false])
+  })
 })

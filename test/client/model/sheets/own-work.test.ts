@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { isGradeCurrent, gradedSheets, listHomework, listTakeHome, sheetToDo } from '#client/model/sheets/own-work.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
+import { itemKey } from '#shared/wire/work.ts'
 import type { Grade, OwnPieceSummary } from '#shared/wire/work.ts'
 import { partial } from '../../../helpers/partial.ts'
 
@@ -31,6 +32,14 @@ describe("a student's work", () => {
     const exercise = partial<Exercise>({ id: 'e1', mission: 'cap', dueAtMs: 0 })
     const own = { exercises: [exercise], pieces: [piece('', '', { item: roundItemOf(exercise), handed })] }
     expect([lastMs, lastMs + 1].map(nowMs => listHomework(own, nowMs).length)).toEqual([1, 0])
+  })
+
+  test('lists an overridden round after its deadline, and excused homework as excused', () => {
+    const exercise = partial<Exercise>({ id: 'e1', mission: 'cap', dueAtMs: 0 })
+    const item = roundItemOf(exercise)
+    const graded = { exercises: [exercise], pieces: [piece('', '', { item, mark: grade(5) })] }
+    const excused = { exercises: [exercise], pieces: [], excused: [itemKey(item)] }
+    expect([graded, excused].map(own => listHomework(own, 9)[0]?.status)).toEqual(['graded', 'excused'])
   })
 
   test('lists the latest take-home worksheets, and a submitted one only until the next round', () => {
