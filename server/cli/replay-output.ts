@@ -2,7 +2,7 @@ import type { Measurement } from '#shared/analysis/mission-metrics.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { computeResultInSteps } from '#shared/analysis/round-result.ts'
 import { describeViolation, describeFact } from '#shared/describe/facts.ts'
-import { formatClusterResult, formatMoves } from '#shared/describe/results.ts'
+import { formatClusterResult, formatMoves, formatServedCounts } from '#shared/describe/results.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { reportIncidentsInSteps } from '#shared/review/report/incidents.ts'
@@ -112,7 +112,8 @@ export const metricsById = (measurements: readonly Measurement[]) =>
 export function formatResult(result: RoundResult): string[] {
   const { availability, moves } = result
   return [
-    formatClusterResult(result) + (availability.ended === 0 ? '' : ` (${resultText.availability(availability)})`),
+    formatClusterResult(result),
+    `${resultText.availabilityLabel}: ${formatServedCounts(availability)}`,
     ...(moves.right + moves.wrong + moves.late === 0 ? [] : [`${resultText.movesLabel}: ${formatMoves(moves)}`]),
   ]
 }

@@ -137,7 +137,7 @@ export class DemoClass {
     )
     if (path === `/api/classes/${DEMO_CODE}/recordings`)
       return json({ rounds: roundsFor(played, record, { role: 'instructor' }) })
-    if (path === `/api/classes/${DEMO_CODE}/history`) return json(historyOf(played, record))
+    if (path === `/api/classes/${DEMO_CODE}/history`) return json(historyOf(played, record, []))
     if (path === `/api/classes/${DEMO_CODE}/work`) return json(rosterWithoutWork(record))
     for (const resource of STORY_RESOURCES) {
       const row = played.find(({ recordingId }) => path.endsWith(`/stories/${recordingId}/${resource}`))

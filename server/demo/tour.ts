@@ -5,6 +5,7 @@
 import { isDeepStrictEqual, nextTurn } from '#platform'
 import { seatOf } from '#shared/classroom/seats.ts'
 import type { CuePosition } from '#shared/classroom/lesson/plan.ts'
+import { isSafe } from '#shared/sim/model/results.ts'
 import type { ResultPart } from '#shared/classroom/lesson/slides.ts'
 import { questionOn } from '#shared/review/story/class-stories.ts'
 import { formatStoredStory, STORY_BATCHES } from '#shared/review/story/stored-story.ts'
@@ -334,7 +335,7 @@ export class Tour {
     const { session } = this.demo
     await this.#runUntil(() => session.record.phase === 'debrief')
     while (session.rounds.isClosing) await nextTurn()
-    const safeCount = this.#clusters.filter(({ results }) => results.result().safety.causes === 0).length
+    const safeCount = this.#clusters.filter(({ results }) => isSafe(results.result())).length
     this.#status = { ...this.#status, safeCounts: [...this.#status.safeCounts, safeCount] }
   }
 

@@ -1,5 +1,4 @@
 import type { Express } from 'express'
-import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { placesOf, seatingOf } from '#shared/classroom/seatings.ts'
 import type { RecordingHeader } from '#shared/recording/format.ts'
@@ -12,7 +11,7 @@ import type { NewRecording, ResultRow, ClassRow } from '../store/types.ts'
 import type { ResultBackfill } from '../coursework/result-backfill.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import { sendError } from './errors.ts'
-import { historyOf, roundsFor } from './played-rounds.ts'
+import { historyOf, metricsByRecording, roundsFor } from './played-rounds.ts'
 
 /** Registers the routes that list the finished rounds of an open or closed class, for its instructors and students. */
 export function roundRoutes(
@@ -40,7 +39,9 @@ export function roundRoutes(
 
   router.get('/api/classes/:code/history', async (request, response) => {
     const row = await access.requireInstructor(request, response)
-    response.json(historyOf(await listFinished(row), recordOf(row)))
+    const played = await listFinished(row)
+    await classes.find(row.classId)?.rounds.studentResultsStored
+    response.json(historyOf(played, recordOf(row), await store.listResults(row.classId)))
   })
 
   router.get('/api/classes/:code/seatings', async (request, response) => {
@@ -82,8 +83,7 @@ function withSeats(
   record: ClassRecord | null,
   results: readonly ResultRow[],
 ): SeatedRound[] {
-  // The cast is safe because only this program writes the store.
-  const metricsById = new Map(results.map(row => [row.recordingId, JSON.parse(row.body) as RoundMetrics | null]))
+  const metricsById = metricsByRecording(results)
   const recordingsById = new Map(recordings.map(recording => [recording.recordingId, recording]))
   const seatsOf = (id: string): readonly (string | null)[] => {
     const recording = recordingsById.get(id)

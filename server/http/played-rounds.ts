@@ -1,4 +1,5 @@
 import { missions } from '#platform'
+import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { isCounted } from '#shared/classroom/counted-rounds.ts'
 import { isPracticeRound, roundNumberOf } from '#shared/classroom/practice.ts'
@@ -7,8 +8,8 @@ import { lessonsOf } from '#shared/lesson/plans/ending.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
 import type { RecordingHeader } from '#shared/recording/format.ts'
 import { simVersionMismatch } from '#shared/recording/header.ts'
-import type { ClassHistory, PlayedRound } from '#shared/wire/rounds.ts'
-import type { NewRecording } from '../store/types.ts'
+import type { ClassHistory, PastResult, PlayedRound } from '#shared/wire/rounds.ts'
+import type { NewRecording, ResultRow } from '../store/types.ts'
 import type { Requester } from './bearer-keys.ts'
 import { isPlayable } from '#shared/sim/model/stages.ts'
 
@@ -57,13 +58,33 @@ export function roundsFor(
 }
 
 /** Returns the lessons, votes and finished rounds of a class, for its instructors. */
-export function historyOf(recordings: readonly NewRecording[], record: ClassRecord | null): ClassHistory {
+export function historyOf(
+  recordings: readonly NewRecording[],
+  record: ClassRecord | null,
+  results: readonly ResultRow[],
+): ClassHistory {
   const summaries = summariesByRound(record)
+  const metrics = metricsByRecording(results)
+  function resultOf(id: string): PastResult | undefined {
+    const result = metrics.get(id)?.result
+    if (!result) return undefined
+    const { availability, safety, shortfall } = result
+    return { availability, safety, ...(shortfall && { shortfall }) }
+  }
   return {
     lessons: record === null ? [] : lessonsOf(record),
     votes: record?.pastVotes,
     rounds: roundsFor(recordings, record, { role: 'instructor' })
       .toReversed()
-      .map(played => ({ ...played, summary: summaries.get(played.round) })),
+      .map(played => ({
+        ...played,
+        summary: summaries.get(played.round),
+        clusters: played.clusters.map(item => (played.isUncounted ? item : { ...item, result: resultOf(item.id) })),
+      })),
   }
 }
+
+/** Parses stored results. One is null if its recording is unreadable. */
+export const metricsByRecording = (results: readonly ResultRow[]): Map<string, RoundMetrics | null> =>
+  // The cast is safe because only this program writes the store.
+  new Map(results.map(row => [row.recordingId, JSON.parse(row.body) as RoundMetrics | null]))

@@ -5,6 +5,7 @@
 // correct the past: a complaint withdraws a served reply, and a harm is sometimes traced to its mistake only seconds
 // after it happened. The times of the replies are therefore kept, and the streaks are counted anew from them.
 
+import { requestCountOf, sumAvailability } from '../sim/model/availability.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import type { SimMs } from '../sim/model/types.ts'
@@ -12,7 +13,7 @@ import { partitionPoint } from '../util/collections.ts'
 import { groupBy } from '../util/group-by.ts'
 import { SETTLED_AFTER_MS } from './incidents/involvement.ts'
 import { isHarmful } from './incidents/ranking.ts'
-import { isServed } from './served.ts'
+import { isServed, watchAvailability } from './served.ts'
 import type { ResultWatcher } from './round-result.ts'
 
 export interface Streak {
@@ -29,7 +30,7 @@ export interface Streak {
 /** The totals of all clusters. They identify no cluster and no node. */
 export interface ClassService {
   served: number
-  /** The requests that were refused, timed out or reached no node, or whose reply drew a complaint. */
+  /** The requests that count against the share served: they failed, drew a complaint, or are overdue. */
   unserved: number
   streak: Streak | null
 }
@@ -70,6 +71,7 @@ export function streakLengths(servedMs: readonly SimMs[], harmsMs: readonly SimM
 /** How far one cluster has been read. */
 interface Cursor {
   readonly results: ClusterResults
+  readonly availability: ReturnType<typeof watchAvailability>
   nextFact: number
   /** The time until which the harms that have been read may still be traced differently. */
   unsettledUntilMs: SimMs
@@ -82,7 +84,6 @@ export class ClassServiceFold {
   readonly #cursors: readonly Cursor[]
   readonly #hasStreak: boolean
   readonly #servedMs: SimMs[] = []
-  #endedCount = 0
   #untilMs: SimMs = 0
 
   constructor(mission: Mission, clusters: readonly ClusterResults[], hasStreak: boolean) {
@@ -90,6 +91,7 @@ export class ClassServiceFold {
     this.#hasStreak = hasStreak
     this.#cursors = clusters.map(results => ({
       results,
+      availability: watchAvailability(mission),
       nextFact: 0,
       unsettledUntilMs: -Infinity,
       harms: { startsMs: [], violations: [] },
@@ -110,7 +112,7 @@ export class ClassServiceFold {
   }
 
   #onFact(cursor: Cursor, fact: Fact): void {
-    if (fact.kind === 'replied' || fact.kind === 'expired' || fact.kind === 'unreachable') this.#endedCount++
+    cursor.availability.onFact(fact)
     if (fact.kind === 'replied' && isServed(this.#mission, fact)) this.#servedMs.push(fact.atMs)
     // A violation is traced at once, but the card behind a complaint may still turn out to be overdue.
     if (fact.kind === 'violated') cursor.unsettledUntilMs = Math.max(cursor.unsettledUntilMs, fact.atMs)
@@ -121,8 +123,9 @@ export class ClassServiceFold {
 
   /** Returns the totals of the facts that have been read. */
   result(): ClassService {
-    const served = this.#servedMs.length
-    return { served, unserved: this.#endedCount - served, streak: this.#hasStreak ? this.#streak() : null }
+    const total = sumAvailability(this.#cursors.map(({ availability }) => availability.result()))
+    const { served } = total
+    return { served, unserved: requestCountOf(total) - served, streak: this.#hasStreak ? this.#streak() : null }
   }
 
   #streak(): Streak {

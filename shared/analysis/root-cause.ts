@@ -24,7 +24,7 @@ type Violation = FactOf<'violated'>
 
 const isExcused = (violation: Pick<Violation, 'values'>): boolean => brokenAssumptionOf(violation) !== undefined
 
-/** Returns whether a violation costs a star. Violations of liveness are listed, but do not. */
+/** Returns whether a violation counts against safety. Violations of liveness are listed, but do not. */
 export const isUnsafe = (violation: Pick<Violation, 'values' | 'severity'>): boolean =>
   violation.severity !== 'liveness' && !isExcused(violation)
 

@@ -3,6 +3,7 @@
 
 import { recordingEndMs } from '../recording/format.ts'
 import type { Recording } from '../recording/format.ts'
+import type { Availability } from '../sim/model/availability.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Mission } from '../sim/model/mission.ts'
 import { NODE_IDS } from '../sim/model/types.ts'
@@ -20,7 +21,7 @@ import type { RoundResult, StudentScore } from '../sim/model/results.ts'
 import { isUnsafe, RootCauseFinder } from './root-cause.ts'
 import type { RootCause, TracedViolation } from './root-cause.ts'
 import { RoundTrace } from './round-trace.ts'
-import { isServed } from './served.ts'
+import { watchAvailability } from './served.ts'
 import { studentScoreOf, wasAway } from './student-score.ts'
 import { watchReplayInSteps } from './watch-replay.ts'
 
@@ -29,7 +30,7 @@ const TESTED_MS_MIN = 60_000
 
 /** What a result is computed from. */
 interface ResultInputs {
-  availability: RoundResult['availability']
+  availability: Availability
   decisions: readonly NodeDecision[]
   /** Null if only bots played. */
   attendance: Attendance | null
@@ -62,7 +63,7 @@ export function resultOf(inputs: ResultInputs): RoundResult {
     decisions.some(({ kind, mistake }) => (kind === 'move' || kind === 'wait') && mistake?.severity === 'unsafe')
   const isUnattended = attendance !== null && (wasAway(attendance) || moves.right + moves.wrong === 0)
   return {
-    availability: { ...availability },
+    availability,
     safety: {
       causes: unsafeCounts.length,
       violations: sum(unsafeCounts),
@@ -73,22 +74,6 @@ export function resultOf(inputs: ResultInputs): RoundResult {
       ...(isUnattended && { isUnattended }),
     },
     moves,
-  }
-}
-
-/** Counts the requests that have ended and those that were served, at a constant cost per fact. */
-export function watchAvailability(mission: Mission): {
-  onFact(fact: Fact): void
-  result(): RoundResult['availability']
-} {
-  const availability = { served: 0, ended: 0 }
-  return {
-    onFact(fact) {
-      if (fact.kind === 'replied' || fact.kind === 'expired' || fact.kind === 'unreachable') availability.ended++
-      if (fact.kind === 'replied' && isServed(mission, fact)) availability.served++
-      if (fact.kind === 'complained' && fact.wasServed) availability.served--
-    },
-    result: () => availability,
   }
 }
 

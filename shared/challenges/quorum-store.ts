@@ -6,10 +6,17 @@
 import { texts } from '#text/challenges/quorum-store'
 import { isNewerVersion, UNWRITTEN } from '../missions/quorum-store/state.ts'
 import type { Key, QuorumStoreTypes, Version } from '../missions/quorum-store/state.ts'
+import {
+  availabilityOf,
+  createAvailabilityState,
+  foldAvailability,
+  percentServed,
+  requestCountOf,
+} from '../sim/model/availability.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { NodeId, RequestId, SimMs } from '../sim/model/types.ts'
 import type { ChallengeDefinition, Sample, Slider } from './challenge.ts'
-import { meanMs, percentOf } from './statistics.ts'
+import { meanMs } from './statistics.ts'
 
 /** A replica counts as fast if the coordinator has its reply or acknowledgement this long after asking for it. */
 const FAST_MS = { reply: 15_000, copy: 12_000 }
@@ -118,7 +125,7 @@ export const challenge: ChallengeDefinition<QuorumStoreTypes, 'readQuorum' | 'wr
       objective: { atMost: 18_000 },
       ticks: [10_000, 14_000, 18_000, 24_000, 30_000],
     },
-    { title: texts.answered, unit: 'percent', objective: { atLeast: 85 }, ticks: [55, 70, 85, 100] },
+    { title: texts.served, unit: 'percent', objective: { atLeast: 85 }, ticks: [55, 70, 85, 100] },
   ],
   canBeUnsafe: true,
   describeSetting: texts.setting,
@@ -133,6 +140,10 @@ export const challenge: ChallengeDefinition<QuorumStoreTypes, 'readQuorum' | 'wr
     const writeMs = meanMs(writeTimesMs)
     const coordinated = requests.filter(({ isAbandoned }) => !isAbandoned)
     const staleCount = reads.filter(isStale).length
+    const counts = createAvailabilityState()
+    for (const fact of facts) foldAvailability(counts, fact, ({ reply }) => reply.kind !== 'failed')
+    const availability = availabilityOf(counts)
+    const total = requestCountOf(availability)
     return {
       metrics: [
         {
@@ -140,8 +151,8 @@ export const challenge: ChallengeDefinition<QuorumStoreTypes, 'readQuorum' | 'wr
           sentence: writeMs === null ? texts.noWrite : texts.slow({ count: writeTimesMs.length, ms: writeMs }),
         },
         {
-          value: percentOf(answered.length, requests.length),
-          sentence: texts.unanswered({ count: requests.length - answered.length, total: requests.length }),
+          value: percentServed(availability),
+          sentence: texts.unserved({ count: total - availability.served, total }),
         },
       ],
       unsafeSentence: staleCount === 0 ? undefined : texts.stale({ count: staleCount, total: reads.length }),

@@ -21,8 +21,6 @@ export interface RoundSummary {
   stage?: Stage | undefined
   /** The indices of the clusters that violated safety. */
   unsafeClusters: readonly number[]
-  /** Set if the round was ended before it had tested any cluster. */
-  isTooShort?: true
   /** The indices of the stories that were projected, the latest last. */
   projected?: readonly number[]
   /** Only version 1.1, which stored no stories, wrote this: the violation at whose fact the replay opens. */

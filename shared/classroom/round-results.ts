@@ -52,7 +52,6 @@ const summarize = ({ round, missionId, stage, clusters }: StoredResults): RoundS
   missionId,
   stage,
   unsafeClusters: clusters.flatMap(({ safety }, index) => (safety.causes > 0 ? [index] : [])),
-  ...(isRoundTooShort(clusters) && { isTooShort: true }),
 })
 
 /** Returns the summaries of a class's finished rounds, oldest first. */

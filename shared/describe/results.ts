@@ -1,8 +1,10 @@
 // The wording of a round's result, shared by all pages, reports and the command line.
 
 import { texts } from '#text/results'
-import { percentServed, verdictOf } from '../sim/model/results.ts'
-import type { Availability, JudgedResult, MoveCounts, RoundResult, StoredStars } from '../sim/model/results.ts'
+import { percentServed, requestCountOf } from '../sim/model/availability.ts'
+import type { Availability } from '../sim/model/availability.ts'
+import { verdictOf, VERDICTS } from '../sim/model/results.ts'
+import type { JudgedResult, MoveCounts, RoundResult, StoredStars } from '../sim/model/results.ts'
 
 const THREE_STAR_KEYS = { answers: 'none-answers', outcome: 'none-outcome', earlier: 'none' } as const
 
@@ -25,11 +27,24 @@ export function formatVerdict(result: JudgedResult): string {
   return verdict === 'violated' ? texts.causes({ causes: result.safety.causes }) : texts.verdicts[verdict]
 }
 
+/** Words the verdicts of a round's clusters, e.g. `5 safe, 2 with violations, 1 not tested`, or that of the only one. */
+export function formatVerdicts(results: readonly JudgedResult[]): string {
+  if (results.length <= 1) return results.map(formatVerdict).join('')
+  return VERDICTS.flatMap(verdict => {
+    const count = results.filter(result => verdictOf(result) === verdict).length
+    return count === 0 ? [] : texts.verdictCounts[verdict]({ count })
+  }).join(', ')
+}
+
 /** Words the share served, e.g. `93% served`. Returns null if no request counts yet. */
 export function formatShareServed(availability: Availability): string | null {
   const percent = percentServed(availability)
   return percent === null ? null : texts.shareServed({ percent })
 }
+
+/** Words the counts behind the share served, e.g. `11 of 18 (7 still waiting)`. */
+export const formatServedCounts = (availability: Availability): string =>
+  texts.availability({ overdue: 0, ...availability, total: requestCountOf(availability) })
 
 /** Words a cluster's whole result, e.g. `Safe, 93% served`. */
 export const formatClusterResult = (result: JudgedResult & Pick<RoundResult, 'availability'>): string =>

@@ -2,6 +2,7 @@ import type { RoundMetrics } from '../analysis/stored-metrics.ts'
 import type { LessonSummary, RoundSummary } from '../classroom/history.ts'
 import type { PastVote } from '../classroom/questions/question.ts'
 import type { SimVersions } from '../recording/format.ts'
+import type { StoredResult } from '../sim/model/results.ts'
 import type { Stage } from '../sim/model/types.ts'
 
 /**
@@ -51,9 +52,14 @@ export interface SeatedRounds {
   rounds: readonly SeatedRound[]
 }
 
+/** What the class home shows of a cluster's stored result. */
+export type PastResult = Pick<StoredResult, 'availability' | 'safety' | 'shortfall'>
+
 /** A round has no summary if it ended while it was not in memory, or if an earlier version discarded its results. */
 export interface PastRound extends PlayedRound {
   summary?: RoundSummary | undefined
+  /** `result` is absent if the round does not count, or has not been scored. */
+  clusters: readonly { id: string; name: string; result?: PastResult | undefined }[]
 }
 
 /** The response to `GET /api/classes/CODE/history`, which requires an instructor's key. All lists are oldest first. */

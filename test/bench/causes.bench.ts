@@ -1,5 +1,5 @@
 // Checks the root causes in every mission. One student holds a misconception, and the other four refuse or wait in one
-// decision of ten. Each violation that costs a star should be traced to the first. Prints one incident per
+// decision of ten. Each violation of safety should be traced to the first. Prints one incident per
 // misconception, to be read by eye. The rounds alternate between the first two stages.
 
 import { isUnsafe } from '#shared/analysis/root-cause.ts'

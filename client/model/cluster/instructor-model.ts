@@ -120,7 +120,7 @@ export interface ObservedCluster {
   readonly incidents: readonly Highlight[]
   /** The incident that the instructor is reading. It follows the best one after `INCIDENT_HOLD_MS`. */
   readonly shownIncident: Highlight | null
-  /** The time of the first violation that costs a star, if any. */
+  /** The time of the first violation of safety, if any. */
   readonly firstUnsafeMs: SimMs | null
   /** Returns the 99th percentile of the served requests' latency, or null if none was served. */
   p99Ms(): SimMs | null
@@ -157,7 +157,7 @@ export interface InstructorModel {
   bestCluster(): number | undefined
   /** Makes one of a cluster's incidents its `shownIncident`. */
   showIncident(cluster: number, incident: Highlight): void
-  /** Returns the number of violations that cost a star, in all clusters. */
+  /** Returns the number of violations of safety, in all clusters. */
   violationCount(): number
   /** Cancels the pending refresh. */
   close(): void

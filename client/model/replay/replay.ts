@@ -37,7 +37,7 @@ export interface ReplayRound {
   mistakes: readonly MistakeMark[]
   /** The few incidents that the menu offers, in rank order. */
   incidents: readonly IncidentOutline[]
-  /** Null for a round of another version, which may have been played under another rule for stars. */
+  /** Null for a round of another version, which may have been judged by other rules. */
   result: RoundResult | null
   /** The source of `result` and `incidents`, from which a report can be built without another replay. */
   evaluation: ResultWatcher | null

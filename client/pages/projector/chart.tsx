@@ -3,6 +3,7 @@ import type { ClusterResult, RoundResults } from '#shared/classroom/stored-resul
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { assumptionName } from '#shared/describe/invariant-name.ts'
 import { formatClusterResult } from '#shared/describe/results.ts'
+import { requestCountOf } from '#shared/sim/model/availability.ts'
 import { isSafe, verdictOf } from '#shared/sim/model/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as resultText } from '#text/results'
@@ -29,6 +30,8 @@ const t = texts.chart
 const ARROW_HEAD = 20
 const ICON_PX = 36
 const NOTE_X = 290
+
+const isUntested = (result: ClusterResult): boolean => verdictOf(result) === 'not-tested'
 
 function Arrow({ from, to }: { from: Point; to: Point }) {
   const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
@@ -57,7 +60,7 @@ interface AxesProps extends ChartLayout {
 
 /** Draws the grid and its headings. In a large class, a row's heading counts its clusters, now and before. */
 function Axes({ rows, ticks, caption, clusters, previous }: AxesProps) {
-  const firstRowIcon = clusters.some(({ safety }) => safety.isTooShort) ? 'untried' : 'kept'
+  const firstRowIcon = clusters.some(isUntested) && !clusters.some(isSafe) ? 'untried' : 'kept'
   const hasCounts = isLargeClass(clusters)
   const [safeRow] = rows
   return (
@@ -130,7 +133,7 @@ function Mark({ mark, radius, fontSize }: { mark: ChartMark } & Pick<ChartLayout
   const note = noteOf(result)
   const nameY = note === '' ? y : y - (NOTE_SIZE * fontSize) / 2
   const anchor = isLeft ? 'end' : 'start'
-  const hasPercent = result.availability.ended > 0
+  const hasPercent = requestCountOf(result.availability) > 0
   return (
     <g
       class={row === 0 ? 'result-mark is-safe' : 'result-mark'}
@@ -172,6 +175,7 @@ export function describeBrokenAssumption(
 /** Returns the headline. A cluster in which a broken assumption led to a violation is not called safe. */
 export function describeSafety({ clusters, round }: RoundResults): string {
   if (isRoundTooShort(clusters)) return t.tooShortHeadline({ round })
+  if (clusters.every(isUntested)) return t.untestedHeadline({ total: clusters.length, round })
   const brokenCount = clusters.filter(hasBrokenAssumption).length
   return brokenCount > 0
     ? t.assumptionHeadline({ total: clusters.length, count: brokenCount, round })
@@ -181,19 +185,20 @@ export function describeSafety({ clusters, round }: RoundResults): string {
 /** Returns the sentences below the headline. */
 export function describeResults({ stage, clusters }: RoundResults, previous: RoundResults | null): string {
   if (isRoundTooShort(clusters)) return t.tooShort
-  const untestedCount = clusters.filter(result => rowOf(result) === 0 && !result.safety.isExercised).length
+  if (clusters.every(isUntested)) return t.untested
+  const untestedCount = clusters.filter(isUntested).length
   const faultsDiffer = previous !== null && minAddedFaultCount(previous.clusters) !== minAddedFaultCount(clusters)
   const isHarder = stage === 'unguided' && previous?.stage === 'guided'
-  const remark = faultsDiffer ? t.faultsDiffer : false
   return [
+    untestedCount > 0 && t.notTested({ count: untestedCount }),
     previous !== null &&
+      !previous.clusters.every(isUntested) &&
       t.before({
         round: previous.round,
         safe: previous.clusters.filter(isSafe).length,
         total: previous.clusters.length,
       }),
-    isHarder && t.harder,
-    untestedCount > 0 ? t.notExercised({ count: untestedCount }) : !isHarder && remark,
+    isHarder ? t.harder : faultsDiffer && t.faultsDiffer,
   ]
     .filter(sentence => sentence !== false)
     .join(' ')

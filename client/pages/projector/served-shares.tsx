@@ -1,14 +1,14 @@
 import type { ComponentChildren } from 'preact'
 import { formatVerdict } from '#shared/describe/results.ts'
 import type { ProjectorCluster } from '#shared/wire/messages.ts'
-import { isSafe, percentServed } from '#shared/sim/model/results.ts'
-import { sumBy } from '#shared/util/arithmetic.ts'
+import { percentServed, sumAvailability } from '#shared/sim/model/availability.ts'
+import { isSafe } from '#shared/sim/model/results.ts'
 import { texts } from '#text/projector'
 import { isLargeClass } from './layout.ts'
 
 interface Share {
   name: string
-  /** Null before any request has ended. */
+  /** Null until a request counts. */
   percent: number | null
   note?: ComponentChildren
 }
@@ -17,14 +17,13 @@ const percentOf = (availability: ProjectorCluster['availability']): number | nul
   availability && percentServed(availability)
 
 function sumUp(clusters: readonly ProjectorCluster[]): Share[] {
-  const sum = (count: 'served' | 'ended'): number => sumBy(clusters, ({ availability }) => availability?.[count] ?? 0)
   const percents = clusters.flatMap(({ availability }) => percentOf(availability) ?? []).toSorted((a, b) => a - b)
   const results = clusters.flatMap(({ result }) => result ?? [])
   const safe = results.filter(isSafe)
   return [
     {
       name: texts.shares.overall,
-      percent: percentOf({ served: sum('served'), ended: sum('ended') }),
+      percent: percentServed(sumAvailability(clusters.flatMap(({ availability }) => availability ?? []))),
       note: results.length > 0 && texts.shares.safe({ count: safe.length, total: results.length }),
     },
     { name: texts.shares.highest, percent: percents.at(-1) ?? null },

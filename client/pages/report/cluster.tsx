@@ -1,5 +1,5 @@
 import type { ComponentChildren, RenderableProps } from 'preact'
-import { formatMoves, formatVerdict } from '#shared/describe/results.ts'
+import { formatMoves, formatServedCounts, formatVerdicts } from '#shared/describe/results.ts'
 import { totalResult, formatMetricValue } from '#shared/review/report/metric-rows.ts'
 import { isStudentViewer, visibleSeats } from '#shared/review/report/names.ts'
 import type { Report, ReportedIncident } from '#shared/review/report/report.ts'
@@ -130,9 +130,13 @@ export function KeyMetrics({ reports }: { reports: readonly Report[] }) {
     item(
       resultText.availabilityLabel,
       'availability',
-      resultText.availability({ served: count('answered'), ended: count('ended') }),
+      formatServedCounts({ served: count('answered'), ended: count('ended'), overdue: count('overdue') }),
     ),
-    total && { label: resultText.safetyLabel, value: formatVerdict(total), note: null },
+    total && {
+      label: resultText.safetyLabel,
+      value: formatVerdicts(reports.flatMap(({ result }) => result ?? [])),
+      note: null,
+    },
     total && hasStudents ? { label: resultText.movesLabel, value: formatMoves(total.moves), note: null } : null,
     item(texts.p99, 'p99', texts.p99Note),
     item(

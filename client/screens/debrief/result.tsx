@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import type { Debrief } from '#shared/review/debrief/debrief.ts'
-import { formatVerdict } from '#shared/describe/results.ts'
+import { formatServedCounts, formatVerdict } from '#shared/describe/results.ts'
+import { percentServed } from '#shared/sim/model/availability.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
@@ -28,7 +29,7 @@ interface ResultBandProps {
 /** Shows the student's own score, and the cluster's availability and safety. */
 export function ResultBand({ mission, debrief, reviewed, previousStars, grade }: ResultBandProps) {
   const { result, score } = debrief
-  const { served, ended } = result.availability
+  const { availability } = result
   const labels = mission.play.resultLabels
   const before =
     previousStars === undefined ? undefined : texts.result.before({ stars: resultText.stars({ stars: previousStars }) })
@@ -37,14 +38,9 @@ export function ResultBand({ mission, debrief, reviewed, previousStars, grade }:
       {score !== null && <ScoreSummary score={score} grade={grade} remark={before} />}
       <div class="debrief-cluster">
         <p>
-          {labels?.served ?? texts.result.served}{' '}
-          <b>
-            {labels
-              ? texts.result.fraction({ count: served, total: ended })
-              : texts.result.requests(result.availability)}
-          </b>
+          {labels?.served ?? texts.result.served} <b>{formatServedCounts(availability)}</b>
         </p>
-        <i class="debrief-meter" style={{ '--share': served / Math.max(1, ended) }} />
+        <i class="debrief-meter" style={{ '--share': (percentServed(availability) ?? 0) / 100 }} />
         <p>
           {resultText.safetyLabel} <b>{describeSafety(result.safety, reviewed)}</b>
         </p>

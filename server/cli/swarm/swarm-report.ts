@@ -1,6 +1,7 @@
 import type { FailureReport } from './first-failure.ts'
 import { formatShrinkResult } from './first-failure.ts'
 import { formatObjective } from '../replay-output.ts'
+import { percentServed } from '#shared/sim/model/availability.ts'
 import { formatCount, formatMetric, formatInteger, formatShareAsPercent, formatTable } from '../print.ts'
 import { recordingLine, reproductionCommand, summarizeSimRequest } from '../sim-request.ts'
 import type { SimRequest } from '../sim-request.ts'
@@ -176,7 +177,7 @@ export function formatSwarmReport(request: SimRequest, result: SwarmResult): str
     summarizeSimRequest(request),
     ...stopLines(request, totals),
     `${formatCount(totals.facts, 'fact')}. ${failingSeeds === 0 ? `No invariant was violated in any of ${formatCount(seeds, 'seed')}.` : `An invariant was violated in ${formatInteger(failingSeeds)} of ${formatCount(seeds, 'seed')}, ${formatShareAsPercent(failingSeeds, seeds)}.`}`,
-    `Availability: ${formatShareAsPercent(totals.availability.served, totals.availability.ended)}.`,
+    `Availability: ${formatMetric(percentServed(totals.availability), 'percent')}.`,
     ...(exposedSeeds === 0
       ? []
       : [`In ${formatCount(exposedSeeds, 'seed')} an objective was missed that the correct rules meet.`]),

@@ -7,8 +7,9 @@ import {
   measureFolds,
 } from '#shared/analysis/mission-metrics.ts'
 import type { Measurement } from '#shared/analysis/mission-metrics.ts'
-import type { Availability } from '#shared/sim/model/results.ts'
-import { watchAvailability } from '#shared/analysis/round-result.ts'
+import { sumAvailability } from '#shared/sim/model/availability.ts'
+import type { Availability } from '#shared/sim/model/availability.ts'
+import { watchAvailability } from '#shared/analysis/served.ts'
 import { playHeadlessRound, roundStartOf } from '#shared/recording/play-headless.ts'
 import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import type { Seed, SimMs } from '#shared/sim/model/types.ts'
@@ -117,7 +118,7 @@ export class SwarmTotals {
   seeds = 0
   facts = 0
   /** The requests of all seeds. */
-  readonly availability = { served: 0, ended: 0 }
+  availability: Availability = { served: 0, ended: 0 }
   /** Number of seeds with a violation. */
   failingSeeds = 0
   /**
@@ -147,10 +148,7 @@ export class SwarmTotals {
   add(seed: Seed, { facts, availability, violated, values, exposed, error }: RunSummary): void {
     this.seeds++
     this.facts += facts
-    if (availability !== null) {
-      this.availability.served += availability.served
-      this.availability.ended += availability.ended
-    }
+    if (availability !== null) this.availability = sumAvailability([this.availability, availability])
     if (error !== null) this.errors.push({ seed, message: error })
     if (violated.length > 0) this.failingSeeds++
     if (violated.length > 0 || exposed) this.flaggedSeeds++

@@ -48,7 +48,7 @@ export interface DecisionQualityWatcher {
   wasIdle(seat: number): boolean
   /** Returns the mistakes of each of the same students. */
   studentMistakes(): StudentMistakes[]
-  /** Returns the mistakes that can explain a violation but cost no star, including those of bots' misconceptions. */
+  /** Returns the mistakes that can explain a violation but are not scored, including those of bots' misconceptions. */
   excusedMistakes(): NodeDecision[]
 }
 

@@ -1,4 +1,4 @@
-// A student's decisions, as the stars, the root causes and the debrief read them.
+// A student's decisions, as the score, the root causes and the debrief read them.
 
 import type { Mistake } from '../../sim/model/mistake.ts'
 import type { FactNo, NodeId, RequestId, SimMs, Trigger } from '../../sim/model/types.ts'

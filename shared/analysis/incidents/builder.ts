@@ -168,7 +168,7 @@ export class IncidentBuilder {
     return evidenceOf(mission, trace, contextOf(trace.facts, incident), incident.fault, replies)
   }
 
-  /** Returns every wrong move and wrong Wait so far, also those that cost no star. Slowness is not among them. */
+  /** Returns every wrong move and wrong Wait so far, also those that are not scored. Slowness is not among them. */
   wrongPresses(): NodeDecision[] {
     const { quality } = this.#round
     return [...quality.decisions(), ...quality.excusedMistakes()].filter(

@@ -6,6 +6,7 @@ import { texts as resultText } from '#text/results'
 import { texts as stageText } from '#text/stages'
 import type { Exercise } from '../../classroom/exercises.ts'
 import { formatVerdict } from '../../describe/results.ts'
+import { requestCountOf } from '../../sim/model/availability.ts'
 import type { StoredResult } from '../../sim/model/results.ts'
 import type { GradedMoves } from '../homework/result.ts'
 import type { Cell, Table } from '../../export/workbook.ts'
@@ -86,7 +87,7 @@ function resultColumns<T>(resultOf: (item: T) => Omit<StoredResult, 'moves'> | n
   const columns: Columns<Omit<StoredResult, 'moves'>> = [
     [resultText.safetyLabel, formatVerdict],
     [t.head.served, ({ availability }) => availability.served],
-    [t.head.ended, ({ availability }) => availability.ended],
+    [t.head.ended, ({ availability }) => requestCountOf(availability)],
     [t.head.causes, ({ safety }) => safety.causes],
     [t.head.violations, ({ safety }) => safety.violations],
   ]

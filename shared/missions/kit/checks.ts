@@ -1,6 +1,13 @@
 // Helpers with which a mission declares its invariants and metrics. Each is a fold: a state that is updated with every
 // fact of the run. They contain no text. This module also has the metrics that several missions share.
 
+import {
+  availabilityOf,
+  createAvailabilityState,
+  foldAvailability,
+  percentServed,
+} from '../../sim/model/availability.ts'
+import type { AvailabilityState } from '../../sim/model/availability.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import { createHistogram, percentileMs, recordDuration } from '../../sim/model/histogram.ts'
 import type { Histogram } from '../../sim/model/histogram.ts'
@@ -107,21 +114,17 @@ export const countRatio = <S extends MissionTypes>({
     fraction: state => ({ ...state }),
   })
 
-type ServiceCounts = { served: number; ended: number }
-
-/** Returns a metric for the share of requests that were served without a complaint. It has no objective. */
+/** Returns a metric for the share served, as a round's result has it. It has no objective. */
 export const servedShare = <S extends MissionTypes>(isServed: (reply: S['reply']) => boolean): MetricDefinition =>
-  defineMetric<ServiceCounts, S>({
+  defineMetric<AvailabilityState, S>({
     unit: 'percent',
-    init: () => ({ served: 0, ended: 0 }),
-    fold(counts, fact) {
-      if (fact.kind === 'replied' || fact.kind === 'expired' || fact.kind === 'unreachable') counts.ended++
-      if (fact.kind === 'replied' && isServed(fact.reply)) counts.served++
-      if (fact.kind === 'complained' && fact.wasServed) counts.served--
-    },
+    init: createAvailabilityState,
+    fold: (state, fact) => foldAvailability(state, fact, ({ reply }) => isServed(reply)),
     ...metricMembersFromTotals(
-      (counts: ServiceCounts) => ({ ...counts }),
-      ({ served, ended }) => (ended === 0 ? null : Math.max(0, Math.floor((100 * served) / ended))),
+      (state: AvailabilityState) => ({ overdue: 0, ...availabilityOf(state) }),
+      // A complaint, or a reply to an overdue request, can correct the counts of an earlier time window.
+      ({ served, ended, overdue }) =>
+        percentServed({ served: Math.max(0, served), ended, overdue: Math.max(0, overdue) }),
     ),
   })
 

@@ -37,7 +37,7 @@ export interface Debrief {
   decisions: readonly NodeDecision[]
   /** The student's own result. Null if only a bot played the seat. */
   score: StudentScore | null
-  /** The best incident that cost the cluster a star, if none of the student's own did. */
+  /** The best incident that violated safety, if none of the student's own did. */
   incidentOfOthers: Incident | null
   /** The best incident that followed from a broken assumption. */
   brokenAssumption: Incident | null
@@ -83,7 +83,7 @@ function* evaluateInSteps(mission: Mission, recording: Recording): Generator<voi
   return evaluation
 }
 
-const costsStar = ({ violation }: IncidentOutline): boolean => violation !== null && isUnsafe(violation)
+const violatesSafety = ({ violation }: IncidentOutline): boolean => violation !== null && isUnsafe(violation)
 
 const isExcused = ({ node, violation }: IncidentOutline): boolean =>
   node === null && violation !== null && brokenAssumptionOf(violation) !== undefined
@@ -113,7 +113,7 @@ export function* openDebriefInSteps(
   const decisions = results.quality.result().find(quality => quality.seat === seat)?.decisions ?? []
   const { incidents } = results
   const ownMistakes = findOwnMistakes(results, node)
-  const isBlamed = incidents.outlines().some(outline => ownMistakes.has(outline.id) && costsStar(outline))
+  const isBlamed = incidents.outlines().some(outline => ownMistakes.has(outline.id) && violatesSafety(outline))
   const brokenAssumption = incidents.best(isExcused)
   const isolations = findIsolations(mission, results.trace, node)
   const reviews = watchReviews(mission, { seat, results, decisions, ownMistakes, brokenAssumption, isolations })
@@ -124,7 +124,7 @@ export function* openDebriefInSteps(
     result: results.result(),
     decisions: decisions.filter(decision => !isAnsweredLate(decision)),
     score: results.studentScore(seat),
-    incidentOfOthers: isBlamed ? null : incidents.best(costsStar),
+    incidentOfOthers: isBlamed ? null : incidents.best(violatesSafety),
     brokenAssumption,
     unreviewed: { best: [], count: 0 },
     isolations,

@@ -41,13 +41,14 @@ function mergeRequestMetrics(all: readonly RequestMetrics[]): RequestMetrics | n
   if (all.length === 0) return null
   const sortedLatenciesMs = all.flatMap(item => item.sortedLatenciesMs).toSorted((a, b) => a - b)
   const answered = sortedLatenciesMs.length
-  const total = (key: 'asked' | 'refused' | 'ended' | 'open'): number => sumBy(all, item => item[key])
+  const total = (key: 'asked' | 'refused' | 'ended' | 'open' | 'overdue'): number => sumBy(all, item => item[key])
   return {
     asked: total('asked'),
     answered,
     refused: total('refused'),
     ended: total('ended'),
     open: total('open'),
+    overdue: total('overdue'),
     latencyMs: latenciesOf(sortedLatenciesMs),
     sortedLatenciesMs,
   }

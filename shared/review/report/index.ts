@@ -70,7 +70,7 @@ export function* buildReportInSteps(
     foldMissionMetrics(folds, fact)
     if (at % FACTS_PER_SLICE === 0) yield
   }
-  // A round of another version may replay exactly, and yet have been played under another rule for stars.
+  // A round of another version may replay exactly, and yet have been judged by other rules.
   const watcher =
     fromCache || replayed.version === 'other' || !isPlayable(settings)
       ? null

@@ -2,7 +2,7 @@ import { language } from '#language'
 import { texts as t } from '#text/report-metrics'
 import { ERROR_CAUSES } from '../../analysis/load.ts'
 import { sumMoves } from '../../analysis/decisions/decision-quality.ts'
-import type { RoundResult } from '../../sim/model/results.ts'
+import { percentServed } from '../../sim/model/availability.ts'
 import type { Severity } from '../../sim/model/facts.ts'
 import { sumBy } from '../../util/arithmetic.ts'
 import { aggregateMetrics } from './class-metrics.ts'
@@ -52,23 +52,13 @@ function lagRows(metricRow: RowBuilder<'behindMax' | 'behindMean'>, lag: MaxAndM
   ].map(row => (unit === undefined ? row : { ...row, label: t.counted({ label: row.label, unit }) }))
 }
 
-/** Adds up the results of reports. Returns null if one of them has none. */
-export function totalResult(reports: readonly Report[]): RoundResult | null {
+/** Adds up the causes, violations and moves of reports. Returns null if one of them has no result. */
+export function totalResult(reports: readonly Report[]) {
   const results = reports.flatMap(({ result }) => result ?? [])
   if (results.length < reports.length) return null
-  const violations = sumBy(results, ({ safety }) => safety.violations)
   return {
-    availability: {
-      served: sumBy(results, ({ availability }) => availability.served),
-      ended: sumBy(results, ({ availability }) => availability.ended),
-    },
-    safety: {
-      causes: sumBy(results, ({ safety }) => safety.causes),
-      violations,
-      isExercised: results.some(({ safety }) => safety.isExercised),
-      ...(results.some(({ safety }) => safety.isTooShort) && { isTooShort: true }),
-      ...(results.some(({ safety }) => safety.isLucky) && violations === 0 && { isLucky: true }),
-    },
+    causes: sumBy(results, ({ safety }) => safety.causes),
+    violations: sumBy(results, ({ safety }) => safety.violations),
     moves: sumMoves(results.map(({ moves }) => moves)),
   }
 }
@@ -93,12 +83,12 @@ export function metricGroups(reports: readonly Report[]): MetricGroup[] {
     group('result', [
       metricRow(
         'availability',
-        clients === null || clients.ended === 0 ? null : (100 * clients.answered) / clients.ended,
+        clients && percentServed({ ...clients, served: clients.answered }),
         'percent',
         clients === null ? why.noClients : why.nobodyDone,
       ),
-      metricRow('causes', total?.safety.causes ?? null, 'count', why.factsOnly),
-      metricRow('unsafe', total?.safety.violations ?? null, 'count', why.factsOnly),
+      metricRow('causes', total?.causes ?? null, 'count', why.factsOnly),
+      metricRow('unsafe', total?.violations ?? null, 'count', why.factsOnly),
       ...MOVE_ROWS.map(([key, kind]) =>
         hasStudents
           ? metricRow(key, total?.moves[kind] ?? null, 'count', why.factsOnly)
@@ -110,6 +100,7 @@ export function metricGroups(reports: readonly Report[]): MetricGroup[] {
       metricRow('ended', clients?.ended ?? null),
       metricRow('answered', clients?.answered ?? null),
       metricRow('open', clients?.open ?? null),
+      metricRow('overdue', clients?.overdue ?? null),
       metricRow('p50', clients?.latencyMs['50'] ?? null, 'ms', noLatencyReason),
       metricRow('p95', clients?.latencyMs['95'] ?? null, 'ms', noLatencyReason),
       metricRow('p99', clients?.latencyMs['99'] ?? null, 'ms', noLatencyReason),

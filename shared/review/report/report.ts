@@ -13,7 +13,7 @@ import type { QualitySummary } from '../../analysis/public-results.ts'
  * The report of a round, as plain JSON with exact values over the whole round. Durations are simulated ms, shares are
  * from 0 to 1, and null means no data. It contains no student names.
  */
-export const REPORT_FORMAT = 'netsplit-report/3'
+export const REPORT_FORMAT = 'netsplit-report/4'
 
 export interface Report {
   format: typeof REPORT_FORMAT
@@ -36,7 +36,7 @@ export interface Report {
   factsOnly: boolean
   /** A description of any damage to the recording. */
   damage: string | null
-  /** Null if the report is based on cached facts, because the stars depend on decisions. */
+  /** Null if the report is based on cached facts, because the root causes depend on decisions. */
   result: RoundResult | null
   /** The best few, in rank order. Without a `result`, the first violation of each invariant. */
   incidents: readonly ReportedIncident[]
@@ -83,10 +83,12 @@ export interface RequestMetrics {
   answered: number
   /** Answered with a failure, or with a reply about which the client complained. */
   refused: number
-  /** Served, refused, timed out or unable to reach a node. Availability is `answered / ended`. */
+  /** Served, refused, timed out or unable to reach a node. Availability is `answered / (ended + overdue)`. */
   ended: number
   /** Still pending when the round ended. */
   open: number
+  /** Those of them that had been pending for more than a minute. */
+  overdue: number
   /** Exact percentiles, by nearest rank. */
   latencyMs: Latencies
   /** The latency of each reply, ascending. */

@@ -1,4 +1,4 @@
-import { isServed } from '../../analysis/served.ts'
+import { isServed, watchAvailability } from '../../analysis/served.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { NodeId, RequestId } from '../../sim/model/types.ts'
 import type { RequestMetrics, SeatReport } from './report.ts'
@@ -18,7 +18,7 @@ export function watchRequests(
 }> {
   const requestIds = new Set<RequestId>()
   const served = new Map<RequestId, { node: NodeId; tookMs: number }>()
-  let abandoned = 0
+  const availability = watchAvailability(mission)
   let refused = 0
   const nodeCounts = new Map(
     nodes.map(id => [id, { received: 0, answered: 0, refused: 0, sentOn: 0, expired: 0, unreachable: 0 }]),
@@ -31,6 +31,7 @@ export function watchRequests(
     ascending([...served.values()].flatMap(reply => (node === undefined || reply.node === node ? reply.tookMs : [])))
   return {
     onFact(fact) {
+      availability.onFact(fact)
       switch (fact.kind) {
         case 'asked':
           requestIds.add(fact.request)
@@ -61,13 +62,11 @@ export function watchRequests(
           count(fact.node, 'sentOn')
           return
         case 'expired':
-          abandoned++
           count(fact.node, 'expired')
           return
         // A request that reached no node may have no earlier fact.
         case 'unreachable':
           requestIds.add(fact.request)
-          abandoned++
           count(fact.to, 'unreachable')
           return
         default:
@@ -75,8 +74,7 @@ export function watchRequests(
     },
     result() {
       const all = latenciesAt()
-      const answered = all.length
-      const ended = answered + refused + abandoned
+      const { served: answered, ended, overdue = 0 } = availability.result()
       return {
         byNode: Object.fromEntries(
           [...nodeCounts].map(([node, requests]) => [node, { requests, latencyMs: latenciesOf(latenciesAt(node)) }]),
@@ -87,6 +85,7 @@ export function watchRequests(
           refused,
           ended,
           open: requestIds.size - ended,
+          overdue,
           latencyMs: latenciesOf(all),
           sortedLatenciesMs: all,
         },

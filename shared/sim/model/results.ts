@@ -1,5 +1,6 @@
 // The results of a round, which `shared/analysis` computes and `shared/describe` puts into words.
 
+import type { Availability } from './availability.ts'
 import type { FactOf } from './facts.ts'
 
 /**
@@ -12,12 +13,6 @@ export interface MoveCounts {
   /** How many of the wrong answers were unsafe. Absent in results that were scored up to version 2.0, by another rule. */
   unsafe?: number
   late: number
-}
-
-/** How many requests a cluster served. `ended` also counts those that were refused, timed out or reached no node. */
-export type Availability = {
-  served: number
-  ended: number
 }
 
 /** The result of a cluster's round. It has no stars. See docs/decisions/24-one-score.md. */
@@ -97,7 +92,8 @@ export type StoredResult = RoundResult & Partial<StoredStars>
 export type JudgedResult = Pick<StoredResult, 'safety' | 'shortfall'>
 
 /** What can be said of a cluster's invariants. `lucky` is safe in spite of an unsafe move. */
-export type Verdict = 'violated' | 'broken-assumption' | 'lucky' | 'not-tested' | 'safe'
+export const VERDICTS = ['safe', 'lucky', 'violated', 'broken-assumption', 'not-tested'] as const
+export type Verdict = (typeof VERDICTS)[number]
 
 /** How results up to version 2.0 say that a round was too short, or that its students hardly played. */
 const UNTESTED_SHORTFALLS: ReadonlySet<JudgedResult['shortfall']> = new Set([
@@ -123,10 +119,6 @@ export function verdictOf({ safety, shortfall }: JudgedResult): Verdict {
 
 /** Returns whether a cluster was tested and violated no safety invariant, if only by luck. */
 export const isSafe = (result: JudgedResult): boolean => ['safe', 'lucky'].includes(verdictOf(result))
-
-/** Returns the share served in whole percent, or null without requests. It rounds down, so that 100 means all. */
-export const percentServed = ({ served, ended }: Availability): number | null =>
-  ended === 0 ? null : Math.floor((100 * served) / ended)
 
 /**
  * Returns the code of the broken assumption from which a violation follows, such as a clock that left its bound. An

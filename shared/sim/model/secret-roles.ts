@@ -4,7 +4,7 @@
 // A mission has secret roles if `setup.secretRoles` is defined. They are revealed by:
 //   - the fact `secret-roles`, which belongs to no node, so no student receives it;
 //   - `Self.secretRole` of the holder, and the rest of its state, its `acted` facts and its `sent` facts;
-//   - whatever is computed from those: violations, root causes, counts of moves and stars;
+//   - whatever is computed from those: violations, root causes, counts of moves and scores;
 //   - the seed.
 // While a round runs, a view that students can see must show none of these for a node other than their own.
 

@@ -64,11 +64,9 @@ describe('nextInCourse', () => {
 })
 
 describe('rankClusters', () => {
-  test('puts the featured cluster first, then other violations, then the fewest stars', () => {
-    const stars = [3, 2, 0, 2]
-    const summary = { round: 1, stars, unsafeClusters: [1, 3] }
-    expect(rankClusters({ ...roundsOn(1)[0]!, clusters: stars.map(() => ({ id: '', name: '' })), summary }, 3)).toEqual(
-      [3, 1, 2, 0],
-    )
+  test('puts the featured cluster first, then other violations, then the rest', () => {
+    const clusters = [0, 1, 2, 3].map(() => ({ id: '', name: '' }))
+    const summary = { round: 1, unsafeClusters: [1, 3] }
+    expect(rankClusters({ ...roundsOn(1)[0]!, clusters, summary }, 3)).toEqual([3, 1, 0, 2])
   })
 })

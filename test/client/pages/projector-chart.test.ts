@@ -168,6 +168,7 @@ test.each([
   ['none-safe', [result(0, 90, 1)], false],
   ['unsafe-served-most', [result(0, 90, 1), result(1, 80)], false],
   ['safe-served-fewer', [result(0, 90, 1), result(1, 80)], true],
+  ['safe-served-fewer', [{ ...result(0, 90), shortfall: 'away' }, result(1, 80)], false],
   ['safe-served-all', [result(0, 100), result(1, 80)], true],
 ] as const)('chooseChartQuestion returns %s where that is true', (question, results, isCompared) => {
   expect(chooseChartQuestion(results, isCompared)).toBe(question)

@@ -35,8 +35,8 @@ test('names a broken assumption on the projector, and does not call its cluster 
 
 test('says when no invariant was exercised, on the projector and on student pages', () => {
   const exercised = { ...result, safety: { causes: 0, violations: 0, isExercised: true } }
-  expect(describeResults({ round: 1, clusters: [exercised] }, null)).not.toContain('not exercised')
-  expect(describeResults({ round: 1, clusters: [result] }, null)).toContain('not exercised')
+  expect(describeResults({ round: 1, clusters: [exercised] }, null)).toBe('')
+  expect(describeResults({ round: 1, clusters: [exercised, result] }, null)).toBe('1 was not tested.')
   const debrief = {
     result: INITIAL_RESULT,
     metrics: {},
@@ -55,7 +55,14 @@ test.each([
     metrics: {},
   } as Debrief
   const band = ResultBand({ mission: missions['election']!, debrief, reviewed, previousStars: undefined })
-  expect(JSON.stringify(band).includes('by luck')).toBe(isLucky)
+  expect(JSON.stringify(band).includes('Safe by luck')).toBe(isLucky)
+})
+
+test('calls a cluster that was not tested neither safe nor unsafe', () => {
+  expect(describeSafety({ round: 1, clusters: [safe, result] })).toBe('1 of 2 clusters was safe in round 1')
+  expect(describeSafety({ round: 1, clusters: [result] })).toBe('Round 1 did not test the cluster')
+  expect(describeQuestion([result], false, true)).not.toContain('safe')
+  expect(describeResults({ round: 2, clusters: [safe] }, { round: 1, clusters: [result] })).toBe('')
 })
 
 test('names the lucky cluster in the question about it', () => {

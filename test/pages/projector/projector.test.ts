@@ -113,7 +113,7 @@ describe('the projector view', () => {
       const projector = await site.visit(`/projector#${code}.${secret}`)
       const stars = resultText.stars({ stars: 0 })
       await projector.find('h1', projectorText.chart.tooShortHeadline({ round: 1 }))
-      await projector.findByLabelText(new RegExp(`^Heron, ${projectorText.chart.untestedRow}, .*${stars}$`))
+      await projector.findByLabelText(new RegExp(`^Heron: ${resultText.verdicts['not-tested']}`))
       await student.findByRole('list', { name: new RegExp(stars) })
 
       await command({ kind: 'show', slide: { kind: 'result', part: 'cause' } })

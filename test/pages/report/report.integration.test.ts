@@ -15,6 +15,7 @@ import { texts as joinText } from '#text/join'
 import { texts as replayText } from '#text/replay'
 import { texts } from '#text/report'
 import { texts as metricText } from '#text/report-metrics'
+import { formatServedCounts } from '#shared/describe/results.ts'
 import { texts as resultText } from '#text/results'
 import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as debriefText } from '#text/student-debrief'
@@ -63,7 +64,7 @@ describe('the report page', () => {
       formatMs(latencyMs['99']),
     ])
     await tab.find('.report-glance', resultText.causes(heron.result!.safety))
-    await tab.find('.report-glance', resultText.availability(heron.result!.availability))
+    await tab.find('.report-glance', formatServedCounts(heron.result!.availability))
     expect(tab.texts('.report-incident .chain li')).toEqual(
       heron.incidents.flatMap(({ decision, fault, harm }) =>
         [decision, fault, harm]

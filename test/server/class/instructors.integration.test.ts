@@ -138,7 +138,7 @@ describe('the projector view', () => {
     expect(live.text).not.toMatch(/Student|secret|token|seed/)
     await expectOk(instructor.command({ kind: 'scores', live: true }))
     expect((await fetchProjectorView(opened.code, key)).body.clusters[0]?.result).toMatchObject({
-      stars: expect.any(Number) as number,
+      safety: { causes: 0 },
       addedFaultCount: 0,
     })
     await server.apply(instructor.command({ kind: 'end' }))

@@ -54,7 +54,6 @@ describe('the rounds of a class', () => {
         clusters: mainClass.recordings.map((id, index) => ({
           id,
           name: ['Heron', 'Plover'][index],
-          stars: expect.any(Number),
         })),
       })
       for (const { id } of response.body.rounds.flatMap(({ clusters }) => clusters))

@@ -33,7 +33,7 @@ describe('a round that does not count', () => {
     expect((await unwrap(fetchHistory(access))).rounds.map(({ summary }) => summary)).toEqual([undefined])
   })
 
-  test("stays in a student's list, with its replay and without stars", async () => {
+  test("stays in a student's list, with its replay", async () => {
     const { access, token } = await playRound()
     await unwrap(saveRoundCounted(access, 1, false))
     const { id, name } = (await unwrap(fetchHistory(access))).rounds[0]!.clusters[0]!

@@ -105,7 +105,7 @@ const FORBIDDEN = [
   'times',
   'metrics',
   'clusterResult',
-  'shortfall',
+  'isExercised',
   'secret',
 ]
 

@@ -58,7 +58,7 @@ afterAll(() => {
   stopRecordingFrames()
 })
 
-/** Plays until A's army asks for a decision, by when all relays have arrived. Live stars are switched on. */
+/** Plays until A's army asks for a decision, by when all relays have arrived. Live results are switched on. */
 async function playWithTraitor(node: string) {
   traitor = node
   const { opened, instructor, students } = await createTestClass(server.url, 1)

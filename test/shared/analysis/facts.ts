@@ -9,7 +9,7 @@ import { partial } from '../../helpers/partial.ts'
 export const factOf = <K extends FactKind>(kind: K, fields: Partial<FactOf<K>> = {}): FactOf<K> =>
   ({ kind, n: 0, atMs: 0, node: 'A', before: [], because: [], ...fields }) as unknown as FactOf<K>
 
-/** Returns a violation that costs a star, unless `fields` say otherwise. */
+/** Returns a violation of safety, unless `fields` say otherwise. */
 export const violationOf = (fields: Partial<FactOf<'violated'>> = {}): FactOf<'violated'> =>
   factOf('violated', { node: null, invariant: 'safe', severity: 'severe', values: {}, ...fields })
 

@@ -56,13 +56,15 @@ const { challenge, runOf } = await describeChallenge<QuorumStoreTypes>('quorum-s
     const reads = answered.filter(({ kind }) => kind === 'read')
     const stale = reads.filter(({ isStale }) => isStale)
     const ms = recountMeanMs(writes.map(({ tookMs }) => tookMs))
+    const served = answered.length - factsOfKind(facts, 'complained').filter(({ wasServed }) => wasServed).length
+    const total = requests.length + factsOfKind(facts, 'unreachable').length
     const coordinated = requests.filter(({ hasCrashed }) => !hasCrashed)
     return {
       metrics: [
         { value: ms, sentence: ms === null ? texts.noWrite : texts.slow({ count: writes.length, ms }) },
         {
-          value: Math.round((100 * answered.length) / requests.length),
-          sentence: texts.unanswered({ count: requests.length - answered.length, total: requests.length }),
+          value: Math.floor((100 * served) / total),
+          sentence: texts.unserved({ count: total - served, total }),
         },
       ],
       unsafeSentence: stale.length === 0 ? undefined : texts.stale({ count: stale.length, total: reads.length }),

@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import { formatMoves, formatVerdict, shortfallKeyOf } from '#shared/describe/results.ts'
+import { formatMoves, formatServedCounts, formatVerdict, shortfallKeyOf } from '#shared/describe/results.ts'
 import type { AcceptedCode, CodeCheckResult } from '#shared/lesson/homework/check.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { findSimilarAttempts } from '#shared/lesson/homework/plagiarism.ts'
@@ -199,7 +199,7 @@ function ResultCells({ score, scale, grade }: { score: HomeworkResult; scale: Gr
           <b>{resultText.stars(result)}</b>
           {result.shortfall !== null && <small>{resultText.shortfall[shortfallKeyOf(result)]}</small>}
           <small>
-            {resultText.availabilityLabel}: {resultText.availability(result.availability)}. {resultText.safetyLabel}:{' '}
+            {resultText.availabilityLabel}: {formatServedCounts(result.availability)}. {resultText.safetyLabel}:{' '}
             {formatVerdict(result)}.
           </small>
         </td>

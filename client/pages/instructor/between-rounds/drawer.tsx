@@ -17,7 +17,7 @@ import { CONCEPT_CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import { SHEET_IDS } from '#shared/lesson/sheets/ids.ts'
 import { findTopic } from '#shared/lesson/topics.ts'
 import { SHEET_MINUTES_DEFAULT } from '#shared/classroom/lesson/plan.ts'
-import { formatVerdict } from '#shared/describe/results.ts'
+import { formatServedCounts, formatVerdict } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as common } from '#text/common'
 import { texts as resultText } from '#text/results'
@@ -245,7 +245,7 @@ function MetricsTable({ session }: { session: InstructorSession }) {
             <tr key={cluster.name}>
               <th scope="row">{cluster.name}</th>
               <td>{formatVerdict(result)}</td>
-              <td>{resultText.availability(result.availability)}</td>
+              <td>{formatServedCounts(result.availability)}</td>
               <td>{p99Ms === null ? debriefTexts.none : common.seconds.tenths({ ms: p99Ms })}</td>
               {cluster.missionMetrics(cluster.clock.at(classTimeMs())).map(metric => (
                 <td key={metric.id}>

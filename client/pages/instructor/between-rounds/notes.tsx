@@ -152,6 +152,7 @@ export function Notes(props: SessionProps & Pick<Navigation, 'played' | 'challen
           )}
           <Note title={resultText.safetyLabel} text={texts.chart.safety} />
           <Note title={resultText.availabilityLabel} text={texts.chart.availability} />
+          <Note title={resultText.verdicts['not-tested']} text={texts.chart.notTested} />
         </div>
       )}
       {slideKind === 'home' && !lobby.shortLessonTopic && (

@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks'
 import { language } from '#language'
-import type { RoundSummary } from '#shared/classroom/history.ts'
+import { formatClusterResult, formatShareServed, formatVerdicts } from '#shared/describe/results.ts'
+import { sumAvailability } from '#shared/sim/model/availability.ts'
 import type { PastRound } from '#shared/wire/rounds.ts'
 import { texts } from '#text/class-home'
 import { texts as common } from '#text/common'
@@ -84,11 +85,7 @@ function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound
       <p>
         <b>{common.rounds.round({ n: round })}</b> <small>{stage && stageTexts.names[stage]}</small>
       </p>
-      {summary === undefined ? (
-        <p class="past-safety quiet">{isUncounted ? common.rounds.uncounted : texts.noSummary}</p>
-      ) : (
-        <Result summary={summary} />
-      )}
+      <Result {...played} />
       <CountRoundButton access={access} round={round} isCounted={!isUncounted} onSaved={onChange} />
       <NewTabLink
         class="button"
@@ -108,10 +105,13 @@ function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound
       )}
       {isOpen && (
         <ul>
-          {ranked.map(({ id, name, isUnsafe }) => (
+          {ranked.map(({ id, name, result, isUnsafe }) => (
             <li key={id}>
               <p>
-                <b>{name}</b> <small>{isUnsafe && <span class="past-violated">{texts.violated}</span>}</small>
+                <b>{name}</b>{' '}
+                <small class={isUnsafe ? 'past-violated' : undefined}>
+                  {result ? formatClusterResult(result) : isUnsafe && texts.violated}
+                </small>
               </p>
               <ClusterLinks id={id} name={name} round={round} />
             </li>
@@ -122,16 +122,21 @@ function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound
   )
 }
 
-function Result({ summary }: { summary: RoundSummary }) {
-  const { unsafeClusters, isTooShort } = summary
+/** Shows the verdicts and the share served. Of a round that can no longer be scored, only its summary may be left. */
+function Result({ clusters, summary, isUncounted }: PastRound) {
+  const results = clusters.flatMap(({ result }) => result ?? [])
+  const unsafeCount = summary?.unsafeClusters.length ?? 0
+  if (results.length < clusters.length && unsafeCount === 0)
+    return <p class="past-safety quiet">{isUncounted ? common.rounds.uncounted : texts.noSummary}</p>
+  if (results.length < clusters.length)
+    return <p class="past-safety past-violated">{texts.unsafe({ count: unsafeCount })}</p>
   return (
-    <>
-      <p class="past-safety">
-        <span class={unsafeClusters.length > 0 ? 'past-violated' : undefined}>
-          {isTooShort && unsafeClusters.length === 0 ? texts.tooShort : texts.unsafe({ count: unsafeClusters.length })}
-        </span>
-      </p>
-    </>
+    <p class="past-safety">
+      <span class={results.some(({ safety }) => safety.causes > 0) ? 'past-violated' : undefined}>
+        {formatVerdicts(results)}
+      </span>{' '}
+      <small>{formatShareServed(sumAvailability(results.map(({ availability }) => availability)))}</small>
+    </p>
   )
 }
 

@@ -4,7 +4,7 @@ import { DescriptionList, SegmentedControl, ObjectiveVerdict } from '../../../co
 import { KEY_MAP } from '../../../keys/bindings.ts'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts } from '#text/instructor-view'
-import { formatVerdict } from '#shared/describe/results.ts'
+import { formatServedCounts, formatVerdict } from '#shared/describe/results.ts'
 import { texts as resultText } from '#text/results'
 import { ClassActions } from '../class/class-actions.tsx'
 import { ActiveFaults, FaultTimeline } from '../faults/timeline.tsx'
@@ -129,7 +129,7 @@ function MetricValues({ session, cluster }: ClusterProps) {
   subscribeToClusters(session)
   const { result } = cluster
   const resultRows = [
-    { label: resultText.availabilityLabel, value: resultText.availability(result.availability) },
+    { label: resultText.availabilityLabel, value: formatServedCounts(result.availability) },
     { label: resultText.safetyLabel, value: formatVerdict(result) },
   ]
   return (

@@ -2,7 +2,8 @@ import { isUnsafe } from '#shared/analysis/root-cause.ts'
 import { describeIncident } from '#shared/describe/incident.ts'
 import { formatVerdict } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { percentServed, verdictOf } from '#shared/sim/model/results.ts'
+import { percentServed, requestCountOf } from '#shared/sim/model/availability.ts'
+import { verdictOf } from '#shared/sim/model/results.ts'
 import type { JudgedResult, RoundResult } from '#shared/sim/model/results.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { IncidentSummary } from '../../../components/incident.tsx'
@@ -76,7 +77,7 @@ export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPane
       <Verdict result={cluster.result} />
       {shownIncident !== null && (
         <div class="live-incident" data-incident={shownIncident.id}>
-          {shownIncident.violation && !isUnsafe(shownIncident.violation) && <p class="quiet">{texts.costsNoStar}</p>}
+          {shownIncident.violation && !isUnsafe(shownIncident.violation) && <p class="quiet">{texts.doesNotCount}</p>}
           <IncidentSummary account={describeIncident(shownIncident, mission)} />
         </div>
       )}
@@ -130,7 +131,7 @@ function Availability({ result }: { result: RoundResult }) {
   if (percent === null) return <p class="quiet">{texts.noRequests}</p>
   return (
     <p class="safety-availability">
-      <b>{percent}%</b> {texts.served({ served: result.availability.served, all: result.availability.ended })}
+      <b>{percent}%</b> {texts.served({ served: result.availability.served, all: requestCountOf(result.availability) })}
       <i aria-hidden="true" style={{ backgroundSize: `${percent}% 100%` }} />
     </p>
   )

@@ -22,7 +22,7 @@ describe.each([
     expect([result !== null, seats[0]?.played]).toEqual([isScored, 100])
   })
 
-  test(`has stars in its report: ${isScored}`, () =>
+  test(`has a result in its report: ${isScored}`, () =>
     expect(buildReport(replay(mission, play()), mission).result !== null).toBe(isScored))
 })
 

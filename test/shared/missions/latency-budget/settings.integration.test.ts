@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { watchAvailability } from '#shared/analysis/round-result.ts'
+import { watchAvailability } from '#shared/analysis/served.ts'
 import {
   createMetricFolds,
   foldMissionMetrics,

@@ -14,7 +14,7 @@ const mission = missions['latency-budget']!
 const watch = (options: PlayOptions) => runToCompletion(computeResultInSteps(play(mission, options).recording, mission))
 
 describe('root causes', () => {
-  test('a timeout costs no star for safety', () => {
+  test('a timeout does not count against safety', () => {
     const watcher = watch({ seed: 1, level: 'L2', strategy: 'idle', minutes: 2, chaos: false })
     expect(watcher.causes().map(({ violations }) => violations[0]?.invariant)).toEqual(['bounded-wait'])
     expect(watcher.result().safety.violations).toBe(0)

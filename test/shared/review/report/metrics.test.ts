@@ -65,6 +65,12 @@ describeEachMission(({ id }) =>
       const served = facts.flatMap(fact => (fact.kind === 'replied' && !isUnserved(fact, facts) ? fact : []))
       const tookMs = served.map(fact => fact.tookMs)
       const latencyMs = Object.fromEntries(PERCENTILES.map(percent => [String(percent), percentile(tookMs, percent)]))
+      const overdueIds = new Set<string>()
+      for (const fact of facts)
+        if ((fact.kind === 'asked' || fact.kind === 'requested') && fact.atMs < (MINUTES - 1) * 60_000)
+          overdueIds.add(fact.request)
+        else if (fact.kind === 'replied' || fact.kind === 'expired' || fact.kind === 'unreachable')
+          overdueIds.delete(fact.request)
       expect(metrics.clients).toEqual(
         requestCount === 0
           ? null
@@ -74,6 +80,7 @@ describeEachMission(({ id }) =>
               refused,
               ended: answered + refused + timeout + unreachable,
               open,
+              overdue: overdueIds.size,
               latencyMs,
               sortedLatenciesMs: tookMs.toSorted((a, b) => a - b),
             },

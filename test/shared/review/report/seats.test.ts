@@ -5,6 +5,7 @@ import { createSettings } from '#shared/recording/header.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replayFromCache } from '#shared/recording/cached-facts.ts'
 import { aggregateMetrics } from '#shared/review/report/class-metrics.ts'
+import { percentServed, sumAvailability } from '#shared/sim/model/availability.ts'
 import { buildReport } from '#shared/review/report/index.ts'
 import { metricGroups, totalResult, seatMetricRows, formatMetricValue } from '#shared/review/report/metric-rows.ts'
 import type { Report } from '#shared/review/report/report.ts'
@@ -72,6 +73,7 @@ describe('seat reports', () => {
     expect(totalResult([report, report])?.moves).toEqual({
       right: 2 * moves.right,
       wrong: 2 * moves.wrong,
+      unsafe: 2 * moves.unsafe!,
       late: 2 * moves.late,
     })
   })
@@ -140,7 +142,7 @@ describe('seat reports', () => {
     )
   })
 
-  test('are the same from cached facts, but the report has no stars, causes or moves and says so', () => {
+  test('are the same from cached facts, but the report has no causes or moves and says so', () => {
     const fromCachedFacts = buildReport(replayFromCache(mission, replayed.recording, null, replayed.facts), mission)
     expect(fromCachedFacts).toEqual({
       ...report,
@@ -157,7 +159,7 @@ describe('seat reports', () => {
         causedViolations: null,
       })),
     })
-    expect(metricValuesOf([fromCachedFacts])['stars']).toBe('played with another version')
+    expect(metricValuesOf([fromCachedFacts])['causes']).toBe('played with another version')
   })
 
   test('cover a damaged recording up to the damage, and describe it', () => {
@@ -208,14 +210,11 @@ describe('aggregateMetrics', () => {
   })
 })
 
-test("a class's availability is over all ended requests, and its stars are not added up", () => {
+test("a class's availability is over all its requests, and rounded down like a cluster's", () => {
   const reports = [botRound(1), botRound(2), botRound(3)]
-  const { served = 0, ended = 0 } = totalResult(reports)?.availability ?? {}
-  expect(served).toBeLessThan(ended)
-  expect(metricValuesOf(reports)).toMatchObject({
-    availability: (100 * served) / ended,
-    stars: 'each cluster has its own',
-  })
+  const total = sumAvailability(reports.map(({ result }) => result!.availability))
+  expect(total.served).toBeLessThan(total.ended)
+  expect(metricValuesOf(reports)).toMatchObject({ availability: percentServed(total) })
 })
 
 /** Returns the report of a round of `heartbeat` whose clients are switched off. */
@@ -318,7 +317,7 @@ test('the JSON format is stable', () => {
     mission,
   )
   expect(JSON.parse(JSON.stringify(eager))).toEqual(eager)
-  const moves = { right: 'number', wrong: 'number', late: 'number' }
+  const moves = { right: 'number', wrong: 'number', unsafe: 'number', late: 'number' }
   const spread = { max: 'number', mean: 'number' }
   const timed = { atMs: 'number', sentence: 'string' }
   const incident = {
@@ -350,9 +349,6 @@ test('the JSON format is stable', () => {
     factsOnly: 'boolean',
     damage: 'null',
     result: {
-      stars: 'number',
-      scoredBy: 'string',
-      shortfall: 'string',
       availability: { served: 'number', ended: 'number' },
       safety: { causes: 'number', violations: 'number', isExercised: 'boolean' },
       moves,
@@ -365,6 +361,7 @@ test('the JSON format is stable', () => {
         refused: 'number',
         ended: 'number',
         open: 'number',
+        overdue: 'number',
         latencyMs: { '50': 'number', '95': 'number', '99': 'number', '99.9': 'number' },
         sortedLatenciesMs: ['number'],
       },
