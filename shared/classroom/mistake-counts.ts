@@ -1,4 +1,6 @@
-/** How common one kind of mistake was in one round. Both numbers count distinct students of the whole class. */
+import type { Stage } from '../sim/model/types.ts'
+
+/** How common one kind of mistake was in one round. `met` and `made` count distinct students of the whole class. */
 export interface MistakeCount {
   /** The id of a kind in `lesson/mistakes/kinds.ts`. A stored one may no longer exist. */
   code: string
@@ -6,6 +8,20 @@ export interface MistakeCount {
   met: number
   /** Those of them who made it at least once. */
   made: number
+  /** The decisions in which it was possible, and those in which it was made. Versions up to 2.0 did not count them. */
+  decisions?: { met: number; made: number }
+}
+
+/** One kind of mistake in one round of a trend. */
+export interface TrendRound {
+  /** As on screen. */
+  round: number
+  stage?: Stage | undefined
+  /** `met` is 0 if the situation did not come up again. */
+  met: number
+  made: number
+  /** Set if `met` and `made` count decisions. Otherwise they count students, as versions up to 2.0 did. */
+  isPerDecision?: true | undefined
 }
 
 /** One kind of mistake over several rounds. */
@@ -13,6 +29,6 @@ export interface MistakeTrend<Code extends string = string> {
   code: Code
   /** The mission of the latest of these rounds. */
   missionId: string
-  /** Oldest first, and numbered as on screen. `met` is 0 if the situation did not come up again. */
-  rounds: readonly { round: number; met: number; made: number }[]
+  /** Oldest first. */
+  rounds: readonly TrendRound[]
 }

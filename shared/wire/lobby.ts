@@ -33,7 +33,16 @@ export const LobbyStudent = schema({ student: t.string(), name: t.string() }, 'L
 /** A cluster-wide parameter of a mission. */
 export const LobbyParameter = schema({ name: t.string(), value: t.number() }, 'LobbyParameter')
 
-export const LobbyTrendRound = schema({ round: t.number(), met: t.number(), made: t.number() }, 'LobbyTrendRound')
+export const LobbyTrendRound = schema(
+  {
+    round: t.number(),
+    stage: t.string().optional(),
+    met: t.number(),
+    made: t.number(),
+    isPerDecision: t.boolean().optional(),
+  },
+  'LobbyTrendRound',
+)
 
 /** A `MistakeTrend`. */
 export const LobbyTrend = schema(

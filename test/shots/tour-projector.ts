@@ -77,7 +77,9 @@ export async function tourProjector(tour: TourContext): Promise<void> {
   const previous = { round: 1, clusters: first.map(({ result }) => result) }
   await show({ ...debriefView(mission, second), round: 2, previous }, '.result-previous')
   await capture('chart-arrows')
-  const rounds = [140, 30, 0].map((made, index) => ({ round: 10 + index, met: 140, made }))
+  const rounds = [140, 30, 0].map(
+    (made, index) => ({ round: 10 + index, met: 140, made, stage: 'unguided', isPerDecision: true }) as const,
+  )
   const trends = [
     { code: 'tooFewPromises', missionId: 'paxos', rounds },
     { code: 'unrequestedValue', missionId: 'paxos', rounds },

@@ -27,9 +27,11 @@ export interface SeatDecisionQuality {
   attendance: Attendance
 }
 
-/** The codes of the mistakes that one student could have made in a round, and of those that counted against them. */
+/** The codes of one student's mistakes in a round. */
 export interface StudentMistakes {
-  met: readonly string[]
+  /** For each decision, the mistakes that were possible in it. */
+  met: readonly (readonly string[])[]
+  /** One for each answer that counted against the student. */
   made: readonly string[]
 }
 

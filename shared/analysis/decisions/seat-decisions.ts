@@ -95,8 +95,8 @@ export class SeatDecisions {
   readonly decisions: NodeDecision[] = []
   /** Mistakes that can explain a violation, but are not held against the student. */
   readonly excusedMistakes: NodeDecision[] = []
-  /** The codes of the mistakes that the student has met, and so could have made. */
-  readonly metCodes = new Set<string>()
+  /** For each decision that the student has faced, the codes of the mistakes that they could have made in it. */
+  readonly metCodes: string[][] = []
   readonly attendance = new AttendanceTracker()
   hadStudent = false
   /** Whether the student has been shown a card, and whether they have pressed one. Neither need count for the score. */
@@ -116,8 +116,8 @@ export class SeatDecisions {
   readonly #unprompted = new Set<string>()
   /** The inbox numbers of the messages that an action has handled. Answering one again does not reopen its card. */
   readonly #handledMessages = new Set<number | undefined>()
-  /** The codes of the mistakes on the cards that the student has rightly left alone since their last press. */
-  readonly #avoidedCodes = new Set<string>()
+  /** By card, the codes of the mistakes that the student has avoided by not pressing since their last press. */
+  readonly #avoidedCodes = new Map<string, string[]>()
   #node: NodeWorld
   #isSelfPaced = false
   #shown: Situation | null = null
@@ -237,7 +237,7 @@ export class SeatDecisions {
     asking.openMs += SAMPLE_INTERVAL_MS
     asking.shownMs = situation === this.#shown ? asking.shownMs + SAMPLE_INTERVAL_MS : 0
     if (asking.shownMs === SILENT_WAIT_MS && !this.#needsAnswer(self, situation))
-      this.#meet(possibleMistakesOnCard(this.#mission, this.#node.level, self, situation), atMs, this.#avoidedCodes)
+      this.#avoidedCodes.set(`${situation.key} ${revision}`, this.#possibleCodes(self, situation, atMs))
     const delay = asking.shownMs > DECISION_TIMEOUT_MS ? 'shown' : 'queued'
     if (mistake === null || asking.openMs <= DECISION_TIMEOUT_MS || asking.delay === 'shown' || asking.delay === delay)
       return
@@ -252,9 +252,13 @@ export class SeatDecisions {
     } else this.excusedMistakes.push(decision)
   }
 
-  /** Adds to `codes` those of the mistakes that would have been held against the student. */
-  #meet(mistakes: readonly Mistake[], atMs: SimMs, codes = this.metCodes): void {
-    if (!this.#isExcused(atMs)) for (const mistake of mistakes) codes.add(mistake.code)
+  /** Returns the codes of those of the mistakes that would have been held against the student. */
+  #heldCodes(mistakes: readonly Mistake[], atMs: SimMs): string[] {
+    return this.#isExcused(atMs) ? [] : mistakes.map(({ code }) => code)
+  }
+
+  #possibleCodes(self: Self, situation: Situation, atMs: SimMs): string[] {
+    return this.#heldCodes(possibleMistakesOnCard(this.#mission, this.#node.level, self, situation), atMs)
   }
 
   #toDecision(
@@ -395,7 +399,7 @@ export class SeatDecisions {
     this.#provocation.onAction(this.#node.self, atMs, isSetting || !isCalledFor || this.#provocation.isResponse(fact))
     if (isSetting) {
       this.#supersede(decision)
-      this.#meet(possibleMistakesInSetting(this.#mission, self, action), atMs)
+      this.metCodes.push(this.#heldCodes(possibleMistakesInSetting(this.#mission, self, action), atMs))
     } else if (!isCalledFor)
       this.#unprompted.add(JSON.stringify([kind, action.message, 'peer' in action && action.peer]))
     // A rule's action cannot be judged without the event that triggers the rule, so it is then no mistake.
@@ -445,7 +449,9 @@ export class SeatDecisions {
     for (const { asking } of this.#cards.values()) if (asking !== null) asking.shownMs = 0
     if (!isProvoked || this.#needsAnswer(self, situation)) this.attendance.onPress()
     this.decisions.push(decision)
-    for (const code of this.#avoidedCodes) this.metCodes.add(code)
+    // A pause before the press is part of the same decision.
+    this.#avoidedCodes.delete(`${situation.key} ${situation.revision}`)
+    this.metCodes.push(...this.#avoidedCodes.values())
     this.#avoidedCodes.clear()
 
     if (warned !== undefined) {
@@ -456,7 +462,7 @@ export class SeatDecisions {
       decision.isCounted = warned.isCounted
       return this.#withdraw(warned)
     }
-    this.#meet(possibleMistakesOnCard(this.#mission, this.#node.level, self, situation), decision.atMs)
+    if (!isAnswered) this.metCodes.push(this.#possibleCodes(self, situation, decision.atMs))
     if (isExcused) return
     if (decision.kind === 'warned') card.warned = decision
     // A right first press is no licence for a wrong second one.

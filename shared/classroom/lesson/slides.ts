@@ -55,7 +55,7 @@ export type Slide =
   | { kind: 'sheet'; sheet: string; minutes: number; question?: number }
   /** The first `count` sentences of the lesson's summary. */
   | { kind: 'sentences'; count: number }
-  /** What the class learnt in the lesson's rounds. The server computes it, so a `show` command cannot hold it. */
+  /** The most common mistakes of the lesson's rounds. The server computes it, so a `show` command cannot hold it. */
   | { kind: 'mistakes'; trends: readonly MistakeTrend[] }
   | { kind: 'terms' }
   /** The homework that is due. It follows the class's list while it is shown. */

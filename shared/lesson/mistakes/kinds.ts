@@ -3,6 +3,8 @@
 // whole term without loading a mission. Their names are in the catalogue `lesson/mistakes`.
 
 import type { StudentMistakes } from '../../analysis/decisions/decision-quality.ts'
+import { sumBy } from '../../util/arithmetic.ts'
+import { groupBy } from '../../util/group-by.ts'
 import type { MistakeCount } from '../../classroom/mistake-counts.ts'
 import type { ConceptCardId } from '../cards/ids.ts'
 
@@ -204,16 +206,25 @@ export function cardOfMistake(missionId: string, id: MistakeKindId): ConceptCard
   return mistakeKinds[id].card ?? Object.values(mistakeKinds).find(isOfMission)?.card ?? null
 }
 
-/** Counts the students of a round for each kind that any of them met. A student counts once per kind. */
+/** Counts the students and the decisions of a round for each kind that any student met. */
 export function countMistakes(missionId: string, students: readonly StudentMistakes[]): MistakeCount[] {
-  const counts = new Map<MistakeKindId, MistakeCount>()
-  const kindsOf = (codes: readonly string[]) => new Set(codes.flatMap(code => kindOfMistake(missionId, code) ?? []))
-  for (const student of students) {
-    const madeKinds = kindsOf(student.made)
-    for (const code of kindsOf([...student.met, ...student.made])) {
-      const { met = 0, made = 0 } = counts.get(code) ?? {}
-      counts.set(code, { code, met: met + 1, made: made + Number(madeKinds.has(code)) })
-    }
-  }
-  return MISTAKE_KIND_IDS.flatMap(id => counts.get(id) ?? [])
+  const kindsOf = (codes: readonly string[]) => codes.flatMap(code => kindOfMistake(missionId, code) ?? [])
+  const tallies = students.map(({ met, made }) => ({
+    met: groupBy(
+      met.flatMap(codes => [...new Set(kindsOf(codes))]),
+      kind => kind,
+    ),
+    made: groupBy(kindsOf(made), kind => kind),
+  }))
+  return MISTAKE_KIND_IDS.flatMap(code => {
+    const counts = tallies.flatMap(tally => {
+      const made = tally.made.get(code)?.length ?? 0
+      // A move that no card offered can be a mistake too.
+      const met = Math.max(made, tally.met.get(code)?.length ?? 0)
+      return met === 0 ? [] : { met, made }
+    })
+    const decisions = { met: sumBy(counts, ({ met }) => met), made: sumBy(counts, ({ made }) => made) }
+    const made = counts.filter(count => count.made > 0).length
+    return counts.length === 0 ? [] : { code, met: counts.length, made, decisions }
+  })
 }

@@ -1,8 +1,9 @@
 // Follows each kind of mistake through the rounds of a lesson or a term, and ranks the kinds. The rank depends on the
-// number of students and not on their share, so that "1 of 1" does not come before "14 of 31".
+// number of students, so that neither "1 of 1" nor one student's many mistakes come before "14 of 31". The rounds
+// themselves count decisions, because a student who faces more of them is more likely to err at least once.
 
 import type { RoundSummary } from '../../classroom/history.ts'
-import type { MistakeTrend } from '../../classroom/mistake-counts.ts'
+import type { MistakeTrend, TrendRound } from '../../classroom/mistake-counts.ts'
 import { MISTAKE_KIND_IDS, mistakeKinds } from './kinds.ts'
 import type { MistakeKindId } from './kinds.ts'
 
@@ -25,8 +26,10 @@ interface RankedTrend {
 /** Returns the trend of a kind, or null if nobody met it. */
 function trendOf(code: MistakeKindId, summaries: readonly RoundSummary[]): RankedTrend | null {
   const all = summaries.flatMap(({ round, missionId = '', stage, mistakes }) => {
-    const { met = 0, made = 0 } = mistakes?.find(count => count.code === code) ?? {}
-    return mistakes === undefined ? [] : [{ round, met, made, missionId, isChallenge: stage === 'challenge' }]
+    const { met = 0, made = 0, decisions } = mistakes?.find(count => count.code === code) ?? {}
+    const counts = decisions ? ({ ...decisions, isPerDecision: true } as const) : { met, made }
+    const view: TrendRound = { round, ...(stage && { stage }), ...counts }
+    return mistakes === undefined ? [] : [{ round, met, made, view, missionId, isChallenge: stage === 'challenge' }]
   })
   const rounds = all.filter(({ met }) => met > 0)
   const [first, ...later] = rounds
@@ -39,7 +42,7 @@ function trendOf(code: MistakeKindId, summaries: readonly RoundSummary[]): Ranke
   const lastOrdinary = rounds.findLast(({ isChallenge }) => !isChallenge) ?? later.at(-1) ?? first
   const weigh = (counts: number[]): number => WEIGHTS[mistakeKinds[code].severity] * Math.max(...counts)
   return {
-    trend: { code, missionId, rounds: listed.map(({ round, met, made }) => ({ round, met, made })) },
+    trend: { code, missionId, rounds: listed.map(({ view }) => view) },
     met: weigh(rounds.map(({ met }) => met)),
     made: weigh(rounds.map(({ made }) => made)),
     remaining: weigh(rounds.slice(rounds.indexOf(lastOrdinary)).map(({ made }) => made)),

@@ -19,18 +19,24 @@ describe.skipIf(isMissing('headless'))('a class in which 40% and then 10% reply 
     tallies = await playMistakenClass(store)
     return { store }
   })
-  const trueCounts = (kind: keyof Tally): string =>
-    tallies.map(({ [kind]: { made, met } }) => `${made.size} of ${met.size}`).join(', then ')
+  const trueCounts = (kind: keyof Tally): unknown =>
+    expect.stringMatching(
+      tallies
+        .map(({ [kind]: { timesMade } }, index) => `Round ${index + 1}, \\D+\\d+% \\(${timesMade} of \\d+\\)`)
+        .join(''),
+    )
 
   test('has its true counts on the slide, on the class home and in the export', async () => {
     expect(tallies.map(({ replyBeforeQuorum }) => replyBeforeQuorum.made.size)).toEqual([8, 2])
     const page = await app.visit(`/instructor#${CODE}.${SECRET}`)
     const projector = await app.visit(`/projector#${CODE}.${SECRET}`)
-    await pressSpaceFor(page, 'What the class learnt')
+    await pressSpaceFor(page, 'The most common mistakes')
     await projector.locator('.slide-mistakes').waitFor()
-    expect(await projector.locator('.slide-mistakes p').allTextContents()).toEqual([
-      `Replied before a quorum: ${trueCounts('replyBeforeQuorum')}`,
-      `Replied before the write-back: ${trueCounts('noWriteBack')}`,
+    expect(await projector.locator('.slide-mistakes :is(p, dl)').allTextContents()).toEqual([
+      'Replied before a quorum',
+      trueCounts('replyBeforeQuorum'),
+      'Replied before the write-back',
+      trueCounts('noWriteBack'),
     ])
     expect(await projector.locator('body').innerText()).not.toMatch(/Student \d/)
     expect(await findAxeViolations(projector)).toEqual([])
@@ -40,8 +46,8 @@ describe.skipIf(isMissing('headless'))('a class in which 40% and then 10% reply 
     const table = page.locator('.mistake-table')
     await table.waitFor()
     expect(await table.locator('th + td').allTextContents()).toEqual([
-      `${trueCounts('noWriteBack')} Rounds 1 and 2`,
-      `${trueCounts('replyBeforeQuorum')} Rounds 1 and 2`,
+      trueCounts('noWriteBack'),
+      trueCounts('replyBeforeQuorum'),
     ])
     expect(await table.getByRole('link').first().getAttribute('href')).toBe('/cards#quorum')
     await expectLayoutFits(page, SIZES, false)
@@ -53,8 +59,8 @@ describe.skipIf(isMissing('headless'))('a class in which 40% and then 10% reply 
       page.getByRole('button', { name: 'Export' }).click(),
     ])
     const workbook = await readWorkbook(await openAsBlob(await download.path()))
-    for (const { made, met } of tallies.map(tally => tally.replyBeforeQuorum))
-      expect(workbook['Mistakes']?.join()).toContain(`,Replied before a quorum,${made.size},${met.size},Quorums`)
+    for (const { made, met, timesMade } of tallies.map(tally => tally.replyBeforeQuorum))
+      expect(workbook['Mistakes']?.join()).toContain(`,Replied before a quorum,${made.size},${met.size},${timesMade},`)
   })
 
   test("has who made which mistake in a cluster's report, with links to the replay", async () => {

@@ -34,7 +34,7 @@ const HOLDERS = [
 ] as const
 
 /** The students who had the chance to make each mistake in a round, and those who took it. */
-export type Tally = Record<Misconception, { met: Set<number>; made: Set<number> }>
+export type Tally = Record<Misconception, { met: Set<number>; made: Set<number>; timesMade: number }>
 
 /** Returns the right button for a request, and the button to which a misconception would lead instead. */
 function buttonsFor({ request, coordination }: ActiveRequest): { right: string; wrong?: [Misconception, string] } {
@@ -80,6 +80,7 @@ function createStudent(page: FakeConnection, index: number, holders: (typeof HOL
     tally[misconception].met.add(index)
     if (index < from || index >= to) return cards.press(right)
     tally[misconception].made.add(index)
+    tally[misconception].timesMade++
     cards.press(button)
     if (view().feedback?.kind !== 'alert') return
     // Every other student heeds the warning.
@@ -124,7 +125,7 @@ export async function playMistakenClass(store: Store): Promise<Tally[]> {
     await command({ kind: 'session', plan: firstLesson })
     const playSteps = firstLesson.steps.flatMap(({ kind }, step) => (kind === 'play' ? [step] : []))
     for (const [round, holders] of HOLDERS.entries()) {
-      const nobody = () => ({ met: new Set<number>(), made: new Set<number>() })
+      const nobody = () => ({ met: new Set<number>(), made: new Set<number>(), timesMade: 0 })
       const tally = { replyBeforeQuorum: nobody(), noWriteBack: nobody() }
       const students = pages.slice(0, -IDLE_COUNT).map((page, index) => createStudent(page, index, holders, tally))
       tallies.push(tally)

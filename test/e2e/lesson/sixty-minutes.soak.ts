@@ -203,7 +203,7 @@ describe.skipIf(isMissing('chromium'))('the concepts lecture', () => {
     await next('The terms')
     await expect.poll(() => projector.locator('.slide-terms dt').count()).toBe(6)
     await shoot('terms')
-    await next('What the class learnt')
+    await next('The most common mistakes')
     await next('Homework')
     await projector.getByText('Any homework will appear').waitFor()
     await shoot('home')

@@ -62,7 +62,16 @@ describe('the child schemas', () => {
     sentences: { kind: 'sentences', count: 0 },
     mistakes: {
       kind: 'mistakes',
-      trends: [{ code: 'double-vote', missionId: 'election', rounds: [{ round: 1, met: 4, made: 0 }] }],
+      trends: [
+        {
+          code: 'double-vote',
+          missionId: 'election',
+          rounds: [
+            { round: 1, met: 4, made: 0 },
+            { round: 2, stage: 'guided', met: 9, made: 1, isPerDecision: true },
+          ],
+        },
+      ],
     },
     terms: { kind: 'terms' },
     home: { kind: 'home' },

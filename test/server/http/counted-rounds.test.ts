@@ -56,7 +56,7 @@ describe('a round that does not count', () => {
     expect(await fetchResults()).toEqual(before)
   })
 
-  test('leaves the slide of what the class learnt while that is shown', async () => {
+  test('leaves the slide of the most common mistakes while that is shown', async () => {
     const { access, instructor } = await playRound()
     const plan = missionLesson('election')
     const position = cuePositionsOf(plan).find(at => cueAt(plan, at)?.kind === 'mistakes')!

@@ -18,7 +18,7 @@ function withCard(isReady = true, settings: ConstructorParameters<typeof TinyRou
 }
 
 const excusedIn = ({ watcher }: TinyRound) => watcher.quality.excusedMistakes().map(({ mistake }) => mistake?.code)
-const metIn = ({ watcher }: TinyRound) => watcher.quality.studentMistakes()[0]?.met.toSorted()
+const metIn = ({ watcher }: TinyRound) => [...new Set(watcher.quality.studentMistakes()[0]?.met.flat())].toSorted()
 
 describe('an answer', () => {
   test('is recorded with its card, its button and the rules that would have acted', () => {
@@ -517,7 +517,7 @@ describe('a setting', () => {
   test('lets the student meet the mistakes at its limits', () => {
     const round = new TinyRound()
     round.press({ kind: 'tune', value: 5 })
-    expect(round.watcher.quality.studentMistakes()).toEqual([{ met: ['zero'], made: [] }])
+    expect(round.watcher.quality.studentMistakes()).toEqual([{ met: expect.arrayContaining([['zero']]), made: [] }])
   })
 })
 

@@ -43,6 +43,14 @@ describe('a student among bots', () => {
     expect(play({ strategy })).toMatchObject({ replyBeforeQuorum: '0/1' })
   })
 
+  test('faces as many decisions as they answer, however long they think', () => {
+    const watcher = scoreDecisionCards(store, { ...ALONE, paceMs: 8_000 })
+    const { met = [] } = watcher.quality.studentMistakes()[0] ?? {}
+    const presses = watcher.quality.decisions().filter(({ kind }) => kind !== 'late')
+    expect(presses.length).toBeGreaterThan(5)
+    expect(met).toHaveLength(presses.length)
+  })
+
   test('meets nothing if they never press, and neither does their stand-in', () =>
     expect(play({ strategy: () => null, stopsHalfway: 'absent', untilMs: 200_000 })).toEqual({}))
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { ClassChange } from '#shared/classroom/class-record.ts'
 import type { RoundSummary } from '#shared/classroom/history.ts'
-import { formatTrend, mistakeRows } from '#shared/lesson/mistakes/format.ts'
+import { describeTrends, formatMistakeCount, mistakeRows } from '#shared/lesson/mistakes/format.ts'
 import { countMistakes, MISTAKE_KIND_IDS } from '#shared/lesson/mistakes/kinds.ts'
 import { lessonTrends, termTrends } from '#shared/lesson/mistakes/trends.ts'
 import { conceptsLecture, firstLesson, missionLesson } from '#shared/lesson/plans/presets.ts'
@@ -24,7 +24,11 @@ const summary = (
   mistakes: Object.entries(counts).map(([code, [made, met]]) => ({ code, made, met })),
   ...rest,
 })
-const linesOf = (trends: ReturnType<typeof lessonTrends>) => trends.map(trend => `${trend.code}: ${formatTrend(trend)}`)
+const linesOf = (trends: ReturnType<typeof lessonTrends>) =>
+  trends.map(
+    ({ code, rounds }) =>
+      `${code}: ${rounds.flatMap(({ met, made }) => (met > 0 ? `${made} of ${met}` : [])).join(', then ')}`,
+  )
 
 describe('the kinds of mistake', () => {
   test.each(['en', 'es'] as const)('each have a short name of their own in %s', language => {
@@ -34,14 +38,14 @@ describe('the kinds of mistake', () => {
     expect(Object.values(texts).filter(name => typeof name !== 'string' || name.length > NAME_LENGTH_MAX)).toEqual([])
   })
 
-  test('count a student once for all their codes, and as having met what they made', () =>
+  test('count a student, and a decision, once for all their codes, and as having met what they made', () =>
     expect(
       countMistakes('quorum-store', [
-        { met: ['earlyRead', 'earlyAck'], made: ['earlyRead', 'earlyAck', 'earlyAck'] },
-        { met: ['earlyAck'], made: [] },
+        { met: [['earlyRead', 'earlyAck'], ['earlyAck'], ['earlyAck'], []], made: ['earlyRead', 'earlyAck'] },
+        { met: [['earlyAck']], made: [] },
         { met: [], made: ['earlyRead'] },
       ]),
-    ).toEqual([{ code: 'replyBeforeQuorum', met: 3, made: 2 }]))
+    ).toEqual([{ code: 'replyBeforeQuorum', met: 3, made: 2, decisions: { met: 5, made: 3 } }]))
 })
 
 describe('the slide', () => {
@@ -56,6 +60,30 @@ describe('the slide', () => {
       'needlessRefusal: 20 of 31',
       'noWriteBack: 6 of 20',
     ])
+  })
+
+  test('compares mistakes per decision, although more students made one in the longer round', () => {
+    const round = (n: number, made: number, decisions: { met: number; made: number }) =>
+      summary(n, {}, { mistakes: [{ code: 'delay', met: 30, made, decisions }] })
+    const [trend] = lessonTrends([round(1, 10, { met: 60, made: 12 }), round(2, 14, { met: 300, made: 15 })])
+    expect(trend?.rounds.map(formatMistakeCount)).toEqual(['20% (12 of 60)', '5% (15 of 300)'])
+  })
+
+  test.each([
+    [{ met: 10, made: 1, isPerDecision: true }, '10% (1 of 10)'],
+    [{ met: 9, made: 1, isPerDecision: true }, '1 of 9 decisions'],
+    [{ met: 31, made: 14 }, '14 of 31 students'],
+    [{ met: 0, made: 0 }, 'did not come up'],
+  ] as const)('gives a rate only for enough counted decisions: %j', (count, text) =>
+    expect(formatMistakeCount({ round: 1, ...count })).toBe(text),
+  )
+
+  test.each([
+    ['guided', true],
+    ['unguided', false],
+  ] as const)('warns against comparing an unguided round with a %s one: %s', (stage, warns) => {
+    const rounds = [summary(1, { delay: [9, 9] }, { stage }), summary(2, { delay: [1, 9] }, { stage: 'unguided' })]
+    expect(describeTrends(lessonTrends(rounds)).includes('stages differ')).toBe(warns)
   })
 
   test('says that a situation did not come up again, unless the next round could not have had it', () => {
@@ -115,8 +143,8 @@ describe('the term', () => {
         .slice(1)
         .map(row => row.join()),
     ).toEqual([
-      '4,2026-03-09,quorum-store,guided,toString,,5,9,',
-      '4,2026-03-09,quorum-store,guided,delay,Waited when it was time to act,1,9,Quorums',
+      '4,2026-03-09,quorum-store,guided,toString,,5,9,,,',
+      '4,2026-03-09,quorum-store,guided,delay,Waited when it was time to act,1,9,,,Quorums',
     ])
   })
 })

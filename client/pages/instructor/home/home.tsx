@@ -10,7 +10,7 @@ import { texts } from '#text/class-home'
 import { texts as frameTexts } from '#text/instructor-frame'
 import { texts as voteTexts } from '#text/vote'
 import type { MistakeTrend } from '#shared/classroom/mistake-counts.ts'
-import { formatTrend } from '#shared/lesson/mistakes/format.ts'
+import { describeTrends, formatMistakeCount, formatTrendRound } from '#shared/lesson/mistakes/format.ts'
 import { cardOfMistake } from '#shared/lesson/mistakes/kinds.ts'
 import type { MistakeKindId } from '#shared/lesson/mistakes/kinds.ts'
 import { termTrends } from '#shared/lesson/mistakes/trends.ts'
@@ -228,10 +228,10 @@ function MistakeTable({ rounds }: { rounds: readonly PastRound[] }) {
   return (
     <section class="mistake-table">
       <h2>{learntTexts.title}</h2>
-      <p class="quiet">{trends.length === 0 ? learntTexts.noneYet : learntTexts.legend}</p>
+      <p class="quiet">{trends.length === 0 ? learntTexts.noneYet : describeTrends(trends)}</p>
       {trends.length > 0 && (
         <table>
-          <TableHead titles={[learntTexts.columns.mistake, learntTexts.columns.students, learntTexts.columns.card]} />
+          <TableHead titles={[learntTexts.columns.mistake, learntTexts.columns.rate, learntTexts.columns.card]} />
           <tbody>
             {trends.slice(0, showsAll ? undefined : FIRST_ROWS_MAX).map(trend => (
               <TrendRow key={trend.code} trend={trend} />
@@ -252,14 +252,20 @@ function MistakeTable({ rounds }: { rounds: readonly PastRound[] }) {
 
 function TrendRow({ trend }: { trend: MistakeTrend<MistakeKindId> }) {
   const card = cardOfMistake(trend.missionId, trend.code)
-  const rounds = trend.rounds.flatMap(({ round, met }) => (met > 0 ? [String(round)] : []))
   return (
     <tr>
       <th scope="row">
         {mistakeNames[trend.code]} <small>{missionName(trend.missionId)}</small>
       </th>
       <td>
-        {formatTrend(trend)} <small>{learntTexts.rounds({ count: rounds.length, rounds })}</small>
+        {trend.rounds.map(
+          count =>
+            count.met > 0 && (
+              <div key={count.round}>
+                {formatTrendRound(count)}: <b>{formatMistakeCount(count)}</b>
+              </div>
+            ),
+        )}
       </td>
       <td>
         {card !== null && (

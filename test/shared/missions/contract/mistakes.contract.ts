@@ -123,7 +123,7 @@ export function mistakesContract(mission: Mission, rounds: RoundSet): void {
   test('careless students have met every mistake that they make on a card', () => {
     const students = rounds.carelessClasses()[0].watcher.quality.studentMistakes()
     expect(students.flatMap(({ made }) => made)).not.toEqual([])
-    expect(students.flatMap(({ met, made }) => made.filter(code => !met.includes(code)))).toEqual([])
+    expect(students.flatMap(({ met, made }) => made.filter(code => !met.flat().includes(code)))).toEqual([])
   })
 
   const counted = Object.keys(mission.protocol.misconceptions).filter(name => !(`${id}/${name}` in UNCOUNTED))
