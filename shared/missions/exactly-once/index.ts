@@ -28,7 +28,7 @@ import { workload } from './workload.ts'
 export const createMission = (t: ExactlyOnceText, kit: KitText): Mission<ExactlyOnceTypes> =>
   defineMission<ExactlyOnceTypes, Mistake>(t, kit, {
     id: 'exactly-once',
-    version: 5,
+    version: 6,
     setup: {
       timings,
       assignRoles: (nodes, turn) => Object.fromEntries(nodes.map((id, seat) => [id, seat === turn ? 'bank' : 'till'])),
