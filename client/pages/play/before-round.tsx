@@ -12,7 +12,7 @@ import { missionForRole } from '#shared/describe/resolve-text.ts'
 import { initialTimings, nodeCountOf } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlayedBy } from '#shared/sim/model/types.ts'
-import { texts as common } from '#text/common'
+import { texts as scoreText } from '#text/student-score'
 import { texts as stageTexts } from '#text/stages'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { SeatList, TableForm, TableLink, WaitingFooter } from './cluster-roster.tsx'
@@ -242,7 +242,7 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
               <StageBriefing mission={mission} round={lobby} />
             </ErrorBoundary>
           )}
-          {!isCoachDue && <p class="quiet">{common.starRule}</p>}
+          {!isCoachDue && <p class="quiet">{scoreText.rule}</p>}
           {mission && !isCoachDue && <Prices mission={mission} lobby={lobby} />}
           {place !== null && (
             <section class="briefing-cluster" aria-label={texts.yourCluster}>

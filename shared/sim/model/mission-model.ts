@@ -247,7 +247,7 @@ export interface FaultModel<S extends MissionTypes> {
 /** A protocol with its clients, faults and invariants. Every `Mission` is one. `defineModel` builds one by itself. */
 export interface MissionModel<S extends MissionTypes = MissionTypes> {
   id: string
-  /** Stored in recordings. Increment it whenever the same inputs would produce different facts. */
+  /** Stored in recordings. Increment it whenever the same inputs would produce different facts or scores. */
   version: number
   setup: SetupModel<S>
   protocol: ProtocolModel<S>
