@@ -38,8 +38,8 @@ interface ScoreSummaryProps {
  */
 export function ScoreSummary({ score: { percent, moves, stars, shortfall }, grade, remark }: ScoreSummaryProps) {
   const isOfEarlierRule = moves.unsafe === undefined
-  const reasons: { readonly [code: string]: string } = texts.shortfall
-  const reason = isOfEarlierRule ? undefined : reasons[shortfall ?? '']
+  // The earlier rule also took unanswered cards for absence.
+  const reasons = isOfEarlierRule ? resultText.shortfall : texts.shortfall
   return (
     <div class="score-summary">
       <p class="score-number">
@@ -48,7 +48,7 @@ export function ScoreSummary({ score: { percent, moves, stars, shortfall }, grad
       <p class="score-counts">
         <b>{moves.right + moves.wrong === 0 ? texts.shortfall['no-answers'] : formatMoves({ ...moves, late: 0 })}</b>{' '}
         <span>
-          {shortfall !== 'no-answers' && reason} {remark}
+          {shortfall !== null && shortfall !== 'no-answers' && reasons[shortfall]} {remark}
         </span>
       </p>
       {grade === undefined ? (

@@ -1,4 +1,5 @@
 import { missions } from '#platform'
+import { withoutAnswers } from '#shared/analysis/stored-metrics.ts'
 import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { isCounted } from '#shared/classroom/counted-rounds.ts'
@@ -84,7 +85,12 @@ export function historyOf(
   }
 }
 
-/** Parses stored results. One is null if its recording is unreadable. */
+/** Parses stored results, without the students' answers. One is null if its recording is unreadable. */
 export const metricsByRecording = (results: readonly ResultRow[]): Map<string, RoundMetrics | null> =>
-  // The cast is safe because only this program writes the store.
-  new Map(results.map(row => [row.recordingId, JSON.parse(row.body) as RoundMetrics | null]))
+  new Map(
+    results.map(({ recordingId, body }) => {
+      // The cast is safe because only this program writes the store.
+      const metrics = JSON.parse(body) as RoundMetrics | null
+      return [recordingId, metrics && withoutAnswers(metrics)]
+    }),
+  )

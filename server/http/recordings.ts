@@ -1,6 +1,8 @@
 import { pipeline } from 'node:stream'
 import { createGunzip } from 'node:zlib'
 import type { Request, Response } from 'express'
+import { storedScoreOf } from '#shared/analysis/stored-metrics.ts'
+import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import type { RecordingHeader } from '#shared/recording/format.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { seatingOf } from '#shared/classroom/seatings.ts'
@@ -74,6 +76,15 @@ function metadataForShare(share: ShareLink, stored: PlayedRecording, record: Cla
   }
 }
 
+/** Adds the stored score of each student whom the viewer may know by name. An earlier round cannot be scored again. */
+const withScores = (info: RecordingInfo, metrics: RoundMetrics | null): RecordingInfo => ({
+  ...info,
+  seats: info.seats.map(seat => {
+    const score = seat.name === null ? null : storedScoreOf(metrics, seat.node)
+    return score === null ? seat : { ...seat, score }
+  }),
+})
+
 /**
  * Returns the student who played each seat, or null for a seat that only a bot played. The name is null for a student
  * who was removed from the roster.
@@ -140,7 +151,9 @@ export function recordingRoutes(ports: RouteDependencies): void {
     response.setHeader('Cache-Control', 'no-store')
     const send = async (info: RecordingInfo): Promise<void> => {
       const story = await findOpeningStory(ports, stored, record, info.viewer === 'instructor')
-      response.json({ ...info, story })
+      // The cast is safe because only this program writes the store.
+      const metrics = JSON.parse((await store.readResult(stored.recordingId)) ?? 'null') as RoundMetrics | null
+      response.json({ ...withScores(info, metrics), story })
     }
     // A share link gives every requester the same response, so keys are ignored.
     if (share !== null) return send(metadataForShare(share, stored, record))

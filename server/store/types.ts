@@ -244,6 +244,8 @@ export interface ResultStore {
   saveResult(result: ResultRow, isScored: boolean): Promise<void>
   /** Replaces an unscored result with a scored one. Returns false if the recording has no result or a scored one. */
   replaceUnscoredResult(result: ResultRow): Promise<boolean>
+  /** Returns the body of a recording's result, or null if it has none. */
+  readResult(recordingId: string): Promise<string | null>
   /** Returns the results of a class, ordered by round and cluster. */
   listResults(classId: string): Promise<ResultRow[]>
   /** Returns the ids of the open, closed and binned classes that have a recording without a result, in order. */

@@ -22,6 +22,8 @@ import { isUnsafe, RootCauseFinder } from './root-cause.ts'
 import type { RootCause, TracedViolation } from './root-cause.ts'
 import { RoundTrace } from './round-trace.ts'
 import { watchAvailability } from './served.ts'
+import { storedAnswersOf } from './stored-answers.ts'
+import type { StoredAnswers } from './stored-answers.ts'
 import { studentScoreOf, wasAway } from './student-score.ts'
 import { watchReplayInSteps } from './watch-replay.ts'
 
@@ -84,6 +86,8 @@ export interface ResultWatcher {
   result(): RoundResult
   /** Returns the score of a seat's last student, or null if it had none. */
   studentScore(seat: number): StudentScore | null
+  /** Returns the answers behind that score, to be stored with it. Null if there is no score, or there are too many. */
+  storedAnswers(seat: number): StoredAnswers | null
   /** Returns the root causes of all violations so far, which the result counts. */
   causes(): readonly RootCause[]
   /** Returns each violation so far with its blame, in order. */
@@ -140,6 +144,10 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
       availability.onFact(fact)
     },
     result: () => resultOf(inputs()),
+    storedAnswers(seat) {
+      const own = quality.result().find(student => student.seat === seat)
+      return own === undefined ? null : storedAnswersOf(own.decisions)
+    },
     studentScore(seat) {
       const own = quality.result().find(student => student.seat === seat)
       if (own === undefined) return null

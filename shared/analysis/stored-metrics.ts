@@ -6,8 +6,9 @@ import type { Input } from '../sim/model/inputs.ts'
 import type { MoveCounts, StoredResult, StudentScore } from '../sim/model/results.ts'
 import type { Level, NodeId, SimMs } from '../sim/model/types.ts'
 import type { ResultWatcher } from './round-result.ts'
+import type { StoredAnswers } from './stored-answers.ts'
 
-/** The results of one recording: about 600 bytes, with no names. Later versions must be able to read this format. */
+/** The results of one recording: a few kB, with no names. Later versions must be able to read this format. */
 export interface RoundMetrics {
   level: Level
   /** The cluster's result, as in its report. Null if the round is unscored: only the time played is known then. */
@@ -28,6 +29,10 @@ interface SeatMetrics {
   percent?: number | null
   /** The student's own stars. Absent without `moves`, and in results that a browser uploaded. */
   stars?: StudentScore['stars']
+  /** As in `StudentScore`. Absent without `moves`, and in results up to version 2.0. */
+  shortfall?: StudentScore['shortfall']
+  /** Null if there were too many. Absent without `moves`, in results up to version 2.0, and after `withoutAnswers`. */
+  answers?: StoredAnswers | null
 }
 
 /** `inputs` are in order, and need only include the changes of seats. */
@@ -63,11 +68,26 @@ export function roundMetricsOf(round: FinishedRound, watcher: ResultWatcher | nu
         ...(played > 0 && watcher?.quality.wasIdle(seat) === true && { isIdle: true as const }),
       }
       const score = watcher?.studentScore(seat) ?? null
-      return score === null
-        ? { ...attendance, moves: null }
-        : { ...attendance, moves: score.moves, percent: score.percent, stars: score.stars }
+      if (watcher === null || score === null) return { ...attendance, moves: null }
+      return { ...attendance, ...score, answers: watcher.storedAnswers(seat) }
     }),
   }
+}
+
+/** Returns the metrics without the students' answers, which are most of their size. */
+export const withoutAnswers = (metrics: RoundMetrics): RoundMetrics => ({
+  ...metrics,
+  seats: metrics.seats.map(({ answers: _answers, ...seat }) => seat),
+})
+
+/** Returns the score that was stored for a node's student, by the rule of that time, or null if none was. */
+export function storedScoreOf(metrics: RoundMetrics | null, node: NodeId): StudentScore | null {
+  const { moves, percent, stars, shortfall } = metrics?.seats.find(seat => seat.node === node) ?? {}
+  if (!moves || percent === undefined || stars === undefined) return null
+  if (shortfall !== undefined) return { stars, shortfall, moves, percent }
+  if (percent === null) return null
+  // Up to version 2.0 no reason was stored, and only absence turned right answers into a score of 0.
+  return { stars, shortfall: percent === 0 && moves.right > 0 ? 'away' : null, moves, percent }
 }
 
 /** Returns whether the server has found that it cannot score a recording. `undefined` means that it has yet to try. */

@@ -1,3 +1,4 @@
+import type { StudentScore } from '../sim/model/results.ts'
 import type { NodeId } from '../sim/model/types.ts'
 
 /** The requester's role, as determined by the key that they present. */
@@ -15,7 +16,7 @@ export interface RecordingInfo {
   clusters: readonly { id: string; name: string }[]
   /**
    * The player of each seat. `name` is null for a bot, or if the requester may not know it. `isOwn` marks the
-   * requester's seat.
+   * requester's seat. `score` is the one that was stored when the round ended, for those who may know the name.
    */
-  seats: readonly { node: NodeId; name: string | null; isOwn: boolean }[]
+  seats: readonly { node: NodeId; name: string | null; isOwn: boolean; score?: StudentScore }[]
 }

@@ -39,7 +39,7 @@ export interface SeatedRound extends PlayedRound {
     name: string
     /** A student id for each seat, or null for an unassigned seat. Empty if the seating is unknown. */
     seats: readonly (string | null)[]
-    /** Absent until the server has computed them, and null if the recording is unreadable. */
+    /** Absent until the server has computed them, and null if the recording is unreadable. They have no answers. */
     metrics?: RoundMetrics | null | undefined
   }[]
 }

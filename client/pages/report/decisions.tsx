@@ -1,4 +1,3 @@
-import { formatMoves } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { resolveText } from '#shared/describe/resolve-text.ts'
 import type { Level, Self, SimMs } from '#shared/sim/model/types.ts'
@@ -20,11 +19,11 @@ function describeTrigger(mission: Mission, about: string): string {
 }
 
 /**
- * Shows the student's move counts and the first questionable decisions, each with its mistake and a rule that applied.
+ * Shows the student's first questionable decisions, each with its mistake and a rule that applied.
  * `selfAt` returns the node's state at that time, or its last known state.
  */
 export function DecisionReview({
-  quality: { moves, mistakes },
+  quality: { mistakes },
   mission,
   level,
   selfAt,
@@ -34,37 +33,32 @@ export function DecisionReview({
   level: Level
   selfAt: (atMs: SimMs) => Self
 }) {
+  if (mistakes.length === 0) return null
   return (
     <section class="decisions">
-      <h2>{texts.decisions}</h2>
-      <p>{moves.right + moves.wrong + moves.late === 0 ? texts.noDecisions : formatMoves(moves)}</p>
-      {mistakes.length > 0 && (
-        <>
-          <h3>{texts.lookAgain}</h3>
-          <ul>
-            {mistakes.slice(0, LISTED_MISTAKES_MAX).map(({ atMs, fact, about, choice, mistake, applicableRules }) => {
-              const rule = applicableRules
-                .map(id => mission.protocol.rules[id]?.sentence)
-                .find(sentence => sentence !== undefined)
-              return (
-                <li key={fact}>
-                  <b>{texts.decidedAt({ time: formatClock(atMs, 'm:ss') })}</b>{' '}
-                  <span class="mono">{describeTrigger(mission, about)}</span>:{' '}
-                  {choice === 'nothing'
-                    ? texts.didNothing
-                    : (mission.protocol.actions[choice]?.label(selfAt(atMs)) ?? choice)}
-                  {mistake !== null && <small>{mission.view.describeMistake(selfAt(atMs).id, mistake).sentence}</small>}
-                  {rule !== undefined && (
-                    <small>
-                      {texts.wouldHave} {resolveText(rule, mission, level)}
-                    </small>
-                  )}
-                </li>
-              )
-            })}
-          </ul>
-        </>
-      )}
+      <h2>{texts.lookAgain}</h2>
+      <ul>
+        {mistakes.slice(0, LISTED_MISTAKES_MAX).map(({ atMs, fact, about, choice, mistake, applicableRules }) => {
+          const rule = applicableRules
+            .map(id => mission.protocol.rules[id]?.sentence)
+            .find(sentence => sentence !== undefined)
+          return (
+            <li key={fact}>
+              <b>{texts.decidedAt({ time: formatClock(atMs, 'm:ss') })}</b>{' '}
+              <span class="mono">{describeTrigger(mission, about)}</span>:{' '}
+              {choice === 'nothing'
+                ? texts.didNothing
+                : (mission.protocol.actions[choice]?.label(selfAt(atMs)) ?? choice)}
+              {mistake !== null && <small>{mission.view.describeMistake(selfAt(atMs).id, mistake).sentence}</small>}
+              {rule !== undefined && (
+                <small>
+                  {texts.wouldHave} {resolveText(rule, mission, level)}
+                </small>
+              )}
+            </li>
+          )
+        })}
+      </ul>
     </section>
   )
 }

@@ -3,6 +3,7 @@ import type { VisibleSeat } from '#shared/review/report/names.ts'
 import { texts as reportText } from '#text/report-metrics'
 import { texts as resultText } from '#text/results'
 import { NodeGlyph } from '../../components/index.ts'
+import { ScoreSummary } from '../../components/student-score.tsx'
 import { texts } from '#text/report'
 import { DecisionReview } from './decisions.tsx'
 import { IncidentItem, RecordingWarnings } from './cluster.tsx'
@@ -14,7 +15,7 @@ import { reportOrigin } from './load-report.ts'
 /** The report for one seat, to hand to its student. */
 export function SeatReportView({ loaded, own: { seat, name } }: { loaded: LoadedReport; own: VisibleSeat }) {
   const { report, mission, selfAt } = loaded
-  const { node, quality, spans, incident } = seat
+  const { node, quality, score, spans, incident } = seat
   const playerLabel = (playedBy: 'student' | 'bot'): string => reportText.playedBy[playedBy]
   return (
     <article class="report-seat">
@@ -41,14 +42,13 @@ export function SeatReportView({ loaded, own: { seat, name } }: { loaded: Loaded
         </p>
       </header>
       <RecordingWarnings report={report} />
+      {score !== null && <ScoreSummary score={score} />}
       <div class="report-columns">
         <div>
           {quality === null ? (
             <section class="decisions">
               <h2>{resultText.movesLabel}</h2>
-              <p>
-                {texts.noQuality} {seat.playedBy === 'bot' ? texts.nobody : texts.cannot}
-              </p>
+              <p>{seat.playedBy === 'bot' ? texts.nobody : texts.cannot}</p>
             </section>
           ) : (
             <DecisionReview

@@ -1,4 +1,5 @@
 import type { Express } from 'express'
+import { withoutStoredAnswers } from '#shared/lesson/homework/result.ts'
 import { admissionOf, isAdmitted } from '#shared/classroom/admission.ts'
 import { findFloodIds } from '#shared/classroom/bulk-names.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
@@ -137,7 +138,9 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
     )
     const rows = (await store.listWork(code, null, isSubmittedOnly)).filter(({ student }) => rosterIds.has(student))
     const students = toRoster(record, new Set(rows.map(({ student }) => student)))
-    const pieces = rows.flatMap(row => rowToSubmittedPiece(row) ?? [])
+    const pieces = rows
+      .flatMap(row => rowToSubmittedPiece(row) ?? [])
+      .map(piece => ({ ...piece, submission: withoutStoredAnswers(piece.submission) }))
     const { title, exercises = [], seatings = [] } = record
     const { studentBytes: storedBytes } = await store.measureWork(code)
     const pastDueIds = exercises.filter(({ dueAtMs }) => dueAtMs < ports.wallMs()).map(({ id }) => id)

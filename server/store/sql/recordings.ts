@@ -155,6 +155,10 @@ export const resultCalls: SqlCallsOf<keyof ResultStore> = {
       body,
       recordingId,
     ),
+  *readResult(recordingId) {
+    const sql = 'SELECT body FROM results WHERE recording_id = ?'
+    return (yield* queryOne<{ body: string }>(sql, recordingId))?.body ?? null
+  },
   listResults: classId =>
     queryAll<ResultRow>(
       `SELECT recording_id AS "recordingId", body FROM results JOIN recordings USING (recording_id)

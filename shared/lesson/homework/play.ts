@@ -113,7 +113,7 @@ export function* finishAttemptInSteps(mission: Mission, attempt: Attempt): Gener
   const { recording, watcher } = yield* attempt.end()
   const score = watcher.studentScore(studentSeatOf(mission))
   assert(score !== null, 'a student plays the homework seat')
-  const result = { ...watcher.result(), ...score }
+  const result = { ...watcher.result(), ...score, answers: watcher.storedAnswers(studentSeatOf(mission)) }
   return { recording, digest: attempt.sim.digest(), result }
 }
 

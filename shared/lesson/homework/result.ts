@@ -1,5 +1,6 @@
 // The result of a homework round. This module does not import the simulation.
 
+import type { StoredAnswers } from '../../analysis/stored-answers.ts'
 import type { MoveCounts, RoundResult, StoredStars } from '../../sim/model/results.ts'
 import type { Exercise } from '../../classroom/exercises.ts'
 import type { Submission } from '../../wire/work.ts'
@@ -19,7 +20,13 @@ export interface CountedAnswers {
 }
 
 /** The result of a homework round. `percent` is as in `CountedAnswers`. */
-export type GradedResult = Omit<RoundResult, 'moves'> & StoredStars & { moves: GradedMoves; percent?: number | null }
+export type GradedResult = Omit<RoundResult, 'moves'> &
+  StoredStars & {
+    moves: GradedMoves
+    percent?: number | null
+    /** Null if there were too many. Absent in results up to version 2.0, and in the list of a whole class's work. */
+    answers?: StoredAnswers | null
+  }
 
 /**
  * The result of replaying a submission. The server stores it with the submission, so that it survives software updates.
@@ -101,6 +108,16 @@ export function homeworkResultOf(
 ): HomeworkResult {
   const stored = storedResultOf(handed)
   return { ...stored, lateness: latenessAt(dueAtMs, handed, stored.madeAtMs) }
+}
+
+/** Returns a submission without the answers in its result, which are most of its size. It need not be of a round. */
+export function withoutStoredAnswers(submission: Submission): Submission {
+  const { found } = submission
+  if (!hasTrustedCounts(submission) || !Object.hasOwn(Object(found), 'result')) return submission
+  // The cast is safe because only a round's `found` has a counting version.
+  const { result, ...stored } = found as VerifiedResult
+  const { answers: _answers, ...counted } = result
+  return { ...submission, found: { ...stored, result: counted } }
 }
 
 /** Returns whether a submitted round was counted by rules whose grades stand. */

@@ -147,6 +147,7 @@ export function* buildReportInSteps(
         seat,
         ...ofNode(activity),
         quality: own === undefined ? null : summarizeQuality(own),
+        score: watcher?.studentScore(seat) ?? null,
         wrongAnswers: wrongAnswersOf(mission, decisions, own?.decisions ?? []),
         incident: incident && toReportedIncident(incident, mission),
         causedViolations: watcher?.occurrences().filter(({ blamed }) => blamed?.node === node).length ?? null,

@@ -33,17 +33,20 @@ export function visibleNameOf(recordingInfo: RecordingInfo | null, node: NodeId)
   }
 }
 
-/** Returns true if the viewer is a student, who may not see other students' decisions or their quality. */
+/** Returns true if the viewer is a student, who may not see other students' decisions or scores. */
 export const isStudentViewer = ({ recordingInfo }: Pick<ReportWithViewerInfo, 'recordingInfo'>): boolean =>
   recordingInfo?.viewer === 'student'
 
-/** Returns the seats and names that the viewer may see: all seats, or only a student's own. */
+/**
+ * Returns the seats and names that the viewer may see: all seats, or only a student's own. A stored score takes the
+ * place of the computed one, so that the report agrees with the term's table.
+ */
 export function visibleSeats(named: ReportWithViewerInfo): VisibleSeat[] {
   const { report, recordingInfo } = named
   const isOwn = (id: NodeId): boolean =>
     isStudentViewer(named) && recordingInfo?.seats.some(({ node, isOwn }) => isOwn && node === id) === true
   const seats = report.seats.map(seat => ({
-    seat,
+    seat: { ...seat, score: recordingInfo?.seats.find(({ node }) => node === seat.node)?.score ?? seat.score },
     name: visibleNameOf(recordingInfo, seat.node),
     isOwn: isOwn(seat.node),
   }))

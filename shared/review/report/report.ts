@@ -1,6 +1,6 @@
 import type { ErrorCause, PERCENTILES } from '../../analysis/load.ts'
 import type { RecordedAndCurrentVersions } from '../../recording/replay.ts'
-import type { RoundResult } from '../../sim/model/results.ts'
+import type { RoundResult, StudentScore } from '../../sim/model/results.ts'
 import type { IncidentAccount } from '../../describe/incident.ts'
 import type { Incident, IncidentId } from '../../sim/model/incident.ts'
 import type { InvariantOutcome } from '../../analysis/invariant-coverage.ts'
@@ -155,6 +155,8 @@ export interface SeatReport {
   refused: number
   /** Null if no student played the seat, or if the report is based on cached facts. */
   quality: QualitySummary | null
+  /** The student's own score. Null without `quality`, unless `visibleSeats` has found a stored one. */
+  score: StudentScore | null
   /** In time order. Empty if the report is based on cached facts. */
   wrongAnswers: readonly WrongAnswer[]
   /** The node's best incident that did harm, if any. */

@@ -4,6 +4,7 @@ import { render } from 'preact-render-to-string'
 import { describe, expect, test } from 'vitest'
 import { ScoreSummary } from '#client/components/student-score.tsx'
 import type { StudentScore } from '#shared/sim/model/results.ts'
+import { texts as resultText } from '#text/results'
 import { texts } from '#text/student-score'
 
 const score: StudentScore = {
@@ -39,6 +40,6 @@ describe('ScoreSummary', () => {
 
   test('does not explain a score of version 2.0 by the present rule', () => {
     const old: StudentScore = { stars: 0, shortfall: 'away', percent: 0, moves: { right: 6, wrong: 2, late: 0 } }
-    expect(textOf({ score: old })).toBe(`Score 0 6 right, 2 wrong ${texts.earlierRule}`)
+    expect(textOf({ score: old })).toBe(`Score 0 6 right, 2 wrong ${resultText.shortfall.away} ${texts.earlierRule}`)
   })
 })

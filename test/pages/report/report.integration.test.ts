@@ -83,18 +83,20 @@ describe('the report page', () => {
 
   test("shows the instructor each node's report", async () => {
     const tab = await openReport('instructor')
-    const { moves, mistakes } = heron.seats[0]!.quality!
+    const { quality, score } = heron.seats[0]!
     await tab.click('button', texts.reportOf({ node: 'A' }))
     await tab.find('main:focus h1', ada)
-    await tab.find('.decisions > p', formatMoves(moves))
+    await tab.find('.score-number', `Score ${score!.percent}`)
+    await tab.find('.score-counts', formatMoves({ ...quality!.moves, late: 0 }))
     expect([tab.all('.decisions li').length, tab.all('.report-seat .report-incident').length]).toEqual([
-      mistakes.length,
+      quality!.mistakes.length,
       1,
     ])
     tab.getByRole('radio', { name: 'A' }).focus()
     await tab.press('{ArrowRight}')
     await tab.find('h1', 'B of Heron')
     await tab.find('.decisions', texts.nobody)
+    expect(tab.all('.score-summary')).toEqual([])
   })
 
   test('exports the report as JSON', async () => {

@@ -9,7 +9,8 @@ import { ReplayPool } from '#server/coursework/replay/pool.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import { findCodeOwner } from '#shared/lesson/homework/owner.ts'
-import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
+import { homeworkResultOf, storedResultOf } from '#shared/lesson/homework/result.ts'
+import { assert } from '#shared/sim/model/assert.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { check, solve, taskOf } from '../../shared/lesson/homework/solved.ts'
 import { expectOk, joinAt, startTestServer, textOf, until } from '../harness/classroom.ts'
@@ -63,10 +64,17 @@ test(
     }
     await unwrap(submit(ada, encodeAttempt(task, solution)))
     const checked = check(encodeAttempt(task, solution), task)
+    assert(checked.ok, 'the code is accepted')
+    const { answers, ...counted } = checked.outcome.result
     const { pieces } = await unwrap(fetchClassWork(instructor))
     expect(pieces.map(({ submission }) => homeworkResultOf(exercise, submission))).toMatchObject([
-      { result: checked.ok && checked.outcome.result, lateness: { is: 'late' } },
+      { result: counted, lateness: { is: 'late' } },
     ])
+    // The answers are stored, but the list of the whole class leaves them out.
+    const [own] = (await unwrap(fetchOwnWork(ada))).pieces
+    expect(answers?.list).toHaveLength(counted.moves.right + counted.moves.wrong)
+    expect(storedResultOf(own!.handed!).result?.answers).toEqual(answers)
+    expect(pieces[0]?.submission.found).not.toHaveProperty('result.answers')
   },
 )
 

@@ -27,6 +27,9 @@ import type { PlayedClass } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
 
 const store = memoryStore()
+/** The stored score of a student who pressed nothing. */
+const score = expect.objectContaining({ stars: 0, percent: null })
+
 let server: TestServer
 let mainClass: PlayedClass
 let otherClass: PlayedClass
@@ -61,7 +64,7 @@ describe('recording metadata', () => {
           classTitle: expect.any(String),
           startedAtMs: expect.closeTo(Date.now(), -6),
           classCode: mainClass.opened.code,
-          seats: names.map((name, seat) => ({ node: 'ABC'[seat], name, isOwn: false })),
+          seats: names.map((name, seat) => ({ node: 'ABC'[seat], name, isOwn: false, ...(name && { score }) })),
           clusters: mainClass.recordings.map((id, index) => ({
             id,
             name: ['Heron', 'Plover'][index],
@@ -80,7 +83,7 @@ describe('recording metadata', () => {
       clusters: [{ id: mainClass.recordings[0], name: 'Heron' }],
       seats: [
         { node: 'A', name: null, isOwn: false },
-        { node: 'B', name: 'Student 3', isOwn: true },
+        { node: 'B', name: 'Student 3', isOwn: true, score },
         { node: 'C', name: null, isOwn: false },
       ],
     })
@@ -223,6 +226,7 @@ describe('recording metadata', () => {
       node: 'C',
       name: 'Late Lia',
       isOwn: true,
+      score,
     })
     for (const gone of [1, 2])
       expect((await fetchRecordingInfo(server.url, id!, played.tokens[gone]!)).body.viewer).toBe('anyone')
@@ -257,6 +261,7 @@ describe('recording metadata', () => {
       node: 'A',
       name: 'Student 1',
       isOwn: true,
+      score,
     })
     // Once personal data is erased, there are no names and a student's token is no longer valid.
     const { ownerEpoch } = await store.acquire(played.opened.code)

@@ -7,7 +7,7 @@ import { closeLater } from '../../helpers/cleanup.ts'
 import { expectOk, joinAt, openClassAt, startTestServer } from '../harness/classroom.ts'
 import type { TestServer } from '../harness/classroom.ts'
 import { TestClock } from '../harness/clock.ts'
-import { httpRequest, playedClass } from '../harness/played-class.ts'
+import { fetchRecordingInfo, httpRequest, playedClass } from '../harness/played-class.ts'
 import { memoryStore } from '../store/memory.ts'
 import version1 from '../store/version-1.0/class.json' with { type: 'json' }
 
@@ -52,6 +52,30 @@ describe('the results of a round', () => {
     expect((await request('work/students', 'DELETE', { students: [removed] })).status).toBe(200)
     const after = await fetchCluster()
     expect([after.seats[0], after.metrics, metrics?.seats[0]?.played]).toEqual([into, metrics, 100])
+  })
+
+  test("hold each student's answers, which the term's table does not download", async () => {
+    const { recordings, fetchCluster } = await playRound()
+    const { metrics } = await fetchCluster()
+    expect(JSON.parse((await store.readResult(recordings[0]!))!)).toHaveProperty('seats.0.answers.list', [])
+    expect(metrics?.seats[0]).toHaveProperty('moves')
+    expect(metrics?.seats[0]).not.toHaveProperty('answers')
+  })
+
+  test('give a stored score of version 2.0 to the instructor, and to its student alone', async () => {
+    const scores = [75, 100].map(percent => ({ moves: { right: 6, wrong: 2, late: 0 }, percent, stars: 1 }))
+    const seats = scores.map((score, seat) => ({ node: 'AB'[seat], played: 100, ...score }))
+    const body = JSON.stringify({ ...cached, seats })
+    const { recordings, opened, tokens, fetchCluster } = await playRound(row =>
+      store.saveResult({ ...row, body }, true),
+    )
+    await fetchCluster()
+    const scoresFor = async (...keys: string[]) =>
+      (await fetchRecordingInfo(server.url, recordings[0]!, ...keys)).body.seats.map(({ score }) => score)
+    const [first, second] = scores.map(score => ({ ...score, shortfall: null }))
+    expect(await scoresFor(opened.secret)).toEqual([first, second, undefined])
+    expect(await scoresFor(tokens[1]!)).toEqual([undefined, second, undefined])
+    expect(await scoresFor()).toEqual([undefined, undefined, undefined])
   })
 
   test.each(['a failed write', 'a restart', 'a request'])('are filled in after %s', { tags: 'slow' }, async event => {

@@ -44,6 +44,7 @@ describe('share links after SIGKILL', () => {
       node: 'B',
       name: 'Student 2',
       isOwn: true,
+      score: expect.objectContaining({ stars: 0 }),
     })
     expect((await fetchRecordingInfo(second.url, revoked.id)).status).toBe(404)
     expect((await fetchRecordingInfo(second.url, 'just-now')).status).toBe(410)

@@ -38,6 +38,13 @@ export function resultContract(
     expect(await store.listResults('C')).toEqual([result('2')])
   })
 
+  contractTest('reads the result of one recording', async () => {
+    const store = await withRecordings()
+    await store.saveResult(result('1', 'C2'), true)
+    const ids = ['C2', 'D1', 'unknown']
+    expect(await Promise.all(ids.map(id => store.readResult(id)))).toEqual(['1', null, null])
+  })
+
   contractTest('lists a class as lacking results until each of its recordings has one', async () => {
     const store = await withRecordings()
     await store.closeClass('C', 1, 5)
