@@ -19,8 +19,13 @@ export const isStaticSite = siteMeta !== null
 /** Where visitors of the static site can get Netsplit, or '' if its build was not told. */
 export const projectUrl = siteMeta?.content ?? ''
 
+const linkMeta = home && document.querySelector<HTMLMetaElement>(`meta[name="${PUBLIC_LINK_META}"]`)
+
 /** Whether this page came through the public link, which serves only students, and only during a lesson. */
-export const isOnPublicLink = home !== null && document.querySelector(`meta[name="${PUBLIC_LINK_META}"]`) !== null
+export const isOnPublicLink = linkMeta !== null
+
+/** Whether this page came through a public link whose hostname may change. No personal link leads there. */
+export const isOnTemporaryHostname = linkMeta?.dataset['permanent'] === 'false'
 
 /** In a frame, adds the language to the pages that open in a new tab, which does not share the frame's storage. */
 const withFrameLanguage = (path: string): string =>

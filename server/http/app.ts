@@ -192,7 +192,7 @@ export function createApps(settings: AppOptions): { app: Express; publicApp: Exp
   const publicApp = express()
   Object.defineProperty(publicApp.request, 'ip', { value: PUBLIC_LINK_NETWORK })
   publicApp.use(common, guardPublicRequests(publicLink), studentRouter)
-  pageRoutes(publicApp, { dist, build, listenerId: publicLink.listenerId })
+  pageRoutes(publicApp, { dist, build, publicLink })
   publicApp.use(reportFloods(publicLink), handleErrors())
   return { app: router, publicApp }
 }

@@ -13,7 +13,7 @@ export interface NameConfirmation {
   as: string | null
 }
 
-/** A student, with the ids of all records that count for them. Their own is the first. */
+/** A student, with the ids of all records that count for them. Their own is the first. `excused` covers all. */
 export interface Person extends RosterEntry {
   recordIds: readonly string[]
 }
@@ -21,11 +21,16 @@ export interface Person extends RosterEntry {
 /** Returns one entry for each person, in roster order. A confirmed name is part of its student's entry. */
 export function toPeople(students: readonly RosterEntry[]): Person[] {
   const byPerson = groupBy(students, ({ confirmedAs }) => confirmedAs)
-  return (byPerson.get(undefined) ?? []).map(student => ({
-    ...student,
-    recordIds: [student, ...(byPerson.get(student.id) ?? [])].map(({ id }) => id),
-  }))
+  return (byPerson.get(undefined) ?? []).map(student => {
+    const records = [student, ...(byPerson.get(student.id) ?? [])]
+    const excused = [...new Set(records.flatMap(record => record.excused ?? []))]
+    return { ...student, ...(excused.length > 0 && { excused }), recordIds: records.map(({ id }) => id) }
+  })
 }
+
+/** Returns the person for whom the record `id` counts, or undefined if it is not on the roster. */
+export const personOf = (students: readonly RosterEntry[], id: string): Person | undefined =>
+  toPeople(students).find(({ recordIds }) => recordIds.includes(id))
 
 export const withConfirmation = ({ confirmedAs: _before, ...student }: Student, as: string | null): Student =>
   as === null ? student : { ...student, confirmedAs: as }

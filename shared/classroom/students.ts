@@ -4,7 +4,7 @@
 import { newNameRefusal } from './admission.ts'
 import { rejectChange, acceptChange } from './class-record.ts'
 import type { ClassChange, ClassRecord, RosterEntry, StoredToken, Student } from './class-record.ts'
-import { withConfirmation } from './confirmed-names.ts'
+import { personOf, withConfirmation } from './confirmed-names.ts'
 import { limitListIds, listIdsOf } from './list-ids.ts'
 import type { ListId } from './list-ids.ts'
 import { LISTED_NAME_LENGTH_MAX, LISTED_STUDENTS_MAX } from './limits.ts'
@@ -183,12 +183,17 @@ const withClaim = ({ claims: _before, ...student }: Student, claims: string | nu
 const withExcuses = ({ excused: _before, ...student }: Student, itemKeys: readonly string[]): Student =>
   itemKeys.length === 0 ? student : { ...student, excused: [...new Set(itemKeys)] }
 
-/** Excuses a student from the item with the key `itemKey`, or takes that back. */
-export const setExcused = (record: ClassRecord, id: string, itemKey: string, isExcused: boolean): ClassChange =>
-  updateStudent(record, id, student => {
+/** Excuses a student from the item with the key `itemKey`, or takes that back. Either holds for all their records. */
+export function setExcused(record: ClassRecord, id: string, itemKey: string, isExcused: boolean): ClassChange {
+  const person = personOf(record.students, id)
+  if (person === undefined) return rejectChange({ code: 'student-not-found' })
+  const students = record.students.map(student => {
+    if (!person.recordIds.includes(student.id)) return student
     const others = (student.excused ?? []).filter(other => other !== itemKey)
-    return withExcuses(student, isExcused ? [...others, itemKey] : others)
+    return withExcuses(student, isExcused && student.id === person.id ? [...others, itemKey] : others)
   })
+  return acceptChange({ ...record, students })
+}
 
 /**
  * Merges two records of one student. `into` keeps its id, name and list key, so it must be identified at least as well

@@ -1,5 +1,6 @@
 import { useState } from 'preact/hooks'
 import { texts } from '#text/identity'
+import { isOnTemporaryHostname } from '../../navigation/paths.ts'
 import { Button } from '../controls.tsx'
 import { Dialog } from '../dialog.tsx'
 import './identity.css'
@@ -15,9 +16,10 @@ interface Props {
 export function NamesakeDialog({ name, onAnswer }: Props) {
   const t = texts.namesake
   const [isSame, setIsSame] = useState(false)
+  const claimText = isOnTemporaryHostname ? t.claim : `${t.claim} ${t.link}`
   return (
     <Dialog name="namesake" title={isSame ? t.claimTitle : t.title({ name })} onClose={() => onAnswer(null)}>
-      <p role="status">{isSame ? `${t.claim} ${t.link}` : t.explanation}</p>
+      <p role="status">{isSame ? claimText : t.explanation}</p>
       <div class="identity-actions">
         <Button kind="primary" onClick={() => (isSame ? onAnswer(true) : setIsSame(true))}>
           {isSame ? t.proceed : t.yes}

@@ -25,7 +25,11 @@ async function confirmPeople(
   const listed = new Map(pairings.flatMap(({ student, person }) => (isListed(student) ? [[person, student]] : [])))
   const people = pairings.map(({ person }) => person)
   const rows = toListedPeople(work.students, people, person => matches.get(person) ?? listed.get(person))
-  const added = await addToClassList(access, rows)
+  const matchedKeys = new Set([...matches.values()].map(({ listKey }) => listKey))
+  const added = await addToClassList(
+    access,
+    rows.filter(({ key }) => !matchedKeys.has(key)),
+  )
   const updated = added.ok ? await fetchClassWork(access) : added
   if (!updated.ok) return updated
   const { students } = updated.value

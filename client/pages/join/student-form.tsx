@@ -12,7 +12,7 @@ import { texts as common } from '#text/common'
 import { texts } from '#text/join'
 import { texts as errorTexts } from '#text/errors'
 import type { DroppedChars } from '#shared/classroom/class-code.ts'
-import { pathTo } from '../../navigation/paths.ts'
+import { isOnTemporaryHostname, pathTo } from '../../navigation/paths.ts'
 import { replaceUrl } from '../../storage/history-entry.ts'
 import { setTabItem } from '../../storage/tab-storage.ts'
 import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
@@ -201,7 +201,7 @@ export function StudentForm({ start: initialCode }: { start: string }) {
         <>
           <label class="join-label" for="join-name">
             {wantsRealName ? texts.realNameLabel : texts.nameLabel}{' '}
-            <span>{wantsRealName ? texts.realNameNote : texts.nameNote}</span>
+            <span>{wantsRealName ? !isOnTemporaryHostname && texts.realNameNote : texts.nameNote}</span>
           </label>
           <div class="join-name">
             <input

@@ -1,6 +1,6 @@
 import { useMemo, useRef } from 'preact/hooks'
 import { NodeGlyph, QrCode, Wordmark, formatClassCode } from '../../components/index.ts'
-import { stripProtocol, joinUrl, getJoinBaseUrl } from '../../api/origins.ts'
+import { stripProtocol, joinUrl, getJoinBaseUrl, publicLinkStatus } from '../../api/origins.ts'
 import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
 import { sumBy } from '#shared/util/arithmetic.ts'
 import { Emphasis } from '../../components/emphasis.tsx'
@@ -46,7 +46,11 @@ export function ProjectorLobby({ view }: { view: ProjectorView }) {
         <p role="status">
           <Emphasis text={here <= seats ? texts.here({ here, seats }) : texts.hereBeyondSeats({ here })} />
         </p>
-        <p>{texts.joinsWith[view.joinsWith]}</p>
+        <p>
+          {view.joinsWith === 'real-name' && publicLinkStatus.value?.link?.isPermanent === false
+            ? texts.realNameOnly
+            : texts.joinsWith[view.joinsWith]}
+        </p>
       </footer>
     </main>
   )

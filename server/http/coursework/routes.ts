@@ -32,7 +32,7 @@ import type { ReplayPool } from '../../coursework/replay/pool.ts'
 import { temporaryHostnameOf } from '../public-link/link.ts'
 import type { RouteDependencies } from '../recording-access.ts'
 import { createWorkRouters } from './auth.ts'
-import { confirmNames } from '#shared/classroom/confirmed-names.ts'
+import { confirmNames, personOf } from '#shared/classroom/confirmed-names.ts'
 import { hasPersonalLink, mergedTokensOf, validTokensOf } from '#shared/classroom/tokens.ts'
 import type { ClassRecord, RecordUpdate } from '#shared/classroom/class-record.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
@@ -109,7 +109,7 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
       round: roundNumberOf(record, record.round),
       exercises: record.exercises ?? [],
       takeHome: record.takeHome,
-      excused: entry?.excused,
+      excused: personOf(record.students, id)?.excused,
       pieces,
     }
   })

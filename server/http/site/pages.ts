@@ -37,8 +37,8 @@ interface SiteOptions {
   dist: string
   build: string
   basePath?: string | undefined
-  /** Given for the public link, which has only the students' pages. Each of them carries it in a `meta` element. */
-  listenerId?: string
+  /** Given for the public link, which has only the students' pages. Each of them describes it in a `meta` element. */
+  publicLink?: { listenerId: string; isPermanent: boolean }
 }
 
 /**
@@ -47,11 +47,14 @@ interface SiteOptions {
  * gzipped if the browser accepts that. Each page receives the `build` id, and its URLs are rewritten to start at
  * `basePath`. Without one they are relative, which also works behind a proxy that strips a path prefix.
  */
-export function pageRoutes(router: Express, { dist, build, basePath, listenerId }: SiteOptions): void {
+export function pageRoutes(router: Express, { dist, build, basePath, publicLink }: SiteOptions): void {
   const sendNotFound = (response: Response): void => sendError(response, 404, { code: 'not-found' })
-  const linkMeta = listenerId === undefined ? '' : `<meta name="${PUBLIC_LINK_META}" content="${listenerId}">`
+  const linkMeta =
+    publicLink === undefined
+      ? ''
+      : `<meta name="${PUBLIC_LINK_META}" content="${publicLink.listenerId}" data-permanent="${publicLink.isPermanent}">`
   const send = async (name: string, request: Request, response: Response): Promise<void> => {
-    if (listenerId !== undefined && !STUDENT_PAGES.test(name)) return send('missing', request, response.status(404))
+    if (publicLink !== undefined && !STUDENT_PAGES.test(name)) return send('missing', request, response.status(404))
     const html = await readFile(join(dist, `${name}.html`), 'utf8').catch(() => null)
     if (html === null) return sendNotFound(response)
     const rootUrl =

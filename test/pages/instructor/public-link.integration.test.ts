@@ -102,6 +102,15 @@ describe.each([false, true])('a public link whose hostname is permanent: %s', is
     expect((await httpRequest(tunnel.url, `${path}/own`, { keys: [token] })).status === 200).toBe(!isPermanent)
   })
 
+  test('reminds a student of their personal link only then', async () => {
+    const { view, code, instructor } = await giveLink()
+    await view.findControl('button', texts.done)
+    await instructor.command({ kind: 'real-names', on: true })
+    const student = await new Profile(tunnel.url).visit(`/?code=${code}`)
+    await student.waitForText(joinText.realNameLabel)
+    expect(student.text().includes(joinText.realNameNote)).toBe(isPermanent)
+  })
+
   if (isPermanent) return
 
   test('appears in the lobby and on the projector only once its check has passed', async () => {

@@ -86,6 +86,17 @@ describe('a confirmed name', () => {
     expect(await unwrap(fetchOwnWork(typed))).toMatchObject({ student: { id: typed.id }, pieces: [] })
   })
 
+  test('shares its excuses with its student, until either is taken back', async () => {
+    const { instructor, first, typed } = await createConfirmedName()
+    const excusesOf = async (student: ClassAccess) => (await unwrap(fetchOwnWork(student))).excused?.length
+    await unwrap(api.confirmNames(instructor, [{ student: typed.id, as: null }]))
+    await unwrap(api.setExcused(instructor, { student: typed.id, item: ITEM }, true))
+    await unwrap(api.confirmNames(instructor, [{ student: typed.id, as: first.id }]))
+    expect(await excusesOf(first)).toBe(1)
+    await unwrap(api.setExcused(instructor, { student: first.id, item: ITEM }, false))
+    expect(await excusesOf(typed)).toBeUndefined()
+  })
+
   test('counts for nobody once its student is removed', async () => {
     const { instructor, first, confirmedAs } = await createConfirmedName()
     await unwrap(api.removeStudents(instructor, [first.id]))
