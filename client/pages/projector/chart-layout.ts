@@ -75,6 +75,8 @@ export interface ChartLayout {
 /** Returns a cluster's position on the axis, which is 0 if it had no requests. */
 const percentOf = ({ availability }: ClusterResult): number => percentServed(availability) ?? 0
 
+export const isUntested = (result: ClusterResult): boolean => verdictOf(result) === 'not-tested'
+
 /** Returns the note below a cluster's name: its verdict, unless its row's heading says it. */
 export function noteOf(result: ClusterResult): string {
   const isSaidByRow = verdictOf(result) === 'safe' || rowOf(result) > 0
@@ -260,7 +262,9 @@ function layOutBars(
 
 /** `previous` holds the results of an earlier round, or none. Clusters are matched by name. */
 export function layOutChart(current: readonly ClusterResult[], previous: readonly ClusterResult[]): ChartLayout {
-  const earlierOf = ({ name }: ClusterResult) => previous.find(result => result.name === name)
+  // An arrow to or from a round that tested nothing would show a change that nobody made.
+  const earlierOf = (result: ClusterResult) =>
+    isUntested(result) ? undefined : previous.find(old => old.name === result.name && !isUntested(old))
   const isLarge = isLargeClass(current)
   const named = isLarge ? chooseNotable(current, previous) : current
   const all = [...current, ...named.flatMap(result => earlierOf(result) ?? [])]

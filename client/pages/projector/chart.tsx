@@ -15,6 +15,7 @@ import {
   chooseChartQuestion,
   minAddedFaultCount,
   hasBrokenAssumption,
+  isUntested,
   layOutChart,
   noteOf,
   NOTE_SIZE,
@@ -30,8 +31,6 @@ const t = texts.chart
 const ARROW_HEAD = 20
 const ICON_PX = 36
 const NOTE_X = 290
-
-const isUntested = (result: ClusterResult): boolean => verdictOf(result) === 'not-tested'
 
 function Arrow({ from, to }: { from: Point; to: Point }) {
   const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
@@ -137,6 +136,7 @@ function Mark({ mark, radius, fontSize }: { mark: ChartMark } & Pick<ChartLayout
   return (
     <g
       class={row === 0 ? 'result-mark is-safe' : 'result-mark'}
+      data-verdict={verdictOf(result)}
       role="img"
       aria-label={`${result.name}: ${formatClusterResult(result)}`}
     >
@@ -190,7 +190,6 @@ export function describeResults({ stage, clusters }: RoundResults, previous: Rou
   const faultsDiffer = previous !== null && minAddedFaultCount(previous.clusters) !== minAddedFaultCount(clusters)
   const isHarder = stage === 'unguided' && previous?.stage === 'guided'
   return [
-    untestedCount > 0 && t.notTested({ count: untestedCount }),
     previous !== null &&
       !previous.clusters.every(isUntested) &&
       t.before({
@@ -198,6 +197,7 @@ export function describeResults({ stage, clusters }: RoundResults, previous: Rou
         safe: previous.clusters.filter(isSafe).length,
         total: previous.clusters.length,
       }),
+    untestedCount > 0 && t.notTested({ count: untestedCount }),
     isHarder ? t.harder : faultsDiffer && t.faultsDiffer,
   ]
     .filter(sentence => sentence !== false)

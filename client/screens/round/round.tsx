@@ -11,7 +11,7 @@ import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
 import { useTick } from '../../components/hooks/use-tick.ts'
 import { Icon } from '../../components/icon.tsx'
 import { LiveBoard } from '../../components/stage/live-board.tsx'
-import { formatClusterResult } from '#shared/describe/results.ts'
+import { formatShareServed, formatVerdict } from '#shared/describe/results.ts'
 import type { LobbyView } from '../../room/lobby-view.ts'
 import { digitOf, readKey, shortcutOf } from '../../model/read-key.ts'
 import type { DecisionCardController, DecisionCardView } from '../../model/student/card-controller.ts'
@@ -270,7 +270,11 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
       centre={<RoundTimer lobby={lobby} nowMs={game.now()} normalSpeed={pacing && mission.setup.speed(level)} />}
       tools={
         <>
-          {result !== null && <span class="live-result">{formatClusterResult(result)}</span>}
+          {result !== null && (
+            <span class="live-result">
+              <b>{formatVerdict(result)}</b> <span>{formatShareServed(result.availability)}</span>
+            </span>
+          )}
           <ConnectionWarning game={game} />
           {drawers.map(({ id, icon, title }) => (
             <button

@@ -27,8 +27,8 @@ describe.skipIf(isMissing('chromium'))('the projector view', () => {
       await expectLayoutFits(page, SIZES)
       if (screen !== 'chart' || lang !== 'en') continue
       const notes = (await page.locator('.result-note').allTextContents()).join()
-      expect(notes).toContain('safe by luck')
-      expect(notes).toContain('idle or away')
+      expect(notes).toContain('Safe by luck')
+      expect(notes).toContain('Not tested')
     }
   })
 

@@ -109,8 +109,10 @@ function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound
             <li key={id}>
               <p>
                 <b>{name}</b>{' '}
-                <small class={isUnsafe ? 'past-violated' : undefined}>
-                  {result ? formatClusterResult(result) : isUnsafe && texts.violated}
+                <small>
+                  <span class={isUnsafe ? 'past-violated' : undefined}>
+                    {result ? formatClusterResult(result) : isUnsafe && texts.violated}
+                  </span>
                 </small>
               </p>
               <ClusterLinks id={id} name={name} round={round} />
