@@ -1,6 +1,6 @@
-// A student's scored answers, as they are stored with a result. Once an update has changed the mission, the round can no
-// longer be judged, and these are the only account of its score. They hold codes, never text, and later versions must
-// be able to read them.
+// A student's scored answers, as they are stored with a result. Once an update has changed the mission, the round can
+// no longer be judged, and these are the only account of its score. They hold codes, never text, and later versions
+// must be able to read them.
 
 import type { Mistake } from '../sim/model/mistake.ts'
 import type { SimMs, Trigger } from '../sim/model/types.ts'
