@@ -81,7 +81,7 @@ export function addressScopeOf(hostname: string, ofContainer: readonly string[] 
   return isThisMachine || PRIVATE_ADDRESS.test(hostname) || PRIVATE_NAME.test(hostname) ? 'private' : 'public'
 }
 
-/** Tests whether a class's students can open personal links. They can again once it has moved from its laptop to a server. */
+/** Tests whether a class's students can open personal links. They can once it has moved from laptop to server. */
 export const canUsePersonalLinks = ({ temporaryHostname }: ClassWork): boolean =>
   temporaryHostname === undefined ||
   (temporaryHostname === 'earlier' && addressScopeOf(location.hostname) !== 'loopback')

@@ -213,7 +213,7 @@ export const removeStudents = (
     timeoutMs: REMOVAL_TIMEOUT_MS,
   })
 
-/** Adds people to the class list, and updates the names and ids of those whose key is known. Removes and merges nobody. */
+/** Adds people to the class list, and updates the names and ids under known keys. Removes and merges nobody. */
 export const addToClassList = (access: ClassAccess, people: readonly ListedPerson[]): Promise<ApiResult<object>> =>
   fetchWorkJson(access, '/list', { method: 'POST', body: { people } })
 

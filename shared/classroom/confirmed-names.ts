@@ -1,4 +1,4 @@
-// Where personal links cannot work, a merge would cut a student off from their work. An instructor then confirms a typed
+// Where personal links cannot work, a merge would lock a student out of their work. An instructor then confirms a typed
 // name instead: its record keeps its tokens, work and seats, and counts for a student on the class list. One person can
 // therefore have several records, and whatever counts or grades people must go through `toPeople`.
 

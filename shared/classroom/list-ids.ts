@@ -1,4 +1,4 @@
-// The ids by which lists know a person. Exports differ in their columns, so a student on the class list collects the ids
+// The ids that lists give a person. Exports differ in their columns, so a student on the class list collects the ids
 // of every row that has been recognised as theirs.
 
 /**

@@ -141,7 +141,7 @@ function createIdSearch(people: readonly RosterPerson[]): (student: RosterEntry)
 
 const peopleOf = (shared: readonly SharedId[]): RosterPerson[] => [...new Set(shared.map(({ person }) => person))]
 
-/** Returns a function that finds the people who a student of `listed` is proved to be. Several contradict each other. */
+/** Returns a function that finds the people who a student of `listed` is proved to be. Several are a conflict. */
 function createProofSearch(
   listed: readonly RosterEntry[],
   people: readonly RosterPerson[],
@@ -160,7 +160,7 @@ function createProofSearch(
   }
 }
 
-/** How the students of a class relate to the people of a list. A person in neither `matches` nor `open` has no student. */
+/** How a class relates to a list. A person in neither `matches` nor `open` has no student. */
 export interface Matching {
   /** The student on the class list who each person is. */
   matches: Map<RosterPerson, RosterEntry>
@@ -171,7 +171,7 @@ export interface Matching {
 }
 
 /**
- * Matches a class to a list. `activeIds` are the students who have played or handed in work, under any of their records.
+ * Matches a class to a list. `activeIds` are the students who have played or handed in work, under any of their names.
  * If two students are the same person, the first active one gets the match. Each student without a match gets a
  * suggestion, except one on the class list who fits nobody and has nothing to export.
  */
