@@ -52,9 +52,9 @@ export const canvas: LearningPlatform = {
 /** Moodle's marker for "no grade". In a new grade item, an empty cell would be read as a value. */
 const NO_GRADE = { verbatim: '-' }
 
-/** Headings that only Moodle's exports have: its name for the student number, and the marks of its grade export. */
+/** Moodle's own spellings of its identity columns, and the end of a heading in its grade export. */
 const MOODLE_HEADING =
-  /^(?:ID number|Número de ID|ID-Nummer|Numéro d.identification|Last downloaded from this course)$|\(Real\)$/i
+  /^(?:ID number|Email address|Número de ID|Dirección de correo|ID-Nummer|Adresse de courriel)$|\(Real\)$/
 
 /**
  * Moodle's CSV grade import (docs.moodle.org/311/en/Grade_import, `grade/import/csv/classes/load_data.php`): one row of
