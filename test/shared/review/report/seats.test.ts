@@ -58,7 +58,7 @@ describe('seat reports', () => {
     expect(other?.spans).toEqual([{ playedBy: 'bot', fromMs: 0, toMs: 180_000 }])
   })
 
-  test('count manual and rule actions, and match the live decision quality', () => {
+  test('count manual and rule actions, and match the live answers', () => {
     const acted = replayed.facts.filter(fact => fact.kind === 'acted' && fact.node === 'A')
     expect([own?.manualActions, own?.ruleActions]).toEqual([
       acted.filter(fact => fact.kind === 'acted' && fact.rule === null).length,
@@ -154,6 +154,7 @@ describe('seat reports', () => {
       seats: report.seats.map(seat => ({
         ...seat,
         quality: null,
+        score: null,
         wrongAnswers: [],
         incident: null,
         causedViolations: null,
@@ -421,6 +422,7 @@ test('the JSON format is stable', () => {
             isByEarlierStudent: 'boolean',
           },
         ],
+        score: { stars: 'number', shortfall: 'null', moves, percent: 'number' },
         quality: {
           moves,
           mistakes: [
