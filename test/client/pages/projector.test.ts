@@ -36,7 +36,7 @@ test('names a broken assumption on the projector, and does not call its cluster 
 test('says when no invariant was exercised, on the projector and on student pages', () => {
   const exercised = { ...result, safety: { causes: 0, violations: 0, isExercised: true } }
   expect(describeResults({ round: 1, clusters: [exercised] }, null)).toBe('')
-  expect(describeResults({ round: 1, clusters: [exercised, result] }, null)).toBe('1 cluster was not tested.')
+  expect(describeResults({ round: 1, clusters: [exercised, result] }, null)).toBe('Not tested: 1.')
   const debrief = {
     result: INITIAL_RESULT,
     metrics: {},
