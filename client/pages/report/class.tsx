@@ -2,6 +2,8 @@ import { aggregateMetrics } from '#shared/review/report/class-metrics.ts'
 import { formatMetricValue } from '#shared/review/report/metric-rows.ts'
 import { visibleSeats } from '#shared/review/report/names.ts'
 import type { Report } from '#shared/review/report/report.ts'
+import { formatVerdicts } from '#shared/describe/results.ts'
+import { texts as resultText } from '#text/results'
 import { texts as reportText } from '#text/report-metrics'
 import { Notice, TableHead } from '../../components/index.ts'
 import { texts as all } from '#text/report'
@@ -25,6 +27,7 @@ export interface ClassReports {
 
 /** Short column headings. */
 const COLUMN_LABELS: { readonly [key: string]: string } = {
+  verdict: resultText.safetyLabel,
   availability: reportText.lines.availability,
   p50: 'p50',
   p95: 'p95',
@@ -33,7 +36,6 @@ const COLUMN_LABELS: { readonly [key: string]: string } = {
   errors: texts.errors,
   leaderless: all.leaderless,
   queueMax: reportText.seats.queueMax,
-  causes: texts.causes,
   unsafe: reportText.lines.unsafe,
   wrongMoves: reportText.lines.wrongMoves,
 }
@@ -42,11 +44,13 @@ const columns = Object.keys(COLUMN_LABELS)
 /** Returns one row's formatted values in column order, with null for a missing one. */
 function classRowValues(reports: readonly Report[]): (string | null)[] {
   const metricRows = metricRowsByKey(reports)
+  const results = reports.flatMap(({ result }) => result ?? [])
   const sumOf = (keys: readonly string[]): string | null =>
     keys.every(key => metricRows.get(key)?.value === null)
       ? null
       : String(keys.reduce((sum, key) => sum + (metricRows.get(key)?.value ?? 0), 0))
   return columns.map(key => {
+    if (key === 'verdict') return results.length < reports.length ? null : formatVerdicts(results)
     if (key === 'errors') return sumOf(ERROR_CAUSES)
     const metricRow = metricRows.get(key)
     return metricRow === undefined ? null : formatMetricValue(metricRow)

@@ -52,7 +52,11 @@ describe('a data folder of version 1.1', () => {
   })
 
   test('has its past lessons', async () => {
-    const rounds = stored.history.rounds.map(round => ({ ...round, isOutdated: true }))
+    const rounds = stored.history.rounds.map(round => ({
+      ...round,
+      clusters: round.clusters.map(({ id, name }) => ({ id, name })),
+      isOutdated: true,
+    }))
     expect(await unwrap(fetchHistory(graded))).toEqual({ ...stored.history, rounds })
   })
 

@@ -1,6 +1,6 @@
 import { beforeEach, describe, expect, test } from 'vitest'
 import type { ClassAccess } from '#client/api/http.ts'
-import { fetchSeatings } from '#client/api/rounds.ts'
+import { fetchHistory, fetchSeatings } from '#client/api/rounds.ts'
 import { createPieceWriter, fetchClassWork } from '#client/api/work.ts'
 import { loadRecordingById } from '#client/pages/replay/load.ts'
 import type { LoadState } from '#client/pages/replay/load.ts'
@@ -67,6 +67,15 @@ describe('a class of version 2.0.1', { tags: 'slow' }, () => {
   test('keeps the result of its challenge, also in the table of the term', async () => {
     expect((await roundsOf(finished))[0]?.clusters.map(({ metrics }) => metrics)).toEqual(stored.metrics)
     expect(await participationIn(finished)).toMatchObject({ stage: 'challenge', stars: 2, ownStars: 2 })
+  })
+
+  test('has the stored safety and availability of its round on the class home', async () => {
+    const { availability, safety, shortfall } = stored.metrics[0]!.result!
+    expect((await unwrap(fetchHistory(finished))).rounds[0]?.clusters[0]?.result).toEqual({
+      availability,
+      safety,
+      shortfall,
+    })
   })
 
   test('replays its challenge, and does not score it again for the report', async () => {

@@ -29,7 +29,9 @@ describe.each(finalRounds)('the final round of $id', ({ id, position }) => {
   const round = { seed: 1, stage: 'unguided', position, paceMs: SLOW_PACE_MS } as const
   function starsWith(options: Partial<DecisionCardRoundOptions>): number[] {
     const watcher = scoreDecisionCards(mission, { ...round, ...options })
-    return watcher.quality.result().flatMap(({ seat }) => watcher.studentScore(seat)?.stars ?? [])
+    const scores = watcher.quality.result().flatMap(({ seat }) => watcher.studentScore(seat) ?? [])
+    // A traitor's answers are not scored.
+    return scores.filter(({ percent }) => percent !== null).map(({ stars }) => stars)
   }
 
   test('has clients of its own', () => expect(clientsOfStage(mission, round)).not.toBe(mission.workload))

@@ -70,10 +70,10 @@ export function testClassOfVersion1(prepare: () => Promise<Partial<StartOptions>
   const untilScored = () =>
     expect.poll(async () => (await buildTerm()).term.rows[0]?.participations[0]?.status).toBe('played')
 
-  test('has its attendance and stored stars before a browser has uploaded anything', async () => {
+  test('has its attendance before a browser has uploaded anything', async () => {
     await untilScored()
     const { term } = await buildTerm()
-    expect(term.rows[0]?.participations).toMatchObject([{ status: 'played', stars: 3, result: null, quality: null }])
+    expect(term.rows[0]?.participations).toMatchObject([{ status: 'played', result: null, quality: null }])
   })
 
   test.each(['students', 'rounds', 'work'] as const)(

@@ -268,7 +268,7 @@ describe('termTables', () => {
       '3-4,0,,0,0,,,,,,,unverified,',
     ])
     expect([1, 5].map(index => lines('rounds')[index])).toEqual([
-      'José Ñúñez,1,Leader election,took part,Heron,A,Guided,1,1,0,0,50,1,Clients were served, but an invariant was violated.,26,31,1,15,verified,007',
+      'José Ñúñez,1,Leader election,took part,Heron,A,Guided,1,1,0,0,50,1,1 cause of violations,26,31,1,15,verified,007',
       'Jan 2,1,Leader election,absent,,,,,,,,,,,,,,,unverified,',
     ])
     expect(lines('work').slice(2, 5)).toEqual([
