@@ -6,7 +6,7 @@ import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { runPlanUntil } from '#shared/chaos/run-plan.ts'
 import { SimClock } from '#shared/classroom/sim-clock.ts'
 import type { RetryScript } from '#shared/review/debrief/retry.ts'
-import { hasRoomForMove, isMoveTooFast } from '#shared/lesson/homework/limits.ts'
+import { hasRoomForMove } from '#shared/lesson/homework/limits.ts'
 import type { LiveCluster } from '#shared/seat/seat-view.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
 import { parseAction } from '#shared/seat/action.ts'
@@ -21,7 +21,7 @@ import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { nodeIds, seatCountOf } from '#shared/sim/create-world.ts'
 import type { MessagesToClient } from '#shared/wire/messages.ts'
-import type { ServerError } from '#shared/wire/errors.ts'
+import { texts } from '#text/play'
 import { PACING_POLL_MS, SelfPacing } from '#shared/analysis/decisions/self-pacing.ts'
 import type { PacingView } from '#shared/analysis/decisions/self-pacing.ts'
 import { describeReason } from '../api/server-errors.ts'
@@ -79,8 +79,6 @@ export interface LocalConnection extends RoomConnection {
   end(): void
   /** Skips ahead until `isDue` holds for the state of the student's node, it stops or restarts, or the round ends. */
   skipUntil(isDue: (self: Self) => boolean): void
-  /** Simulates the rest of the round at once, with no further actions by the student. */
-  runToEnd(): void
 }
 
 /** While skipping ahead, the node's state is checked at this interval of simulated time. */
@@ -101,7 +99,7 @@ export function createLocalConnection(
   const now = (): number => performance.now()
   const ids = nodeIds(settings.nodes)
   const inputs: Input[] = []
-  const moveTimesMs: number[] = []
+  let moveCount = 0
   const leaders = watchLeaders(mission)
   const sink = (fact: Fact): void => {
     leaders.onFact(fact)
@@ -161,7 +159,7 @@ export function createLocalConnection(
 
   const applyInput = (input: Input): void => {
     inputs.push(input)
-    if (input.kind === 'act') moveTimesMs.push(input.atMs)
+    if (input.kind === 'act') moveCount++
     if (pacing === null) sim.submit(input)
     else pacing.submit(input)
     plan.markApplied(input)
@@ -270,19 +268,16 @@ export function createLocalConnection(
     applyInputNow(input)
   }
 
-  /** Applies the limits of a homework replay, so that every round that was played here can be handed in. */
-  function checkMoveLimits(): ServerError | null {
-    const { nowMs, factCount } = sim.world
-    if (isMoveTooFast(moveTimesMs, nowMs)) return { code: 'too-many-messages' }
-    return hasRoomForMove(moveTimesMs.length, factCount, durationMs - nowMs) ? null : { code: 'action-limit-reached' }
-  }
-
   const act = (action: SentAction): RequestResult | Promise<RequestResult> => {
     run()
-    const exceeded = checkMoveLimits()
-    if (exceeded !== null) return describeReason(exceeded).then(reason => ({ ok: false, reason }))
+    const { nowMs, factCount } = sim.world
+    // These are the limits of a homework replay, so every round that was played here can be handed in.
+    if (!hasRoomForMove(moveCount, factCount, durationMs - nowMs))
+      return describeReason({ code: 'action-limit-reached' }).then(reason => ({ ok: false, reason }))
     const parsed = parseAction({ mission, sim }, seat, action)
     if (!parsed.ok) return { ok: false, reason: parsed.refusal }
+    if (settings.isHomework && pacing?.isAnswer({ kind: 'act', atMs: nowMs, seat, action: parsed.action }) === false)
+      return { ok: false, reason: texts.pacing.cardsOnly }
     if (script !== undefined && stopAtMs < Infinity && sim.world.nowMs < stopAtMs)
       return { ok: false, reason: script.tooEarlyReason }
     // In a retry, time stays stopped while the student reads a warning.
@@ -373,11 +368,6 @@ export function createLocalConnection(
       view.sendSnapshot(page)
       pump()
       publishLobby()
-    },
-    runToEnd() {
-      run()
-      clock.set(durationMs, now())
-      pump()
     },
     close() {
       closed = true

@@ -21,12 +21,17 @@ export const serializeRound = ({ choice, partialRecording, link: { sim } }: Solo
  * Resumes a serialised round. Returns null if it is corrupt, no longer playable, or from another version, in which the
  * same inputs would give a different round.
  */
-export function deserializeRound(text: string, choice: Pick<SoloChoice, 'mission' | 'role'>): SoloGame | null {
+export function deserializeRound(
+  text: string,
+  choice: Pick<SoloChoice, 'mission' | 'role' | 'isHomework'>,
+): SoloGame | null {
   const [time = '', ...lines] = text.split('\n')
   const [untilMs = NaN, previousStars] = time.split(' ').map(Number)
   const recording = untilMs >= 0 ? parseOwnRecording(lines.join('\n'), choice.mission) : null
   if (recording === null || !isPlayable(recording.header.settings)) return null
   const { seed, settings } = recording.header
+  // Homework of version 2.0 had a running clock.
+  if (choice.isHomework && !settings.isHomework) return null
   return startSolo(
     {
       ...choice,

@@ -2,7 +2,7 @@
 
 import { z } from 'zod'
 import { ADMISSION_POLICIES } from '#shared/classroom/class-record.ts'
-import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
+import { EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { LIST_KEY_LENGTH_MAX, ROSTER_SIZE_MAX } from '#shared/classroom/limits.ts'
 import { LIST_ID_KINDS, LIST_ID_LENGTH_MAX, LIST_IDS_MAX } from '#shared/classroom/list-ids.ts'
@@ -120,8 +120,6 @@ export const parseExercise = createBodyParser<ExerciseSpec>(
     mission: identifier,
     level: z.enum(LEVELS),
     nodes: count,
-    minutes: z.literal(EXERCISE_MINUTES),
-    seed: count,
     role: identifier.optional(),
     sheets: z.array(identifier).max(EXERCISE_SHEETS_MAX),
     dueAtMs,
@@ -130,7 +128,7 @@ export const parseExercise = createBodyParser<ExerciseSpec>(
       .refine(text => parseSiteUrl(text) === text)
       .optional(),
   }),
-  `expected "mission", "level", "nodes", "seed", "dueAtMs", "minutes" (${EXERCISE_MINUTES.join(', ')}), at most ${EXERCISE_SHEETS_MAX} "sheets", and optionally the URL of a "site" without a trailing slash`,
+  `expected "mission", "level", "nodes", "dueAtMs", at most ${EXERCISE_SHEETS_MAX} "sheets", and optionally the URL of a "site" without a trailing slash`,
 )
 
 export const parseExerciseChange = createBodyParser<ExerciseChange>(z.strictObject({ dueAtMs }), 'expected "dueAtMs"')

@@ -6,8 +6,6 @@ import type { Level } from '../sim/model/types.ts'
 export const EXERCISES_MAX = 32
 /** Maximum number of worksheets in an exercise. */
 export const EXERCISE_SHEETS_MAX = 3
-/** Allowed lengths of an exercise's round, in wall-clock minutes. */
-export const EXERCISE_MINUTES: readonly number[] = [2, 3, 5, 10]
 
 /**
  * An exercise as an instructor defines it: a solo round with bots, followed by the worksheets with the ids in `sheets`.
@@ -16,8 +14,6 @@ export interface ExerciseSpec {
   mission: string
   level: Level
   nodes: number
-  minutes: number
-  seed: number
   /** The student's role. Absent in missions without roles. */
   role?: string | undefined
   sheets: readonly string[]

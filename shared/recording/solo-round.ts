@@ -19,8 +19,10 @@ export interface SoloRoundOptions {
   role?: string | undefined
   /** The start position, which must allow `nodes` nodes. Defaults to the mission's initial state. */
   position?: string | undefined
-  /** Whether the clock follows the student. Homework has a running clock. */
+  /** Whether the clock follows the student. */
   isSelfPaced?: boolean
+  /** With `isSelfPaced`: whether the student answers every card, without its rule. */
+  isHomework?: boolean
 }
 
 /** The length of a solo round without a start position, in wall-clock minutes. */
@@ -56,7 +58,7 @@ export function soloOptionsOfStage(
 /** Returns the settings of a solo round with the student at `seat`, and the mission's fault plan for it. */
 export function setUpSoloRound(
   mission: Mission,
-  { stage, level, nodes, minutes, seed, role, position, isSelfPaced }: SoloRoundOptions,
+  { stage, level, nodes, minutes, seed, role, position, isSelfPaced, isHomework }: SoloRoundOptions,
   seat: number,
 ): { settings: Settings; steps: readonly PlanStep[] } {
   const ids = nodeIds(nodes)
@@ -72,6 +74,7 @@ export function setUpSoloRound(
       ...(stage && { stage }),
       ...setup?.settings,
       ...(isSelfPaced && { isSelfPaced }),
+      ...(isHomework && { isHomework }),
       ...(setup && mission.setup.giveHeadStart && { turn: setup.favoursPeer ? (seat + 1) % nodes : seat }),
       ...(specialSeat < 0 ? {} : { turn: specialSeat }),
       ...(position === undefined ? {} : { position }),

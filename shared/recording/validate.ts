@@ -59,6 +59,7 @@ const settings = z.strictObject({
   refreshesFirstRequests: z.literal(true).exactOptional(),
   isCooperative: z.literal(true).exactOptional(),
   isSelfPaced: z.literal(true).exactOptional(),
+  isHomework: z.literal(true).exactOptional(),
   durationMs: ms,
   position: z.string().max(80).exactOptional(),
   chosen: z.record(z.string().max(40), z.int()).exactOptional(),

@@ -57,7 +57,7 @@ import { leakedLinks, leakedMerge, leakedShare } from './cases/work/leaked-links
 import { clearClaim, mergedClaim } from './cases/work/merged-claim.ts'
 import { replacedToken } from './cases/work/replaced-token.ts'
 import { sharedQuota } from './cases/work/shared-quota.ts'
-import { unpromptedActions } from './cases/work/unprompted-actions.ts'
+import { skippedQuestions } from './cases/work/skipped-questions.ts'
 import { tableNumber } from './cases/seats/table-number.ts'
 import { takenSeat } from './cases/seats/taken-seat.ts'
 import { lateJoin } from './cases/seats/late-join.ts'
@@ -141,7 +141,7 @@ export const attacks: { readonly [name: string]: Attack } = {
   'shared-quota': sharedQuota,
   'locked-class': lockedClass,
   'full-replay-queue': fullReplayQueue,
-  'unprompted-actions': unpromptedActions,
+  'skipped-questions': skippedQuestions,
   'much-work': draftQuota,
   'many-cockpits': manyInstructorViews,
   'coming-back': reconnectQuota,

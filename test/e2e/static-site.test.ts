@@ -18,14 +18,7 @@ import { REPO_ROOT } from '../helpers/repo-root.ts'
 import { setUpApp, WAIT_MS } from './browser.ts'
 import { runSetting } from './challenges/steps.ts'
 import { answerClient, viewOf } from './demo/steps.ts'
-import {
-  beginAndSuspect,
-  createClassWithHomework,
-  endAndWrite,
-  overrideNextHomework,
-  pasteCodes,
-  press,
-} from './homework/steps.ts'
+import { beginRound, createClassWithHomework, endAndWrite, pasteCodes, press } from './homework/steps.ts'
 import { newContext } from './page-pool.ts'
 import { messageButton } from './puzzles/steps.ts'
 import { chooseMenuItem, openDetails, openReplay, leaveBriefing, waitForDebrief } from './student/steps.ts'
@@ -123,7 +116,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
 
   test('signs out of homework, after a warning', async () => {
     const page = await visit(formatSiteLink((await startHost()).url, taskOf('heartbeat'), 'Day 1'))
-    await beginAndSuspect(page, 'Ana')
+    await beginRound(page, 'Ana')
     await chooseMenuItem(page, 'Sign out')
     await press(page, 'Sign out anyway')
     await page.getByText('You are signed out.').waitFor()
@@ -394,7 +387,6 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       const instructor = await app.visit((await createClassWithHomework(app.served.url)).tab)
       await press(instructor, 'Set homework')
       await instructor.getByLabel('Mission').selectOption('heartbeat')
-      await overrideNextHomework(instructor, { level: 'L1', seed: 4711 })
       await instructor.getByRole('checkbox', { checked: true }).uncheck()
       await instructor.getByLabel('One question to take home').check()
       await instructor.getByLabel('At home').check()
@@ -442,7 +434,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       }
 
       await page.goto(`${homeworkUrl}&lang=en`)
-      await beginAndSuspect(page, 'Ana')
+      await beginRound(page, 'Ana')
       await endAndWrite(page, 'A timeout proves nothing.')
       await press(page, 'Get the code to hand in')
       await pasteCodes(instructor, await page.getByLabel('Your code').inputValue())

@@ -12,7 +12,7 @@ import { setUpSite } from './harness/site.ts'
 import { Profile } from './harness/tab.ts'
 import type { Tab } from './harness/tab.ts'
 import { openClass, showSection } from './instructor/steps.ts'
-import { skipToWorksheets, startHomework } from './stored-data/steps.ts'
+import { playToWorksheets, startHomework } from './stored-data/steps.ts'
 
 const site = setUpSite(() => ({ gracePeriodMs: 1_000 }))
 
@@ -64,7 +64,7 @@ describe('the screen wake lock', () => {
 
   test('can be refused without an error', async () => {
     const request = () => Promise.reject(new DOMException('The battery is low.', 'NotAllowedError'))
-    await skipToWorksheets(await playHomework({ request }))
+    await playToWorksheets(await playHomework({ request }))
   })
 })
 

@@ -213,7 +213,8 @@ function onUpdated(before: CardState, update: NodeUpdate, nowMs: number): CardSt
     seat,
     isSelfPaced,
     situations,
-    waitIds: before.waitIds.filter(id => openIds.includes(id)),
+    // A self-paced round shows only the card that it asks, which may be one that was wrongly waited on.
+    waitIds: isSelfPaced ? [] : before.waitIds.filter(id => openIds.includes(id)),
     lastPress: lastPress !== null && isPressQueued ? { ...lastPress, pendingAtMs: nowMs } : lastPress,
   }
   if (isOutdated(state) && warnedActionOf(state) !== null) state = withShown(state, { alert: null })

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'preact/hooks'
 import { parseClassCode } from '#shared/classroom/class-code.ts'
+import { hasTrustedCounts } from '#shared/lesson/homework/result.ts'
 import type { ClassWork } from '#shared/wire/work.ts'
 import { SavedClassList } from '../../components/class/saved-class-list.tsx'
 import { GradesLink } from '../../components/class/grades-link.tsx'
@@ -7,7 +8,6 @@ import { SaveLinkReminder } from '../../components/class/instructor-link.tsx'
 import { sheetsDoneInClass } from '../../components/homework/homework-list.ts'
 import { lazyComponent } from '../../components/hooks/use-loaded.ts'
 import { usePolled } from '../../components/hooks/use-polled.ts'
-import { ProgressNotice } from '../../components/notice.tsx'
 import { formatClassCode, Notice, SegmentedControl, TopBar } from '../../components/index.ts'
 import type { ClassAccess } from '../../api/http.ts'
 import { fetchClassWork } from '../../api/work.ts'
@@ -16,7 +16,6 @@ import { pathTo } from '../../navigation/paths.ts'
 import { findSavedClass, findUrlKey } from '../../storage/saved-classes.ts'
 import { texts } from '#text/grades'
 import { instructorPath, clearPieceFromUrl, findPieceInUrl } from './addresses.ts'
-import { useRecountedWork } from './use-recounted-work.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
 /** The tabs in display order. The keys appear in the URL: `/grades?class=CODE&tab=KEY`. */
@@ -65,9 +64,17 @@ function tabIdInUrl(work: ClassWork | null): TabId {
   return tabIds.find(id => id === requested) ?? 'sheets'
 }
 
+/** Returns the students with a round that an exploitable early version counted, and that no instructor has graded. */
+function namesWithUntrustedCounts({ pieces, students }: ClassWork): string[] {
+  const untrusted = pieces.filter(
+    ({ item, submission, grade }) => item.kind === 'round' && grade === null && !hasTrustedCounts(submission),
+  )
+  return students.filter(({ id }) => untrusted.some(({ student }) => student === id)).map(({ name }) => name)
+}
+
 function ClassGrades({ access }: { access: ClassAccess }) {
-  const { value: storedWork, errorText, refresh } = usePolled(fetchClassWork, access, POLL_INTERVAL_MS)
-  const { work, pendingCount, failedNames } = useRecountedWork(access, storedWork)
+  const { value: work, errorText, refresh } = usePolled(fetchClassWork, access, POLL_INTERVAL_MS)
+  const untrustedNames = work === null ? [] : namesWithUntrustedCounts(work)
   const [chosenTabId, setTabId] = useState<TabId | null>(null)
   const tabId = chosenTabId ?? tabIdInUrl(work)
   const Tab = TABS[tabId]
@@ -110,13 +117,9 @@ function ClassGrades({ access }: { access: ClassAccess }) {
       {work !== null && work.pieces.length > 0 && (
         <SaveLinkReminder code={access.code} secret={access.key} title={work.title} hasWork />
       )}
-      {(pendingCount > 0 || failedNames.length > 0) && (
+      {untrustedNames.length > 0 && (
         <div class="grades-trouble">
-          {pendingCount > 0 ? (
-            <ProgressNotice text={texts.recount.pending({ count: pendingCount })} />
-          ) : (
-            <Notice kind="info">{texts.recount.failed({ names: failedNames.join(', ') })}</Notice>
-          )}
+          <Notice kind="info">{texts.untrustedCounts({ names: untrustedNames.join(', ') })}</Notice>
         </div>
       )}
       <main class="grades-tab" aria-busy={work === null && errorText === null}>

@@ -1,21 +1,19 @@
 import { useState } from 'preact/hooks'
 import { cleanName } from '#shared/classroom/names.ts'
-import { shortfallKeyOf } from '#shared/describe/results.ts'
+import { formatMoves } from '#shared/describe/results.ts'
 import { storedResultOf } from '#shared/lesson/homework/result.ts'
-import { HOMEWORK_STAGE, homeworkRoundOf } from '#shared/lesson/homework/round.ts'
+import { homeworkRoundOf } from '#shared/lesson/homework/round.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
-import { texts as resultText } from '#text/results'
+import { texts as scoreTexts } from '#text/student-score'
 import { Button } from '../../components/controls.tsx'
 import { formatDateTime } from '../../components/homework/exercise-text.ts'
-import { formatGrade } from '../../components/homework/grade-text.ts'
+import { formatGrade, formatThresholds } from '../../components/homework/grade-text.ts'
 import { Notice } from '../../components/notice.tsx'
-import { texts as stageTexts } from '#text/stages'
 import { texts } from '#text/homework'
 import { texts as identityTexts } from '#text/identity'
-import { texts as playTexts } from '#text/play'
 import { texts as errorTexts } from '#text/errors'
 import { Form } from '../../components/index.ts'
 import { isRoundOutdated } from '../../solo/saved-round.ts'
@@ -30,7 +28,7 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
   const { name, attempts: storedAttempts, round: storedRound } = homework.stored.value
   const seat = homework.seat.value
   const attempts = homework.attempts.value
-  const round = homeworkRoundOf(mission, exercise)
+  const round = homeworkRoundOf(mission, exercise, 0)
   const role = mission.lesson.roles?.[round.role ?? '']
   const isSubmissionOutdated =
     Boolean(homework.piece(roundItemOf(exercise))?.handed) && homework.submittedAttempt.value === null
@@ -62,12 +60,14 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
           </dd>
           <dt>{texts.round}</dt>
           <dd>
-            {texts.roundIs({ minutes: exercise.minutes, bots: round.nodes - 1 })} {role?.description}
+            {texts.roundIs({ bots: round.nodes - 1 })} {role?.description}
           </dd>
           {canPlay && (
             <>
-              <dt>{stageTexts.names[HOMEWORK_STAGE]}</dt>
-              <dd>{playTexts.levels[exercise.level]}</dd>
+              <dt>{texts.score}</dt>
+              <dd>
+                {scoreTexts.rule} {homework.scale.thresholds !== null && formatThresholds(homework.scale.thresholds)}
+              </dd>
             </>
           )}
           {exercise.sheets.filter(isSheetId).map((sheet, index) => (
@@ -146,7 +146,7 @@ function AttemptResult({ homework, attempt, number }: { homework: Homework; atte
     <span>
       <b>{formatGrade(score, homework.scale)}</b>
       <br />
-      {resultText.stars(score.result)}. {resultText.shortfall[shortfallKeyOf(score.result)]}
+      {formatMoves(score.result.moves)}
     </span>
   )
 }

@@ -1,6 +1,9 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
+import { gradedResultOf } from '#shared/lesson/homework/play.ts'
+import { scoreOf } from '#shared/lesson/homework/result.ts'
 import { homeworkRoundOf } from '#shared/lesson/homework/round.ts'
 import { Button, LinkButton } from '../../components/controls.tsx'
+import { formatLevel } from '../../components/homework/grade-text.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { startSolo } from '../../solo/solo-game.ts'
@@ -20,9 +23,14 @@ const AUTOSAVE_INTERVAL_MS = 5_000
 /** `/homework`: switches between the workspace and the round that is started from it. */
 export function HomeworkPage({ homework }: { homework: Homework }) {
   const { exercise, mission } = homework.task
-  const choice: SoloChoice = { ...homeworkRoundOf(mission, exercise), mission }
-  const [solo, setSolo] = useState(() => deserializeRound(homework.stored.peek().round ?? '', choice))
-  const [isBriefing, setBriefing] = useState(false)
+  /** The round of a new attempt, whose seed has `SEED_BITS`. */
+  const drawAttempt = (): SoloChoice => {
+    const [seed = 0] = crypto.getRandomValues(new Uint32Array(1))
+    return { ...homeworkRoundOf(mission, exercise, seed), mission }
+  }
+  const [solo, setSolo] = useState(() => deserializeRound(homework.stored.peek().round ?? '', drawAttempt()))
+  /** The attempt whose briefing is open. */
+  const [briefed, setBriefed] = useState<SoloChoice | null>(null)
   const [hasPlayed, setPlayed] = useState(false)
   const isOver = solo?.isOver.value === true
   const lastSaved = useRef(homework.stored.peek().round)
@@ -43,38 +51,42 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
     return () => clearInterval(timer)
   }, [solo, isOver])
 
-  const go = (): void => {
-    setBriefing(false)
+  const start = (choice: SoloChoice): void => {
+    setBriefed(null)
     const started = startSolo(choice)
     // Saved at once, so that signing out warns of it.
     saveRound(started)
     setSolo(started)
   }
-  if (isBriefing)
+  if (briefed !== null)
     return (
       <SoloBriefing
-        choice={choice}
-        onGo={go}
-        back={<LinkButton onClick={() => setBriefing(false)}>{soloTexts.briefing.back}</LinkButton>}
+        choice={briefed}
+        onGo={() => start(briefed)}
+        back={<LinkButton onClick={() => setBriefed(null)}>{soloTexts.briefing.back}</LinkButton>}
       />
     )
   if (solo === null)
-    return <HomeworkWorkspace homework={homework} startsAtSheets={hasPlayed} onPlay={() => setBriefing(true)} />
-  const leaveRound = (): void => {
-    homework.choose(homework.saveAttempt(solo))
+    return <HomeworkWorkspace homework={homework} startsAtSheets={hasPlayed} onPlay={() => setBriefed(drawAttempt())} />
+  const closeRound = (): void => {
     homework.save({ round: null })
     lastSaved.current = null
-    setPlayed(true)
+    setPlayed(isOver)
     setSolo(null)
+  }
+  const leaveRound = (): void => {
+    homework.choose(homework.saveAttempt(solo))
+    closeRound()
   }
   const leaveLabel = exercise.sheets.length === 0 ? texts.goOn.handIn : texts.goOn.sheets
   return (
     <SoloRound
       solo={solo}
       onSave={saveRound}
-      requiresFullRound
+      onGiveUp={closeRound}
+      grade={isOver && formatLevel(scoreOf(gradedResultOf(mission, solo.evaluation.results)), homework.scale)}
       offersSheets={false}
-      onAgain={nextChoice => setSolo(startSolo(nextChoice))}
+      onAgain={() => start(drawAttempt())}
       nextButton={
         <Button kind="primary" iconAfter="right" onClick={leaveRound}>
           {leaveLabel}

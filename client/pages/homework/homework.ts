@@ -3,6 +3,7 @@ import type { ReadonlySignal } from '@preact/signals'
 import { fingerprintOf, decodeSolution, encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution, HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { extractMoves, replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
+import type { SoloRoundOptions } from '#shared/recording/solo-round.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { upgradeSheetWork } from '#shared/sim/model/stored-names.ts'
@@ -29,6 +30,7 @@ import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 export interface Attempt {
   code: string
   solution: Solution
+  round: SoloRoundOptions
 }
 
 /** Page state for one student's homework. */
@@ -91,8 +93,9 @@ export function createHomework(loaded: LoadedExercise): Homework {
     pieces.value.find(candidate => itemKey(candidate.item) === itemKey(item))
   function decodeAttempt(text: unknown): Attempt | null {
     const result = typeof text === 'string' ? decodeSolution(text, [task]) : null
+    if (result?.ok !== true) return null
     // A code may hold its creation time. Encoding it again makes equal attempts equal.
-    return result?.ok === true ? { code: encodeAttempt(task, result.solution), solution: result.solution } : null
+    return { code: encodeAttempt(task, result.solution), solution: result.solution, round: result.round }
   }
   const submittedCode = computed(() => piece(roundItemOf(exercise))?.content)
   const submittedAttempt = computed(() => decodeAttempt(submittedCode.value))
@@ -120,7 +123,11 @@ export function createHomework(loaded: LoadedExercise): Homework {
 
   function saveAttempt(solo: SoloGame): string {
     const fingerprint = fingerprintOf(solo.link.sim.digest())
-    const attemptCode = encodeAttempt(task, { moves: extractMoves(task.mission, solo.partialRecording()), fingerprint })
+    const attemptCode = encodeAttempt(task, {
+      seed: solo.choice.seed,
+      moves: extractMoves(task.mission, solo.partialRecording()),
+      fingerprint,
+    })
     if (!codes.peek().includes(attemptCode)) save({ attempts: [...codes.peek(), attemptCode] })
     return attemptCode
   }
@@ -188,9 +195,9 @@ export function createHomework(loaded: LoadedExercise): Homework {
 }
 
 /** Replays an attempt as the server will, and returns its score. Null until the replay has finished. */
-export function useAttemptScore({ mission, exercise }: HomeworkTask, attempt: Attempt | null): HomeworkScore | null {
+export function useAttemptScore({ mission }: HomeworkTask, attempt: Attempt | null): HomeworkScore | null {
   const played = useTimeSliced(
-    () => attempt && replayAttemptInSteps(mission, exercise, attempt.solution.moves),
+    () => attempt && replayAttemptInSteps(mission, attempt.round, attempt.solution.moves),
     [attempt?.code],
   )
   return played?.ok === true ? scoreOf(played.outcome.result) : null

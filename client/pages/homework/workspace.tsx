@@ -28,8 +28,11 @@ import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { SignInNotice } from '../../components/identity/sign-in.tsx'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
-function* prepareBlankSheetsInSteps({ task }: Homework, { solution }: Attempt): Generator<unknown, SheetWork[], void> {
-  const played = yield* replayAttemptInSteps(task.mission, task.exercise, solution.moves)
+function* prepareBlankSheetsInSteps(
+  { task }: Homework,
+  { solution, round }: Attempt,
+): Generator<unknown, SheetWork[], void> {
+  const played = yield* replayAttemptInSteps(task.mission, round, solution.moves)
   assert(played.ok, 'a try that was played here can be played again')
   return yield* createBlankSheetsInSteps(task, played.outcome)
 }

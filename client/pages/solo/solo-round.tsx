@@ -26,12 +26,12 @@ import './solo.css'
 interface SoloRoundProps extends SoloDebriefProps {
   /** Called when the page is hidden or about to unload. */
   onSave?: (solo: SoloGame) => void
-  /** If true, the round is scored to its planned end, so it can be fast-forwarded but not ended early. */
-  requiresFullRound?: boolean
+  /** If set, the round cannot be ended early, but only given up. */
+  onGiveUp?: () => void
 }
 
 /** A solo round, followed by its debrief. */
-export function SoloRound({ solo, onSave = saveRound, requiresFullRound = false, ...debriefProps }: SoloRoundProps) {
+export function SoloRound({ solo, onSave = saveRound, onGiveUp, ...debriefProps }: SoloRoundProps) {
   const { game, link } = solo
   const lobby = link.lobby.value
   const seat = game.student.round.seat.value
@@ -50,15 +50,15 @@ export function SoloRound({ solo, onSave = saveRound, requiresFullRound = false,
   }, [solo])
   if (solo.isOver.value) return <SoloDebrief solo={solo} {...debriefProps} />
   if (seat === null) return null
-  const end: MenuItem = requiresFullRound
-    ? { icon: 'step', label: texts.skip, note: texts.skipNote, onPress: () => link.runToEnd() }
+  const end: MenuItem = onGiveUp
+    ? { icon: 'cross', label: texts.giveUp, note: texts.giveUpNote, onPress: onGiveUp }
     : { icon: 'cross', label: texts.end, onPress: () => link.end() }
   return <RoundScreen game={game} lobby={lobby} seat={seat} solo={{ ...link, end, pacing: link.pacing.value }} />
 }
 
 interface SoloDebriefProps {
   solo: SoloGame
-  /** If set, the last screen offers to repeat the round with the same seed. */
+  /** If set, the last screen offers to play again. `choice` is the same round, with the same seed. */
   onAgain?: (choice: SoloChoice) => void
   /** The main button of the last screen. */
   nextButton: ComponentChildren

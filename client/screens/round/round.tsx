@@ -188,7 +188,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
     ...lastStep,
     self: { ...lastStep.self, clockMs: pacing?.question?.clockMs ?? student.round.clockMs() },
   }
-  const showsRule = pacing === undefined ? isGuided(seat.stage) : (pacing.question?.showsRule ?? true)
+  const showsRule = pacing === undefined ? isGuided(seat.stage) : (pacing.question?.showsRule ?? !pacing.isHomework)
   const { mission, level, self } = seat
   const isCrashed = student.round.crash.value !== null
   const names = usePlayerNames(game)

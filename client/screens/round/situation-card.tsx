@@ -26,7 +26,7 @@ interface SituationCardProps {
   card: DecisionCardView
   /** Whether the card states its facts and its rule, or only its subject. */
   showsRule: boolean
-  /** Set in a self-paced round, where a rule that is not shown can be unfolded. */
+  /** Set in a self-paced round. Except in homework, a rule that is not shown can be unfolded there. */
   pacing: PacingView | undefined
   /** Dismisses the verdict on a mistake. */
   onContinue: (() => void) | undefined
@@ -73,7 +73,7 @@ export function SituationCard({ game, seat, names, card, showsRule, pacing, onCo
       glyph={situation && <EventGlyph mission={seat.mission} event={situation.event} />}
       facts={subject ?? situation?.facts ?? prompt ?? ''}
       revision={situation?.revision}
-      rule={showsRule || pacing !== undefined ? situation?.rule : undefined}
+      rule={showsRule || pacing?.isHomework === false ? situation?.rule : undefined}
       isRuleFolded={card.isRuleFolded}
       feedback={feedback ?? (isPromptBelowFacts ? { kind: 'remark', text: `**${prompt}**` } : null)}
       missingAnswers={missingAnswers}

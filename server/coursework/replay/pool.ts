@@ -8,6 +8,7 @@ import { RateLimiterMemory } from 'rate-limiter-flexible'
 import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
+import { homeworkMinutesOf } from '#shared/lesson/homework/round.ts'
 import { tooManyRequestsError, unavailableError } from '../../infra/refusal.ts'
 import { FairQueue } from './fair-queue.ts'
 import type { RawRecording } from '../../store/raw-recording.ts'
@@ -84,7 +85,7 @@ export class ReplayPool {
     const isFull = this.#queue.sizeOf(group) >= QUEUED_REPLAYS_MAX[kind]
     if (isFull && !this.#queue.displace(group, sender.rank, tooManyRequestsError())) throw tooManyRequestsError()
     const signal = AbortSignal.any([sender.signal, this.#closing.signal])
-    const durationMs = minutesToSimulatedMs(mission, exercise.level, exercise.minutes)
+    const durationMs = minutesToSimulatedMs(mission, exercise.level, homeworkMinutesOf(mission, exercise))
     const ticket = {
       network: sender.network,
       group,

@@ -4,10 +4,11 @@
 // anew. A press is right if a correct node could have made it at any time of the grace period (`recent-states.ts`).
 // A safe move, other than Wait, is also right if it was right at any time while its card was shown. A recording does
 // not say what a page showed, so that is the card that `chooseCard` gives, from the student's previous press on.
+// A self-paced round needs neither allowance, because it shows a card only while its clock is stopped.
 //
-// A press *counts* if it enters the student's share of right decisions, which gives the stars.
-//   - A wrong Wait is wrong. A right Wait does not count, or waiting would collect stars. It does count in a
-//     self-paced round, because there the node answers such cards itself once the student has mastered them.
+// A press *counts* if it enters the student's score (`../student-score.ts`).
+//   - Wait is an answer like any other.
+//   - In homework, each asking of a card has an answer of its own. A card is asked again after a wrong Wait.
 //   - A press that caused a warning counts, and the press after it on that card does not.
 //   - A move that no card offered counts only if it is wrong. Right answers to the cards that it provoked do not count.
 //     Nor do they after a move that is allowed but that nothing called for, such as starting yet another election.
@@ -120,6 +121,7 @@ export class SeatDecisions {
   readonly #avoidedCodes = new Map<string, string[]>()
   #node: NodeWorld
   #isSelfPaced = false
+  #isHomework = false
   #shown: Situation | null = null
   #lastEventFact: FactNo = 0
   #nextSampleMs: SimMs = 0
@@ -139,6 +141,7 @@ export class SeatDecisions {
   onFact(fact: Fact, sim: Simulation, node: NodeWorld): void {
     this.#node = node
     this.#isSelfPaced = sim.world.settings.isSelfPaced === true
+    this.#isHomework = sim.world.settings.isHomework === true
     const isOwn = fact.node === node.self.id
     const isStudent = node.playedBy === 'student'
     if (fact.atMs > this.#nextSampleMs) this.#sampleUntil(fact, sim)
@@ -161,14 +164,16 @@ export class SeatDecisions {
     if (!isStudent || !node.isUp) return this.#cards.clear()
 
     if (fact.kind === 'acted' && fact.rule === null) {
-      if (isAdversary(this.#mission, node.self)) this.participation.hasAnswered = true
-      if (isAdversary(this.#mission, node.self)) return this.attendance.onNothingDue()
+      if (isAdversary(this.#mission, node.self)) {
+        this.participation.hasAnswered = true
+        return
+      }
       if (isCardNote(fact.action)) this.#onNote(fact)
       else this.#onMove(fact, wasHandled ? node.self : stateBefore(node.self, fact.action))
       if (fact.isAutomatic) this.#onAutomaticAnswer(fact)
       if (isCardNote(fact.action)) return
     }
-    this.#recentStates.onFact(fact, () => sim.snapshot(this.#seat))
+    if (!this.#isSelfPaced) this.#recentStates.onFact(fact, () => sim.snapshot(this.#seat))
     const event = nodeEventOf(node.self, fact)
     if (event === null || node.level === 'L3') return
     if (event.on === 'message') this.#arrivalFacts[event.message.n] = fact.n
@@ -221,8 +226,6 @@ export class SeatDecisions {
     const open = situations.filter(situation => !this.#isWaitedOn(situation))
     if (this.#shown === null || open.length === 0) return
     if (!isAdversary(this.#mission, self)) for (const situation of open) this.#age(self, situation, atMs)
-    const isAnswerNeeded = open.some(situation => this.#needsAnswer(self, situation))
-    this.attendance.onCard(this.#shown.key, atMs, SAMPLE_INTERVAL_MS, isAnswerNeeded)
   }
 
   /** Adds one sample to a card's age, and records the delay if it is overdue. Time in the queue is excused. */
@@ -290,15 +293,23 @@ export class SeatDecisions {
     }
   }
 
+  /** Returns the earlier states of the node in which a press at `atMs` may have been chosen. */
+  #statesInGrace(atMs: SimMs, self: Self): Self[] {
+    return this.#isSelfPaced ? [] : this.#recentStates.before(atMs, self)
+  }
+
   /** Records a Wait or a warned press. Neither changes the node, so neither provokes anything. */
   #onNote(fact: FactOf<'acted'>): void {
     const note: PartialAction = fact.action
     const { level, self } = this.#node
     const cardsIn = (state: Self) =>
       situationsOf(this.#mission, level, state).map(situation => ({ self: state, situation }))
-    const recentCards = () => this.#recentStates.before(fact.atMs, self).flatMap(cardsIn)
+    const recentCards = () => this.#statesInGrace(fact.atMs, self).flatMap(cardsIn)
     const isPressed = ({ situation }: { situation: Situation }): boolean => isNoteAbout(note, situation)
-    const pressed = cardsIn(self).find(isPressed) ?? recentCards().findLast(isPressed)
+    // A note names its card by a short hash, which two pending cards can share.
+    const named = situationsOf(this.#mission, level, self).filter(situation => isPressed({ situation }))
+    const asked = chooseCard(named, this.#shown, this.#isWaitedOn)
+    const pressed = asked === null ? recentCards().findLast(isPressed) : { self, situation: asked }
     if (pressed === undefined) return
     const { situation } = pressed
     const answer = isWait(note) ? note : answersTo(situation)[Number(note['answer'])]
@@ -315,8 +326,10 @@ export class SeatDecisions {
     if (!isWait(note) && mistake === null) return
     if (!isWait(answer) && this.#findRightWhileShown(verdict, completeAction(this.#mission, self, answer), fact.atMs))
       return
-    this.#onCardPress(this.#toDecision(isWait(note) ? 'wait' : 'warned', fact, verdict, answer), pressed, false)
-    if (isWait(note)) this.#stateOf(situation).waitedRevision = situation.revision
+    const decision = this.#toDecision(isWait(note) ? 'wait' : 'warned', fact, verdict, answer)
+    this.#onCardPress(decision, pressed, this.#isProvoked(situation))
+    const isAskedAgain = this.#isHomework && mistake !== null
+    if (isWait(note) && !isAskedAgain) this.#stateOf(situation).waitedRevision = situation.revision
   }
 
   /** If a move is wasteful by now, returns its verdict in the last state in which it was right on the same card. */
@@ -337,10 +350,8 @@ export class SeatDecisions {
     const { action, atMs } = fact
     const judgeIn = (state: Self): Verdict => judgeAction(this.#mission, this.#node.level, state, action)
     const latest = judgeIn(self)
-    if (latest.mistake === null) return latest
-    // A self-paced round shows a card only while the clock is stopped, and so only in this state.
-    if (this.#isSelfPaced && latest.situation !== null && latest.mistake.severity === 'wasteful') return latest
-    const earlier = this.#recentStates.before(atMs, self).filter(state => canPerform(state, action))
+    if (latest.mistake === null || this.#isSelfPaced) return latest
+    const earlier = this.#statesInGrace(atMs, self).filter(state => canPerform(state, action))
     const verdicts = earlier.map(judgeIn)
     const sound =
       verdicts.findLast(({ mistake }) => mistake === null) ?? this.#findRightWhileShown(latest, action, atMs)
@@ -357,16 +368,20 @@ export class SeatDecisions {
     const { self, situation } = verdict
     const decision = this.#toDecision('move', fact, verdict, action)
     if (situation === null) return this.#onUnpromptedMove(fact, decision, self)
-    const { event } = situation
-    // A card may ask about a timer that has not fired yet.
-    const isProvoked =
-      event.on === 'timer'
-        ? this.#provocation.isTimerProvoked(event.name, this.#node.self)
-        : this.#provokedFacts.has(this.#factOf(event) ?? -1)
+    const isProvoked = this.#isProvoked(situation)
     const isVoluntary =
       verdict.mistake === null && !this.#needsAnswer(self, situation) && !this.#isCalledFor(self, action)
     this.#provocation.onAction(this.#node.self, atMs, isProvoked || isVoluntary)
     this.#onCardPress(decision, { self, situation }, isProvoked)
+  }
+
+  /** Returns whether the student brought a card about. In homework that gains nothing, because each card takes time. */
+  #isProvoked({ event }: Situation): boolean {
+    if (this.#isHomework) return false
+    // A card may ask about a timer that has not fired yet.
+    return event.on === 'timer'
+      ? this.#provocation.isTimerProvoked(event.name, this.#node.self)
+      : this.#provokedFacts.has(this.#factOf(event) ?? -1)
   }
 
   /** Returns whether waiting on a card is wrong or impossible. */
@@ -439,7 +454,7 @@ export class SeatDecisions {
     const card = this.#stateOf(situation)
     const { warned, answer } = card
     const question = JSON.stringify([situation.revision, answersTo(situation)])
-    const isAnswered = answer?.question === question
+    const isAnswered = this.#isHomework ? answer?.decision.atMs === decision.atMs : answer?.question === question
     const isExcused = this.#excuse(decision)
     this.participation.hasAnswered = true
     this.#show(situation, decision.atMs)
@@ -447,7 +462,6 @@ export class SeatDecisions {
     if (decision.mistake === null) for (const late of card.overdue.splice(0)) late.answeredAtMs = decision.atMs
     // The press shows which card was on screen, whatever the samples have assumed.
     for (const { asking } of this.#cards.values()) if (asking !== null) asking.shownMs = 0
-    if (!isProvoked || this.#needsAnswer(self, situation)) this.attendance.onPress()
     this.decisions.push(decision)
     // A pause before the press is part of the same decision.
     this.#avoidedCodes.delete(`${situation.key} ${situation.revision}`)
@@ -466,11 +480,13 @@ export class SeatDecisions {
     if (isExcused) return
     if (decision.kind === 'warned') card.warned = decision
     // A right first press is no licence for a wrong second one.
-    if (decision.mistake !== null) decision.isCounted = !isAnswered || answer.decision.mistake === null
-    else if (decision.kind === 'wait' && this.#isSelfPaced)
-      decision.isCounted = hasWrongOption(this.#mission, this.#node.level, self, situation)
-    else if (decision.kind === 'move' && !isAnswered && !isProvoked) {
-      const isOptionalRepeat = answer?.decision.label === decision.label && !this.#needsAnswer(self, situation)
+    if (decision.mistake !== null) decision.isCounted = !isAnswered || answer?.decision.mistake === null
+    else if (!isAnswered && !isProvoked) {
+      const isOptionalRepeat =
+        !this.#isHomework &&
+        decision.kind === 'move' &&
+        answer?.decision.label === decision.label &&
+        !this.#needsAnswer(self, situation)
       decision.isCounted =
         !isOptionalRepeat && hasWrongOption(this.#mission, this.#node.level, self, situation) && !this.#cancelAnswer()
     }

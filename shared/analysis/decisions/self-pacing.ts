@@ -1,6 +1,6 @@
 // Runs a solo round at the student's own pace. The node spends three simulated seconds on each card. It then either
 // answers the card itself, if the student has mastered that kind of decision, or asks the student and stops the clock.
-// Time runs faster in between. See docs/decisions/40-a-solo-round-is-self-paced.md.
+// Time runs faster in between. In homework nothing is mastered, and no card has its rule. See docs/decisions/40-a-solo-round-is-self-paced.md.
 //
 // Everything here follows from the state of the student's node and the recorded inputs, and nothing from the wall
 // clock. Replaying the inputs therefore restores it after a reload.
@@ -65,6 +65,8 @@ export interface PacingView {
   key: string | null
   /** Whether the answer to that situation was Wait, or there is none. */
   isWaiting: boolean
+  /** Whether the round is homework, whose screen never states a rule before the answer. */
+  isHomework: boolean
   /** Set while the student is asked about it. `clockMs` is the reading at which the node's clock has stopped. */
   question: { clockMs: ClockMs; showsRule: boolean; isSpotCheck: boolean } | null
   /** Set for a moment after the student's answer. After a mistake, it stops the clock until it is dismissed. */
@@ -114,6 +116,15 @@ export class SelfPacing {
     return this.#sim.world.nodes[this.#seat] ?? fail(`there is no seat ${this.#seat}`)
   }
 
+  get #isHomework(): boolean {
+    return this.#sim.world.settings.isHomework === true
+  }
+
+  /** Whether the clock is stopped until the student answers. */
+  get isAsking(): boolean {
+    return this.#asked !== null
+  }
+
   get view(): PacingView {
     const kind = this.#asked
     const { nowMs } = this.#sim.world
@@ -122,9 +133,10 @@ export class SelfPacing {
     return {
       key: this.#card?.key ?? null,
       isWaiting: this.#sinceMs === null,
+      isHomework: this.#isHomework,
       question: kind && {
         clockMs: this.#sim.self(this.#seat).clockMs,
-        showsRule: this.#mastery.needsRule(kind),
+        showsRule: !this.#isHomework && this.#mastery.needsRule(kind),
         isSpotCheck: this.#mastery.isMastered(kind),
       },
       verdict: nowMs - lastAtMs < DECISION_MS ? verdict : null,
@@ -171,6 +183,11 @@ export class SelfPacing {
     return null
   }
 
+  /** Returns whether the student is being asked, and the card offers this action. Homework allows no other. */
+  isAnswer(input: ActInput): boolean {
+    return this.isAsking && this.#card !== null && this.#judge(this.#card, input) !== null
+  }
+
   /** Submits an input to the simulation, and takes note if it answers the card. Every input must pass through here. */
   submit(input: Input): void {
     if (input.kind !== 'act') return this.#sim.submit(input)
@@ -178,7 +195,9 @@ export class SelfPacing {
     const answer = card && this.#judge(card, input)
     this.#sim.submit(input)
     if (card === null || answer === null) return this.#chooseCard()
-    if (isWait(input.action)) this.#waits.set(card.key, card.revision)
+    // A wrong Wait may stall the node. Practice shows that consequence, but homework would run out of questions.
+    const isAskedAgain = this.#isHomework && answer.mistake !== null
+    if (isWait(input.action) && !isAskedAgain) this.#waits.set(card.key, card.revision)
     const kind = this.#asked
     this.#chooseCard()
     const isStillAsked = this.#asked !== null && this.#card !== null && questionIdOf(this.#card) === questionIdOf(card)
@@ -236,7 +255,7 @@ export class SelfPacing {
   #recordAnswer(kind: DecisionKind, answer: Answer): void {
     this.#wasInterrupted = false
     const wasMastered = this.#mastery.isMastered(kind)
-    this.#mastery.record(kind, answer.mistake === null)
+    if (!this.#isHomework) this.#mastery.record(kind, answer.mistake === null)
     const isNewlyMastered = !wasMastered && this.#mastery.isMastered(kind)
     if (isNewlyMastered) this.#masteredCount++
     const verdict = { ...answer, isJudged: kind.risk !== 'none', isNewlyMastered }

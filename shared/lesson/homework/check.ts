@@ -1,11 +1,12 @@
 // Verifies a homework code (a student's solution, encoded as text) by replaying it. The code states no result, only a
 // fingerprint of the round that the replay must reproduce.
 
+import type { SoloRoundOptions } from '../../recording/solo-round.ts'
 import { AssertionFailed } from '../../sim/model/assert.ts'
 import { fingerprintOf, decodeSolution } from './code/solution.ts'
 import type { Solution, HomeworkTask, SolutionDecodeFailure } from './code/solution.ts'
 import { replayAttemptInSteps } from './play.ts'
-import type { ImpossibleMove, AttemptOutcome, TooFastMove } from './play.ts'
+import type { ImpossibleMove, AttemptOutcome, SkippedQuestion } from './play.ts'
 import { COUNTING_VERSION } from './result.ts'
 import type { VerifiedResult } from './result.ts'
 
@@ -13,7 +14,7 @@ import type { VerifiedResult } from './result.ts'
 export type CodeRejection =
   | SolutionDecodeFailure
   | ImpossibleMove
-  | TooFastMove
+  | SkippedQuestion
   | { code: 'runaway' }
   | { code: 'does-not-follow' }
 
@@ -21,6 +22,7 @@ export interface AcceptedCode {
   ok: true
   task: HomeworkTask
   solution: Solution
+  round: SoloRoundOptions
   outcome: AttemptOutcome
 }
 /** In a rejection, `name` is the author stated in the code, or null if that is unreadable. */
@@ -33,10 +35,10 @@ export function* verifyCodeInSteps(
 ): Generator<void, CodeCheckResult, void> {
   const parsed = decodeSolution(code, tasks)
   if (!parsed.ok) return { ...parsed, name: null }
-  const { task, solution } = parsed
+  const { task, solution, round } = parsed
   const { name } = solution
   try {
-    const played = yield* replayAttemptInSteps(task.mission, task.exercise, solution.moves)
+    const played = yield* replayAttemptInSteps(task.mission, round, solution.moves)
     if (!played.ok) return { ...played, name }
     return fingerprintOf(played.outcome.digest) === solution.fingerprint
       ? { ...parsed, outcome: played.outcome }

@@ -1,5 +1,7 @@
-// Replays a homework round, which is fully determined by the exercise and the student's moves.
+// Replays a homework round, which is fully determined by the exercise, the attempt's seed and the student's moves. The
+// replay asks the same questions as the student's page did, and takes one move for each.
 
+import { PACING_POLL_MS, SelfPacing } from '../../analysis/decisions/self-pacing.ts'
 import { watchResult } from '../../analysis/round-result.ts'
 import type { ResultWatcher } from '../../analysis/round-result.ts'
 import { watchLeaders } from '../../chaos/leaders.ts'
@@ -22,9 +24,9 @@ import type { SimMs } from '../../sim/model/types.ts'
 import { toLocalAction } from '../../sim/node/student-action.ts'
 import { startSimulation } from '../../sim/simulation.ts'
 import type { Simulation } from '../../sim/simulation.ts'
-import { FACTS_MAX, isMoveTooFast } from './limits.ts'
+import { FACTS_MAX } from './limits.ts'
 import type { GradedResult } from './result.ts'
-import { homeworkRoundOf, studentSeatOf } from './round.ts'
+import { studentSeatOf } from './round.ts'
 
 /** A student's action as their page sent it. It refers to messages and requests by the node's local numbers. */
 export interface HomeworkMove {
@@ -42,7 +44,7 @@ export interface AttemptOutcome {
   result: GradedResult
 }
 
-/** `move` counts from 1. `reason` is the rejection that the page would have shown, or null if the round had ended. */
+/** `move` counts from 1. `reason` is the rejection that the page would have shown, or null if no card offered the move. */
 export interface ImpossibleMove {
   code: 'impossible'
   move: number
@@ -50,17 +52,20 @@ export interface ImpossibleMove {
   reason: ActionRefusal | null
 }
 
-/** The move at `atMs` is one more than `MOVES_PER_SECOND_MAX` allows. */
-export interface TooFastMove {
-  code: 'too-fast'
+/** The moves have no answer to the question at `atMs`. */
+export interface SkippedQuestion {
+  code: 'skipped'
   atMs: SimMs
 }
 
-export type AttemptResult = { ok: true; outcome: AttemptOutcome } | { ok: false; refusal: ImpossibleMove | TooFastMove }
+export type AttemptResult =
+  | { ok: true; outcome: AttemptOutcome }
+  | { ok: false; refusal: ImpossibleMove | SkippedQuestion }
 
 /** A homework round in progress. */
 interface Attempt {
   sim: Simulation
+  pacing: SelfPacing
   /** Advances the round and its fault plan, at most one second per `next()`. */
   runTo: (atMs: SimMs) => Generator<void, void, void>
   submit: (input: Input) => void
@@ -68,11 +73,11 @@ interface Attempt {
   end(): Generator<void, { recording: Recording; watcher: ResultWatcher }, void>
 }
 
-/** Starts the round of an exercise. Its functions throw `AssertionFailed` if there are more than `FACTS_MAX` facts. */
-export function startAttempt(mission: Mission, exercise: SoloRoundOptions): Attempt {
+/** Starts a round of `homeworkRoundOf`. Its functions throw `AssertionFailed` if there are more than `FACTS_MAX` facts. */
+export function startAttempt(mission: Mission, round: SoloRoundOptions): Attempt {
   const seat = studentSeatOf(mission)
-  const { seed } = exercise
-  const { settings, steps } = setUpSoloRound(mission, homeworkRoundOf(mission, exercise), seat)
+  const { seed } = round
+  const { settings, steps } = setUpSoloRound(mission, round, seat)
   const endMs = settings.durationMs
   const leaders = watchLeaders(mission)
   const watcher = watchResult(mission, { seed, settings }, () => sim)
@@ -85,9 +90,10 @@ export function startAttempt(mission: Mission, exercise: SoloRoundOptions): Atte
     if ((fact.n + 1) % FACTS_PER_DIGEST === 0) entries.push({ t: 'digest', fact: fact.n, digest: sim.digest() })
   }
   const sim: Simulation = startSimulation({ mission: mission, faults, sink }, seed, settings)
+  const pacing = new SelfPacing(mission, sim, seat)
   const submit = (input: Input): void => {
     entries.push({ t: 'input', input })
-    sim.submit(input)
+    pacing.submit(input)
     plan.markApplied(input)
   }
   function* runTo(atMs: SimMs): Generator<void, void, void> {
@@ -105,45 +111,63 @@ export function startAttempt(mission: Mission, exercise: SoloRoundOptions): Atte
     const recording: Recording = { header: createHeader(mission, seed, settings, 'Homework', 1), entries }
     return { recording, watcher }
   }
-  return { sim, runTo, submit, end }
+  return { sim, pacing, runTo, submit, end }
+}
+
+/** Returns the result of a round that `watcher` has followed to its end. */
+export function gradedResultOf(mission: Mission, watcher: ResultWatcher): GradedResult {
+  const seat = studentSeatOf(mission)
+  const score = watcher.studentScore(seat)
+  assert(score !== null, 'a student plays the homework seat')
+  return { ...watcher.result(), ...score, answers: watcher.storedAnswers(seat) }
 }
 
 /** Runs an attempt to its end, and counts the student's decisions for the grade. */
 export function* finishAttemptInSteps(mission: Mission, attempt: Attempt): Generator<void, AttemptOutcome, void> {
   const { recording, watcher } = yield* attempt.end()
-  const score = watcher.studentScore(studentSeatOf(mission))
-  assert(score !== null, 'a student plays the homework seat')
-  const result = { ...watcher.result(), ...score, answers: watcher.storedAnswers(studentSeatOf(mission)) }
-  return { recording, digest: attempt.sim.digest(), result }
+  return { recording, digest: attempt.sim.digest(), result: gradedResultOf(mission, watcher) }
 }
 
 /**
- * Replays an attempt, validating each move as the student's page does. It always runs to the end of the round, because
- * stopping early could improve a score that is a ratio. Each `next()` plays at most one move or one second. Throws
- * `AssertionFailed` if there are more than `FACTS_MAX` facts.
+ * Replays an attempt, validating each move as the student's page does. Each `next()` plays at most one move or one
+ * second. Throws `AssertionFailed` if there are more than `FACTS_MAX` facts.
  */
 export function* replayAttemptInSteps(
   mission: Mission,
-  exercise: SoloRoundOptions,
+  round: SoloRoundOptions,
   moves: readonly HomeworkMove[],
 ): Generator<void, AttemptResult, void> {
-  const timesMs: SimMs[] = []
-  for (const { atMs } of moves) {
-    if (isMoveTooFast(timesMs, atMs)) return { ok: false, refusal: { code: 'too-fast', atMs } }
-    timesMs.push(atMs)
-  }
   const seat = studentSeatOf(mission)
-  const attempt = startAttempt(mission, exercise)
-  const { sim, runTo, submit } = attempt
+  const attempt = startAttempt(mission, round)
+  const { sim, pacing, runTo, submit } = attempt
   const endMs = sim.world.settings.durationMs
-  for (const [index, { atMs, action }] of moves.entries()) {
-    const impossible = { code: 'impossible', move: index + 1, atMs } as const
-    if (atMs >= endMs) return { ok: false, refusal: { ...impossible, reason: null } }
-    yield* runTo(atMs)
-    const parsed = parseAction({ mission: mission, sim }, seat, action)
-    if (!parsed.ok) return { ok: false, refusal: { ...impossible, reason: parsed.refusal } }
-    submit({ kind: 'act', atMs, seat, action: parsed.action })
+  let nextPollMs = PACING_POLL_MS
+  /** Runs until `targetMs`. Returns false if a question stops the clock before then. */
+  function* reaches(targetMs: SimMs): Generator<void, boolean, void> {
+    for (; nextPollMs <= targetMs && nextPollMs < endMs; nextPollMs += PACING_POLL_MS) {
+      if (pacing.isAsking) return false
+      yield* runTo(nextPollMs)
+      pacing.poll()
+    }
+    if (pacing.isAsking && targetMs > sim.world.nowMs) return false
+    yield* runTo(targetMs)
+    return true
   }
+  const skipped = (): AttemptResult => ({ ok: false, refusal: { code: 'skipped', atMs: sim.world.nowMs } })
+  for (const [index, { atMs, action }] of moves.entries()) {
+    const impossible = (reason: ActionRefusal | null): AttemptResult => ({
+      ok: false,
+      refusal: { code: 'impossible', move: index + 1, atMs, reason },
+    })
+    if (atMs >= endMs) return impossible(null)
+    if (!(yield* reaches(atMs))) return skipped()
+    const parsed = parseAction({ mission, sim }, seat, action)
+    if (!parsed.ok) return impossible(parsed.refusal)
+    const input = { kind: 'act', atMs, seat, action: parsed.action } as const
+    if (!pacing.isAnswer(input)) return impossible(null)
+    submit(input)
+  }
+  if (!(yield* reaches(endMs))) return skipped()
   return { ok: true, outcome: yield* finishAttemptInSteps(mission, attempt) }
 }
 

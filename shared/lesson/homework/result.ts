@@ -7,7 +7,7 @@ import type { Submission } from '../../wire/work.ts'
 
 /** The version of the rules that count decisions. It is stored with each result. Increment it when they change. */
 export const COUNTING_VERSION = 6
-/** Earlier versions rewarded unprompted actions, so their results are recounted. Later results keep their grade. */
+/** Earlier versions rewarded unprompted actions, so the instructor is warned of their results. */
 const TRUSTED_COUNTING_MIN = 2
 
 /** A student's moves. Only version 1.0 counted decisions as `missed`, if the student never answered them. */

@@ -2,7 +2,6 @@
 // the link gains nothing: a homework code names its exercise's settings, and the class's server accepts only its own.
 
 import { z } from 'zod'
-import { EXERCISE_MINUTES } from '../../classroom/exercises.ts'
 import type { GradingScale } from '../../classroom/grading-scale.ts'
 import { checksumHex } from '../../sim/engine/hash.ts'
 import type { Mission } from '../../sim/model/mission.ts'
@@ -57,8 +56,9 @@ const linkSchema = z.object({
   mission: z.string(),
   level: z.enum(LEVELS),
   nodes: integer,
-  minutes: integer.refine(minutes => EXERCISE_MINUTES.includes(minutes)),
-  seed: integer,
+  // Links of version 2.0 have these two in their checksum. They are read so that the page can ask for a new link.
+  minutes: integer.optional(),
+  seed: integer.optional(),
   role: z.string(),
   sheets: z.string(),
   due: integer,
@@ -83,8 +83,6 @@ export function formatSiteLink(
     mission: exercise.mission,
     level: exercise.level,
     nodes: String(exercise.nodes),
-    minutes: String(exercise.minutes),
-    seed: String(exercise.seed),
     role: exercise.role ?? '',
     sheets: exercise.sheets.join('.'),
     due: String(exercise.dueAtMs),
@@ -102,7 +100,7 @@ export function parseSiteLink(search: string): (PublicExercise & { version: stri
   const params = new URLSearchParams(search)
   const parsed = linkSchema.safeParse(Object.fromEntries(params))
   if (!parsed.success || params.get('check') !== checksumOf(params)) return null
-  const { title, scale, version, due, role, sheets, ...settings } = parsed.data
-  const exercise = { ...settings, dueAtMs: due, sheets: sheets === '' ? [] : sheets.split('.') }
+  const { title, scale, version, due, role, sheets, id, mission, level, nodes } = parsed.data
+  const exercise = { id, mission, level, nodes, dueAtMs: due, sheets: sheets === '' ? [] : sheets.split('.') }
   return { title, scale, version, exercise: role === '' ? exercise : { ...exercise, role } }
 }

@@ -39,14 +39,16 @@ const secretRoles: SecretRoles = {
   periodMs: SCHEDULE.battleMs,
   adversaries: [TRAITOR],
   assign(draw) {
-    const { nodes, students, period, stage, pick } = draw
+    const { nodes, students, period, stage, isHomework, pick } = draw
     const commander = commanderIn(nodes, period)
     // The commander weighs as much as all lieutenants together, so it is the traitor in about half of the battles.
     // The guided stage raises that, because only under a lying commander can the votes overrule an order.
     const commanderWeight = (nodes.length - 1) * (stage === 'guided' ? 3 : 1)
     const weightOf = (node: string): number => (node === commander ? commanderWeight : 1)
     const isPractice = students.length === 1 && period <= PRACTICE_BATTLES
-    const candidates = nodes.filter(node => !isPractice || node === commander || !students.includes(node))
+    const staysLoyal = (node: string): boolean =>
+      students.includes(node) && (isHomework || (isPractice && node !== commander))
+    const candidates = nodes.filter(node => !staysLoyal(node))
     const commanderLies = isPractice && stage === 'unguided' && period <= LYING_COMMANDER_BATTLES
     const traitors = drawTraitorsInPosition(draw, commander) ?? [commanderLies ? commander : pick(candidates, weightOf)]
     return Object.fromEntries(traitors.map(node => [node, TRAITOR]))

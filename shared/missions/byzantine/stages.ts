@@ -34,6 +34,7 @@ export const stages: StagesDefinition<ByzantineTypes> = {
   unguided: {
     clients,
     seat: 4,
+    homeworkMinutes: () => 5,
     prepareNode({ id, memory }, rng, [student, ...classmates]) {
       if (student !== undefined && student !== id && classmates.length === 0) memory.target = student
       memory.suggestionShift = rng.between('suggestion', '', 1, SUGGESTION_SHIFT_MAX)

@@ -48,6 +48,7 @@ export const stages: StagesDefinition<LeaseTypes> = {
   unguided: {
     clients,
     role: 'lock',
+    homeworkMinutes: role => (role === 'file' ? 5 : undefined),
     plans: [
       withPauses(partitionLockAt(10_000), { 35: 38, 85: 8, 161: 30, 200: 30, 240: 30 }),
       withPauses(partitionLockAt(135_000), { 38: 38, 90: 10, 161: 30, 200: 30, 245: 30 }),

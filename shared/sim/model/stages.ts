@@ -49,6 +49,8 @@ interface StageSetup<S extends MissionTypes = MissionTypes> extends StageModel<S
   plans: readonly (readonly MissionStep[])[]
   /** The length of a round in a class, in wall-clock minutes, if not the default. Every plan must fit into it. */
   classMinutes?: number
+  /** Returns the length of homework in this role, in minutes, if the default would give fewer than ten answers. */
+  homeworkMinutes?(this: void, role: string | undefined): number | undefined
   /** The role of a student who plays alone, in a mission with roles. */
   role?: string
   /** The seat of a student who plays alone. Default: 0. */

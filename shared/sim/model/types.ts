@@ -141,6 +141,8 @@ export interface Settings {
   isCooperative?: true
   /** Set for a solo round whose clock follows the student. The simulation ignores it. See `SelfPacing`. */
   isSelfPaced?: true
+  /** Set for a self-paced round in which the student answers every card, without its rule, and is no adversary. */
+  isHomework?: true
   /**
    * Set if each scripted client decides its first request again as it sends it, with the parameters that students have
    * chosen since time 0. Recordings of version 2.0.0 lack it, and so replay as they were played.

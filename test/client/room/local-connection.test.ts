@@ -1,7 +1,6 @@
 import { afterEach, beforeEach, describe, expect, onTestFinished, test, vi } from 'vitest'
 import { createLocalConnection } from '#client/room/local-connection.ts'
 import type { LocalRound } from '#client/room/local-connection.ts'
-import { MOVES_PER_SECOND_MAX } from '#shared/lesson/homework/limits.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
 import { partial } from '../../helpers/partial.ts'
@@ -34,13 +33,6 @@ describe('a round in the page', () => {
     const link = await start({ played: { inputs, untilMs: 2_000 } })
     vi.advanceTimersByTime(3_000)
     expect([link.inputs, link.lobby.value]).toMatchObject([inputs, { paused: true, elapsedMs: 2_000 }])
-  })
-
-  test('accepts no more moves in a second than homework may have', async () => {
-    const link = await start()
-    for (let n = 0; n < MOVES_PER_SECOND_MAX; n++) void link.request('act', { action })
-    expect(await link.request('act', { action })).toMatchObject({ ok: false })
-    expect(link.inputs).toHaveLength(MOVES_PER_SECOND_MAX)
   })
 
   test('stops a retry at its card, and takes the first action there as the choice', async () => {

@@ -1,12 +1,14 @@
 import { afterEach, assert, beforeEach, describe, expect, test, vi } from 'vitest'
 import { kindOfDecision } from '#shared/analysis/decisions/mastery.ts'
-import { formatSoloChoice, parseSoloChoice } from '#client/solo/choice-url.ts'
-import { resumeRound, saveRound } from '#client/solo/saved-round.ts'
+import { parseSoloChoice } from '#client/solo/choice-url.ts'
+import { deserializeRound, serializeRound } from '#client/solo/saved-round.ts'
 import { startSolo } from '#client/solo/solo-game.ts'
 import type { SoloGame } from '#client/solo/solo-game.ts'
 import { correctAnswerTo } from '#shared/analysis/decisions/correct-answer.ts'
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { computeResultInSteps } from '#shared/analysis/round-result.ts'
+import { extractMoves, replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
+import { homeworkRoundOf } from '#shared/lesson/homework/round.ts'
 import { topics } from '#shared/lesson/topics.ts'
 import { missions } from '#shared/missions/index.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
@@ -19,19 +21,17 @@ const quorumStore = missions['quorum-store']!
 const SERIOUS_KIND = 'wait earlyAck'
 
 beforeEach(() => {
-  let stored = ''
   vi.useFakeTimers()
   vi.stubGlobal('document', { documentElement: { dataset: {} } })
-  vi.stubGlobal('sessionStorage', { getItem: () => stored, setItem: (_: string, text: string) => (stored = text) })
 })
 afterEach(() => {
   vi.useRealTimers()
 })
 
 async function reload(solo: SoloGame): Promise<SoloGame> {
-  saveRound(solo)
+  const saved = serializeRound(solo)
   solo.game.close()
-  const resumed = resumeRound(formatSoloChoice(solo.choice), solo.choice.mission)!
+  const resumed = deserializeRound(saved, solo.choice)!
   await vi.advanceTimersByTimeAsync(0)
   resumed.link.pause(false)
   return resumed
@@ -118,7 +118,7 @@ describe('a self-paced round', () => {
     const { solo, cards } = await play()
     // A card on which every option is right is not scored.
     const scored = cards.filter(({ kind }) => !kind.endsWith(' none'))
-    expect(solo.result().moves).toEqual({ right: scored.length, wrong: 0, late: 0 })
+    expect(solo.result().moves).toEqual({ right: scored.length, wrong: 0, unsafe: 0, late: 0 })
   })
 
   test('counts only the student’s answers, also when its recording is replayed', async () => {
@@ -142,3 +142,35 @@ test.each(topics.filter(topic => topic.finalPosition))(
     expect(solo.evaluation.results.studentScore(solo.seat)?.stars).toBe(3)
   },
 )
+
+describe('homework', () => {
+  const choice = { ...homeworkRoundOf(quorumStore, { level: 'L2', nodes: 5 }, 3), mission: quorumStore }
+
+  test('asks the student every card, without its rule', async () => {
+    const { cards, inputs } = await play({}, choice)
+    expect(cards.filter(({ showsRule, isSpotCheck }) => showsRule || isSpotCheck)).toEqual([])
+    expect(inputs.filter(({ kind }) => kind === 'act')).toHaveLength(cards.length)
+  })
+
+  test('replays as the page played it, despite a mistake and a reload', async () => {
+    const { solo } = await play({ thinkMs: 7_000, errsOn: 1, reloadsAfter: 3 }, choice)
+    const moves = extractMoves(quorumStore, solo.partialRecording())
+    expect(runToCompletion(replayAttemptInSteps(quorumStore, choice, moves))).toMatchObject({
+      outcome: { digest: solo.link.sim.digest(), result: { moves: { wrong: 1, unsafe: 1 } } },
+    })
+  })
+
+  test('refuses a move that no card offers', async () => {
+    const { link } = startSolo(choice)
+    await vi.advanceTimersByTimeAsync(60_000)
+    expect(await link.request('act', { round: 1, action: { kind: 'retransmit' } })).toEqual({
+      ok: false,
+      reason: 'In homework, you can only answer the card.',
+    })
+  })
+
+  test('does not resume a round that had a running clock', () => {
+    const earlier = startSolo({ ...choice, isSelfPaced: false, isHomework: false })
+    expect(deserializeRound(serializeRound(earlier), choice)).toBeNull()
+  })
+})

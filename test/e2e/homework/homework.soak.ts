@@ -5,8 +5,7 @@ import { sheetsForMission } from '#shared/lesson/sheets/ids.ts'
 import { isMissing } from '../../helpers/needs.ts'
 import { check, solve, taskOf } from '../../shared/lesson/homework/solved.ts'
 import { setUpApp } from '../browser.ts'
-import { beginAndSuspect, createClassWithHomework, endAndWrite, pasteCodes, press } from './steps.ts'
-import { waitForBoard } from '../student/steps.ts'
+import { beginRound, createClassWithHomework, endAndWrite, finishRound, pasteCodes, press } from './steps.ts'
 
 describe.skipIf(isMissing('chromium'))('homework', () => {
   const app = setUpApp('homework-soak')
@@ -14,9 +13,9 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
   test('keeps round and worksheet across reloads, and replaces an online submission only on confirmation', async () => {
     const { path, tab } = await createClassWithHomework(app.served.url)
     const [ana, instructor] = await Promise.all([app.visit(path), app.visit(tab)])
-    await beginAndSuspect(ana, 'Ana')
+    await beginRound(ana, 'Ana')
     await ana.reload()
-    await waitForBoard(ana, 'You suspect')
+    await ana.locator('.decision-option').first().waitFor()
     await endAndWrite(ana, 'First thoughts.')
     await ana.reload()
     await ana.getByText('You hand in as Ana').waitFor()
@@ -49,10 +48,10 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     const task = taskOf('heartbeat', exercise)
     const instructor = await app.visit(tab)
     const { solution } = solve(task)
-    const idle = solve(task, 'idle').solution
+    const attemptOf = (seed: number) => solve(task, { seed }).solution
     const codeAs = (name: string, attempt = solution): string => encodeSolution(task, { ...attempt, name, pass: null })
-    const others = Array.from({ length: 37 }, (_, n) => codeAs(`Student ${n}`, idle))
-    await pasteCodes(instructor, [codeAs('Ana'), codeAs('Ben'), codeAs('Ana', idle), ...others].join('\n'))
+    const others = Array.from({ length: 37 }, (_, n) => codeAs(`Student ${n}`, attemptOf(n)))
+    await pasteCodes(instructor, [codeAs('Ana'), codeAs('Ben'), codeAs('Ana', attemptOf(99)), ...others].join('\n'))
     // On a busy machine, forty replays take longer than one wait may.
     for (const index of others.keys()) await instructor.getByText('Imported.').nth(index).waitFor()
     await instructor.getByText('Imported: 39. Refused: 0. For you to decide: 1.', { exact: true }).waitFor()
@@ -80,8 +79,9 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     await ana.context().setOffline(true)
     ana.on('request', request => /^(data|blob):|\/api\//.test(request.url()) || files.push(request.url()))
     await press(ana, 'Empezar la ronda')
-    for (const name of ['Adelante', 'Saltar ejemplos', 'Menú', 'Saltar el resto']) await press(ana, name)
-    const stars = Number(await ana.locator('.score-stars').getAttribute('data-stars'))
+    for (const name of ['Adelante', 'Saltar ejemplos']) await press(ana, name)
+    await finishRound(ana)
+    const percent = Number(await ana.locator('.score-number b').first().innerText())
     await press(ana, 'Seguir con las hojas')
     for (const index of sheets.keys()) {
       await ana.getByRole('radio', { name: `Hoja ${index + 1}` }).click()
@@ -89,7 +89,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     }
     await press(ana, '¿Sin red? Obtén un código')
     const code = await ana.getByLabel('Tu código').inputValue()
-    expect(check(code, taskOf(mission, exercise))).toMatchObject({ outcome: { result: { stars } } })
+    expect(check(code, taskOf(mission, exercise))).toMatchObject({ outcome: { result: { percent } } })
     expect(files).toEqual([])
   })
 })

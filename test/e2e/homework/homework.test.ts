@@ -4,44 +4,33 @@ import { texts as coachText } from '#text/coach'
 import { texts } from '#text/homework'
 import { texts as tabText } from '#text/homework-tab'
 import { texts as soloText } from '#text/solo'
-import { closeLater } from '../../helpers/cleanup.ts'
 import { isMissing } from '../../helpers/needs.ts'
 import { taskOf } from '../../shared/lesson/homework/solved.ts'
-import { setUpApp, visit } from '../browser.ts'
-import { createClassWithHomework, endAndWrite, pasteCodes, press, withTypo } from './steps.ts'
+import { setUpApp } from '../browser.ts'
+import { createClassWithHomework, endAndWrite, finishRound, pasteCodes, press, withTypo } from './steps.ts'
 
 describe.skipIf(isMissing('chromium'))('homework', () => {
   const app = setUpApp('homework')
 
   test('is solved offline and submitted by code, and an altered code is rejected with a reason', async () => {
     const { exercise, path, tab } = await createClassWithHomework(app.served.url)
-    const ana = await visit(app.browser, 'about:blank')
-    closeLater(() => ana.context().close())
-    await ana.clock.install()
-    await ana.goto(app.served.url + path)
+    const ana = await app.visit(path)
     const files: string[] = []
     await ana.getByLabel(texts.name).fill('Ana')
     await ana.context().setOffline(true)
     ana.on('request', request => /^(data|blob):|\/api\//.test(request.url()) || files.push(request.url()))
-    for (const name of [texts.start, soloText.briefing.go]) await press(ana, name)
-    await ana.getByRole('button', { name: coachText.skip }).waitFor()
-    await ana.clock.pauseAt(Date.now() + 600_000)
-    await press(ana, coachText.skip)
-    while (!(await ana.locator('.live-board .sr-only', { hasText: 'You suspect' }).count())) {
-      await ana.clock.runFor(500)
-      await ana.evaluate(() => document.querySelector<HTMLElement>('[data-option="suspect"], .skip-ahead')?.click())
-    }
-    // The student makes no further move, so the result no longer depends on time.
-    await ana.clock.resume()
+    for (const name of [texts.start, soloText.briefing.go, coachText.skip]) await press(ana, name)
+    await finishRound(ana)
+    const debriefed = await ana.locator('.score-number b, .score-grade').allInnerTexts()
+    const grade = `${debriefed[1]} (score ${debriefed[0]})`
     await endAndWrite(ana, 'Silence is not death.')
-    const grade = 'Not met, 0 of 100 points (decision quality 0%)'
     await ana.getByText(texts.selectedResult({ grade })).waitFor()
     await press(ana, texts.handIn)
     await ana.getByText(texts.code.notSent).waitFor()
     const code = await ana.getByLabel('Your code').inputValue()
     const read = decodeSolution(code, [taskOf('heartbeat', exercise)])
     expect(files).toEqual([])
-    expect(read).toMatchObject({ solution: { name: 'Ana', moves: [{ action: { kind: 'suspect' } }] } })
+    expect(read).toMatchObject({ solution: { name: 'Ana' } })
 
     const instructor = await app.visit(tab)
     await pasteCodes(
@@ -51,7 +40,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     await instructor.getByText(tabText.codes.sum({ filed: 1, refused: 1, undecided: 0, waiting: 0 })).waitFor()
     expect(await instructor.locator('.homework-codes li p').allInnerTexts()).toEqual([
       expect.stringContaining(tabText.refusals.changed),
-      expect.stringMatching(/\d of 3 stars, 1 worksheet\. Imported\./),
+      expect.stringContaining(`score ${debriefed[0]}, 1 worksheet. Imported.`),
     ])
     await instructor.locator('.homework-entry').click()
     await instructor.getByRole('button', { name: 'Replay: Ana' }).waitFor()

@@ -1,12 +1,12 @@
 import type { Page } from 'playwright-core'
+import { SLEEP_GAP_MS } from '#client/room/wake-events.ts'
 import type { Exercise, ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 import { exercisePath } from '#shared/wire/homework.ts'
 import { texts } from '#text/homework'
 import { texts as tabText } from '#text/homework-tab'
-import { texts as soloText } from '#text/solo'
 import { openClassAt } from '../../server/harness/classroom.ts'
-import { chooseMenuItem, leaveBriefing, suspectSilentPeer, waitForDebrief } from '../student/steps.ts'
+import { leaveBriefing, waitForDebrief } from '../student/steps.ts'
 
 /** Shared steps for the homework tests. */
 
@@ -16,7 +16,7 @@ export const press = (page: Page, name: string | RegExp): Promise<void> =>
 /** Creates a class with a `heartbeat` exercise. Returns the students' `path` and the instructor's `tab` path. */
 export async function createClassWithHomework(url: string, overrides: Partial<ExerciseSpec> = {}) {
   const { code, secret } = await openClassAt(url, 'Distributed systems, day 1')
-  const spec = { mission: 'heartbeat', level: 'L1', nodes: 5, minutes: 2, seed: 4711, sheets: ['reflection'] }
+  const spec = { mission: 'heartbeat', level: 'L1', nodes: 5, sheets: ['reflection'] }
   const response = await fetch(`${url}/api/classes/${code}/work/homework`, {
     method: 'POST',
     headers: { [KEYS_HEADER]: `Bearer ${secret}`, 'content-type': 'application/json' },
@@ -27,7 +27,7 @@ export async function createClassWithHomework(url: string, overrides: Partial<Ex
   return { code, exercise, path: exercisePath(code, exercise), tab: `/grades?class=${code}&tab=homework#${secret}` }
 }
 
-/** Gives the homework that a page sets next the settings that its form does not offer, such as a fixed seed. */
+/** Gives the homework that a page sets next the settings that its form does not offer. */
 export async function overrideNextHomework(page: Page, overrides: Partial<ExerciseSpec>): Promise<void> {
   await page.route(
     '**/work/homework',
@@ -36,18 +36,42 @@ export async function overrideNextHomework(page: Page, overrides: Partial<Exerci
   )
 }
 
-/** Enters a name, starts a `heartbeat` round and suspects a peer. */
-export async function beginAndSuspect(page: Page, name: string): Promise<void> {
+/**
+ * Presses the first button of each card until `selector` matches. The page's clock jumps ahead in between, by less than
+ * a sleeping laptop's would, so a round takes a few seconds.
+ */
+export async function answerCardsUntil(page: Page, selector: string): Promise<void> {
+  await page.evaluate(
+    async ([wanted, jumpMs]) => {
+      const now = performance.now.bind(performance)
+      let skippedMs = 0
+      performance.now = () => now() + skippedMs
+      while (document.querySelector(wanted) === null) {
+        document.querySelector<HTMLElement>('.play-resume, .decision-option:not([aria-disabled])')?.click()
+        skippedMs += jumpMs
+        await new Promise(resolve => setTimeout(resolve, 40))
+      }
+    },
+    [selector, SLEEP_GAP_MS / 5] as const,
+  )
+}
+
+/** Enters a name, starts the round, and waits for its first question. */
+export async function beginRound(page: Page, name: string): Promise<void> {
   await page.getByLabel(texts.name).fill(name)
   await press(page, texts.start)
   await leaveBriefing(page)
-  await suspectSilentPeer(page)
+  await answerCardsUntil(page, '.decision-option')
 }
 
-/** Skips the rest of the round, waits for the debrief and writes on the worksheet. */
-export async function endAndWrite(page: Page, text: string): Promise<void> {
-  await chooseMenuItem(page, soloText.skip)
+export async function finishRound(page: Page): Promise<void> {
+  await answerCardsUntil(page, '.debrief-screen')
   await waitForDebrief(page)
+}
+
+/** Plays the rest of the round, and writes on the worksheet. */
+export async function endAndWrite(page: Page, text: string): Promise<void> {
+  await finishRound(page)
   await press(page, texts.goOn.sheets)
   await page.locator('.ws-form textarea').first().fill(text)
 }

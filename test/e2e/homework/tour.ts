@@ -1,7 +1,7 @@
 import { encodeSolution } from '#shared/lesson/homework/code/solution.ts'
 import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
 import type { TourContext } from '../../shots/tour-context.ts'
-import { beginAndSuspect, createClassWithHomework, endAndWrite, pasteCodes, press, withTypo } from './steps.ts'
+import { beginRound, createClassWithHomework, endAndWrite, pasteCodes, press, withTypo } from './steps.ts'
 
 /**
  * The homework part of the screenshot tour: a student solves an exercise, and the instructor imports codes and sets
@@ -12,7 +12,7 @@ export async function tourHomework({ url, capture, visit }: TourContext): Promis
   const ana = await visit(path)
   await ana.getByLabel('Your name').waitFor()
   await capture('homework-brief', ana, true)
-  await beginAndSuspect(ana, 'Ana')
+  await beginRound(ana, 'Ana')
   await endAndWrite(ana, 'I took silence for death, and B was only slow.')
   await capture('homework-sheet', ana, true)
   await press(ana, 'Hand in')

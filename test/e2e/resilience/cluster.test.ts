@@ -7,7 +7,7 @@ import { Deployment, isDeploymentMissing, startDeployment } from '../../server/h
 import { launch } from '../browser.ts'
 import { createClassWithHomework, endAndWrite, press } from '../homework/steps.ts'
 import { newContext } from '../page-pool.ts'
-import { leaveBriefing, startElection, suspectSilentPeer, waitForDebrief, waitForRound } from '../student/steps.ts'
+import { leaveBriefing, startElection, waitForDebrief, waitForRound } from '../student/steps.ts'
 
 describe.skipIf(isMissing('chromium') || isDeploymentMissing())('browsers behind Caddy, under a base path', () => {
   test('play through the kill of their server without Resume, and then hand in work', async () => {
@@ -48,7 +48,6 @@ describe.skipIf(isMissing('chromium') || isDeploymentMissing())('browsers behind
     await ana.goto(url + path)
     await press(ana, 'Start the round')
     await leaveBriefing(ana)
-    await suspectSilentPeer(ana)
     await endAndWrite(ana, 'Silence is not death.')
     await press(ana, 'Hand in')
     await ana.getByText('Handed in:').waitFor()

@@ -23,9 +23,9 @@ import { IDLE_STUDENT, joinMessyClass } from '../../server/harness/messy-class.t
 import type { MessyClass } from '../../server/harness/messy-class.ts'
 import { readWorkbook } from '../../shared/export/workbook-reader.ts'
 import { launchForSimulation, visit } from '../browser.ts'
-import { overrideNextHomework } from '../homework/steps.ts'
+import { finishRound, overrideNextHomework } from '../homework/steps.ts'
 import { nextButton, pressSpaceFor, stepThroughStory } from '../instructor/steps.ts'
-import { chooseMenuItem, leaveBriefing, waitForDebrief, waitForRound } from '../student/steps.ts'
+import { leaveBriefing, waitForDebrief, waitForRound } from '../student/steps.ts'
 
 const SCRIPTED_STUDENTS = 7
 /** The instructor ends each round after this time, once the overlapping faults are over. */
@@ -155,15 +155,13 @@ async function doHomework({ instructor, ana }: Term): Promise<void> {
     mission: 'quorum-store',
     sheets: ['partition-table'],
     role: undefined,
-    seed: 4711,
   })
   await grading.getByLabel(homeworkTabTexts.form.place.classroom.label).check()
   await press(grading, homeworkTabTexts.form.set)
   const homework = await openInNewTab(ana, /^Homework/)
   await press(homework, 'Start the round')
   await leaveBriefing(homework)
-  await chooseMenuItem(homework, 'Skip the rest')
-  await waitForDebrief(homework)
+  await finishRound(homework)
   await press(homework, 'Continue to the worksheets')
   await homework.locator('.ws-form textarea').first().fill('Any two majorities overlap.')
   await press(homework, 'Hand in')

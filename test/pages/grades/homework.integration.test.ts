@@ -36,18 +36,20 @@ describe('the homework tab', () => {
     await tab.waitForText(addressText.private.homework)
   })
 
-  test('recounts a round whose result an earlier version stored', async () => {
+  test('warns of a round that an exploitable version counted, and keeps its score', async () => {
     const { code, exercise, tab: path } = await createClassWithHomework(site.url)
     const task = taskOf('heartbeat', exercise)
     const [work, keys] = [`/api/classes/${code}/work`, path.split('#').slice(1)]
-    const body = { who: { name: 'Ana' }, content: encodeAttempt(task, solve(task, 'idle').solution) }
+    const body = { who: { name: 'Ana' }, content: encodeAttempt(task, solve(task).solution) }
     await httpRequest(site.url, `${work}/handed/${itemKey(roundItemOf(exercise))}`, { keys, method: 'POST', body })
     const { text } = await httpRequest(site.url, work, { keys })
     const earlier = text.replace(/"result":\{.*?"counting":\d+/, '"offered":139,"agreed":130')
     expect(earlier).not.toBe(text)
     const profile = site.newProfile()
     profile.intercept = ({ url }) => (url.endsWith(work) ? Response.json(JSON.parse(earlier)) : undefined)
-    await (await profile.visit(path)).find('.homework-table td', 'quality 0%')
+    const tab = await profile.visit(path)
+    await tab.waitForText('its grade may be too high: Ana')
+    await tab.find('.homework-table td', '94')
   })
 })
 

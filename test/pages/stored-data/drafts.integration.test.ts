@@ -16,7 +16,7 @@ import { openClassAt, removeStudentAt, startTestServer } from '../../server/harn
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { setUpSite } from '../harness/site.ts'
 import { openClass } from '../instructor/steps.ts'
-import { failUploads, findField, skipToWorksheets, startHomework, waitForGreeting, write } from './steps.ts'
+import { failUploads, findField, playToWorksheets, startHomework, waitForGreeting, write } from './steps.ts'
 
 describe('the seats, keys and drafts in a browser', () => {
   let folder: string
@@ -93,7 +93,7 @@ describe('the seats, keys and drafts in a browser', () => {
     const tab = await site.visit((await createClassWithHomework(site.url)).path)
     await tab.fill(homeworkText.name, 'Ana')
     await startHomework(tab)
-    await skipToWorksheets(tab)
+    await playToWorksheets(tab)
     await tab.click('button', homeworkText.handIn)
     await tab.findControl('button', homeworkText.handInAgain)
     await tab.waitForNone('[role="status"]', homeworkText.sending)
@@ -115,7 +115,7 @@ describe('the seats, keys and drafts in a browser', () => {
     const first = await site.visit(path)
     await first.fill(homeworkText.name, 'Ana')
     await startHomework(first)
-    await skipToWorksheets(first)
+    await playToWorksheets(first)
     await write(first, 'First thoughts.')
     await first.click('button', homeworkText.handIn)
     await expect.poll(countSubmissions).toEqual({ round: 1, sheet: 1 })

@@ -12,7 +12,7 @@ import {
   playShortRound,
   profileWith,
   readStorage,
-  skipToWorksheets,
+  playToWorksheets,
   startHomework,
   STORAGE_MODES,
   write,
@@ -104,7 +104,7 @@ describe('signing out', () => {
   test('warns about homework only until it is handed in', async () => {
     const { tab } = await signIn('homework')
     await startHomework(tab)
-    await skipToWorksheets(tab)
+    await playToWorksheets(tab)
     await openDialog(tab, t.unsentWork)
     await tab.click('button', t.cancel)
     await write(tab, 'Text')

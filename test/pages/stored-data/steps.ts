@@ -51,6 +51,9 @@ export async function openClassMenu(view: Tab): Promise<void> {
   await view.user.click(button)
 }
 
+const STEP_MS = 2_000
+const STEPS_MAX = 500
+
 export async function startHomework(tab: Tab): Promise<void> {
   await tab.click('button', homeworkText.start)
   await tab.click('button', soloText.briefing.go)
@@ -58,8 +61,13 @@ export async function startHomework(tab: Tab): Promise<void> {
   await tab.find('.round-timer')
 }
 
-export async function skipToWorksheets(tab: Tab): Promise<void> {
-  await tab.click('button', playText.menu)
-  await tab.click('button', soloText.skip)
+/** Presses the first button of each card until the round is over, and continues to the worksheets. */
+export async function playToWorksheets(tab: Tab): Promise<void> {
+  for (let count = 0; tab.all('.debrief-screen').length === 0; count++) {
+    if (count === STEPS_MAX) throw new Error(`the round does not end: ${tab.text()}`)
+    tab.all('.play-resume, .decision-option:not([aria-disabled])')[0]?.click()
+    tab.sleep(STEP_MS)
+    await tab.advance(1)
+  }
   await tab.click('button', homeworkText.goOn.sheets)
 }

@@ -14,12 +14,12 @@ import { texts as errorText } from '#text/server-errors'
 import { texts as soloText } from '#text/solo'
 import { texts as studentsText } from '#text/students'
 import { createClassWithHomework } from '../../e2e/homework/steps.ts'
+import { playToWorksheets } from '../stored-data/steps.ts'
 import { setUpSite } from '../harness/site.ts'
 import { Profile } from '../harness/tab.ts'
 import type { Tab } from '../harness/tab.ts'
 import { expectOk, joinAt } from '../../server/harness/classroom.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
-import { chooseMenuItem } from './steps.ts'
 
 describe('a class with a class list', () => {
   const site = setUpSite()
@@ -56,7 +56,7 @@ describe('a class with a class list', () => {
   test('opens a worksheet in the homework that contains it, so that it is graded there', async () => {
     const { link, request } = await createListedClass()
     const { mission, level, nodes, minutes, seed } = (await request<ClassWork>('GET', '')).exercises[0]!
-    const wanted = { mission, level, nodes, minutes, seed, sheets: ['time-budget'], dueAtMs: Date.now() + 60_000 }
+    const wanted = { mission, level, nodes, sheets: ['time-budget'], dueAtMs: Date.now() + 60_000 }
     const { id } = await request<Exercise>('POST', '/homework', wanted)
     const tab = await site.visit(link)
     await waitForHome(tab, 'Ana García')
@@ -69,8 +69,7 @@ describe('a class with a class list', () => {
     await tab.fill(homeworkText.name, 'Ben')
     await tab.click('button', homeworkText.start)
     for (const name of [soloText.briefing.go, coachText.skip]) await tab.click('button', name)
-    await chooseMenuItem(tab, soloText.skip)
-    await tab.click('button', homeworkText.goOn.sheets)
+    await playToWorksheets(tab)
     await tab.goto(link)
     await tab.click('button', identityText.link.continueAs({ name: 'Ana García' }))
     await waitForHome(tab, 'Ana García')

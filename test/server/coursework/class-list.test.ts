@@ -31,7 +31,7 @@ afterAll(() => server.stop())
 beforeEach(() => routeFetchTo(() => server.url))
 
 const ANA = { key: 'ana@school.example', name: 'Ana García' }
-const HOMEWORK = { mission: 'election', level: 'L2', nodes: 5, minutes: 2, seed: 7, sheets: [] } as const
+const HOMEWORK = { mission: 'election', level: 'L2', nodes: 5, sheets: [] } as const
 const refusal = (reason: ServerReason) => ({ ok: false, reason: textOf(reason) })
 const people = (count: number): ListedPerson[] =>
   Array.from({ length: count }, (_, n) => ({ key: `id${n}`, name: `Person ${n}` }))

@@ -30,8 +30,6 @@ const exerciseSpec: ExerciseSpec = {
   mission: 'election',
   level: 'L2',
   nodes: 5,
-  minutes: 2,
-  seed: 7,
   sheets: [],
   dueAtMs: 1,
 }
@@ -45,12 +43,12 @@ async function withHomework() {
 }
 
 test(
-  'replays a submission, refusing a forged result or an easier seed, and timestamps it itself',
+  'replays a submission, refusing a forged result or a smaller cluster, and timestamps it itself',
   { tags: 'slow' },
   async () => {
     const { instructor, ada, exercise, task, submit } = await withHomework()
     const { solution } = solve(task)
-    const easier = taskOf('election', { ...exercise, seed: 8 })
+    const easier = taskOf('election', { ...exercise, nodes: 3 })
     for (const [content, why] of [
       [encodeAttempt(task, { ...solution, fingerprint: 999 }), 'does-not-follow'],
       [encodeAttempt(easier, solve(easier).solution), 'other-exercise'],

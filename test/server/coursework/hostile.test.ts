@@ -28,8 +28,6 @@ const exerciseSpec: ExerciseSpec = {
   mission: 'heartbeat',
   level: 'L0',
   nodes: 3,
-  minutes: 2,
-  seed: 7,
   sheets: [],
   dueAtMs: Date.now() - DAY_MS,
 }

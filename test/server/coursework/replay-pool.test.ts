@@ -8,7 +8,7 @@ import replay from '#server/coursework/replay/worker.ts'
 import type { ReplayJob, ReplayVerdict } from '#server/coursework/replay/worker.ts'
 import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import { partial } from '../../helpers/partial.ts'
-import { taskOf } from '../../shared/lesson/homework/solved.ts'
+import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
 
 const never = new AbortController().signal
 
@@ -68,8 +68,7 @@ describe('FairQueue', () => {
 })
 
 describe('ReplayPool', () => {
-  const long = taskOf('logical-clocks', { level: 'L2', nodes: 7, minutes: 10 })
-  const longCode = encodeAttempt(long, { moves: [], fingerprint: 0 })
+  const long = taskOf('logical-clocks', { level: 'L2', nodes: 7 })
   const sender = (code: string, signal = never) => ({
     code,
     network: 'school',
@@ -175,7 +174,10 @@ describe('ReplayPool', () => {
   })
 
   test('refuses a replay that exceeds its CPU time', { tags: 'slow' }, async () => {
-    expect(await openPool(20).verify(sender('A'), long, longCode)).toEqual({ ok: false, refusal: 'runaway' })
+    expect(await openPool(20).verify(sender('A'), long, encodeAttempt(long, solve(long).solution))).toEqual({
+      ok: false,
+      refusal: 'runaway',
+    })
   })
 
   test('makes a student wait longer after each failed code, from the fourth', { tags: 'slow' }, async () => {

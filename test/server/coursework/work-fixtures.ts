@@ -15,8 +15,6 @@ export const EXERCISE: Exercise = {
   mission: 'quorum-store',
   level: 'L2',
   nodes: 5,
-  minutes: 2,
-  seed: 7,
   sheets: ['partition-table'],
   dueAtMs: 1,
 }

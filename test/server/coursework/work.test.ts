@@ -194,8 +194,6 @@ test.each(['open', 'closed'])(
         mission: 'election',
         level: 'L2',
         nodes: 5,
-        minutes: 2,
-        seed: 7,
         sheets: [],
         dueAtMs: Date.now(),
       }),

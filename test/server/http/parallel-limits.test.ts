@@ -121,7 +121,7 @@ describe('parallel requests', { tags: 'slow' }, () => {
   })
 
   test('create no more exercises than the limit', async () => {
-    const body = { mission: 'heartbeat', level: 'L0', nodes: 3, minutes: 2, seed: 7, sheets: [], dueAtMs: 1 }
+    const body = { mission: 'heartbeat', level: 'L0', nodes: 3, sheets: [], dueAtMs: 1 }
     const statuses = await countStatuses(() => ({ path: classPath('/work/homework'), key: played.opened.secret, body }))
     expect(statuses).toEqual({ 200: EXERCISES_MAX, 422: REQUESTS - EXERCISES_MAX })
   })

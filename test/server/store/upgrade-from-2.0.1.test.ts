@@ -93,7 +93,7 @@ describe('a class of version 2.0.1', { tags: 'slow' }, () => {
     const writer = createPieceWriter({ ...finished, key: stored.studentKey }, roundItemOf(exercises[0]!), 1)
     const code = encodeAttempt(
       { exercise: exercises[0]!, mission: missions['election']! },
-      { moves: [], fingerprint: 0 },
+      { seed: 1, moves: [], fingerprint: 0 },
     )
     expect(await writer.submit(code)).toMatchObject({ reason: textOf({ code: 'round-outdated' }) })
     expect((await unwrap(fetchClassWork(finished))).pieces).toEqual(stored.pieces)

@@ -49,14 +49,15 @@ describe('a wait', () => {
   const honest = memoize(() => play(quorumStore, answerCorrectly))
   const waiting = memoize(() => play(quorumStore, alwaysWait))
 
-  test('is listed but does not count if it is right', () => {
-    expect(qualityOf(honest()).decisions.map(({ kind }) => kind)).toContain('wait')
-    expect(answersOf(honest())).toEqual(answersOf(mapWaits(honest(), () => [])))
+  test('is a right answer if it is right', () => {
+    const waitCount = qualityOf(honest()).decisions.filter(({ kind }) => kind === 'wait').length
+    expect(waitCount).toBeGreaterThan(0)
+    expect(answersOf(honest()).right).toBe(answersOf(mapWaits(honest(), () => [])).right + waitCount)
   })
 
   test('is a wrong answer, and not a late one, if waiting is not allowed', () => {
     expect(answersOf(waiting()).wrong).toBeGreaterThan(0)
-    expect(countMoves(qualityOf(waiting()).decisions)).toMatchObject({ right: 0, late: 0 })
+    expect(countMoves(qualityOf(waiting()).decisions)).toMatchObject({ late: 0 })
   })
 
   test('counts once if it is repeated', () => {
@@ -117,14 +118,6 @@ describe('a press that meets a warning', { tags: 'slow' }, () => {
 describe('a student who plays alone', () => {
   test('gets three stars at ten seconds a card', () =>
     expect(playAlone({ paceMs: 10_000 }).studentScore(0)).toMatchObject({ stars: 3, percent: 100 }))
-
-  test('gets nothing for right answers in half of the round', () =>
-    expect(playAlone({ stopsHalfway: 'idle' }).studentScore(0)).toMatchObject({
-      stars: 0,
-      percent: 0,
-      shortfall: 'away',
-      moves: { wrong: 0 },
-    }))
 })
 
 test('time in the queue is not lateness', { tags: 'slow' }, () => {

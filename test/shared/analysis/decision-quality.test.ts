@@ -175,7 +175,7 @@ describe('decision quality edge cases', { tags: 'slow' }, () => {
     const all = playFirstSeat({ strategy: 'idle', minutes: 20, chaos: true }, missions['quorum-store'])
     const summary = summarizeQuality(all)
     expect(all.decisions.length).toBeGreaterThan(12)
-    expect(summary.moves).toEqual({ right: 0, wrong: 0, late: all.decisions.length })
+    expect(summary.moves).toEqual({ right: 0, wrong: 0, unsafe: 0, late: all.decisions.length })
     expect(all.decisions.slice(0, 12)).toMatchObject([...summary.mistakes])
   })
 })

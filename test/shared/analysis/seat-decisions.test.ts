@@ -4,11 +4,12 @@ import { SHOWN_MS_MAX } from '#shared/analysis/decisions/recent-states.ts'
 import { warnedActionFor } from '#shared/analysis/decisions/situations.ts'
 import { partial } from '../../helpers/partial.ts'
 import { pingOf } from './tiny-mission.ts'
+import { waitActionFor } from '#shared/analysis/decisions/situations.ts'
 import { TinyRound } from './tiny-round.ts'
 
 const ACCEPT = { kind: 'accept', request: 1 }
 const REFUSE = { kind: 'refuse', request: 1 }
-const NONE = { right: 0, wrong: 0, late: 0 }
+const NONE = { right: 0, wrong: 0, unsafe: 0, late: 0 }
 
 function withCard(isReady = true, settings: ConstructorParameters<typeof TinyRound>[0] = {}): TinyRound {
   const round = new TinyRound(settings)
@@ -127,7 +128,31 @@ describe('a Wait', () => {
     round.advance(100)
     round.learn(true)
     round.wait()
-    expect(round.moves).toEqual({ ...NONE, wrong: 1 })
+    expect(round.moves).toEqual({ ...NONE, right: 1, wrong: 1 })
+  })
+
+  test.each([
+    [{}, 1],
+    [{ isSelfPaced: true, isHomework: true }, 2],
+  ] as const)('that is wrong and repeated with the settings %j counts %i times', (settings, wrong) => {
+    const round = withCard(true, settings)
+    round.wait()
+    round.advance(3_000)
+    round.wait()
+    expect(round.moves).toEqual({ ...NONE, wrong })
+  })
+
+  test('belongs to the card that is shown, if another pending card has the same hash', () => {
+    const round = withCard(false)
+    const cardOf = (n: number) => ({ key: `request ${n}`, revision: String(round.self.memory.revision) })
+    const hashOf = (n: number) => waitActionFor(cardOf(n))['situation']
+    round.advance(2_000)
+    let twin = 2
+    while (hashOf(twin) !== hashOf(1)) twin++
+    // The twin is listed first, because its client leaves sooner.
+    round.self.requests.unshift({ ...round.self.requests[0]!, n: twin, atMs: -60_000, deadlineAtMs: 3_000 })
+    round.press(waitActionFor(cardOf(1)))
+    expect(round.watcher.quality.decisions()).toMatchObject([{ card: { key: 'request 1' } }])
   })
 
   test('keeps its card from becoming late', () => {
@@ -198,7 +223,7 @@ describe('a warned press', () => {
     for (const right of [0, 1]) {
       round.learn(true)
       round.press(ACCEPT)
-      expect(round.moves).toEqual({ ...NONE, right, wrong: 1 })
+      expect(round.moves).toEqual({ ...NONE, right, wrong: 1, unsafe: 1 })
     }
   })
 })
@@ -206,7 +231,7 @@ describe('a warned press', () => {
 describe('an excused mistake', () => {
   test.each([
     [2_000, { right: 1 }, ['early']],
-    [2_001, { wrong: 1 }, []],
+    [2_001, { wrong: 1, unsafe: 1 }, []],
   ])('a move that was right until %i ms ago counts as %o', (agoMs, moves, excused) => {
     const round = withCard()
     round.advance(500)
@@ -539,7 +564,7 @@ describe('a seat', () => {
 
   test.each([
     ['latecomer', 100],
-    [undefined, 50],
+    [undefined, 0],
   ] as const)('starts a new score only for a latecomer (reason: %s)', (reason, percent) => {
     const round = new TinyRound()
     round.answer('refuse')
@@ -559,7 +584,7 @@ test('sumMoves adds up each count', () => {
   expect(
     sumMoves([
       { right: 1, wrong: 2, late: 3 },
-      { right: 10, wrong: 20, late: 30 },
+      { right: 10, wrong: 20, unsafe: 4, late: 30 },
     ]),
-  ).toEqual({ right: 11, wrong: 22, late: 33 })
+  ).toEqual({ right: 11, wrong: 22, unsafe: 4, late: 33 })
 })

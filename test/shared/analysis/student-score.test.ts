@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { AttendanceTracker } from '#shared/analysis/decisions/attendance.ts'
+import { scoreOfAnswers } from '#shared/analysis/student-score.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import { TinyRound } from './tiny-round.ts'
 
@@ -23,18 +23,40 @@ function violateByClassmate(round: TinyRound): void {
 describe("a student's score", () => {
   test.each([
     [0, 0, null, 0, 'no-answers'],
-    [0, 1, 0, 0, 'under-half'],
-    [1, 2, 33, 0, 'under-half'],
-    [2, 1, 66, 1, 'under-four-fifths'],
-    [6, 1, 85, 2, 'wrong-answer'],
-    [1, 0, 100, 3, null],
-  ])('for %i right and %i wrong answers is %s percent, rounded down', (right, wrong, percent, stars, shortfall) => {
-    expect(afterAnswers(right, wrong).watcher.studentScore(0)).toEqual({
+    [0, 1, 0, 0, null],
+    [2, 2, 0, 0, null],
+    [3, 2, 20, 1, null],
+    [6, 1, 71, 1, null],
+    [7, 1, 75, 2, null],
+    [18, 1, 89, 2, null],
+    [19, 1, 90, 3, null],
+  ])('for %i right and %i wasteful answers is %s, with %i stars', (right, wrong, percent, stars, shortfall) => {
+    expect(afterAnswers(right, wrong).watcher.studentScore(0)).toMatchObject({
       percent,
       stars,
       shortfall,
-      moves: { right, wrong, late: 0 },
+      moves: { right, wrong, unsafe: 0, late: 0 },
     })
+  })
+
+  test.each([
+    [1, 67],
+    [2, 45],
+  ])('loses a quarter for each of %i unsafe answers among 20, although no violation followed', (unsafe, percent) => {
+    const round = afterAnswers(20 - unsafe, 0)
+    round.learn(false)
+    round.advance(3_000)
+    for (let count = 0; count < unsafe; count++) round.answer('accept')
+    expect(round.watcher.studentScore(0)).toMatchObject({ percent, stars: 1, moves: { wrong: unsafe, unsafe } })
+  })
+
+  test('is lower with an unsafe answer than with a wasteful one in its place, and then never earns two stars', () => {
+    const counts = Array.from({ length: 200 * 8 }, (_, n) => ({ right: n % 200, wrong: 1 + Math.floor(n / 200) }))
+    const exceptions = counts.filter(moves => {
+      const [wasteful, unsafe] = [scoreOfAnswers(moves)!, scoreOfAnswers({ ...moves, unsafe: 1 })!]
+      return unsafe >= 75 || (wasteful > 0 && unsafe >= wasteful)
+    })
+    expect(exceptions).toEqual([])
   })
 
   test('is null for a seat that never had a student', () => {
@@ -55,33 +77,13 @@ describe("a student's score", () => {
     const round = afterAnswers(1, 0)
     violateByClassmate(round)
     expect(round.watcher.studentScore(0)).toMatchObject({ stars: 3, percent: 100 })
-    expect(round.watcher.result()).toMatchObject({ scoredBy: 'answers', stars: 1, safety: { violations: 1 } })
+    expect(round.watcher.result()).toMatchObject({ safety: { violations: 1 } })
   })
 
-  test('is lowered by a violation that nobody is blamed for', () => {
+  test('is not lowered by a violation that follows from right answers', () => {
     const round = afterAnswers(1, 0)
     violate(round)
-    expect(round.watcher.studentScore(0)).toMatchObject({ stars: 2, shortfall: 'violated', percent: 100 })
-  })
-
-  test("is lowered by a violation that the student's own excused move caused", () => {
-    const round = afterAnswers(1, 0)
-    round.learn(false)
-    round.request()
-    round.node.processingMs = 1
-    violate(round, round.press({ kind: 'accept', request: 2 }))
-    expect(round.watcher.occurrences()).toMatchObject([{ blamed: { node: 'A' } }])
-    expect(round.watcher.studentScore(0)).toMatchObject({ stars: 2, shortfall: 'violated' })
-  })
-
-  test("is lowered by a violation at the student's node, also beside a classmate", () => {
-    const round = afterAnswers(1, 0)
-    round.peer.playedBy = 'student'
-    round.node.misconception = 'hasty'
-    round.learn(false)
-    round.request()
-    violate(round, round.press({ kind: 'accept', request: 2 }, { rule: 'accept' }))
-    expect(round.watcher.studentScore(0)?.shortfall).toBe('violated')
+    expect(round.watcher.studentScore(0)).toMatchObject({ stars: 3, percent: 100 })
   })
 })
 
@@ -94,56 +96,13 @@ describe("a cluster's result", () => {
   })
 })
 
-describe('the time away', () => {
-  test.each([
-    [29_999, 16_001, 10_000, 0],
-    [30_000, 16_001, 10_000, 30_000],
-    [30_000, 16_000, 10_000, 0],
-    [30_000, 16_001, 9_999, 0],
-    [60_000, 0, 39_999, 0],
-    [60_000, 0, 40_000, 60_000],
-  ])(
-    'in a silence of %i ms, with one card shown for %i ms and answers needed for %i ms, is %i ms',
-    (silentMs, shownMs, neededMs, awayMs) => {
-      const tracker = new AttendanceTracker()
-      tracker.advance(0, 'student')
-      for (const partMs of [shownMs / 2, shownMs / 2]) tracker.onCard('long', 0, partMs, false)
-      for (const key of 'abcd') tracker.onCard(key, 0, neededMs / 4, true)
-      tracker.advance(silentMs, 'student')
-      expect(tracker.result().awayMs).toBe(awayMs)
-    },
-  )
-
-  test('begins with the first unanswered card, and ends when the student has the seat back', () => {
-    const round = new TinyRound()
-    round.advance(20_000)
-    round.request()
-    round.advance(40_000)
-    round.handOver('bot', 'idle')
-    round.self.requests = []
-    round.advance(5_000)
-    round.handOver('student')
-    round.advance(5_000)
-    expect(round.watcher.quality.attendance()).toMatchObject({ seatedMs: 70_000, awayMs: 45_000 })
-  })
-
-  test("never forgives a stand-in's time", () => {
-    const round = new TinyRound()
-    round.handOver('bot', 'absent')
-    round.advance(5_000)
-    round.handOver('student')
-    round.answer('accept')
-    expect(round.watcher.quality.attendance()?.awayMs).toBe(5_000)
-  })
-
-  test('ends with a press, which forgives 30 s, and does not begin again with a short lapse', () => {
-    const round = new TinyRound()
-    round.request()
-    round.advance(35_000)
-    round.press({ kind: 'accept', request: 1 })
-    round.advance(12_000)
-    round.self.requests = []
-    round.advance(30_000)
-    expect(round.watcher.quality.attendance()?.awayMs).toBe(5_000)
-  })
+test('a student is away while a bot stands in, and not while they leave a card unanswered', () => {
+  const round = new TinyRound()
+  round.request()
+  round.advance(60_000)
+  round.handOver('bot', 'idle')
+  round.advance(5_000)
+  round.handOver('student')
+  round.advance(5_000)
+  expect(round.watcher.quality.attendance()).toEqual({ seatedMs: 70_000, awayMs: 5_000 })
 })

@@ -25,7 +25,10 @@ export class TinyRound {
   readonly watcher: ResultWatcher
   #requestCount = 0
 
-  constructor({ level = 'L2', ...stage }: Partial<Pick<Settings, 'level' | 'stage' | 'isSelfPaced'>> = {}) {
+  constructor({
+    level = 'L2',
+    ...stage
+  }: Partial<Pick<Settings, 'level' | 'stage' | 'isSelfPaced' | 'isHomework'>> = {}) {
     const nodeOf = (self: TinySelf, playedBy: PlayedBy) =>
       partial<NodeWorld>({
         self,

@@ -6,9 +6,10 @@ import { expect, test } from 'vitest'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 import { actionsOf, isSameMove, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { finishAttemptInSteps, startAttempt } from '#shared/lesson/homework/play.ts'
-import { studentSeatOf } from '#shared/lesson/homework/round.ts'
+import { HOMEWORK_STAGE, studentSeatOf } from '#shared/lesson/homework/round.ts'
 import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { soloOptionsOfStage } from '#shared/recording/solo-round.ts'
 import { parseAction } from '#shared/seat/action.ts'
 import type { SentAction } from '#shared/seat/action.ts'
 import type { Field } from '#shared/sim/model/fields.ts'
@@ -25,8 +26,6 @@ const ROUNDS = sampleCases<[Level, seed: number]>(
   ],
   1,
 )
-/** A student who was away has 0%. Wrong presses can end the absence, but must not earn a star. */
-const FIRST_STAR_PERCENT = 50
 const STEP_MS = 500
 const PRESS_INTERVAL_MS = 1_500
 
@@ -57,17 +56,12 @@ function valueOf(field: Field, self: Self, count: number, value: 'min' | 'max' |
   }
 }
 
-/** Plays a homework round, and returns the decision quality that it is graded by, in percent, or null if none. */
-function playRound(
-  mission: Mission,
-  level: Level,
-  seed: number,
-  { answersUntilMs, presses }: Behaviour,
-): number | null {
+/** Plays a round with a running clock, as in a class, and returns the student's result. */
+function playRound(mission: Mission, level: Level, seed: number, { answersUntilMs, presses }: Behaviour) {
   const seat = studentSeatOf(mission)
   // Time runs slower at L0, where two minutes may ask for nothing.
   const exercise = { level, seed, nodes: mission.setup.nodes.defaultCount, minutes: level === 'L0' ? 5 : 2 }
-  const attempt = startAttempt(mission, exercise)
+  const attempt = startAttempt(mission, { ...soloOptionsOfStage(mission, HOMEWORK_STAGE), ...exercise })
   const { sim } = attempt
   const act = (action: SentAction): void => {
     const parsed = parseAction({ mission, sim }, seat, action)
@@ -105,7 +99,7 @@ function playRound(
       if (!isAnswer && !offered.some(choice => isSameMove(choice, action))) act(action)
     }
   }
-  return runToCompletion(finishAttemptInSteps(mission, attempt)).result.percent ?? null
+  return runToCompletion(finishAttemptInSteps(mission, attempt)).result
 }
 
 describeEachMission(mission => {
@@ -114,24 +108,24 @@ describeEachMission(mission => {
     return (hasSlider ? (['min', 'max', 'toggle'] as const) : (['min'] as const)).map(value => ({ kind, value }))
   })
 
-  test.each(ROUNDS)('no unprompted action raises the grade at %s with seed %i', (level, seed) => {
+  test.each(ROUNDS)('no unprompted action collects right answers at %s with seed %i', (level, seed) => {
     const raised = sampleCases([40_000, 0], 1).flatMap(answersUntilMs => {
-      const without = playRound(mission, level, seed, { answersUntilMs })
+      const without = playRound(mission, level, seed, { answersUntilMs }).moves
       return everyPress
         .map(presses => ({
           ...presses,
           answersUntilMs,
           without,
-          percent: playRound(mission, level, seed, { answersUntilMs, presses }),
+          moves: playRound(mission, level, seed, { answersUntilMs, presses }).moves,
         }))
-        .filter(({ percent }) => (percent ?? 0) > (without || FIRST_STAR_PERCENT - 1))
+        .filter(({ moves }) => moves.right - moves.wrong > without.right - without.wrong)
     })
     expect(raised.map(item => JSON.stringify(item))).toEqual([])
   })
 
   test.each(levelsOf(mission))('good play at %s is excellent', level => {
     const percents = sampleCases([1, 2, 5], 2).flatMap(
-      seed => playRound(mission, level, seed, { answersUntilMs: Infinity }) ?? [],
+      seed => playRound(mission, level, seed, { answersUntilMs: Infinity }).percent ?? [],
     )
     expect(percents).not.toEqual([])
     expect(Math.min(...percents)).toBeGreaterThanOrEqual(DEFAULT_THRESHOLDS.excellent)

@@ -7,10 +7,13 @@ import type { DecisionCardController, DecisionCardView } from '#client/model/stu
 import { includesFields } from '#client/model/student/action-queue.ts'
 import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
 import { SelfPacing } from '#shared/analysis/decisions/self-pacing.ts'
+import type { AnswerVerdict } from '#shared/analysis/decisions/self-pacing.ts'
 import { correctAnswerTo } from '#shared/analysis/decisions/correct-answer.ts'
 import { backlogOf } from '#shared/analysis/decisions/pending-tasks.ts'
 import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
+import { HOMEWORK_STAGE, homeworkRoundOf, studentSeatOf } from '#shared/lesson/homework/round.ts'
+import type { HomeworkSetup } from '#shared/lesson/homework/round.ts'
 import { setUpSoloRound, soloOptionsOfStage } from '#shared/recording/solo-round.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
@@ -88,7 +91,9 @@ export interface DecisionCardRoundOptions {
   stage?: Stage
   /** The id of a start position. */
   position?: string
-  /** Plays the stage as one student among bots. The clock runs, as in homework. */
+  /** Plays an attempt at homework, with the instructor's choices. It replaces the options of the stage and the clock. */
+  homework?: Partial<HomeworkSetup>
+  /** Plays the stage as one student among bots, with a running clock. */
   isSolo?: boolean
   /** With `isSolo`: the clock stops for the student, and the node answers what they have mastered. */
   isSelfPaced?: boolean
@@ -115,6 +120,8 @@ export interface DecisionCardRoundOptions {
   /** The students stop halfway through the round. In a class, bots then stand in as they do on the server. */
   stopsHalfway?: 'absent' | 'idle'
   onLook?(look: Look): void
+  /** Called with what a self-paced round says about each answer. */
+  onVerdict?(verdict: AnswerVerdict): void
   onFact?(fact: Fact, sim: Simulation): void
 }
 
@@ -238,6 +245,8 @@ class Student {
       if (situation === null || count === PRESSES_PER_CARD_MAX) fail(`the clock stays stopped at ${atMs} ms`)
       this.#answer(sim.self(this.#seat), situation, atMs)
       this.#view()
+      const { question, verdict } = pacing.view
+      if (question === null && verdict !== null) this.#round.options.onVerdict?.(verdict)
     }
   }
 
@@ -349,6 +358,10 @@ const CLASS_MINUTES = 5
 /** Returns the settings of a round as a class or solo practice sets it up. */
 export function settingsOf(mission: Mission, options: DecisionCardRoundOptions): Settings {
   const { seed, stage, position, turn } = options
+  if (options.homework !== undefined) {
+    const setup = { ...soloOptionsOfStage(mission, HOMEWORK_STAGE), ...options.homework }
+    return setUpSoloRound(mission, homeworkRoundOf(mission, setup, seed), studentSeatOf(mission)).settings
+  }
   if (options.isSolo) {
     const solo = soloOptionsOfStage(mission, stage ?? 'guided', position)
     return setUpSoloRound(mission, { ...solo, seed, isSelfPaced: options.isSelfPaced === true }, solo.seat).settings
@@ -404,7 +417,7 @@ export function runDecisionCards(
   let drawCount = 0
   const drawBetween = (min: number, max: number): number => rng.between('student', String(drawCount++), min, max)
   const inputs: Input[] = []
-  const pacing = options.isSelfPaced ? new SelfPacing(mission, sim, settings.playedBy.indexOf('student')) : null
+  const pacing = settings.isSelfPaced ? new SelfPacing(mission, sim, settings.playedBy.indexOf('student')) : null
   const submit = (input: Input): void => {
     inputs.push(input)
     if (pacing === null) sim.submit(input)

@@ -1,4 +1,5 @@
 import { describe, expect, test } from 'vitest'
+import { scoreOfAnswers, STAR_SCORES } from '#shared/analysis/student-score.ts'
 import { topics } from '#shared/lesson/topics.ts'
 import { missionOf } from '#shared/missions/index.ts'
 import { isAdversary } from '#shared/sim/model/secret-roles.ts'
@@ -44,15 +45,23 @@ describe.each(finalRounds)('the final round of $id', ({ id, position }) => {
       expect(new Set(starsWith(players))).toEqual(new Set([3])),
     )
 
-    test.each([1, 2])('gives at most one star for always pressing key %i', tierOf(mission), key =>
-      expect(Math.max(...starsWith({ ...players, strategy: pressKey(key) }))).toBeLessThanOrEqual(1),
-    )
+    // A single seat may have only one or two answers.
+    test.each([1, 2])('scores too little for two stars if everybody always presses key %i', tierOf(mission), key => {
+      const { moves } = scoreDecisionCards(mission, { ...round, ...players, strategy: pressKey(key) }).result()
+      expect(scoreOfAnswers(moves)).toBeLessThan(STAR_SCORES.second)
+    })
   })
 })
 
 test('a student alone in `signed` meets a lying commander and a lying lieutenant', () => {
   const { secretRoles } = missionOf({ missionId: 'byzantine' }).setup
-  const draw = { nodes: ['A', 'B', 'C'], students: ['A'], stage: 'unguided', position: 'signed' } as const
+  const draw = {
+    nodes: ['A', 'B', 'C'],
+    students: ['A'],
+    stage: 'unguided',
+    position: 'signed',
+    isHomework: false,
+  } as const
   const traitorsIn = (period: number) => secretRoles?.assign({ ...draw, period, pick: nodes => nodes.at(-1) ?? '' })
   // B commands the first battle, and C the third.
   expect([1, 3].map(period => Object.keys(traitorsIn(period) ?? {}))).toEqual([['B'], ['B']])

@@ -1,5 +1,5 @@
 import { useState } from 'preact/hooks'
-import { EXERCISE_MINUTES, EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
+import { EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
 import type { ExerciseSpec } from '#shared/classroom/exercises.ts'
 import { HOMEWORK_STAGE } from '#shared/lesson/homework/round.ts'
 import { missionTopics } from '#shared/lesson/topics.ts'
@@ -14,7 +14,6 @@ import { Notice } from '../../../components/notice.tsx'
 import { createExercise } from '../../../api/homework.ts'
 import { addressScopeOf, getServerUrl } from '../../../api/origins.ts'
 import { getMissionIfLoaded } from '../../../loader/missions.ts'
-import { randomSeed } from '../../../solo/choice-url.ts'
 import { texts as tabTexts } from '#text/homework-tab'
 import { formatLocalDate } from '../../../storage/document-name.ts'
 import { Form, SegmentedField, SelectField } from '../../../components/index.ts'
@@ -81,7 +80,6 @@ export function AssignForm({
   const [missionId, setMissionId] = useState(suggested?.mission ?? missionTopics[0]?.id ?? '')
   const suggestedSheets = suggested?.mission === missionId ? suggested.sheets : undefined
   const [lastChoice, setChoice] = useState<Choice | null>(null)
-  const [minutes, setMinutes] = useState(3)
   const [day, setDay] = useState(() => formatLocalDate(Date.now() + WEEK_MS))
   const previous = work.exercises.at(-1)
   const [siteText, setSiteText] = useState(previous?.site ?? '')
@@ -116,8 +114,6 @@ export function AssignForm({
       mission: mission.id,
       level,
       nodes: choice.nodes,
-      minutes,
-      seed: randomSeed(),
       role: choice.role,
       sheets,
       dueAtMs: endOfDay(day),
@@ -140,13 +136,6 @@ export function AssignForm({
           options={missionTopics.map(({ id }) => id)}
           nameOf={id => `${topicHeading(id).name}: ${topicHeading(id).question}`}
           onChange={selectMission}
-        />
-        <SegmentedField
-          class="homework-field"
-          label={texts.length}
-          value={minutes}
-          onChange={setMinutes}
-          options={EXERCISE_MINUTES.map(value => ({ value, label: texts.minutes({ minutes: value }) }))}
         />
         <DueDateField day={day} min={formatLocalDate(Date.now())} onInput={setDay} />
       </div>

@@ -1,6 +1,5 @@
 import { useState, useEffect } from 'preact/hooks'
 import { unreachable } from '#shared/sim/model/assert.ts'
-import { texts as resultText } from '#text/results'
 import { Button } from '../../../components/controls.tsx'
 import { FilePicker } from '../../../components/file-picker.tsx'
 import { exerciseTitle } from '../../../components/homework/exercise-text.ts'
@@ -196,7 +195,7 @@ const renderSummary = (name: string, submission: VerifiedCode, statusText: strin
     </b>{' '}
     {texts.holds({
       mission: exerciseTitle(submission.task.exercise),
-      stars: resultText.stars(submission),
+      score: submission.score ?? '–',
       sheets: submission.pieces.length - 1,
     })}{' '}
     {statusText}

@@ -151,11 +151,7 @@ function ExerciseView({ task, children, ...props }: RenderableProps<ClassWorkPro
     setWithdrawing(false)
     await refresh()
   }
-  const details = [
-    texts.form.minutes({ minutes: exercise.minutes }),
-    mission.lesson.roles?.[exercise.role ?? '']?.name,
-    ...sheetTitles(exercise),
-  ]
+  const details = [mission.lesson.roles?.[exercise.role ?? '']?.name, ...sheetTitles(exercise)]
   return (
     <section class="homework-exercise">
       <header>

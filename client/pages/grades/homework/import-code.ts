@@ -35,7 +35,7 @@ export interface VerifiedCode {
   task: HomeworkTask
   name: string
   pass: number | null
-  stars: number
+  score: number | null
   pieces: readonly Piece[]
 }
 
@@ -83,7 +83,7 @@ export function* verifySubmissionInSteps(
     // The worksheet types are plain JSON.
     if (work !== blank) pieces.push({ item: sheetItemOf(task.exercise, work.sheet), content: { ...work } as Json })
   }
-  return { task, name: cleanedName.name, pass: solution.pass, stars: outcome.result.stars, pieces }
+  return { task, name: cleanedName.name, pass: solution.pass, score: outcome.result.percent ?? null, pieces }
 }
 
 /** Returns a string that is equal for identical work. A code's creation time is ignored. */
@@ -179,13 +179,13 @@ export function formatCodeRefusal(refusal: CodeRejection): string {
     case 'cut-off':
       return t.cutOff[refusal.at]
     case 'impossible': {
-      const why = refusal.reason?.code ?? 'over'
+      const why = refusal.reason?.code ?? 'not-offered'
       const reason =
-        why === 'over' || why === 'crashed' || why === 'message-gone' || why === 'request-gone' ? why : 'value'
+        why === 'not-offered' || why === 'crashed' || why === 'message-gone' || why === 'request-gone' ? why : 'value'
       return `${t.impossible({ move: refusal.move, time: formatClock(refusal.atMs, 'm:ss') })} ${t.why[reason]}`
     }
-    case 'too-fast':
-      return t.tooFast({ time: formatClock(refusal.atMs, 'm:ss') })
+    case 'skipped':
+      return t.skipped({ time: formatClock(refusal.atMs, 'm:ss') })
     case 'does-not-follow':
       return t.otherRound
     case 'changed':

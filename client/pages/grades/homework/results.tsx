@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks'
 import { formatMoves, formatServedCounts, formatVerdict, shortfallKeyOf } from '#shared/describe/results.ts'
 import type { AcceptedCode, CodeCheckResult } from '#shared/lesson/homework/check.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
-import { findSimilarAttempts } from '#shared/lesson/homework/plagiarism.ts'
+import { findCopiedAttempts } from '#shared/lesson/homework/plagiarism.ts'
 import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import type { HomeworkResult } from '#shared/lesson/homework/result.ts'
 import type { GradingScale } from '#shared/classroom/grading-scale.ts'
@@ -100,9 +100,9 @@ export function ExerciseResults({ access, work, task }: ClassWorkProps & { task:
   })
   const missing = students.filter(({ id }) => piecesOf(id, 'round').length === 0)
   const attempts = rows.flatMap(({ student, checked }) =>
-    checked?.ok === true ? [[student.id, checked.solution.moves] as const] : [],
+    checked?.ok === true ? [[student.id, checked.solution.seed] as const] : [],
   )
-  const duplicates = useMemo(() => findSimilarAttempts(new Map(attempts)), [work, attempts.length])
+  const duplicates = useMemo(() => findCopiedAttempts(new Map(attempts)), [work, attempts.length])
   const watch = async (accepted: AcceptedCode): Promise<void> => {
     const { header, entries } = accepted.outcome.recording
     const recording = { header: { ...header, cluster: texts.cluster }, entries }

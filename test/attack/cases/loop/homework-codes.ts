@@ -13,8 +13,8 @@ import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 import { createClassWithAdaAndEve, firstWrite } from '../work/fixtures.ts'
 
-/** The costliest exercise: the longest round of the largest cluster, in the mission with the largest state. */
-export const COSTLIEST_EXERCISE = { mission: 'logical-clocks', level: 'L2', nodes: 7, minutes: 10 } as const
+/** The costliest exercise: the largest cluster, in the mission with the largest state. */
+export const COSTLIEST_EXERCISE = { mission: 'logical-clocks', level: 'L2', nodes: 7 } as const
 const CLASSES = 6
 /** How long a page waits for the response to an ordinary request. */
 const PAGE_TIMEOUT_MS = 10_000
@@ -27,6 +27,7 @@ export async function openHomeworkClass(url: string, spec: Partial<Exercise> & P
   const { mission, exercise: defaults } = taskOf(spec.mission, spec)
   const { id: _id, ...wanted } = defaults
   const task = { mission, exercise: (await request<Exercise>(secret, 'POST', '/homework', wanted)).body }
+  let answers: readonly HomeworkMove[] | undefined
   return {
     code,
     secret,
@@ -35,8 +36,13 @@ export async function openHomeworkClass(url: string, spec: Partial<Exercise> & P
     ada,
     eve,
     enrol: async (name: string) => (await request<StudentCredentials>('', 'POST', '/students', { name })).body,
-    /** Encodes moves with an invented result, which only a whole replay can disprove. */
-    forge: (moves: readonly HomeworkMove[]) => encodeAttempt(task, { moves, fingerprint: 1 }),
+    /** Encodes moves with an invented result. By default they answer every card, so only a whole replay disproves it. */
+    forge: (moves?: readonly HomeworkMove[]) =>
+      encodeAttempt(task, {
+        seed: 1,
+        moves: moves ?? (answers ??= solve(task, { seed: 1 }).solution.moves),
+        fingerprint: 1,
+      }),
     /** Resolves to the response's status, or to null if `signal` aborts first. Rejects if the connection fails. */
     handIn: ({ token }: StudentCredentials, homeworkCode: string, signal: AbortSignal): Promise<number | null> =>
       fetch(`${url}/api/classes/${code}/work/own/${itemKey(roundItemOf(task.exercise))}`, {
@@ -88,7 +94,7 @@ export const costlyHomework: Attack = {
     }
     const hangUp = new AbortController()
     try {
-      void Promise.allSettled(hostile.map(({ eve, forge, handIn }) => handIn(eve, forge([]), hangUp.signal)))
+      void Promise.allSettled(hostile.map(({ eve, forge, handIn }) => handIn(eve, forge(), hangUp.signal)))
       await sleep(500)
       const duringMs = await timeHonestSubmission()
       return `an honest round took ${duringMs} ms meanwhile`

@@ -6,7 +6,7 @@ import { assertBlocked } from '../../attack.ts'
 import type { Attack } from '../../attack.ts'
 
 const GUESSES = 70
-const EXERCISE = { mission: 'heartbeat', level: 'L0', nodes: 3, minutes: 2, seed: 7, sheets: [] }
+const EXERCISE = { mission: 'heartbeat', level: 'L0', nodes: 3, sheets: [] }
 
 export const homeworkLockout: Attack = {
   description: 'codes are guessed from a campus network, so that nobody there can open the homework',

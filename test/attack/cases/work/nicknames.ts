@@ -25,7 +25,7 @@ export const fullReplayQueue: Attack = {
     const hangUp = new AbortController()
     try {
       // The first response is a refusal, which shows that the queue is full.
-      await Promise.race(nicknames.map(nickname => handIn(nickname, forge([]), hangUp.signal)))
+      await Promise.race(nicknames.map(nickname => handIn(nickname, forge(), hangUp.signal)))
       const path = `/own/${item}`
       const responses = await Promise.all(links.map(({ token }) => request(token, 'PUT', path, write)))
       const acceptedCount = responses.filter(({ status }) => status === 200).length

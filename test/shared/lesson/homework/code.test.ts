@@ -6,19 +6,17 @@ import type { Bit } from '#shared/lesson/homework/code/bits.ts'
 import { BASE32_ALPHABET, CODE_CHARS_MAX, unwrapCode, wrapCode } from '#shared/lesson/homework/code/base32.ts'
 import { encodeSolution, decodeSolution } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution } from '#shared/lesson/homework/code/solution.ts'
-import { findSimilarAttempts } from '#shared/lesson/homework/plagiarism.ts'
-import { replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
 import { homeworkResultOf, latenessAt } from '#shared/lesson/homework/result.ts'
 import { MOVES_MAX } from '#shared/lesson/homework/limits.ts'
 import { missions } from '#shared/missions/index.ts'
-import { recordingEndMs, inputsOf } from '#shared/recording/format.ts'
-import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { inputsOf } from '#shared/recording/format.ts'
+import { isVerified } from '#shared/recording/replay.ts'
 import { drawBetween } from '#shared/sim/engine/random.ts'
-import { assert } from '#shared/sim/model/assert.ts'
 import type { Level } from '#shared/sim/model/types.ts'
 import { check, DUE_AT_MS, solve, taskOf } from './solved.ts'
 import { CodeFinder } from '#shared/lesson/homework/code/find.ts'
 import { computeDecisionQuality } from '../../analysis/decisions.ts'
+import { replay } from '../../../helpers/recordings.ts'
 import { tierOf } from '../../../helpers/missions.ts'
 
 const findCodes = (text: string): string[] => new CodeFinder().find(text).map(({ code }) => code)
@@ -51,7 +49,7 @@ describe.each(rounds)('the homework code for %s at %s', (id, level, role?: strin
 })
 
 describe('homework code verification', { tags: 'slow' }, () => {
-  const task = taskOf('election', { seed: 1, sheets: ['explain', 'reflection'] })
+  const task = taskOf('election', { sheets: ['explain', 'reflection'] })
   const solution = { ...solve(task).solution, sheets: ['{"text":"¿Por qué? 分区 🙂\\n"}', ''] }
   const code = encodeSolution(task, solution)
   const rejectionOf = (text: string, against = task): unknown => {
@@ -101,7 +99,7 @@ describe('homework code verification', { tags: 'slow' }, () => {
       index === messageMoveIndex ? { ...move, action: { ...move.action, message: 900 } } : move,
     )
     expect(rejectionOf(code.slice(0, 18) + code.slice(29))).toEqual({ code: 'changed' })
-    expect(rejectionOf(code, taskOf('election', { ...task.exercise, seed: 4712 }))).toEqual({ code: 'other-exercise' })
+    expect(rejectionOf(code, taskOf('election', { ...task.exercise, nodes: 3 }))).toEqual({ code: 'other-exercise' })
     expect(rejectionOf(code, taskOf('election', { ...task.exercise, id: 'second' }))).toEqual({
       code: 'other-exercise',
     })
@@ -116,12 +114,11 @@ describe('homework code verification', { tags: 'slow' }, () => {
       reason: null,
     })
     expect(rejectionOf(forged({ fingerprint: (fingerprint + 1) % 2 ** 32 }))).toEqual({ code: 'does-not-follow' })
-    expect(rejectionOf(forged({ moves: moves.slice(0, -1) }))).toMatchObject({ code: 'does-not-follow' })
   })
 
   test('rejects a code of an older format as made by another version', () => {
     const writer = new BitWriter()
-    writer.natural(1)
+    writer.natural(3)
     writer.text(solution.name)
     expect(rejectionOf(wrapCode(writer.bits))).toEqual({ code: 'other-version' })
   })
@@ -130,16 +127,35 @@ describe('homework code verification', { tags: 'slow' }, () => {
     const { stages } = whole.mission
     const mission = { ...whole.mission, stages: { ...stages, unguided: { ...stages.unguided, plans: [[]] } } }
     expect(rejectionOf(encodeSolution(whole, solve({ ...whole, mission }).solution), whole)).toMatchObject({
-      code: expect.stringMatching(/impossible|does-not-follow/),
+      code: expect.stringMatching(/impossible|skipped|does-not-follow/),
     })
   })
 
-  test('evaluates the whole round even if the student stops after one move', () => {
-    const whole = check(code, task)
-    const short = runToCompletion(replayAttemptInSteps(task.mission, task.exercise, solution.moves.slice(0, 1)))
-    assert(whole.ok && short.ok, 'both can be played')
-    expect(recordingEndMs(short.outcome.recording)).toBe(recordingEndMs(whole.outcome.recording))
-    expect(short.outcome.result.shortfall).toBe('away')
+  test.each([0, 5, -1])('rejects a code that leaves out answer %i, and says when it was asked', index =>
+    expect(rejectionOf(forged({ moves: solution.moves.toSpliced(index, 1) }))).toEqual({
+      code: 'skipped',
+      atMs: solution.moves.at(index)!.atMs,
+    }),
+  )
+
+  test.each([
+    ['between two questions', 1],
+    ['instead of an answer', solution.moves[0]!.atMs],
+  ])('rejects a move that no card offered %s', (_when, atMs) =>
+    expect(rejectionOf(forged({ moves: [{ atMs, action: { kind: 'heartbeat' } }, ...solution.moves] }))).toEqual({
+      code: 'impossible',
+      move: 1,
+      atMs,
+      reason: null,
+    }),
+  )
+
+  test('rejects the answers of one attempt under the seed of another', () =>
+    expect(rejectionOf(forged({ seed: solution.seed + 1 }))).not.toBe('accepted'))
+
+  test('gives a recording with its digests, so the instructor can watch it without a second replay', () => {
+    const checked = check(code, task)
+    expect(checked.ok && isVerified(replay(checked.outcome.recording))).toBe(true)
   })
 
   test('rejects malicious bits with a valid checksum', () => {
@@ -162,18 +178,6 @@ describe('homework code verification', { tags: 'slow' }, () => {
       code: 'unreadable',
     })
     expect(rejectionOf(`NSPLIT ${'7'.repeat(CODE_CHARS_MAX + 1)} TILPSN`)).toEqual({ code: 'too-long' })
-  })
-
-  test('detects a copy with a move removed, but not two empty attempts', () => {
-    const own = solution.moves.map(move => ({ ...move, atMs: move.atMs + 137 }))
-    const attempts = { ana: solution.moves, ben: solution.moves.slice(1), cleo: own, dan: [], eva: [] }
-    expect(Object.fromEntries(findSimilarAttempts(new Map(Object.entries(attempts))))).toEqual({
-      ana: ['ben'],
-      ben: ['ana'],
-      cleo: [],
-      dan: [],
-      eva: [],
-    })
   })
 
   test("trusts the server's clock for lateness, and marks the code's clock as unverified", () => {

@@ -1,24 +1,22 @@
 import { describe, expect, test } from 'vitest'
 import { formatGrade } from '#client/components/homework/grade-text.ts'
-import { finishAttemptInSteps, startAttempt } from '#shared/lesson/homework/play.ts'
 import { scoreOf } from '#shared/lesson/homework/result.ts'
+import type { GradedResult } from '#shared/lesson/homework/result.ts'
 import { DEFAULT_SCALE } from '#shared/lesson/term/homework-levels.ts'
-import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { taskOf } from './solved.ts'
+import { partial } from '../../../helpers/partial.ts'
 
 describe('three answers in four right', () => {
-  const { mission, exercise } = taskOf('election')
-  const { result } = runToCompletion(finishAttemptInSteps(mission, startAttempt(mission, exercise)))
-  const common = { ...result, stars: 1, shortfall: null, moves: { right: 3, wrong: 1, late: 0 } } as const
+  const moves = { right: 6, wrong: 2, late: 0 }
+  const gradeOf = (result: Partial<GradedResult>): string => formatGrade(scoreOf(partial(result)), DEFAULT_SCALE)
 
-  test('do not pass', () => {
-    expect(formatGrade(scoreOf({ ...common, percent: 75 }), DEFAULT_SCALE)).toBe(
-      'Not met, 0 of 100 points (decision quality 75%)',
-    )
-  })
+  test('earn Minimum', () =>
+    expect(gradeOf({ stars: 1, moves: { ...moves, unsafe: 0 }, percent: 50 })).toBe(
+      'Minimum, 60 of 100 points (score 50)',
+    ))
 
-  test('keep their grade if version 1.0 stored them', () => {
-    const { scoredBy: _scoredBy, percent: _percent, ...stored } = common
-    expect(formatGrade(scoreOf(stored), DEFAULT_SCALE)).toBe('Target, 80 of 100 points (decision quality 75%)')
-  })
+  test('still do not pass if version 2.0 stored them', () =>
+    expect(gradeOf({ scoredBy: 'answers', stars: 1, moves, percent: 75 })).toBe('Not met, 0 of 100 points (score 75)'))
+
+  test('keep their grade if version 1.0 stored them', () =>
+    expect(gradeOf({ stars: 1, moves })).toBe('Target, 80 of 100 points (score 75)'))
 })

@@ -28,7 +28,7 @@ describe('a link to homework on a static site', () => {
 
   test('is refused if it is truncated or altered', () => {
     expect(parseSiteLink(search.slice(0, -1))).toBeNull()
-    expect(parseSiteLink(search.replace('seed=', 'seed=1'))).toBeNull()
+    expect(parseSiteLink(search.replace('nodes=', 'nodes=1'))).toBeNull()
   })
 })
 

@@ -1,18 +1,16 @@
 import type { Exercise } from '#shared/classroom/exercises.ts'
-import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import { verifyCodeInSteps } from '#shared/lesson/homework/check.ts'
 import type { CodeCheckResult } from '#shared/lesson/homework/check.ts'
 import { fingerprintOf } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution, HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { extractMoves } from '#shared/lesson/homework/play.ts'
-import { setUpSoloRound } from '#shared/recording/solo-round.ts'
-import { homeworkRoundOf, studentSeatOf } from '#shared/lesson/homework/round.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { nodeCountOf } from '#shared/sim/create-world.ts'
 import { missionOf } from '#shared/missions/index.ts'
-import { playWithStudents } from '../../review/debrief/students.ts'
-import type { StudentSetup } from '../../review/debrief/students.ts'
+import { playDecisionCards } from '../../missions/card-students.ts'
+import { erringOneInTen } from '../../missions/scored-students.ts'
+import type { Behaviour } from '../../missions/scored-students.ts'
 import { replay } from '../../../helpers/recordings.ts'
 
 /** Solves homework as a student would. It plays the round without the homework module's own replay. */
@@ -28,8 +26,6 @@ export function taskOf(id: string, overrides: Partial<Exercise> = {}): HomeworkT
       mission: id,
       level: 'L2',
       nodes: nodeCountOf(mission, 5),
-      minutes: 2,
-      seed: 4711,
       sheets: [],
       dueAtMs: DUE_AT_MS,
       ...overrides,
@@ -37,22 +33,15 @@ export function taskOf(id: string, overrides: Partial<Exercise> = {}): HomeworkT
   }
 }
 
-/** `mistakePercent` is as in `StudentSetup`. */
+/** Plays an attempt through the cards. By default the student errs on one card in ten. */
 export function solve(
-  task: HomeworkTask,
-  mistakePercent: StudentSetup['mistakePercent'] = 10,
+  { mission, exercise }: HomeworkTask,
+  { seed = 4711, ...behaviour }: Behaviour & { seed?: number } = {},
 ): { solution: Solution; recording: Recording; digest: string } {
-  const { mission, exercise } = task
-  const durationMs = minutesToSimulatedMs(mission, exercise.level, exercise.minutes)
-  const { recording } = playWithStudents(mission, {
-    ...exercise,
-    seats: [studentSeatOf(mission)],
-    settings: setUpSoloRound(mission, homeworkRoundOf(mission, exercise), studentSeatOf(mission)).settings,
-    durationMs,
-    mistakePercent,
-  })
+  const recording = playDecisionCards(mission, { seed, homework: exercise, strategy: erringOneInTen, ...behaviour })
   const { digest } = replay(recording)
   const solution: Solution = {
+    seed,
     moves: extractMoves(mission, recording),
     name: 'Ana Muñoz',
     pass: 0xffff_ffff,

@@ -24,8 +24,6 @@ export const exercise: Exercise = {
   mission: 'election',
   level: 'L1',
   nodes: 5,
-  minutes: 3,
-  seed: 1,
   sheets: [],
   dueAtMs: DUE_MS,
 }

@@ -1,44 +1,25 @@
 // What students of every mission must earn in a class and in homework, and what they must not.
 
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import { createPracticeRound } from '#client/solo/solo-game.ts'
-import { extractMoves, replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
-import { scoreOf } from '#shared/lesson/homework/result.ts'
-import { HOMEWORK_STAGE, homeworkRoundOf, studentSeatOf } from '#shared/lesson/homework/round.ts'
-import { DEFAULT_THRESHOLDS, gradeLevelOf } from '#shared/lesson/term/homework-levels.ts'
-import type { Recording } from '#shared/recording/format.ts'
-import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { soloOptionsOfStage } from '#shared/recording/solo-round.ts'
-import { assert } from '#shared/sim/model/assert.ts'
-import type { Mission } from '#shared/sim/model/mission.ts'
+import type { AnswerVerdict } from '#shared/analysis/decisions/self-pacing.ts'
 import { verdictOf } from '#shared/sim/model/results.ts'
-import { memoize } from '../../../helpers/memoize.ts'
-import { sampleCases, seedsUpTo } from '../../../helpers/sample-sizes.ts'
+import { homeworkRoundOf, HOMEWORK_STAGE } from '#shared/lesson/homework/round.ts'
+import { soloOptionsOfStage } from '#shared/recording/solo-round.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { sampleCases } from '../../../helpers/sample-sizes.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
-import type { DecisionCardRoundOptions } from '../card-students.ts'
-import { playCardClass } from '../cause-samples.ts'
+import { settingsOf } from '../card-students.ts'
+import { BLIND_STUDENTS, erringOnce, gradeHomework, homeworkRolesOf } from '../scored-students.ts'
 import type { RoundSet } from './round-set.ts'
 
 const LONE_SEEDS = sampleCases([1, 2], 1)
+const HOMEWORK_SEEDS = sampleCases([1, 2, 3], 1)
+/** With fewer answers, a single wasteful one would cost more than one grade. */
+const ANSWERS_MIN = 10
 
-/** Grades the default homework by replaying the moves in the first `playedShare` of a recording. */
-function handIn(mission: Mission, recording: Recording, playedShare = 1) {
-  const { level, nodes, minutes } = soloOptionsOfStage(mission, HOMEWORK_STAGE)
-  const exercise = { level, nodes, minutes, seed: recording.header.seed }
-  const untilMs = playedShare * recording.header.settings.durationMs
-  const moves = extractMoves(mission, recording).filter(({ atMs }) => atMs < untilMs)
-  const played = runToCompletion(replayAttemptInSteps(mission, exercise, moves))
-  assert(played.ok, 'recorded moves can be replayed')
-  const { outcome } = played
-  return { exercise, outcome, grade: gradeLevelOf(scoreOf(outcome.result), DEFAULT_THRESHOLDS) }
-}
-
-/** Declares the tests of a mission's stars and grades. */
+/** Declares the tests of a mission's scores and grades. */
 export function scoringContract(mission: Mission, rounds: RoundSet): void {
-  const playHomework = (options: DecisionCardRoundOptions) =>
-    playCardClass(mission, { ...options, stage: HOMEWORK_STAGE, isSolo: true })
-  const faultlessHomework = memoize((seed: number) => playHomework({ seed, paceMs: seed === 1 ? 6_000 : 3_000 }))
-
   test('a faultless class is safe at a human pace, without a wrong answer', () => {
     const result = rounds.faultlessClass().watcher.result()
     expect([verdictOf(result), result.moves.wrong]).toEqual(['safe', 0])
@@ -53,33 +34,47 @@ export function scoringContract(mission: Mission, rounds: RoundSet): void {
     expect(rounds.loneStudent('faultless', seed).watcher.studentScore(0)).toMatchObject({ stars: 3, percent: 100 }),
   )
 
-  test.each(LONE_SEEDS)('waiting at every card earns no star and no grade (seed %i)', seed =>
-    expect(rounds.loneStudent('waiting', seed).watcher.studentScore(0)).toMatchObject({ stars: 0, percent: 0 }),
+  // With a running clock, a student who only waits stalls their node, and so avoids most cards that need a move.
+  test.each(LONE_SEEDS)('waiting at every card earns at most one star (seed %i)', seed =>
+    expect(rounds.loneStudent('waiting', seed).watcher.studentScore(0)?.stars).toBeLessThanOrEqual(1),
   )
 
-  test('homework is the round that the page starts, and gives a slow, faultless student the live result', () => {
-    const { recording, watcher } = faultlessHomework(1)
-    const { exercise, outcome, grade } = handIn(mission, recording)
-    const onPage = createPracticeRound({ ...homeworkRoundOf(mission, exercise), mission })
-    expect(outcome.recording.header.settings).toEqual(onPage.settings)
-    expect(outcome.result).toMatchObject(watcher.studentScore(studentSeatOf(mission))!)
-    expect(grade).toBe('excellent')
+  test('homework is the round that the page starts', () => {
+    const round = homeworkRoundOf(mission, soloOptionsOfStage(mission, HOMEWORK_STAGE), 1)
+    expect(createPracticeRound({ ...round, mission }).settings).toEqual(settingsOf(mission, { seed: 1, homework: {} }))
   })
 
-  test.each(sampleCases([2, 3], 1))('homework fails a faultless student who skips the rest after 1/%i', parts => {
-    for (const seed of sampleCases([1, 2, 3], 1))
-      expect(handIn(mission, faultlessHomework(seed).recording, 1 / parts).grade).toBe('not-yet')
-  })
+  describe.each(homeworkRolesOf(mission).flatMap(role => HOMEWORK_SEEDS.map(seed => [role, seed] as const)))(
+    'homework in the role %s with seed %i',
+    (role, seed) => {
+      test('gives a slow, faultless student 100 for at least ten answers', () => {
+        const { percent, moves } = gradeHomework(mission, role, seed, { paceMs: 60_000 })
+        expect([percent, moves.late]).toEqual([100, 0])
+        expect(moves.right).toBeGreaterThanOrEqual(ANSWERS_MIN)
+      })
 
-  test('homework fails nine in ten students who press 1, and the next key after any alert', () => {
-    const passes = memoize((seed: number): boolean => {
-      const { watcher } = playHomework({ seed, paceMs: 3_000, blindStrategy: keys => keys })
-      const result = { ...watcher.result(), ...watcher.studentScore(studentSeatOf(mission))! }
-      return gradeLevelOf(scoreOf(result), DEFAULT_THRESHOLDS) !== 'not-yet'
-    })
-    // A round with few cards can be passed by chance. The gate plays all ten only after such a round.
-    const seeds = seedsUpTo(10)
-    const passed = sampleCases(seeds, 4).some(seed => passes(seed)) ? seeds.filter(seed => passes(seed)) : []
-    expect(passed.length).toBeLessThanOrEqual(1)
-  })
+      test('gives at least Target for one wasteful answer, if a card offers one', () => {
+        const { moves, grade } = gradeHomework(mission, role, seed, { strategy: erringOnce('wasteful') })
+        expect(moves.wrong).toBeLessThanOrEqual(1)
+        expect(grade).toMatch(/target|excellent/)
+      })
+
+      test('gives only Minimum for one unsafe answer, if a card offers one', () => {
+        const { moves, grade } = gradeHomework(mission, role, seed, { strategy: erringOnce('unsafe') })
+        expect(grade).toBe(moves.wrong === 0 ? 'excellent' : 'minimum')
+      })
+
+      test('fails a student who presses keys at random, and counts the answers as the page judged them', () => {
+        const verdicts: AnswerVerdict[] = []
+        const onVerdict = (verdict: AnswerVerdict) => void verdicts.push(verdict)
+        const { moves, grade } = gradeHomework(mission, role, seed, { ...BLIND_STUDENTS['Random'], onVerdict })
+        expect(grade).toBe('not-yet')
+        expect(moves).toMatchObject({
+          right: verdicts.filter(({ isJudged, mistake }) => isJudged && mistake === null).length,
+          wrong: verdicts.filter(({ mistake }) => mistake !== null).length,
+          unsafe: verdicts.filter(({ mistake }) => mistake?.severity === 'unsafe').length,
+        })
+      })
+    },
+  )
 }

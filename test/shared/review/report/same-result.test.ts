@@ -3,7 +3,7 @@ import { join } from 'node:path'
 import { expect, test } from 'vitest'
 import { runAndSummarize } from '#server/cli/swarm/tally.ts'
 import { extractMoves, replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
-import { HOMEWORK_STAGE } from '#shared/lesson/homework/round.ts'
+import { homeworkRoundOf } from '#shared/lesson/homework/round.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { recordHeadlessRound } from '#shared/recording/play-headless.ts'
@@ -27,13 +27,7 @@ test(
   'a round has the same result live, in its report, on the command line, in the term table and as homework',
   { tags: 'slow' },
   async () => {
-    const exercise = { seed: 2, level: 'L2', nodes: 5, minutes: 3 } as const
-    const options: DecisionCardRoundOptions = {
-      ...exercise,
-      stage: HOMEWORK_STAGE,
-      isSolo: true,
-      blindStrategy: keys => keys,
-    }
+    const options: DecisionCardRoundOptions = { seed: 2, homework: {}, blindStrategy: keys => keys }
     const recording = playDecisionCards(mission, options)
     const live = scoreDecisionCards(mission, options).result()
     expect(Math.min(live.safety.violations, live.moves.wrong, live.availability.served)).toBeGreaterThan(0)
@@ -70,7 +64,8 @@ test(
 
     expect(computeRoundMetrics(mission, encodeRecording(recording))?.result).toEqual(live)
     const moves = extractMoves(mission, recording)
-    expect(runToCompletion(replayAttemptInSteps(mission, exercise, moves))).toMatchObject({ outcome: { result: live } })
+    const round = homeworkRoundOf(mission, { level: 'L2', nodes: 5 }, options.seed)
+    expect(runToCompletion(replayAttemptInSteps(mission, round, moves))).toMatchObject({ outcome: { result: live } })
   },
 )
 
