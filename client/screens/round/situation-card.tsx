@@ -211,7 +211,7 @@ function describeVerdict({ mission, self }: SeatState, verdict: AnswerVerdict): 
     return {
       cardKey: 'verdict',
       glyph: <Icon name="cross" sizePx={24} />,
-      facts: texts.pacing.wrong(verdict),
+      facts: texts.pacing[mistake?.severity === 'unsafe' ? 'unsafe' : 'wrong'](verdict),
       rule: explanation.advice ?? explanation.sentence,
       options: [{ id: 'continue', label: texts.pacing.continue }],
     }

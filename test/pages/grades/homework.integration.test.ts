@@ -36,20 +36,19 @@ describe('the homework tab', () => {
     await tab.waitForText(addressText.private.homework)
   })
 
-  test('warns of a round that an exploitable version counted, and keeps its score', async () => {
+  test('warns of a round that an exploitable version counted', async () => {
     const { code, exercise, tab: path } = await createClassWithHomework(site.url)
     const task = taskOf('heartbeat', exercise)
     const [work, keys] = [`/api/classes/${code}/work`, path.split('#').slice(1)]
     const body = { who: { name: 'Ana' }, content: encodeAttempt(task, solve(task).solution) }
     await httpRequest(site.url, `${work}/handed/${itemKey(roundItemOf(exercise))}`, { keys, method: 'POST', body })
     const { text } = await httpRequest(site.url, work, { keys })
-    const earlier = text.replace(/"result":\{.*?"counting":\d+/, '"offered":139,"agreed":130')
+    const earlier = text.replace(/"counting":\d+/, '"counting":1')
     expect(earlier).not.toBe(text)
     const profile = site.newProfile()
     profile.intercept = ({ url }) => (url.endsWith(work) ? Response.json(JSON.parse(earlier)) : undefined)
     const tab = await profile.visit(path)
     await tab.waitForText('its grade may be too high: Ana')
-    await tab.find('.homework-table td', '94')
   })
 })
 

@@ -102,7 +102,7 @@ describe('the seats, keys and drafts in a browser', () => {
     tab.profile.intercept = request =>
       request.method === 'GET' && request.url.includes('/work/') ? fetch(request).then(withOtherPercent) : undefined
     await tab.reload()
-    await tab.find('.homework-brief label', '37%')
+    await tab.find('.homework-brief label', 'score 37')
   })
 
   test('let homework continue on another laptop, with its round in time and nothing overwritten unseen', async () => {

@@ -55,7 +55,7 @@ describe('a class with a class list', () => {
 
   test('opens a worksheet in the homework that contains it, so that it is graded there', async () => {
     const { link, request } = await createListedClass()
-    const { mission, level, nodes, minutes, seed } = (await request<ClassWork>('GET', '')).exercises[0]!
+    const { mission, level, nodes } = (await request<ClassWork>('GET', '')).exercises[0]!
     const wanted = { mission, level, nodes, sheets: ['time-budget'], dueAtMs: Date.now() + 60_000 }
     const { id } = await request<Exercise>('POST', '/homework', wanted)
     const tab = await site.visit(link)
