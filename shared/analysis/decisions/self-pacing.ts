@@ -1,6 +1,7 @@
 // Runs a solo round at the student's own pace. The node spends three simulated seconds on each card. It then either
 // answers the card itself, if the student has mastered that kind of decision, or asks the student and stops the clock.
-// Time runs faster in between. In homework nothing is mastered, and no card has its rule. See docs/decisions/40-a-solo-round-is-self-paced.md.
+// Time runs faster in between. In homework nothing is mastered, and no card has its rule.
+// See docs/decisions/40-a-solo-round-is-self-paced.md.
 //
 // Everything here follows from the state of the student's node and the recorded inputs, and nothing from the wall
 // clock. Replaying the inputs therefore restores it after a reload.

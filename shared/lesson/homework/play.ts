@@ -44,7 +44,7 @@ export interface AttemptOutcome {
   result: GradedResult
 }
 
-/** `move` counts from 1. `reason` is the rejection that the page would have shown, or null if no card offered the move. */
+/** `move` counts from 1. `reason` is the page's refusal of the move, or null if no card offered it. */
 export interface ImpossibleMove {
   code: 'impossible'
   move: number
@@ -73,7 +73,7 @@ interface Attempt {
   end(): Generator<void, { recording: Recording; watcher: ResultWatcher }, void>
 }
 
-/** Starts a round of `homeworkRoundOf`. Its functions throw `AssertionFailed` if there are more than `FACTS_MAX` facts. */
+/** Starts a round of `homeworkRoundOf`. Its functions throw `AssertionFailed` after `FACTS_MAX` facts. */
 export function startAttempt(mission: Mission, round: SoloRoundOptions): Attempt {
   const seat = studentSeatOf(mission)
   const { seed } = round

@@ -10,7 +10,7 @@ import type { FactOf } from './facts.ts'
 export interface MoveCounts {
   right: number
   wrong: number
-  /** How many of the wrong answers were unsafe. Absent in results that were scored up to version 2.0, by another rule. */
+  /** How many of the wrong answers were unsafe. Absent in results of version 2.0 and earlier, with another rule. */
   unsafe?: number
   late: number
 }

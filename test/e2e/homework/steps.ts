@@ -40,7 +40,7 @@ export async function overrideNextHomework(page: Page, overrides: Partial<Exerci
  * Presses the first button of each card until `selector` matches. The page's clock jumps ahead in between, by less than
  * a sleeping laptop's would, so a round takes a few seconds.
  */
-export async function answerCardsUntil(page: Page, selector: string): Promise<void> {
+async function answerCardsUntil(page: Page, selector: string): Promise<void> {
   await page.evaluate(
     async ([wanted, jumpMs]) => {
       const now = performance.now.bind(performance)

@@ -37,7 +37,7 @@ describe('a self-paced round', () => {
   test('performs a wrong move without a warning, and then names the mistake', async () => {
     const tab = await start()
     expect(await chooseOption(tab, 'store')).toEqual({ wasWarned: false })
-    await tab.find('.decision-head', playText.pacing.wrong({ label: 'Store as v1' }))
+    await tab.find('.decision-head', playText.pacing.unsafe({ label: 'Store as v1' }))
     await tab.find('.decision-card [role="status"]', 'Only then do you know')
   })
 

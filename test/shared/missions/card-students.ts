@@ -91,7 +91,7 @@ export interface DecisionCardRoundOptions {
   stage?: Stage
   /** The id of a start position. */
   position?: string
-  /** Plays an attempt at homework, with the instructor's choices. It replaces the options of the stage and the clock. */
+  /** Plays an attempt at homework, with the instructor's choices. The stage and the clock are then fixed. */
   homework?: Partial<HomeworkSetup>
   /** Plays the stage as one student among bots, with a running clock. */
   isSolo?: boolean

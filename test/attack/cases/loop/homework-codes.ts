@@ -36,7 +36,7 @@ export async function openHomeworkClass(url: string, spec: Partial<Exercise> & P
     ada,
     eve,
     enrol: async (name: string) => (await request<StudentCredentials>('', 'POST', '/students', { name })).body,
-    /** Encodes moves with an invented result. By default they answer every card, so only a whole replay disproves it. */
+    /** Encodes moves with an invented result. By default, only a whole replay can disprove it. */
     forge: (moves?: readonly HomeworkMove[]) =>
       encodeAttempt(task, {
         seed: 1,
