@@ -27,7 +27,7 @@ export function formatVerdict(result: JudgedResult): string {
   return verdict === 'violated' ? texts.causes({ causes: result.safety.causes }) : texts.verdicts[verdict]
 }
 
-/** Words the verdicts of a round's clusters, e.g. `5 safe, 2 with violations, 1 not tested`, or that of the only one. */
+/** Words the verdicts of clusters, e.g. `5 safe, 2 with violations, 1 not tested`, or that of the only one. */
 export function formatVerdicts(results: readonly JudgedResult[]): string {
   if (results.length <= 1) return results.map(formatVerdict).join('')
   return VERDICTS.flatMap(verdict => {

@@ -112,7 +112,8 @@ const UNTESTED_SHORTFALLS: ReadonlySet<JudgedResult['shortfall']> = new Set([
 export function verdictOf({ safety, shortfall }: JudgedResult): Verdict {
   if (safety.causes > 0) return 'violated'
   if (safety.brokenAssumption !== undefined) return 'broken-assumption'
-  if (safety.isLucky) return 'lucky'
+  // Version 1.0 stored luck as a shortfall.
+  if (safety.isLucky || shortfall === 'wrong-move') return 'lucky'
   const isUntested = !safety.isExercised || safety.isTooShort || safety.isUnattended
   return isUntested || UNTESTED_SHORTFALLS.has(shortfall) ? 'not-tested' : 'safe'
 }

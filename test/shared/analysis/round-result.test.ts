@@ -67,6 +67,7 @@ describe("a cluster's verdict", () => {
     ['away', 'Not tested'],
     ['no-answers', 'Not tested'],
     ['absent', 'Not tested'],
+    ['wrong-move', 'Safe by luck'],
     ['wrong-answer', 'Safe'],
     [null, 'Safe'],
   ] as const)('for a result that an earlier version stored with the shortfall %s is %s', (shortfall, verdict) =>

@@ -37,9 +37,15 @@ const { instructor } = stored
 const mission = missionOf({ missionId: 'quorum-store' })
 const [recordingId = ''] = Object.keys(stored.browserCache.metrics)
 
-/** Version 1.0 exported the help level and the time played, where the stage is now, and another name of the topic. */
+/**
+ * Version 1.0 exported the help level and the time played where the stage is now, the reason for the stars where the
+ * verdict is, and another name of the topic. Its round exercised no invariant.
+ */
 const asExportedNow = (row: string): string =>
-  row.replace(',L3,100,', ',Guided,').replace(',Quorum store,', ',Quorums,')
+  row
+    .replace(',L3,100,', ',Guided,')
+    .replace(',Quorum store,', ',Quorums,')
+    .replace(/"Clients were served[^"]*"/, row.includes('took part') ? 'Not tested' : 'Safe')
 
 let server: TestServer
 

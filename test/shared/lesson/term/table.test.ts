@@ -272,7 +272,7 @@ describe('termTables', () => {
       'Jan 2,1,Leader election,absent,,,,,,,,,,,,,,,unverified,',
     ])
     expect(lines('work').slice(2, 5)).toEqual([
-      'José Ñúñez,Homework 1,Leader election,graded,Excellent,10,,late,6,1,3,1,75,2,Safe, but by luck: a wrong move happened to do no harm.,26,31,0,0,verified,007',
+      'José Ñúñez,Homework 1,Leader election,graded,Excellent,10,,late,6,1,3,1,75,2,Safe by luck,26,31,0,0,verified,007',
       'Zoë Müller,After round 2,Replication or sharding?,graded,Not met,0,1/2,,,,,,,,,,,,,verified,008',
       'Zoë Müller,Homework 1,Leader election,not handed in,,,,,,,,,,,,,,,,verified,008',
     ])
