@@ -262,9 +262,9 @@ function layOutBars(
 
 /** `previous` holds the results of an earlier round, or none. Clusters are matched by name. */
 export function layOutChart(current: readonly ClusterResult[], previous: readonly ClusterResult[]): ChartLayout {
-  // An arrow to or from a round that tested nothing would show a change that nobody made.
+  // An arrow to a result that was not tested would show progress that nobody made.
   const earlierOf = (result: ClusterResult) =>
-    isUntested(result) ? undefined : previous.find(old => old.name === result.name && !isUntested(old))
+    isUntested(result) ? undefined : previous.find(old => old.name === result.name)
   const isLarge = isLargeClass(current)
   const named = isLarge ? chooseNotable(current, previous) : current
   const all = [...current, ...named.flatMap(result => earlierOf(result) ?? [])]

@@ -268,7 +268,7 @@ export function ResultChart({ current, previous, mission, isUncounted }: ResultC
     >
       <svg class="result-chart" viewBox={`0 0 ${CHART.width} ${CHART.height}`}>
         <Axes {...layout} caption={labels?.served ?? t.axis} clusters={clusters} previous={previous} />
-        {previous !== null && <Legend from={previous.round} to={round} />}
+        {previous !== null && marks.some(mark => mark.previous !== null) && <Legend from={previous.round} to={round} />}
         {faultNote !== null && (
           <text x={NOTE_X} y={CHART.top - 28}>
             {faultNote}

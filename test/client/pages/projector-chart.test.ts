@@ -86,10 +86,8 @@ describe('layOutChart', () => {
     expect(added).toMatchObject({ previous: null, arrow: null })
   })
 
-  test('draws no arrow to or from a result that was not tested', () => {
-    const untested = (index: number): ClusterResult => ({ ...result(index, 90), shortfall: 'away' })
-    const { marks } = layOutChart([untested(0), result(1, 50, 1)], [result(0, 50, 1), untested(1)])
-    expect(marks.map(({ previous }) => previous)).toEqual([null, null])
+  test('draws no arrow to a result that was not tested', () => {
+    expect(layOutChart([{ ...result(0, 90), shortfall: 'away' }], [result(0, 50, 1)]).marks[0]?.previous).toBeNull()
   })
 
   test('draws no arrow for an unchanged result', () => {
