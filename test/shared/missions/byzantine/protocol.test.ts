@@ -22,6 +22,7 @@ import { violationErrors } from '../../invariants/contract.ts'
 import { runMission } from '../../invariants/missions.ts'
 import { violationTextErrors } from '../violation-text.ts'
 import { playTestRound } from '../test-rounds.ts'
+import { runDecisionCards } from '../card-students.ts'
 
 const mission = missions['byzantine']!
 
@@ -256,4 +257,13 @@ describe('a round of correct bots', tierOf(mission), () => {
       })
     expect(Math.abs(draws.filter(Boolean).length / draws.length - 0.5)).toBeLessThan(0.1)
   })
+})
+
+test('a student is never the traitor in homework, whose moves would not be scored', () => {
+  const traitors = new Set<string>()
+  const onFact = (fact: Fact): void => {
+    if (fact.kind === 'secret-roles') for (const node of Object.keys(fact.roles)) traitors.add(node)
+  }
+  for (const seed of [1, 2, 3]) runDecisionCards(mission, { seed, homework: {}, onFact })
+  expect([...traitors].toSorted()).toEqual(['A', 'B', 'C', 'D'])
 })
