@@ -119,7 +119,7 @@ export async function tourGrading({ url, capture, visit }: TourContext): Promise
     await page.locator('.marking-sheet .ws-paper').waitFor()
     await page.keyboard.press(key)
   }
-  await page.getByText(/\d+% served/).waitFor()
+  await page.getByText(/^Not tested/).waitFor()
   await capture('grades-sheet', page, true)
   await page.evaluate(() => localStorage.setItem('netsplit-theme', 'light'))
   await page.goto(`${url}/grades?class=${code}&lang=es#${secret}`)
