@@ -11,7 +11,7 @@ import type { SeatedRound } from '../../wire/rounds.ts'
 import { itemKey, parseOccasion } from '../../wire/work.ts'
 import type { ClassWork, SubmittedPiece, WorkItem } from '../../wire/work.ts'
 import { qualityPercentOf } from '../homework/result.ts'
-import { createPieceLookup } from './counted-piece.ts'
+import { createPieceLookup } from './work-result.ts'
 import { pointsFor } from './points.ts'
 import type { PointScale } from './points.ts'
 
