@@ -1,7 +1,7 @@
 import { missions } from '#platform'
 import type { ClassChange, ClassRecord, RecordUpdate, Student } from '#shared/classroom/class-record.ts'
 import { syncLesson } from '#shared/lesson/plans/transitions.ts'
-import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
+import { exerciseItemsOf } from '#shared/wire/homework.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import { SerialQueue } from '../infra/serial-queue.ts'
 import type { OwnedClass } from '../round/recordings.ts'
@@ -45,7 +45,7 @@ export async function writeRecord(
   const remainingIds = new Set(record.exercises?.map(exercise => exercise.id))
   const withdrawnItems = (before.exercises ?? [])
     .filter(exercise => !remainingIds.has(exercise.id))
-    .flatMap(exercise => [roundItemOf(exercise), ...exercise.sheets.map(sheet => sheetItemOf(exercise, sheet))])
+    .flatMap(exerciseItemsOf)
   const isLimited =
     record.students.length > before.students.length ||
     record.round > before.round ||

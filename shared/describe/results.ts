@@ -4,22 +4,7 @@ import { texts } from '#text/results'
 import { percentServed, requestCountOf } from '../sim/model/availability.ts'
 import type { Availability } from '../sim/model/availability.ts'
 import { verdictOf, VERDICTS } from '../sim/model/results.ts'
-import type { JudgedResult, MoveCounts, RoundResult, StoredStars } from '../sim/model/results.ts'
-
-const THREE_STAR_KEYS = { answers: 'none-answers', outcome: 'none-outcome', earlier: 'none' } as const
-
-/** Returns the key of the sentence in `shortfall` for a result. A broken assumption is never called safe. */
-export function shortfallKeyOf({
-  shortfall,
-  safety,
-  scoredBy,
-}: StoredStars & Pick<RoundResult, 'safety'>): keyof typeof texts.shortfall {
-  const key = shortfall ?? 'none'
-  if (safety.brokenAssumption === undefined) return shortfall ?? THREE_STAR_KEYS[scoredBy ?? 'earlier']
-  if (key === 'wrong-move' || key === 'wasteful-move') return 'assumption-wrong-move'
-  if (key === 'objective') return 'assumption-objective'
-  return key === 'none' ? 'assumption-none' : key
-}
+import type { JudgedResult, MoveCounts, RoundResult } from '../sim/model/results.ts'
 
 /** Words a cluster's verdict for every screen, e.g. `Safe`, `2 causes of violations` or `Not tested`. */
 export function formatVerdict(result: JudgedResult): string {

@@ -22,6 +22,12 @@ export const sheetItemOf = ({ id }: Exercise, sheet: string): WorkItem => ({
   occasion: formatOccasion({ homework: id }),
 })
 
+/** Returns the items of an exercise: its round, and then its worksheets. */
+export const exerciseItemsOf = (exercise: Exercise): [WorkItem, ...WorkItem[]] => [
+  roundItemOf(exercise),
+  ...exercise.sheets.map(sheet => sheetItemOf(exercise, sheet)),
+]
+
 /**
  * A secret number for one student and one exercise, known only to that student and the instructors. In a homework code
  * it identifies the author, which a typed name cannot do reliably.

@@ -146,7 +146,10 @@ export async function forEachOverlay(
     )
   }, `:is(${OPENERS.join()}):not([inert] *, [aria-disabled], dialog [aria-haspopup])`)
   const openers = await found.evaluate(elements =>
-    elements.map(({ textContent, ariaLabel, ariaHasPopup, ariaChecked }, index) => {
+    elements.map((element, index) => {
+      const { textContent, ariaLabel, ariaHasPopup, ariaChecked } = element
+      // All cells of a column of the term table open the same dialog.
+      const column = element.closest<HTMLTableCellElement>('.term-grid td')?.cellIndex
       const label = textContent.trim() || (ariaLabel ?? '')
       const opensDialog = ariaHasPopup === 'dialog'
       // A dialog looks the same in every state of its page.
@@ -156,7 +159,7 @@ export async function forEachOverlay(
         label,
         opensDialog,
         isOpen: ariaChecked === 'true',
-        key: `${location.pathname} ${place} ${label}`,
+        key: `${location.pathname} ${place} ${column ?? label}`,
       }
     }),
   )

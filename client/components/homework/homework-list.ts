@@ -3,7 +3,7 @@
 import { toPeople } from '#shared/classroom/confirmed-names.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
-import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
+import { exerciseItemsOf } from '#shared/wire/homework.ts'
 import { itemKey, takeHomeItemOf } from '#shared/wire/work.ts'
 import type { ClassWork, SubmittedPiece, WorkItem } from '#shared/wire/work.ts'
 import { texts } from '#text/homework-tab'
@@ -24,10 +24,7 @@ export interface HomeworkEntry {
 /** Returns the homework of a class, newest first. */
 export function homeworkOfClass(work: ClassWork): HomeworkEntry[] {
   const exercises = work.exercises.map(exercise =>
-    createEntry(work, exercise.id, texts.due({ date: formatDateTime(exercise.dueAtMs) }), [
-      roundItemOf(exercise),
-      ...exercise.sheets.map(sheet => sheetItemOf(exercise, sheet)),
-    ]),
+    createEntry(work, exercise.id, texts.due({ date: formatDateTime(exercise.dueAtMs) }), exerciseItemsOf(exercise)),
   )
   const takeHome = (work.takeHome ?? []).map(assigned => {
     const item = takeHomeItemOf(assigned)

@@ -10,6 +10,7 @@ import { Button, Dialog, Notice } from '../index.ts'
 import type { ApiResult, ClassAccess } from '../../api/http.ts'
 import { canUsePersonalLinks } from '../../api/origins.ts'
 import { confirmNames, mergeStudents } from '../../api/work.ts'
+import { trackChange } from '../../model/grading/pending-changes.ts'
 import { texts } from '#text/students'
 import type { ClassWorkProps } from '../../api/work.ts'
 import { describeOrigin, nameWithKey } from './student-name.tsx'
@@ -41,7 +42,7 @@ export function ConfirmDialog({ kind = 'primary', disabledReason = null, ...prop
   const confirm = async (): Promise<void> => {
     if (isBusy) return
     setBusy(true)
-    const response = await props.request()
+    const response = await trackChange(props.request())
     await props.refresh()
     setBusy(false)
     if (response.ok) props.onClose()

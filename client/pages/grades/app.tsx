@@ -16,6 +16,7 @@ import { pathTo } from '../../navigation/paths.ts'
 import { findSavedClass, findUrlKey } from '../../storage/saved-classes.ts'
 import { texts } from '#text/grades'
 import { instructorPath, clearPieceFromUrl, findPieceInUrl } from './addresses.ts'
+import { describeUnsavedGrades } from './grade-outbox.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
 /** The tabs in display order. The keys appear in the URL: `/grades?class=CODE&tab=KEY`. */
@@ -114,6 +115,12 @@ function ClassGrades({ access }: { access: ClassAccess }) {
           <Notice kind="error">{errorText}</Notice>
         </div>
       )}
+      {work !== null &&
+        describeUnsavedGrades(work).map(text => (
+          <div key={text} class="grades-trouble" role="alert">
+            <Notice kind="error">{text}</Notice>
+          </div>
+        ))}
       {work !== null && work.pieces.length > 0 && (
         <SaveLinkReminder code={access.code} secret={access.key} title={work.title} hasWork />
       )}
@@ -125,7 +132,7 @@ function ClassGrades({ access }: { access: ClassAccess }) {
       <main class="grades-tab" aria-busy={work === null && errorText === null}>
         {work !== null && (
           <ErrorBoundary key={tabId}>
-            <Tab access={access} work={work} refresh={refresh} />
+            <Tab access={access} work={work} refresh={refresh} staleText={errorText} />
           </ErrorBoundary>
         )}
       </main>

@@ -5,7 +5,7 @@ import type { GradingScale } from '#shared/classroom/grading-scale.ts'
 import { DEFAULT_SCALE } from '#shared/lesson/term/homework-levels.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { gameVersionOf, parseSiteLink } from '#shared/lesson/homework/site-link.ts'
-import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
+import { exerciseItemsOf } from '#shared/wire/homework.ts'
 import type { OwnPass } from '#shared/wire/homework.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import type { OwnPiece } from '#shared/wire/work.ts'
@@ -51,8 +51,7 @@ export interface LoadedExercise {
 
 /** Fetches the student's pieces of an exercise, with their content. Never rejects. */
 export async function fetchPieces(access: ClassAccess, exercise: Exercise): Promise<ApiResult<OwnPiece[]>> {
-  const items = [roundItemOf(exercise), ...exercise.sheets.map(sheet => sheetItemOf(exercise, sheet))]
-  const results = await Promise.all(items.map(item => fetchOwnPiece(access, item)))
+  const results = await Promise.all(exerciseItemsOf(exercise).map(item => fetchOwnPiece(access, item)))
   return (
     results.find(result => !result.ok) ?? {
       ok: true,

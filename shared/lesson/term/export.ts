@@ -1,34 +1,28 @@
-// The tables of a class's export. A column holds either numbers or text. Missing data is an empty cell, so a column's
-// mean excludes absent students and unscored rounds.
+// The tables of a class's workbook. A column holds either numbers or text. An unknown result is an empty cell, so a
+// column's mean excludes absent students and unscored rounds.
 
 import { texts as t } from '#text/lesson/term'
 import { texts as resultText } from '#text/results'
 import { texts as stageText } from '#text/stages'
 import type { Exercise } from '../../classroom/exercises.ts'
 import { formatVerdict } from '../../describe/results.ts'
-import { requestCountOf } from '../../sim/model/availability.ts'
-import type { StoredResult } from '../../sim/model/results.ts'
-import type { GradedMoves } from '../homework/result.ts'
 import type { Cell, Table } from '../../export/workbook.ts'
-import { gradingStatusOf } from '../../wire/work.ts'
-import type { SubmittedPiece } from '../../wire/work.ts'
+import type { GradedMoves } from '../homework/result.ts'
 import { topicHeading } from '../topic-heading.ts'
 import { fullTitle, homeworkResult, itemTitle, latenessOf, occasionTitle } from './items.ts'
-import { pointsFor } from './points.ts'
-import type { PointScale } from './points.ts'
-import { summarizeStudent } from './table.ts'
-import type { PlayedParticipation, StudentRow, StudentSummary, TermTableData } from './table.ts'
+import { isOfEarlierRule, isSeated, summarizeStudent } from './table.ts'
+import type { SeatedParticipation, StudentRow, StudentSummary, TermTableData } from './table.ts'
+import type { WorkResult } from './work-result.ts'
 
 /** Returns three tables: with a row per student, per student and round, and per student and item of work. */
 export function termTables(
   term: TermTableData,
-  points: PointScale,
   exercises: readonly Exercise[],
 ): Record<'students' | 'rounds' | 'work', Table> {
   return {
-    students: { name: t.tables.students, rows: studentRows(term, exercises, points) },
+    students: { name: t.tables.students, rows: studentRows(term, exercises) },
     rounds: { name: t.tables.rounds, rows: roundRows(term) },
-    work: { name: t.tables.work, rows: workRows(term, exercises, points) },
+    work: { name: t.tables.work, rows: workRows(term, exercises) },
   }
 }
 
@@ -37,36 +31,42 @@ const IDENTITY_HEADINGS = [t.identity.heading, t.identity.key]
 const identityCells = ({ listKey }: StudentRow): Cell[] =>
   listKey === undefined ? [t.identity.unverified, null] : [t.identity.verified, listKey]
 
-const inPercent = (label: string): string => `${label} [%]`
 const SUMMARY = [
-  'rounds',
-  'quality',
+  'attendance',
+  'meanScore',
   'handedIn',
-  'marked',
-  'pointsSum',
-  'pointsMean',
+  'points',
+  'pointsPossible',
 ] as const satisfies (keyof StudentSummary)[]
 
-function studentRows(
-  { rounds, items, rows }: TermTableData,
-  exercises: readonly Exercise[],
-  points: PointScale,
-): Cell[][] {
+/** Says why a total is missing, or what to know about it. */
+function noteOn({ hasOpenMatch }: StudentRow, { ungraded, mixesRules }: StudentSummary): Cell {
+  const notes = [
+    hasOpenMatch && t.notes.openMatch,
+    ungraded > 0 && t.notes.ungraded({ count: ungraded }),
+    mixesRules && t.notes.mixesRules,
+  ]
+  return notes.filter(note => note !== false).join('; ') || null
+}
+
+function studentRows(term: TermTableData, exercises: readonly Exercise[]): Cell[][] {
   return [
     [
       t.student,
-      ...SUMMARY.map(key => (key === 'quality' ? inPercent(t.summary[key]) : t.summary[key])),
-      ...items.map(item => `${fullTitle(item, exercises)} [${t.head.points}]`),
-      ...rounds.map(({ round }) => inPercent(`${t.round({ round })}: ${t.summary.quality}`)),
+      ...SUMMARY.map(key => t.summary[key]),
+      t.head.note,
+      ...term.items.map(item => `${fullTitle(item, exercises)} [${t.head.points}]`),
+      ...term.rounds.map(({ round }) => `${t.round({ round })}: ${t.head.score}`),
       ...IDENTITY_HEADINGS,
     ],
-    ...rows.map(row => {
-      const summary = summarizeStudent(row, points)
+    ...term.rows.map(row => {
+      const summary = summarizeStudent(row, term)
       return [
         row.name,
         ...SUMMARY.map(key => summary[key]),
-        ...row.pieces.map(piece => pointsFor(piece, points)),
-        ...row.participations.map(part => (part.status === 'played' ? part.quality : null)),
+        noteOn(row, summary),
+        ...row.results.map(({ points }) => points),
+        ...row.participations.map(part => (isSeated(part) ? part.score : null)),
         ...identityCells(row),
       ]
     }),
@@ -80,35 +80,35 @@ const headings = <T>(columns: Columns<T>): string[] => columns.map(([heading]) =
 const cells = <T>(columns: Columns<T>, item: T | null): Cell[] =>
   columns.map(([, cell]) => (item === null ? null : (cell(item) ?? null)))
 
-const moveColumns = <T>(movesOf: (item: T) => GradedMoves | null | undefined): Columns<T> =>
-  (['right', 'wrong', 'late', 'missed'] as const).map(kind => [t.head.moves[kind], item => movesOf(item)?.[kind]])
-
-function resultColumns<T>(resultOf: (item: T) => Omit<StoredResult, 'moves'> | null | undefined): Columns<T> {
-  const columns: Columns<Omit<StoredResult, 'moves'>> = [
-    [resultText.safetyLabel, formatVerdict],
-    [t.head.served, ({ availability }) => availability.served],
-    [t.head.ended, ({ availability }) => requestCountOf(availability)],
-    [t.head.causes, ({ safety }) => safety.causes],
-    [t.head.violations, ({ safety }) => safety.violations],
+/** Returns the columns for a score, the counts behind it, and the rule that gave it. */
+function scoreColumns<T>(
+  scoreOf: (item: T) => number | null | undefined,
+  movesOf: (item: T) => GradedMoves | null | undefined,
+): Columns<T> {
+  const ruleOf = (item: T): Cell =>
+    (scoreOf(item) ?? null) === null ? null : isOfEarlierRule(movesOf(item)) ? t.rules.earlier : t.rules.current
+  return [
+    [t.head.score, scoreOf],
+    ...(['right', 'wrong', 'unsafe', 'missed'] as const).map(
+      kind => [t.head.moves[kind], (item: T) => movesOf(item)?.[kind]] as const,
+    ),
+    [t.head.rule, ruleOf],
   ]
-  return columns.map(([heading, cell]) => [
-    heading,
-    item => {
-      const result = resultOf(item)
-      return result && cell(result)
-    },
-  ])
 }
 
 function roundRows({ rounds, rows }: TermTableData): Cell[][] {
-  const columns: Columns<PlayedParticipation> = [
+  const columns: Columns<SeatedParticipation> = [
     [t.head.cluster, ({ cluster }) => cluster],
     [t.head.node, ({ node }) => node],
     [stageText.label, ({ stage }) => stageText.names[stage]],
-    ...moveColumns<PlayedParticipation>(({ moves }) => moves),
-    [inPercent(t.summary.quality), ({ quality }) => quality],
-    [t.head.stars, ({ stars }) => stars],
-    ...resultColumns<PlayedParticipation>(({ result }) => result),
+    ...scoreColumns<SeatedParticipation>(
+      ({ score }) => score,
+      ({ moves }) => moves,
+    ),
+    [resultText.safetyLabel, ({ result }) => result && formatVerdict(result)],
+    [t.head.served, ({ result }) => result?.availability.served],
+    [t.head.ended, ({ result }) => result?.availability.ended],
+    [t.head.causes, ({ result }) => result?.safety.causes],
   ]
   return [
     [t.student, t.head.round, t.head.mission, t.head.part, ...headings(columns), ...IDENTITY_HEADINGS],
@@ -120,7 +120,7 @@ function roundRows({ rounds, rows }: TermTableData): Cell[][] {
           round,
           topicHeading(mission).name,
           part.status === 'played' && part.result === null ? t.playedUnscored : t.parts[part.status],
-          ...cells(columns, part.status === 'played' ? part : null),
+          ...cells(columns, isSeated(part) ? part : null),
           ...identityCells(row),
         ]
       }),
@@ -128,35 +128,28 @@ function roundRows({ rounds, rows }: TermTableData): Cell[][] {
   ]
 }
 
-function workRows({ items, rows }: TermTableData, exercises: readonly Exercise[], points: PointScale): Cell[][] {
-  const lateness = (piece: SubmittedPiece): Cell => {
-    const status = latenessOf(piece, exercises)
+function workRows({ rows }: TermTableData, exercises: readonly Exercise[]): Cell[][] {
+  const lateness = ({ piece }: WorkResult): Cell => {
+    const status = piece && latenessOf(piece, exercises)
     return status === null ? null : t.lateness[status]
   }
-  const columns: Columns<SubmittedPiece> = [
-    [t.head.grade, ({ grade }) => grade && t.levels[grade.level]],
-    [t.head.points, piece => pointsFor(piece, points)],
-    [t.head.feedback, ({ grade }) => grade?.line],
+  const roundOf = ({ piece }: WorkResult) => piece && homeworkResult(piece, exercises)
+  const columns: Columns<WorkResult> = [
+    [t.head.occasion, ({ item }) => occasionTitle(item, exercises)],
+    [t.head.item, ({ item }) => itemTitle(item)],
+    [t.head.status, ({ status }) => t.statuses[status]],
+    [t.head.grade, ({ level }) => level && t.levels[level]],
+    [t.head.points, ({ points }) => points],
+    [t.head.gradedBy, ({ level, piece }) => level && (piece?.grade ? t.gradedBy.instructor : t.gradedBy.score)],
+    [t.head.feedback, ({ piece }) => piece?.grade?.line],
     [t.head.lateness, lateness],
-    ...moveColumns<SubmittedPiece>(piece => homeworkResult(piece, exercises)?.result?.moves),
-    [inPercent(t.summary.quality), piece => homeworkResult(piece, exercises)?.quality],
-    [t.head.stars, piece => homeworkResult(piece, exercises)?.result?.stars],
-    ...resultColumns<SubmittedPiece>(piece => homeworkResult(piece, exercises)?.result),
+    ...scoreColumns<WorkResult>(
+      result => roundOf(result)?.quality,
+      result => roundOf(result)?.result?.moves,
+    ),
   ]
   return [
-    [t.student, t.head.occasion, t.head.item, t.head.status, ...headings(columns), ...IDENTITY_HEADINGS],
-    ...rows.flatMap(row =>
-      items.map((item, index) => {
-        const piece = row.pieces[index] ?? null
-        return [
-          row.name,
-          occasionTitle(item, exercises),
-          itemTitle(item),
-          t.statuses[piece === null ? 'none' : gradingStatusOf(piece)],
-          ...cells(columns, piece),
-          ...identityCells(row),
-        ]
-      }),
-    ),
+    [t.student, ...headings(columns), ...IDENTITY_HEADINGS],
+    ...rows.flatMap(row => row.results.map(result => [row.name, ...cells(columns, result), ...identityCells(row)])),
   ]
 }

@@ -1,4 +1,4 @@
-import type { SubmittedPiece, GradeLevel } from '../../wire/work.ts'
+import type { GradeLevel } from '../../wire/work.ts'
 
 /**
  * The points for each rubric level, the same for all worksheets and homework. Rounds played in class give no points.
@@ -17,7 +17,3 @@ export function parsePoints(typed: string, max = POINTS_MAX): number | null {
 }
 
 export const pointsPossible = (points: PointScale): number => Math.max(...Object.values(points))
-
-/** Returns null if the piece is missing or ungraded. A grade counts until it is replaced, even after a resubmission. */
-export const pointsFor = (piece: SubmittedPiece | null | undefined, points: PointScale): number | null =>
-  piece?.grade ? points[piece.grade.level] : null

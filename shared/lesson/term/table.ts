@@ -1,95 +1,136 @@
-// The term table: each student's results over all rounds, worksheets and homework of the school term. Missing data is
-// never shown as zero.
+// The term table: each student's results over all rounds, worksheets and homework of the school term. The page and the
+// exports show the same table. An unknown result is null, and never zero.
 
+import { scoreOfAnswers } from '../../analysis/student-score.ts'
 import { toPeople } from '../../classroom/confirmed-names.ts'
-import { sum, sumBy } from '../../util/arithmetic.ts'
-import type { CountedAnswers, GradedMoves } from '../homework/result.ts'
-import { groupByEach } from '../../util/group-by.ts'
+import type { GradingScale } from '../../classroom/grading-scale.ts'
+import { isListed } from '../../classroom/seats.ts'
 import type { StoredResult } from '../../sim/model/results.ts'
 import type { NodeId, Stage } from '../../sim/model/types.ts'
+import { sum, sumBy } from '../../util/arithmetic.ts'
+import { groupByEach } from '../../util/group-by.ts'
+import { exerciseItemsOf } from '../../wire/homework.ts'
 import type { SeatedRound } from '../../wire/rounds.ts'
 import { itemKey, parseOccasion } from '../../wire/work.ts'
-import type { ClassWork, SubmittedPiece, WorkItem } from '../../wire/work.ts'
+import type { ClassWork, RosterEntry, WorkItem } from '../../wire/work.ts'
 import { qualityPercentOf } from '../homework/result.ts'
-import { createPieceLookup } from './work-result.ts'
-import { pointsFor } from './points.ts'
-import type { PointScale } from './points.ts'
+import type { CountedAnswers, GradedMoves } from '../homework/result.ts'
+import { suggestMerges } from './gradebook/match.ts'
+import { DEFAULT_SCALE } from './homework-levels.ts'
+import { pointsPossible } from './points.ts'
+import { createResultLookup } from './work-result.ts'
+import type { WorkResult } from './work-result.ts'
 
-/** `result` and `stars` are the whole cluster's. */
-export interface PlayedParticipation extends CountedAnswers {
-  status: 'played'
+/** A round in which a student had a seat for some time. `idle` means that they answered no card. */
+export interface SeatedParticipation {
+  status: 'played' | 'idle'
   recording: string
   cluster: string
   node: NodeId
   stage: Stage
-  /** The student's decision quality, in percent. */
-  quality: number | null
-  /** Null if the round is unscored. */
+  moves: GradedMoves | null
+  /** The student's own score, from 0 to 100. Null if they gave no scored answer, or the round is unscored. */
+  score: number | null
+  /** The whole cluster's. Null if the round is unscored. */
   result: StoredResult | null
-  stars: number | null
-  /** The student's own stars, if they were stored. */
-  ownStars: number | null
 }
 
 /**
  * A student's participation in a round. `unscored` means that they had a seat but the recording is unreadable, and
  * `unknown` that the seating was not recorded.
  */
-type Participation = PlayedParticipation | { status: 'absent' | 'pending' | 'unscored' | 'unknown' }
+export type Participation = SeatedParticipation | { status: 'absent' | 'pending' | 'unscored' | 'unknown' }
 
-/**
- * `participations` and `pieces` (pieces of work) follow the order of the term's rounds and items. A null piece was not
- * submitted.
- */
+export const isSeated = (part: Participation): part is SeatedParticipation => 'recording' in part
+
+/** Tests whether moves were scored up to version 2.0, as the share of right answers. */
+export const isOfEarlierRule = (moves: GradedMoves | null | undefined): boolean => moves?.unsafe === undefined
+
+/** `participations` and `results` follow the order of the term's rounds and items. */
 export interface StudentRow {
   id: string
   name: string
   /** Undefined if the name is unverified. */
   listKey: string | undefined
   participations: readonly Participation[]
-  pieces: readonly (SubmittedPiece | null)[]
+  results: readonly WorkResult[]
+  /** Whether the student has played or handed in anything. */
+  isActive: boolean
+  /** Whether a part of the student's results may be under another name, which the instructor has yet to confirm. */
+  hasOpenMatch: boolean
 }
 
 export interface TermTableData {
   rounds: readonly SeatedRound[]
-  /** Items with at least one submission: in-class worksheets by round, then homework by first submission. */
+  /** The worksheets that somebody handed in during class, by round, and then all homework in the order it was set. */
   items: readonly WorkItem[]
   rows: readonly StudentRow[]
+  /** The most points that one item gives. */
+  itemPointsMax: number
 }
 
 /** Returns whether it is known that no student played a round, as when it was ended at 0:00. */
 const isUnplayed = ({ clusters }: SeatedRound): boolean =>
   clusters.every(({ metrics }) => metrics?.seats.every(({ played }) => played === 0) === true)
 
-/** Builds the table, with a row for each person in roster order, and without rounds that nobody played. `finished` is oldest first. */
-export function buildTermTable({ students, pieces }: ClassWork, finished: readonly SeatedRound[]): TermTableData {
+/**
+ * Builds the table, with a row for each person in roster order, and without rounds that nobody played. `finished` is
+ * oldest first.
+ */
+export function buildTermTable(
+  work: ClassWork,
+  finished: readonly SeatedRound[],
+  scale: GradingScale = work.scale ?? DEFAULT_SCALE,
+): TermTableData {
   const rounds = finished.filter(round => !isUnplayed(round))
-  const items = itemsOf(pieces)
-  const countedPieceOf = createPieceLookup(pieces)
+  const items = itemsOf(work)
+  const resultOf = createResultLookup(work, scale)
   const lookups = rounds.map(createParticipationLookup)
+  const rows = toPeople(work.students).map(person => {
+    const { id, name, listKey, recordIds } = person
+    const participations = lookups.map(lookUp => lookUp(recordIds))
+    const results = items.map(item => resultOf(person, item))
+    const isActive =
+      results.some(({ piece }) => piece !== null) ||
+      participations.some(({ status }) => status === 'played' || status === 'pending' || status === 'unscored')
+    return { id, name, listKey, participations, results, isActive, hasOpenMatch: false }
+  })
+  const openIds = findOpenMatches(work.students, new Set(rows.filter(row => row.isActive).map(row => row.id)))
   return {
     rounds,
     items,
-    rows: toPeople(students).map(({ id, name, listKey, recordIds }) => ({
-      id,
-      name,
-      listKey,
-      participations: lookups.map(lookUp => lookUp(recordIds)),
-      pieces: items.map(item => countedPieceOf(recordIds, item)),
-    })),
+    rows: rows.map(row => (openIds.has(row.id) ? withOpenMatch(row) : row)),
+    itemPointsMax: pointsPossible(scale.points),
   }
 }
 
-function itemsOf(pieces: readonly SubmittedPiece[]): WorkItem[] {
-  const sorted = pieces.toSorted((a, b) => a.submission.firstAtMs - b.submission.firstAtMs)
-  const items = [...new Map(sorted.map(({ item }) => [itemKey(item), item])).values()]
-  const sortKey = ({ occasion }: WorkItem): number => {
+/**
+ * Returns the ids of the students whose results may be split between records: each active typed name that fits another
+ * student, and those whom it fits. One that fits nobody may be anybody on the class list who has done nothing.
+ */
+function findOpenMatches(students: readonly RosterEntry[], activeIds: ReadonlySet<string>): Set<string> {
+  const suggestions = suggestMerges(students, activeIds).filter(({ student }) => activeIds.has(student.id))
+  const ids = new Set(suggestions.flatMap(({ student, candidates }) => [student, ...candidates].map(({ id }) => id)))
+  if (students.some(student => !isListed(student) && activeIds.has(student.id) && !ids.has(student.id)))
+    for (const student of students) if (isListed(student) && !activeIds.has(student.id)) ids.add(student.id)
+  return ids
+}
+
+/** Withholds the zeros for overdue work, which the student may have handed in under the other name. */
+const withOpenMatch = (row: StudentRow): StudentRow => ({
+  ...row,
+  hasOpenMatch: true,
+  results: row.results.map(result => (result.status === 'overdue' ? { ...result, points: null } : result)),
+})
+
+function itemsOf({ pieces, exercises }: ClassWork): WorkItem[] {
+  const submitted = pieces.toSorted((a, b) => a.submission.firstAtMs - b.submission.firstAtMs).map(({ item }) => item)
+  const items = new Map([...exercises.flatMap(exerciseItemsOf), ...submitted].map(item => [itemKey(item), item]))
+  const roundOf = ({ occasion }: WorkItem): number => {
     const when = parseOccasion(occasion)
-    return when !== null && 'round' in when
-      ? when.round
-      : Number.MAX_SAFE_INTEGER - items.length + items.findIndex(item => item.occasion === occasion)
+    return when !== null && 'round' in when ? when.round : Number.MAX_SAFE_INTEGER
   }
-  return items.toSorted((a, b) => sortKey(a) - sortKey(b))
+  return [...items.values()].toSorted((a, b) => roundOf(a) - roundOf(b))
 }
 
 /** Returns a function that finds a student's participation in a round without searching all its seats. */
@@ -102,75 +143,87 @@ function createParticipationLookup(round: SeatedRound): (recordIds: readonly str
   }
 }
 
-/**
- * For a student who was moved during the round, sums the decisions of all seats and names the one played longest.
- */
+/** For a student who was moved during the round, combines the answers of all seats and names the one played longest. */
 function participationOf(recordIds: readonly string[], { clusters, stage = 'guided' }: SeatedRound): Participation {
-  const seatsPlayed: (Omit<PlayedParticipation, 'quality'> & { played: number })[] = []
+  const seatsPlayed = []
   for (const { id, name, seats, metrics } of clusters)
     for (const [seat, occupant] of seats.entries()) {
       if (occupant === null || !recordIds.includes(occupant)) continue
       if (metrics === undefined) return { status: 'pending' }
       const own = metrics?.seats[seat]
       if (metrics === null || own === undefined) return { status: 'unscored' }
-      const { result } = metrics
-      const ownStars = own.stars ?? null
-      const stars = result?.stars ?? null
-      if (own.played > 0)
-        seatsPlayed.push({ status: 'played', recording: id, cluster: name, ...own, stage, result, stars, ownStars })
+      if (own.played > 0) seatsPlayed.push({ ...own, recording: id, cluster: name, result: metrics.result })
     }
-  const [longest] = seatsPlayed.toSorted((a, b) => b.played - a.played)
+  const attended = seatsPlayed.filter(({ isIdle }) => isIdle !== true)
+  const [longest] = (attended.length > 0 ? attended : seatsPlayed).toSorted((a, b) => b.played - a.played)
   if (longest === undefined) return { status: 'absent' }
-  const answers = sumAnswers(seatsPlayed)
-  return {
-    ...longest,
-    ...answers,
-    quality: qualityPercentOf(answers),
-  }
+  const { recording, cluster, node, result } = longest
+  const status = attended.length > 0 ? 'played' : 'idle'
+  return { status, recording, cluster, node, stage, result, ...combineSeats(attended) }
 }
 
-/** Adds up the moves of several seats or rounds, and weights their percentages by their numbers of answers. */
-function sumAnswers(parts: readonly CountedAnswers[]): CountedAnswers {
-  const all = parts.flatMap(({ moves }) => moves ?? [])
-  if (all.length === 0) return { moves: null }
+/**
+ * Scores the answers that a student gave in one or more seats of a round. Scores that do not follow from their counts,
+ * as those of earlier versions or of a student who was away, are weighted by their numbers of answers instead.
+ */
+function combineSeats(seats: readonly CountedAnswers[]): Pick<SeatedParticipation, 'moves' | 'score'> {
+  const all = seats.flatMap(({ moves }) => moves ?? [])
+  if (all.length === 0) return { moves: null, score: null }
   const total = (kind: keyof GradedMoves): number => sumBy(all, moves => moves[kind] ?? 0)
-  const moves = { right: total('right'), wrong: total('wrong'), late: total('late') }
-  if (parts.every(({ percent }) => percent === undefined)) return { moves: { ...moves, missed: total('missed') } }
-  const rated = parts.flatMap(part => {
-    const { right = 0, wrong = 0, missed = 0 } = part.moves ?? {}
-    const percent = qualityPercentOf(part)
-    return percent === null ? [] : { percent, weight: Math.max(1, right + wrong + missed) }
-  })
-  const weights = sumBy(rated, ({ weight }) => weight)
-  const weighted = sumBy(rated, ({ percent, weight }) => percent * weight)
-  return { moves, percent: weights === 0 ? null : Math.floor(weighted / weights) }
+  const counts = { right: total('right'), wrong: total('wrong'), late: total('late') }
+  if (seats.every(({ percent }) => percent === undefined)) {
+    const moves = { ...counts, missed: total('missed') }
+    return { moves, score: qualityPercentOf({ moves }) }
+  }
+  const moves = all.some(isOfEarlierRule) ? counts : { ...counts, unsafe: total('unsafe') }
+  if (!isOfEarlierRule(moves) && seats.every(seat => seat.moves && seat.percent === scoreOfAnswers(seat.moves)))
+    return { moves, score: scoreOfAnswers(moves) }
+  const scored = seats.flatMap(({ moves: own, percent = null }) =>
+    own === null || percent === null ? [] : { percent, weight: Math.max(1, own.right + own.wrong) },
+  )
+  const weights = sumBy(scored, ({ weight }) => weight)
+  const weighted = sumBy(scored, ({ percent, weight }) => percent * weight)
+  return { moves, score: weights === 0 ? null : Math.floor(weighted / weights) }
 }
 
 export interface StudentSummary {
-  /** The number of rounds played. Null while any is still being computed. */
-  rounds: number | null
-  /** Over all decisions of the term, so rounds are weighted by their number of decisions. */
-  quality: number | null
+  /**
+   * The number of rounds attended. A round with an unreadable recording or an unknown seating counts as attended. Null
+   * while a round is being scored, or a match is open.
+   */
+  attendance: number | null
+  /** The plain mean of the rounds' scores, rounded down. Null if there is none, or a round is being scored. */
+  meanScore: number | null
+  /** Whether that mean includes scores of both the current rule and an earlier one. */
+  mixesRules: boolean
   handedIn: number
-  marked: number
-  /** Over the graded pieces, to two decimals. Null if there are none. */
-  pointsSum: number | null
-  pointsMean: number | null
+  ungraded: number
+  /** The sum of all points, to two decimals. Null while a piece is ungraded, or a match is open. */
+  points: number | null
+  /** The points for all items from which the student is not excused, whether or not they handed them in. */
+  pointsPossible: number
 }
 
-export function summarizeStudent({ participations, pieces }: StudentRow, points: PointScale): StudentSummary {
-  const played = participations.filter(part => part.status === 'played')
-  const isPending = participations.some(part => part.status === 'pending')
-  const gradePoints = pieces.flatMap(piece => pointsFor(piece, points) ?? [])
-  const sumDividedBy = (count: number): number | null =>
-    gradePoints.length === 0 ? null : Math.round((100 * sum(gradePoints)) / count) / 100
+const toTwoDecimals = (value: number): number => Math.round(100 * value) / 100
+
+/** Returns a student's totals. Points are only ever added, so handing something in cannot lower them. */
+export function summarizeStudent(
+  { participations, results, hasOpenMatch }: StudentRow,
+  { itemPointsMax }: Pick<TermTableData, 'itemPointsMax'>,
+): StudentSummary {
+  const isPending = participations.some(({ status }) => status === 'pending')
+  const attended = participations.filter(({ status }) => status !== 'absent' && status !== 'idle')
+  const scored = participations.filter(isSeated).filter(({ score }) => score !== null)
+  const scoreSum = sumBy(scored, ({ score }) => score ?? 0)
+  const ungraded = results.filter(({ status }) => status === 'ungraded').length
   return {
-    rounds: isPending ? null : played.length,
-    quality: isPending ? null : qualityPercentOf(sumAnswers(played)),
-    handedIn: pieces.filter(piece => piece !== null).length,
-    marked: gradePoints.length,
-    pointsSum: sumDividedBy(1),
-    pointsMean: sumDividedBy(gradePoints.length),
+    attendance: isPending || hasOpenMatch ? null : attended.length,
+    meanScore: isPending || scored.length === 0 ? null : Math.floor(scoreSum / scored.length),
+    mixesRules: new Set(scored.map(({ moves }) => isOfEarlierRule(moves))).size > 1,
+    handedIn: results.filter(({ piece }) => piece !== null).length,
+    ungraded,
+    points: ungraded > 0 || hasOpenMatch ? null : toTwoDecimals(sum(results.map(({ points }) => points ?? 0))),
+    pointsPossible: toTwoDecimals(itemPointsMax * results.filter(({ status }) => status !== 'excused').length),
   }
 }
 

@@ -1,14 +1,36 @@
-// A person with confirmed names may have handed in one item under several of them. Only one of these pieces counts.
+// What one person gets for one worksheet or homework round. The term table, the homework tab and all exports take it
+// from here. An excuse comes first, then an instructor's grade, and then the automatic grade of a round.
 
-import { itemKey } from '../../wire/work.ts'
-import type { SubmittedPiece, WorkItem } from '../../wire/work.ts'
+import type { Person } from '../../classroom/confirmed-names.ts'
+import type { GradingScale } from '../../classroom/grading-scale.ts'
+import { formatOccasion, gradingStatusOf, itemKey } from '../../wire/work.ts'
+import type { ClassWork, GradeLevel, SubmittedPiece, WorkItem } from '../../wire/work.ts'
+import { storedResultOf } from '../homework/result.ts'
+import { gradeLevelOf } from './homework-levels.ts'
 
 /**
- * Returns a function that finds the piece that counts for the records of a `Person`, or null if they have none. A graded
- * piece comes first, as a grade also outlasts a later submission. Next is the one from their own record, and then the
- * latest.
+ * `changed`: an instructor graded another submission than the latest, and that grade counts. `missing`: nothing is
+ * handed in, and no last day has passed. Worksheets that are done in class have none, so they are never `overdue`.
  */
-export function createPieceLookup(
+type WorkStatus = 'graded' | 'changed' | 'ungraded' | 'missing' | 'overdue' | 'excused'
+
+export interface WorkResult {
+  item: WorkItem
+  status: WorkStatus
+  /** Null if nothing was handed in. Its `grade` is only ever an instructor's. */
+  piece: SubmittedPiece | null
+  /** The grade that counts, if any. */
+  level: GradeLevel | null
+  /** Null without a grade, except for overdue work in a class that counts it as zero. */
+  points: number | null
+}
+
+/**
+ * Returns a function that finds the piece that counts for the records of a `Person`, who may have handed in one item
+ * under several confirmed names. A graded piece comes first, as a grade also outlasts a later submission. Next is the
+ * one from their own record, and then the latest.
+ */
+function createPieceLookup(
   pieces: readonly SubmittedPiece[],
 ): (recordIds: readonly string[], item: WorkItem) => SubmittedPiece | null {
   const byKey = new Map(pieces.map(piece => [`${piece.student} ${itemKey(piece.item)}`, piece]))
@@ -19,5 +41,29 @@ export function createPieceLookup(
       .flatMap(id => byKey.get(`${id} ${itemKey(item)}`) ?? [])
       .toSorted((a, b) => rankOf(b) - rankOf(a) || b.submission.atMs - a.submission.atMs)
     return counted
+  }
+}
+
+/** Returns a function that gives a person's result for an item. */
+export function createResultLookup(
+  { pieces, pastDueIds = [] }: ClassWork,
+  { points, thresholds, isOverdueZero = false }: GradingScale,
+): (person: Person, item: WorkItem) => WorkResult {
+  const findPiece = createPieceLookup(pieces)
+  const pastDue = new Set(pastDueIds.map(homework => formatOccasion({ homework })))
+  return ({ recordIds, excused = [] }, item) => {
+    const piece = findPiece(recordIds, item)
+    const withoutGrade = { item, piece, level: null, points: null }
+    if (excused.includes(itemKey(item))) return { ...withoutGrade, status: 'excused' }
+    if (piece === null)
+      return pastDue.has(item.occasion)
+        ? { ...withoutGrade, status: 'overdue', points: isOverdueZero ? 0 : null }
+        : { ...withoutGrade, status: 'missing' }
+    const isAutomatic = item.kind === 'round' && thresholds !== null
+    const level =
+      piece.grade?.level ?? (isAutomatic ? gradeLevelOf(storedResultOf(piece.submission), thresholds) : null)
+    if (level === null) return { ...withoutGrade, status: 'ungraded' }
+    const status = gradingStatusOf(piece) === 'changed' ? 'changed' : 'graded'
+    return { item, piece, status, level, points: points[level] }
   }
 }

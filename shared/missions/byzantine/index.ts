@@ -49,7 +49,8 @@ const secretRoles: SecretRoles = {
     const staysLoyal = (node: string): boolean =>
       students.includes(node) && (isHomework || (isPractice && node !== commander))
     const candidates = nodes.filter(node => !staysLoyal(node))
-    const commanderLies = isPractice && stage === 'unguided' && period <= LYING_COMMANDER_BATTLES && !staysLoyal(commander)
+    const commanderLies =
+      isPractice && stage === 'unguided' && period <= LYING_COMMANDER_BATTLES && !staysLoyal(commander)
     const traitors = drawTraitorsInPosition(draw, commander) ?? [commanderLies ? commander : pick(candidates, weightOf)]
     return Object.fromEntries(traitors.map(node => [node, TRAITOR]))
   },

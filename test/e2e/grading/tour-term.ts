@@ -21,7 +21,7 @@ export async function tourTerm({ url, capture, visit }: TourContext): Promise<vo
   await capture('term-gradebook-matches', page)
   await page.evaluate(() => localStorage.setItem('netsplit-language', 'es'))
   await page.reload()
-  await page.getByRole('radio', { name: 'Estrellas del clúster' }).click()
+  await page.locator('.term-round a').first().waitFor()
   await page.evaluate(() => (document.documentElement.dataset['theme'] = 'light'))
-  await capture('term-stars-spanish', page, true)
+  await capture('term-spanish', page, true)
 }

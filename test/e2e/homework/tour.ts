@@ -42,6 +42,6 @@ export async function tourHomework({ url, capture, visit }: TourContext): Promis
   await press(instructor, 'Set homework')
   await capture('homework-set', instructor, true)
   await press(instructor, 'Set it, and show its address')
-  await instructor.getByText('A round passes if it is played through').waitFor()
+  await instructor.getByText('Nobody has handed in yet').waitFor()
   await capture('homework-address', instructor)
 }

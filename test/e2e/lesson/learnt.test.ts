@@ -54,9 +54,10 @@ describe.skipIf(isMissing('headless'))('a class in which 40% and then 10% reply 
     expect(await findAxeViolations(page)).toEqual([])
 
     await page.goto(`${app.served.url}/grades?class=${CODE}&tab=term`)
+    await page.getByRole('button', { name: 'Export' }).click()
     const [download] = await Promise.all([
       page.waitForEvent('download'),
-      page.getByRole('button', { name: 'Export' }).click(),
+      page.getByRole('button', { name: 'Save the workbook' }).click(),
     ])
     const workbook = await readWorkbook(await openAsBlob(await download.path()))
     for (const { made, met, timesMade } of tallies.map(tally => tally.replyBeforeQuorum))

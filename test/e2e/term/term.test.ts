@@ -172,7 +172,8 @@ async function doHomework({ instructor, ana }: Term): Promise<void> {
 /** Returns the rows of the term table's export, by student. */
 async function exportGrades({ instructor }: Term): Promise<Record<string, unknown>[]> {
   const table = await openInNewTab(instructor, homeTexts.term)
-  const [file] = await Promise.all([table.waitForEvent('download'), press(table, 'Export')])
+  await press(table, 'Export')
+  const [file] = await Promise.all([table.waitForEvent('download'), press(table, 'Save the workbook')])
   const workbook = await readWorkbook(await openAsBlob(await file.path()))
   const [headings = [], ...rows] = workbook['Students'] ?? []
   return rows.map(row => Object.fromEntries(headings.map((heading, column) => [heading, row[column]])))
@@ -180,14 +181,14 @@ async function exportGrades({ instructor }: Term): Promise<Record<string, unknow
 
 function expectWholeTerm(rows: Record<string, unknown>[]): void {
   const rowOf = (name: string) => rows.find(row => row['Student'] === name)
-  const qualityOf = (name: string): number => Number(rowOf(name)?.['Decision quality [%]'])
-  const roundColumns = Object.keys(missions).map((_, index) => `Round ${index + 1}: Decision quality [%]`)
+  const meanScoreOf = (name: string): number => Number(rowOf(name)?.['Mean score'])
+  const roundColumns = Object.keys(missions).map((_, index) => `Round ${index + 1}: Score`)
   expect(rows).toHaveLength(SCRIPTED_STUDENTS + 1)
   expect(roundColumns.filter(column => !rows.some(row => Number(row[column]) > 0))).toEqual([])
-  expect(rowOf('Ana')).toMatchObject({ 'Rounds played': roundColumns.length, 'Handed in': 2 })
-  expect(qualityOf('Student 1')).toBeGreaterThan(50)
-  expect(qualityOf('Student 1')).toBeLessThan(100)
-  expect(qualityOf(IDLE_STUDENT)).toBe(0)
+  expect(rowOf('Ana')).toMatchObject({ Attendance: roundColumns.length, 'Handed in': 2 })
+  expect(meanScoreOf('Student 1')).toBeGreaterThan(0)
+  expect(meanScoreOf('Student 1')).toBeLessThan(100)
+  expect(rowOf(IDLE_STUDENT)?.['Attendance']).toBe(0)
 }
 
 describe.skipIf(isMissing('headless'))('a messy class', () => {

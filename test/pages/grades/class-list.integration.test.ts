@@ -74,7 +74,8 @@ describe('the class list', () => {
     }
     await tab.waitForText(gradeText.sheets.allSaved)
 
-    expect(await exportPoints(3)).toEqual(['101:', '102:100', '103:'])
+    expect(await exportPoints(3)).toEqual(['102:100'])
+    await tab.find('.term-gaps li', 'Wang, Yue; García, Ana')
     await tab.waitForText(new RegExp(gradebook.leftOut({ names: 'Ana García.*; Ana Garcia; Bo Ek' })))
     for (const name of [suggestions.confirmAll({ count: 1 }), merge.yes]) await tab.click('button', name)
     await tab.select(suggestions.personFor({ name: 'Ana Garcia' }), 'García, Ana (ana@uni.example)')

@@ -18,6 +18,7 @@ import { temporaryFolder } from '../../helpers/cleanup.ts'
 import { createClassWithHomework } from '../../e2e/homework/steps.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
 import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
+import { answerCorrectly } from '../../shared/missions/card-students.ts'
 import { setUpSite } from '../harness/site.ts'
 import { openClass } from '../instructor/steps.ts'
 
@@ -49,6 +50,34 @@ describe('the homework tab', () => {
     profile.intercept = ({ url }) => (url.endsWith(work) ? Response.json(JSON.parse(earlier)) : undefined)
     const tab = await profile.visit(path)
     await tab.waitForText('its grade may be too high: Ana')
+  })
+})
+
+describe("an instructor's grade of a round", () => {
+  test('outlasts a later attempt, which is flagged, until the automatic grade is used again', async () => {
+    const { code, exercise, tab: path } = await createClassWithHomework(site.url)
+    const task = taskOf('heartbeat', exercise)
+    const handIn = (seed: number) =>
+      httpRequest(site.url, `/api/classes/${code}/work/handed/${itemKey(roundItemOf(exercise))}`, {
+        keys: path.split('#').slice(1),
+        method: 'POST',
+        body: {
+          who: { name: 'Ana' },
+          content: encodeAttempt(task, solve(task, { seed, strategy: answerCorrectly }).solution),
+        },
+      })
+    const { levels, comment } = gradeText.sheets
+    await handIn(1)
+    const tab = await site.visit(path)
+    await tab.click('button', `${texts.results.change}: Ana`)
+    await tab.fill(comment, 'Copied.')
+    await tab.user.click(await tab.find('dialog .key', levels.minimum))
+    await tab.waitForText(gradeText.work.overridden)
+    await handIn(2)
+    await tab.advance(3_000)
+    await tab.find('.homework-table td', new RegExp(`^${levels.minimum}.*Copied\\..*${texts.results.otherAttempt}`))
+    await tab.click('button', gradeText.work.useAutomatic)
+    await tab.find('.homework-table td', new RegExp(`^${levels.excellent}.*${texts.results.change}$`))
   })
 })
 

@@ -6,6 +6,7 @@ import { studentIdOf } from '#server/infra/secrets.ts'
 import { withDatabase } from '#server/store/sqlite-connection.ts'
 import type { SeatedRounds } from '#shared/wire/rounds.ts'
 import { texts as common } from '#text/common'
+import { texts as gradeText } from '#text/grades'
 import { texts as termText } from '#text/lesson/term'
 import { texts as studentText } from '#text/students'
 import { texts } from '#text/term'
@@ -48,11 +49,18 @@ const expectRows = (tab: Tab, rows: string[][]) =>
     expect(tab.all('.term tbody tr').map(cellsOf)).toEqual(rows)
   })
 
+async function downloadWorkbook(tab: Tab) {
+  await tab.click('button', texts.export)
+  return readWorkbook(await tab.download(texts.workbook.save))
+}
+
 const [NONE, ONE] = [texts.of({ count: 0, all: 1 }), texts.of({ count: 1, all: 1 })]
 const SCORED = [
-  [ONE, '0%', '0%'],
-  [ONE, '100%', '100%'],
+  [ONE, '0', '0'],
+  [ONE, '100', '100'],
 ]
+/** What a browser cached is of an earlier rule. */
+const CACHED = SCORED.map(([attendance = '', mean = '', score]) => [attendance, mean, `${score}%`])
 const UNSCORED = SCORED.map(() => [ONE, '–', termText.parts.unscored])
 
 describe("the term table after a mission's version is raised", () => {
@@ -70,7 +78,9 @@ describe("the term table after a mission's version is raised", () => {
   async function playCachedRound() {
     const played = await playRound()
     const profile = site.newProfile()
-    const cache = { counting: 5, metrics: { damaged: 7, [played.recordings[0]!]: await played.fetchMetrics() } }
+    const metrics = await played.fetchMetrics()
+    const cached = { ...metrics, result: { ...metrics?.result, stars: 0, shortfall: 'too-short' } }
+    const cache = { counting: 5, metrics: { damaged: 7, [played.recordings[0]!]: cached } }
     profile.localStorage.setItem(termStorageKey(played.code), JSON.stringify(cache))
     await expectOk(played.instructor.command({ kind: 'close' }))
     await update(`DELETE FROM results WHERE recording_id = '${played.recordings[0]}'`)
@@ -80,13 +90,10 @@ describe("the term table after a mission's version is raised", () => {
 
   test('is whole in a new browser', async () => {
     const { path, fetchSeatings } = await playRound()
-    // The round is too short for a star, which earlier rules gave it.
-    await update(`UPDATE results SET body = json_set(body, '$.result.stars', 1)`)
+    await update()
     expect((await fetchSeatings()).rounds).toMatchObject([{ isOutdated: true }])
     const tab = await site.visit(path)
     await expectRows(tab, SCORED)
-    await tab.click('radio', texts.measures.stars)
-    await tab.find('.term-round', texts.of({ count: 1, all: 3 }))
     expect(tab.text()).not.toContain(texts.outdated)
   })
 
@@ -95,9 +102,9 @@ describe("the term table after a mission's version is raised", () => {
     const elsewhere = await site.visit(path)
     await expectRows(elsewhere, UNSCORED)
     await elsewhere.waitForText(texts.outdated)
-    await expectRows(await profile.visit(path), SCORED)
+    await expectRows(await profile.visit(path), CACHED)
     await elsewhere.reload()
-    await expectRows(elsewhere, SCORED)
+    await expectRows(elsewhere, CACHED)
   })
 
   test('keeps a cache whose upload failed, and uploads it from the class home', { tags: 'slow' }, async () => {
@@ -115,7 +122,7 @@ describe("the term table after a mission's version is raised", () => {
     await tab.goto(`/instructor#${code}.${secret}`)
     await expect.poll(readCache).toContain('"isUploaded":true')
     expect(await warnsAtSignOut()).toBe(false)
-    await expectRows(await site.visit(path), SCORED)
+    await expectRows(await site.visit(path), CACHED)
   })
 })
 
@@ -131,21 +138,22 @@ describe('the term table', () => {
     await unwrap(gradeSubmission({ code, key: secret }, piece, { of: 1, level: 'target', line: '' }))
     const tab = await site.visit(path)
     await tab.find(`a[href^="/report/${recordings[0]}"]`)
-    await tab.click('button', termText.summary.pointsMean)
+    await tab.click('button', termText.summary.points)
     return tab
   }
 
   test('sorts by a column, and opens a worksheet by keyboard', async () => {
     const tab = await openGradedTerm()
     await expectRows(tab, [
-      [ONE, '100%', ONE, '80', termText.levels.target, '100%'],
-      [NONE, '–', NONE, '–', '–', termText.parts.absent],
-      [ONE, '0%', ONE, '–', texts.toGrade, '0%'],
+      [ONE, '100', ONE, '80 of 100', `80 ${termText.levels.target}`, '100'],
+      [NONE, '–', NONE, '0 of 100', '–', termText.parts.absent],
+      [ONE, '0', ONE, termText.notes.ungraded({ count: 1 }), texts.toGrade, '0'],
     ])
     await tab.find('.term tbody th', `Student 2 ${studentText.unverified}`)
     const heading = await tab.findControl('button', termText.after({ round: 0 }))
     heading.focus()
     await tab.press('{ArrowDown}{Enter}')
+    await tab.click('link', gradeText.work.open.sheet)
     await tab.waitForText('Answer 2')
   })
 
@@ -156,7 +164,8 @@ describe('the term table', () => {
     profile.intercept = ({ url }) => (url.endsWith('/seatings') ? Response.json(JSON.parse(pending)) : undefined)
     const tab = await profile.visit(path)
     await tab.waitForText(texts.progress({ done: 0, all: 1 }))
-    await tab.find('[aria-disabled="true"]', texts.export)
+    await tab.click('button', texts.export)
+    await tab.find('[aria-disabled="true"]', texts.workbook.save)
     profile.intercept = undefined
     await tab.advance(2_000)
     await expectRows(tab, SCORED)
@@ -164,7 +173,7 @@ describe('the term table', () => {
 
   test("links a round's cell to that student's report", async () => {
     const tab = await site.visit((await playRound()).path)
-    const link = await tab.find('.term-round a', '100%')
+    const link = await tab.find('.term-round a', '100')
     await tab.goto(link.getAttribute('href')!)
     await tab.find('.report-seat h1', 'B of Heron')
   })
@@ -175,14 +184,32 @@ describe('the term table', () => {
     const profile = site.newProfile()
     profile.intercept = ({ url }) => (url.endsWith('/seatings') ? Response.json(JSON.parse(zeros)) : undefined)
     await expectRows(await profile.visit(path), [
-      [ONE, '0%', '0%'],
-      [ONE, '0%', `0% ${texts.away}`],
+      [ONE, '0', '0'],
+      [ONE, '0', `0 ${texts.away}`],
     ])
   })
 
-  test('exports all tables in one file', async () => {
+  test('saves nothing if the reload brings ungraded work that the dialog has not listed', async () => {
+    const { code, tokens, path } = await playRound()
+    const tab = await site.visit(path)
+    await tab.click('button', texts.export)
+    routeFetchTo(() => site.url)
+    await unwrap(createPieceWriter({ code, key: tokens[0]! }, ITEM, 0).submit(makeWorksheet('Just now')))
+    await tab.click('button', texts.workbook.save)
+    await tab.waitForText(texts.saving.changed)
+    await tab.waitForText(termText.gaps.ungraded({ count: 1 }))
+    expect(tab.downloads).toEqual([])
+  })
+
+  test('saves nothing if it cannot reload the class', async () => {
     const tab = await site.visit((await playRound()).path)
-    expect(Object.keys(await readWorkbook(await tab.download(texts.export)))).toEqual(Object.values(termText.tables))
+    await tab.click('button', texts.export)
+    tab.profile.intercept = ({ url }) => (url.endsWith('/work') ? new Response('', { status: 503 }) : undefined)
+    await tab.click('button', texts.workbook.save)
+    await tab.find('.grades-trouble')
+    await tab.waitFor(() => expect(tab.text()).not.toContain(texts.saving.waiting))
+    await tab.find('[aria-disabled="true"]', texts.workbook.save)
+    expect(tab.downloads).toEqual([])
   })
 
   test("exports the class's own points, and uploads only the people who were confirmed", async () => {
@@ -194,8 +221,9 @@ describe('the term table', () => {
     await tab.click('button', texts.points.title)
     await tab.fill(termText.levels.target, '7,5')
     await tab.press('{Escape}')
-    const workbook = await readWorkbook(await tab.download(texts.export))
-    expect(workbook[termText.tables.students]?.[1]?.join()).toBe('Student 2,1,100,1,1,7.5,7.5,7.5,100,unverified,')
+    const workbook = await downloadWorkbook(tab)
+    expect(workbook[termText.tables.students]?.[1]?.join()).toBe('Student 2,1,100,1,7.5,100,,7.5,100,unverified,')
+    await tab.press('{Escape}')
 
     await tab.click('button', gradebook.title)
     const list = new File(['Student,ID,Section\n"Vance, Lia",1,A\n"Quill, Zed",2,A'], 'list.csv')

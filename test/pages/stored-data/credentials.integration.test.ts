@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { texts as commonText } from '#text/common'
+import { texts as termText } from '#text/term'
 import { texts as gradesText } from '#text/grades'
 import { texts as instructorText } from '#text/instructor'
 import { texts as frameText } from '#text/instructor-frame'
@@ -77,6 +78,7 @@ describe('seat tokens and instructor keys', () => {
       await collectLinks('/privacy')
       await view.goto([...links].find(link => link.includes('tab=sheets')) ?? '')
       await view.click('radio', gradesText.tabs.term)
+      await view.user.click(await view.find('td.term-work button', termText.toGrade))
       await collectLinks('student=')
       // A link needs the key only where the browser could not store it.
       expect([...links].some(link => link.includes(secret))).toBe(storage === 'blocked')

@@ -83,7 +83,7 @@ describe("an instructor's browser of version 1.1", () => {
 
   test('has the points for both kinds of homework in the term table', async () => {
     const tab = await visitAs(instructor, `/grades?class=${code}&tab=term`)
-    await tab.find('.term tbody tr', /^Ana.*93\.33/)
+    await tab.find('.term tbody tr', /^Ana.*280 of/)
   })
 
   test('lists a homework round that was handed in, and says why it cannot be watched', async () => {

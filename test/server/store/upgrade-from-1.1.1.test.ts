@@ -11,7 +11,6 @@ import { DATA_FILE } from '#server/store/lock.ts'
 import { withDatabase } from '#server/store/sqlite-connection.ts'
 import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
 import { guessColumns, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
-import { withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
 import { buildTermTable } from '#shared/lesson/term/table.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { closeLater, temporaryFolder } from '../../helpers/cleanup.ts'
@@ -53,13 +52,12 @@ describe('a class of version 1.1.1', { tags: 'slow' }, () => {
   test('exports the same points to a gradebook', async () => {
     const work = await unwrap(fetchClassWork(instructor))
     const { rounds } = await unwrap(fetchSeatings(instructor))
-    const { points, thresholds } = work.scale!
-    const term = buildTermTable(withAutomaticGrades(work, thresholds), rounds)
+    const term = buildTermTable(work, rounds)
     const list = [['Name', 'Email address'], ...stored.work.students.map(({ name, listKey }) => [name, listKey])]
     const read = readRoster(list, guessColumns(list))
     assert(read.ok, 'the list is readable')
-    const matches = new Map(read.roster.people.map((person, index) => [person, work.students[index]!]))
-    const csv = gradebookCsv(term, read.roster, matches, { points, titleOf: ({ name }) => name, roundsTitle: 'Rounds' })
+    const entries = read.roster.people.map((person, index) => ({ person, row: term.rows[index]! }))
+    const csv = gradebookCsv(term, read.roster, entries, { titleOf: ({ name }) => name, attendanceTitle: 'Rounds' })
     expect(csv).toBe(stored.gradebook)
   })
 })

@@ -56,17 +56,21 @@ describe('a class of version 2.0.1', { tags: 'slow' }, () => {
     await expectOrdinaryRound(view, 2)
   })
 
-  test('in the middle of a challenge closes it, and keeps the attendance without inventing stars', async () => {
+  test('in the middle of a challenge closes it, and keeps the attendance without inventing a result', async () => {
     const view = await openView(running)
     await until('the debrief', () => view.lobby.phase === 'debrief')
-    await expect.poll(() => participationIn(running)).toMatchObject({ status: 'played', stars: null, result: null })
+    await expect.poll(() => participationIn(running)).toMatchObject({ status: 'played', score: null, result: null })
     await expectOk(view.command({ kind: 'brief' }))
     await expectOrdinaryRound(view, 2)
   })
 
   test('keeps the result of its challenge, also in the table of the term', async () => {
     expect((await roundsOf(finished))[0]?.clusters.map(({ metrics }) => metrics)).toEqual(stored.metrics)
-    expect(await participationIn(finished)).toMatchObject({ stage: 'challenge', stars: 2, ownStars: 2 })
+    expect(await participationIn(finished)).toMatchObject({
+      stage: 'challenge',
+      status: 'played',
+      result: stored.metrics[0]?.result,
+    })
   })
 
   test('has the stored safety and availability of its round on the class home', async () => {

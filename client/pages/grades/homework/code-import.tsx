@@ -12,6 +12,7 @@ import { nameWithKey } from '../../../components/roster/student-name.tsx'
 import { importVerifiedCode, savePieces, formatCodeRefusal, verifySubmissionInSteps } from './import-code.ts'
 import type { ImportResult, VerifiedCode } from './import-code.ts'
 import type { ClassAccess } from '../../../api/http.ts'
+import { trackChange } from '../../../model/grading/pending-changes.ts'
 import { runInSlices } from '../../../model/run-in-slices.ts'
 import type { ClassWorkProps } from '../../../api/work.ts'
 import { decodeFile, readCodes } from './read-codes.ts'
@@ -47,7 +48,7 @@ export function useImportQueue({ access, refresh }: ClassWorkProps, tasks: reado
   const [errors, setErrors] = useState<readonly string[]>([])
   const next = entries.find(({ result }) => result === null)
   const settle: ImportQueue['settle'] = async ({ n }, action) => {
-    const result = await action(access)
+    const result = await trackChange(action(access))
     setEntries(previous => previous.map(item => (item.n === n ? { ...item, result } : item)))
     await refresh()
   }

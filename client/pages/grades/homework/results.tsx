@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { useEffect, useMemo, useState } from 'preact/hooks'
-import { formatMoves, formatServedCounts, formatVerdict, shortfallKeyOf } from '#shared/describe/results.ts'
+import { toPeople } from '#shared/classroom/confirmed-names.ts'
+import type { Person } from '#shared/classroom/confirmed-names.ts'
 import type { AcceptedCode, CodeCheckResult } from '#shared/lesson/homework/check.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { findCopiedAttempts } from '#shared/lesson/homework/plagiarism.ts'
@@ -9,12 +10,12 @@ import type { HomeworkResult } from '#shared/lesson/homework/result.ts'
 import type { GradingScale } from '#shared/classroom/grading-scale.ts'
 import { DEFAULT_SCALE } from '#shared/lesson/term/homework-levels.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { groupBy } from '#shared/util/group-by.ts'
-import { belongsToExercise, roundItemOf } from '#shared/wire/homework.ts'
-import type { Grade, ItemKind, Submission, SubmittedPiece } from '#shared/wire/work.ts'
-import { texts as resultText } from '#text/results'
+import { createResultLookup } from '#shared/lesson/term/work-result.ts'
+import { exerciseItemsOf } from '#shared/wire/homework.ts'
+import type { Submission, SubmittedPiece } from '#shared/wire/work.ts'
+import { texts as termText } from '#text/lesson/term'
 import { formatDateTime } from '../../../components/homework/exercise-text.ts'
-import { formatGrade } from '../../../components/homework/grade-text.ts'
+import { formatLevel } from '../../../components/homework/grade-text.ts'
 import { useTimeSliced } from '../../../components/hooks/use-time-sliced.ts'
 import { EarlierVersionsButton } from '../../../components/sheets/earlier-versions.tsx'
 import { Icon } from '../../../components/icon.tsx'
@@ -23,6 +24,7 @@ import { openReplay } from '../../../navigation/open-replay.ts'
 import { texts as tabTexts } from '#text/homework-tab'
 import { language } from '#language'
 import { StudentName } from '../../../components/roster/student-name.tsx'
+import { explainScore, WorkDialog } from '../work-dialog.tsx'
 import { formatCodeRefusal } from './import-code.ts'
 import { verifyCodeInSteps } from '#shared/lesson/homework/check.ts'
 import { fetchSubmission } from '../../../api/work.ts'
@@ -81,24 +83,25 @@ const texts = tabTexts.results
 const HOUR_MS = 3_600_000
 
 /** Lists the students who submitted an exercise, with the result of replaying their round, and those who did not. */
-export function ExerciseResults({ access, work, task }: ClassWorkProps & { task: HomeworkTask }) {
+export function ExerciseResults({ task, ...props }: ClassWorkProps & { task: HomeworkTask }) {
+  const { access, work } = props
   const { exercise } = task
   const { scale = DEFAULT_SCALE } = work
-  const pieces = work.pieces.filter(({ item }) => belongsToExercise(exercise, item))
-  const rounds = pieces.filter(({ item }) => item.kind === 'round')
-  const replayed = useReplayResults(access, task, rounds)
+  const [item, ...sheetItems] = exerciseItemsOf(exercise)
   const [errorText, setErrorText] = useState<string | null>(null)
+  const [opened, setOpened] = useState<Person | null>(null)
   const { compare } = new Intl.Collator(language)
-  const students = work.students.toSorted((a, b) => compare(a.name, b.name))
+  const students = toPeople(work.students).toSorted((a, b) => compare(a.name, b.name))
   const names = new Map(students.map(({ id, name }) => [id, name]))
-  const piecesByStudent = groupBy(pieces, ({ student }) => student)
-  const piecesOf = (student: string, kind: ItemKind): SubmittedPiece[] =>
-    (piecesByStudent.get(student) ?? []).filter(({ item }) => item.kind === kind)
-  const rows = students.flatMap(student => {
-    const [piece] = piecesOf(student.id, 'round')
-    return piece === undefined ? [] : [{ ...piece, student, checked: replayed(piece) }]
-  })
-  const missing = students.filter(({ id }) => piecesOf(id, 'round').length === 0)
+  const resultOf = useMemo(() => createResultLookup(work, scale), [work])
+  const all = students.map(student => ({ student, ...resultOf(student, item) }))
+  const replayed = useReplayResults(
+    access,
+    task,
+    all.flatMap(({ piece }) => piece ?? []),
+  )
+  const rows = all.flatMap(({ piece, ...row }) => (piece === null ? [] : { ...row, piece, checked: replayed(piece) }))
+  const missing = all.filter(({ piece }) => piece === null)
   const attempts = rows.flatMap(({ student, checked }) =>
     checked?.ok === true ? [[student.id, checked.solution.seed] as const] : [],
   )
@@ -115,14 +118,15 @@ export function ExerciseResults({ access, work, task }: ClassWorkProps & { task:
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       {rows.length > 0 && (
         <table class="homework-table">
-          <TableHead titles={[texts.name, texts.quality, texts.result, texts.received, texts.sheets, texts.replay]} />
+          <TableHead titles={[texts.name, texts.grade, texts.score, texts.received, texts.sheets, texts.replay]} />
           <tbody>
-            {rows.map(({ student, submission, grade, checked }) => {
+            {rows.map(({ student, piece, status, checked }) => {
+              const { submission, grade } = piece
               const result = homeworkResultOf(exercise, submission)
               const duplicateNames = (duplicates.get(student.id) ?? [])
                 .flatMap(id => names.get(id) ?? [])
                 .toSorted(compare)
-              const sheets = piecesOf(student.id, 'sheet')
+              const sheets = sheetItems.flatMap(sheet => resultOf(student, sheet).piece ?? [])
               const lateSheets = sheets.filter(
                 candidate => result.lateness.is === 'in-time' && candidate.submission.atMs > exercise.dueAtMs,
               )
@@ -132,12 +136,29 @@ export function ExerciseResults({ access, work, task }: ClassWorkProps & { task:
                     <StudentName student={student} among={students} />
                     {duplicateNames.length > 0 && <Flag text={texts.sameAs({ names: duplicateNames.join(', ') })} />}
                   </th>
-                  <ResultCells score={result} scale={scale} grade={grade} />
+                  <td>
+                    <b>{status === 'excused' ? termText.statuses.excused : formatLevel(result, scale, grade)}</b>{' '}
+                    <LinkButton
+                      opensDialog
+                      label={`${texts.change}: ${student.name}`}
+                      onClick={() => setOpened(student)}
+                    >
+                      {texts.change}
+                    </LinkButton>
+                    {grade !== null && status !== 'excused' && (
+                      <small>
+                        {texts.overridden({ automatic: formatLevel(result, scale) })}{' '}
+                        {grade.line !== '' && <q dir="auto">{grade.line}</q>}
+                      </small>
+                    )}
+                    {status === 'changed' && <Flag text={texts.otherAttempt} />}
+                  </td>
+                  <ScoreCell score={result} />
                   <SubmittedAtCell result={result} submission={submission}>
                     {submission.n > 1 && (
                       <EarlierVersionsButton
                         access={access}
-                        piece={{ item: roundItemOf(exercise), student: student.id }}
+                        piece={piece}
                         dueAtMs={exercise.dueAtMs}
                         renderRound={(code, earlier) => (
                           <EarlierRound
@@ -165,11 +186,20 @@ export function ExerciseResults({ access, work, task }: ClassWorkProps & { task:
           </tbody>
         </table>
       )}
-      <p class="quiet">
-        {rows.length === 0
-          ? texts.nobody
-          : missing.length > 0 && texts.missing({ names: missing.map(({ name }) => name).join(', ') })}
-      </p>
+      {rows.length === 0 && <p class="quiet">{texts.nobody}</p>}
+      {missing.length > 0 && (
+        <p class="homework-missing">
+          <span class="quiet">{texts.missing}</span>
+          {missing.map(({ student, status }) => (
+            <LinkButton key={student.id} opensDialog onClick={() => setOpened(student)}>
+              {status === 'excused' ? texts.excused({ name: student.name }) : student.name}
+            </LinkButton>
+          ))}
+        </p>
+      )}
+      {opened !== null && (
+        <WorkDialog {...props} student={opened.id} item={item} scale={scale} onClose={() => setOpened(null)} />
+      )}
     </>
   )
 }
@@ -180,33 +210,12 @@ const Flag = ({ text }: { text: string }) => (
   </small>
 )
 
-function ResultCells({ score, scale, grade }: { score: HomeworkResult; scale: GradingScale; grade: Grade | null }) {
-  const { quality, result } = score
-  const missedCount = result?.moves.missed ?? 0
-  return (
-    <>
-      <td>
-        <b>{formatGrade(score, scale, grade)}</b>
-        {quality !== null && result !== null && <small>{formatMoves(result.moves)}</small>}
-        {missedCount > 0 && <small>{texts.missed({ count: missedCount })}</small>}
-      </td>
-      {result === null ? (
-        <td>
-          <small>{texts.noStars}</small>
-        </td>
-      ) : (
-        <td>
-          <b>{resultText.stars(result)}</b>
-          {result.shortfall !== null && <small>{resultText.shortfall[shortfallKeyOf(result)]}</small>}
-          <small>
-            {resultText.availabilityLabel}: {formatServedCounts(result.availability)}. {resultText.safetyLabel}:{' '}
-            {formatVerdict(result)}.
-          </small>
-        </td>
-      )}
-    </>
-  )
-}
+const ScoreCell = ({ score }: { score: HomeworkResult }) => (
+  <td>
+    <b>{score.quality ?? '–'}</b>
+    <small>{explainScore(score).join(' ')}</small>
+  </td>
+)
 
 function SubmittedAtCell({
   result: { lateness, madeAtMs },
@@ -249,12 +258,14 @@ interface EarlierRoundProps extends Omit<ReplayCellProps, 'checked'> {
 /** Shows the result of a round that a later submission replaced, and a link to its replay. */
 function EarlierRound({ code, submission, task, scale, name, onWatch }: EarlierRoundProps) {
   const checked = useTimeSliced(() => verifyCodeInSteps(code, [task]), [code])
+  const score = homeworkResultOf(task.exercise, submission)
   return (
     <table class="homework-table">
-      <TableHead titles={[texts.quality, texts.result, texts.replay]} />
+      <TableHead titles={[texts.grade, texts.score, texts.replay]} />
       <tbody>
         <tr>
-          <ResultCells scale={scale} grade={null} score={homeworkResultOf(task.exercise, submission)} />
+          <td>{formatLevel(score, scale)}</td>
+          <ScoreCell score={score} />
           <ReplayCell name={name} checked={checked ?? undefined} onWatch={onWatch} />
         </tr>
       </tbody>

@@ -2,10 +2,10 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { toPeople } from '#shared/classroom/confirmed-names.ts'
 import { latenessAt } from '#shared/lesson/homework/result.ts'
 import { belongsToExercise } from '#shared/wire/homework.ts'
-import { GRADE_LEVELS, gradingStatusOf, FEEDBACK_LENGTH_MAX } from '#shared/wire/work.ts'
+import { GRADE_LEVELS, gradingStatusOf } from '#shared/wire/work.ts'
 import type { GradeLevel, GradeRequest, SubmittedPiece, ClassWork } from '#shared/wire/work.ts'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
-import { Button, Notice, LinkButton, ShortcutButton, NewTabLink } from '../../../components/index.ts'
+import { Button, Notice, NewTabLink } from '../../../components/index.ts'
 import { ExampleSheetButton } from '../../../components/sheets/editor/example.tsx'
 import { EarlierVersionsButton } from '../../../components/sheets/earlier-versions.tsx'
 import { FilledSheet } from '../../../components/sheets/views.tsx'
@@ -16,6 +16,7 @@ import type { GradingQueue } from '../../../model/grading/grading-queues.ts'
 import { language } from '#language'
 import { texts as all } from '#text/grades'
 import { findPieceInUrl } from '../addresses.ts'
+import { FEEDBACK_INPUT_ID, GradeButtons } from '../grade-buttons.tsx'
 import { StudentName } from '../../../components/roster/student-name.tsx'
 import { countMixedRoster } from '../../../model/grading/roster-count.ts'
 import { IncidentSummary } from '../../../components/incident.tsx'
@@ -23,7 +24,6 @@ import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import { pathTo } from '../../../navigation/paths.ts'
 import { isWorkedExample, parseSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWorkParseResult, SheetOrigin } from '#shared/lesson/sheets/sheet-work.ts'
-import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { formatClusterResult, formatMoves } from '#shared/describe/results.ts'
@@ -204,7 +204,8 @@ export function GradingView({ access, work, pile: { submissions, sheet: sheetId 
       </section>
       <aside class="marking-side" aria-label={texts.side}>
         <GradeButtons
-          sheet={sheetId}
+          describe={level => (level === 'not-yet' ? texts.belowMinimum : sheetOf(sheetId).text.rubric[level])}
+          hasShortcuts
           currentLevel={isGraded ? (piece.grade?.level ?? null) : null}
           canGrade={isCurrent}
           feedback={feedback}
@@ -213,6 +214,7 @@ export function GradingView({ access, work, pile: { submissions, sheet: sheetId 
             if (isGraded && piece.grade !== null && piece.grade.line !== feedback.trim()) save(piece.grade.level)
           }}
           onGrade={gradeAndAdvance}
+          clearLabel={texts.takeBack}
           onClearGrade={() => save(null)}
         />
         <p role="status" class="marking-said">
@@ -227,77 +229,6 @@ export function GradingView({ access, work, pile: { submissions, sheet: sheetId 
         )}
       </aside>
     </>
-  )
-}
-
-const FEEDBACK_INPUT_ID = 'marking-line'
-
-interface GradeButtonsProps {
-  sheet: SheetId
-  /** The grade of this version of the worksheet, if any. */
-  currentLevel: GradeLevel | null
-  /** False until the latest version of the worksheet is displayed. */
-  canGrade: boolean
-  feedback: string
-  onFeedbackInput: (text: string) => void
-  onFeedbackBlur: () => void
-  onGrade: (level: GradeLevel) => void
-  onClearGrade: () => void
-}
-
-/** Shows the rubric as four buttons, and a field for one line of feedback. */
-function GradeButtons({
-  sheet,
-  currentLevel,
-  canGrade,
-  feedback,
-  onFeedbackInput,
-  onFeedbackBlur,
-  onGrade,
-  onClearGrade,
-}: GradeButtonsProps) {
-  const rubric = { 'not-yet': texts.belowMinimum, ...sheetOf(sheet).text.rubric }
-  return (
-    <div class="marking-keys">
-      {GRADE_LEVELS.map((level, index) => (
-        <ShortcutButton
-          key={level}
-          shortcut={index + 1}
-          label={level === currentLevel ? texts.currentGrade({ level: texts.levels[level] }) : texts.levels[level]}
-          consequence={rubric[level]}
-          state={!canGrade ? 'refused' : level === currentLevel ? 'hot' : 'rest'}
-          onPress={isDoubleClick => {
-            // The second click would grade the next worksheet unread.
-            if (!isDoubleClick) onGrade(level)
-          }}
-        />
-      ))}
-      <label class="marking-line">
-        <span class="key-cap" aria-hidden="true">
-          L
-        </span>
-        <input
-          id={FEEDBACK_INPUT_ID}
-          class="field"
-          aria-label={texts.comment}
-          aria-keyshortcuts="L"
-          placeholder={texts.comment}
-          autocomplete="off"
-          maxLength={FEEDBACK_LENGTH_MAX}
-          value={feedback}
-          onInput={event => onFeedbackInput(event.currentTarget.value)}
-          onBlur={onFeedbackBlur}
-          onKeyDown={event => {
-            if (['Enter', 'Escape'].includes(readKey(event))) event.currentTarget.blur()
-          }}
-        />
-      </label>
-      {currentLevel === null ? (
-        feedback !== '' && <small>{texts.commentHint}</small>
-      ) : (
-        <LinkButton onClick={onClearGrade}>{texts.takeBack}</LinkButton>
-      )}
-    </div>
   )
 }
 

@@ -4,26 +4,18 @@ import { sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { parseOccasion } from '#shared/wire/work.ts'
 import type { SubmittedPiece } from '#shared/wire/work.ts'
 import { sheetsDoneInClass } from '../../../components/homework/homework-list.ts'
-import { Notice } from '../../../components/index.ts'
-import { gradeSubmission } from '../../../api/work.ts'
 import type { ClassWorkProps } from '../../../api/work.ts'
-import { GradeOutbox, submissionKey } from '../../../model/grading/outbox.ts'
-import type { GradeApi } from '../../../model/grading/outbox.ts'
 import { buildGradingQueues, needsGrading } from '../../../model/grading/grading-queues.ts'
 import type { GradingQueue } from '../../../model/grading/grading-queues.ts'
 import { language } from '#language'
 import { texts as all } from '#text/grades'
 import { findPieceInUrl } from '../addresses.ts'
 import { GradingView } from './grading.tsx'
-import { warnOfUnsavedWork } from '../../../navigation/sign-out.ts'
+import { outbox, saveGrade } from '../grade-outbox.ts'
 import './sheets-tab.css'
 
 const texts = all.sheets
 const dayFormat = new Intl.DateTimeFormat(language, { day: 'numeric', month: 'short' })
-
-/** Module-level, so that grades continue to be sent while another tab is open. */
-const outbox = new GradeOutbox()
-warnOfUnsavedWork(() => outbox.hasUnsavedInput())
 
 function formatQueueLabel({ item, sheet, submissions }: GradingQueue): string {
   const occasion = parseOccasion(item.occasion)
@@ -52,7 +44,8 @@ interface SheetGradingProps extends ClassWorkProps {
 }
 
 /** Shows the worksheets among `pieces`, to be read and graded one at a time. */
-export function SheetGrading({ access, work, refresh, pieces, children }: SheetGradingProps) {
+export function SheetGrading({ pieces, children, ...props }: SheetGradingProps) {
+  const { access, work } = props
   const queues = buildGradingQueues(pieces.map(outbox.withPendingGrade))
   const [selectedKey, setSelectedKey] = useState(
     () => queues.find(({ submissions }) => findPieceInUrl(submissions))?.key ?? null,
@@ -70,8 +63,6 @@ export function SheetGrading({ access, work, refresh, pieces, children }: SheetG
     )
   // Pin the selection, so that it does not change when the last submission is graded or a new worksheet appears.
   if (pile.key !== selectedKey) setSelectedKey(pile.key)
-  const gradeApi: GradeApi = { send: (piece, grade) => gradeSubmission(access, piece, grade), refresh }
-  const nameOf = (student: string): string => work.students.find(({ id }) => id === student)?.name ?? ''
   const pendingCount = outbox.pending.value.size
   return (
     <div class="marking">
@@ -85,13 +76,6 @@ export function SheetGrading({ access, work, refresh, pieces, children }: SheetG
           ))}
         </select>
         <span class="quiet">{pendingCount === 0 ? texts.allSaved : texts.saving({ count: pendingCount })}</span>
-        {outbox.failed.value.map(({ submission, reason }) => (
-          <div key={submissionKey(submission)} role="alert" class="marking-unkept">
-            <Notice kind="error">
-              {texts.notSaved({ name: nameOf(submission.student) })} {reason ?? texts.again}
-            </Notice>
-          </div>
-        ))}
       </div>
       <GradingView
         key={pile.key}
@@ -99,7 +83,7 @@ export function SheetGrading({ access, work, refresh, pieces, children }: SheetG
         pile={pile}
         work={work}
         outbox={outbox}
-        saveGrade={(piece, grade) => void outbox.submit(gradeApi, piece, grade)}
+        saveGrade={(piece, grade) => saveGrade(props, piece, grade)}
       />
     </div>
   )

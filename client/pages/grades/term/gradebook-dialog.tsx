@@ -1,11 +1,11 @@
 import { useMemo, useState } from 'preact/hooks'
-import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
+import { describeGaps, formatNames } from '#shared/lesson/term/gaps.ts'
+import { gradebookCsv, selectEntries } from '#shared/lesson/term/gradebook/gradebook.ts'
 import { matchStudents } from '#shared/lesson/term/gradebook/match.ts'
 import { PLATFORM_IDS } from '#shared/lesson/term/gradebook/roster.ts'
 import type { Roster } from '#shared/lesson/term/gradebook/roster.ts'
 import { fullTitle } from '#shared/lesson/term/items.ts'
 import type { PointScale } from '#shared/lesson/term/points.ts'
-import type { StudentRow, TermTableData } from '#shared/lesson/term/table.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { texts as termText } from '#text/lesson/term'
 import { Button, Checkbox, DescriptionList, Dialog } from '../../../components/index.ts'
@@ -16,21 +16,13 @@ import { ColumnPicker, ListFilePicker } from '../../../components/roster/column-
 import type { ListImport } from '../../../components/roster/column-picker.tsx'
 import { PeopleToConfirm } from '../../../components/roster/people-to-confirm.tsx'
 import { fileStem } from '../../../storage/document-name.ts'
-import type { ClassWorkProps } from '../../../api/work.ts'
+import { SaveSection } from './save-section.tsx'
+import type { ExportProps } from './save-section.tsx'
 
 const texts = all.gradebook
 
-/** Maximum number of people without a match who are listed by name. The list may cover a whole year group. */
-const UNMATCHED_NAMES_MAX = 20
-
-const formatNames = (names: readonly string[]): string =>
-  names.slice(0, UNMATCHED_NAMES_MAX).join('; ') + (names.length > UNMATCHED_NAMES_MAX ? ' …' : '')
-
-interface GradebookData extends ClassWorkProps {
-  term: TermTableData
+interface GradebookData extends ExportProps {
   points: PointScale
-  /** Why the rounds cannot be counted yet, or null if they can. */
-  roundsPendingText: string | null
 }
 
 /**
@@ -83,27 +75,30 @@ export function GradebookDialog({ list, onClose, ...data }: GradebookData & { li
   )
 }
 
-const hasWork = ({ pieces, participations }: StudentRow): boolean =>
-  pieces.some(piece => piece !== null) || participations.some(({ status }) => status === 'played')
-
 function MatchAndExport({ roster, ...data }: GradebookData & { roster: Roster }) {
-  const { access, work, refresh, term, points, roundsPendingText } = data
-  const [withRounds, setWithRounds] = useState(false)
-  const activeIds = term.rows.filter(hasWork).map(({ id }) => id)
+  const { access, work, refresh, term, points, staleText, roundsPendingText } = data
+  const [withAttendance, setWithAttendance] = useState(false)
+  const activeIds = term.rows.filter(({ isActive }) => isActive).map(({ id }) => id)
   const matching = useMemo(
     () => matchStudents(work.students, roster.people, new Set(activeIds)),
     [work.students, roster, activeIds.join()],
   )
   const { matches, suggestions } = matching
   const unmatchedNames = roster.people.filter(person => !matches.has(person)).map(({ name }) => name)
-  const hasGrades = term.rows.some(({ pieces }) => pieces.some(piece => piece?.grade))
-  const blockerText = withRounds ? roundsPendingText : hasGrades ? null : texts.nothingGraded
+  const { included, withheld } = selectEntries(term, roster, matching)
+  const rows = included.map(({ row }) => row)
+  const withheldNames = withheld.map(({ person }) => person.name)
+  const gaps = [
+    ...(withheld.length === 0 ? [] : [{ title: texts.withheld, lines: [formatNames(withheldNames)] }]),
+    ...describeGaps(rows, work.exercises),
+  ]
+  const hasPoints = rows.some(({ results }) => results.some(result => result.points !== null))
+  const contentText = withAttendance ? roundsPendingText : hasPoints ? null : texts.nothingGraded
   const save = (): void => {
-    const text = gradebookCsv(term, roster, matches, {
-      points,
+    const text = gradebookCsv(term, roster, included, {
       // The class title lets two classes export to one course.
       titleOf: item => `${work.title} - ${fullTitle(item, work.exercises)}`,
-      roundsTitle: withRounds ? `${work.title} - ${termText.summary.rounds}` : null,
+      attendanceTitle: withAttendance ? `${work.title} - ${termText.summary.attendance}` : null,
     })
     saveFile(`${fileStem(work.title, [access.code, roster.platform])}.csv`, [text], 'text/csv')
   }
@@ -111,32 +106,32 @@ function MatchAndExport({ roster, ...data }: GradebookData & { roster: Roster })
     <>
       <PeopleToConfirm {...{ access, work, refresh, matching }} people={roster.people} />
       <p role="status">
-        <b>{texts.matched({ count: matches.size })}</b>{' '}
+        <b>{texts.matched({ count: included.length })}</b>{' '}
         {suggestions.length > 0 &&
           texts.leftOut({ names: formatNames(suggestions.map(({ student }) => student.name)) })}
       </p>
       {unmatchedNames.length > 0 && <small>{texts.without({ names: formatNames(unmatchedNames) })}</small>}
       {term.rounds.length > 0 && (
-        <Checkbox class="term-line" label={texts.withRounds} checked={withRounds} onChange={setWithRounds} />
+        <Checkbox
+          class="term-line"
+          label={texts.withAttendance}
+          checked={withAttendance}
+          onChange={setWithAttendance}
+        />
       )}
-      <div class="term-line">
-        <Button
-          kind={suggestions.length === 0 ? 'primary' : 'plain'}
-          icon="save"
-          disabledReason={matches.size === 0 ? texts.nobodyMatched : blockerText}
-          onClick={save}
-        >
-          {texts.save({ platform: texts.platforms[roster.platform] })}
-          {suggestions.length > 0 && texts.saveWithout({ count: suggestions.length })}
-        </Button>
-        <small>
-          {blockerText ??
-            GRADE_LEVELS.map(level => `${termText.levels[level]}: ${points[level].toLocaleString(language)}`).join(
-              '; ',
-            )}
-        </small>
-      </div>
-      <small>{texts.importAt[roster.platform]}</small>
+      <SaveSection
+        {...{ work, refresh, gaps, save }}
+        label={
+          texts.save({ platform: texts.platforms[roster.platform] }) +
+          (suggestions.length > 0 ? texts.saveWithout({ count: suggestions.length }) : '')
+        }
+        isPrimary={suggestions.length === 0}
+        blockerText={staleText ?? (included.length === 0 ? texts.nobodyMatched : contentText)}
+      />
+      <small>
+        {GRADE_LEVELS.map(level => `${termText.levels[level]}: ${points[level].toLocaleString(language)}`).join('; ')}.{' '}
+        {texts.importAt[roster.platform]}
+      </small>
     </>
   )
 }

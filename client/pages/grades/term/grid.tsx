@@ -1,23 +1,22 @@
 import type { ComponentChildren } from 'preact'
-import type { StudentRow, PlayedParticipation, TermTableData } from '#shared/lesson/term/table.ts'
-import { texts as termText } from '#text/lesson/term'
-import { texts } from '#text/term'
+import { scoreOfAnswers } from '#shared/analysis/student-score.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import { formatClusterResult, formatMoves } from '#shared/describe/results.ts'
+import { itemTitle, occasionTitle } from '#shared/lesson/term/items.ts'
+import { isOfEarlierRule, isSeated, summarizeStudent } from '#shared/lesson/term/table.ts'
+import type { SeatedParticipation, StudentRow, StudentSummary, TermTableData } from '#shared/lesson/term/table.ts'
+import type { WorkResult } from '#shared/lesson/term/work-result.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
-import { homeworkResult, itemTitle, latenessOf, occasionTitle } from '#shared/lesson/term/items.ts'
-import type { PointScale } from '#shared/lesson/term/points.ts'
-import { summarizeStudent } from '#shared/lesson/term/table.ts'
-import { itemKey, GRADE_LEVELS, gradingStatusOf } from '#shared/wire/work.ts'
-import type { SubmittedPiece } from '#shared/wire/work.ts'
-import { texts as resultText } from '#text/results'
-import { texts as stageText } from '#text/stages'
+import { itemKey } from '#shared/wire/work.ts'
 import { language } from '#language'
-import { StudentName } from '../../../components/roster/student-name.tsx'
-import { pathTo } from '../../../navigation/paths.ts'
-import { pieceUrl } from '../addresses.ts'
+import { texts as termText } from '#text/lesson/term'
+import { texts as stageText } from '#text/stages'
+import { texts } from '#text/term'
 import { NewTabLink } from '../../../components/index.ts'
+import { StudentName } from '../../../components/roster/student-name.tsx'
 import { readKey } from '../../../model/read-key.ts'
+import { pathTo } from '../../../navigation/paths.ts'
+import type { WorkTarget } from '../work-dialog.tsx'
 
 /**
  * A column of the term table, which lists each student's results over the whole school term. `value` returns a row's
@@ -32,10 +31,6 @@ export interface TermColumn {
   cell: (row: StudentRow) => ComponentChildren
 }
 
-/** What a round's cell can show: the student's decision quality, or the cluster's stars. */
-export const ROUND_MEASURES = ['quality', 'stars'] as const
-export type RoundMeasure = (typeof ROUND_MEASURES)[number]
-
 const quiet = (text: string) => <span class="term-none">{text}</span>
 /** Renders a symbol with an accessible label. */
 const symbolWithLabel = (symbol: string, label: string) => (
@@ -45,125 +40,118 @@ const symbolWithLabel = (symbol: string, label: string) => (
 )
 const pending = () => symbolWithLabel('…', termText.parts.pending)
 
-export function summaryColumns({ rounds, items }: TermTableData, points: PointScale): TermColumn[] {
+const withNote = (text: ComponentChildren, note: string | false) => (
+  <>
+    {text}
+    {note && <small> {note}</small>}
+  </>
+)
+
+const formatNumber = (value: number): string => value.toLocaleString(language, { useGrouping: false })
+
+/** Returns the columns with each student's totals. An unknown total shows what it is waiting for. */
+export function summaryColumns(term: TermTableData): TermColumn[] {
   const column = (
-    key: keyof typeof termText.summary,
-    text: (value: number, row: StudentRow) => string,
-    roundSummaries: boolean,
-  ): TermColumn => {
-    const value: TermColumn['value'] = row => summarizeStudent(row, points)[key]
-    return {
-      key,
-      kind: 'summary',
-      title: termText.summary[key],
-      value,
-      cell: row => {
-        const cellValue = value(row)
-        if (cellValue !== null) return text(cellValue, row)
-        if (!roundSummaries) return symbolWithLabel('–', texts.gradebook.nothingGraded)
-        if (row.participations.some(({ status }) => status === 'pending')) return pending()
-        const hasUnscored = row.participations.some(part =>
-          part.status === 'played' ? part.result === null : part.status === 'unscored',
-        )
-        return symbolWithLabel('–', hasUnscored ? termText.parts.unscored : texts.noDecisions)
-      },
-    }
-  }
-  const roundSummaries = [
-    column(
-      'rounds',
-      (count, { participations }) =>
-        texts.of({
-          count,
-          all: participations.filter(({ status }) => status === 'played' || status === 'absent').length,
-        }),
-      true,
-    ),
-    column('quality', share => `${share}%`, true),
-  ]
-  const workSummaries = [
-    column('handedIn', count => texts.of({ count, all: items.length }), false),
-    column('pointsMean', mean => mean.toLocaleString(language), false),
-  ]
-  return [...(rounds.length > 0 ? roundSummaries : []), ...(items.length > 0 ? workSummaries : [])]
-}
-
-function pieceCell(piece: SubmittedPiece, exercises: readonly Exercise[]) {
-  const { grade } = piece
-  const homework = homeworkResult(piece, exercises)
-  const { quality = null, result = null } = homework ?? {}
-  const notes = [
-    ...(quality === null ? [] : [`${quality}%`]),
-    ...(gradingStatusOf(piece) === 'changed' ? [texts.changed] : []),
-    ...(['late', 'changed-late'] as const)
-      .filter(is => is === latenessOf(piece, exercises))
-      .map(is => termText.lateness[is]),
-  ]
-  return (
-    <a
-      href={pieceUrl(piece)}
-      tabIndex={-1}
-      title={result === null ? grade?.line : `${resultText.stars(result)}\n${formatMoves(result.moves)}`}
-    >
-      {grade !== null ? (
-        termText.levels[grade.level]
-      ) : result !== null ? (
-        resultText.stars(result)
-      ) : (
-        <i>{texts.toGrade}</i>
-      )}
-      {notes.length > 0 && <small> {notes.join(', ')}</small>}
-    </a>
-  )
-}
-
-export const workColumns = ({ items, rows }: TermTableData, exercises: readonly Exercise[]): TermColumn[] =>
-  items.map((item, index) => {
-    const isGraded = rows.some(({ pieces }) => pieces[index]?.grade)
-    return {
-      key: itemKey(item),
-      kind: 'work',
-      title: occasionTitle(item, exercises),
-      subtitle: itemTitle(item),
-      value({ pieces }) {
-        const piece = pieces[index] ?? null
-        if (piece === null) return null
-        if (!isGraded) return homeworkResult(piece, exercises)?.quality ?? 0
-        return piece.grade === null ? -1 : GRADE_LEVELS.indexOf(piece.grade.level)
-      },
-      cell({ pieces }) {
-        const piece = pieces[index] ?? null
-        return piece === null ? symbolWithLabel('–', termText.statuses.none) : pieceCell(piece, exercises)
-      },
-    }
+    key: 'attendance' | 'meanScore' | 'handedIn' | 'points',
+    render: (value: number, summary: StudentSummary) => ComponentChildren,
+    renderUnknown: (row: StudentRow, summary: StudentSummary) => ComponentChildren = () => null,
+  ): TermColumn => ({
+    key,
+    kind: 'summary',
+    title: termText.summary[key],
+    value: row => summarizeStudent(row, term)[key],
+    cell(row) {
+      const summary = summarizeStudent(row, term)
+      const value = summary[key]
+      return value === null ? renderUnknown(row, summary) : render(value, summary)
+    },
   })
+  const isPending = ({ participations }: StudentRow): boolean => participations.some(part => part.status === 'pending')
+  const ofRounds = [
+    column(
+      'attendance',
+      count => texts.of({ count, all: term.rounds.length }),
+      row => (isPending(row) ? pending() : quiet(termText.notes.openMatch)),
+    ),
+    column(
+      'meanScore',
+      (mean, { mixesRules }) => withNote(mean, mixesRules && termText.notes.mixesRules),
+      row => (isPending(row) ? pending() : symbolWithLabel('–', texts.noScore)),
+    ),
+  ]
+  const ofWork = [
+    column('handedIn', count => texts.of({ count, all: term.items.length })),
+    column(
+      'points',
+      (points, { pointsPossible }) => texts.of({ count: formatNumber(points), all: formatNumber(pointsPossible) }),
+      (row, { ungraded }) =>
+        quiet(row.hasOpenMatch ? termText.notes.openMatch : termText.notes.ungraded({ count: ungraded })),
+    ),
+  ]
+  return [...(term.rounds.length > 0 ? ofRounds : []), ...(term.items.length > 0 ? ofWork : [])]
+}
 
-function renderMeasure(part: PlayedParticipation, measure: RoundMeasure): ComponentChildren {
-  const value = part[measure]
-  if (value === null) return quiet(part.moves === null ? termText.parts.unscored : texts.noDecisions)
-  if (measure === 'stars') return texts.of({ count: value, all: 3 })
-  const { right = 0, wrong = 0, late = 0 } = part.moves ?? {}
+/** Shows the points, as an export has them, with the grade or the reason why there is none. */
+function renderResult({ item, status, piece, level, points }: WorkResult): ComponentChildren {
+  if (status === 'missing') return symbolWithLabel('–', termText.statuses.missing)
+  if (status === 'ungraded') return <i>{texts.toGrade}</i>
+  if (points === null) return quiet(termText.statuses[status])
+  const notes = [
+    level === null ? termText.statuses[status] : termText.levels[level],
+    item.kind === 'round' && Boolean(piece?.grade) && texts.overridden,
+    status === 'changed' && texts.changed,
+  ]
+  return withNote(formatNumber(points), notes.filter(note => note !== false).join(', '))
+}
+
+/** Returns a column for each worksheet and homework round. A press on a cell calls `onOpen`. */
+export const workColumns = (
+  { items }: TermTableData,
+  exercises: readonly Exercise[],
+  onOpen: (target: WorkTarget) => void,
+): TermColumn[] =>
+  items.map((item, index) => ({
+    key: itemKey(item),
+    kind: 'work',
+    title: occasionTitle(item, exercises),
+    subtitle: itemTitle(item),
+    value: ({ results }) => results[index]?.points ?? (results[index]?.status === 'ungraded' ? -1 : null),
+    cell(row) {
+      const result = row.results[index]
+      return (
+        <button
+          type="button"
+          tabIndex={-1}
+          aria-haspopup="dialog"
+          title={result?.piece?.grade?.line}
+          onClick={() => onOpen({ student: row.id, item })}
+        >
+          {result && renderResult(result)}
+        </button>
+      )
+    },
+  }))
+
+function renderScore({ status, score, moves }: SeatedParticipation): ComponentChildren {
+  if (status === 'idle') return quiet(termText.parts.idle)
+  if (score === null) return quiet(moves === null ? termText.parts.unscored : texts.noScore)
+  const { right = 0, wrong = 0 } = moves ?? {}
   // The reason for a zero is not stored, but only absence gives one that the answers do not explain.
-  const wasAway = part.percent === 0 && (right > 0 || wrong === 0)
-  const note = wasAway ? texts.away : late > 0 && texts.lateCount({ count: late })
-  return (
-    <>
-      {value}%{note && <small> {note}</small>}
-    </>
-  )
+  const wasAway =
+    score === 0 && (isOfEarlierRule(moves) ? right > 0 || wrong === 0 : moves && scoreOfAnswers(moves) !== 0)
+  return withNote(isOfEarlierRule(moves) ? `${score}%` : score, wasAway === true && texts.away)
 }
 
 /** Returns the tooltip with all details of a student's participation in a round. */
-const formatTooltip = ({ cluster, node, stage, moves, ownStars, result }: PlayedParticipation): string =>
+const formatTooltip = ({ cluster, node, stage, moves, result }: SeatedParticipation): string =>
   [
     `${texts.seat({ cluster, node })}, ${stageText.names[stage]}`,
-    ...(moves === null ? [] : [formatMoves(moves)]),
-    ...(ownStars === null ? [] : [`${termText.student}: ${resultText.stars({ stars: ownStars })}`]),
+    ...(moves === null ? [] : [formatMoves({ ...moves, late: 0 })]),
     ...(result === null ? [] : [`${termText.head.cluster}: ${formatClusterResult(result)}`]),
     texts.openReport,
   ].join('\n')
 
-export const roundColumns = ({ rounds }: TermTableData, measure: RoundMeasure): TermColumn[] =>
+export const roundColumns = ({ rounds }: TermTableData): TermColumn[] =>
   rounds.map(({ round, mission }, index) => ({
     key: `round ${round}`,
     kind: 'round',
@@ -171,18 +159,18 @@ export const roundColumns = ({ rounds }: TermTableData, measure: RoundMeasure): 
     subtitle: topicHeading(mission).name,
     value({ participations }) {
       const part = participations[index]
-      return part?.status === 'played' ? part[measure] : null
+      return part !== undefined && isSeated(part) ? part.score : null
     },
     cell({ participations }) {
       const part = participations[index] ?? { status: 'unknown' }
-      if (part.status !== 'played') return part.status === 'pending' ? pending() : quiet(termText.parts[part.status])
+      if (!isSeated(part)) return part.status === 'pending' ? pending() : quiet(termText.parts[part.status])
       return (
         <NewTabLink
           href={pathTo(`/report/${part.recording}#node=${part.node}`)}
           tabIndex={-1}
           title={formatTooltip(part)}
         >
-          {renderMeasure(part, measure)}
+          {renderScore(part)}
         </NewTabLink>
       )
     },

@@ -1,7 +1,7 @@
 import { useState, useEffect, useRef } from 'preact/hooks'
 import type { GradingScale } from '#shared/classroom/grading-scale.ts'
 import { DEFAULT_THRESHOLDS, DEFAULT_SCALE } from '#shared/lesson/term/homework-levels.ts'
-import { POINTS_MAX, parsePoints, DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
+import { POINTS_MAX, parsePoints } from '#shared/lesson/term/points.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import type { GradeLevel } from '#shared/wire/work.ts'
 import { texts as termText } from '#text/lesson/term'
@@ -11,6 +11,7 @@ import { texts as all } from '#text/term'
 import { saveGradingScale } from '../../../api/homework.ts'
 import { retryWithBackoff } from '../../../api/work.ts'
 import type { ClassWorkProps } from '../../../api/work.ts'
+import { trackChange } from '../../../model/grading/pending-changes.ts'
 import { loadCachedScale } from '../../../model/grading/term-cache.ts'
 
 const texts = all.points
@@ -43,7 +44,7 @@ export function useGradingScale({ access, work, refresh }: ClassWorkProps): {
     setPending(scale)
     latest.scale = scale
     // One request at a time, so that an earlier number never overtakes a later one.
-    latest.request = latest.request.then(() => send(scale))
+    latest.request = trackChange(latest.request.then(() => send(scale)))
   }
   useEffect(() => {
     if (work.scale === undefined && JSON.stringify(local) !== JSON.stringify(DEFAULT_SCALE)) setScale(local)
@@ -99,42 +100,45 @@ interface PointsDialogProps {
 }
 
 /** Dialog that sets the points for each grade level and the thresholds for grading homework rounds automatically. */
-export function PointsDialog({ scale: { points, thresholds }, errorText, onChange, onClose }: PointsDialogProps) {
+export function PointsDialog({ scale, errorText, onChange, onClose }: PointsDialogProps) {
+  const { points, thresholds, isOverdueZero = false } = scale
   const [resetCount, setResetCount] = useState(0)
   const reset = (): void => {
     setResetCount(resetCount + 1)
-    onChange({ points: DEFAULT_POINTS, thresholds: DEFAULT_THRESHOLDS })
+    onChange(DEFAULT_SCALE)
   }
   return (
     <Dialog name="points" title={texts.title} onClose={onClose}>
-      <p>
-        {texts.text} {texts.rule}
-      </p>
+      <p>{texts.text}</p>
       <LevelInputs
         key={`points ${resetCount}`}
         values={points}
         max={POINTS_MAX}
         labelOf={level => level}
-        onChange={next => onChange({ points: next, thresholds })}
+        onChange={next => onChange({ ...scale, points: next })}
       />
       <Checkbox
         class="term-line"
-        label={texts.byQuality}
+        label={texts.byScore}
         checked={thresholds !== null}
-        onChange={checked => onChange({ points, thresholds: checked ? DEFAULT_THRESHOLDS : null })}
+        onChange={checked => onChange({ ...scale, thresholds: checked ? DEFAULT_THRESHOLDS : null })}
       />
       {thresholds !== null && (
-        <>
-          <LevelInputs
-            key={`thresholds ${resetCount}`}
-            values={thresholds}
-            max={100}
-            labelOf={level => texts.from({ level })}
-            onChange={next => onChange({ points, thresholds: next })}
-          />
-          <small>{texts.early}</small>
-        </>
+        <LevelInputs
+          key={`thresholds ${resetCount}`}
+          values={thresholds}
+          max={100}
+          labelOf={level => texts.from({ level })}
+          onChange={next => onChange({ ...scale, thresholds: next })}
+        />
       )}
+      <Checkbox
+        class="term-line"
+        label={texts.overdueZero}
+        checked={isOverdueZero}
+        onChange={checked => onChange({ ...scale, isOverdueZero: checked })}
+      />
+      <small>{texts.late}</small>
       <div class="term-line">
         <Button onClick={reset}>{texts.restoreDefaults}</Button>
         {errorText === null ? (

@@ -1,22 +1,24 @@
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { termTables } from '#shared/lesson/term/export.ts'
-import { withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
-import { buildTermTable, sortedBy } from '#shared/lesson/term/table.ts'
+import { buildTermTable, isOfEarlierRule, isSeated, sortedBy } from '#shared/lesson/term/table.ts'
 import type { StudentRow } from '#shared/lesson/term/table.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { Button, Notice, SegmentedControl } from '../../../components/index.ts'
 import { language } from '#language'
 import { texts } from '#text/term'
-import { ROUND_MEASURES, roundColumns, summaryColumns, workColumns, NAME_COLUMN_KEY, TermGrid } from './grid.tsx'
-import type { RoundMeasure, TermColumn, SortOrder } from './grid.tsx'
+import { roundColumns, summaryColumns, workColumns, NAME_COLUMN_KEY, TermGrid } from './grid.tsx'
+import type { TermColumn, SortOrder } from './grid.tsx'
 import { GradebookDialog } from './gradebook-dialog.tsx'
+import { WorkbookDialog } from './workbook-dialog.tsx'
+import type { ExportProps } from './save-section.tsx'
+import { instructorPath } from '../addresses.ts'
+import { WorkDialog } from '../work-dialog.tsx'
+import type { WorkTarget } from '../work-dialog.tsx'
 import { useListImport } from '../../../components/roster/column-picker.tsx'
 import { useGradingScale, PointsDialog } from './points-dialog.tsx'
 import { render } from 'preact'
 import { usePolled } from '../../../components/hooks/use-polled.ts'
 import { fetchSeatings } from '../../../api/rounds.ts'
-import type { ClassAccess } from '../../../api/http.ts'
 import { uploadCachedResults } from '../../../model/grading/term-cache.ts'
 import './term.css'
 import { classAndDate, fileStem } from '../../../storage/document-name.ts'
@@ -78,7 +80,7 @@ const metricsOf = (rounds: readonly SeatedRound[]) =>
  * Returns a class's finished rounds, or null until they have loaded, and uploads the results that only this browser
  * has. The array's identity changes only when its content does.
  */
-function useFinishedRounds(access: ClassAccess): { rounds: readonly SeatedRound[] | null; errorText: string | null } {
+function useFinishedRounds({ access, work }: ClassWorkProps) {
   const [intervalMs, setIntervalMs] = useState(POLL_INTERVAL_MS.complete)
   const { value, errorText, refresh } = usePolled(fetchSeatings, access, intervalMs)
   const state = value && (metricsOf(value.rounds).includes(undefined) ? 'scoring' : 'complete')
@@ -86,18 +88,25 @@ function useFinishedRounds(access: ClassAccess): { rounds: readonly SeatedRound[
     if (state !== null) setIntervalMs(POLL_INTERVAL_MS[state])
     if (state === 'complete') void uploadCachedResults(access).then(count => (count > 0 ? refresh() : undefined))
   }, [state])
-  return { rounds: value?.rounds ?? null, errorText }
+  // A merge moves seats from one student to another.
+  useEffect(() => void (value && refresh()), [work.students.length])
+  return { rounds: value?.rounds ?? null, errorText, refresh }
 }
 
 const COLUMN_FILTERS = ['all', 'work', 'rounds'] as const
 
+type TermTabProps = Pick<ExportProps, keyof ClassWorkProps | 'staleText'>
+
 /** The term tab: each student's results over all rounds, worksheets and homework, for reading, printing and export. */
-export function TermTab(props: ClassWorkProps) {
-  const { access, work } = props
-  const { rounds, errorText } = useFinishedRounds(access)
+export function TermTab(props: TermTabProps) {
+  const { work } = props
+  const { rounds, errorText, refresh: refreshRounds } = useFinishedRounds(props)
   if (rounds === null) return errorText === null ? null : <Notice kind="error">{errorText}</Notice>
-  const isEmpty = rounds.length + work.pieces.length === 0
-  if (!isEmpty && work.students.length > 0) return <TermTable {...props} rounds={rounds} />
+  // In this order, the rounds are never older than the roster, which would lose the seats of a merged student.
+  const refresh = (): Promise<void> => props.refresh().then(refreshRounds)
+  const isEmpty = rounds.length + work.pieces.length + work.exercises.length === 0
+  if (!isEmpty && work.students.length > 0)
+    return <TermTable {...props} rounds={rounds} refresh={refresh} staleText={props.staleText ?? errorText} />
   return (
     <div class="grades-plain">
       <h2>{texts.title}</h2>
@@ -119,18 +128,16 @@ function sortRows(
   return key === NAME_COLUMN_KEY && descending ? byName.toReversed() : byName
 }
 
-function TermTable({ rounds, ...props }: ClassWorkProps & { rounds: readonly SeatedRound[] }) {
-  const { access, work, refresh } = props
+function TermTable({ rounds, staleText, ...props }: TermTabProps & { rounds: readonly SeatedRound[] }) {
+  const { access, work } = props
   const { code } = access
   const { scale, errorText: scaleError, setScale } = useGradingScale(props)
-  const { points, thresholds } = scale
   usePrintTitle(fileStem(work.title, [code, texts.title]))
-  const term = useMemo(() => buildTermTable(withAutomaticGrades(work, thresholds), rounds), [work, thresholds, rounds])
+  const term = useMemo(() => buildTermTable(work, rounds, scale), [work, rounds, scale])
   const [columnFilter, setColumnFilter] = useState<(typeof COLUMN_FILTERS)[number]>('all')
-  const [measure, setMeasure] = useState<RoundMeasure>('quality')
   const [order, setOrder] = useState<SortOrder>({ key: NAME_COLUMN_KEY, descending: false })
-  const [openDialog, setOpenDialog] = useState<'points' | 'gradebook' | null>(null)
-  const [exportError, setExportError] = useState<string | null>(null)
+  const [openDialog, setOpenDialog] = useState<'points' | 'workbook' | 'gradebook' | null>(null)
+  const [target, setTarget] = useState<WorkTarget | null>(null)
   const list = useListImport()
   const close = (): void => setOpenDialog(null)
   useFileDrop(file => {
@@ -140,22 +147,30 @@ function TermTable({ rounds, ...props }: ClassWorkProps & { rounds: readonly Sea
 
   const hasRounds = term.rounds.length > 0 && columnFilter !== 'work'
   const columns = [
-    ...summaryColumns(term, points),
-    ...(columnFilter === 'rounds' ? [] : workColumns(term, work.exercises)),
-    ...(hasRounds ? roundColumns(term, measure) : []),
+    ...summaryColumns(term),
+    ...(columnFilter === 'rounds' ? [] : workColumns(term, work.exercises, setTarget)),
+    ...(hasRounds ? roundColumns(term) : []),
   ]
   const rows = sortRows(term.rows, columns, order)
-  const sorted = { ...term, rows }
-  const note = `${hasRounds ? texts.explained[measure] : texts.points.rule} ${texts.absentIsNoZero}`
+  const hasEarlierScores = rows.some(({ participations }) =>
+    participations.some(part => isSeated(part) && part.score !== null && isOfEarlierRule(part.moves)),
+  )
+  const notes = [
+    term.rounds.length > 0 && texts.explained.rounds,
+    hasEarlierScores && texts.explained.earlierRule,
+    term.items.length > 0 && texts.explained.points,
+  ]
+  const note = notes.filter(text => text !== false).join(' ')
   const metrics = metricsOf(term.rounds)
   const progress = { done: metrics.filter(item => item !== undefined).length, all: metrics.length }
   const roundsPendingText = progress.done < progress.all ? texts.progress(progress) : null
   const unreadableCount = metrics.filter(item => item === null).length
   const simVersions = rounds.findLast(round => round.simVersions !== undefined)?.simVersions
-  const exportTerm = async (): Promise<void> => {
-    const { saveExport } = await import('./save-export.ts')
-    const tables = Object.values(termTables(sorted, points, work.exercises))
-    setExportError(await saveExport(access, work.title, tables))
+  const exportProps: ExportProps = {
+    ...props,
+    term: { ...term, rows },
+    staleText: staleText ?? (scaleError === null ? null : `${texts.points.notSaved} ${scaleError}`),
+    roundsPendingText,
   }
   return (
     <>
@@ -169,20 +184,12 @@ function TermTable({ rounds, ...props }: ClassWorkProps & { rounds: readonly Sea
               options={COLUMN_FILTERS.map(value => ({ value, label: texts.columns[value] }))}
             />
           )}
-          {hasRounds && (
-            <SegmentedControl
-              label={texts.measures.label}
-              value={measure}
-              onChange={setMeasure}
-              options={ROUND_MEASURES.map(value => ({ value, label: texts.measures[value] }))}
-            />
-          )}
           <div class="term-line term-actions">
             <Button opensDialog onClick={() => setOpenDialog('points')}>
               {texts.points.title}
             </Button>
             <Button onClick={() => print()}>{texts.print}</Button>
-            <Button icon="save" disabledReason={roundsPendingText} onClick={() => void exportTerm()}>
+            <Button icon="save" opensDialog onClick={() => setOpenDialog('workbook')}>
               {texts.export}
             </Button>
             <Button icon="save" opensDialog onClick={() => setOpenDialog('gradebook')}>
@@ -190,7 +197,11 @@ function TermTable({ rounds, ...props }: ClassWorkProps & { rounds: readonly Sea
             </Button>
           </div>
         </div>
-        {exportError !== null && <Notice kind="error">{exportError}</Notice>}
+        {rows.some(({ hasOpenMatch }) => hasOpenMatch) && (
+          <Notice kind="info">
+            {texts.openMatches} <a href={instructorPath(access, '?students')}>{texts.confirmNames}</a>
+          </Notice>
+        )}
         {simVersions !== undefined && <Notice kind="info">{texts.otherSimVersion(simVersions)}</Notice>}
         {metrics.some(item => item?.result === null) && <Notice kind="info">{texts.outdated}</Notice>}
         {unreadableCount > 0 && <Notice kind="info">{texts.unreadable({ count: unreadableCount })}</Notice>}
@@ -211,11 +222,12 @@ function TermTable({ rounds, ...props }: ClassWorkProps & { rounds: readonly Sea
         {openDialog === 'points' && (
           <PointsDialog scale={scale} errorText={scaleError} onChange={setScale} onClose={close} />
         )}
+        {openDialog === 'workbook' && <WorkbookDialog {...exportProps} onClose={close} />}
         {openDialog === 'gradebook' && (
-          <GradebookDialog
-            {...{ access, work, refresh, term: sorted, points, roundsPendingText, list }}
-            onClose={close}
-          />
+          <GradebookDialog {...exportProps} points={scale.points} list={list} onClose={close} />
+        )}
+        {target !== null && (
+          <WorkDialog {...props} {...target} scale={scale} linksToWork onClose={() => setTarget(null)} />
         )}
       </div>
       <PrintView title={`${texts.title}: ${classAndDate(work.title)}`} note={note} columns={columns} rows={rows} />

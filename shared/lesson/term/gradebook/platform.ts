@@ -1,10 +1,16 @@
 import type { CsvCell } from '../../../export/csv-dialect.ts'
 
-/** One person's row in a gradebook. `points` has an entry for each column, null if there is no grade. */
+/** Points, or null if there is no grade. */
+export type GradeCell = number | 'excused' | null
+
+/** One person's row in a gradebook. `cells` has an entry for each column. */
 interface GradedPerson {
   identity: readonly string[]
-  points: readonly (number | null)[]
+  cells: readonly GradeCell[]
 }
+
+/** Only Canvas can import an excuse. Elsewhere excused work has no grade. */
+const pointsOf = (cell: GradeCell): number | null => (cell === 'excused' ? null : cell)
 
 export interface GradeColumn {
   title: string
@@ -26,8 +32,8 @@ export interface LearningPlatform {
 
 /**
  * Canvas's gradebook CSV, as its importer reads it (`lib/gradebook_importer.rb` of instructure/canvas-lms): the
- * export's columns from `Student` to `Section` in their order, a row `Points Possible`, and an empty cell for no grade.
- * A heading that no assignment has becomes a new one.
+ * export's columns from `Student` to `Section` in their order, a row `Points Possible`, an empty cell for no grade, and
+ * `EX` for excused work. A heading that no assignment has becomes a new one.
  */
 export const canvas: LearningPlatform = {
   identityColumns(headings) {
@@ -45,7 +51,7 @@ export const canvas: LearningPlatform = {
       ...headings.map((_, index) => (index === 0 ? 'Points Possible' : null)),
       ...columns.map(({ possible }) => possible),
     ],
-    ...people.map(({ identity, points }) => [...identity, ...points]),
+    ...people.map(({ identity, cells }) => [...identity, ...cells.map(cell => (cell === 'excused' ? 'EX' : cell))]),
   ],
 }
 
@@ -64,7 +70,7 @@ export const moodle: LearningPlatform = {
   identityColumns: (headings, chosen) => (headings.some(heading => MOODLE_HEADING.test(heading)) ? chosen : null),
   rows: (headings, columns, people) => [
     [...headings, ...columns.map(({ title }) => title)],
-    ...people.map(({ identity, points }) => [...identity, ...points.map(value => value ?? NO_GRADE)]),
+    ...people.map(({ identity, cells }) => [...identity, ...cells.map(cell => pointsOf(cell) ?? NO_GRADE)]),
   ],
 }
 
@@ -87,6 +93,6 @@ export const brightspace: LearningPlatform = {
   },
   rows: (headings, columns, people) => [
     [...headings, ...columns.map(({ title }) => `${title} Points Grade`), END_OF_LINE_HEADING],
-    ...people.map(({ identity, points }) => [...identity, ...points, '#']),
+    ...people.map(({ identity, cells }) => [...identity, ...cells.map(pointsOf), '#']),
   ],
 }

@@ -69,6 +69,7 @@ async function measureRequests(server: TargetServer, size: typeof FULL_ROSTER) {
     'all links': () => work(secret, 'GET', '/links'),
     'all passes': () => work(secret, 'GET', `${homework}/passes`),
     grade: n => work(secret, 'PUT', `/handed/${SHEET}/${typed[n]!.id}/mark`, grade),
+    excuse: n => work(secret, 'PUT', `/excused/${SHEET}/${typed[n]!.id}`, { isExcused: true }),
     rename: n => expectOk(instructor.command({ kind: 'rename', student: typed[n]!.id, name: COSTLY_NAME })),
     'set up and brief': async () => {
       await expectOk(instructor.command({ kind: 'set-up', missionId: 'election', level: 'L2', clusterSize: 5 }))

@@ -11,10 +11,7 @@ import { loadRecordingById, loadRecordingText } from '#client/pages/replay/load.
 import type { LoadState } from '#client/pages/replay/load.ts'
 import type { StartOptions } from '#server/start.ts'
 import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
-import { csvDialectFor, formatRow } from '#shared/export/csv-dialect.ts'
 import { termTables } from '#shared/lesson/term/export.ts'
-import { DEFAULT_THRESHOLDS, withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
-import { DEFAULT_POINTS } from '#shared/lesson/term/points.ts'
 import { buildTermTable } from '#shared/lesson/term/table.ts'
 import { missionOf } from '#shared/missions/index.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
@@ -23,6 +20,7 @@ import { buildReport } from '#shared/review/report/index.ts'
 import { assert } from '#shared/sim/model/assert.ts'
 import { roundItemOf } from '#shared/wire/homework.ts'
 import { texts as replayTexts } from '#text/replay'
+import { readCsv } from '../../../shared/export/csv-reader.ts'
 import { check, solve, taskOf } from '../../../shared/lesson/homework/solved.ts'
 import { expectOk, joinAt, startTestServer, textOf, until } from '../../harness/classroom.ts'
 import type { TestServer } from '../../harness/classroom.ts'
@@ -37,15 +35,12 @@ const { instructor } = stored
 const mission = missionOf({ missionId: 'quorum-store' })
 const [recordingId = ''] = Object.keys(stored.browserCache.metrics)
 
-/**
- * Version 1.0 exported the help level and the time played where the stage is now, the reason for the stars where the
- * verdict is, and another name of the topic. Its round exercised no invariant.
- */
-const asExportedNow = (row: string): string =>
-  row
-    .replace(',L3,100,', ',Guided,')
-    .replace(',Quorum store,', ',Quorums,')
-    .replace(/"Clients were served[^"]*"/, row.includes('took part') ? 'Not tested' : 'Safe')
+/** The columns of each table that hold a result, by their index in what version 1.0 exported and their heading now. */
+const RESULT_COLUMNS = {
+  students: { 0: 'Student', 1: 'Attendance', 2: 'Mean score', 3: 'Handed in', 5: 'Total points' },
+  rounds: { 0: 'Student', 5: 'Node', 8: 'Right answers', 9: 'Wrong answers', 12: 'Score', 15: 'Requests served' },
+  work: { 0: 'Student', 4: 'Grade', 5: 'Points', 6: 'Feedback', 7: 'Deadline', 8: 'Right answers', 12: 'Score' },
+}
 
 let server: TestServer
 
@@ -56,7 +51,7 @@ const fetchRecording = async (): Promise<string> =>
 async function buildTerm() {
   const work = await unwrap(fetchClassWork(instructor))
   const { rounds } = await unwrap(fetchSeatings(instructor))
-  return { ...work, term: buildTermTable(withAutomaticGrades(work, DEFAULT_THRESHOLDS), rounds.slice(0, 1)) }
+  return { ...work, term: buildTermTable(work, rounds.slice(0, 1)) }
 }
 
 /** Declares the tests of the class. `prepare` loads `DUMP` into a database, and returns where that is. */
@@ -79,19 +74,20 @@ export function testClassOfVersion1(prepare: () => Promise<Partial<StartOptions>
   test('has its attendance before a browser has uploaded anything', async () => {
     await untilScored()
     const { term } = await buildTerm()
-    expect(term.rows[0]?.participations).toMatchObject([{ status: 'played', result: null, quality: null }])
+    expect(term.rows[0]?.participations).toMatchObject([{ status: 'played', result: null, score: null }])
   })
 
   test.each(['students', 'rounds', 'work'] as const)(
-    'exports the same rows of the table of %s once the cache is uploaded',
+    'exports the same results in the table of %s once the cache is uploaded',
     async table => {
       await untilScored()
       vi.stubGlobal('localStorage', { getItem: () => JSON.stringify(stored.browserCache) })
       await uploadCachedResults(instructor)
       const { term, exercises } = await buildTerm()
-      const { rows } = termTables(term, DEFAULT_POINTS, exercises)[table]
-      expect(rows.slice(1).map(row => formatRow(row, csvDialectFor('en')))).toEqual(
-        stored.csv[table].map(asExportedNow),
+      const [headings = [], ...rows] = termTables(term, exercises)[table].rows
+      const columns = Object.entries(RESULT_COLUMNS[table])
+      expect(rows.map(row => columns.map(([, heading]) => String(row[headings.indexOf(heading)] ?? '')))).toEqual(
+        readCsv(`${stored.csv[table].join('\r\n')}\r\n`).map(row => columns.map(([index]) => row[Number(index)])),
       )
     },
   )

@@ -1,21 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
+import { gradebookCsv, selectEntries } from '#shared/lesson/term/gradebook/gradebook.ts'
 import { findCodeOwner } from '#shared/lesson/homework/owner.ts'
 import { isClear, matchStudents, preselectedOf, suggestMerges } from '#shared/lesson/term/gradebook/match.ts'
 import { LIST_ROWS_MAX, parseListFile } from '#shared/lesson/term/gradebook/parse-list.ts'
 import { guessColumns, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
 import { buildTermTable } from '#shared/lesson/term/table.ts'
 import type { RosterEntry } from '#shared/wire/work.ts'
-import {
-  gradebookFor,
-  homework as homeworkItem,
-  PLATFORM_EXPORTS,
-  piece,
-  POINTS,
-  rosterOf,
-  term,
-  work,
-} from './small-term.ts'
+import { gradebookFor, sheet as sheetItem, PLATFORM_EXPORTS, piece, rosterOf, term, work } from './small-term.ts'
 
 const peopleOf = (text: string): string[] => rosterOf(text).people.map(({ name, key }) => `${name}|${key}`)
 const typed = (name: string): RosterEntry => ({ id: name, name })
@@ -285,22 +276,24 @@ describe('gradebookCsv', () => {
   })
 
   test('has no column for an item that nobody has a grade for', () => {
-    const ungraded = buildTermTable({ ...work, pieces: [piece('jose', homeworkItem, null)] }, [])
-    expect(gradebookFor('canvas', ungraded)).not.toContain(homework)
+    const ungraded = buildTermTable({ ...work, pieces: [piece('jose', sheetItem, null)] }, [])
+    expect(gradebookFor('canvas', ungraded)).not.toContain(sheet)
   })
 
   test('gives no point for a round that the student missed', () => {
     const roster = rosterOf('Name,Mail\nJan,j@uni.example')
-    const matches = matchStudents([{ id: 'jan', name: 'Jan', listKey: 'j@uni.example' }], roster.people).matches
-    const csv = gradebookCsv(term, roster, matches, { points: POINTS, titleOf: () => 'Item', roundsTitle: 'Rounds' })
+    const matching = matchStudents([{ id: 'jan', name: 'Jan', listKey: 'j@uni.example' }], roster.people)
+    const { included } = selectEntries(term, roster, matching)
+    const csv = gradebookCsv(term, roster, included, { titleOf: () => 'Item', attendanceTitle: 'Rounds' })
     expect(csv).toContain('Jan,j@uni.example,-,-,0\r\n')
   })
 
   test('makes headings unique and safe', () => {
     const roster = rosterOf('Name,Mail\n=cmd(),a@uni.example')
-    const matches = matchStudents([{ id: 'jose', name: 'José', listKey: 'a@uni.example' }], roster.people).matches
-    expect(
-      gradebookCsv(term, roster, matches, { points: POINTS, titleOf: () => '=DS (12)', roundsTitle: 'Rounds' }),
-    ).toBe("Name,Mail,DS 12,DS 12 #2,Rounds\r\n'=cmd(),a@uni.example,7.5,10,2\r\n")
+    const matching = matchStudents([{ id: 'jose', name: 'José', listKey: 'a@uni.example' }], roster.people)
+    const { included } = selectEntries(term, roster, matching)
+    expect(gradebookCsv(term, roster, included, { titleOf: () => '=DS (12)', attendanceTitle: 'Rounds' })).toBe(
+      "Name,Mail,DS 12,DS 12 #2,Rounds\r\n'=cmd(),a@uni.example,7.5,10,2\r\n",
+    )
   })
 })

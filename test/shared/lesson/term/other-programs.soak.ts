@@ -8,7 +8,7 @@ import { termTables } from '#shared/lesson/term/export.ts'
 import type { PlatformId } from '#shared/lesson/term/gradebook/roster.ts'
 import { temporaryFolder } from '../../../helpers/cleanup.ts'
 import { isMissing } from '../../../helpers/needs.ts'
-import { gradebookFor, exercises, POINTS, term } from './small-term.ts'
+import { gradebookFor, exercises, term } from './small-term.ts'
 
 /** Checks the exported files with third-party programs. */
 
@@ -47,7 +47,7 @@ const filledCells = (rows: CellValue[][]) =>
 test.skipIf(isMissing('soffice'))(
   'LibreOffice reads every cell of the export as it was written (needs soffice)',
   async () => {
-    const tables = Object.values(termTables(term, POINTS, exercises))
+    const tables = Object.values(termTables(term, exercises))
     const workbook = await writeWorkbook(tables)
     writeFileSync(join(folder, 'term.xlsx'), new Uint8Array(await workbook.arrayBuffer()))
     const profile = `-env:UserInstallation=${pathToFileURL(join(folder, 'profile')).href}`

@@ -1,11 +1,12 @@
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
-import { gradebookCsv } from '#shared/lesson/term/gradebook/gradebook.ts'
+import { gradebookCsv, selectEntries } from '#shared/lesson/term/gradebook/gradebook.ts'
 import { matchStudents } from '#shared/lesson/term/gradebook/match.ts'
 import { parseListText } from '#shared/lesson/term/gradebook/parse-list.ts'
 import { guessColumns, readRoster } from '#shared/lesson/term/gradebook/roster.ts'
 import type { PlatformId, Roster } from '#shared/lesson/term/gradebook/roster.ts'
 import { fullTitle } from '#shared/lesson/term/items.ts'
+import { DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
 import type { PointScale } from '#shared/lesson/term/points.ts'
 import { buildTermTable } from '#shared/lesson/term/table.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
@@ -71,6 +72,7 @@ export const work: ClassWork = {
   open: true,
   admission: 'open',
   exercises: [exercise],
+  scale: { points: POINTS, thresholds: DEFAULT_THRESHOLDS },
   students: [
     { id: 'jose', name: 'José Ñúñez', listKey: '007' },
     { id: 'zoe', name: 'Zoë Müller', listKey: '008' },
@@ -156,11 +158,11 @@ export function rosterOf(text: string): Roster {
   return result.roster
 }
 
-export function gradebookFor(platform: PlatformId, table = term, roundsTitle: string | null = null): string {
+export function gradebookFor(platform: PlatformId, table = term, attendanceTitle: string | null = null): string {
   const roster = rosterOf(PLATFORM_EXPORTS[platform])
-  return gradebookCsv(table, roster, matchStudents(work.students, roster.people).matches, {
-    points: POINTS,
+  const { included } = selectEntries(table, roster, matchStudents(work.students, roster.people))
+  return gradebookCsv(table, roster, included, {
     titleOf: item => fullTitle(item, exercises),
-    roundsTitle,
+    attendanceTitle,
   })
 }

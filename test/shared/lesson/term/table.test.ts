@@ -3,7 +3,7 @@ import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import { termTables } from '#shared/lesson/term/export.ts'
 import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { qualityPercentOf, hasTrustedCounts } from '#shared/lesson/homework/result.ts'
-import { gradeLevelOf, DEFAULT_THRESHOLDS, withAutomaticGrades } from '#shared/lesson/term/homework-levels.ts'
+import { gradeLevelOf, DEFAULT_SCALE, DEFAULT_THRESHOLDS } from '#shared/lesson/term/homework-levels.ts'
 import { latenessOf } from '#shared/lesson/term/items.ts'
 import { parsePoints } from '#shared/lesson/term/points.ts'
 import { sortedBy, summarizeStudent, buildTermTable } from '#shared/lesson/term/table.ts'
@@ -11,6 +11,7 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import { buildReport } from '#shared/review/report/index.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
+import { exerciseItemsOf, sheetItemOf } from '#shared/wire/homework.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { INITIAL_RESULT } from '../../analysis/results.ts'
@@ -18,11 +19,11 @@ import { play } from '../../analysis/scripted-students.ts'
 import { readCsv } from '../../export/csv-reader.ts'
 import {
   homework,
+  exercise,
   exercises,
   gradebookFor,
   partlyScoredTerm,
   piece,
-  POINTS,
   roundsWith,
   sheet,
   term,
@@ -90,14 +91,13 @@ describe('the term table', () => {
 
   test('excludes absent students from means instead of counting zero', () => {
     expect(jan?.participations).toEqual([{ status: 'absent' }, { status: 'absent' }])
-    expect(term.rows.slice(0, 3).map(row => summarizeStudent(row, POINTS))).toEqual([
-      // 19 of 20 decisions, not the mean of 50% and 100%.
-      { rounds: 2, quality: 95, handedIn: 2, marked: 2, pointsSum: 17.5, pointsMean: 8.75 },
-      { rounds: 2, quality: 38, handedIn: 1, marked: 1, pointsSum: 0, pointsMean: 0 },
-      { rounds: 0, quality: null, handedIn: 1, marked: 0, pointsSum: null, pointsMean: null },
+    expect(term.rows.slice(0, 3).map(row => summarizeStudent(row, term))).toMatchObject([
+      { attendance: 2, meanScore: 75, handedIn: 2, points: 17.5, pointsPossible: 20 },
+      { attendance: 2, meanScore: 37, handedIn: 1, points: 0, pointsPossible: 20 },
+      { attendance: 0, meanScore: null, handedIn: 1, ungraded: 1, points: null, pointsPossible: 20 },
     ])
     for (const descending of [true, false])
-      expect(sortedBy([jan!, zoe!, jose!], row => summarizeStudent(row, POINTS).pointsMean, descending)).toEqual(
+      expect(sortedBy([jan!, zoe!, jose!], row => summarizeStudent(row, term).points, descending)).toEqual(
         descending ? [jose, zoe, jan] : [zoe, jose, jan],
       )
   })
@@ -113,7 +113,7 @@ describe('the term table', () => {
     const unseated = { round: 3, mission: 'cap', clusters: [{ id: 'r3', name: 'Heron', seats: [] }] }
     const [row] = buildTermTable(work, [...roundsWith(null, undefined), unseated]).rows
     expect(row?.participations.map(({ status }) => status)).toEqual(['unscored', 'pending', 'unknown'])
-    expect(summarizeStudent(row!, POINTS).rounds).toBeNull()
+    expect(summarizeStudent(row!, term).attendance).toBeNull()
   })
 
   test("gives the gradebook's point for taking part in an unscored or unreadable round", () => {
@@ -125,16 +125,18 @@ describe('the term table', () => {
     expect(term.items).toEqual([sheet, homework])
   })
 
-  test('grades a homework round by decision quality, unless an instructor graded it', () => {
+  test('grades a homework round by its score, unless an instructor graded it', () => {
     expect([49, 50, 75, 90].map(quality => gradeLevelOf({ quality, result: null }, DEFAULT_THRESHOLDS))).toEqual(
       GRADE_LEVELS,
     )
     expect(gradeLevelOf({ quality: null, result: null }, DEFAULT_THRESHOLDS)).toBeNull()
     const pieces = [piece('zoe', homework, null), piece('jan', homework, 'minimum'), piece('jan', sheet, null)]
     const levels = (thresholds: typeof DEFAULT_THRESHOLDS | null) =>
-      withAutomaticGrades({ ...work, pieces }, thresholds).pieces.map(({ grade }) => grade?.level)
-    expect(levels(DEFAULT_THRESHOLDS)).toEqual(['target', 'minimum', undefined])
-    expect(levels(null)).toEqual([undefined, 'minimum', undefined])
+      buildTermTable({ ...work, pieces }, [], { ...DEFAULT_SCALE, thresholds })
+        .rows.flatMap(({ results }) => results.filter(result => result.piece !== null))
+        .map(({ level }) => level)
+    expect(levels(DEFAULT_THRESHOLDS)).toEqual(['target', null, 'minimum'])
+    expect(levels(null)).toEqual([null, null, 'minimum'])
   })
 
   test('in moves of version 1.0, ignores a late answer and counts a missing answer as wrong', () => {
@@ -155,8 +157,8 @@ describe('the term table', () => {
       ...current.submission,
       found: { earned: -4, offered: 10, agreed: 9, counting: 2, madeAtMs: 1 },
     }
-    const { pieces } = withAutomaticGrades({ ...work, pieces: [{ ...current, submission }] }, DEFAULT_THRESHOLDS)
-    expect([pieces[0]?.grade?.level, hasTrustedCounts(submission)]).toEqual(['excellent', true])
+    const { rows } = buildTermTable({ ...work, pieces: [{ ...current, submission }] }, [])
+    expect([rows[1]?.results[0]?.level, hasTrustedCounts(submission)]).toEqual(['excellent', true])
   })
 
   test('parses points with a decimal point or comma', () => {
@@ -179,50 +181,61 @@ describe("a student's results over several seats or rounds", () => {
     return { round: 1, mission: 'election', clusters: [cluster] }
   }
   const rowOf = (...rounds: SeatedRound[]) => buildTermTable(work, rounds).rows[0]!
-  const rated = (percent: number | null, right: number, wrong = 0, late = 0): Seat => ({
+  const summaryOf = (...seats: Seat[]) => summarizeStudent(rowOf(...seats.map(seat => roundIn([seat]))), term)
+  const scored = (percent: number | null, right: number, wrong = 0, unsafe = 0): Seat => ({
     percent,
-    moves: { right, wrong, late },
+    moves: { right, wrong, unsafe, late: 0 },
   })
+  const ofVersion2: Seat = { percent: 87, moves: { right: 7, wrong: 1, late: 0 } }
 
   test.each<[string, Seat[], number | null]>([
-    ['is rounded down, so that a wrong answer never gives 100%', [rated(100, 300), rated(90, 9, 1)], 99],
-    ['is weighted by the answers that were in time', [rated(100, 3), rated(0, 0, 1, 6)], 75],
-    ['is 0, not missing, if all answers were late', [rated(0, 0, 0, 2)], 0],
-    ['leaves out a round without decisions', [rated(80, 4, 1), rated(null, 0)], 80],
-    ['is missing if there were no decisions', [rated(null, 0)], null],
-    ['includes a round of version 1.0', [rated(100, 4), { moves: { right: 2, wrong: 0, late: 0, missed: 2 } }], 75],
-  ])('have a decision quality that %s', (_, seats, quality) => {
-    expect(summarizeStudent(rowOf(...seats.map(seat => roundIn([seat]))), POINTS).quality).toBe(quality)
+    ['counts each round once, however many answers it had', [scored(0, 1, 2), scored(87, 15, 1)], 43],
+    ['is rounded down, so that a wrong answer never gives 100', [scored(100, 300), scored(99, 200, 1)], 99],
+    ['leaves out a round without answers', [scored(60, 4, 1), scored(null, 0)], 60],
+    ['leaves out a round that the student did not attend', [scored(60, 4, 1), { ...scored(0, 0), isIdle: true }], 60],
+    ['is missing if there were no answers', [scored(null, 0)], null],
+    ['includes a round of version 1.0', [scored(100, 4), { moves: { right: 2, wrong: 0, late: 0, missed: 2 } }], 75],
+  ])('have a mean score that %s', (_, seats, mean) => {
+    expect(summaryOf(...seats).meanScore).toBe(mean)
   })
 
-  test('have no decision quality while a round is pending', () => {
+  test('say whether the mean mixes the rule of version 2.0 with the current one', () => {
+    const terms = [
+      [ofVersion2, scored(100, 4)],
+      [ofVersion2, ofVersion2],
+      [ofVersion2, scored(null, 0)],
+    ]
+    expect(terms.map(seats => summaryOf(...seats).mixesRules)).toEqual([true, false, false])
+  })
+
+  test('have no mean score while a round is pending', () => {
     const pending = roundsWith(undefined).slice(0, 1)
-    expect(summarizeStudent(rowOf(roundIn([rated(100, 1)]), ...pending), POINTS).quality).toBeNull()
+    expect(summarizeStudent(rowOf(roundIn([scored(100, 1)]), ...pending), term).meanScore).toBeNull()
   })
 
-  test('have the own stars of the seat played longest', () => {
-    const round = roundIn([
-      { played: 34, stars: 3 },
-      { played: 67, stars: 2 },
-    ])
-    expect(rowOf(round).participations).toMatchObject([{ ownStars: 2 }])
+  test('have one score for all answers in a round, by the rule', () => {
+    const round = roundIn([scored(100, 16), scored(37, 3, 1, 1)])
+    expect(rowOf(round).participations).toMatchObject([{ score: 67, moves: { right: 19, wrong: 1, unsafe: 1 } }])
+  })
+
+  test('count as attendance unless the student answered no card in any seat', () => {
+    const idle: Seat = { ...scored(0, 0), isIdle: true }
+    const storedByVersion2: Seat = { percent: 0, moves: { right: 0, wrong: 0, late: 5 } }
+    const rounds = [[idle], [idle, scored(100, 1)], [storedByVersion2]].map(seats => roundIn(seats))
+    expect(rounds.map(round => summarizeStudent(rowOf(round), term).attendance)).toEqual([0, 1, 1])
   })
 })
 
 describe('submitted work', () => {
-  test('is listed by round, then by the first submission for each homework, with its items together', () => {
-    const items = ['r2', 'r10', 'hb', 'hb', 'ha'].map((occasion, n) => ({ ...sheet, name: `sheet ${n}`, occasion }))
-    const timesMs = [5, 4, 1, 3, 2]
-    const pieces = items.map((item, n) => piece('zoe', item, null, '', timesMs[n])).toReversed()
-    expect(buildTermTable({ ...work, pieces }, []).items).toEqual(items)
-  })
-
-  test('keeps its points after a resubmission, and has their mean rounded to two decimals', () => {
-    const pieces = (['minimum', 'excellent', 'excellent'] as const).map(level => {
-      const graded = piece('zoe', sheet, level)
-      return { ...graded, submission: { ...graded.submission, n: 2 } }
-    })
-    expect(summarizeStudent({ ...term.rows[0]!, pieces }, POINTS)).toMatchObject({ pointsSum: 26, pointsMean: 8.67 })
+  test('is listed by round, and then by homework as it was set, even if nobody handed it in', () => {
+    const inClass = ['r2', 'r10'].map(occasion => ({ ...sheet, occasion }))
+    const later = { ...exercise, id: 'two', sheets: ['explain'] }
+    const pieces = [sheetItemOf(later, 'explain'), ...inClass.toReversed()].map(item => piece('zoe', item, null))
+    expect(buildTermTable({ ...work, pieces, exercises: [exercise, later] }, []).items).toEqual([
+      ...inClass,
+      homework,
+      ...exerciseItemsOf(later),
+    ])
   })
 
   test.each([
@@ -249,11 +262,12 @@ describe('submitted work', () => {
 })
 
 describe('termTables', () => {
+  const EARLIER = 'share of right answers (earlier version)'
   const lines = (table: keyof ReturnType<typeof termTables>, data = term): string[] =>
-    termTables(data, POINTS, exercises)[table].rows.map(row => row.join())
+    termTables(data, exercises)[table].rows.map(row => row.join())
 
   test('returns rectangular tables with distinct headings', () => {
-    for (const table of Object.values(termTables(term, POINTS, exercises))) {
+    for (const table of Object.values(termTables(term, exercises))) {
       const [headings = [], ...rows] = table.rows
       expect([...new Set(rows.map(row => row.length))]).toEqual([new Set(headings).size])
     }
@@ -261,27 +275,27 @@ describe('termTables', () => {
 
   test('distinguishes missing from zero', () => {
     expect(lines('students').slice(1)).toEqual([
-      'José Ñúñez,2,95,2,2,17.5,8.75,7.5,10,50,100,verified,007',
-      'Zoë Müller,2,38,1,1,0,0,0,,0,75,verified,008',
-      'Jan 2,0,,1,0,,,,,,,unverified,',
-      '=1+1,0,,0,0,,,,,,,unverified,',
-      '3-4,0,,0,0,,,,,,,unverified,',
+      'José Ñúñez,2,75,2,17.5,20,,7.5,10,50,100,verified,007',
+      'Zoë Müller,2,37,1,0,20,,0,,0,75,verified,008',
+      'Jan 2,0,,1,,20,1 to grade,,,,,unverified,',
+      '=1+1,0,,0,0,20,,,,,,unverified,',
+      '3-4,0,,0,0,20,,,,,,unverified,',
     ])
     expect([1, 5].map(index => lines('rounds')[index])).toEqual([
-      'José Ñúñez,1,Leader election,took part,Heron,A,Guided,1,1,0,0,50,1,1 cause of violations,26,31,1,15,verified,007',
-      'Jan 2,1,Leader election,absent,,,,,,,,,,,,,,,unverified,',
+      `José Ñúñez,1,Leader election,attended,Heron,A,Guided,50,1,1,,0,${EARLIER},1 cause of violations,26,31,1,verified,007`,
+      'Jan 2,1,Leader election,absent,,,,,,,,,,,,,,unverified,',
     ])
     expect(lines('work').slice(2, 5)).toEqual([
-      'José Ñúñez,Homework 1,Leader election,graded,Excellent,10,,late,6,1,3,1,75,2,Safe by luck,26,31,0,0,verified,007',
-      'Zoë Müller,After round 2,Replication or sharding?,graded,Not met,0,1/2,,,,,,,,,,,,,verified,008',
-      'Zoë Müller,Homework 1,Leader election,not handed in,,,,,,,,,,,,,,,,verified,008',
+      `José Ñúñez,Homework 1,Leader election,graded,Excellent,10,instructor,,late,75,6,1,,1,${EARLIER},verified,007`,
+      'Zoë Müller,After round 2,Replication or sharding?,graded,Not met,0,instructor,1/2,,,,,,,,verified,008',
+      'Zoë Müller,Homework 1,Leader election,not handed in,,,,,,,,,,,,verified,008',
     ])
   })
 
-  test('leaves an unscored round blank, and out of the average', () => {
-    expect(lines('students', partlyScoredTerm)[1]).toBe('José Ñúñez,2,100,2,2,17.5,8.75,7.5,10,,100,verified,007')
+  test('leaves an unscored round blank, and out of the mean', () => {
+    expect(lines('students', partlyScoredTerm)[1]).toBe('José Ñúñez,2,100,2,17.5,20,,7.5,10,,100,verified,007')
     expect(lines('rounds', partlyScoredTerm)[1]).toBe(
-      'José Ñúñez,1,Leader election,took part (unscored),Heron,A,Guided,,,,,,,,,,,,verified,007',
+      'José Ñúñez,1,Leader election,attended (unscored),Heron,A,Guided,,,,,,,,,,,verified,007',
     )
   })
 })

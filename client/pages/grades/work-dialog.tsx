@@ -1,0 +1,171 @@
+// The dialog in which an instructor has the last word on one student's piece of work: they override the automatic grade
+// of a round, or excuse the student. The homework tab and the term table both open it.
+
+import { useRef, useState } from 'preact/hooks'
+import { personOf } from '#shared/classroom/confirmed-names.ts'
+import type { GradingScale } from '#shared/classroom/grading-scale.ts'
+import { formatMoves } from '#shared/describe/results.ts'
+import { storedResultOf } from '#shared/lesson/homework/result.ts'
+import type { HomeworkScore } from '#shared/lesson/homework/result.ts'
+import { failsEarlierRule } from '#shared/lesson/term/homework-levels.ts'
+import { fullTitle, itemTitle } from '#shared/lesson/term/items.ts'
+import { isOfEarlierRule } from '#shared/lesson/term/table.ts'
+import { createResultLookup } from '#shared/lesson/term/work-result.ts'
+import { belongsToExercise, exerciseItemsOf } from '#shared/wire/homework.ts'
+import { gradingStatusOf, itemKey } from '#shared/wire/work.ts'
+import type { GradeLevel, SubmittedPiece, WorkItem } from '#shared/wire/work.ts'
+import { texts as all } from '#text/grades'
+import { texts as termText } from '#text/lesson/term'
+import { texts as resultText } from '#text/results'
+import { setExcused } from '../../api/work.ts'
+import type { ClassWorkProps } from '../../api/work.ts'
+import { formatGrade } from '../../components/homework/grade-text.ts'
+import { Checkbox, Dialog, Notice } from '../../components/index.ts'
+import { trackChange } from '../../model/grading/pending-changes.ts'
+import { pieceUrl } from './addresses.ts'
+import { GradeButtons } from './grade-buttons.tsx'
+import { describeUnsavedGrades, outbox, saveGrade } from './grade-outbox.ts'
+import './work-dialog.css'
+
+const texts = all.work
+
+/** One person's work on one item. */
+export interface WorkTarget {
+  /** The id of the person. */
+  student: string
+  item: WorkItem
+}
+
+/** Returns the sentences that explain a round's score: its counts, and the rule if that is an earlier one. */
+export function explainScore(score: HomeworkScore): string[] {
+  const { quality, result } = score
+  const missedCount = result?.moves.missed ?? 0
+  return [
+    result !== null && `${formatMoves({ ...result.moves, late: 0 })}.`,
+    missedCount > 0 && texts.missed({ count: missedCount }),
+    quality !== null && isOfEarlierRule(result?.moves) && texts.earlierRule,
+    ...(failsEarlierRule(score) && result?.shortfall
+      ? [resultText.shortfall[result.shortfall], texts.failsEarlierRule]
+      : []),
+  ].filter(sentence => sentence !== false)
+}
+
+interface WorkDialogProps extends ClassWorkProps, WorkTarget {
+  scale: GradingScale
+  /** Whether to link to the tab that shows the submission. */
+  linksToWork?: boolean
+  onClose: () => void
+}
+
+export function WorkDialog({ student, item, scale, linksToWork = false, onClose, ...props }: WorkDialogProps) {
+  const { work } = props
+  const person = personOf(work.students, student)
+  if (person === undefined) return null
+  const resultOf = createResultLookup(work, scale)
+  const { piece, level, status } = resultOf(person, item)
+  const exercise = work.exercises.find(candidate => belongsToExercise(candidate, item))
+  const items = exercise === undefined ? [item] : exerciseItemsOf(exercise)
+  const isRound = piece !== null && item.kind === 'round'
+  return (
+    <Dialog name="work" title={person.name} onClose={onClose}>
+      <p>
+        <b>{fullTitle(item, work.exercises)}</b>
+        {!isRound && ` · ${level === null ? termText.statuses[status] : termText.levels[level]}`}
+        {linksToWork && piece !== null && (
+          <>
+            {' · '}
+            <a href={pieceUrl(piece)}>{texts.open[item.kind]}</a>
+          </>
+        )}
+      </p>
+      {isRound && <RoundGrade {...props} scale={scale} piece={outbox.withPendingGrade(piece)} />}
+      <Excuses
+        {...props}
+        student={student}
+        items={items}
+        isExcused={other => resultOf(person, other).status === 'excused'}
+      />
+    </Dialog>
+  )
+}
+
+function RoundGrade({ piece, scale, ...props }: ClassWorkProps & { piece: SubmittedPiece; scale: GradingScale }) {
+  const score = storedResultOf(piece.submission)
+  const { grade, submission } = piece
+  const feedback = outbox.feedbackFor(piece)
+  const save = (level: GradeLevel | null): void =>
+    saveGrade(props, piece, { of: submission.n, level, line: feedback.trim() })
+  const errors = describeUnsavedGrades(props.work)
+  const isSaving = outbox.pending.value.size > 0
+  return (
+    <>
+      <p>
+        {texts.automatic({ grade: formatGrade(score, scale) })} {explainScore(score).join(' ')}
+      </p>
+      {gradingStatusOf(piece) === 'changed' && <Notice>{texts.otherAttempt}</Notice>}
+      <div class="work-dialog-grades">
+        <GradeButtons
+          describe={level => texts.points({ points: scale.points[level] })}
+          currentLevel={grade?.level ?? null}
+          canGrade
+          hasShortcuts={false}
+          feedback={feedback}
+          onFeedbackInput={text => outbox.setFeedback(piece, text)}
+          onFeedbackBlur={() => {
+            if (grade !== null && grade.line !== feedback.trim()) save(grade.level)
+          }}
+          onGrade={save}
+          clearLabel={scale.thresholds === null ? all.sheets.takeBack : texts.useAutomatic}
+          onClearGrade={() => save(null)}
+        />
+      </div>
+      <small role="status">{isSaving ? texts.saving : grade === null ? texts.overrideNote : texts.overridden}</small>
+      {errors.map(text => (
+        <Notice key={text} kind="error">
+          {text}
+        </Notice>
+      ))}
+    </>
+  )
+}
+
+interface ExcusesProps extends ClassWorkProps, Pick<WorkTarget, 'student'> {
+  items: readonly WorkItem[]
+  isExcused: (item: WorkItem) => boolean
+}
+
+/** Shows a checkbox for each item. A change shows at once, and is undone with an error if it cannot be saved. */
+function Excuses({ access, refresh, student, items, isExcused }: ExcusesProps) {
+  const [pending, setPending] = useState<ReadonlyMap<string, boolean>>(new Map())
+  const [errorText, setErrorText] = useState<string | null>(null)
+  const lastRequest = useRef(Promise.resolve())
+  const send = async (item: WorkItem, checked: boolean): Promise<void> => {
+    const response = await setExcused(access, { student, item }, checked)
+    if (!response.ok) setErrorText(response.reason)
+    await refresh()
+  }
+  const change = (item: WorkItem, checked: boolean): void => {
+    setErrorText(null)
+    setPending(before => new Map(before).set(itemKey(item), checked))
+    // One request at a time, so that an earlier choice never overtakes a later one.
+    const request: Promise<void> = lastRequest.current
+      .then(() => send(item, checked))
+      .then(() => (request === lastRequest.current ? setPending(new Map()) : undefined))
+    lastRequest.current = trackChange(request)
+  }
+  return (
+    <fieldset class="work-dialog-excuses">
+      <legend>{texts.excusedFrom}</legend>
+      {items.map(item => (
+        <Checkbox
+          key={itemKey(item)}
+          label={texts.items[item.kind]({ title: itemTitle(item) })}
+          checked={pending.get(itemKey(item)) ?? isExcused(item)}
+          onChange={checked => change(item, checked)}
+        />
+      ))}
+      <small role="status">{pending.size > 0 ? texts.saving : texts.excuseNote}</small>
+      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
+    </fieldset>
+  )
+}

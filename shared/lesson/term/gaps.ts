@@ -1,0 +1,46 @@
+// What an instructor should know before they save an export: each reason for which it lacks a number, or has one that
+// they may not expect.
+
+import { texts } from '#text/lesson/term'
+import type { Exercise } from '../../classroom/exercises.ts'
+import { fullTitle } from './items.ts'
+import type { StudentRow } from './table.ts'
+import type { WorkResult } from './work-result.ts'
+
+/** The most names in one sentence. A list may cover a whole year group. */
+const NAMES_MAX = 20
+
+/** Joins names with semicolons, because a name may have a comma. */
+export const formatNames = (names: readonly string[]): string =>
+  names.slice(0, NAMES_MAX).join('; ') + (names.length > NAMES_MAX ? ' …' : '')
+
+const KINDS = {
+  ungraded: ({ status }) => status === 'ungraded',
+  changed: ({ status }) => status === 'changed',
+  overdue: ({ status, points }) => status === 'overdue' && points === null,
+  zero: ({ status, points }) => status === 'overdue' && points !== null,
+  excused: ({ status }) => status === 'excused',
+} satisfies Record<string, (result: WorkResult) => boolean>
+
+/** A heading, and one line for each item to which it applies. */
+export interface Gap {
+  title: string
+  lines: readonly string[]
+}
+
+/** Lists the work in `rows` that is ungraded, changed, overdue or excused, with the names of its students. */
+export function describeGaps(rows: readonly StudentRow[], exercises: readonly Exercise[]): Gap[] {
+  // The cast restores the keys' type, which `Object.keys` widens.
+  return (Object.keys(KINDS) as (keyof typeof KINDS)[]).flatMap(kind => {
+    const affected = (rows[0]?.results ?? []).flatMap(({ item }, index) => {
+      const names = rows.flatMap(({ name, results, hasOpenMatch }) => {
+        const result = results[index]
+        return result !== undefined && KINDS[kind](result) && !(hasOpenMatch && kind === 'overdue') ? name : []
+      })
+      return names.length === 0 ? [] : { item, names }
+    })
+    const count = affected.flatMap(({ names }) => names).length
+    const lines = affected.map(({ item, names }) => `${fullTitle(item, exercises)} (${formatNames(names)})`)
+    return count === 0 ? [] : { title: texts.gaps[kind]({ count }), lines }
+  })
+}
