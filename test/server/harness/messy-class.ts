@@ -77,15 +77,25 @@ export interface MessyClass {
   rejoin(): Promise<MessyClass>
 }
 
-/** Lets `size` students join a class on a server that runs on `clock`. They play every round until the server stops. */
+/**
+ * Lets students join a class on a server that runs on `clock`. `who` is their number, or their names with the tokens of
+ * any personal links. The last is idle, and the others play every round until the server stops.
+ */
 export function joinMessyClass(
   url: string,
   { code, secret }: CreatedClass,
   clock: TestClock,
-  size: number,
+  who: number | readonly { name: string; token?: string | undefined }[],
 ): Promise<MessyClass> {
-  const names = [...Array.from({ length: size - 1 }, (_, index) => `Student ${index + 1}`), IDLE_STUDENT]
-  const tokens = new Map<string, string>()
+  const tokens = new Map<string, string | undefined>(
+    typeof who === 'number'
+      ? Array.from({ length: who }, (_, index) => [
+          index === who - 1 ? IDLE_STUDENT : `Student ${index + 1}`,
+          undefined,
+        ])
+      : who.map(({ name, token }) => [name, token]),
+  )
+  const names = [...tokens.keys()]
 
   async function join(): Promise<MessyClass> {
     const instructor = await joinAt(url, code, { role: 'instructor', secret, device: 'scripted' })
@@ -95,7 +105,7 @@ export function joinMessyClass(
       const page = await joinAt(url, code, { role: 'student', name, ...(token !== undefined && { token }) })
       tokens.set(name, (await page.first('welcome')).token)
       students.set(name, page)
-      if (name !== IDLE_STUDENT) await playOn(page, name, clock)
+      if (name !== names.at(-1)) await playOn(page, name, clock)
     }
     function addFaults(): void {
       for (const { atMs, ...fault } of OVERLAPPING_FAULTS)
