@@ -10,7 +10,6 @@ import { createExercise } from '#client/api/homework.ts'
 import { createPieceWriter, fetchPersonalLinks } from '#client/api/work.ts'
 import { formatSeatHash } from '#client/storage/seats.ts'
 import { encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
-import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import { exercisePath, roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'
 import { texts as gradeText } from '#text/grades'
@@ -22,6 +21,7 @@ import { routeFetchTo, unwrap } from '../../server/coursework/work-fixtures.ts'
 import { expectOk, openClassAt, startRound, until } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { joinMessyClass } from '../../server/harness/messy-class.ts'
+import { makeWorksheet } from '../../server/harness/sheet.ts'
 import { readCsv } from '../../shared/export/csv-reader.ts'
 import { readWorkbook } from '../../shared/export/workbook-reader.ts'
 import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
@@ -89,14 +89,12 @@ describe.skipIf(isMissing('chromium'))('a messy term', () => {
     await until('the debrief', () => instructor.lobby.phase === 'debrief')
     const accessOf = async (name: string) => ({ ...access, key: (await students.get(name)!.first('welcome')).token })
     const [ana, cleo] = [await accessOf('Ana Ruiz'), await accessOf('Cleo Lind')]
-    const { id: _id, ...spec } = taskOf('quorum-store', { sheets: ['reflection'], dueAtMs: 1 }).exercise
+    const { id: _id, ...spec } = taskOf('quorum-store', { sheets: ['explain'], dueAtMs: 1 }).exercise
     const exercise = await unwrap(createExercise(access, spec))
     const task = taskOf('quorum-store', exercise)
     const code = encodeAttempt(task, solve(task, { strategy: answerCorrectly }).solution)
     for (const student of [ana, cleo]) await unwrap(createPieceWriter(student, roundItemOf(exercise), 0).submit(code))
-    await unwrap(
-      createPieceWriter(ana, sheetItemOf(exercise, 'reflection'), 0).submit({ ...createSheetWork('reflection') }),
-    )
+    await unwrap(createPieceWriter(ana, sheetItemOf(exercise, 'explain'), 0).submit(makeWorksheet('Copies.')))
     return { anaPath: `${exercisePath(access.code, exercise)}${formatSeatHash({ name: 'Ana Ruiz', token: ana.key })}` }
   }
 

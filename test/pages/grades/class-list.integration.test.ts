@@ -1,5 +1,12 @@
 import { describe, expect, test } from 'vitest'
-import { addToClassList, createPieceWriter, enrol, fetchPersonalLinks } from '#client/api/work.ts'
+import {
+  addToClassList,
+  createPieceWriter,
+  enrol,
+  fetchClassWork,
+  fetchPersonalLinks,
+  removeStudents,
+} from '#client/api/work.ts'
 import { texts as gradeText } from '#text/grades'
 import { texts as identityText } from '#text/identity'
 import { texts as sheetText } from '#text/sheet'
@@ -38,7 +45,8 @@ describe('the class list', () => {
       await tab.click('button', gradebook.title)
       await tab.user.upload(await tab.find('dialog input[type=file]'), new File([GRADEBOOK], 'list.csv'))
       await tab.click('button', gradebook.useColumns)
-      const lines = await download(gradebook.save({ platform: 'Canvas' }) + gradebook.saveWithout({ count: leftOut }))
+      const without = leftOut === 0 ? '' : gradebook.saveWithout({ count: leftOut })
+      const lines = await download(gradebook.save({ platform: 'Canvas' }) + without)
       return lines.slice(2).map(line => line.replace(/^".*",(\d+),.*,/, '$1:'))
     }
 
@@ -85,7 +93,14 @@ describe('the class list', () => {
     // The confirmations are on the server.
     tab.profile.localStorage.clear()
     await tab.goto(`/grades?class=${code}#${secret}`)
-    expect(await exportPoints(1)).toEqual(['101:', '102:100', '103:80', '104:60'])
+    expect(await exportPoints(1)).toEqual(['101:', '102:100', '104:60'])
+
+    // Ana has a grade once nobody else with work claims her name.
+    const { students } = await unwrap(fetchClassWork({ code, key: secret }))
+    const unverifiedIds = students.filter(({ listKey }) => listKey === undefined).map(({ id }) => id)
+    await unwrap(removeStudents({ code, key: secret }, unverifiedIds))
+    await tab.goto(`/grades?class=${code}#${secret}`)
+    expect(await exportPoints(0)).toEqual(['101:', '102:100', '103:80', '104:60'])
   })
 
   test('adds only the new people of another export, and asks about a name without a shared id', async () => {
