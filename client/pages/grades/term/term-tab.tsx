@@ -27,7 +27,7 @@ import type { ClassWorkProps } from '../../../api/work.ts'
 import { useWindowEvent } from '../../../components/hooks/use-window-event.ts'
 
 /** Relative column widths on an A4 page. `PAGE_WIDTH` excludes the name column. */
-const COLUMN_WIDTH: { readonly [K in TermColumn['kind']]: number } = { summary: 3, work: 4, round: 3 }
+const COLUMN_WIDTH: { readonly [K in TermColumn['kind']]: number } = { summary: 3, work: 5, round: 3 }
 const PAGE_WIDTH = 27
 
 function paginateColumns(columns: readonly TermColumn[]): TermColumn[][] {
