@@ -44,7 +44,8 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     ])
     await instructor.locator('.homework-entry').click()
     await instructor.getByRole('button', { name: 'Replay: Ana' }).waitFor()
-    await instructor.getByText(grade).waitFor()
-    expect(await instructor.locator('.homework-table tbody tr').innerText()).toMatch(/By code.*In time.*1 of 1/s)
+    expect(await instructor.locator('.homework-table tbody tr').innerText()).toMatch(
+      /Not met, 0 of 100 points.*\b47\b.*By code.*In time.*1 of 1/s,
+    )
   })
 })
