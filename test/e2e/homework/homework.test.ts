@@ -44,8 +44,8 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     ])
     await instructor.locator('.homework-entry').click()
     await instructor.getByRole('button', { name: 'Replay: Ana' }).waitFor()
-    expect(await instructor.locator('.homework-table tbody tr').innerText()).toMatch(
-      /Not met, 0 of 100 points.*\b47\b.*By code.*In time.*1 of 1/s,
-    )
+    const row = instructor.locator('.homework-table tbody tr')
+    expect(await row.locator('td > b').allInnerTexts()).toEqual(debriefed.toReversed())
+    expect(await row.innerText()).toMatch(/By code.*In time.*1 of 1/s)
   })
 })
