@@ -12,11 +12,13 @@ import type { DecisionCardRoundOptions, Strategy, Turn } from './card-students.t
 
 export type Behaviour = Pick<DecisionCardRoundOptions, 'strategy' | 'blindStrategy' | 'paceMs' | 'onVerdict'>
 
-/** Returns the first answer to a card that is a mistake of the wanted kind. */
-const findMistaken = (turn: Turn, isWanted: (mistake: Mistake) => boolean) =>
-  turn.situation.options
+/** Draws one of the answers to a card that are a mistake of the wanted kind, if there is any. */
+function findMistaken(turn: Turn, isWanted: (mistake: Mistake) => boolean) {
+  const answers = turn.situation.options
     .flatMap(option => judgeOption(turn, option))
-    .find(({ mistake }) => mistake !== null && isWanted(mistake))?.answer
+    .filter(({ mistake }) => mistake !== null && isWanted(mistake))
+  return answers[turn.draw(Math.max(1, answers.length))]?.answer
+}
 
 /** Makes a mistake whenever a card offers it. */
 export const alwaysErring =
