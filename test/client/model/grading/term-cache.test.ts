@@ -6,7 +6,7 @@ import { INITIAL_RESULT } from '../../../shared/analysis/results.ts'
 import { errorResponse, stubApi, stubStorage } from '../../fake-browser.ts'
 
 const access = { code: 'ABC234', key: 'key' }
-const cached = { level: 'L2', result: INITIAL_RESULT, seats: [] }
+const cached = { level: 'L2', result: { ...INITIAL_RESULT, stars: 3, shortfall: null }, seats: [] }
 const storeCache = (fields: object = {}): void =>
   localStorage.setItem(termStorageKey(access.code), JSON.stringify({ counting: 4, metrics: { r1: cached }, ...fields }))
 
