@@ -138,13 +138,15 @@ export function ExerciseBrief({ homework, onPlay }: { homework: Homework; onPlay
 /** Shows the result that the instructor will see. A submitted round keeps its result, even if the rules change. */
 function AttemptResult({ homework, attempt, number }: { homework: Homework; attempt: Attempt; number: number }) {
   const isSubmitted = attempt.code === homework.submittedAttempt.value?.code
-  const submission = isSubmitted ? homework.piece(roundItemOf(homework.task.exercise))?.handed : null
+  const piece = homework.piece(roundItemOf(homework.task.exercise))
+  const submission = isSubmitted ? piece?.handed : null
   const replayedScore = useAttemptScore(homework.task, submission ? null : attempt)
   const score = submission ? storedResultOf(submission) : replayedScore
   if (!score?.result) return <b>{texts.attempt({ n: number })}</b>
   return (
     <span>
-      <b>{formatGrade(score, homework.scale)}</b>
+      {/* The instructor's grade holds for every attempt. */}
+      <b>{piece?.mark ? `${texts.score} ${score.quality ?? '–'}` : formatGrade(score, homework.scale)}</b>
       <br />
       {formatMoves(score.result.moves)}
     </span>

@@ -20,16 +20,16 @@ import { findSeatToken } from '../../storage/seats.ts'
 import { loadMission } from '../../loader/missions.ts'
 import { texts } from '#text/homework'
 
-/** A student's entry on the class roster, with its access token. */
-export type OwnSeat = OwnPass & { token: string; id: string; formerIds: readonly string[] }
+/** A student's entry on the class roster, with its access token and the keys of the items that they are excused from. */
+export type OwnSeat = OwnPass & { token: string; id: string; formerIds: readonly string[]; excused: readonly string[] }
 
 /** Fetches the student whom a token authenticates. Never rejects. */
 export async function fetchOwnSeat(access: ClassAccess, exercise: Exercise): Promise<ApiResult<OwnSeat>> {
   const own = await fetchOwnWork(access)
   if (!own.ok) return own
   const pass = await fetchOwnPass(access, exercise.id)
-  const { student, formerIds } = own.value
-  return pass.ok ? { ok: true, value: { ...pass.value, token: access.key, id: student.id, formerIds } } : pass
+  const { student, formerIds, excused = [] } = own.value
+  return pass.ok ? { ok: true, value: { ...pass.value, token: access.key, id: student.id, formerIds, excused } } : pass
 }
 
 /**

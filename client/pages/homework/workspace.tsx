@@ -3,7 +3,8 @@ import { isSheetId } from '#shared/lesson/sheets/ids.ts'
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { createSheetWork } from '#shared/lesson/sheets/sheet-work.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
-import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
+import { exerciseItemsOf, roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
+import { itemKey } from '#shared/wire/work.ts'
 import { SegmentedControl } from '../../components/controls.tsx'
 import { sheetTitles } from '../../components/homework/exercise-text.ts'
 import { TopBar } from '../../components/panels.tsx'
@@ -77,6 +78,8 @@ export function HomeworkWorkspace({ homework, startsAtSheets, onPlay }: Props) {
     return () => document.removeEventListener('visibilitychange', refreshIfVisible)
   }, [])
   const round = homework.piece(roundItemOf(exercise))
+  const shownItem = exerciseItemsOf(exercise)[step]
+  const isExcused = shownItem !== undefined && homework.seat.value?.excused.includes(itemKey(shownItem)) === true
   const steps = [texts.round, ...titles.map((_, index) => texts.sheet({ n: index + 1 }))]
   return (
     <div class="homework">
@@ -104,6 +107,7 @@ export function HomeworkWorkspace({ homework, startsAtSheets, onPlay }: Props) {
           <Notice kind="error">{homework.needsLinkText}</Notice>
         )}
         {step === 0 && <SignInNotice />}
+        {isExcused && <Notice kind="info">{texts.excused[step === 0 ? 'round' : 'sheet']}</Notice>}
         {step === 0 && round !== undefined && <OwnGrade head={round} />}
         {step === 0 && (
           <ErrorBoundary>

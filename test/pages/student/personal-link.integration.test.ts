@@ -6,6 +6,8 @@ import { assert, fail } from '#shared/sim/model/assert.ts'
 import type { ClassWork, PersonalLinks } from '#shared/wire/work.ts'
 import { texts as coachText } from '#text/coach'
 import { texts as commonText } from '#text/common'
+import { roundItemOf } from '#shared/wire/homework.ts'
+import { itemKey } from '#shared/wire/work.ts'
 import { texts as homeworkText } from '#text/homework'
 import { texts as identityText } from '#text/identity'
 import { texts as joinText } from '#text/join'
@@ -51,6 +53,16 @@ describe('a class with a class list', () => {
     await second.goto(homework)
     await second.waitForText(`${homeworkText.youAre} Ana García`)
     expect((await request<ClassWork>('GET', '')).students).toHaveLength(1)
+  })
+
+  test('tells a student on the homework page that they are excused', async () => {
+    const { homework, link, request, ana } = await createListedClass()
+    const round = roundItemOf((await request<ClassWork>('GET', '')).exercises[0]!)
+    await request('PUT', `/excused/${itemKey(round)}/${ana.id}`, { isExcused: true })
+    const tab = await site.visit(link)
+    await waitForHome(tab, 'Ana García')
+    await tab.goto(homework)
+    await tab.waitForText(homeworkText.excused.round)
   })
 
   test('opens a worksheet in the homework that contains it, so that it is graded there', async () => {

@@ -16,8 +16,6 @@ const HOMEWORK = {
   mission: 'quorum-store',
   level: 'L2',
   nodes: 5,
-  minutes: 2,
-  seed: 7,
   sheets: ['partition-table'],
   dueAtMs: 1,
 } as const
