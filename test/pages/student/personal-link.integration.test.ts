@@ -58,7 +58,7 @@ describe('a class with a class list', () => {
   test('tells a student on the homework page that they are excused', async () => {
     const { homework, link, request, ana } = await createListedClass()
     const round = roundItemOf((await request<ClassWork>('GET', '')).exercises[0]!)
-    await request('PUT', `/excused/${itemKey(round)}/${ana.id}`, { isExcused: true })
+    await request('PUT', `/excused/${itemKey(round)}/${ana.student.id}`, { isExcused: true })
     const tab = await site.visit(link)
     await waitForHome(tab, 'Ana García')
     await tab.goto(homework)
