@@ -68,14 +68,16 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
     )
   if (solo === null)
     return <HomeworkWorkspace homework={homework} startsAtSheets={hasPlayed} onPlay={() => setBriefed(drawAttempt())} />
+  const scoreOfRound = () => scoreOf(gradedResultOf(mission, solo.evaluation.results))
   const closeRound = (): void => {
     homework.save({ round: null })
     lastSaved.current = null
     setPlayed(isOver)
     setSolo(null)
   }
+  const storeAttempt = (): void => homework.chooseIfBetter(homework.saveAttempt(solo), scoreOfRound())
   const leaveRound = (): void => {
-    homework.choose(homework.saveAttempt(solo))
+    storeAttempt()
     closeRound()
   }
   const leaveLabel = exercise.sheets.length === 0 ? texts.goOn.handIn : texts.goOn.sheets
@@ -84,9 +86,12 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
       solo={solo}
       onSave={saveRound}
       onGiveUp={closeRound}
-      grade={isOver && formatLevel(scoreOf(gradedResultOf(mission, solo.evaluation.results)), homework.scale)}
+      grade={isOver && formatLevel(scoreOfRound(), homework.scale)}
       offersSheets={false}
-      onAgain={() => start(drawAttempt())}
+      onAgain={() => {
+        storeAttempt()
+        start(drawAttempt())
+      }}
       nextButton={
         <Button kind="primary" iconAfter="right" onClick={leaveRound}>
           {leaveLabel}

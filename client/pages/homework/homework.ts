@@ -3,6 +3,7 @@ import type { ReadonlySignal } from '@preact/signals'
 import { fingerprintOf, decodeSolution, encodeAttempt } from '#shared/lesson/homework/code/solution.ts'
 import type { Solution, HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { extractMoves, replayAttemptInSteps } from '#shared/lesson/homework/play.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import type { SoloRoundOptions } from '#shared/recording/solo-round.ts'
 import type { SheetId } from '#shared/lesson/sheets/ids.ts'
 import type { SheetWork } from '#shared/lesson/sheets/sheet-work.ts'
@@ -56,6 +57,8 @@ export interface Homework extends Omit<LoadedExercise, 'seat' | 'pieces'> {
   refresh(): Promise<ApiResult<unknown>>
   /** Selects the attempt to hand in. */
   choose(code: string): void
+  /** Selects a new attempt that has `score`, unless the selected one is at least as good. */
+  chooseIfBetter(code: string, score: HomeworkScore): void
   save(change: Partial<StoredHomework>): void
   /** Stores a finished round as an attempt and returns its code. */
   saveAttempt(solo: SoloGame): string
@@ -132,6 +135,17 @@ export function createHomework(loaded: LoadedExercise): Homework {
     return attemptCode
   }
 
+  const choose = (chosen: string): void => save({ chosen, chosenOver: submittedAttempt.peek()?.code ?? null })
+
+  function chooseIfBetter(attemptCode: string, { quality }: HomeworkScore): void {
+    // Without a choice the newest attempt is selected, and that is the new one.
+    const selected = selectedAttempt.peek()
+    const rival = selected?.code === attemptCode ? attempts.peek().findLast(other => other !== selected) : selected
+    const played = rival && runToCompletion(replayAttemptInSteps(task.mission, rival.round, rival.solution.moves))
+    const isKept = played?.ok === true && (played.outcome.result.percent ?? 0) >= (quality ?? 0)
+    choose(rival && isKept ? rival.code : attemptCode)
+  }
+
   function adoptUnseatedWork(): void {
     moveStoredHomework(keyOf(null), ownKey())
     unseatedName.value = null
@@ -183,7 +197,8 @@ export function createHomework(loaded: LoadedExercise): Homework {
     remoteSheet: sheet => parseWorkForSheet(upgradeSheetWork(piece(sheetItemOf(exercise, sheet))?.content), sheet),
     setPiece,
     refresh,
-    choose: chosen => save({ chosen, chosenOver: submittedAttempt.peek()?.code ?? null }),
+    choose,
+    chooseIfBetter,
     save,
     saveAttempt,
     ensureSeat() {

@@ -9,7 +9,7 @@ import { isBlank } from '#shared/lesson/sheets/sheet-work.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import { roundItemOf, sheetItemOf } from '#shared/wire/homework.ts'
 import type { WorkItem } from '#shared/wire/work.ts'
-import { parseWorkForSheet, fingerprintWork } from '../../model/sheets/draft.ts'
+import { parseWorkForSheet } from '../../model/sheets/draft.ts'
 import type { StoredHomework } from './storage.ts'
 import { createPieceWriter } from '../../api/work.ts'
 import type { Homework } from './homework.ts'
@@ -98,12 +98,12 @@ export function isRoundChanged({ selectedAttempt, submittedAttempt }: Homework):
   return selectedAttempt.value !== null && selectedAttempt.value.code !== submittedAttempt.value?.code
 }
 
-/** Returns whether handing in would send this worksheet. */
+/** Returns whether handing in would send this worksheet. Another attempt's data alone is no change by the student. */
 export function isSheetChanged(homework: Homework, work: SheetWork): boolean {
   if (isBlank(work)) return false
   const remote = homework.remoteSheet(work.sheet)
   if (remote === null || homework.piece(sheetItemOf(homework.task.exercise, work.sheet))?.hasDraft === true) return true
-  return fingerprintWork(remote) !== fingerprintWork(work)
+  return formKey(remote) !== formKey(work) || checksumAnswers(remote) !== checksumAnswers(work)
 }
 
 /** `outdated`: the server has something that the page had not shown. It shows it now, and nothing was overwritten. */

@@ -11,6 +11,10 @@ import { texts as playText } from '#text/play'
 import { texts as sheetText } from '#text/sheet'
 import { texts as termText } from '#text/term'
 import { temporaryFolder } from '../../helpers/cleanup.ts'
+import { encodeRecording, recordingEndMs } from '#shared/recording/format.ts'
+import { solve, taskOf } from '../../shared/lesson/homework/solved.ts'
+import { answerCorrectly } from '../../shared/missions/card-students.ts'
+import { alwaysErring } from '../../shared/missions/scored-students.ts'
 import { createClassWithHomework } from '../../e2e/homework/steps.ts'
 import { openClassAt, removeStudentAt, startTestServer } from '../../server/harness/classroom.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
@@ -103,6 +107,39 @@ describe('the seats, keys and drafts in a browser', () => {
       request.method === 'GET' && request.url.includes('/work/') ? fetch(request).then(withOtherPercent) : undefined
     await tab.reload()
     await tab.find('.homework-brief label', 'score 37')
+  })
+
+  test.each([
+    ['keep a handed-in round that is at least as good', 'correct', { round: 1, sheet: 1 }],
+    ['replace a worse round, and leave its untouched worksheet', 'wrong', { round: 2, sheet: 1 }],
+  ] as const)('%s, after another attempt', async (_title, earlier, counts) => {
+    const { code, exercise, path, tab: gradesPath } = await createClassWithHomework(site.url)
+    const keys = [gradesPath.split('#')[1] ?? '']
+    const countSubmissions = async (): Promise<object> => {
+      const { pieces } = (await httpRequest<ClassWork>(site.url, `/api/classes/${code}/work`, { keys })).body
+      return Object.fromEntries(pieces.map(({ item, submission }) => [item.kind, submission.n]))
+    }
+    const task = taskOf('heartbeat', exercise)
+    const [good, bad] = [answerCorrectly, alwaysErring(() => true)].map((strategy, seed) =>
+      solve(task, { seed, strategy }),
+    )
+    const tab = await site.visit(path)
+    await tab.fill(homeworkText.name, 'Ana')
+    await startHomework(tab)
+    const roundKey = Object.keys(tab.profile.localStorage).find(key => key.endsWith('.round')) ?? ''
+    for (const { recording } of earlier === 'correct' ? [good!, bad!] : [bad!, good!]) {
+      await tab.goto('/')
+      const saved = `${recordingEndMs(recording)}\n${encodeRecording(recording)}`
+      tab.profile.localStorage.setItem(roundKey, JSON.stringify(saved))
+      await tab.goto(path)
+      await playToWorksheets(tab)
+      if ((await findField(tab)).value === '') await write(tab, 'First thoughts.')
+      await tab.click('button', new RegExp(`^${homeworkText.handIn}`))
+      await tab.findControl('button', homeworkText.handInAgain)
+      await tab.waitForNone('[role="status"]', homeworkText.sending)
+    }
+    expect(await countSubmissions()).toEqual(counts)
+    await tab.waitForText('(score 100)')
   })
 
   test('let homework continue on another laptop, with its round in time and nothing overwritten unseen', async () => {
