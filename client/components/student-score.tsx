@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import { STAR_SCORES } from '#shared/analysis/student-score.ts'
-import { formatMoves } from '#shared/describe/results.ts'
+import { formatCalculation, formatMoves } from '#shared/describe/results.ts'
 import type { StudentScore } from '#shared/sim/model/results.ts'
 import { texts as resultText } from '#text/results'
 import { texts } from '#text/student-score'
@@ -48,7 +48,7 @@ export function ScoreSummary({ score: { percent, moves, stars, shortfall }, grad
       <p class="score-counts">
         <b>{moves.right + moves.wrong === 0 ? texts.shortfall['no-answers'] : formatMoves({ ...moves, late: 0 })}</b>{' '}
         <span>
-          {shortfall !== null && shortfall !== 'no-answers' && reasons[shortfall]} {remark}
+          {shortfall === null ? formatCalculation(moves) : shortfall !== 'no-answers' && reasons[shortfall]} {remark}
         </span>
       </p>
       {grade === undefined ? (

@@ -45,3 +45,12 @@ export const formatMoves = ({ right, wrong, unsafe, late }: MoveCounts): string 
     late,
     total: right + wrong,
   })
+
+const FACTORS_LISTED_MAX = 4
+
+/** Writes out a score that unsafe answers lowered, e.g. `100 × (18 − 2) / 20 × ¾ × ¾`. Returns null for any other. */
+export function formatCalculation({ right, wrong, unsafe = 0 }: MoveCounts): string | null {
+  if (unsafe === 0 || right <= wrong) return null
+  const penalty = unsafe <= FACTORS_LISTED_MAX ? ' × ¾'.repeat(unsafe) : ` × ¾^${unsafe}`
+  return `100 × (${right} − ${wrong}) / ${right + wrong}${penalty}`
+}

@@ -4,7 +4,7 @@
 import { useRef, useState } from 'preact/hooks'
 import { personOf } from '#shared/classroom/confirmed-names.ts'
 import type { GradingScale } from '#shared/classroom/grading-scale.ts'
-import { formatMoves } from '#shared/describe/results.ts'
+import { formatCalculation, formatMoves } from '#shared/describe/results.ts'
 import { storedResultOf } from '#shared/lesson/homework/result.ts'
 import type { HomeworkScore } from '#shared/lesson/homework/result.ts'
 import { failsEarlierRule } from '#shared/lesson/term/homework-levels.ts'
@@ -39,9 +39,11 @@ export interface WorkTarget {
 /** Returns the sentences that explain a round's score: its counts, and the rule if that is an earlier one. */
 export function explainScore(score: HomeworkScore): string[] {
   const { quality, result } = score
+  const calculation = result && formatCalculation(result.moves)
   const missedCount = result?.moves.missed ?? 0
   return [
     result !== null && `${formatMoves({ ...result.moves, late: 0 })}.`,
+    calculation !== null && `${calculation}.`,
     missedCount > 0 && texts.missed({ count: missedCount }),
     quality !== null && isOfEarlierRule(result?.moves) && texts.earlierRule,
     ...(failsEarlierRule(score) && result?.shortfall
