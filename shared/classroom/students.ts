@@ -36,6 +36,16 @@ export function joinClass(
   return !added.ok || record.clusters.length === 0 ? added : takeSeat(added.record, id)
 }
 
+/**
+ * Tests whether a typed name may look like the students who already have it. It may during a lesson behind a temporary
+ * hostname, if all of them are on the class list and have never signed in, because none of them can. The name still
+ * gets a record of its own, as if the list had been added later.
+ */
+const mayShareName = (record: ClassRecord, name: string): boolean =>
+  record.publicLink !== undefined &&
+  record.hadTemporaryHostname === true &&
+  findLookAlikes(name, record.students).every(student => isListed(student) && student.isLinkUsed === false)
+
 /** Adds a student to the roster without a seat, even if the class has ended. Submitting work needs no seat. */
 export function addToRoster(
   record: ClassRecord,
@@ -49,14 +59,15 @@ export function addToRoster(
   const cleaned = cleanName(rawName)
   if (!cleaned.ok) return cleaned
   if (areTypedNamesFull(record)) return rejectChange({ code: 'class-full' })
-  const name = distinctName(cleaned.name, record.students)
+  const name = mayShareName(record, cleaned.name) ? cleaned.name : distinctName(cleaned.name, record.students)
   const student: Student = { id, ...nameFields(name), tokenHash, ...details, isProvisional: true }
   return acceptChange({ ...record, students: [...record.students, student] })
 }
 
 /**
  * Returns the students whom somebody who types `rawName` may be: those with that name or a look-alike who are not
- * connected. Listed students take precedence over others, and then equal names over look-alikes.
+ * connected. Listed students take precedence over others, and then equal names over look-alikes. Nobody is
+ * returned for a name that may be shared.
  */
 export function findAbsentNamesakes(
   record: ClassRecord,
@@ -64,7 +75,7 @@ export function findAbsentNamesakes(
   connectedIds: ReadonlySet<string>,
 ): Student[] {
   const cleaned = cleanName(rawName)
-  if (!cleaned.ok) return []
+  if (!cleaned.ok || mayShareName(record, cleaned.name)) return []
   const prefer = (students: Student[], isPreferred: (student: Student) => boolean): Student[] =>
     students.some(isPreferred) ? students.filter(isPreferred) : students
   const absent = findLookAlikes(cleaned.name, record.students).filter(({ id }) => !connectedIds.has(id))

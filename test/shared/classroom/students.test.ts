@@ -11,6 +11,7 @@ import {
   addToRoster,
   claimOf,
   cleanClassListInSteps,
+  findAbsentNamesakes,
   mergeStudents,
   nameInGame,
   removeStudents,
@@ -221,6 +222,31 @@ describe('claimOf somebody who types "Ian"', () => {
     ['is empty if several students fit', [typed, { ...typed, id: 'other' }], [], {}],
   ])('%s', (_, students, connected, claim) => {
     expect(claimOf(withStudents(...students), 'Ian', new Set(connected))).toEqual(claim)
+  })
+})
+
+describe('somebody who types a name from the class list', () => {
+  const ana = student('listed', { name: 'Ana', listKey: 'k', isLinkUsed: false })
+  const publicLink = { url: 'https://example.org', closesAtMs: 1 }
+  const temporary = { publicLink, hadTemporaryHostname: true } as const
+
+  test('keeps it behind a temporary hostname, without a question and in a record of their own', () => {
+    const before = { ...withStudents(ana), ...temporary }
+    expect(findAbsentNamesakes(before, 'Ana', new Set())).toEqual([])
+    const [listed, typed] = unwrap(addToRoster(before, 'new', 'Ana', 'hash')).students
+    expect(listed).toEqual(ana)
+    expect(typed).toEqual({ id: 'new', ...nameFields('Ana'), tokenHash: 'hash', isProvisional: true })
+  })
+
+  test.each<[string, Partial<ClassRecord>]>([
+    ['behind a permanent hostname', { publicLink }],
+    ['after the lesson with a temporary hostname', { hadTemporaryHostname: true }],
+    ['if that student has used their link', { ...temporary, students: [{ ...ana, isLinkUsed: true }] }],
+    ['if somebody has typed it before', { ...temporary, students: [ana, student('first', { name: 'ana' })] }],
+  ])('is asked, and gets a number, %s', (_, fields) => {
+    const before = { ...withStudents(ana), ...fields }
+    expect(findAbsentNamesakes(before, 'Ana', new Set())).toMatchObject([{ id: 'listed' }])
+    expect(unwrap(addToRoster(before, 'new', 'Ana', 'hash')).students.at(-1)?.name).toBe('Ana 2')
   })
 })
 
