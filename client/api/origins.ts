@@ -59,6 +59,15 @@ export function getPermanentLinkUrl(): string | null {
 /** Returns the URL of the start page at which students join now, without a trailing slash. */
 export const getJoinBaseUrl = (): string => getVerifiedLinkUrl() ?? getServerUrl()
 
+/**
+ * Returns the address of the public link if homework uses it, and otherwise null. A permanent hostname serves the class
+ * again whenever the link is opened. A temporary one may pass to a stranger, so it is shown only while it is open.
+ */
+export const getHomeworkLinkUrl = (): string | null => getPermanentLinkUrl() ?? getVerifiedLinkUrl()
+
+/** Returns the URL of the start page under which students do homework, without a trailing slash. */
+export const getHomeworkBaseUrl = (): string => getHomeworkLinkUrl() ?? getServerUrl()
+
 /** The server's addresses if it runs in a container with its own network. Empty otherwise. */
 export const containerHosts = signal<readonly string[]>([])
 

@@ -5,7 +5,7 @@ import { formatDuration } from '#shared/i18n/format.ts'
 import { isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { isOnPublicLink } from '../../navigation/paths.ts'
-import { getServerUrl, stripProtocol } from '../../api/origins.ts'
+import { getHomeworkBaseUrl, stripProtocol } from '../../api/origins.ts'
 import { texts } from '#text/slides'
 import { ConceptCard } from '../cards/concept-card.tsx'
 import { exerciseTitle, formatDateTime } from '../homework/exercise-text.ts'
@@ -101,7 +101,7 @@ export function SlideView({ slide, code, elapsedMs, submissionCount, homework }:
           </ul>
           {!isOnPublicLink && (
             <p class="slide-foot">
-              {texts.home.where({ address: `${stripProtocol(getServerUrl())}/sheet?class=${code}` })}
+              {texts.home.where({ address: `${stripProtocol(getHomeworkBaseUrl())}/sheet?class=${code}` })}
             </p>
           )}
         </div>

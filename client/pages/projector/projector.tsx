@@ -229,7 +229,7 @@ function ProjectorSlide({ slide, view: { title, code, activeSlide, homework = []
       <p>
         {slidesTexts.join({ hostname: stripProtocol(getJoinBaseUrl()) })} <b class="mono">{formatClassCode(code)}</b>
       </p>
-      {slide.kind === 'home' && <AddressNotice use="later" />}
+      {slide.kind === 'home' && <AddressNotice use="homework-slide" />}
     </main>
   )
 }

@@ -11,6 +11,7 @@ import { texts as playText } from '#text/play'
 import { texts } from '#text/public-link'
 import { texts as errorText } from '#text/server-errors'
 import { texts as studentText } from '#text/students'
+import { createClassWithHomework } from '../../e2e/homework/steps.ts'
 import { inBatches } from '../../helpers/in-batches.ts'
 import { joinAt, startRound } from '../../server/harness/classroom.ts'
 import { httpRequest } from '../../server/harness/played-class.ts'
@@ -37,6 +38,21 @@ describe('"Students cannot connect?" on a server without a public link', () => {
       `ngrok http 127.0.0.1:${port + 1} --url https://abc.ngrok-free.app`,
       `npm start -- --port ${port} --public-url https://abc.ngrok-free.app --permanent-hostname`,
     ])
+  })
+
+  test('is offered before personal links that name a private address are downloaded', async () => {
+    const { code, secret } = await openClass(site)
+    const people = [{ key: 'ana@example.org', name: 'Ana' }]
+    await httpRequest(site.url, `/api/classes/${code}/work/list`, { method: 'POST', keys: [secret], body: { people } })
+    const profile = site.newProfile()
+    const json = { addresses: ['192.168.1.5'], isContainer: false }
+    profile.intercept = ({ url }) => (url.endsWith('/api/addresses') ? Response.json(json) : undefined)
+    const view = await profile.visit(`/instructor#${code}.${secret}`)
+    await view.click('button', instructorText.roster.manage)
+    await view.waitForText(addressText.private.personal({ hostname: '192.168.1.5' }))
+    expect(view.text().split(studentText.links.download)[0]).toContain(addressText.otherwise.personal)
+    await view.click('button', addressText.setUpLink)
+    await view.find('.tunnel-steps')
   })
 
   test('drops the option for personal links if the instructor says that the hostname may change', async () => {
@@ -100,6 +116,18 @@ describe.each([false, true])('a public link whose hostname is permanent: %s', is
     await view.click('button', studentText.merge[isPermanent ? 'yes' : 'yesConfirm'])
     await view.waitForText(studentText.title({ count: 1 }))
     expect((await httpRequest(tunnel.url, `${path}/own`, { keys: [token] })).status === 200).toBe(!isPermanent)
+  })
+
+  test('is in the address of homework while it is open, and while it is closed only then', async () => {
+    const { code, path, tab } = await createClassWithHomework(site.url)
+    const grades = await site.visit(tab)
+    const addresses = (): string[] => grades.getAllByRole<HTMLInputElement>('textbox').map(({ value }) => value)
+    await grades.waitForText(isPermanent ? addressText.homeworkLink : addressText.closedLink)
+    expect(addresses().includes(tunnel.url + path)).toBe(isPermanent)
+    const request = { method: 'PUT', keys: tab.split('#').slice(1), body: { secret: site.running.publicLink?.secret } }
+    await httpRequest(site.url, `/api/classes/${code}/public-link`, request)
+    await grades.waitForText(addressText.homeworkLink)
+    expect(addresses()).toContain(tunnel.url + path)
   })
 
   test('reminds a student of their personal link only then', async () => {

@@ -5,7 +5,8 @@ import { Button, NewTabLink } from '../../../components/controls.tsx'
 import { homeworkOfClass } from '../../../components/homework/homework-list.ts'
 import type { HomeworkEntry } from '../../../components/homework/homework-list.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
-import { canUsePersonalLinks, startPollingOrigins, getServerUrl } from '../../../api/origins.ts'
+import { canUsePersonalLinks, startPollingOrigins, getHomeworkBaseUrl } from '../../../api/origins.ts'
+import { watchPublicLink } from '../../../api/public-link.ts'
 import { getMissionIfLoaded, isMissionLoading } from '../../../loader/missions.ts'
 import { texts } from '#text/homework-tab'
 import { isListed } from '#shared/classroom/seats.ts'
@@ -35,6 +36,7 @@ type View = 'form' | 'codes' | { id: string; isGrading?: boolean }
 
 /** The homework tab: sets homework, shows and grades what was handed in, and imports codes. */
 export function HomeworkTab(props: ClassWorkProps) {
+  useEffect(() => watchPublicLink(props.access), [])
   const loading = props.work.exercises.filter(({ mission }) => isMissionLoading(mission))
   // The tab waits for its missions only once, so that an exercise assigned elsewhere does not reset it.
   const isReady = useRef(false)
@@ -141,7 +143,7 @@ function ExerciseView({ task, children, ...props }: RenderableProps<ClassWorkPro
   const { site } = exercise
   const url =
     site === undefined
-      ? getServerUrl() + exercisePath(access.code, exercise)
+      ? getHomeworkBaseUrl() + exercisePath(access.code, exercise)
       : formatSiteLink(site, task, work.title, work.scale)
   const [day, setDay] = useState(formatLocalDate(exercise.dueAtMs))
   const [isWithdrawing, setWithdrawing] = useState(false)

@@ -11,6 +11,7 @@ import type { RosterEntry } from '#shared/wire/work.ts'
 import { canUsePersonalLinks } from '../../../api/origins.ts'
 import { nameWithKey } from '../../../components/roster/student-name.tsx'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
+import type { AddressNoticeProps } from '../../../components/class/address-notice.tsx'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
 import { Button, Notice, SelectField } from '../../../components/index.ts'
 import { useListImport, ColumnPicker, ListFilePicker } from '../../../components/roster/column-picker.tsx'
@@ -22,7 +23,7 @@ import type { RosterDialogProps } from '../../../components/roster/confirm-dialo
 import { LinkButtons } from './personal-links.tsx'
 
 /** Adds people to the class list, and hands out their personal links. */
-export function ClassListControls(props: ClassWorkProps) {
+export function ClassListControls({ onSetUpLink, ...props }: ClassWorkProps & Pick<AddressNoticeProps, 'onSetUpLink'>) {
   const { work } = props
   const [isAdding, setAdding] = useState(false)
   const [errorText, setErrorText] = useState<string | null>(null)
@@ -42,6 +43,7 @@ export function ClassListControls(props: ClassWorkProps) {
   return (
     <>
       <p>{!canUseLinks ? texts.noLinks : hasList ? texts.hasList : texts.noList}</p>
+      {canUseLinks && hasList && <AddressNotice use="personal" onSetUpLink={onSetUpLink} />}
       <div class="list-line">
         {work.students.some(hasAccessToRenew) && <LinkButtons {...props} onError={setErrorText} />}
         <Button
@@ -53,7 +55,7 @@ export function ClassListControls(props: ClassWorkProps) {
           {hasList ? texts.list.addMore : texts.list.add}
         </Button>
       </div>
-      {canUseLinks ? hasList && <AddressNotice use="personal" /> : <small>{texts.howToGetLinks}</small>}
+      {!canUseLinks && <small>{texts.howToGetLinks}</small>}
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       {isAdding && <ClassListDialog {...props} list={list} onClose={stopAdding} />}
     </>

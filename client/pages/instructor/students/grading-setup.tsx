@@ -20,7 +20,14 @@ export function GradingSetupDialog({ session }: { session: InstructorSession }) 
     <Dialog name="grading-setup" title={texts.setup.title} onClose={session.closeSheet}>
       <p role="status">{listedCount === 0 ? texts.setup.realNames : texts.setup.listed({ count: listedCount })}</p>
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
-      {work !== null && <ClassListControls access={access} work={work} refresh={refresh} />}
+      {work !== null && (
+        <ClassListControls
+          access={access}
+          work={work}
+          refresh={refresh}
+          onSetUpLink={() => (session.sheet.value = 'join-help')}
+        />
+      )}
       {work !== null && listedCount > 0 && canUsePersonalLinks(work) && (
         <LinksOnlyOffer access={access} work={work} refresh={refresh} />
       )}

@@ -126,7 +126,10 @@ function LoadedList({
                 }
               />
 
-              <ClassListControls {...roster} />
+              <ClassListControls
+                {...roster}
+                onSetUpLink={lobby === null ? undefined : () => (session.sheet.value = 'join-help')}
+              />
               {lobby !== null && <ClassControls session={session} lobby={lobby} />}
             </>
           ) : (
