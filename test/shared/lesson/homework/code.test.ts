@@ -158,20 +158,19 @@ describe('homework code verification', { tags: 'slow' }, () => {
     expect(checked.ok && isVerified(replay(checked.outcome.recording))).toBe(true)
   })
 
-  test('rejects malicious bits with a valid checksum', () => {
+  test('reads no other round from malicious bits with a valid checksum', () => {
     const whole = unwrapCode(code)
     const bits = whole.ok ? whole.bits : []
     const endless = new BitWriter()
     endless.natural(2 ** 38)
     for (let n = 0; n < 300; n++) {
       const prefix = bits.slice(0, drawBetween(1, 'kept', n, 0, 0, bits.length))
-      // Longer than the worksheets, whose text it could otherwise complete.
       const noise = Array.from({ length: 1_000 }, (_, index): Bit =>
         drawBetween(1, 'noise', n, index, 0, n % 9) === 0 ? 1 : 0,
       )
-      expect(decodeSolution(wrapCode([...prefix, ...(n % 2 === 0 ? endless.bits : []), ...noise]), [task]).ok).toBe(
-        false,
-      )
+      const decoded = decodeSolution(wrapCode([...prefix, ...(n % 2 === 0 ? endless.bits : []), ...noise]), [task])
+      // Noise may happen to be the text of a worksheet, which a student is free to write.
+      expect(decoded.ok ? decoded.solution.moves : solution.moves).toEqual(solution.moves)
     }
     const [first] = solution.moves
     expect(rejectionOf(forged({ moves: Array.from({ length: MOVES_MAX + 1 }, () => first!) }))).toEqual({

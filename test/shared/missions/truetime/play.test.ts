@@ -98,11 +98,15 @@ describe('the debrief of truetime', () => {
     expect(textsOf(explanation.truth.board)).toContain(texts.play.pictures.risk.outcome({ node: 'B' }))
   })
 
-  test('opens on the bad clock if its student was only late', tierOf(mission), () => {
-    const setup = { seed: 1, seats: [1], position: 'bad-clock', durationMs: 180_000, reactionS: [8, 14] } as const
-    const { reviews } = debriefOf(playWithStudents(mission, setup).recording)
-    expect(reviews.slice(0, 2).map(({ kind }) => kind)).toEqual(['broken-assumption', 'delay'])
-  })
+  test(
+    'opens on the bad clock if its student was only late, and does not list that as a mistake',
+    tierOf(mission),
+    () => {
+      const setup = { seed: 1, seats: [1], position: 'bad-clock', durationMs: 180_000, reactionS: [8, 14] } as const
+      const { reviews } = debriefOf(playWithStudents(mission, setup).recording)
+      expect(reviews.map(({ kind }) => kind)).toEqual(['broken-assumption'])
+    },
+  )
 
   test.each([1, 2, 3])('opens on the bad clock if its student made no mistake (seed %i)', tierOf(mission), seed => {
     const { recording } = playWithStudents(mission, { seed, seats: [1], position: 'bad-clock', durationMs: 180_000 })
