@@ -20,7 +20,7 @@ import { findSeatToken } from '../../storage/seats.ts'
 import { loadMission } from '../../loader/missions.ts'
 import { texts } from '#text/homework'
 
-/** A student's entry on the class roster, with its access token and the keys of the items that they are excused from. */
+/** A student's entry on the class roster, with its access token and the keys of their excused items. */
 export type OwnSeat = OwnPass & { token: string; id: string; formerIds: readonly string[]; excused: readonly string[] }
 
 /** Fetches the student whom a token authenticates. Never rejects. */

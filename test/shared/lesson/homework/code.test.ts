@@ -158,7 +158,7 @@ describe('homework code verification', { tags: 'slow' }, () => {
     expect(checked.ok && isVerified(replay(checked.outcome.recording))).toBe(true)
   })
 
-  test('reads no other round from malicious bits with a valid checksum', () => {
+  test('rejects malicious bits with a valid checksum', () => {
     const whole = unwrapCode(code)
     const bits = whole.ok ? whole.bits : []
     const endless = new BitWriter()
@@ -168,9 +168,8 @@ describe('homework code verification', { tags: 'slow' }, () => {
       const noise = Array.from({ length: 1_000 }, (_, index): Bit =>
         drawBetween(1, 'noise', n, index, 0, n % 9) === 0 ? 1 : 0,
       )
-      const decoded = decodeSolution(wrapCode([...prefix, ...(n % 2 === 0 ? endless.bits : []), ...noise]), [task])
-      // Noise may happen to be the text of a worksheet, which a student is free to write.
-      expect(decoded.ok ? decoded.solution.moves : solution.moves).toEqual(solution.moves)
+      // Noise may happen to be well-formed moves, which only the replay refuses.
+      expect(check(wrapCode([...prefix, ...(n % 2 === 0 ? endless.bits : []), ...noise]), task).ok).toBe(false)
     }
     const [first] = solution.moves
     expect(rejectionOf(forged({ moves: Array.from({ length: MOVES_MAX + 1 }, () => first!) }))).toEqual({
