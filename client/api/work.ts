@@ -5,12 +5,13 @@ import type { AdmissionPolicy } from '#shared/classroom/class-record.ts'
 import type { NameConfirmation } from '#shared/classroom/confirmed-names.ts'
 import type { Json } from '#shared/sim/model/types.ts'
 import type { NamesakeChoice } from '#shared/wire/messages.ts'
-import { itemKey, REMOVAL_TIMEOUT_MS, REPLAY_TIMEOUT_MS } from '#shared/wire/work.ts'
+import { excuseKey, itemKey, REMOVAL_TIMEOUT_MS, REPLAY_TIMEOUT_MS } from '#shared/wire/work.ts'
 import type {
   ClassWork,
   EarlierVersion,
   EarlierVersionWithContent,
   EnrolmentResult,
+  Excusable,
   ListedPerson,
   PersonalLinks,
   StudentMerge,
@@ -174,14 +175,14 @@ export const gradeSubmission = (
 ): Promise<ApiResult<GradeResult>> =>
   retryWithBackoff(() => fetchWorkJson(access, `${submissionPath(piece)}/mark`, { method: 'PUT', body }))
 
-/** Excuses a student from an item, or takes that back. Retries for a minute while the server is unreachable. */
+/** Excuses a student from work or a round, or takes that back. Retries for a minute while the server is unreachable. */
 export const setExcused = (
   access: ClassAccess,
-  { student, item }: Pick<SubmittedPiece, 'student' | 'item'>,
+  { student, item }: { student: string; item: Excusable },
   isExcused: boolean,
 ): Promise<ApiResult<object>> =>
   retryWithBackoff(() =>
-    fetchWorkJson(access, `/excused/${itemKey(item)}/${encodeURIComponent(student)}`, {
+    fetchWorkJson(access, `/excused/${excuseKey(item)}/${encodeURIComponent(student)}`, {
       method: 'PUT',
       body: { isExcused },
     }),

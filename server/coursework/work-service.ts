@@ -5,6 +5,7 @@ import { belongsToExercise } from '#shared/wire/homework.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import {
   CONTENT_BYTES_MAX,
+  excuseKey,
   itemKey,
   parseItemKey,
   parseOccasion,
@@ -15,6 +16,7 @@ import {
 import type {
   EarlierVersion,
   EarlierVersionWithContent,
+  Excusable,
   GradeRequest,
   GradeResult,
   PieceWrite,
@@ -30,6 +32,7 @@ import type { ClassRegistry } from '../ownership/class-registry.ts'
 import { StoreError } from '../store/types.ts'
 import type { Store } from '../store/types.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import { isFinished } from '#shared/classroom/counted-rounds.ts'
 import { setExcused } from '#shared/classroom/students.ts'
 import { hasPersonalLink } from '#shared/classroom/tokens.ts'
 import { isProvisional } from '#shared/classroom/typed-names.ts'
@@ -310,13 +313,15 @@ export class WorkService {
     })
   }
 
-  /** Excuses a student from an assigned item, whether or not they have handed it in, or takes that back. */
-  async setExcused(context: WorkContext, student: string, item: WorkItem, isExcused: boolean): Promise<void> {
+  /** Excuses a student from a finished round or from assigned work, handed in or not, or takes that back. */
+  async setExcused(context: WorkContext, student: string, item: Excusable, isExcused: boolean): Promise<void> {
     if (isExcused) {
-      requireAssigned(context.record, item)
+      if (item.kind !== 'attendance') requireAssigned(context.record, item)
+      else if (!isFinished(context.record, item.round))
+        throw unprocessableError({ code: 'round-not-finished', round: item.round })
       await this.roster.establish(context, student)
     }
-    await this.roster.change(context, record => setExcused(record, student, itemKey(item), isExcused))
+    await this.roster.change(context, record => setExcused(record, student, excuseKey(item), isExcused))
     this.roster.notifyOfWork(context, student)
   }
 

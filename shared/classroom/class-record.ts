@@ -161,7 +161,7 @@ export interface RosterEntry {
   isProvisional?: true
   /** How many browsers merges have signed in as this typed name, its own included. Absent if there is only that one. */
   browserCount?: number
-  /** The `itemKey` of each piece of work from which an instructor has excused the student. Absent if there is none. */
+  /** The `excuseKey` of all work and rounds from which the student is excused. Absent if there is none. */
   excused?: readonly string[]
 }
 

@@ -9,10 +9,12 @@ import { roundNumberOf } from './practice.ts'
 export const isCounted = ({ uncountedRounds = [] }: ClassRecord, round: number): boolean =>
   !uncountedRounds.includes(round)
 
+export const isFinished = (record: ClassRecord, round: number): boolean =>
+  round <= roundNumberOf(record, record.phase === 'round' ? record.round - 1 : record.round)
+
 /** Includes a round in the results, or leaves it out. Rejects a round that has not finished. */
 export function setRoundCounted(record: ClassRecord, round: number, counts: boolean): ClassChange {
-  const finishedCount = roundNumberOf(record, record.phase === 'round' ? record.round - 1 : record.round)
-  if (round > finishedCount) return rejectChange({ code: 'round-not-finished', round })
+  if (!isFinished(record, round)) return rejectChange({ code: 'round-not-finished', round })
   const others = record.uncountedRounds?.filter(other => other !== round) ?? []
   return acceptChange({ ...record, uncountedRounds: counts ? others : [...others, round] })
 }

@@ -191,17 +191,17 @@ const withClaim = ({ claims: _before, ...student }: Student, claims: string | nu
   claims === null || claims === student.id ? student : { ...student, claims }
 
 /** Replaces the items from which a student is excused. */
-const withExcuses = ({ excused: _before, ...student }: Student, itemKeys: readonly string[]): Student =>
-  itemKeys.length === 0 ? student : { ...student, excused: [...new Set(itemKeys)] }
+const withExcuses = ({ excused: _before, ...student }: Student, keys: readonly string[]): Student =>
+  keys.length === 0 ? student : { ...student, excused: [...new Set(keys)] }
 
-/** Excuses a student from the item with the key `itemKey`, or takes that back. Either holds for all their records. */
-export function setExcused(record: ClassRecord, id: string, itemKey: string, isExcused: boolean): ClassChange {
+/** Excuses a student from what has this `excuseKey`, or takes that back. Either holds for all their records. */
+export function setExcused(record: ClassRecord, id: string, key: string, isExcused: boolean): ClassChange {
   const person = personOf(record.students, id)
   if (person === undefined) return rejectChange({ code: 'student-not-found' })
   const students = record.students.map(student => {
     if (!person.recordIds.includes(student.id)) return student
-    const others = (student.excused ?? []).filter(other => other !== itemKey)
-    return withExcuses(student, isExcused && student.id === person.id ? [...others, itemKey] : others)
+    const others = (student.excused ?? []).filter(other => other !== key)
+    return withExcuses(student, isExcused && student.id === person.id ? [...others, key] : others)
   })
   return acceptChange({ ...record, students })
 }

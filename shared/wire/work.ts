@@ -37,6 +37,28 @@ export function parseItemKey(key: string): WorkItem | null {
     : null
 }
 
+/**
+ * Attendance at a class round. `round` is its number as `roundNumberOf` gives it, which neither practice nor leaving a
+ * round out of the results changes.
+ */
+export interface RoundAttendance {
+  kind: 'attendance'
+  round: number
+}
+
+/** What a student can be excused from. */
+export type Excusable = WorkItem | RoundAttendance
+
+/** Returns the key under which an excuse is stored. For work it is the `itemKey`. */
+export const excuseKey = (item: Excusable): string =>
+  item.kind === 'attendance' ? `attendance.${item.round}` : itemKey(item)
+
+/** Parses the `excuseKey` of a round's attendance. Returns null for any other string. */
+export function parseAttendanceKey(key: string): RoundAttendance | null {
+  const [, round] = /^attendance\.([1-9]\d{0,5})$/.exec(key) ?? []
+  return round === undefined ? null : { kind: 'attendance', round: Number(round) }
+}
+
 /** When an item was assigned: in class after `round` rounds (0 before the first), or as part of the given homework. */
 export type Occasion = { round: number } | { homework: string }
 

@@ -148,8 +148,9 @@ export async function forEachOverlay(
   const openers = await found.evaluate(elements =>
     elements.map((element, index) => {
       const { textContent, ariaLabel, ariaHasPopup, ariaChecked } = element
-      // All cells of a column of the term table open the same dialog.
-      const column = element.closest<HTMLTableCellElement>('.term-grid td')?.cellIndex
+      // All cells of a column of the term table open the same dialog, and so do those of all rounds.
+      const cell = element.closest<HTMLTableCellElement>('.term-grid td')
+      const column = cell?.matches('.term-round') === true ? 'round' : cell?.cellIndex
       const label = textContent.trim() || (ariaLabel ?? '')
       const opensDialog = ariaHasPopup === 'dialog'
       // A dialog looks the same in every state of its page.

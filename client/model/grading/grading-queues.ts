@@ -4,7 +4,7 @@ import { groupBy } from '#shared/util/group-by.ts'
 import { itemKey, gradingStatusOf } from '#shared/wire/work.ts'
 import type { SubmittedPiece, WorkItem } from '#shared/wire/work.ts'
 
-/** All submissions for one assigned worksheet, ordered by first submission, so that new ones are always appended. */
+/** All submissions for one assigned worksheet, ordered by first submission. */
 export interface GradingQueue {
   key: string
   item: WorkItem

@@ -1,3 +1,4 @@
+import type { SeatedParticipation } from '#shared/lesson/term/table.ts'
 import { itemKey } from '#shared/wire/work.ts'
 import type { SubmittedPiece } from '#shared/wire/work.ts'
 import { replaceUrl } from '../../storage/history-entry.ts'
@@ -34,6 +35,10 @@ export function clearPieceFromUrl(): void {
   for (const name of ['item', 'student', 'exercise']) url.searchParams.delete(name)
   replaceUrl(url)
 }
+
+/** Returns the URL of a student's report of a class round. */
+export const reportPath = ({ recording, node }: SeatedParticipation): string =>
+  pathTo(`/report/${recording}#node=${node}`)
 
 /** Returns the URL of a class's instructor view. It has the key only if this browser has not saved it. */
 export const instructorPath = ({ code, key }: ClassAccess, query: '' | '?students' = ''): string =>

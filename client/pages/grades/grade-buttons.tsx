@@ -22,7 +22,8 @@ interface GradeButtonsProps {
   onFeedbackInput: (text: string) => void
   onFeedbackBlur: () => void
   onGrade: (level: GradeLevel) => void
-  clearLabel: string
+  /** Null if the caller has its own control for that. */
+  clearLabel: string | null
   onClearGrade: () => void
 }
 
@@ -65,11 +66,9 @@ export function GradeButtons({ currentLevel, hasShortcuts, feedback, ...props }:
           }}
         />
       </label>
-      {currentLevel === null ? (
-        feedback !== '' && <small>{hasShortcuts ? texts.commentHint : texts.commentHintWithoutKeys}</small>
-      ) : (
-        <LinkButton onClick={props.onClearGrade}>{props.clearLabel}</LinkButton>
-      )}
+      {currentLevel === null
+        ? feedback !== '' && <small>{hasShortcuts ? texts.commentHint : texts.commentHintWithoutKeys}</small>
+        : props.clearLabel !== null && <LinkButton onClick={props.onClearGrade}>{props.clearLabel}</LinkButton>}
     </div>
   )
 }

@@ -12,15 +12,16 @@ import { fullTitle, itemTitle } from '#shared/lesson/term/items.ts'
 import { isOfEarlierRule } from '#shared/lesson/term/table.ts'
 import { createResultLookup } from '#shared/lesson/term/work-result.ts'
 import { belongsToExercise, exerciseItemsOf } from '#shared/wire/homework.ts'
-import { gradingStatusOf, itemKey } from '#shared/wire/work.ts'
-import type { GradeLevel, SubmittedPiece, WorkItem } from '#shared/wire/work.ts'
+import { excuseKey, gradingStatusOf } from '#shared/wire/work.ts'
+import type { Excusable, GradeLevel, SubmittedPiece, WorkItem } from '#shared/wire/work.ts'
 import { texts as all } from '#text/grades'
 import { texts as termText } from '#text/lesson/term'
 import { texts as resultText } from '#text/results'
 import { setExcused } from '../../api/work.ts'
 import type { ClassWorkProps } from '../../api/work.ts'
 import { formatGrade } from '../../components/homework/grade-text.ts'
-import { Checkbox, Dialog, Notice } from '../../components/index.ts'
+import { lazyComponent } from '../../components/hooks/use-loaded.ts'
+import { Checkbox, Dialog, LinkButton, Notice } from '../../components/index.ts'
 import { trackChange } from '../../model/grading/pending-changes.ts'
 import { pieceUrl } from './addresses.ts'
 import { GradeButtons } from './grade-buttons.tsx'
@@ -28,6 +29,8 @@ import { describeUnsavedGrades, outbox, saveGrade } from './grade-outbox.ts'
 import './work-dialog.css'
 
 const texts = all.work
+
+const AttemptReplayLink = lazyComponent(async () => (await import('./attempt-replay.tsx')).AttemptReplayLink)
 
 /** One person's work on one item. */
 export interface WorkTarget {
@@ -63,8 +66,7 @@ export function WorkDialog({ student, item, scale, linksToWork = false, onClose,
   const { work } = props
   const person = personOf(work.students, student)
   if (person === undefined) return null
-  const resultOf = createResultLookup(work, scale)
-  const { piece, level, status } = resultOf(person, item)
+  const { piece, level, status, newerPoints } = createResultLookup(work, scale)(person, item)
   const exercise = work.exercises.find(candidate => belongsToExercise(candidate, item))
   const items = exercise === undefined ? [item] : exerciseItemsOf(exercise)
   const isRound = piece !== null && item.kind === 'round'
@@ -79,19 +81,22 @@ export function WorkDialog({ student, item, scale, linksToWork = false, onClose,
             <a href={pieceUrl(piece)}>{texts.open[item.kind]}</a>
           </>
         )}
+        {isRound && exercise !== undefined && <AttemptReplayLink access={props.access} {...{ exercise, piece }} />}
       </p>
-      {isRound && <RoundGrade {...props} scale={scale} piece={outbox.withPendingGrade(piece)} />}
-      <Excuses
-        {...props}
-        student={student}
-        items={items}
-        isExcused={other => resultOf(person, other).status === 'excused'}
-      />
+      {isRound && <RoundGrade {...props} {...{ scale, newerPoints }} piece={outbox.withPendingGrade(piece)} />}
+      <Excuses {...props} student={student} items={items} note={texts.excuseNote} />
     </Dialog>
   )
 }
 
-function RoundGrade({ piece, scale, ...props }: ClassWorkProps & { piece: SubmittedPiece; scale: GradingScale }) {
+interface RoundGradeProps extends ClassWorkProps {
+  piece: SubmittedPiece
+  scale: GradingScale
+  /** As in `WorkResult`. */
+  newerPoints: number | undefined
+}
+
+function RoundGrade({ piece, scale, newerPoints, ...props }: RoundGradeProps) {
   const score = storedResultOf(piece.submission)
   const { grade, submission } = piece
   const feedback = outbox.feedbackFor(piece)
@@ -99,12 +104,24 @@ function RoundGrade({ piece, scale, ...props }: ClassWorkProps & { piece: Submit
     saveGrade(props, piece, { of: submission.n, level, line: feedback.trim() })
   const errors = describeUnsavedGrades(props.work)
   const isSaving = outbox.pending.value.size > 0
+  const isChanged = gradingStatusOf(piece) === 'changed'
+  const offersNewer = isChanged && newerPoints !== undefined
   return (
     <>
       <p>
         {texts.automatic({ grade: formatGrade(score, scale) })} {explainScore(score).join(' ')}
       </p>
-      {gradingStatusOf(piece) === 'changed' && <Notice>{texts.otherAttempt}</Notice>}
+      {isChanged && (
+        <Notice>
+          {texts.otherAttempt}{' '}
+          {offersNewer && (
+            <>
+              {texts.newerAttempt({ points: newerPoints })}{' '}
+              <LinkButton onClick={() => save(null)}>{texts.useAutomatic}</LinkButton>
+            </>
+          )}
+        </Notice>
+      )}
       <div class="work-dialog-grades">
         <GradeButtons
           describe={level => texts.points({ points: scale.points[level] })}
@@ -117,7 +134,7 @@ function RoundGrade({ piece, scale, ...props }: ClassWorkProps & { piece: Submit
             if (grade !== null && grade.line !== feedback.trim()) save(grade.level)
           }}
           onGrade={save}
-          clearLabel={scale.thresholds === null ? all.sheets.takeBack : texts.useAutomatic}
+          clearLabel={offersNewer ? null : scale.thresholds === null ? all.sheets.takeBack : texts.useAutomatic}
           onClearGrade={() => save(null)}
         />
       </div>
@@ -132,23 +149,28 @@ function RoundGrade({ piece, scale, ...props }: ClassWorkProps & { piece: Submit
 }
 
 interface ExcusesProps extends ClassWorkProps, Pick<WorkTarget, 'student'> {
-  items: readonly WorkItem[]
-  isExcused: (item: WorkItem) => boolean
+  items: readonly Excusable[]
+  /** Says what an excuse does. */
+  note: string
 }
 
+const excuseLabel = (item: Excusable): string =>
+  item.kind === 'attendance' ? termText.round(item) : texts.items[item.kind]({ title: itemTitle(item) })
+
 /** Shows a checkbox for each item. A change shows at once, and is undone with an error if it cannot be saved. */
-function Excuses({ access, refresh, student, items, isExcused }: ExcusesProps) {
+export function Excuses({ access, work, refresh, student, items, note }: ExcusesProps) {
+  const excused = personOf(work.students, student)?.excused ?? []
   const [pending, setPending] = useState<ReadonlyMap<string, boolean>>(new Map())
   const [errorText, setErrorText] = useState<string | null>(null)
   const lastRequest = useRef(Promise.resolve())
-  const send = async (item: WorkItem, checked: boolean): Promise<void> => {
+  const send = async (item: Excusable, checked: boolean): Promise<void> => {
     const response = await setExcused(access, { student, item }, checked)
     if (!response.ok) setErrorText(response.reason)
     await refresh()
   }
-  const change = (item: WorkItem, checked: boolean): void => {
+  const change = (item: Excusable, checked: boolean): void => {
     setErrorText(null)
-    setPending(before => new Map(before).set(itemKey(item), checked))
+    setPending(before => new Map(before).set(excuseKey(item), checked))
     // One request at a time, so that an earlier choice never overtakes a later one.
     const request: Promise<void> = lastRequest.current
       .then(() => send(item, checked))
@@ -160,13 +182,13 @@ function Excuses({ access, refresh, student, items, isExcused }: ExcusesProps) {
       <legend>{texts.excusedFrom}</legend>
       {items.map(item => (
         <Checkbox
-          key={itemKey(item)}
-          label={texts.items[item.kind]({ title: itemTitle(item) })}
-          checked={pending.get(itemKey(item)) ?? isExcused(item)}
+          key={excuseKey(item)}
+          label={excuseLabel(item)}
+          checked={pending.get(excuseKey(item)) ?? excused.includes(excuseKey(item))}
           onChange={checked => change(item, checked)}
         />
       ))}
-      <small role="status">{pending.size > 0 ? texts.saving : texts.excuseNote}</small>
+      <small role="status">{pending.size > 0 ? texts.saving : note}</small>
       {errorText !== null && <Notice kind="error">{errorText}</Notice>}
     </fieldset>
   )

@@ -7,8 +7,8 @@ import { rankOf } from '#shared/classroom/typed-names.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type { ParseResult } from '#shared/wire/parse.ts'
-import { CONTENT_BYTES_MAX, parseItemKey } from '#shared/wire/work.ts'
-import type { WorkItem } from '#shared/wire/work.ts'
+import { CONTENT_BYTES_MAX, parseAttendanceKey, parseItemKey } from '#shared/wire/work.ts'
+import type { Excusable, WorkItem } from '#shared/wire/work.ts'
 import { recordOf } from '../../class/record-store.ts'
 import { networkOf } from '../../infra/networks.ts'
 import { RateLimiter } from '../../infra/rate-limiter.ts'
@@ -39,7 +39,7 @@ const BODY_BYTES_MAX = Math.max(...Object.values(CONTENT_BYTES_MAX)) + 4_096
 
 const readJson = express.json({ limit: BODY_BYTES_MAX, type: 'application/json', strict: true })
 
-/** An authorised request. `item` and `body` throw `RequestRefused` if their part of the request is malformed. */
+/** An authorised request. Its functions throw `RequestRefused` if their part of the request is malformed. */
 interface AuthorizedRequest<A extends Requester> {
   context: WorkContext
   requester: A
@@ -49,6 +49,8 @@ interface AuthorizedRequest<A extends Requester> {
   /** The path parameter `:ordinal`, or 0 if it is not a whole number. */
   ordinal: number
   item: () => WorkItem
+  /** Like `item`, but also accepts a round's attendance. */
+  excusable: () => Excusable
   body: <T>(parse: (body: unknown) => ParseResult<T>) => Promise<T>
 }
 
@@ -144,6 +146,7 @@ export function createWorkRouters(router: Router, ports: RouteDependencies, rost
         exercise: String(request.params['exercise']),
         ordinal: Number(/^\d{1,6}$/.exec(String(request.params['ordinal']))?.[0] ?? 0),
         item: () => itemOf(request),
+        excusable: () => parseAttendanceKey(String(request.params['item'])) ?? itemOf(request),
         body: parse => bodyOf(request, response, parse),
       })
       response.json(result ?? {})

@@ -187,8 +187,8 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
     workService.setGrade(context, student, item(), await body(parseGrade)),
   )
 
-  routers.instructor.put('/excused/:item/:student', async ({ context, student, item, body }) => {
-    await workService.setExcused(context, student, item(), (await body(parseExcuse)).isExcused)
+  routers.instructor.put('/excused/:item/:student', async ({ context, student, excusable, body }) => {
+    await workService.setExcused(context, student, excusable(), (await body(parseExcuse)).isExcused)
   })
 
   routers.instructor.post('/handed/:item', async ({ context, item, body }) =>

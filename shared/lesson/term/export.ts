@@ -40,11 +40,13 @@ const SUMMARY = [
 ] as const satisfies (keyof StudentSummary)[]
 
 /** Says why a total is missing, or what to know about it. */
-function noteOn({ hasOpenMatch }: StudentRow, { ungraded, mixesRules }: StudentSummary): Cell {
+function noteOn({ hasOpenMatch, participations }: StudentRow, { ungraded, mixesRules }: StudentSummary): Cell {
+  const excusedCount = participations.filter(({ status }) => status === 'excused').length
   const notes = [
     hasOpenMatch && t.notes.openMatch,
     ungraded > 0 && t.notes.ungraded({ count: ungraded }),
     mixesRules && t.notes.mixesRules,
+    excusedCount > 0 && t.notes.excusedRounds({ count: excusedCount }),
   ]
   return notes.filter(note => note !== false).join('; ') || null
 }
@@ -80,18 +82,22 @@ const headings = <T>(columns: Columns<T>): string[] => columns.map(([heading]) =
 const cells = <T>(columns: Columns<T>, item: T | null): Cell[] =>
   columns.map(([, cell]) => (item === null ? null : (cell(item) ?? null)))
 
-/** Returns the columns for a score, the counts behind it, and the rule that gave it. */
+/**
+ * Returns the columns for a score, the counts behind it, and the rule that gave it. Only version 1.0 counted unanswered
+ * cards, so their column is left out unless one of `items` has that count.
+ */
 function scoreColumns<T>(
+  items: readonly T[],
   scoreOf: (item: T) => number | null | undefined,
   movesOf: (item: T) => GradedMoves | null | undefined,
 ): Columns<T> {
   const ruleOf = (item: T): Cell =>
     (scoreOf(item) ?? null) === null ? null : isOfEarlierRule(movesOf(item)) ? t.rules.earlier : t.rules.current
+  const hasMissed = items.some(item => movesOf(item)?.missed !== undefined)
+  const kinds = (['right', 'wrong', 'unsafe', 'missed'] as const).filter(kind => kind !== 'missed' || hasMissed)
   return [
     [t.head.score, scoreOf],
-    ...(['right', 'wrong', 'unsafe', 'missed'] as const).map(
-      kind => [t.head.moves[kind], (item: T) => movesOf(item)?.[kind]] as const,
-    ),
+    ...kinds.map(kind => [t.head.moves[kind], (item: T) => movesOf(item)?.[kind]] as const),
     [t.head.rule, ruleOf],
   ]
 }
@@ -101,14 +107,14 @@ function roundRows({ rounds, rows }: TermTableData): Cell[][] {
     [t.head.cluster, ({ cluster }) => cluster],
     [t.head.node, ({ node }) => node],
     [stageText.label, ({ stage }) => stageText.names[stage]],
-    ...scoreColumns<SeatedParticipation>(
+    ...scoreColumns(
+      rows.flatMap(row => row.participations.filter(isSeated)),
       ({ score }) => score,
       ({ moves }) => moves,
     ),
     [resultText.safetyLabel, ({ result }) => result && formatVerdict(result)],
     [t.head.served, ({ result }) => result?.availability.served],
     [t.head.ended, ({ result }) => result?.availability.ended],
-    [t.head.causes, ({ result }) => result?.safety.causes],
   ]
   return [
     [t.student, t.head.round, t.head.mission, t.head.part, ...headings(columns), ...IDENTITY_HEADINGS],
@@ -143,7 +149,8 @@ function workRows({ rows }: TermTableData, exercises: readonly Exercise[]): Cell
     [t.head.gradedBy, ({ level, piece }) => level && (piece?.grade ? t.gradedBy.instructor : t.gradedBy.score)],
     [t.head.feedback, ({ piece }) => piece?.grade?.line],
     [t.head.lateness, lateness],
-    ...scoreColumns<WorkResult>(
+    ...scoreColumns(
+      rows.flatMap(row => row.results),
       result => roundOf(result)?.quality,
       result => roundOf(result)?.result?.moves,
     ),

@@ -3,7 +3,8 @@
 
 import { texts } from '#text/lesson/term'
 import type { Exercise } from '../../classroom/exercises.ts'
-import { fullTitle } from './items.ts'
+import type { PlayedRound } from '../../wire/rounds.ts'
+import { fullTitle, roundTitle } from './items.ts'
 import type { StudentRow } from './table.ts'
 import type { WorkResult } from './work-result.ts'
 
@@ -35,7 +36,9 @@ export function describeGaps(rows: readonly StudentRow[], exercises: readonly Ex
     const affected = (rows[0]?.results ?? []).flatMap(({ item }, index) => {
       const names = rows.flatMap(({ name, results, hasOpenMatch }) => {
         const result = results[index]
-        return result !== undefined && KINDS[kind](result) && !(hasOpenMatch && kind === 'overdue') ? name : []
+        if (result === undefined || !KINDS[kind](result) || (hasOpenMatch && kind === 'overdue')) return []
+        const { newerPoints: points } = result
+        return points === undefined ? name : `${name}, ${texts.newerAttempt({ points })}`
       })
       return names.length === 0 ? [] : { item, names }
     })
@@ -43,4 +46,13 @@ export function describeGaps(rows: readonly StudentRow[], exercises: readonly Ex
     const lines = affected.map(({ item, names }) => `${fullTitle(item, exercises)} (${formatNames(names)})`)
     return count === 0 ? [] : { title: texts.gaps[kind]({ count }), lines }
   })
+}
+
+/** Lists the `rounds` from which a student of `rows` is excused, with their names. */
+export function describeExcusedRounds(rows: readonly StudentRow[], rounds: readonly PlayedRound[]): Gap[] {
+  const lines = rounds.flatMap((round, index) => {
+    const names = rows.filter(row => row.participations[index]?.status === 'excused').map(({ name }) => name)
+    return names.length === 0 ? [] : `${roundTitle(round)} (${formatNames(names)})`
+  })
+  return lines.length === 0 ? [] : [{ title: texts.gaps.excusedRounds, lines }]
 }

@@ -3,6 +3,7 @@
 
 import { texts } from '#text/lesson/term'
 import type { Exercise } from '../../classroom/exercises.ts'
+import type { PlayedRound } from '../../wire/rounds.ts'
 import { parseOccasion } from '../../wire/work.ts'
 import type { SubmittedPiece, WorkItem } from '../../wire/work.ts'
 import { homeworkResultOf, latenessAt } from '../homework/result.ts'
@@ -31,6 +32,10 @@ export function occasionTitle(item: WorkItem, exercises: readonly Exercise[]): s
 /** Returns the occasion and the title, for a column heading in an export. */
 export const fullTitle = (item: WorkItem, exercises: readonly Exercise[]): string =>
   `${occasionTitle(item, exercises)}: ${itemTitle(item)}`
+
+/** Returns the number and the mission of a class round, e.g. `Round 3: Quorums`. */
+export const roundTitle = ({ round, mission }: PlayedRound): string =>
+  `${texts.round({ round })}: ${topicHeading(mission).name}`
 
 /** Returns the result of a homework round, or null for a worksheet. */
 export function homeworkResult(

@@ -3,6 +3,7 @@
 
 import { scoreOfAnswers } from '../../analysis/student-score.ts'
 import { toPeople } from '../../classroom/confirmed-names.ts'
+import type { Person } from '../../classroom/confirmed-names.ts'
 import type { GradingScale } from '../../classroom/grading-scale.ts'
 import { isListed } from '../../classroom/seats.ts'
 import type { StoredResult } from '../../sim/model/results.ts'
@@ -11,7 +12,7 @@ import { sum, sumBy } from '../../util/arithmetic.ts'
 import { groupByEach } from '../../util/group-by.ts'
 import { exerciseItemsOf } from '../../wire/homework.ts'
 import type { SeatedRound } from '../../wire/rounds.ts'
-import { itemKey, parseOccasion } from '../../wire/work.ts'
+import { excuseKey, itemKey, parseOccasion } from '../../wire/work.ts'
 import type { ClassWork, RosterEntry, WorkItem } from '../../wire/work.ts'
 import { qualityPercentOf } from '../homework/result.ts'
 import type { CountedAnswers, GradedMoves } from '../homework/result.ts'
@@ -23,13 +24,13 @@ import type { WorkResult } from './work-result.ts'
 
 /** A round in which a student had a seat for some time. `idle` means that they answered no card. */
 export interface SeatedParticipation {
-  status: 'played' | 'idle'
+  status: 'played' | 'idle' | 'excused'
   recording: string
   cluster: string
   node: NodeId
   stage: Stage
   moves: GradedMoves | null
-  /** The student's own score, from 0 to 100. Null if they gave no scored answer, or the round is unscored. */
+  /** The student's own score, from 0 to 100. Null if none was stored, or they are excused. */
   score: number | null
   /** The whole cluster's. Null if the round is unscored. */
   result: StoredResult | null
@@ -39,9 +40,12 @@ export interface SeatedParticipation {
  * A student's participation in a round. `unscored` means that they had a seat but the recording is unreadable, and
  * `unknown` that the seating was not recorded.
  */
-export type Participation = SeatedParticipation | { status: 'absent' | 'pending' | 'unscored' | 'unknown' }
+export type Participation = SeatedParticipation | { status: 'absent' | 'excused' | 'pending' | 'unscored' | 'unknown' }
 
 export const isSeated = (part: Participation): part is SeatedParticipation => 'recording' in part
+
+/** Tests whether a student missed a round without an excuse. */
+export const isMissed = ({ status }: Participation): boolean => status === 'absent' || status === 'idle'
 
 /** Tests whether moves were scored up to version 2.0, as the share of right answers. */
 export const isOfEarlierRule = (moves: GradedMoves | null | undefined): boolean => moves?.unsafe === undefined
@@ -87,8 +91,8 @@ export function buildTermTable(
   const resultOf = createResultLookup(work, scale)
   const lookups = rounds.map(createParticipationLookup)
   const rows = toPeople(work.students).map(person => {
-    const { id, name, listKey, recordIds } = person
-    const participations = lookups.map(lookUp => lookUp(recordIds))
+    const { id, name, listKey } = person
+    const participations = lookups.map(lookUp => lookUp(person))
     const results = items.map(item => resultOf(person, item))
     const isActive =
       results.some(({ piece }) => piece !== null) ||
@@ -133,13 +137,19 @@ function itemsOf({ pieces, exercises }: ClassWork): WorkItem[] {
   return [...items.values()].toSorted((a, b) => roundOf(a) - roundOf(b))
 }
 
-/** Returns a function that finds a student's participation in a round without searching all its seats. */
-function createParticipationLookup(round: SeatedRound): (recordIds: readonly string[]) => Participation {
+/**
+ * Returns a function that finds a student's participation in a round without searching all its seats. An excuse applies
+ * only to a missed round, so it never hides a score that a merge has brought.
+ */
+function createParticipationLookup(round: SeatedRound): (person: Person) => Participation {
   if (round.clusters.every(({ seats }) => seats.length === 0)) return () => ({ status: 'unknown' })
   const clustersByStudent = groupByEach(round.clusters, ({ seats }) => new Set(seats))
-  return recordIds => {
+  const key = excuseKey({ kind: 'attendance', round: round.round })
+  return ({ recordIds, excused = [] }) => {
     const clusters = new Set(recordIds.flatMap(id => clustersByStudent.get(id) ?? []))
-    return participationOf(recordIds, { ...round, clusters: [...clusters] })
+    const part = participationOf(recordIds, { ...round, clusters: [...clusters] })
+    if (!isMissed(part) || !excused.includes(key)) return part
+    return isSeated(part) ? { ...part, status: 'excused', moves: null, score: null } : { status: 'excused' }
   }
 }
 
@@ -155,11 +165,12 @@ function participationOf(recordIds: readonly string[], { clusters, stage = 'guid
       if (own.played > 0) seatsPlayed.push({ ...own, recording: id, cluster: name, result: metrics.result })
     }
   const attended = seatsPlayed.filter(({ isIdle }) => isIdle !== true)
-  const [longest] = (attended.length > 0 ? attended : seatsPlayed).toSorted((a, b) => b.played - a.played)
+  const counted = attended.length > 0 ? attended : seatsPlayed
+  const [longest] = counted.toSorted((a, b) => b.played - a.played)
   if (longest === undefined) return { status: 'absent' }
   const { recording, cluster, node, result } = longest
   const status = attended.length > 0 ? 'played' : 'idle'
-  return { status, recording, cluster, node, stage, result, ...combineSeats(attended) }
+  return { status, recording, cluster, node, stage, result, ...combineSeats(counted) }
 }
 
 /**
@@ -188,8 +199,8 @@ function combineSeats(seats: readonly CountedAnswers[]): Pick<SeatedParticipatio
 
 export interface StudentSummary {
   /**
-   * The number of rounds attended. A round with an unreadable recording or an unknown seating counts as attended. Null
-   * while a round is being scored, or a match is open.
+   * The number of rounds attended or excused. A round with an unreadable recording or an unknown seating counts as
+   * attended. Null while a round is being scored, or a match is open.
    */
   attendance: number | null
   /** The plain mean of the rounds' scores, rounded down. Null if there is none, or a round is being scored. */
@@ -212,7 +223,7 @@ export function summarizeStudent(
   { itemPointsMax }: Pick<TermTableData, 'itemPointsMax'>,
 ): StudentSummary {
   const isPending = participations.some(({ status }) => status === 'pending')
-  const attended = participations.filter(({ status }) => status !== 'absent' && status !== 'idle')
+  const attended = participations.filter(part => !isMissed(part))
   const scored = participations.filter(isSeated).filter(({ score }) => score !== null)
   const scoreSum = sumBy(scored, ({ score }) => score ?? 0)
   const ungraded = results.filter(({ status }) => status === 'ungraded').length

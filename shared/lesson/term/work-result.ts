@@ -23,6 +23,8 @@ export interface WorkResult {
   level: GradeLevel | null
   /** Null without a grade, except for overdue work in a class that counts it as zero. */
   points: number | null
+  /** The points for the automatic grade of a `changed` round's latest attempt. Absent if it has no such grade. */
+  newerPoints?: number
 }
 
 /**
@@ -60,10 +62,11 @@ export function createResultLookup(
         ? { ...withoutGrade, status: 'overdue', points: isOverdueZero ? 0 : null }
         : { ...withoutGrade, status: 'missing' }
     const isAutomatic = item.kind === 'round' && thresholds !== null
-    const level =
-      piece.grade?.level ?? (isAutomatic ? gradeLevelOf(storedResultOf(piece.submission), thresholds) : null)
+    const automatic = isAutomatic ? gradeLevelOf(storedResultOf(piece.submission), thresholds) : null
+    const level = piece.grade?.level ?? automatic
     if (level === null) return { ...withoutGrade, status: 'ungraded' }
-    const status = gradingStatusOf(piece) === 'changed' ? 'changed' : 'graded'
-    return { item, piece, status, level, points: points[level] }
+    const graded = { item, piece, level, points: points[level] }
+    if (gradingStatusOf(piece) !== 'changed') return { ...graded, status: 'graded' }
+    return { ...graded, status: 'changed', ...(automatic !== null && { newerPoints: points[automatic] }) }
   }
 }

@@ -35,13 +35,14 @@ Ana Ruiz,88201,010000001,aruiz@uni.example,DS 1
 Ben Okafor,88202,010000002,bokafor@uni.example,DS 1
 Cleo Lind,88203,010000003,clind@uni.example,DS 1
 Dan Meyer,88204,010000004,dmeyer@uni.example,DS 1`
-/** Canvas's gradebook export, after one more student has enrolled. */
+/** Canvas's gradebook export, after one more student has enrolled. Its last row is Canvas's test student. */
 const GRADEBOOK = `Student,ID,SIS User ID,SIS Login ID,Section
 "Ruiz, Ana",88201,010000001,aruiz,DS 1
 "Okafor, Ben",88202,010000002,bokafor,DS 1
 "Lind, Cleo",88203,010000003,clind,DS 1
 "Meyer, Dan",88204,010000004,dmeyer,DS 1
-"Novak, Ivo",88205,010000005,inovak,DS 1`
+"Novak, Ivo",88205,010000005,inovak,DS 1
+"Student, Test",88299,,8f3a9c0d1e2b4a5f6c7d8e9f0a1b2c3d4e5f6a7b,DS 1`
 
 /** Long enough for each student to get a card. */
 const ROUND_MS = 25_000
@@ -133,6 +134,9 @@ describe.skipIf(isMissing('chromium'))('a messy term', () => {
     for (const name of [/^The round/, /^The worksheet/]) await page.getByRole('checkbox', { name }).check()
     await page.getByText(gradeText.work.excuseNote).waitFor()
     await closeDialog()
+    await page.locator('.term tbody tr', { hasText: 'Ivo' }).locator('.term-round button').click()
+    await page.getByRole('checkbox', { name: termText.round({ round: 1 }) }).check()
+    await closeDialog()
 
     // The override reaches the server only after Save has been pressed.
     const saving = new EventEmitter()
@@ -147,6 +151,7 @@ describe.skipIf(isMissing('chromium'))('a messy term', () => {
     await press(page, texts.gradebook.useColumns)
     await page.getByLabel(texts.gradebook.withAttendance).check()
     await page.locator('.term-gaps li', { hasText: texts.gradebook.withheld }).getByText('Cleo').waitFor()
+    await page.locator('.term-gaps li', { hasText: termText.gaps.excusedRounds }).getByText('Ivo').waitFor()
     await page.getByText(termText.gaps.ungraded({ count: 1 })).waitFor()
     await press(page, studentText.suggestions.confirmAll({ count: 1 }))
     await press(page, studentText.merge.yes)
@@ -167,15 +172,19 @@ describe.skipIf(isMissing('chromium'))('a messy term', () => {
       ['Okafor, Ben', '0', '0', '1'],
       ['Lind, Cleo', '100', '0', '1'],
       ['Meyer, Dan', '0', '0', '0'],
-      ['Novak, Ivo', 'EX', 'EX', '0'],
+      ['Novak, Ivo', 'EX', 'EX', '1'],
     ])
-    // The screen's columns are attendance, mean score, handed in, total, the homework's two parts, and the round.
+    // The screen's columns are attendance, mean score, total, the homework's two parts, and the round.
     expect(gradebook.map(([, ...cells]) => cells.map(numberIn))).toEqual(
-      screen.map(([attendance, , , , round, sheet]) => [round, sheet, attendance].map(numberIn)),
+      screen.map(([attendance, , , round, sheet]) => [round, sheet, attendance].map(numberIn)),
     )
     expect(Object.keys(workbook)).toEqual(Object.values(termText.tables))
     const rows = workbook[termText.tables.students]?.slice(1) ?? []
-    expect(rows.map(row => [...row.slice(1, 5), ...row.slice(7, 10)])).toEqual(screen.map(cells => cells.map(numberIn)))
+    expect(rows.map(row => [1, 2, 4, 7, 8, 9].map(column => row[column]))).toEqual(
+      screen.map(cells => cells.map(numberIn)),
+    )
+    expect(screen.at(-1)?.at(-1)).toBe(termText.parts.excused)
+    expect(workbook[termText.tables.rounds]?.at(-1)).toContain(termText.parts.excused)
 
     const ana = await app.visit(anaPath)
     await ana.locator('.ws-mark', { hasText: termText.levels.minimum }).getByText('One answer was copied.').waitFor()

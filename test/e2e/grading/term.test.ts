@@ -18,7 +18,7 @@ describe.skipIf(isMissing('chromium'))('the term table in a browser', () => {
     const page = await openTerm(30)
     const pdf = (await page.pdf({ preferCSSPageSize: true })).toString('latin1')
     const printed = await page.locator('.term-paper thead th:not(:first-child)').count()
-    expect([printed, pdf.split(/\/Type\s*\/Page\b(?!s)/).length - 1]).toEqual([4 + 3 + 30, 5])
+    expect([printed, pdf.split(/\/Type\s*\/Page\b(?!s)/).length - 1]).toEqual([3 + 3 + 30, 5])
   })
 
   test("keeps a dialog open although the previous one's `close` event comes late", async () => {

@@ -181,7 +181,7 @@ async function exportGrades({ instructor }: Term): Promise<Record<string, unknow
 
 function expectWholeTerm(rows: Record<string, unknown>[]): void {
   const rowOf = (name: string) => rows.find(row => row['Student'] === name)
-  const meanScoreOf = (name: string): number => Number(rowOf(name)?.['Mean score'])
+  const meanScoreOf = (name: string): number => Number(rowOf(name)?.['Mean score of class rounds'])
   const roundColumns = Object.keys(missions).map((_, index) => `Round ${index + 1}: Score`)
   expect(rows).toHaveLength(SCRIPTED_STUDENTS + 1)
   expect(roundColumns.filter(column => !rows.some(row => Number(row[column]) > 0))).toEqual([])

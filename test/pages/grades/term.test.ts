@@ -1,6 +1,6 @@
 import { join } from 'node:path'
 import { describe, expect, test } from 'vitest'
-import { createPieceWriter, gradeSubmission } from '#client/api/work.ts'
+import { addToClassList, createPieceWriter, fetchPersonalLinks, gradeSubmission, setExcused } from '#client/api/work.ts'
 import { termStorageKey } from '#client/storage/saved-classes.ts'
 import { studentIdOf } from '#server/infra/secrets.ts'
 import { withDatabase } from '#server/store/sqlite-connection.ts'
@@ -11,7 +11,7 @@ import { texts as termText } from '#text/lesson/term'
 import { texts as studentText } from '#text/students'
 import { texts } from '#text/term'
 import { temporaryFolder } from '../../helpers/cleanup.ts'
-import { expectOk, factsOf, joinAt } from '../../server/harness/classroom.ts'
+import { expectOk, factsOf, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import { httpRequest, playedClass } from '../../server/harness/played-class.ts'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
 import { ITEM, routeFetchTo, unwrap } from '../../server/coursework/work-fixtures.ts'
@@ -126,6 +126,24 @@ describe("the term table after a mission's version is raised", () => {
   })
 })
 
+test('the list of worksheets is in alphabetical order, and marks who is excused', async () => {
+  const { code, secret: key } = await openClassAt(site.url)
+  routeFetchTo(() => site.url)
+  await unwrap(
+    addToClassList(
+      { code, key },
+      ['Zed', 'Álvarez', 'Ill'].map(name => ({ key: name, name })),
+    ),
+  )
+  const [zed, alvarez, ill] = (await unwrap(fetchPersonalLinks({ code, key }))).links
+  for (const { token } of [zed!, alvarez!])
+    await unwrap(createPieceWriter({ code, key: token }, ITEM, 0).submit(makeWorksheet('Text')))
+  await unwrap(setExcused({ code, key }, { student: ill!.student.id, item: ITEM }, true))
+  const tab = await site.visit(`/grades?class=${code}#${key}`)
+  await tab.find('.marking-missing', `Ill ${termText.statuses.excused}`)
+  expect(tab.all('.marking-list bdi').map(name => name.textContent)).toEqual(['Álvarez', 'Zed', 'Ill'])
+})
+
 describe('the term table', () => {
   /** Opens the table of a class in which both students handed in a worksheet, and Student 2 has a grade. */
   async function openGradedTerm(): Promise<Tab> {
@@ -145,9 +163,9 @@ describe('the term table', () => {
   test('sorts by a column, and opens a worksheet by keyboard', async () => {
     const tab = await openGradedTerm()
     await expectRows(tab, [
-      [ONE, '100', ONE, '80 of 100', `80 ${termText.levels.target}`, '100'],
-      [NONE, '–', NONE, '0 of 100', '–', termText.parts.absent],
-      [ONE, '0', ONE, termText.notes.ungraded({ count: 1 }), texts.toGrade, '0'],
+      [ONE, '100', '80 of 100', `80 ${termText.levels.target}`, '100'],
+      [NONE, '–', '0 of 100', '–', termText.parts.absent],
+      [ONE, '0', termText.notes.ungraded({ count: 1 }), texts.toGrade, '0'],
     ])
     await tab.find('.term tbody th', `Student 2 ${studentText.unverified}`)
     const heading = await tab.findControl('button', termText.after({ round: 0 }))
@@ -187,6 +205,39 @@ describe('the term table', () => {
       [ONE, '0', '0'],
       [ONE, '0', `0 ${texts.away}`],
     ])
+  })
+
+  test("shows an idle student's zero until they are excused, and links to their report", async () => {
+    const { path, fetchSeatings, recordings } = await playRound()
+    const idle = JSON.stringify(await fetchSeatings(), (_, value) =>
+      value?.node === 'A' ? { ...value, isIdle: true } : value,
+    )
+    const profile = site.newProfile()
+    profile.intercept = ({ url }) => (url.endsWith('/seatings') ? Response.json(JSON.parse(idle)) : undefined)
+    const tab = await profile.visit(path)
+    const unexcused = [[NONE, '0', `0 ${termText.parts.idle}`], SCORED[1]!]
+    await expectRows(tab, unexcused)
+    await tab.click('button', termText.parts.idle)
+    await tab.find(`dialog a[href="/report/${recordings[0]}#node=A"]`)
+    for (const rows of [[[ONE, '–', termText.parts.excused], SCORED[1]!], unexcused]) {
+      await tab.click('checkbox', termText.round({ round: 1 }))
+      await expectRows(tab, rows)
+    }
+  })
+
+  test('adds to the class list only those people of a gradebook whom no student may be', async () => {
+    const tab = await openGradedTerm()
+    const { gradebook } = texts
+    await tab.click('button', gradebook.title)
+    const list = new File(['Student,ID,Section\n"Lia, Late",1,A\n"Quill, Zed",2,A'], 'list.csv')
+    await tab.user.upload(await tab.find('dialog input[type="file"]'), list)
+    await tab.click('button', gradebook.useColumns)
+    await tab.find('.term-gaps li', `${gradebook.withheld}Lia, Late`)
+    await tab.find('.term-gaps li', `${gradebook.unlisted}Quill, Zed`)
+    await tab.click('button', gradebook.addToList)
+    await tab.click('button', studentText.list.confirm({ count: 1 }))
+    await tab.find('.term tbody th', 'Quill, Zed')
+    expect(tab.text()).not.toContain(gradebook.unlisted)
   })
 
   test('saves nothing if the reload brings ungraded work that the dialog has not listed', async () => {

@@ -24,7 +24,7 @@ describe('a graded term of version 2.0.1', () => {
     const tab = await open('term')
     const rows = await readRows(tab, '.term', 'td')
     expect(
-      rows.map(([, , , total = '', round = '', sheet = '', score = '']) => ({
+      rows.map(([, , total = '', round = '', sheet = '', score = '']) => ({
         totalPoints: Number.parseFloat(total),
         levels: [round, sheet].map(text => Object.keys(levelNames).find(id => text.endsWith(levelNames[id]!)) ?? null),
         roundScore: /^\d+%/.test(score) ? Number.parseInt(score) : null,

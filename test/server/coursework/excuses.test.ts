@@ -38,15 +38,17 @@ describe('an excuse', () => {
     expect((await unwrap(fetchOwnWork(ben))).excused).toBeUndefined()
   })
 
-  test('is refused from a student, for work that was not set, and for a stranger', async () => {
+  test('is refused from a student, for work that was not set, for a round to come, and for a stranger', async () => {
     const { instructor, ada, round } = await openClass()
     const results = [
       await api.setExcused(ada, { student: ada.id, item: round }, true),
       await api.setExcused(instructor, { student: ada.id, item: { ...round, occasion: 'hother' } }, true),
       await api.setExcused(instructor, { student: 'stranger', item: round }, true),
+      await api.setExcused(instructor, { student: ada.id, item: { kind: 'attendance', round: 1 } }, true),
     ]
     const codes = ['instructor-only', 'homework-not-found', 'student-not-found'] as const
-    expect(results).toMatchObject(codes.map(code => ({ reason: textOf({ code }) })))
+    const errors = [...codes.map(code => ({ code })), { code: 'round-not-finished', round: 1 } as const]
+    expect(results).toMatchObject(errors.map(error => ({ reason: textOf(error) })))
   })
 
   test('of either record survives a merge and a restart', async () => {

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact'
-import { useEffect, useMemo, useState } from 'preact/hooks'
+import { useMemo, useState } from 'preact/hooks'
 import { toPeople } from '#shared/classroom/confirmed-names.ts'
 import type { Person } from '#shared/classroom/confirmed-names.ts'
 import type { AcceptedCode, CodeCheckResult } from '#shared/lesson/homework/check.ts'
@@ -9,10 +9,10 @@ import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
 import type { HomeworkResult } from '#shared/lesson/homework/result.ts'
 import type { GradingScale } from '#shared/classroom/grading-scale.ts'
 import { DEFAULT_SCALE } from '#shared/lesson/term/homework-levels.ts'
-import { encodeRecording } from '#shared/recording/format.ts'
 import { createResultLookup } from '#shared/lesson/term/work-result.ts'
 import { exerciseItemsOf } from '#shared/wire/homework.ts'
-import type { Submission, SubmittedPiece } from '#shared/wire/work.ts'
+import type { Submission } from '#shared/wire/work.ts'
+import { texts as gradeText } from '#text/grades'
 import { texts as termText } from '#text/lesson/term'
 import { formatDateTime } from '../../../components/homework/exercise-text.ts'
 import { formatLevel } from '../../../components/homework/grade-text.ts'
@@ -20,64 +20,17 @@ import { useTimeSliced } from '../../../components/hooks/use-time-sliced.ts'
 import { EarlierVersionsButton } from '../../../components/sheets/earlier-versions.tsx'
 import { Icon } from '../../../components/icon.tsx'
 import { Notice } from '../../../components/notice.tsx'
-import { openReplay } from '../../../navigation/open-replay.ts'
 import { texts as tabTexts } from '#text/homework-tab'
 import { language } from '#language'
 import { StudentName } from '../../../components/roster/student-name.tsx'
+import { openAttempt, useReplayResults } from '../attempt-replay.tsx'
+import { saveGrade } from '../grade-outbox.ts'
 import { explainScore, WorkDialog } from '../work-dialog.tsx'
 import { formatCodeRefusal } from './import-code.ts'
 import { verifyCodeInSteps } from '#shared/lesson/homework/check.ts'
-import { fetchSubmission } from '../../../api/work.ts'
 import type { ClassWorkProps } from '../../../api/work.ts'
-import type { ClassAccess } from '../../../api/http.ts'
-import { runInSlices } from '../../../model/run-in-slices.ts'
 import { texts as common } from '#text/common'
 import { LinkButton, TableHead } from '../../../components/index.ts'
-
-const RETRY_DELAY_MS = 3_000
-/** The results of the replays appear in at most this many steps, because each step renders the whole table. */
-const UPDATES_MAX = 40
-
-const submissionKey = ({ student, submission }: SubmittedPiece): string => `${student} ${submission.n}`
-
-/**
- * Fetches and replays the submitted rounds one at a time. Returns a function that looks up a submission's result, which
- * is undefined until its replay has finished.
- */
-function useReplayResults(
-  access: ClassAccess,
-  task: HomeworkTask,
-  pieces: readonly SubmittedPiece[],
-): (piece: SubmittedPiece) => CodeCheckResult | undefined {
-  const [results, setResults] = useState<ReadonlyMap<string, CodeCheckResult>>(new Map())
-  const batch = pieces
-    .filter(piece => !results.has(submissionKey(piece)))
-    .slice(0, Math.ceil(pieces.length / UPDATES_MAX))
-  const [next] = batch
-  useEffect(() => {
-    if (next === undefined) return
-    const controller = new AbortController()
-    const finished = new Map<string, CodeCheckResult>()
-    const play = async (): Promise<void> => {
-      for (const piece of batch.slice(finished.size)) {
-        const response = await fetchSubmission(access, piece)
-        if (controller.signal.aborted) return
-        if (!response.ok) return void setTimeout(begin, RETRY_DELAY_MS)
-        const { content } = response.value
-        const steps = verifyCodeInSteps(typeof content === 'string' ? content : '', [task])
-        finished.set(submissionKey(piece), await runInSlices(steps, controller.signal))
-      }
-      setResults(previous => new Map([...previous, ...finished]))
-    }
-    const begin = (): void => {
-      if (!controller.signal.aborted)
-        play().catch((error: unknown) => controller.signal.aborted || console.error(error))
-    }
-    begin()
-    return () => controller.abort()
-  }, [next && submissionKey(next)])
-  return piece => results.get(submissionKey(piece))
-}
 
 const texts = tabTexts.results
 const HOUR_MS = 3_600_000
@@ -106,12 +59,7 @@ export function ExerciseResults({ task, ...props }: ClassWorkProps & { task: Hom
     checked?.ok === true ? [[student.id, checked.solution.seed] as const] : [],
   )
   const duplicates = useMemo(() => findCopiedAttempts(new Map(attempts)), [work, attempts.length])
-  const watch = async (accepted: AcceptedCode): Promise<void> => {
-    const { header, entries } = accepted.outcome.recording
-    const recording = { header: { ...header, cluster: texts.cluster }, entries }
-    const errorCode = await openReplay(encodeRecording(recording), '#above')
-    setErrorText(errorCode === null ? null : texts[errorCode])
-  }
+  const watch = (accepted: AcceptedCode): void => void openAttempt(accepted).then(setErrorText)
   return (
     <>
       <p>{texts.rule}</p>
@@ -120,7 +68,7 @@ export function ExerciseResults({ task, ...props }: ClassWorkProps & { task: Hom
         <table class="homework-table">
           <TableHead titles={[texts.name, texts.grade, texts.score, texts.received, texts.sheets, texts.replay]} />
           <tbody>
-            {rows.map(({ student, piece, status, checked }) => {
+            {rows.map(({ student, piece, status, newerPoints, checked }) => {
               const { submission, grade } = piece
               const result = homeworkResultOf(exercise, submission)
               const duplicateNames = (duplicates.get(student.id) ?? [])
@@ -147,11 +95,21 @@ export function ExerciseResults({ task, ...props }: ClassWorkProps & { task: Hom
                     </LinkButton>
                     {grade !== null && status !== 'excused' && (
                       <small>
-                        {texts.overridden({ automatic: formatLevel(result, scale) })}{' '}
+                        {status === 'changed'
+                          ? texts.yourGrade
+                          : texts.overridden({ automatic: formatLevel(result, scale) })}{' '}
                         {grade.line !== '' && <q dir="auto">{grade.line}</q>}
                       </small>
                     )}
-                    {status === 'changed' && <Flag text={texts.otherAttempt} />}
+                    {status === 'changed' && <Flag text={texts.newerAttempt({ grade: formatLevel(result, scale) })} />}
+                    {newerPoints !== undefined && (
+                      <LinkButton
+                        label={`${gradeText.work.useAutomatic}: ${student.name}`}
+                        onClick={() => saveGrade(props, piece, { of: submission.n, level: null, line: '' })}
+                      >
+                        {gradeText.work.useAutomatic}
+                      </LinkButton>
+                    )}
                   </td>
                   <ScoreCell score={result} />
                   <SubmittedAtCell result={result} submission={submission}>
@@ -167,7 +125,7 @@ export function ExerciseResults({ task, ...props }: ClassWorkProps & { task: Hom
                             scale={scale}
                             task={task}
                             name={student.name}
-                            onWatch={accepted => void watch(accepted)}
+                            onWatch={watch}
                           />
                         )}
                       />
@@ -179,7 +137,7 @@ export function ExerciseResults({ task, ...props }: ClassWorkProps & { task: Hom
                       : texts.countOf({ count: sheets.length, all: exercise.sheets.length })}
                     {lateSheets.length > 0 && <Flag text={texts.lateSheets({ count: lateSheets.length })} />}
                   </td>
-                  <ReplayCell name={student.name} checked={checked} onWatch={accepted => void watch(accepted)} />
+                  <ReplayCell name={student.name} checked={checked} onWatch={watch} />
                 </tr>
               )
             })}

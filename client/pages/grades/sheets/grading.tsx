@@ -2,8 +2,8 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
 import { toPeople } from '#shared/classroom/confirmed-names.ts'
 import { latenessAt } from '#shared/lesson/homework/result.ts'
 import { belongsToExercise } from '#shared/wire/homework.ts'
-import { GRADE_LEVELS, gradingStatusOf } from '#shared/wire/work.ts'
-import type { GradeLevel, GradeRequest, SubmittedPiece, ClassWork } from '#shared/wire/work.ts'
+import { GRADE_LEVELS, gradingStatusOf, itemKey } from '#shared/wire/work.ts'
+import type { GradeLevel, GradeRequest, SubmittedPiece, ClassWork, WorkItem } from '#shared/wire/work.ts'
 import { useShortcutKeys } from '../../../components/hooks/use-keys.ts'
 import { Button, Notice, NewTabLink } from '../../../components/index.ts'
 import { ExampleSheetButton } from '../../../components/sheets/editor/example.tsx'
@@ -15,6 +15,7 @@ import { nextUngraded, needsGrading } from '../../../model/grading/grading-queue
 import type { GradingQueue } from '../../../model/grading/grading-queues.ts'
 import { language } from '#language'
 import { texts as all } from '#text/grades'
+import { texts as termText } from '#text/lesson/term'
 import { findPieceInUrl } from '../addresses.ts'
 import { FEEDBACK_INPUT_ID, GradeButtons } from '../grade-buttons.tsx'
 import { StudentName } from '../../../components/roster/student-name.tsx'
@@ -76,6 +77,7 @@ function useSubmittedSheet(
   }
 }
 
+const { compare: compareNames } = new Intl.Collator(language, { numeric: true })
 const dateTimeFormat = new Intl.DateTimeFormat(language, { dateStyle: 'medium', timeStyle: 'short' })
 
 /** Returns true if the element handles arrow keys itself. */
@@ -89,8 +91,11 @@ interface GradingProps extends Pick<ClassWorkProps, 'access' | 'work'> {
 }
 
 /** Grades the submissions of one worksheet: the list of students, the open submission, and the grade buttons. */
-export function GradingView({ access, work, pile: { submissions, sheet: sheetId }, outbox, saveGrade }: GradingProps) {
+export function GradingView({ access, work, pile, outbox, saveGrade }: GradingProps) {
   const { students, exercises } = work
+  const names = new Map(students.map(({ id, name }) => [id, name]))
+  const nameOf = ({ student }: SubmittedPiece): string => names.get(student) ?? ''
+  const submissions = pile.submissions.toSorted((a, b) => compareNames(nameOf(a), nameOf(b)))
   // A snapshot from when the piece was opened, so that a resubmission does not change it while it is being read.
   const [opened, setOpened] = useState(
     () => findPieceInUrl(submissions) ?? nextUngraded(submissions, null) ?? submissions[0] ?? null,
@@ -101,7 +106,6 @@ export function GradingView({ access, work, pile: { submissions, sheet: sheetId 
   const piece = submissions[index]
   const next = nextUngraded(submissions, opened?.student ?? null)
   const { sheet, errorText, again: retry } = useSubmittedSheet(access, opened, next)
-  const nameOf = ({ student }: SubmittedPiece): string => students.find(({ id }) => id === student)?.name ?? ''
   const isCurrent = sheet !== null && sheet.n === piece?.submission.n
   const feedback = piece === undefined ? '' : outbox.feedbackFor(piece)
   const previous = submissions.find(({ student }) => student === visited.at(-1)) ?? submissions[index - 1]
@@ -145,7 +149,13 @@ export function GradingView({ access, work, pile: { submissions, sheet: sheetId 
   })
 
   const list = (
-    <SubmissionList pieces={submissions} students={students} openStudent={piece?.student ?? null} onOpen={open} />
+    <SubmissionList
+      item={pile.item}
+      pieces={submissions}
+      students={students}
+      openStudent={piece?.student ?? null}
+      onOpen={open}
+    />
   )
   if (piece === undefined) return list
   const dueAtMs = exercises.find(exercise => belongsToExercise(exercise, piece.item))?.dueAtMs
@@ -204,7 +214,7 @@ export function GradingView({ access, work, pile: { submissions, sheet: sheetId 
       </section>
       <aside class="marking-side" aria-label={texts.side}>
         <GradeButtons
-          describe={level => (level === 'not-yet' ? texts.belowMinimum : sheetOf(sheetId).text.rubric[level])}
+          describe={level => (level === 'not-yet' ? texts.belowMinimum : sheetOf(pile.sheet).text.rubric[level])}
           hasShortcuts
           currentLevel={isGraded ? (piece.grade?.level ?? null) : null}
           canGrade={isCurrent}
@@ -238,6 +248,7 @@ function formatGradingStatus(piece: SubmittedPiece): string {
 }
 
 interface SubmissionListProps {
+  item: WorkItem
   pieces: readonly SubmittedPiece[]
   students: ClassWork['students']
   /** Id of the student whose worksheet is shown. */
@@ -249,13 +260,12 @@ interface SubmissionListProps {
  * Lists the students who have submitted, with their grades, and those who have not. The list is a single tab stop;
  * arrow keys move between worksheets.
  */
-function SubmissionList({ pieces, students, openStudent, onOpen }: SubmissionListProps) {
+function SubmissionList({ item, pieces, students, openStudent, onOpen }: SubmissionListProps) {
   const list = useRef<HTMLElement>(null)
   const names = new Map(students.map(({ id, name }) => [id, name]))
   const submitters = new Set(pieces.map(({ student }) => student))
   const people = toPeople(students)
   const missing = people.filter(({ recordIds }) => !recordIds.some(id => submitters.has(id)))
-  const { compare } = new Intl.Collator(language, { numeric: true })
   const count = people.length - missing.length
   const mixed = countMixedRoster(students)
   useEffect(() => {
@@ -288,10 +298,10 @@ function SubmissionList({ pieces, students, openStudent, onOpen }: SubmissionLis
       )}
       <ul class="quiet">
         {missing
-          .toSorted((a, b) => compare(a.name, b.name))
-          .map(({ id, name }) => (
+          .toSorted((a, b) => compareNames(a.name, b.name))
+          .map(({ id, name, excused = [] }) => (
             <li key={id} class="marking-missing">
-              <bdi>{name}</bdi>
+              <bdi>{name}</bdi> {excused.includes(itemKey(item)) && <small>{termText.statuses.excused}</small>}
             </li>
           ))}
       </ul>

@@ -1,25 +1,30 @@
 import { useMemo, useState } from 'preact/hooks'
-import { describeGaps, formatNames } from '#shared/lesson/term/gaps.ts'
+import { describeExcusedRounds, describeGaps, formatNames } from '#shared/lesson/term/gaps.ts'
 import { gradebookCsv, selectEntries } from '#shared/lesson/term/gradebook/gradebook.ts'
-import { matchStudents } from '#shared/lesson/term/gradebook/match.ts'
+import { matchStudents, toListedPeople } from '#shared/lesson/term/gradebook/match.ts'
 import { PLATFORM_IDS } from '#shared/lesson/term/gradebook/roster.ts'
 import type { Roster } from '#shared/lesson/term/gradebook/roster.ts'
 import { fullTitle } from '#shared/lesson/term/items.ts'
 import type { PointScale } from '#shared/lesson/term/points.ts'
 import { GRADE_LEVELS } from '#shared/wire/work.ts'
 import { texts as termText } from '#text/lesson/term'
+import { texts as studentText } from '#text/students'
+import { addToClassList } from '../../../api/work.ts'
 import { Button, Checkbox, DescriptionList, Dialog } from '../../../components/index.ts'
 import { saveFile } from '../../../storage/save-file.ts'
 import { language } from '#language'
 import { texts as all } from '#text/term'
 import { ColumnPicker, ListFilePicker } from '../../../components/roster/column-picker.tsx'
 import type { ListImport } from '../../../components/roster/column-picker.tsx'
+import { ConfirmDialog } from '../../../components/roster/confirm-dialog.tsx'
 import { PeopleToConfirm } from '../../../components/roster/people-to-confirm.tsx'
 import { fileStem } from '../../../storage/document-name.ts'
 import { SaveSection } from './save-section.tsx'
 import type { ExportProps } from './save-section.tsx'
 
 const texts = all.gradebook
+
+const namesOf = (people: readonly { name: string }[]): string => formatNames(people.map(({ name }) => name))
 
 interface GradebookData extends ExportProps {
   points: PointScale
@@ -78,19 +83,30 @@ export function GradebookDialog({ list, onClose, ...data }: GradebookData & { li
 function MatchAndExport({ roster, ...data }: GradebookData & { roster: Roster }) {
   const { access, work, refresh, term, points, staleText, roundsPendingText } = data
   const [withAttendance, setWithAttendance] = useState(false)
+  const [isAdding, setAdding] = useState(false)
   const activeIds = term.rows.filter(({ isActive }) => isActive).map(({ id }) => id)
   const matching = useMemo(
     () => matchStudents(work.students, roster.people, new Set(activeIds)),
     [work.students, roster, activeIds.join()],
   )
   const { matches, suggestions } = matching
-  const unmatchedNames = roster.people.filter(person => !matches.has(person)).map(({ name }) => name)
+  const unmatched = roster.people.filter(person => !matches.has(person))
+  // Confirming adds these, and adding them here could put one person on the class list twice.
+  const suggested = new Set(suggestions.flatMap(({ candidates }) => candidates))
+  const unlisted = unmatched.filter(person => !suggested.has(person))
   const { included, withheld } = selectEntries(term, roster, matching)
   const rows = included.map(({ row }) => row)
-  const withheldNames = withheld.map(({ person }) => person.name)
+  const awaited = [...withheld.map(({ person }) => person), ...unmatched.filter(person => suggested.has(person))]
+  const addButton = (
+    <Button icon="plus" opensDialog onClick={() => setAdding(true)}>
+      {texts.addToList}
+    </Button>
+  )
   const gaps = [
-    ...(withheld.length === 0 ? [] : [{ title: texts.withheld, lines: [formatNames(withheldNames)] }]),
+    ...(unlisted.length === 0 ? [] : [{ title: texts.unlisted, lines: [namesOf(unlisted)], action: addButton }]),
+    ...(awaited.length === 0 ? [] : [{ title: texts.withheld, lines: [namesOf(awaited)] }]),
     ...describeGaps(rows, work.exercises),
+    ...(withAttendance ? describeExcusedRounds(rows, term.rounds) : []),
   ]
   const hasPoints = rows.some(({ results }) => results.some(result => result.points !== null))
   const contentText = withAttendance ? roundsPendingText : hasPoints ? null : texts.nothingGraded
@@ -107,10 +123,8 @@ function MatchAndExport({ roster, ...data }: GradebookData & { roster: Roster })
       <PeopleToConfirm {...{ access, work, refresh, matching }} people={roster.people} />
       <p role="status">
         <b>{texts.matched({ count: included.length })}</b>{' '}
-        {suggestions.length > 0 &&
-          texts.leftOut({ names: formatNames(suggestions.map(({ student }) => student.name)) })}
+        {suggestions.length > 0 && texts.leftOut({ names: namesOf(suggestions.map(({ student }) => student)) })}
       </p>
-      {unmatchedNames.length > 0 && <small>{texts.without({ names: formatNames(unmatchedNames) })}</small>}
       {term.rounds.length > 0 && (
         <Checkbox
           class="term-line"
@@ -132,6 +146,23 @@ function MatchAndExport({ roster, ...data }: GradebookData & { roster: Roster })
         {GRADE_LEVELS.map(level => `${termText.levels[level]}: ${points[level].toLocaleString(language)}`).join('; ')}.{' '}
         {texts.importAt[roster.platform]}
       </small>
+      {isAdding && (
+        <ConfirmDialog
+          title={texts.addToList}
+          confirmLabel={studentText.list.confirm({ count: unlisted.length })}
+          request={() =>
+            addToClassList(
+              access,
+              toListedPeople(work.students, unlisted, () => undefined),
+            )
+          }
+          refresh={refresh}
+          onClose={() => setAdding(false)}
+        >
+          <p>{namesOf(unlisted)}</p>
+          <small>{studentText.list.stored}</small>
+        </ConfirmDialog>
+      )}
     </>
   )
 }

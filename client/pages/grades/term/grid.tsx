@@ -3,8 +3,14 @@ import { scoreOfAnswers } from '#shared/analysis/student-score.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
 import { formatClusterResult, formatMoves } from '#shared/describe/results.ts'
 import { itemTitle, occasionTitle } from '#shared/lesson/term/items.ts'
-import { isOfEarlierRule, isSeated, summarizeStudent } from '#shared/lesson/term/table.ts'
-import type { SeatedParticipation, StudentRow, StudentSummary, TermTableData } from '#shared/lesson/term/table.ts'
+import { isMissed, isOfEarlierRule, isSeated, summarizeStudent } from '#shared/lesson/term/table.ts'
+import type {
+  Participation,
+  SeatedParticipation,
+  StudentRow,
+  StudentSummary,
+  TermTableData,
+} from '#shared/lesson/term/table.ts'
 import type { WorkResult } from '#shared/lesson/term/work-result.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { itemKey } from '#shared/wire/work.ts'
@@ -15,8 +21,9 @@ import { texts } from '#text/term'
 import { NewTabLink } from '../../../components/index.ts'
 import { StudentName } from '../../../components/roster/student-name.tsx'
 import { readKey } from '../../../model/read-key.ts'
-import { pathTo } from '../../../navigation/paths.ts'
+import { reportPath } from '../addresses.ts'
 import type { WorkTarget } from '../work-dialog.tsx'
+import type { AttendanceTarget } from './attendance-dialog.tsx'
 
 /**
  * A column of the term table, which lists each student's results over the whole school term. `value` returns a row's
@@ -47,12 +54,16 @@ const withNote = (text: ComponentChildren, note: string | false) => (
   </>
 )
 
+const CellButton = (props: { title?: string | undefined; onClick: () => void; children: ComponentChildren }) => (
+  <button type="button" tabIndex={-1} aria-haspopup="dialog" {...props} />
+)
+
 const formatNumber = (value: number): string => value.toLocaleString(language, { useGrouping: false })
 
 /** Returns the columns with each student's totals. An unknown total shows what it is waiting for. */
 export function summaryColumns(term: TermTableData): TermColumn[] {
   const column = (
-    key: 'attendance' | 'meanScore' | 'handedIn' | 'points',
+    key: 'attendance' | 'meanScore' | 'points',
     render: (value: number, summary: StudentSummary) => ComponentChildren,
     renderUnknown: (row: StudentRow, summary: StudentSummary) => ComponentChildren = () => null,
   ): TermColumn => ({
@@ -80,7 +91,6 @@ export function summaryColumns(term: TermTableData): TermColumn[] {
     ),
   ]
   const ofWork = [
-    column('handedIn', count => texts.of({ count, all: term.items.length })),
     column(
       'points',
       (points, { pointsPossible }) => texts.of({ count: formatNumber(points), all: formatNumber(pointsPossible) }),
@@ -92,14 +102,15 @@ export function summaryColumns(term: TermTableData): TermColumn[] {
 }
 
 /** Shows the points, as an export has them, with the grade or the reason why there is none. */
-function renderResult({ item, status, piece, level, points }: WorkResult): ComponentChildren {
+function renderResult({ item, status, piece, level, points, newerPoints }: WorkResult): ComponentChildren {
   if (status === 'missing') return symbolWithLabel('–', termText.statuses.missing)
   if (status === 'ungraded') return <i>{texts.toGrade}</i>
   if (points === null) return quiet(termText.statuses[status])
   const notes = [
     level === null ? termText.statuses[status] : termText.levels[level],
     item.kind === 'round' && Boolean(piece?.grade) && texts.overridden,
-    status === 'changed' && texts.changed,
+    status === 'changed' &&
+      (newerPoints === undefined ? texts.changed : termText.newerAttempt({ points: newerPoints })),
   ]
   return withNote(formatNumber(points), notes.filter(note => note !== false).join(', '))
 }
@@ -119,21 +130,14 @@ export const workColumns = (
     cell(row) {
       const result = row.results[index]
       return (
-        <button
-          type="button"
-          tabIndex={-1}
-          aria-haspopup="dialog"
-          title={result?.piece?.grade?.line}
-          onClick={() => onOpen({ student: row.id, item })}
-        >
+        <CellButton title={result?.piece?.grade?.line} onClick={() => onOpen({ student: row.id, item })}>
           {result && renderResult(result)}
-        </button>
+        </CellButton>
       )
     },
   }))
 
-function renderScore({ status, score, moves }: SeatedParticipation): ComponentChildren {
-  if (status === 'idle') return quiet(termText.parts.idle)
+function renderScore({ score, moves }: SeatedParticipation): ComponentChildren {
   if (score === null) return quiet(moves === null ? termText.parts.unscored : texts.noScore)
   const { right = 0, wrong = 0 } = moves ?? {}
   // The reason for a zero is not stored, but only absence gives one that the answers do not explain.
@@ -151,7 +155,14 @@ const formatTooltip = ({ cluster, node, stage, moves, result }: SeatedParticipat
     texts.openReport,
   ].join('\n')
 
-export const roundColumns = ({ rounds }: TermTableData): TermColumn[] =>
+/** Shows why a student did not attend a round, after the score if they have one. */
+function renderAbsence(part: Participation): ComponentChildren {
+  const reason = termText.parts[part.status]
+  return isSeated(part) && part.score !== null ? withNote(part.score, reason) : quiet(reason)
+}
+
+/** Returns a column for each class round. A cell links to the report, or calls `onOpen` for a missed round. */
+export const roundColumns = ({ rounds }: TermTableData, onOpen: (target: AttendanceTarget) => void): TermColumn[] =>
   rounds.map(({ round, mission }, index) => ({
     key: `round ${round}`,
     kind: 'round',
@@ -161,15 +172,13 @@ export const roundColumns = ({ rounds }: TermTableData): TermColumn[] =>
       const part = participations[index]
       return part !== undefined && isSeated(part) ? part.score : null
     },
-    cell({ participations }) {
+    cell({ id, participations }) {
       const part = participations[index] ?? { status: 'unknown' }
+      if (isMissed(part) || part.status === 'excused')
+        return <CellButton onClick={() => onOpen({ student: id, round })}>{renderAbsence(part)}</CellButton>
       if (!isSeated(part)) return part.status === 'pending' ? pending() : quiet(termText.parts[part.status])
       return (
-        <NewTabLink
-          href={pathTo(`/report/${part.recording}#node=${part.node}`)}
-          tabIndex={-1}
-          title={formatTooltip(part)}
-        >
+        <NewTabLink href={reportPath(part)} tabIndex={-1} title={formatTooltip(part)}>
           {renderScore(part)}
         </NewTabLink>
       )

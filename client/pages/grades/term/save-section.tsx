@@ -1,6 +1,7 @@
 // The last step of both exports. It lists what the file lacks, and saves only what the server has: a press first waits
 // for this page's changes and reloads the class.
 
+import type { ComponentChildren } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { Gap } from '#shared/lesson/term/gaps.ts'
 import type { TermTableData } from '#shared/lesson/term/table.ts'
@@ -21,9 +22,12 @@ export interface ExportProps extends ClassWorkProps {
   roundsPendingText: string | null
 }
 
+/** `action` is a control that closes the gap. */
+type ListedGap = Gap & { action?: ComponentChildren }
+
 interface SaveSectionProps extends Pick<ExportProps, 'work' | 'refresh'> {
   label: string
-  gaps: readonly Gap[]
+  gaps: readonly ListedGap[]
   /** Why the file cannot be saved, or null. */
   blockerText: string | null
   isPrimary?: boolean
@@ -32,8 +36,8 @@ interface SaveSectionProps extends Pick<ExportProps, 'work' | 'refresh'> {
 }
 
 export function SaveSection({ work, refresh, label, blockerText, isPrimary = true, save, ...props }: SaveSectionProps) {
-  const gaps = [...describeUnsavedGrades(work).map(title => ({ title, lines: [] })), ...props.gaps]
-  const gapKeys = gaps.map(gap => JSON.stringify(gap))
+  const gaps: ListedGap[] = [...describeUnsavedGrades(work).map(title => ({ title, lines: [] })), ...props.gaps]
+  const gapKeys = gaps.map(({ title, lines }) => JSON.stringify([title, lines]))
   const [status, setStatus] = useState<'ready' | 'waiting' | 'reloaded' | 'changed'>('ready')
   const [seenGapKeys, setSeenGapKeys] = useState<readonly string[]>([])
   const isBusy = status === 'waiting' || status === 'reloaded'
@@ -56,12 +60,13 @@ export function SaveSection({ work, refresh, label, blockerText, isPrimary = tru
     <>
       {gaps.length > 0 && (
         <ul class="term-gaps" aria-label={texts.gaps}>
-          {gaps.map(({ title, lines }) => (
+          {gaps.map(({ title, lines, action }) => (
             <li key={title}>
               <b>{title}</b>
               {lines.map(line => (
                 <small key={line}>{line}</small>
               ))}
+              {action}
             </li>
           ))}
         </ul>

@@ -8,6 +8,8 @@ import { language } from '#language'
 import { texts } from '#text/term'
 import { roundColumns, summaryColumns, workColumns, NAME_COLUMN_KEY, TermGrid } from './grid.tsx'
 import type { TermColumn, SortOrder } from './grid.tsx'
+import { AttendanceDialog } from './attendance-dialog.tsx'
+import type { AttendanceTarget } from './attendance-dialog.tsx'
 import { GradebookDialog } from './gradebook-dialog.tsx'
 import { WorkbookDialog } from './workbook-dialog.tsx'
 import type { ExportProps } from './save-section.tsx'
@@ -137,7 +139,7 @@ function TermTable({ rounds, staleText, ...props }: TermTabProps & { rounds: rea
   const [columnFilter, setColumnFilter] = useState<(typeof COLUMN_FILTERS)[number]>('all')
   const [order, setOrder] = useState<SortOrder>({ key: NAME_COLUMN_KEY, descending: false })
   const [openDialog, setOpenDialog] = useState<'points' | 'workbook' | 'gradebook' | null>(null)
-  const [target, setTarget] = useState<WorkTarget | null>(null)
+  const [target, setTarget] = useState<WorkTarget | AttendanceTarget | null>(null)
   const list = useListImport()
   const close = (): void => setOpenDialog(null)
   useFileDrop(file => {
@@ -149,17 +151,13 @@ function TermTable({ rounds, staleText, ...props }: TermTabProps & { rounds: rea
   const columns = [
     ...summaryColumns(term),
     ...(columnFilter === 'rounds' ? [] : workColumns(term, work.exercises, setTarget)),
-    ...(hasRounds ? roundColumns(term) : []),
+    ...(hasRounds ? roundColumns(term, setTarget) : []),
   ]
   const rows = sortRows(term.rows, columns, order)
   const hasEarlierScores = rows.some(({ participations }) =>
     participations.some(part => isSeated(part) && part.score !== null && isOfEarlierRule(part.moves)),
   )
-  const notes = [
-    term.rounds.length > 0 && texts.explained.rounds,
-    hasEarlierScores && texts.explained.earlierRule,
-    term.items.length > 0 && texts.explained.points,
-  ]
+  const notes = [term.rounds.length > 0 && texts.explained.rounds, hasEarlierScores && texts.explained.earlierRule]
   const note = notes.filter(text => text !== false).join(' ')
   const metrics = metricsOf(term.rounds)
   const progress = { done: metrics.filter(item => item !== undefined).length, all: metrics.length }
@@ -226,7 +224,10 @@ function TermTable({ rounds, staleText, ...props }: TermTabProps & { rounds: rea
         {openDialog === 'gradebook' && (
           <GradebookDialog {...exportProps} points={scale.points} list={list} onClose={close} />
         )}
-        {target !== null && (
+        {target !== null && 'round' in target && (
+          <AttendanceDialog {...props} {...target} term={term} onClose={() => setTarget(null)} />
+        )}
+        {target !== null && 'item' in target && (
           <WorkDialog {...props} {...target} scale={scale} linksToWork onClose={() => setTarget(null)} />
         )}
       </div>

@@ -1,6 +1,6 @@
 import { useState } from 'preact/hooks'
 import { termTables } from '#shared/lesson/term/export.ts'
-import { describeGaps, formatNames } from '#shared/lesson/term/gaps.ts'
+import { describeExcusedRounds, describeGaps, formatNames } from '#shared/lesson/term/gaps.ts'
 import { texts } from '#text/term'
 import { Dialog, Notice } from '../../../components/index.ts'
 import { SaveSection } from './save-section.tsx'
@@ -14,6 +14,7 @@ export function WorkbookDialog({ onClose, ...props }: ExportProps & { onClose: (
   const gaps = [
     ...(openNames.length === 0 ? [] : [{ title: texts.workbook.open, lines: [formatNames(openNames)] }]),
     ...describeGaps(term.rows, work.exercises),
+    ...describeExcusedRounds(term.rows, term.rounds),
   ]
   const save = async (): Promise<void> => {
     const { saveExport } = await import('./save-export.ts')

@@ -43,8 +43,13 @@ export const canvas: LearningPlatform = {
     if (!hasName || section < 0 || headings[hasSplitName ? 2 : 1] !== 'ID') return null
     return Array.from({ length: section + 1 }, (_, index) => index)
   },
-  // The rows with points possible and the posting policy have no id.
-  isPerson: (headings, row) => (row[headings.indexOf('ID')] ?? '') !== '',
+  isPerson(headings, row) {
+    const cellOf = (heading: string): string => row[headings.indexOf(heading)] ?? ''
+    // The test student's name depends on the language, but its login is always a SHA-1 hash.
+    const isTestStudent = cellOf('SIS User ID') === '' && /^[\da-f]{40}$/.test(cellOf('SIS Login ID'))
+    // The rows with points possible and the posting policy have no id.
+    return cellOf('ID') !== '' && !isTestStudent
+  },
   rows: (headings, columns, people) => [
     [...headings, ...columns.map(({ title }) => title)],
     [

@@ -37,7 +37,7 @@ const [recordingId = ''] = Object.keys(stored.browserCache.metrics)
 
 /** The columns of each table that hold a result, by their index in what version 1.0 exported and their heading now. */
 const RESULT_COLUMNS = {
-  students: { 0: 'Student', 1: 'Attendance', 2: 'Mean score', 3: 'Handed in', 5: 'Total points' },
+  students: { 0: 'Student', 1: 'Attendance', 2: 'Mean score of class rounds', 3: 'Handed in', 5: 'Total points' },
   rounds: { 0: 'Student', 5: 'Node', 8: 'Right answers', 9: 'Wrong answers', 12: 'Score', 15: 'Requests served' },
   work: { 0: 'Student', 4: 'Grade', 5: 'Points', 6: 'Feedback', 7: 'Deadline', 8: 'Right answers', 12: 'Score' },
 }

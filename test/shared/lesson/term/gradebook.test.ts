@@ -39,7 +39,12 @@ describe('readRoster', () => {
   test('detects the platform by its columns, and counts the rows that are not people', () => {
     expect(Object.values(PLATFORM_EXPORTS).map(list => rosterOf(list).platform)).toEqual(Object.keys(PLATFORM_EXPORTS))
     const { people, skipped } = rosterOf(PLATFORM_EXPORTS.canvas)
-    expect([people.map(({ key }) => key), skipped]).toEqual([['101', '102', '199'], { nameless: 2, repeated: 0 }])
+    expect([people.map(({ key }) => key), skipped]).toEqual([['101', '102'], { nameless: 3, repeated: 0 }])
+  })
+
+  test("does not take a student with a hashed login, or without a SIS id, for Canvas's test student", () => {
+    const list = `Student,ID,SIS User ID,SIS Login ID,Section\nAna,1,007,${'a'.repeat(40)},A\nBo,2,,bo,A`
+    expect(rosterOf(list).people.map(({ name }) => name)).toEqual(['Ana', 'Bo'])
   })
 
   test.each([

@@ -135,7 +135,7 @@ export const PLATFORM_EXPORTS: { readonly [P in PlatformId]: string } = {
     '    Points Possible,,,,,10.00,(read only)',
     '"Ñúñez, José",101,007,jose,"DS, group 1",9.00,90',
     '"Müller, Zoë",102,008,zoe,"DS, group 1",,',
-    '"Student, Test",199,,4f2a,"DS, group 1",,',
+    '"Student, Test",199,,8f3a9c0d1e2b4a5f6c7d8e9f0a1b2c3d4e5f6a7b,"DS, group 1",,',
   ].join('\n'),
   brightspace: [
     'OrgDefinedId,Username,Last Name,First Name,Essay Points Grade <Numeric MaxPoints:10>,End-of-Line Indicator',

@@ -13,7 +13,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { exerciseItemsOf, sheetItemOf } from '#shared/wire/homework.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
-import { GRADE_LEVELS } from '#shared/wire/work.ts'
+import { excuseKey, GRADE_LEVELS } from '#shared/wire/work.ts'
 import { INITIAL_RESULT } from '../../analysis/results.ts'
 import { play } from '../../analysis/scripted-students.ts'
 import { readCsv } from '../../export/csv-reader.ts'
@@ -186,13 +186,15 @@ describe("a student's results over several seats or rounds", () => {
     percent,
     moves: { right, wrong, unsafe, late: 0 },
   })
+  const idle: Seat = { ...scored(0, 0), isIdle: true }
   const ofVersion2: Seat = { percent: 87, moves: { right: 7, wrong: 1, late: 0 } }
 
   test.each<[string, Seat[], number | null]>([
     ['counts each round once, however many answers it had', [scored(0, 1, 2), scored(87, 15, 1)], 43],
     ['is rounded down, so that a wrong answer never gives 100', [scored(100, 300), scored(99, 200, 1)], 99],
     ['leaves out a round without answers', [scored(60, 4, 1), scored(null, 0)], 60],
-    ['leaves out a round that the student did not attend', [scored(60, 4, 1), { ...scored(0, 0), isIdle: true }], 60],
+    ['includes the zero of an idle student for whom a bot stood in', [scored(60, 4, 1), idle], 30],
+    ['leaves out an idle round without a stored score', [scored(60, 4, 1), { ...idle, percent: null }], 60],
     ['is missing if there were no answers', [scored(null, 0)], null],
     ['includes a round of version 1.0', [scored(100, 4), { moves: { right: 2, wrong: 0, late: 0, missed: 2 } }], 75],
   ])('have a mean score that %s', (_, seats, mean) => {
@@ -219,10 +221,36 @@ describe("a student's results over several seats or rounds", () => {
   })
 
   test('count as attendance unless the student answered no card in any seat', () => {
-    const idle: Seat = { ...scored(0, 0), isIdle: true }
     const storedByVersion2: Seat = { percent: 0, moves: { right: 0, wrong: 0, late: 5 } }
     const rounds = [[idle], [idle, scored(100, 1)], [storedByVersion2]].map(seats => roundIn(seats))
     expect(rounds.map(round => summarizeStudent(rowOf(round), term).attendance)).toEqual([0, 1, 1])
+  })
+
+  describe('with an excuse from round 3', () => {
+    const students = [{ id: 'jose', name: 'José', excused: [excuseKey({ kind: 'attendance', round: 3 })] }]
+    const missed = (round: number): SeatedRound => {
+      const played = roundIn([scored(100, 1)])
+      return { ...played, round, clusters: played.clusters.map(cluster => ({ ...cluster, seats: ['zoe'] })) }
+    }
+    /** Round 2 was left out of the results. Null stands for no seat in round 3. */
+    const termWith = (seat: Seat | null) =>
+      buildTermTable({ ...work, students }, [missed(1), seat === null ? missed(3) : { ...roundIn([seat]), round: 3 }])
+
+    test.each([
+      ['absent', null, 'excused', null],
+      ['idle', idle, 'excused', null],
+      ['there after all', scored(60, 4, 1), 'played', 60],
+    ])('count that round as attended if the student was %s', (_, seat, status, meanScore) => {
+      const row = termWith(seat).rows[0]!
+      expect(row.participations.map(part => part.status)).toEqual(['absent', status])
+      expect(summarizeStudent(row, term)).toMatchObject({ attendance: 1, meanScore })
+    })
+
+    test('say so in the workbook', () => {
+      const { students: totals, rounds } = termTables(termWith(idle), exercises)
+      expect(totals.rows[1]).toContain('1 round excused')
+      expect(rounds.rows[2]).toContain('excused')
+    })
   })
 })
 
@@ -273,6 +301,15 @@ describe('termTables', () => {
     }
   })
 
+  test('has a column for unanswered cards only if a result counted them', () => {
+    const hasColumn = (data: typeof term) =>
+      [lines('rounds', data), lines('work', data)].map(([headings]) => headings?.includes('Never answered'))
+    expect([term, buildTermTable({ ...work, pieces: [] }, roundsWith(null, null))].map(hasColumn)).toEqual([
+      [true, true],
+      [false, false],
+    ])
+  })
+
   test('distinguishes missing from zero', () => {
     expect(lines('students').slice(1)).toEqual([
       'José Ñúñez,2,75,2,17.5,20,,7.5,10,50,100,verified,007',
@@ -282,8 +319,8 @@ describe('termTables', () => {
       '3-4,0,,0,0,20,,,,,,unverified,',
     ])
     expect([1, 5].map(index => lines('rounds')[index])).toEqual([
-      `José Ñúñez,1,Leader election,attended,Heron,A,Guided,50,1,1,,0,${EARLIER},1 cause of violations,26,31,1,verified,007`,
-      'Jan 2,1,Leader election,absent,,,,,,,,,,,,,,unverified,',
+      `José Ñúñez,1,Leader election,attended,Heron,A,Guided,50,1,1,,0,${EARLIER},1 cause of violations,26,31,verified,007`,
+      'Jan 2,1,Leader election,absent,,,,,,,,,,,,,unverified,',
     ])
     expect(lines('work').slice(2, 5)).toEqual([
       `José Ñúñez,Homework 1,Leader election,graded,Excellent,10,instructor,,late,75,6,1,,1,${EARLIER},verified,007`,
@@ -295,7 +332,7 @@ describe('termTables', () => {
   test('leaves an unscored round blank, and out of the mean', () => {
     expect(lines('students', partlyScoredTerm)[1]).toBe('José Ñúñez,2,100,2,17.5,20,,7.5,10,,100,verified,007')
     expect(lines('rounds', partlyScoredTerm)[1]).toBe(
-      'José Ñúñez,1,Leader election,attended (unscored),Heron,A,Guided,,,,,,,,,,,verified,007',
+      'José Ñúñez,1,Leader election,attended (unscored),Heron,A,Guided,,,,,,,,,,verified,007',
     )
   })
 })

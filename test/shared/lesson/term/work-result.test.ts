@@ -64,10 +64,13 @@ describe('an excuse', () => {
   })
 })
 
-test("an instructor's grade of a round counts after a later attempt, which is flagged", () => {
+test("an instructor's grade of a round counts after a later attempt, whose points are listed", () => {
   const graded = piece('zoe', homework, 'minimum')
   const term = termWith({}, { ...graded, submission: { ...graded.submission, n: 2 } })
   expect(term.rows[1]?.results[1]).toMatchObject({ status: 'changed', level: 'minimum', points: 6 })
+  expect(describeGaps(term.rows, exercises)[0]?.lines).toEqual([
+    'Homework 1: Leader election (Zoë Müller, newer attempt: 7.5)',
+  ])
 })
 
 describe('an unconfirmed name', () => {
@@ -101,8 +104,11 @@ describe('an unconfirmed name', () => {
 describe('describeGaps', () => {
   test('names the ungraded and the overdue work, with its students', () => {
     expect(describeGaps(termWith(AS_ZERO, piece('zoe', sheet, null)).rows, exercises)).toEqual([
-      { title: '1 still to grade, and left blank', lines: ['After round 2: Replication or sharding? (Zoë Müller)'] },
-      { title: '1 overdue, and counted as zero', lines: ['Homework 1: Leader election (Zoë Müller)'] },
+      {
+        title: '1 piece of work still to grade, and left blank',
+        lines: ['After round 2: Replication or sharding? (Zoë Müller)'],
+      },
+      { title: '1 piece of work overdue, and counted as zero', lines: ['Homework 1: Leader election (Zoë Müller)'] },
     ])
   })
 
