@@ -18,6 +18,7 @@ export const formatNames = (names: readonly string[]): string =>
 const KINDS = {
   ungraded: ({ status }) => status === 'ungraded',
   changed: ({ status }) => status === 'changed',
+  missing: ({ status, isOptional }) => status === 'missing' && !isOptional,
   overdue: ({ status, points }) => status === 'overdue' && points === null,
   zero: ({ status, points }) => status === 'overdue' && points !== null,
   excused: ({ status }) => status === 'excused',
@@ -29,14 +30,19 @@ export interface Gap {
   lines: readonly string[]
 }
 
-/** Lists the work in `rows` that is ungraded, changed, overdue or excused, with the names of its students. */
+/** Lists the work in `rows` that is ungraded, changed, missing, overdue or excused, with the names of its students. */
 export function describeGaps(rows: readonly StudentRow[], exercises: readonly Exercise[]): Gap[] {
   // The cast restores the keys' type, which `Object.keys` widens.
   return (Object.keys(KINDS) as (keyof typeof KINDS)[]).flatMap(kind => {
     const affected = (rows[0]?.results ?? []).flatMap(({ item }, index) => {
       const names = rows.flatMap(({ name, results, hasOpenMatch }) => {
         const result = results[index]
-        if (result === undefined || !KINDS[kind](result) || (hasOpenMatch && kind === 'overdue')) return []
+        if (
+          result === undefined ||
+          !KINDS[kind](result) ||
+          (hasOpenMatch && (kind === 'overdue' || kind === 'missing'))
+        )
+          return []
         const { newerPoints: points } = result
         return points === undefined ? name : `${name}, ${texts.newerAttempt({ points })}`
       })

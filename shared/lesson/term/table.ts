@@ -73,9 +73,19 @@ export interface TermTableData {
   itemPointsMax: number
 }
 
-/** Returns whether it is known that no student played a round, as when it was ended at 0:00. */
-const isUnplayed = ({ clusters }: SeatedRound): boolean =>
-  clusters.every(({ metrics }) => metrics?.seats.every(({ played }) => played === 0) === true)
+/**
+ * Returns whether it is known that no student played a round: it was ended at 0:00, or so early that nobody had
+ * answered the cards that were offered.
+ */
+function isUnplayed({ clusters }: SeatedRound): boolean {
+  const all = clusters.map(({ metrics }) => metrics)
+  const wasAborted =
+    all.some(metrics => metrics?.seats.some(({ isIdle }) => isIdle)) &&
+    all.every(
+      metrics => metrics?.result?.safety.isTooShort && metrics.result.moves.right + metrics.result.moves.wrong === 0,
+    )
+  return wasAborted || all.every(metrics => metrics?.seats.every(({ played }) => played === 0) === true)
+}
 
 /**
  * Builds the table, with a row for each person in roster order, and without rounds that nobody played. `finished` is
@@ -89,11 +99,22 @@ export function buildTermTable(
   const rounds = finished.filter(round => !isUnplayed(round))
   const items = itemsOf(work)
   const resultOf = createResultLookup(work, scale)
+  // A student can hand in any worksheet, and that alone must not raise the others' points possible.
+  const requiredKeys = new Set(
+    [...work.exercises.flatMap(exerciseItemsOf), ...work.pieces.flatMap(({ item, grade }) => (grade ? item : []))].map(
+      itemKey,
+    ),
+  )
+  const isRequired = (item: WorkItem): boolean => requiredKeys.has(itemKey(item))
   const lookups = rounds.map(createParticipationLookup)
   const rows = toPeople(work.students).map(person => {
     const { id, name, listKey } = person
     const participations = lookups.map(lookUp => lookUp(person))
-    const results = items.map(item => resultOf(person, item))
+    const results = items
+      .map(item => resultOf(person, item))
+      .map((result): WorkResult =>
+        result.status === 'missing' && !isRequired(result.item) ? { ...result, isOptional: true } : result,
+      )
     const isActive =
       results.some(({ piece }) => piece !== null) ||
       participations.some(({ status }) => status === 'played' || status === 'pending' || status === 'unscored')
@@ -211,7 +232,7 @@ export interface StudentSummary {
   ungraded: number
   /** The sum of all points, to two decimals. Null while a piece is ungraded, or a match is open. */
   points: number | null
-  /** The points for all items from which the student is not excused, whether or not they handed them in. */
+  /** The points for all items that are neither excused nor optional, whether or not they were handed in. */
   pointsPossible: number
 }
 
@@ -234,7 +255,9 @@ export function summarizeStudent(
     handedIn: results.filter(({ piece }) => piece !== null).length,
     ungraded,
     points: ungraded > 0 || hasOpenMatch ? null : toTwoDecimals(sum(results.map(({ points }) => points ?? 0))),
-    pointsPossible: toTwoDecimals(itemPointsMax * results.filter(({ status }) => status !== 'excused').length),
+    pointsPossible: toTwoDecimals(
+      itemPointsMax * results.filter(({ status, isOptional }) => status !== 'excused' && !isOptional).length,
+    ),
   }
 }
 

@@ -19,6 +19,8 @@ export interface WorkResult {
   status: WorkStatus
   /** Null if nothing was handed in. Its `grade` is only ever an instructor's. */
   piece: SubmittedPiece | null
+  /** Set on a missing worksheet that was not set as homework, and that the instructor has graded for nobody. */
+  isOptional?: true
   /** The grade that counts, if any. */
   level: GradeLevel | null
   /** Null without a grade, except for overdue work in a class that counts it as zero. */

@@ -58,6 +58,24 @@ describe('computeRoundMetrics', () => {
     expect(table.rows[0]?.participations).toHaveLength(rounds.length - 1)
   })
 
+  test.each([
+    [0, false],
+    [1, true],
+  ])('a round that was ended early with %i answers costs an idle student attendance: %s', (right, isListed) => {
+    const { result, seats } = metrics!
+    const aborted = {
+      ...metrics!,
+      result: {
+        ...result!,
+        safety: { ...result!.safety, isTooShort: true as const },
+        moves: { right, wrong: 0, late: 0 },
+      },
+      seats: seats.map(seat => ({ ...seat, isIdle: true as const })),
+    }
+    const [round] = roundsWith(aborted)
+    expect(buildTermTable(work, [round!]).rounds.length > 0).toBe(isListed)
+  })
+
   test("does not credit a latecomer with the previous student's time", () => {
     const late = played(
       { kind: 'seat', atMs: 30_000, seat: 0, playedBy: 'bot', reason: 'absent' },

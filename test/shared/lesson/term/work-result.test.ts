@@ -31,6 +31,19 @@ describe('work that was not handed in', () => {
     ])
   })
 
+  test('is named before an export, also before the last day', () =>
+    expect(describeGaps(termWith({}).rows, exercises)).toMatchObject([
+      { title: '2 pieces of work not handed in, and left blank' },
+    ]))
+
+  test.each([
+    [null, 10],
+    ['target', 20],
+  ] as const)("counts as possible only once a classmate's worksheet has a grade (%s)", (level, pointsPossible) => {
+    const term = termWith({ pieces: [piece('jose', sheet, level)] })
+    expect(summarizeStudent(term.rows[1]!, term)).toMatchObject({ pointsPossible })
+  })
+
   test('has a column of zeros in the gradebook even if nobody handed it in', () => {
     expect(gradebookFor('brightspace', termWith({ ...AS_ZERO, pieces: [] }))).toContain('#007,#jose,0,#')
   })
@@ -69,7 +82,7 @@ test("an instructor's grade of a round counts after a later attempt, whose point
   const term = termWith({}, { ...graded, submission: { ...graded.submission, n: 2 } })
   expect(term.rows[1]?.results[1]).toMatchObject({ status: 'changed', level: 'minimum', points: 6 })
   expect(describeGaps(term.rows, exercises)[0]?.lines).toEqual([
-    'Homework 1: Leader election (Zoë Müller, newer attempt: 7.5)',
+    'Homework 1: Leader election (Zoë Müller, newer attempt: 7.5 points)',
   ])
 })
 
@@ -110,9 +123,5 @@ describe('describeGaps', () => {
       },
       { title: '1 piece of work overdue, and counted as zero', lines: ['Homework 1: Leader election (Zoë Müller)'] },
     ])
-  })
-
-  test('has nothing to say about work that is not due yet', () => {
-    expect(describeGaps(termWith({}).rows, exercises)).toEqual([])
   })
 })
