@@ -52,5 +52,5 @@ const FACTORS_LISTED_MAX = 4
 export function formatCalculation({ right, wrong, unsafe = 0 }: MoveCounts): string | null {
   if (unsafe === 0 || right <= wrong) return null
   const penalty = unsafe <= FACTORS_LISTED_MAX ? ' × ¾'.repeat(unsafe) : ` × ¾^${unsafe}`
-  return `100 × (${right} − ${wrong}) / ${right + wrong}${penalty}`
+  return `100 × (${right} − ${wrong}) / ${right + wrong}${penalty}`.replaceAll(' ', '\u00a0')
 }

@@ -2,6 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { gradedResultOf } from '#shared/lesson/homework/play.ts'
 import { scoreOf } from '#shared/lesson/homework/result.ts'
 import { homeworkRoundOf } from '#shared/lesson/homework/round.ts'
+import { roundItemOf } from '#shared/wire/homework.ts'
 import { Button, LinkButton } from '../../components/controls.tsx'
 import { formatLevel } from '../../components/homework/grade-text.ts'
 import { Wordmark } from '../../components/stage/brand.tsx'
@@ -86,7 +87,7 @@ export function HomeworkPage({ homework }: { homework: Homework }) {
       solo={solo}
       onSave={saveRound}
       onGiveUp={closeRound}
-      grade={isOver && formatLevel(scoreOfRound(), homework.scale)}
+      grade={isOver && formatLevel(scoreOfRound(), homework.scale, homework.piece(roundItemOf(exercise))?.mark)}
       offersSheets={false}
       onAgain={() => {
         storeAttempt()

@@ -57,7 +57,7 @@ export type Lateness = { is: 'in-time' } | { is: 'said-in-time' } | { is: 'late'
 export interface HomeworkScore {
   /** Null if the round was accepted by a version that had no stars. */
   result: GradedResult | null
-  /** The decision quality that the round is graded by, in percent. Null if the round called for no decisions. */
+  /** The score that the round is graded by, from 0 to 100. Null if the round called for no decisions. */
   quality: number | null
 }
 
@@ -77,7 +77,7 @@ export function latenessAt(dueAtMs: number, { by, atMs, firstAtMs }: SubmissionT
 }
 
 /**
- * Returns decision quality in whole percent, or null if there were no decisions. What version 1.0 stored keeps that
+ * Returns the score from 0 to 100, or null if there were no decisions. What version 1.0 stored keeps that
  * version's formula: the share of right moves, where a missing answer counts as wrong and a late one does not count.
  */
 export function qualityPercentOf({ moves, percent }: CountedAnswers): number | null {
