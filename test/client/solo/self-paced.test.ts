@@ -15,6 +15,7 @@ import { encodeRecording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { parseRecording } from '#shared/recording/replay.ts'
 import { judgeOption } from '../../shared/missions/card-students.ts'
+import { BLIND_STUDENTS, gradeHomework } from '../../shared/missions/scored-students.ts'
 
 const quorumStore = missions['quorum-store']!
 /** Waiting for acknowledgements, on a card that also offers to confirm the write. */
@@ -158,6 +159,16 @@ describe('homework', () => {
     expect(runToCompletion(replayAttemptInSteps(quorumStore, choice, moves))).toMatchObject({
       outcome: { digest: solo.link.sim.digest(), result: { moves: { wrong: 1, unsafe: 1 } } },
     })
+  })
+
+  test('asks a card again after a wrong Wait, and counts each asking', () => {
+    const wrongly: string[] = []
+    const { moves } = gradeHomework(quorumStore, undefined, 3, {
+      ...BLIND_STUDENTS['Always Wait, else the last key'],
+      onVerdict: ({ mistake, situation }) => void (mistake && wrongly.push(`${situation.key} ${situation.revision}`)),
+    })
+    expect(new Set(wrongly).size).toBeLessThan(wrongly.length)
+    expect(moves.wrong).toBe(wrongly.length)
   })
 
   test('refuses a move that no card offers', async () => {
