@@ -99,7 +99,8 @@ export const signs: BoardSign<ByzantineTypes>[] = [
 export const waitingSigns: WaitingSign<ByzantineTypes>[] = [
   {
     name: 'the messages that are due',
-    read: board => (board.summary.includes('Your vote') ? findInSummary(board, /Nothing from (\w) yet/) : undefined),
+    read: board =>
+      board.summary.includes('Your vote') ? findInSummary(board, /Nothing from (\w) yet/).toSorted() : undefined,
     actual: self => self.peers.filter(peer => voteFrom(self, peer).status === 'due'),
   },
   {
