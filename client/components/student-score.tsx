@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact'
 import { STAR_SCORES } from '#shared/analysis/student-score.ts'
-import { formatCalculation, formatMoves } from '#shared/describe/results.ts'
+import { formatCalculation, formatScoredMoves } from '#shared/describe/results.ts'
+import { isOfEarlierRule } from '#shared/sim/model/results.ts'
 import type { StudentScore } from '#shared/sim/model/results.ts'
 import { texts as resultText } from '#text/results'
 import { texts } from '#text/student-score'
@@ -8,7 +9,7 @@ import { STAR_PATH } from './stars.tsx'
 import './student-score.css'
 
 /** Shows the three stars, each with what it needs. The stars of an earlier rule needed something else. */
-function StarList({ stars, isOfEarlierRule }: { stars: number; isOfEarlierRule: boolean }) {
+function StarList({ stars, isEarlier }: { stars: number; isEarlier: boolean }) {
   const needs = [texts.firstStar, ...[STAR_SCORES.second, STAR_SCORES.third].map(score => texts.laterStar({ score }))]
   return (
     <ul class="score-stars" aria-label={resultText.stars({ stars })} data-stars={stars}>
@@ -17,7 +18,7 @@ function StarList({ stars, isOfEarlierRule }: { stars: number; isOfEarlierRule: 
           <svg viewBox="0 0 20 20" role="img" aria-label={texts[index < stars ? 'earned' : 'missed']}>
             <path d={STAR_PATH} />
           </svg>
-          {!isOfEarlierRule && need}
+          {!isEarlier && need}
         </li>
       ))}
     </ul>
@@ -37,26 +38,22 @@ interface ScoreSummaryProps {
  * because they cost nothing.
  */
 export function ScoreSummary({ score: { percent, moves, stars, shortfall }, grade, remark }: ScoreSummaryProps) {
-  const isOfEarlierRule = moves.unsafe === undefined
+  const isEarlier = isOfEarlierRule(moves)
   // The earlier rule also took unanswered cards for absence.
-  const reasons = isOfEarlierRule ? resultText.shortfall : texts.shortfall
+  const reasons = isEarlier ? resultText.shortfall : texts.shortfall
   return (
     <div class="score-summary">
       <p class="score-number">
         {texts.label} <b>{percent ?? '–'}</b>
       </p>
       <p class="score-counts">
-        <b>{moves.right + moves.wrong === 0 ? texts.shortfall['no-answers'] : formatMoves({ ...moves, late: 0 })}</b>{' '}
+        <b>{moves.right + moves.wrong === 0 ? texts.shortfall['no-answers'] : formatScoredMoves(moves)}</b>{' '}
         <span>
           {shortfall === null ? formatCalculation(moves) : shortfall !== 'no-answers' && reasons[shortfall]} {remark}
         </span>
       </p>
-      {grade === undefined ? (
-        <StarList stars={stars} isOfEarlierRule={isOfEarlierRule} />
-      ) : (
-        <p class="score-grade">{grade}</p>
-      )}
-      <p class="score-rule">{isOfEarlierRule ? texts.earlierRule : texts.rule}</p>
+      {grade === undefined ? <StarList stars={stars} isEarlier={isEarlier} /> : <p class="score-grade">{grade}</p>}
+      <p class="score-rule">{isEarlier ? texts.earlierRule : texts.rule}</p>
     </div>
   )
 }

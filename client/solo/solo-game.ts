@@ -9,7 +9,7 @@ import { setUpSoloRound, soloOptionsOfStage } from '#shared/recording/solo-round
 import type { SoloRoundOptions } from '#shared/recording/solo-round.ts'
 import { watchRound } from '#shared/review/debrief/debrief.ts'
 import type { RoundEvaluation } from '#shared/review/debrief/debrief.ts'
-import type { RoundResult } from '#shared/sim/model/results.ts'
+import type { RoundResult, StudentScore } from '#shared/sim/model/results.ts'
 import { seatCountOf } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts } from '#text/solo'
@@ -29,6 +29,8 @@ export interface SoloGame extends Readonly<LocalGame> {
   readonly isOver: ReadonlySignal<boolean>
   readonly evaluation: RoundEvaluation
   result(): RoundResult
+  /** Returns the student's stars so far. */
+  stars(this: void): StudentScore['stars']
   /**
    * Returns the inputs so far as a recording. It omits the digests (checksums of the simulation), which would need a
    * replay to compute.
@@ -81,6 +83,7 @@ export function startSolo(choice: SoloChoice, played?: RoundProgress & Pick<Loca
     isOver,
     evaluation,
     result: () => results.result(),
+    stars: () => results.studentScore(seat)?.stars ?? 0,
     partialRecording: () => ({
       header: createHeader(mission, seed, settings, texts.cluster, 1),
       entries: local.link.inputs.map(input => ({ t: 'input', input })),

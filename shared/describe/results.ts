@@ -46,6 +46,9 @@ export const formatMoves = ({ right, wrong, unsafe, late }: MoveCounts): string 
     total: right + wrong,
   })
 
+/** Like `formatMoves`, without the late cards, which do not affect a score. */
+export const formatScoredMoves = (moves: MoveCounts): string => formatMoves({ ...moves, late: 0 })
+
 const FACTORS_LISTED_MAX = 4
 
 /** Writes out a score that unsafe answers lowered, e.g. `100 × (18 − 2) / 20 × ¾ × ¾`. Returns null for any other. */

@@ -1,15 +1,15 @@
 // The dialog in which an instructor has the last word on one student's piece of work: they override the automatic grade
 // of a round, or excuse the student. The homework tab and the term table both open it.
 
+import { isOfEarlierRule } from '#shared/sim/model/results.ts'
 import { useRef, useState } from 'preact/hooks'
 import { personOf } from '#shared/classroom/confirmed-names.ts'
 import type { GradingScale } from '#shared/classroom/grading-scale.ts'
-import { formatCalculation, formatMoves } from '#shared/describe/results.ts'
+import { formatCalculation, formatScoredMoves } from '#shared/describe/results.ts'
 import { storedResultOf } from '#shared/lesson/homework/result.ts'
 import type { HomeworkScore } from '#shared/lesson/homework/result.ts'
 import { failsEarlierRule } from '#shared/lesson/term/homework-levels.ts'
 import { fullTitle, itemTitle } from '#shared/lesson/term/items.ts'
-import { isOfEarlierRule } from '#shared/lesson/term/table.ts'
 import { createResultLookup } from '#shared/lesson/term/work-result.ts'
 import { belongsToExercise, exerciseItemsOf } from '#shared/wire/homework.ts'
 import { excuseKey, gradingStatusOf } from '#shared/wire/work.ts'
@@ -45,7 +45,7 @@ export function explainScore(score: HomeworkScore): string[] {
   const calculation = result && formatCalculation(result.moves)
   const missedCount = result?.moves.missed ?? 0
   return [
-    result !== null && `${formatMoves({ ...result.moves, late: 0 })}.`,
+    result !== null && `${formatScoredMoves(result.moves)}.`,
     calculation !== null && `${calculation}.`,
     missedCount > 0 && texts.missed({ count: missedCount }),
     quality !== null && isOfEarlierRule(result?.moves) && texts.earlierRule,

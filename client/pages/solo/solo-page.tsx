@@ -28,10 +28,10 @@ const itemIdOf = ({ mission, stage, position }: SoloChoice): string =>
   roundId(mission.id, position ?? selfPacedStagesOf(mission).find(offered => offered === stage) ?? 'unguided')
 
 /** Stores the stars of a finished round, unless it was ended early and so may not have reached its faults. */
-function storeStars({ choice, link, seat, evaluation }: SoloGame): void {
+function storeStars({ choice, link, stars }: SoloGame): void {
   const { nowMs, settings } = link.sim.world
   if (nowMs < settings.durationMs) return
-  addProgress({ rounds: { [itemIdOf(choice)]: evaluation.results.studentScore(seat)?.stars ?? 0 } })
+  addProgress({ rounds: { [itemIdOf(choice)]: stars() } })
 }
 
 /** `/solo?mission=ID`: the briefing, the round and its debrief. */
@@ -78,10 +78,7 @@ export function SoloPage({ mission }: { mission: Mission }) {
       }
       navButtons={courseLink}
       detailsButton={
-        <Button
-          icon="again"
-          onClick={() => play({ ...choice, previousStars: solo.evaluation.results.studentScore(solo.seat)?.stars })}
-        >
+        <Button icon="again" onClick={() => play({ ...choice, previousStars: solo.stars() })}>
           {texts.sameRound}
         </Button>
       }

@@ -112,12 +112,7 @@ function SoloDebrief({
           <>
             {nextButton}
             {onAgain !== undefined && (
-              <Button
-                icon="again"
-                onClick={() =>
-                  onAgain({ ...choice, previousStars: solo.evaluation.results.studentScore(solo.seat)?.stars })
-                }
-              >
+              <Button icon="again" onClick={() => onAgain({ ...choice, previousStars: solo.stars() })}>
                 {texts.playAgain}
               </Button>
             )}

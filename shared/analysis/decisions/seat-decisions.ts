@@ -293,18 +293,13 @@ export class SeatDecisions {
     }
   }
 
-  /** Returns the earlier states of the node in which a press at `atMs` may have been chosen. */
-  #statesInGrace(atMs: SimMs, self: Self): Self[] {
-    return this.#isSelfPaced ? [] : this.#recentStates.before(atMs, self)
-  }
-
   /** Records a Wait or a warned press. Neither changes the node, so neither provokes anything. */
   #onNote(fact: FactOf<'acted'>): void {
     const note: PartialAction = fact.action
     const { level, self } = this.#node
     const cardsIn = (state: Self) =>
       situationsOf(this.#mission, level, state).map(situation => ({ self: state, situation }))
-    const recentCards = () => this.#statesInGrace(fact.atMs, self).flatMap(cardsIn)
+    const recentCards = () => (this.#isSelfPaced ? [] : this.#recentStates.before(fact.atMs, self).flatMap(cardsIn))
     const isPressed = ({ situation }: { situation: Situation }): boolean => isNoteAbout(note, situation)
     // A note names its card by a short hash, which two pending cards can share.
     const named = situationsOf(this.#mission, level, self).filter(situation => isPressed({ situation }))
@@ -351,7 +346,7 @@ export class SeatDecisions {
     const judgeIn = (state: Self): Verdict => judgeAction(this.#mission, this.#node.level, state, action)
     const latest = judgeIn(self)
     if (latest.mistake === null || this.#isSelfPaced) return latest
-    const earlier = this.#statesInGrace(atMs, self).filter(state => canPerform(state, action))
+    const earlier = this.#recentStates.before(atMs, self).filter(state => canPerform(state, action))
     const verdicts = earlier.map(judgeIn)
     const sound =
       verdicts.findLast(({ mistake }) => mistake === null) ?? this.#findRightWhileShown(latest, action, atMs)

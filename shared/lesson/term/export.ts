@@ -1,6 +1,7 @@
 // The tables of a class's workbook. A column holds either numbers or text. An unknown result is an empty cell, so a
 // column's mean excludes absent students and unscored rounds.
 
+import { isOfEarlierRule } from '../../sim/model/results.ts'
 import { texts as t } from '#text/lesson/term'
 import { texts as resultText } from '#text/results'
 import { texts as stageText } from '#text/stages'
@@ -10,7 +11,7 @@ import type { Cell, Table } from '../../export/workbook.ts'
 import type { GradedMoves } from '../homework/result.ts'
 import { topicHeading } from '../topic-heading.ts'
 import { fullTitle, homeworkResult, itemTitle, latenessOf, occasionTitle } from './items.ts'
-import { isOfEarlierRule, isSeated, summarizeStudent } from './table.ts'
+import { isSeated, summarizeStudent } from './table.ts'
 import type { SeatedParticipation, StudentRow, StudentSummary, TermTableData } from './table.ts'
 import type { WorkResult } from './work-result.ts'
 

@@ -1,5 +1,6 @@
 // Grades homework rounds automatically, from the result of replaying them.
 
+import { isOfEarlierRule } from '../../sim/model/results.ts'
 import { GRADE_LEVELS } from '../../wire/work.ts'
 import type { GradeLevel } from '../../wire/work.ts'
 import type { GradingScale } from '../../classroom/grading-scale.ts'
@@ -18,7 +19,7 @@ const PASSING_STARS = 2
 
 /** Tests whether version 2.0 stored this result, and failed it whatever its score. */
 export const failsEarlierRule = ({ result }: HomeworkScore): boolean =>
-  result?.scoredBy === 'answers' && result.moves.unsafe === undefined && result.stars < PASSING_STARS
+  result?.scoredBy === 'answers' && isOfEarlierRule(result.moves) && result.stars < PASSING_STARS
 
 /**
  * Grades a round by its score. Grades are derived when they are read, so a result that version 2.0 stored is still held

@@ -6,6 +6,7 @@ import { toPeople } from '../../classroom/confirmed-names.ts'
 import type { Person } from '../../classroom/confirmed-names.ts'
 import type { GradingScale } from '../../classroom/grading-scale.ts'
 import { isListed } from '../../classroom/seats.ts'
+import { isOfEarlierRule } from '../../sim/model/results.ts'
 import type { StoredResult } from '../../sim/model/results.ts'
 import type { NodeId, Stage } from '../../sim/model/types.ts'
 import { sum, sumBy } from '../../util/arithmetic.ts'
@@ -46,9 +47,6 @@ export const isSeated = (part: Participation): part is SeatedParticipation => 'r
 
 /** Tests whether a student missed a round without an excuse. */
 export const isMissed = ({ status }: Participation): boolean => status === 'absent' || status === 'idle'
-
-/** Tests whether moves were scored up to version 2.0, as the share of right answers. */
-export const isOfEarlierRule = (moves: GradedMoves | null | undefined): boolean => moves?.unsafe === undefined
 
 /** `participations` and `results` follow the order of the term's rounds and items. */
 export interface StudentRow {

@@ -15,6 +15,9 @@ export interface MoveCounts {
   late: number
 }
 
+/** Tests whether moves were scored up to version 2.0, as the share of right answers. */
+export const isOfEarlierRule = (moves: MoveCounts | null | undefined): boolean => moves?.unsafe === undefined
+
 /** The result of a cluster's round. It has no stars. See docs/decisions/24-one-score.md. */
 export interface RoundResult {
   availability: Availability

@@ -1,9 +1,10 @@
+import { isOfEarlierRule } from '#shared/sim/model/results.ts'
 import type { ComponentChildren } from 'preact'
 import { scoreOfAnswers } from '#shared/analysis/student-score.ts'
 import type { Exercise } from '#shared/classroom/exercises.ts'
-import { formatClusterResult, formatMoves } from '#shared/describe/results.ts'
+import { formatClusterResult, formatScoredMoves } from '#shared/describe/results.ts'
 import { itemTitle, occasionTitle } from '#shared/lesson/term/items.ts'
-import { isMissed, isOfEarlierRule, isSeated, summarizeStudent } from '#shared/lesson/term/table.ts'
+import { isMissed, isSeated, summarizeStudent } from '#shared/lesson/term/table.ts'
 import type {
   Participation,
   SeatedParticipation,
@@ -150,7 +151,7 @@ function renderScore({ score, moves }: SeatedParticipation): ComponentChildren {
 const formatTooltip = ({ cluster, node, stage, moves, result }: SeatedParticipation): string =>
   [
     `${texts.seat({ cluster, node })}, ${stageText.names[stage]}`,
-    ...(moves === null ? [] : [formatMoves({ ...moves, late: 0 })]),
+    ...(moves === null ? [] : [formatScoredMoves(moves)]),
     ...(result === null ? [] : [`${termText.head.cluster}: ${formatClusterResult(result)}`]),
     texts.openReport,
   ].join('\n')

@@ -1,5 +1,6 @@
+import { isOfEarlierRule } from '#shared/sim/model/results.ts'
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
-import { buildTermTable, isOfEarlierRule, isSeated, sortedBy } from '#shared/lesson/term/table.ts'
+import { buildTermTable, isSeated, sortedBy } from '#shared/lesson/term/table.ts'
 import type { StudentRow } from '#shared/lesson/term/table.ts'
 import type { SeatedRound } from '#shared/wire/rounds.ts'
 import { useFileDrop } from '../../../components/hooks/use-file-drop.ts'
