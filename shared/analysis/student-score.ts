@@ -7,7 +7,7 @@ import type { Attendance } from './decisions/attendance.ts'
 
 /** The scores that earn the second and the third star. The first needs only more right answers than wrong ones. */
 export const STAR_SCORES = { second: 75, third: 90 } as const
-/** A student has no score if a bot stood in for more than this share of their time. */
+/** A student scores 0 if a bot stood in for more than this share of their time. */
 const AWAY_PERCENT_MAX = 20
 
 /** Returns `floor(100 × (right − wrong) / answers × 0.75^unsafe)`, at least 0, or null if there were no answers. */

@@ -37,7 +37,7 @@ export function joinClass(
 }
 
 /**
- * Tests whether a typed name may look like the students who already have it. It may during a lesson behind a temporary
+ * Tests whether a newcomer may use a name that other students already have. They may during a lesson behind a temporary
  * hostname, if all of them are on the class list and have never signed in, because none of them can. The name still
  * gets a record of its own, as if the list had been added later.
  */

@@ -6,13 +6,13 @@ import type { Availability } from '../sim/model/availability.ts'
 import { verdictOf, VERDICTS } from '../sim/model/results.ts'
 import type { JudgedResult, MoveCounts, RoundResult } from '../sim/model/results.ts'
 
-/** Words a cluster's verdict for every screen, e.g. `Safe`, `2 causes of violations` or `Not tested`. */
+/** Formats a cluster's verdict for every screen, e.g. `Safe`, `2 causes of violations` or `Not tested`. */
 export function formatVerdict(result: JudgedResult): string {
   const verdict = verdictOf(result)
   return verdict === 'violated' ? texts.causes({ causes: result.safety.causes }) : texts.verdicts[verdict]
 }
 
-/** Words the verdicts of clusters, e.g. `5 safe, 2 with violations, 1 not tested`, or that of the only one. */
+/** Formats the verdicts of clusters, e.g. `5 safe, 2 with violations, 1 not tested`, or that of the only one. */
 export function formatVerdicts(results: readonly JudgedResult[]): string {
   if (results.length <= 1) return results.map(formatVerdict).join('')
   return VERDICTS.flatMap(verdict => {
@@ -21,21 +21,21 @@ export function formatVerdicts(results: readonly JudgedResult[]): string {
   }).join(', ')
 }
 
-/** Words the share served, e.g. `93% served`. Returns null if no request counts yet. */
+/** Formats the share served, e.g. `93% served`. Returns null if no request counts yet. */
 export function formatShareServed(availability: Availability): string | null {
   const percent = percentServed(availability)
   return percent === null ? null : texts.shareServed({ percent })
 }
 
-/** Words the counts behind the share served, e.g. `11 of 18 (7 still waiting)`. */
+/** Formats the counts behind the share served, e.g. `11 of 18 (7 still waiting)`. */
 export const formatServedCounts = (availability: Availability): string =>
   texts.availability({ overdue: 0, ...availability, total: requestCountOf(availability) })
 
-/** Words a cluster's whole result, e.g. `Safe, 93% served`. */
+/** Formats a cluster's whole result, e.g. `Safe, 93% served`. */
 export const formatClusterResult = (result: JudgedResult & Pick<RoundResult, 'availability'>): string =>
   [formatVerdict(result), formatShareServed(result.availability)].filter(part => part !== null).join(', ')
 
-/** Words the counts of answers, e.g. `17 right, 3 wrong (1 unsafe)`. */
+/** Formats the counts of answers, e.g. `17 right, 3 wrong (1 unsafe)`. */
 export const formatMoves = ({ right, wrong, unsafe, late }: MoveCounts): string =>
   texts.moves({
     right,

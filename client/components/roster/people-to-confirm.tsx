@@ -1,4 +1,4 @@
-// Confirming which person of a gradebook each student without a match is.
+// Lets the instructor say which person in a gradebook each unmatched student is.
 
 import { useState } from 'preact/hooks'
 import { isListed } from '#shared/classroom/seats.ts'

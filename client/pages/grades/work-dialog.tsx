@@ -1,5 +1,5 @@
-// The dialog in which an instructor has the last word on one student's piece of work: they override the automatic grade
-// of a round, or excuse the student. The homework tab and the term table both open it.
+// The dialog in which an instructor overrides the automatic grade of a student's round, or excuses the student from a
+// piece of work. The homework tab and the term table both open it.
 
 import { isOfEarlierRule } from '#shared/sim/model/results.ts'
 import { useRef, useState } from 'preact/hooks'

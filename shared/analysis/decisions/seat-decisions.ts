@@ -255,7 +255,7 @@ export class SeatDecisions {
     } else this.excusedMistakes.push(decision)
   }
 
-  /** Returns the codes of those of the mistakes that would have been held against the student. */
+  /** Returns the codes of `mistakes`, or none if a press at `atMs` is excused. */
   #heldCodes(mistakes: readonly Mistake[], atMs: SimMs): string[] {
     return this.#isExcused(atMs) ? [] : mistakes.map(({ code }) => code)
   }

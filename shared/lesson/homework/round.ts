@@ -13,7 +13,7 @@ export const HOMEWORK_STAGE = 'unguided'
 /** With this many bits, two honest attempts practically never have the same seed. */
 export const SEED_BITS = 32
 
-/** What an exercise fixes of its round. */
+/** The settings of the round that an exercise specifies. */
 export type HomeworkSetup = Pick<ExerciseSpec, 'level' | 'nodes' | 'role'>
 
 export const studentSeatOf = (mission: Mission): number => soloOptionsOfStage(mission, HOMEWORK_STAGE).seat

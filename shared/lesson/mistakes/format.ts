@@ -29,7 +29,7 @@ export function formatMistakeCount(count: TrendRound): string {
 }
 
 /**
- * Says what the figures are. It never claims progress, and warns if a trend spans stages: they differ in their faults
+ * Returns the legend of the mistake rates. It adds a warning if a trend spans stages, which differ in their faults
  * and in whether a mistake is stopped by a warning.
  */
 export function describeTrends(trends: readonly MistakeTrend[]): string {

@@ -141,7 +141,7 @@ export const workColumns = (
 function renderScore({ score, moves }: SeatedParticipation): ComponentChildren {
   if (score === null) return quiet(moves === null ? termText.parts.unscored : texts.noScore)
   const { right = 0, wrong = 0 } = moves ?? {}
-  // The reason for a zero is not stored, but only absence gives one that the answers do not explain.
+  // Only absence gives a zero that the answers do not explain.
   const wasAway =
     score === 0 && (isOfEarlierRule(moves) ? right > 0 || wrong === 0 : moves && scoreOfAnswers(moves) !== 0)
   return withNote(isOfEarlierRule(moves) ? `${score}%` : score, wasAway === true && texts.away)

@@ -22,7 +22,7 @@ export interface ExportProps extends ClassWorkProps {
   roundsPendingText: string | null
 }
 
-/** `action` is a control that closes the gap. */
+/** `action` is a control with which the instructor can supply what is missing. */
 type ListedGap = Gap & { action?: ComponentChildren }
 
 interface SaveSectionProps extends Pick<ExportProps, 'work' | 'refresh'> {

@@ -32,7 +32,7 @@ export interface Suggestion<Person> {
   competitors: readonly RosterEntry[]
   /** Present if confirming signs the student's browser in as the candidate, who has no personal link. */
   signsIn?: true
-  /** Present if the student has another id of the same kind than a candidate, as a namesake would. */
+  /** Present if the student and a candidate have different ids of one kind, as two namesakes would. */
   hasOtherId?: true
 }
 
