@@ -37,8 +37,8 @@ export async function overrideNextHomework(page: Page, overrides: Partial<Exerci
 }
 
 /**
- * Presses the first button of each card until `selector` matches. The page's clock jumps ahead in between, by less than
- * a sleeping laptop's would, so a round takes a few seconds.
+ * Presses the first button of each card until `selector` matches. The page's clock jumps ahead every 40 ms. The round's
+ * timer may wait 500 ms, and the jumps in that time must stay below `SLEEP_GAP_MS`, or the round never advances.
  */
 async function answerCardsUntil(page: Page, selector: string): Promise<void> {
   await page.evaluate(
@@ -52,7 +52,7 @@ async function answerCardsUntil(page: Page, selector: string): Promise<void> {
         await new Promise(resolve => setTimeout(resolve, 40))
       }
     },
-    [selector, SLEEP_GAP_MS / 5] as const,
+    [selector, SLEEP_GAP_MS / 16] as const,
   )
 }
 
