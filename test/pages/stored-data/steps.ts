@@ -63,6 +63,8 @@ export async function startHomework(tab: Tab): Promise<void> {
 
 /** Presses the first button of each card until the round is over, and continues to the worksheets. */
 export async function playToWorksheets(tab: Tab): Promise<void> {
+  // The steps take no real time, so they must not begin while the page still waits for the server.
+  await tab.find('.round-timer, .debrief-screen')
   for (let count = 0; tab.all('.debrief-screen').length === 0; count++) {
     if (count === STEPS_MAX) throw new Error(`the round does not end: ${tab.text()}`)
     tab.all('.play-resume, .decision-option:not([aria-disabled])')[0]?.click()
