@@ -7,6 +7,7 @@ import { createTestClass, joinAt, retryUntilAdmitted, startRound, until } from '
 import { isDeploymentMissing, startDeployment } from '../harness/deployment.ts'
 import type { Deployment } from '../harness/deployment.ts'
 import { closeLater } from '../../helpers/cleanup.ts'
+import { WAIT_MS } from '../../helpers/wait-limit.ts'
 import { HALVED_TIMEOUTS } from '../harness/server-process.ts'
 
 /** Longer than a server takes to leave the cluster, and than two health checks. */
@@ -20,6 +21,9 @@ async function startRunningClass(deployment: Deployment) {
   const { code, secret } = opened
   const owner = await deployment.ownerOf(code)
   const other = deployment.servers.find(server => server !== owner)!
+  /** Asks more than once: until a server's periodic check has seen its peer in Redis, it redirects to that peer. */
+  const expectNewOwner = (): Promise<void> =>
+    expect.poll(async () => (await deployment.ownerOf(code, other)).name, { timeout: WAIT_MS }).not.toBe(owner.name)
   const expectTakeover = async (): Promise<void> => {
     await retryUntilAdmitted('the instructor', () => joinAt(deployment.url, code, { role: 'instructor', secret }))
     expect(await deployment.epochOf(code)).toBe(2)
@@ -31,7 +35,7 @@ async function startRunningClass(deployment: Deployment) {
     expect(await deployment.epochOf(code)).toBe(1)
     expect(instructor.closed).toBeNull()
   }
-  return { code, owner, other, instructor, expectTakeover, expectNoTakeover }
+  return { code, owner, other, instructor, expectNewOwner, expectTakeover, expectNoTakeover }
 }
 
 describe.skipIf(isDeploymentMissing())('another server takes a class over', () => {
@@ -39,7 +43,7 @@ describe.skipIf(isDeploymentMissing())('another server takes a class over', () =
     'if its owner freezes before a commit, behind a PgBouncer that has renewed its sessions',
     async () => {
       const deployment = await startDeployment({ hasPooler: true, settings: HALVED_TIMEOUTS })
-      const { code, owner, other, expectTakeover } = await startRunningClass(deployment)
+      const { owner, expectNewOwner, expectTakeover } = await startRunningClass(deployment)
       await deployment.pooler!.reconnect()
       let appending: number | null = null
       let isFrozen = false
@@ -50,14 +54,14 @@ describe.skipIf(isDeploymentMissing())('another server takes a class over', () =
         return 0
       }
       await until('the freeze', () => isFrozen)
-      expect(await deployment.ownerOf(code, other)).not.toBe(owner)
+      await expectNewOwner()
       await expectTakeover()
     },
   )
 
   test('if its owner freezes halfway through sending a statement', async () => {
     const deployment = await startDeployment({ settings: HALVED_TIMEOUTS })
-    const { code, owner, other, expectTakeover } = await startRunningClass(deployment)
+    const { owner, expectNewOwner, expectTakeover } = await startRunningClass(deployment)
     let isFrozen = false
     owner.toDatabase.stallAt = chunk => {
       if (!chunk.includes('INSERT INTO records')) return null
@@ -66,7 +70,7 @@ describe.skipIf(isDeploymentMissing())('another server takes a class over', () =
       return 1 + chunk.readInt32BE(1)
     }
     await until('the freeze', () => isFrozen)
-    expect(await deployment.ownerOf(code, other)).not.toBe(owner)
+    await expectNewOwner()
     await expectTakeover()
   })
 
