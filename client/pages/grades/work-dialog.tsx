@@ -11,8 +11,9 @@ import type { HomeworkScore } from '#shared/lesson/homework/result.ts'
 import { failsEarlierRule } from '#shared/lesson/term/homework-levels.ts'
 import { fullTitle, itemTitle } from '#shared/lesson/term/items.ts'
 import { createResultLookup } from '#shared/lesson/term/work-result.ts'
+import type { WorkResult } from '#shared/lesson/term/work-result.ts'
 import { belongsToExercise, exerciseItemsOf } from '#shared/wire/homework.ts'
-import { excuseKey, gradingStatusOf } from '#shared/wire/work.ts'
+import { excuseKey } from '#shared/wire/work.ts'
 import type { Excusable, GradeLevel, SubmittedPiece, WorkItem } from '#shared/wire/work.ts'
 import { texts as all } from '#text/grades'
 import { texts as termText } from '#text/lesson/term'
@@ -83,20 +84,21 @@ export function WorkDialog({ student, item, scale, linksToWork = false, onClose,
         )}
         {isRound && exercise !== undefined && <AttemptReplayLink access={props.access} {...{ exercise, piece }} />}
       </p>
-      {isRound && <RoundGrade {...props} {...{ scale, newerPoints }} piece={outbox.withPendingGrade(piece)} />}
+      {isRound && <RoundGrade {...props} {...{ scale, piece, status, newerPoints }} />}
       <Excuses {...props} student={student} items={items} note={texts.excuseNote} />
     </Dialog>
   )
 }
 
-interface RoundGradeProps extends ClassWorkProps {
+interface RoundGradeProps extends ClassWorkProps, Pick<WorkResult, 'status'> {
   piece: SubmittedPiece
   scale: GradingScale
   /** As in `WorkResult`. */
   newerPoints: number | undefined
 }
 
-function RoundGrade({ piece, scale, newerPoints, ...props }: RoundGradeProps) {
+function RoundGrade({ piece: storedPiece, scale, status, newerPoints, ...props }: RoundGradeProps) {
+  const piece = outbox.withPendingGrade(storedPiece)
   const score = storedResultOf(piece.submission)
   const { grade, submission } = piece
   const feedback = outbox.feedbackFor(piece)
@@ -104,7 +106,7 @@ function RoundGrade({ piece, scale, newerPoints, ...props }: RoundGradeProps) {
     saveGrade(props, piece, { of: submission.n, level, line: feedback.trim() })
   const errors = describeUnsavedGrades(props.work)
   const isSaving = outbox.pending.value.size > 0
-  const isChanged = gradingStatusOf(piece) === 'changed'
+  const isChanged = status === 'changed' && piece === storedPiece
   const offersNewer = isChanged && newerPoints !== undefined
   return (
     <>

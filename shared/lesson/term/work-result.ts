@@ -4,7 +4,7 @@
 import type { Person } from '../../classroom/confirmed-names.ts'
 import type { GradingScale } from '../../classroom/grading-scale.ts'
 import { formatOccasion, gradingStatusOf, itemKey } from '../../wire/work.ts'
-import type { ClassWork, GradeLevel, SubmittedPiece, WorkItem } from '../../wire/work.ts'
+import type { ClassWork, GradeLevel, Submission, SubmittedPiece, WorkItem } from '../../wire/work.ts'
 import { storedResultOf } from '../homework/result.ts'
 import { gradeLevelOf } from './homework-levels.ts'
 
@@ -25,27 +25,33 @@ export interface WorkResult {
   level: GradeLevel | null
   /** Null without a grade, except for overdue work in a class that counts it as zero. */
   points: number | null
-  /** The points for the automatic grade of a `changed` round's latest attempt. Absent if it has no such grade. */
+  /** What was handed in after the grade of `changed` work. It may be under another confirmed name than `piece`. */
+  newerSubmission?: Submission
+  /** The points for the automatic grade of `newerSubmission`. Absent if it has no such grade. */
   newerPoints?: number
 }
 
 /**
- * Returns a function that finds the piece that counts for the records of a `Person`, who may have handed in one item
- * under several confirmed names. A graded piece comes first, as a grade also outlasts a later submission. Next is the
- * one from their own record, and then the latest.
+ * Returns the piece that counts for a `Person`, who may have handed in one item under several confirmed names. A graded
+ * piece comes first, as a grade also outlasts a later submission. Next is the one from their own record, and then the
+ * latest.
  */
-function createPieceLookup(
-  pieces: readonly SubmittedPiece[],
-): (recordIds: readonly string[], item: WorkItem) => SubmittedPiece | null {
-  const byKey = new Map(pieces.map(piece => [`${piece.student} ${itemKey(piece.item)}`, piece]))
-  return (recordIds, item) => {
-    const rankOf = ({ grade, student }: SubmittedPiece): number =>
-      2 * Number(grade !== null) + Number(student === recordIds[0])
-    const [counted = null] = recordIds
-      .flatMap(id => byKey.get(`${id} ${itemKey(item)}`) ?? [])
-      .toSorted((a, b) => rankOf(b) - rankOf(a) || b.submission.atMs - a.submission.atMs)
-    return counted
-  }
+function chooseCountedPiece(pieces: readonly SubmittedPiece[], { id }: Person): SubmittedPiece | null {
+  const rankOf = ({ grade, student }: SubmittedPiece): number => 2 * Number(grade !== null) + Number(student === id)
+  return pieces.toSorted((a, b) => rankOf(b) - rankOf(a) || b.submission.atMs - a.submission.atMs)[0] ?? null
+}
+
+/**
+ * Returns the submission that came after the grade of `piece`, and would count without that grade. `pieces` are all of
+ * the person's for this item. A worksheet under another name is left out, because it waits in the grading queue.
+ */
+function findNewerSubmission(piece: SubmittedPiece, pieces: readonly SubmittedPiece[], person: Person) {
+  if (piece.grade === null) return undefined
+  const withoutGrade = pieces.map(other => (other === piece ? { ...piece, grade: null } : other))
+  const next = piece.item.kind === 'round' ? chooseCountedPiece(withoutGrade, person) : null
+  if (next?.grade === null && next.student !== piece.student && next.submission.atMs > piece.grade.atMs)
+    return next.submission
+  return gradingStatusOf(piece) === 'changed' ? piece.submission : undefined
 }
 
 /** Returns a function that gives a person's result for an item. */
@@ -53,22 +59,31 @@ export function createResultLookup(
   { pieces, pastDueIds = [] }: ClassWork,
   { points, thresholds, isOverdueZero = false }: GradingScale,
 ): (person: Person, item: WorkItem) => WorkResult {
-  const findPiece = createPieceLookup(pieces)
+  const byKey = new Map(pieces.map(piece => [`${piece.student} ${itemKey(piece.item)}`, piece]))
   const pastDue = new Set(pastDueIds.map(homework => formatOccasion({ homework })))
-  return ({ recordIds, excused = [] }, item) => {
-    const piece = findPiece(recordIds, item)
+  return (person, item) => {
+    const { recordIds, excused = [] } = person
+    const own = recordIds.flatMap(id => byKey.get(`${id} ${itemKey(item)}`) ?? [])
+    const piece = chooseCountedPiece(own, person)
     const withoutGrade = { item, piece, level: null, points: null }
     if (excused.includes(itemKey(item))) return { ...withoutGrade, status: 'excused' }
     if (piece === null)
       return pastDue.has(item.occasion)
         ? { ...withoutGrade, status: 'overdue', points: isOverdueZero ? 0 : null }
         : { ...withoutGrade, status: 'missing' }
-    const isAutomatic = item.kind === 'round' && thresholds !== null
-    const automatic = isAutomatic ? gradeLevelOf(storedResultOf(piece.submission), thresholds) : null
-    const level = piece.grade?.level ?? automatic
+    const automaticLevelOf = (submission: Submission): GradeLevel | null =>
+      item.kind === 'round' && thresholds !== null ? gradeLevelOf(storedResultOf(submission), thresholds) : null
+    const level = piece.grade?.level ?? automaticLevelOf(piece.submission)
     if (level === null) return { ...withoutGrade, status: 'ungraded' }
     const graded = { item, piece, level, points: points[level] }
-    if (gradingStatusOf(piece) !== 'changed') return { ...graded, status: 'graded' }
-    return { ...graded, status: 'changed', ...(automatic !== null && { newerPoints: points[automatic] }) }
+    const newerSubmission = findNewerSubmission(piece, own, person)
+    if (newerSubmission === undefined) return { ...graded, status: 'graded' }
+    const newerLevel = automaticLevelOf(newerSubmission)
+    return {
+      ...graded,
+      status: 'changed',
+      newerSubmission,
+      ...(newerLevel !== null && { newerPoints: points[newerLevel] }),
+    }
   }
 }

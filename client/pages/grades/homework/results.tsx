@@ -68,9 +68,10 @@ export function ExerciseResults({ task, ...props }: ClassWorkProps & { task: Hom
         <table class="homework-table">
           <TableHead titles={[texts.name, texts.grade, texts.score, texts.received, texts.sheets, texts.replay]} />
           <tbody>
-            {rows.map(({ student, piece, status, newerPoints, checked }) => {
+            {rows.map(({ student, piece, status, newerSubmission, newerPoints, checked }) => {
               const { submission, grade } = piece
               const result = homeworkResultOf(exercise, submission)
+              const newerResult = newerSubmission && homeworkResultOf(exercise, newerSubmission)
               const duplicateNames = (duplicates.get(student.id) ?? [])
                 .flatMap(id => names.get(id) ?? [])
                 .toSorted(compare)
@@ -101,7 +102,9 @@ export function ExerciseResults({ task, ...props }: ClassWorkProps & { task: Hom
                         {grade.line !== '' && <q dir="auto">{grade.line}</q>}
                       </small>
                     )}
-                    {status === 'changed' && <Flag text={texts.newerAttempt({ grade: formatLevel(result, scale) })} />}
+                    {newerResult !== undefined && (
+                      <Flag text={texts.newerAttempt({ grade: formatLevel(newerResult, scale) })} />
+                    )}
                     {newerPoints !== undefined && (
                       <LinkButton
                         label={`${gradeText.work.useAutomatic}: ${student.name}`}

@@ -24,4 +24,12 @@ describe('the term table of a student with confirmed names', () => {
     const [row] = rowsWith([earlier, piece('again', homework, null, '', 2)])
     expect(row?.results.flatMap(result => result.piece?.student ?? [])).toEqual([counted])
   })
+
+  test.each([
+    ['flags an attempt under another name that came after the grade', 3, { status: 'changed', newerPoints: 7.5 }],
+    ['does not flag one that came before the grade', 1, { status: 'graded' }],
+  ])('%s', (_, atMs, expected) => {
+    const [row] = rowsWith([piece('zoe', homework, 'minimum', '', 2), piece('again', homework, null, '', atMs)])
+    expect(row?.results.find(result => result.piece !== null)).toMatchObject({ level: 'minimum', ...expected })
+  })
 })
