@@ -28,7 +28,10 @@ export interface Suggestion<Person> {
   candidates: readonly Person[]
   /** `claim`: the student said that they are this person. `id`: they share an id. Null if there are no candidates. */
   fit: NameFit | 'claim' | 'id' | null
-  /** The first few other students who are a candidate and have work or use their link, or who fit a candidate too. */
+  /**
+   * The first few other students who are a candidate and have work or use their link, who are confirmed as a candidate,
+   * or who fit a candidate too.
+   */
   competitors: readonly RosterEntry[]
   /** Present if confirming signs the student's browser in as the candidate, who has no personal link. */
   signsIn?: true
@@ -67,15 +70,17 @@ function createNameSearch<Person extends Named>(
 
 function withCompetitors<Person>(
   suggestions: readonly Omit<Suggestion<Person>, 'competitors'>[],
+  students: readonly RosterEntry[],
   holderOf: (person: Person) => RosterEntry | undefined,
   activeIds: ReadonlySet<string>,
 ): Suggestion<Person>[] {
   const isActive = ({ id, isLinkUsed }: RosterEntry): boolean => isLinkUsed === true || activeIds.has(id)
   const byCandidate = groupByEach(suggestions, ({ candidates }) => candidates)
+  const confirmedNames = groupBy(students, ({ confirmedAs }) => confirmedAs)
   function* competitorsOf({ student, candidates }: Pick<Suggestion<Person>, 'student' | 'candidates'>) {
     for (const person of candidates) {
       const holder = holderOf(person)
-      if (holder !== undefined && isActive(holder)) yield holder
+      if (holder !== undefined) yield* isActive(holder) ? [holder] : (confirmedNames.get(holder.id) ?? [])
     }
     for (const person of candidates)
       for (const other of byCandidate.get(person) ?? []) if (other.student !== student) yield other.student
@@ -224,8 +229,8 @@ export function matchStudents(
   const holderOf = (person: RosterPerson) => matches.get(person)
   // The class list is settled first, so a typed name does not compete with it, but has to wait for it.
   const suggestions = [
-    ...withCompetitors(ofListed, holderOf, activeIds),
-    ...withCompetitors([...ofListed, ...ofTyped], holderOf, activeIds).slice(ofListed.length),
+    ...withCompetitors(ofListed, students, holderOf, activeIds),
+    ...withCompetitors([...ofListed, ...ofTyped], students, holderOf, activeIds).slice(ofListed.length),
   ]
   const open = new Set(suggestions.flatMap(({ student, candidates }) => (isActive(student) ? candidates : [])))
   return { matches, suggestions, open }
@@ -283,5 +288,5 @@ export function suggestMerges(
     })
     .filter(({ fit }) => fit !== null)
   const active = toPeople(students).filter(({ recordIds }) => recordIds.some(id => authorIds.has(id)))
-  return withCompetitors(suggestions, person => person, new Set(active.map(({ id }) => id)))
+  return withCompetitors(suggestions, students, person => person, new Set(active.map(({ id }) => id)))
 }

@@ -131,3 +131,16 @@ test('a claim on a confirmed name is one on its student, who has its work', () =
     { student: { id: 'second' }, candidates: [{ id: 'zoe' }], competitors: [{ id: 'zoe' }] },
   ])
 })
+
+test('a typed name is no clear match for a student who has a confirmed name, even one without work', () => {
+  const students = [
+    { id: 'zoe', name: 'Zoe Park', listKey: 'z@u.es' },
+    { id: 'first', name: 'Park Zoe', confirmedAs: 'zoe' },
+    { id: 'second', name: 'Zoe Park 2' },
+  ]
+  const { people } = rosterOf('Name,Email\nZoe Park,z@u.es')
+  for (const suggestions of [suggestMerges(students, new Set()), matchStudents(students, people).suggestions]) {
+    expect(suggestions).toMatchObject([{ student: { id: 'second' }, competitors: [{ id: 'first' }] }])
+    expect(suggestions.some(isClear)).toBe(false)
+  }
+})
