@@ -1,6 +1,7 @@
 // The tables of a class's workbook. A column holds either numbers or text. An unknown result is an empty cell, so a
 // column's mean excludes absent students and unscored rounds.
 
+import { requestCountOf } from '../../sim/model/availability.ts'
 import { isOfEarlierRule } from '../../sim/model/results.ts'
 import { texts as t } from '#text/lesson/term'
 import { texts as resultText } from '#text/results'
@@ -115,7 +116,7 @@ function roundRows({ rounds, rows }: TermTableData): Cell[][] {
     ),
     [resultText.safetyLabel, ({ result }) => result && formatVerdict(result)],
     [t.head.served, ({ result }) => result?.availability.served],
-    [t.head.ended, ({ result }) => result?.availability.ended],
+    [t.head.ended, ({ result }) => result && requestCountOf(result.availability)],
   ]
   return [
     [t.student, t.head.round, t.head.mission, t.head.part, ...headings(columns), ...IDENTITY_HEADINGS],

@@ -347,6 +347,13 @@ describe('termTables', () => {
     ])
   })
 
+  test("counts a cluster's overdue requests, as its share served does", () => {
+    const { metrics } = term.rounds[0]!.clusters[0]!
+    const result = { ...metrics!.result!, availability: { served: 11, ended: 12, overdue: 6 } }
+    const rounds = roundsWith({ ...metrics!, result })
+    expect(lines('rounds', buildTermTable(work, rounds))[1]).toContain(',11,18,')
+  })
+
   test('leaves an unscored round blank, and out of the mean', () => {
     expect(lines('students', partlyScoredTerm)[1]).toBe('José Ñúñez,2,100,2,17.5,20,,7.5,10,,100,verified,007')
     expect(lines('rounds', partlyScoredTerm)[1]).toBe(
