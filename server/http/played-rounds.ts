@@ -85,12 +85,15 @@ export function historyOf(
   }
 }
 
-/** Parses stored results, without the students' answers. One is null if its recording is unreadable. */
+/** Parses the body of a stored result. It is null if the recording is unreadable. */
+// The cast is safe because only this program writes the store.
+export const parseStoredMetrics = (body: string): RoundMetrics | null => JSON.parse(body) as RoundMetrics | null
+
+/** Parses stored results, without the students' answers. */
 export const metricsByRecording = (results: readonly ResultRow[]): Map<string, RoundMetrics | null> =>
   new Map(
     results.map(({ recordingId, body }) => {
-      // The cast is safe because only this program writes the store.
-      const metrics = JSON.parse(body) as RoundMetrics | null
+      const metrics = parseStoredMetrics(body)
       return [recordingId, metrics && withoutAnswers(metrics)]
     }),
   )

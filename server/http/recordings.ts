@@ -13,6 +13,7 @@ import type { NewRecording, ShareLink } from '../store/types.ts'
 import { findRecording } from './recording-access.ts'
 import type { RecordingLookup, RouteDependencies } from './recording-access.ts'
 import { sendError } from './errors.ts'
+import { parseStoredMetrics } from './played-rounds.ts'
 import { findOpeningStory } from './stories.ts'
 import { recordOf } from '../class/record-store.ts'
 import { RecordingDownloads } from './downloads/downloads.ts'
@@ -151,8 +152,7 @@ export function recordingRoutes(ports: RouteDependencies): void {
     response.setHeader('Cache-Control', 'no-store')
     const send = async (info: RecordingInfo): Promise<void> => {
       const story = await findOpeningStory(ports, stored, record, info.viewer === 'instructor')
-      // The cast is safe because only this program writes the store.
-      const metrics = JSON.parse((await store.readResult(stored.recordingId)) ?? 'null') as RoundMetrics | null
+      const metrics = parseStoredMetrics((await store.readResult(stored.recordingId)) ?? 'null')
       response.json({ ...withScores(info, metrics), story })
     }
     // A share link gives every requester the same response, so keys are ignored.

@@ -28,6 +28,10 @@ export function toPeople(students: readonly RosterEntry[]): Person[] {
   })
 }
 
+/** Tests whether any record that counts for a person is one of `ids`. */
+export const hasRecordIn = ({ recordIds }: Person, ids: ReadonlySet<string>): boolean =>
+  recordIds.some(id => ids.has(id))
+
 /** Returns the person for whom the record `id` counts, or undefined if it is not on the roster. */
 export const personOf = (students: readonly RosterEntry[], id: string): Person | undefined =>
   toPeople(students).find(({ recordIds }) => recordIds.includes(id))

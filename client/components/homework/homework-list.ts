@@ -1,6 +1,6 @@
 // The homework of a class, as the class home and the grades page list it.
 
-import { toPeople } from '#shared/classroom/confirmed-names.ts'
+import { hasRecordIn, toPeople } from '#shared/classroom/confirmed-names.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { isSheetId, sheetTitle } from '#shared/lesson/sheets/ids.ts'
 import { exerciseItemsOf } from '#shared/wire/homework.ts'
@@ -46,7 +46,7 @@ function createEntry(work: ClassWork, id: string, when: string, items: [WorkItem
   const pieces = work.pieces.filter(({ item }) => keys.includes(itemKey(item)))
   const people = toPeople(work.students)
   const submitters = new Set(pieces.flatMap(({ item, student }) => (item.kind === first.kind ? student : [])))
-  const submitted = people.filter(({ recordIds }) => recordIds.some(id => submitters.has(id))).length
+  const submitted = people.filter(person => hasRecordIn(person, submitters)).length
   const ungraded = pieces.filter(piece => piece.item.kind === 'sheet' && needsGrading(piece)).length
   const mixed = countMixedRoster(work.students)
   const details = [

@@ -1,6 +1,7 @@
 // Collects the decisions of a cluster's students. A decision is judged by what the node knew, regardless of the
 // outcome. `seat-decisions.ts` says which presses count, and `../student-score.ts` turns the counts into a score.
 
+import { isAnsweredLate } from '../../sim/model/incident.ts'
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { MoveCounts } from '../../sim/model/results.ts'
@@ -132,10 +133,6 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
 /** Returns whether the node did nothing when something had to be done, because its student waited or did not answer. */
 export const isLate = ({ kind, mistake }: NodeDecision): boolean =>
   mistake !== null && (kind === 'wait' || kind === 'late')
-
-/** Returns whether a decision is the delay of a right answer, which is no mistake. The answer is a decision too. */
-export const isAnsweredLate = ({ answeredAtMs }: Pick<NodeDecision, 'answeredAtMs'>): boolean =>
-  answeredAtMs !== undefined
 
 /** Returns whether the node performed an action that a correct node could not have. */
 export const isWrongMove = ({ kind, mistake }: NodeDecision): boolean => mistake !== null && kind === 'move'

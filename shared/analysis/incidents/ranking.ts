@@ -1,6 +1,6 @@
 // The one order in which every screen lists incidents: the most instructive first.
 
-import { harmOf } from '../../sim/model/incident.ts'
+import { harmOf, isAnsweredLate } from '../../sim/model/incident.ts'
 import type { IncidentOutline } from '../../sim/model/incident.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import { DELAY } from '../../sim/model/mistake.ts'
@@ -10,11 +10,11 @@ export const isCentral = ({ scoring }: Mission, { mistake }: Pick<IncidentOutlin
   mistake !== null && scoring.centralMistakes.includes(mistake.code)
 
 /** Returns whether the mission gives an incident's mistake a headline, as it does every unsafe or central one. */
-export const hasHeadline = ({ view }: Mission, { node, mistake, answeredAtMs }: IncidentOutline): boolean =>
-  node !== null &&
-  mistake !== null &&
-  answeredAtMs === undefined &&
-  view.describeMistake(node, mistake).headline !== undefined
+export function hasHeadline({ view }: Mission, incident: IncidentOutline): boolean {
+  const { node, mistake } = incident
+  if (node === null || mistake === null || isAnsweredLate(incident)) return false
+  return view.describeMistake(node, mistake).headline !== undefined
+}
 
 /**
  * Returns whether an incident did harm that a class should hear of. Mere slowness does not count, unless the mission
@@ -46,7 +46,7 @@ export function rankIncidents<I extends IncidentOutline & { isClean?: boolean }>
     rankByCriteria([
       incident.isClean === true,
       isNotable(mission, incident),
-      incident.mistake !== null && incident.mistake.code !== DELAY.code && incident.answeredAtMs === undefined,
+      incident.mistake !== null && incident.mistake.code !== DELAY.code && !isAnsweredLate(incident),
       isCentral(mission, incident),
       incident.complaint !== null,
       incident.violation?.severity === 'severe',

@@ -2,7 +2,6 @@
 // round ran in this page and was evaluated as it went. A second rebuilds the states in which the student made the
 // decisions that are worth a review. The debrief can be shown as soon as the first of those is certain.
 
-import { isAnsweredLate } from '../../analysis/decisions/decision-quality.ts'
 import type { NodeDecision } from '../../analysis/decisions/decision.ts'
 import { isNotable } from '../../analysis/incidents/ranking.ts'
 import { createMetricFolds, foldMissionMetrics, metricValues } from '../../analysis/mission-metrics.ts'
@@ -12,6 +11,7 @@ import { recordingEndMs } from '../../recording/format.ts'
 import type { Recording } from '../../recording/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { Fact } from '../../sim/model/facts.ts'
+import { isAnsweredLate } from '../../sim/model/incident.ts'
 import type { Incident, IncidentOutline } from '../../sim/model/incident.ts'
 import { brokenAssumptionOf } from '../../sim/model/results.ts'
 import type { Mission } from '../../sim/model/mission.ts'

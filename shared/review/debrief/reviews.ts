@@ -1,7 +1,6 @@
 // Selects the decisions that a student's debrief is about, and rebuilds the state just before each. They are the
 // student's own incidents, in the ranking that every screen uses. Without any, it is one good decision.
 
-import { isAnsweredLate } from '../../analysis/decisions/decision-quality.ts'
 import { stateBefore } from '../../analysis/decisions/events.ts'
 import type { NodeDecision } from '../../analysis/decisions/decision.ts'
 import { judgeAction } from '../../analysis/decisions/judge-move.ts'
@@ -12,6 +11,7 @@ import { isNotable } from '../../analysis/incidents/ranking.ts'
 import type { ResultWatcher } from '../../analysis/round-result.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { Fact } from '../../sim/model/facts.ts'
+import { isAnsweredLate } from '../../sim/model/incident.ts'
 import type { Incident, IncidentId } from '../../sim/model/incident.ts'
 import { cloneJson } from '../../util/json.ts'
 import type { Mission } from '../../sim/model/mission.ts'

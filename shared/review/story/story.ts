@@ -5,7 +5,6 @@
 // has its worst fault, and a rule that kept the cluster safe.
 
 import { texts as t } from '#text/story'
-import { isAnsweredLate } from '../../analysis/decisions/decision-quality.ts'
 import type { NodeDecision } from '../../analysis/decisions/decision.ts'
 import { contextAt, contextOf, evidenceOf, subjectOf } from '../../analysis/incidents/involvement.ts'
 import type { Evidence } from '../../analysis/incidents/involvement.ts'
@@ -17,7 +16,7 @@ import type { IncidentAccount } from '../../describe/incident.ts'
 import type { Recording } from '../../recording/format.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { Fact } from '../../sim/model/facts.ts'
-import { harmOf } from '../../sim/model/incident.ts'
+import { harmOf, isAnsweredLate } from '../../sim/model/incident.ts'
 import type { Incident, IncidentContext, RelatedMistake } from '../../sim/model/incident.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { RoundResult } from '../../sim/model/results.ts'

@@ -25,7 +25,7 @@ import { adversariesAt } from '../../sim/model/secret-roles.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import type { SequenceDiagram } from '../../sim/model/view/sequence.ts'
 import type { Statement, StoryStep } from '../../sim/model/view/story.ts'
-import { subjectsOverlap } from '../../sim/model/incident.ts'
+import { isAnsweredLate, subjectsOverlap } from '../../sim/model/incident.ts'
 import type { IncidentContext } from '../../sim/model/incident.ts'
 import { arrowIdsOf, drawInSteps, faultIdOf, labelEnding, requestIdOf } from './diagram.ts'
 import type { Scene, Steps, TracedRun } from './diagram.ts'
@@ -74,12 +74,12 @@ function timeBefore({ recording, incident: { decision } }: Reality, seat: number
  */
 function questionOf(reality: Reality): WhatIfQuestion | null {
   const { mission, recording, trace, scene } = reality
-  const { node, mistake, answeredAtMs } = reality.incident
+  const { node, mistake } = reality.incident
   const untilMs = horizonOf(reality)
   if (node !== null && mistake !== null) {
     const { correction = t.whatIf.followedRules } = mission.view.describeMistake(
       node,
-      answeredAtMs === undefined ? mistake : DELAY,
+      isAnsweredLate(reality.incident) ? DELAY : mistake,
     )
     const plan = { atMs: timeBefore(reality, trace.nodes.indexOf(node)), changes: correctSeats(reality) }
     return { premise: t.whatIf.corrected({ node, correction }), plan, untilMs }

@@ -144,5 +144,8 @@ export interface SubjectQuery<S extends MissionTypes = MissionTypes> {
 export const harmOf = ({ violation, complaint }: Pick<Incident, 'violation' | 'complaint'>): Fact | null =>
   complaint !== null && complaint.n > (violation?.n ?? -1) ? complaint : violation
 
+/** Returns whether a decision, or its incident, is only the delay of a right answer. That is no mistake. */
+export const isAnsweredLate = ({ answeredAtMs }: { answeredAtMs?: SimMs }): boolean => answeredAtMs !== undefined
+
 /** Returns whether two subjects overlap. Null overlaps with every subject. */
 export const subjectsOverlap = (a: string | null, b: string | null): boolean => a === null || b === null || a === b

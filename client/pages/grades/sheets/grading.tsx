@@ -1,5 +1,5 @@
 import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
-import { toPeople } from '#shared/classroom/confirmed-names.ts'
+import { hasRecordIn, toPeople } from '#shared/classroom/confirmed-names.ts'
 import { latenessAt } from '#shared/lesson/homework/result.ts'
 import { belongsToExercise } from '#shared/wire/homework.ts'
 import { GRADE_LEVELS, gradingStatusOf, itemKey } from '#shared/wire/work.ts'
@@ -265,7 +265,7 @@ function SubmissionList({ item, pieces, students, openStudent, onOpen }: Submiss
   const names = new Map(students.map(({ id, name }) => [id, name]))
   const submitters = new Set(pieces.map(({ student }) => student))
   const people = toPeople(students)
-  const missing = people.filter(({ recordIds }) => !recordIds.some(id => submitters.has(id)))
+  const missing = people.filter(person => !hasRecordIn(person, submitters))
   const count = people.length - missing.length
   const mixed = countMixedRoster(students)
   useEffect(() => {

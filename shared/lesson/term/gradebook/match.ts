@@ -2,7 +2,7 @@
 // match. Anybody can type any name, and two people can have one, so a name gives at most a suggestion, which takes
 // effect when the instructor confirms it.
 
-import { toPeople } from '../../../classroom/confirmed-names.ts'
+import { hasRecordIn, toPeople } from '../../../classroom/confirmed-names.ts'
 import { limitListIds, listIdsOf, normalizeKey } from '../../../classroom/list-ids.ts'
 import type { ListId } from '../../../classroom/list-ids.ts'
 import { isListed } from '../../../classroom/seats.ts'
@@ -287,6 +287,6 @@ export function suggestMerges(
       return { student, candidates: [claimed], fit: 'claim', ...(!hasPersonalLink(claimed) && { signsIn: true }) }
     })
     .filter(({ fit }) => fit !== null)
-  const active = toPeople(students).filter(({ recordIds }) => recordIds.some(id => authorIds.has(id)))
+  const active = toPeople(students).filter(person => hasRecordIn(person, authorIds))
   return withCompetitors(suggestions, students, person => person, new Set(active.map(({ id }) => id)))
 }

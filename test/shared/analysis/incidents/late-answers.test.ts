@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { isAnsweredLate, summarizeQuality } from '#shared/analysis/decisions/decision-quality.ts'
+import { summarizeQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import { incidentIdOf } from '#shared/analysis/incidents/builder.ts'
 import { computeResultInSteps } from '#shared/analysis/round-result.ts'
 import { describeIncident, incidentTitle } from '#shared/describe/incident.ts'
@@ -7,7 +7,7 @@ import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
-import { harmOf } from '#shared/sim/model/incident.ts'
+import { harmOf, isAnsweredLate } from '#shared/sim/model/incident.ts'
 import { BEGINNER_PACE_MS, classRound, playDecisionCards, scoreDecisionCards } from '../../missions/card-students.ts'
 
 const SLOW_PACE_MS = 20_000
