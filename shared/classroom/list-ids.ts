@@ -32,7 +32,7 @@ export function listIdsOf({ listKey, listIds = [] }: { listKey?: string; listIds
   return isIncluded ? [...listIds] : [...listIds, { kind: key.includes('@') ? 'email' : 'unknown', value: key }]
 }
 
-/** Returns the ids to store: each once, and only those within the limits. The first are dropped first. */
+/** Returns the ids to store, without repeats or overlong ones. If there are too many, the last stay. */
 export function limitListIds(ids: readonly ListId[]): ListId[] {
   const distinct = new Map(ids.toReversed().map(id => [`${id.kind} ${id.value}`, id]))
   return [...distinct.values()]

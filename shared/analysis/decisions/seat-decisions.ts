@@ -370,7 +370,7 @@ export class SeatDecisions {
     this.#onCardPress(decision, { self, situation }, isProvoked)
   }
 
-  /** Returns whether the student brought a card about. In homework that gains nothing, because each card takes time. */
+  /** Returns whether the student's own move caused a card. Never in homework, where every card that is asked counts. */
   #isProvoked({ event }: Situation): boolean {
     if (this.#isHomework) return false
     // A card may ask about a timer that has not fired yet.

@@ -104,7 +104,7 @@ function toListId(headings: Row, column: number, cell: string): ListId {
   return { kind: kind === 'id' && isCanvas ? 'platform' : 'student-number', value }
 }
 
-/** Drops the ids that several people have. Whoever has no other is known by their key, which is then their name. */
+/** Drops the ids that several people have. A person who is left without an id gets their key as one of kind `name`. */
 function withoutSharedIds(people: readonly RosterPerson[]): RosterPerson[] {
   const textOf = ({ kind, value }: ListId): string => `${kind} ${value}`
   const holders = groupByEach(people, ({ ids }) => new Set(ids.map(textOf)))
