@@ -11,7 +11,7 @@ import type { RoundStart, SimMs } from '../sim/model/types.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import { sum } from '../util/arithmetic.ts'
 import { countMoves, watchDecisionQuality } from './decisions/decision-quality.ts'
-import type { DecisionQualityWatcher } from './decisions/decision-quality.ts'
+import type { DecisionQualityWatcher, QualityOptions } from './decisions/decision-quality.ts'
 import type { Attendance } from './decisions/attendance.ts'
 import type { NodeDecision } from './decisions/decision.ts'
 import { IncidentBuilder } from './incidents/builder.ts'
@@ -101,8 +101,13 @@ export interface ResultWatcher {
 }
 
 /** Computes the result of a running simulation, without modifying it. `getSim` is first called when a fact arrives. */
-export function watchResult(mission: Mission, round: RoundStart, getSim: () => Simulation): ResultWatcher {
-  const quality = watchDecisionQuality(mission, getSim)
+export function watchResult(
+  mission: Mission,
+  round: RoundStart,
+  getSim: () => Simulation,
+  options?: QualityOptions,
+): ResultWatcher {
+  const quality = watchDecisionQuality(mission, getSim, options)
   const coverage = watchCoverage(mission, round)
   const trace = new RoundTrace(NODE_IDS.slice(0, round.settings.nodes), () => getSim().world)
   const finder = new RootCauseFinder(mission, trace)
@@ -157,10 +162,15 @@ export function watchResult(mission: Mission, round: RoundStart, getSim: () => S
   }
 }
 
-/** Replays a recording up to `endMs`, at most one simulated second per `next()`, and returns its finished watcher. */
+/**
+ * Replays a recording up to `endMs`, at most one simulated second per `next()`, and returns its finished watcher. Its
+ * decisions have their cards.
+ */
 export const computeResultInSteps = (
   recording: Recording,
   mission: Mission,
   endMs = recordingEndMs(recording),
 ): Generator<void, ResultWatcher, void> =>
-  watchReplayInSteps(recording, mission, endMs, getSim => watchResult(mission, recording.header, getSim))
+  watchReplayInSteps(recording, mission, endMs, getSim =>
+    watchResult(mission, recording.header, getSim, { retainsCards: true }),
+  )

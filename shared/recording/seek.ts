@@ -3,11 +3,17 @@ import { inputsOf } from './format.ts'
 import type { Checkpoint, ReplayResult } from './replay.ts'
 import type { Fact } from '../sim/model/facts.ts'
 import type { Input } from '../sim/model/inputs.ts'
+import { createWorld } from '../sim/create-world.ts'
+import { fail } from '../sim/model/assert.ts'
 import { resumeSimulation } from '../sim/simulation.ts'
 import type { Simulation } from '../sim/simulation.ts'
 import type { SimMs } from '../sim/model/types.ts'
 import type { World } from '../sim/model/world.ts'
 import { partitionPoint } from '../util/collections.ts'
+
+/** A recording with its mission. Without checkpoints, every seek backward starts at time 0. */
+export type SeekableRound = Pick<ReplayResult, 'mission' | 'recording' | 'endMs'> &
+  Partial<Pick<ReplayResult, 'checkpoints'>>
 
 interface SeekPosition {
   sim: Simulation
@@ -20,14 +26,20 @@ interface SeekPosition {
  * for a replay built from cached facts.
  */
 export class ReplaySeeker {
-  readonly #replayed: ReplayResult
+  readonly #replayed: SeekableRound
+  readonly #checkpoints: readonly Checkpoint[]
   readonly #inputs: readonly Input[]
   readonly #sink: (fact: Fact) => void
   #position: SeekPosition | null = null
   #isForwarding = false
+  #onFact: ((fact: Fact) => void) | null = null
 
   /** `sink` receives facts only during `advanceTo`. */
-  constructor(replayed: ReplayResult, sink: (fact: Fact) => void = () => undefined) {
+  constructor(replayed: SeekableRound, sink: (fact: Fact) => void = () => undefined) {
+    const { seed, settings } = replayed.recording.header
+    this.#checkpoints = replayed.checkpoints ?? [
+      { atMs: 0, inputs: 0, world: JSON.stringify(createWorld(replayed.mission, seed, settings)) },
+    ]
     this.#replayed = replayed
     this.#inputs = inputsOf(replayed.recording)
     this.#sink = sink
@@ -36,7 +48,7 @@ export class ReplaySeeker {
   /** Seeks to `ms`, clamped to the round. The returned simulation is valid only until the next call. */
   seek(ms: SimMs): Simulation {
     const atMs = this.#clamp(ms)
-    const checkpoint = findCheckpoint(this.#replayed.checkpoints, atMs)
+    const checkpoint = findCheckpoint(this.#checkpoints, atMs)
     if (
       this.#position === null ||
       this.#position.sim.world.nowMs > atMs ||
@@ -44,6 +56,27 @@ export class ReplaySeeker {
     )
       this.#position = this.#restore(checkpoint)
     return this.#advance(this.#position, atMs)
+  }
+
+  /**
+   * Calls `read` at the instant at which a fact is emitted, before the step that it begins, and returns the result.
+   * `read` must copy what it wants to retain. Throws if the round has no such fact.
+   */
+  readAt<T>({ n, atMs }: Pick<Fact, 'n' | 'atMs'>, read: (sim: Simulation) => T): T {
+    const checkpoint = findCheckpoint(this.#checkpoints, Math.max(0, atMs - 1))
+    const world = this.#position?.sim.world
+    if (this.#position === null || world === undefined || world.factCount > n || world.nowMs < checkpoint.atMs)
+      this.#position = this.#restore(checkpoint)
+    const { sim } = this.#position
+    const results: T[] = []
+    this.#onFact = fact => void (fact.n === n && results.push(read(sim)))
+    try {
+      // Several inputs can have the same time. Stopping between them lets the next of them be read without a rewind.
+      this.#advance(this.#position, this.#clamp(atMs), () => results.length > 0)
+    } finally {
+      this.#onFact = null
+    }
+    return results[0] ?? fail(`the round has no fact ${n} at ${atMs} ms`)
   }
 
   /** Advances from the current position to `ms` without skipping, and passes each fact to the sink. */
@@ -59,7 +92,7 @@ export class ReplaySeeker {
 
   /** Resets the simulation to its initial state. */
   rewind(): Simulation {
-    this.#position = this.#restore(findCheckpoint(this.#replayed.checkpoints, 0))
+    this.#position = this.#restore(findCheckpoint(this.#checkpoints, 0))
     return this.#position.sim
   }
 
@@ -74,13 +107,14 @@ export class ReplaySeeker {
       faults,
       skipDigest: true as const,
       sink: (fact: Fact) => {
+        this.#onFact?.(fact)
         if (this.#isForwarding) this.#sink(fact)
       },
     }
     return { sim: resumeSimulation(deps, JSON.parse(checkpoint.world) as World), inputs: checkpoint.inputs }
   }
 
-  #advance(position: SeekPosition, atMs: SimMs): Simulation {
+  #advance(position: SeekPosition, atMs: SimMs, isDone = (): boolean => false): Simulation {
     const { sim } = position
     for (
       let next = this.#inputs[position.inputs];
@@ -89,6 +123,7 @@ export class ReplaySeeker {
     ) {
       sim.submit(next)
       position.inputs++
+      if (isDone()) return sim
     }
     sim.runUntil(Math.max(atMs, sim.world.nowMs))
     return sim

@@ -11,6 +11,7 @@ import type { FactNo, NodeId } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import { sumBy } from '../../util/arithmetic.ts'
+import { cloneJson } from '../../util/json.ts'
 import { MISTAKES_LISTED_MAX } from '../public-results.ts'
 import type { QualitySummary } from '../public-results.ts'
 import { wasAway } from '../student-score.ts'
@@ -55,13 +56,24 @@ export interface DecisionQualityWatcher {
   excusedMistakes(): NodeDecision[]
 }
 
+export interface QualityOptions {
+  /** Whether each decision gets a copy of its state and card, which a review shows. A running class needs none. */
+  retainsCards?: boolean
+}
+
 /** Returns the decision behind an action of a misconception's rule, if it is wrong. */
-function findBotMistake(mission: Mission, { self, misconception }: NodeWorld, fact: FactOf<'acted'>): NodeDecision[] {
+function findBotMistake(
+  mission: Mission,
+  { self, misconception, level }: NodeWorld,
+  fact: FactOf<'acted'>,
+  retainsCards: boolean,
+): NodeDecision[] {
   const { action, atMs, n, node, rule } = fact
   const { misconceptions, rules } = mission.protocol
   const replacedRules = misconceptions[misconception ?? '']?.replaces ?? {}
   if (rule === null || !(rule in replacedRules) || isAdversary(mission, self)) return []
-  const { event, mistake } = judgeUnprompted(mission, stateBefore(self, action), action)
+  const before = stateBefore(self, action)
+  const { event, mistake } = judgeUnprompted(mission, before, action)
   if (mistake === null || (event === undefined && rules[action.kind] !== undefined)) return []
   const about = event === undefined ? 'start' : triggerOf(event)
   const move = {
@@ -74,11 +86,16 @@ function findBotMistake(mission: Mission, { self, misconception }: NodeWorld, fa
     mistake,
     request: fact.request ?? undefined,
   } as const
-  return [{ ...move, applicableRules: [], isCounted: false, card: null, label: '' }]
+  const copy = retainsCards && { judged: { self: cloneJson(before), situation: null, action, level, atMs } }
+  return [{ ...move, applicableRules: [], isCounted: false, card: null, label: '', ...copy }]
 }
 
 /** Judges the decisions in a live simulation, without modifying it. `getSim` is first called when a fact arrives. */
-export function watchDecisionQuality(mission: Mission, getSim: () => Simulation): DecisionQualityWatcher {
+export function watchDecisionQuality(
+  mission: Mission,
+  getSim: () => Simulation,
+  { retainsCards = false }: QualityOptions = {},
+): DecisionQualityWatcher {
   const seats: SeatDecisions[] = []
   const everyone: SeatDecisions[] = []
   const botMistakes: NodeDecision[] = []
@@ -90,12 +107,12 @@ export function watchDecisionQuality(mission: Mission, getSim: () => Simulation)
         let seat = seats[index]
         // A latecomer is not accountable for the seat's previous student.
         if (seat === undefined || (isOwn && fact.kind === 'seat-changed' && fact.reason === 'latecomer')) {
-          seat = seats[index] = new SeatDecisions(mission, index, node)
+          seat = seats[index] = new SeatDecisions(mission, index, node, retainsCards)
           everyone.push(seat)
         }
         seat.onFact(fact, sim, node)
         if (isOwn && fact.kind === 'acted' && node.misconception !== null)
-          botMistakes.push(...findBotMistake(mission, node, fact))
+          botMistakes.push(...findBotMistake(mission, node, fact, retainsCards))
       }
     },
     result: () =>

@@ -1,7 +1,8 @@
 // A student's decisions, as the score, the root causes and the debrief read them.
 
 import type { Mistake } from '../../sim/model/mistake.ts'
-import type { FactNo, NodeId, RequestId, SimMs, Trigger } from '../../sim/model/types.ts'
+import type { FactNo, Level, NodeId, RequestId, SimMs, Trigger } from '../../sim/model/types.ts'
+import type { ReviewedDecision } from '../../sim/model/view/play.ts'
 
 /** A student's decision, evaluated with the mission's `judge` against what the node knew at the time. */
 export interface Decision {
@@ -16,6 +17,13 @@ export interface Decision {
   mistake: Mistake | null
   /** Ids of the rules that would have acted. */
   applicableRules: readonly string[]
+}
+
+/** A copy of the state and the card on which a decision was judged, with the answer that was given. */
+export interface JudgedCard extends Pick<ReviewedDecision, 'self' | 'situation' | 'action'> {
+  level: Level
+  /** When the node had that state. It precedes the press if the answer was judged on what the card showed earlier. */
+  atMs: SimMs
 }
 
 /** A decision with its node and its part in the result. */
@@ -38,4 +46,6 @@ export interface NodeDecision extends Decision {
   arrival?: FactNo | undefined
   /** The label of the button, in the mission's language. Empty if none was pressed. */
   label: string
+  /** Present only if the round was evaluated for a review. See `QualityOptions.retainsCards`. */
+  judged?: JudgedCard
 }

@@ -34,8 +34,9 @@ import { isCardNote, isWait } from '../../sim/model/wait.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import { getOrInsert } from '../../util/collections.ts'
+import { cloneJson } from '../../util/json.ts'
 import { AttendanceTracker } from './attendance.ts'
-import type { NodeDecision } from './decision.ts'
+import type { JudgedCard, NodeDecision } from './decision.ts'
 import { nodeEventOf, stateBefore, stateBeforeStep } from './events.ts'
 import { hasWrongOption, judgeAction, judgeAnswer, labelOf } from './judge-move.ts'
 import type { Verdict } from './judge-move.ts'
@@ -105,6 +106,7 @@ export class SeatDecisions {
 
   readonly #mission: Mission
   readonly #seat: number
+  readonly #retainsCards: boolean
   readonly #provocation: Provocation
   readonly #recentStates = new RecentStates()
   readonly #cards = new Map<string, CardState>()
@@ -130,8 +132,9 @@ export class SeatDecisions {
   /** Since when the node has been running without a processing delay. Null while it is not. */
   #responsiveSinceMs: SimMs | null = -1
 
-  constructor(mission: Mission, seat: number, node: NodeWorld) {
+  constructor(mission: Mission, seat: number, node: NodeWorld, retainsCards: boolean) {
     this.#mission = mission
+    this.#retainsCards = retainsCards
     this.#seat = seat
     this.#node = node
     this.#provocation = new Provocation(mission, node.self.id)
@@ -290,7 +293,15 @@ export class SeatDecisions {
       request: this.#node.requestIds[request ?? -1],
       arrival: kind === 'wait' && event?.on === 'message' ? this.#factOf(event) : undefined,
       label: answer === null ? '' : labelOf(this.#mission, verdict, answer),
+      ...(this.#retainsCards && { judged: this.#copyCard(kind, atMs, verdict, answer) }),
     }
+  }
+
+  #copyCard(kind: NodeDecision['kind'], atMs: SimMs, verdict: Verdict, answer: PartialAction | null): JudgedCard {
+    const { self, situation } = verdict
+    const action = answer === null || isWait(answer) ? 'nothing' : completeAction(this.#mission, self, answer)
+    const earlierByMs = kind === 'late' ? 0 : Math.max(0, this.#node.self.clockMs - self.clockMs)
+    return { ...cloneJson({ self, situation, action }), level: this.#node.level, atMs: atMs - earlierByMs }
   }
 
   /** Records a Wait or a warned press. Neither changes the node, so neither provokes anything. */

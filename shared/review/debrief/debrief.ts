@@ -56,7 +56,7 @@ export interface Debrief {
 
 /** Evaluates a running simulation for a seat's debrief. Call `onFact` with every fact, in order from fact 0. */
 export function watchRound(mission: Mission, round: RoundStart, getSim: () => Simulation) {
-  const results = watchResult(mission, round, getSim)
+  const results = watchResult(mission, round, getSim, { retainsCards: true })
   const metrics = createMetricFolds(mission, round)
   return {
     results,

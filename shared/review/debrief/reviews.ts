@@ -21,7 +21,7 @@ import type { ReviewedDecision } from '../../sim/model/view/play.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import type { Isolation } from './isolation.ts'
 import type { ReplayObserver } from './observed-replay.ts'
-import { groundTruthOf, snapshotGroundTruth } from './truth.ts'
+import { groundTruthOf, snapshotGroundTruth } from '../moments/truth.ts'
 
 /** The number of incidents that a debrief offers. */
 const REVIEWS_MAX = 3

@@ -2,7 +2,7 @@
 // samples, and `npm run shots -- boards` draws them.
 
 import { actionsOf, completeAction, situationsOf } from '#shared/analysis/decisions/situations.ts'
-import { snapshotGroundTruth } from '#shared/review/debrief/truth.ts'
+import { snapshotGroundTruth } from '#shared/review/moments/truth.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { Level, Self } from '#shared/sim/model/types.ts'

@@ -3,7 +3,7 @@ import { mentionsDuration } from '#shared/lesson/sheets/detector/state-machine.t
 import type { StateTimeline } from '#shared/lesson/sheets/detector/schema.ts'
 import { detectorWorksheet } from '#shared/lesson/sheets/detector/sheet.ts'
 import { replayWithObservers } from '#shared/review/debrief/observed-replay.ts'
-import { groundTruthOf } from '#shared/review/debrief/truth.ts'
+import { groundTruthOf } from '#shared/review/moments/truth.ts'
 import { suspects } from '#shared/missions/heartbeat/protocol.ts'
 import type { Self } from '#shared/missions/heartbeat/state.ts'
 import { missions } from '#shared/missions/index.ts'

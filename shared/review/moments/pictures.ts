@@ -1,0 +1,32 @@
+// Draws a moment with the mission's own boards, for the node's student or for anybody else.
+
+import type { Mission } from '../../sim/model/mission.ts'
+import type { Board, BoardSize } from '../../sim/model/view/board.ts'
+import type { BoardContext, DecisionExplanation, ReviewedDecision } from '../../sim/model/view/play.ts'
+import type { NodeScreen } from './moments.ts'
+
+/** Who looks at a picture. */
+export interface Viewer {
+  /** Whether they played the node. Only then does a picture say "you". */
+  isOwn: boolean
+  /** The students' names that they may see on a board. */
+  names: BoardContext['names']
+}
+
+/** Somebody who did not play the node, and sees no names. */
+export const ONLOOKER: Viewer = { isOwn: false, names: {} }
+
+/** Returns the board of a running node's screen. */
+export const drawScreen = (
+  { play }: Mission,
+  { self, situation, isUnguided }: NodeScreen,
+  size: BoardSize,
+  { names }: Viewer,
+): Board => play.board(self, { size, situation, explored: {}, names, isUnguided })
+
+/** Returns the mission's pictures of a decision. An onlooker may be shown only `truth`. */
+export const explainDecision = (
+  { play }: Mission,
+  decision: ReviewedDecision,
+  { names }: Viewer,
+): DecisionExplanation => play.explain(decision, names)
