@@ -1,0 +1,66 @@
+// The fragment of a replay's URL. It names a moment, so that a reload or a copied link shows the same view.
+
+import type { IncidentId } from '#shared/sim/model/incident.ts'
+import type { FactNo, NodeId, SimMs } from '#shared/sim/model/types.ts'
+
+/** What a link asks for. Whatever it leaves out, the replay chooses. */
+export interface ReplayAddress {
+  atMs?: SimMs | undefined
+  /** The node whose screen is shown. Its answers are listed too, unless `listsCluster` is set. */
+  node?: NodeId | undefined
+  listsCluster?: boolean | undefined
+  /** The id of an incident, of any other decision (`incidentIdOf`), or of another row of the cluster's list. */
+  decision?: IncidentId | undefined
+  /** The step of the moment's story, from 1. */
+  step?: number | undefined
+  /** Whether the truth is drawn as a sequence diagram. */
+  showsDiagram?: boolean | undefined
+  /** Gives the page the projector's layout. A mistake's answer is covered in `question`. */
+  projector?: 'question' | 'answer' | undefined
+}
+
+/** A parsed fragment, with what only the links of earlier versions can ask for. */
+export interface ParsedAddress extends ReplayAddress {
+  /** Asks for the incident of this violation. */
+  violation?: FactNo | undefined
+  /** Asks for the reader's own node. */
+  isOwnNode?: boolean
+}
+
+/** Returns the fragment of an address, with its `#`. It is empty if the address asks for nothing. */
+export function replayFragment({ atMs, node, listsCluster, decision, step, ...view }: ReplayAddress): string {
+  const entries = Object.entries({
+    t: atMs === undefined ? undefined : Math.round(atMs),
+    node,
+    list: listsCluster === true ? 'cluster' : undefined,
+    decision,
+    step,
+    view: view.showsDiagram === true ? 'diagram' : undefined,
+    projector: view.projector,
+  }).flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]]))
+  return entries.length === 0 ? '' : `#${new URLSearchParams(entries).toString()}`
+}
+
+/**
+ * Parses a fragment, and ignores what is malformed. Up to version 2.0, links had `incident=ID` for `decision`,
+ * `incident=none&correct=FACT` for a right answer, `violation=FACT` or `cause=FACT`, `move=MS` for `t`, and `own`.
+ */
+export function parseReplayFragment(fragment: string): ParsedAddress {
+  const params = new URLSearchParams(fragment.slice(1))
+  const textOf = (...names: string[]): string | undefined =>
+    names.map(name => params.get(name) ?? '').find(text => text !== '' && text !== 'none')
+  const numberOf = (...names: string[]): number | undefined =>
+    /^\d{1,9}$/.test(textOf(...names) ?? '') ? Number(textOf(...names)) : undefined
+  const projector = params.get('projector')
+  return {
+    atMs: numberOf('t', 'move'),
+    node: textOf('node'),
+    listsCluster: params.get('list') === 'cluster',
+    decision: textOf('decision', 'incident', 'correct'),
+    step: numberOf('step'),
+    showsDiagram: params.get('view') === 'diagram',
+    projector: projector === 'question' || projector === 'answer' ? projector : undefined,
+    violation: numberOf('violation', 'cause'),
+    isOwnNode: params.has('own'),
+  }
+}
