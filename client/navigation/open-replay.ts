@@ -1,3 +1,4 @@
+import type { NodeId } from '#shared/sim/model/types.ts'
 import { HAND_OVER_PARAM, handOverRecording } from '../storage/hand-over.ts'
 import { pathTo } from './paths.ts'
 
@@ -5,10 +6,14 @@ import { pathTo } from './paths.ts'
 const TIMEOUT_MS = 4_000
 
 /**
- * Opens the replay of a recording that exists only in this page. `hash` selects the position. Returns null on success,
- * otherwise the reason for the failure.
+ * Opens the replay of a recording that exists only in this page. `hash` selects the position, and `ownNode` is the
+ * node that the user played. Returns null on success, otherwise the reason for the failure.
  */
-export async function openReplay(text: string, hash: string): Promise<'tooLarge' | 'noNetwork' | null> {
+export async function openReplay(
+  text: string,
+  hash: string,
+  ownNode?: NodeId,
+): Promise<'tooLarge' | 'noNetwork' | null> {
   const isStored = handOverRecording(text)
   // A new tab lets this one keep its result. Open it before any `await`, or the browser blocks it as a pop-up.
   const tab = window.open('about:blank')
@@ -25,7 +30,7 @@ export async function openReplay(text: string, hash: string): Promise<'tooLarge'
     tab?.close()
     return 'noNetwork'
   }
-  const url = pathTo(`/replay?${HAND_OVER_PARAM}${hash}`)
+  const url = pathTo(`/replay?${HAND_OVER_PARAM}${ownNode === undefined ? '' : `=${ownNode}`}${hash}`)
   if (tab === null) location.assign(url)
   else tab.location.replace(url)
   return null

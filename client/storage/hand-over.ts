@@ -9,7 +9,10 @@ declare global {
   var handedOverRecording: string | undefined
 }
 
-/** The query parameter that tells the replay page to show the recording that was handed over. */
+/**
+ * The query parameter that tells the replay page to show the recording that was handed over. Its value, if any, is the
+ * node that the user played.
+ */
 export const HAND_OVER_PARAM = 'handed'
 
 /**

@@ -47,8 +47,7 @@ const originOf = (
  * their own. As in the debrief, only an instructor learns the ids of the other clusters' recordings.
  */
 export function metadataFor({ stored, record, round }: RecordingContext, requester: Requester): RecordingInfo {
-  const visible =
-    requester.role === 'instructor' ? round : round.filter(recording => recording.recordingId === stored.recordingId)
+  const visible = requester.role === 'instructor' ? round : []
   return {
     viewer: requester.role,
     ...(requester.role === 'instructor' ? { classCode: stored.classId } : {}),
@@ -64,27 +63,28 @@ export function metadataFor({ stored, record, round }: RecordingContext, request
   }
 }
 
-/**
- * Returns the metadata for a share link, which is the same for every requester. It omits the class code and replaces
- * the recording's id with the link's.
- */
+/** Returns the metadata for a share link, which is the same for every requester. It has no class code and no ids. */
 function metadataForShare(share: ShareLink, stored: PlayedRecording, record: ClassRecord | null): RecordingInfo {
   return {
     viewer: share.names ? 'link with names' : 'anyone',
     ...(share.names ? originOf(stored, record) : {}),
-    clusters: [{ id: share.shareId, name: headerOf(stored).cluster }],
+    clusters: [],
     seats: seatsOf(stored, record).map(({ node, name }) => ({ node, name: share.names ? name : null, isOwn: false })),
   }
 }
 
-/** Adds the stored score of each student whom the viewer may know by name. An earlier round cannot be scored again. */
-const withScores = (info: RecordingInfo, metrics: RoundMetrics | null): RecordingInfo => ({
-  ...info,
-  seats: info.seats.map(seat => {
+/**
+ * Adds the stored score and answers of each student whom the viewer may know by name. An earlier round cannot be scored
+ * again.
+ */
+function withScores(info: RecordingInfo, stored: NewRecording, metrics: RoundMetrics | null): RecordingInfo {
+  const seats = info.seats.map(seat => {
     const score = seat.name === null ? null : storedScoreOf(metrics, seat.node)
-    return score === null ? seat : { ...seat, score }
-  }),
-})
+    const answers = metrics?.seats.find(({ node }) => node === seat.node)?.answers
+    return score === null ? seat : { ...seat, score, ...(answers && { answers }) }
+  })
+  return { ...info, seats, ...(seats.some(({ answers }) => answers) && { missionId: headerOf(stored).missionId }) }
+}
 
 /**
  * Returns the student who played each seat, or null for a seat that only a bot played. The name is null for a student
@@ -153,12 +153,12 @@ export function recordingRoutes(ports: RouteDependencies): void {
     const send = async (info: RecordingInfo): Promise<void> => {
       const story = await findOpeningStory(ports, stored, record, info.viewer === 'instructor')
       const metrics = parseStoredMetrics((await store.readResult(stored.recordingId)) ?? 'null')
-      response.json({ ...withScores(info, metrics), story })
+      response.json({ ...withScores(info, stored, metrics), story })
     }
     // A share link gives every requester the same response, so keys are ignored.
     if (share !== null) return send(metadataForShare(share, stored, record))
     const requester = await access.authenticateIn(row, request)
-    const recordings = requester.role === 'instructor' ? await store.listRecordings(stored.classId) : [stored]
+    const recordings = requester.role === 'instructor' ? await store.listRecordings(stored.classId) : []
     const round = recordings.filter(recording => recording.round === stored.round)
     await send(metadataFor({ stored, record, round }, requester))
   })

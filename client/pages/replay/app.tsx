@@ -2,6 +2,8 @@ import { useEffect, useState } from 'preact/hooks'
 import { ProgressNotice } from '../../components/notice.tsx'
 import { FogPanel, TopBar } from '../../components/index.ts'
 import { useFileDrop } from '../../components/hooks/use-file-drop.ts'
+import type { RecordingInfo } from '#shared/wire/recording-info.ts'
+import type { ReplayRound } from '../../model/replay/replay.ts'
 import { texts } from '#text/replay'
 import { HAND_OVER_PARAM, loadHandedOverRecording } from '../../storage/hand-over.ts'
 import { loadRecordingById, loadRecordingFile, loadRecordingText, recordingIdFromPath } from './load.ts'
@@ -27,6 +29,12 @@ async function fetchDetails(id: string) {
   return { info, featured }
 }
 
+/** Returns the metadata of a round that was handed over, if the user played a node in it. */
+function ownRoundInfo({ replayed }: ReplayRound, ownNode: string | null): RecordingInfo | null {
+  const seats = replayed.recording.header.nodes.map(node => ({ node, name: null, isOwn: node === ownNode }))
+  return seats.some(({ isOwn }) => isOwn) ? { viewer: 'student', clusters: [], seats } : null
+}
+
 /** The replay page. Loads a recording from the server by its URL, or from a local file. */
 export function App() {
   const id = recordingIdFromPath(currentPath())
@@ -34,6 +42,7 @@ export function App() {
   // Null once a local file has replaced the server's recording.
   const [request, setRequest] = useState<{ id: string } | null>(null)
   const details = useLoaded(() => (request === null ? undefined : fetchDetails(request.id)), [request])
+  const [ownNode, setOwnNode] = useState(() => new URLSearchParams(location.search).get(HAND_OVER_PARAM))
   const openId = (): void => {
     if (id === null) return
     setRequest({ id })
@@ -43,6 +52,7 @@ export function App() {
     // The fragment names an incident of the previous recording.
     if (loading.state === 'ready') replaceUrl(location.pathname + location.search)
     setRequest(null)
+    setOwnNode(null)
     startLoading((onState, signal) => loadRecordingFile(file, onState, signal))
   }
 
@@ -91,7 +101,8 @@ export function App() {
           key={`${loading.loadCount} ${linkCount}`}
           round={loading.round}
           id={loading.id}
-          {...details}
+          info={details?.info ?? ownRoundInfo(loading.round, ownNode)}
+          featured={details?.featured ?? null}
           text={loading.text}
           name={loading.name}
           onFile={openFile}

@@ -90,7 +90,7 @@ function SoloDebrief({
   const [errorText, setErrorText] = useState<string | null>(null)
   const recordingText = (): string => encodeRecording(solo.recording())
   const watchReplay = async (hash: string): Promise<void> => {
-    const errorCode = await openReplay(recordingText(), hash)
+    const errorCode = await openReplay(recordingText(), hash, recording.header.nodes[solo.seat])
     if (errorCode !== null) setErrorText(texts[errorCode])
   }
   const save = (): void =>

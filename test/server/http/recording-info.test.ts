@@ -29,6 +29,7 @@ import { memoryStore } from '../store/memory.ts'
 const store = memoryStore()
 /** The stored score of a student who pressed nothing. */
 const score = expect.objectContaining({ stars: 0, percent: null })
+const answers = { kinds: [], list: [] }
 
 let server: TestServer
 let mainClass: PlayedClass
@@ -64,7 +65,13 @@ describe('recording metadata', () => {
           classTitle: expect.any(String),
           startedAtMs: expect.closeTo(Date.now(), -6),
           classCode: mainClass.opened.code,
-          seats: names.map((name, seat) => ({ node: 'ABC'[seat], name, isOwn: false, ...(name && { score }) })),
+          missionId: 'election',
+          seats: names.map((name, seat) => ({
+            node: 'ABC'[seat],
+            name,
+            isOwn: false,
+            ...(name && { score, answers }),
+          })),
           clusters: mainClass.recordings.map((id, index) => ({
             id,
             name: ['Heron', 'Plover'][index],
@@ -74,16 +81,17 @@ describe('recording metadata', () => {
     }
   })
 
-  test('shows a student only their own name and cluster', async () => {
+  test('shows a student only their own name, score and answers', async () => {
     const info = await fetchRecordingInfo(server.url, mainClass.recordings[0]!, mainClass.tokens[2]!)
     expect(info.body).toEqual({
       viewer: 'student',
       classTitle: expect.any(String),
       startedAtMs: expect.any(Number),
-      clusters: [{ id: mainClass.recordings[0], name: 'Heron' }],
+      missionId: 'election',
+      clusters: [],
       seats: [
         { node: 'A', name: null, isOwn: false },
-        { node: 'B', name: 'Student 3', isOwn: true, score },
+        { node: 'B', name: 'Student 3', isOwn: true, score, answers },
         { node: 'C', name: null, isOwn: false },
       ],
     })
@@ -119,7 +127,7 @@ describe('recording metadata', () => {
         viewer: info.body.viewer,
         names: namesIn(info),
         clusters: info.body.clusters.length,
-      }).toEqual({ keys, status: 200, viewer: 'anyone', names: [null, null, null], clusters: 1 })
+      }).toEqual({ keys, status: 200, viewer: 'anyone', names: [null, null, null], clusters: 0 })
     }
     const basic = await fetch(`${server.url}/api/recordings/${mainClass.recordings[0]}/about`, {
       headers: { authorization: `Basic ${mainClass.opened.secret}` },
@@ -227,6 +235,7 @@ describe('recording metadata', () => {
       name: 'Late Lia',
       isOwn: true,
       score,
+      answers,
     })
     for (const gone of [1, 2])
       expect((await fetchRecordingInfo(server.url, id!, played.tokens[gone]!)).body.viewer).toBe('anyone')
@@ -262,6 +271,7 @@ describe('recording metadata', () => {
       name: 'Student 1',
       isOwn: true,
       score,
+      answers,
     })
     // Once personal data is erased, there are no names and a student's token is no longer valid.
     const { ownerEpoch } = await store.acquire(played.opened.code)

@@ -98,11 +98,8 @@ describe('a share link', () => {
       const bare = await fetchRecordingInfo(server.url, without.id, ...keys)
       expect([named.body.viewer, ...namesIn(named)]).toEqual(['link with names', 'Student 1', 'Student 3', null])
       expect([bare.body.viewer, ...namesIn(bare)]).toEqual(['anyone', null, null, null])
-      for (const [info, { id: own }] of [
-        [named, withNames],
-        [bare, without],
-      ] as const) {
-        expect(info.body.clusters).toEqual([{ id: own, name: 'Heron' }])
+      for (const info of [named, bare]) {
+        expect(info.body.clusters).toEqual([])
         expect(info.body.seats.some(seat => seat.isOwn)).toBe(false)
       }
     }
