@@ -22,6 +22,8 @@ export interface SequenceFigureProps {
   showsText?: boolean | undefined
   /** Fits a diagram to scale into the container, however small that is. */
   isOverview?: boolean
+  /** Set if the diagram was made to fit the container, so that it does not scroll on a phone. */
+  isCompact?: boolean
   /** The number of messages of a diagram to scale before any edit. On a phone it sets the width. */
   messageCount?: number
   /** Returns controls that lie over the picture. Their CSS pixels are the layout's units times its scale. */
@@ -55,6 +57,7 @@ export function SequenceFigure({
   ownNode = null,
   showsText = false,
   isOverview = false,
+  isCompact = false,
   messageCount,
   renderControls,
 }: SequenceFigureProps) {
@@ -64,8 +67,10 @@ export function SequenceFigure({
   const { diagram, untilMs } = view
   const layout = useMemo(
     () =>
-      width === 0 ? null : (isOverview ? layoutOverview : layoutSequence)(diagram, { width, height, messageCount }),
-    [diagram, width, height, isOverview, messageCount],
+      width === 0
+        ? null
+        : (isOverview ? layoutOverview : layoutSequence)(diagram, { width, height, messageCount, isCompact }),
+    [diagram, width, height, isOverview, isCompact, messageCount],
   )
   const sentences = describeDiagram(view)
   const [selection, setSelection] = useState(-1)

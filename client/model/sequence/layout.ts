@@ -22,6 +22,7 @@ import type { PlacedTimerRun } from './timers.ts'
 import { arrowEndOf, endOfInstant, listDemands, spansOf } from './demands.ts'
 import {
   MARK_RADIUS,
+  LABEL_HEIGHT,
   PADDING,
   SMALL_FONT,
   boxAround,
@@ -104,6 +105,8 @@ interface Size {
   height: number
   /** For a diagram to scale on a phone: its number of messages before any edit, which sets how far it scrolls. */
   messageCount?: number | undefined
+  /** Set for a diagram that was made for this space with `fitsIn`. It scrolls only if it must, also on a phone. */
+  isCompact?: boolean
 }
 
 /** The space for the figure of a story on a screen of 1366x768, in CSS pixels. */
@@ -116,6 +119,9 @@ const SCROLLING_SCALE = 0.85
 const SCROLLING_WIDTH_MIN = 1_000
 /** A narrower figure, as on a phone, always scrolls. */
 const FITTED_WIDTH_MIN = 500
+/** The scale at which `fitsIn` measures, and the share of the gaps that labels may cover. */
+const COMPACT_SCALE = 0.8
+const LABELS_SHARE_MAX = 0.25
 const SCALE_STEP = 0.93
 const GUTTER_MIN = 76
 const RIGHT_MARGIN = 20
@@ -493,11 +499,30 @@ export function layoutSequence(diagram: SequenceDiagram, size: Size = SLIDE): Se
   const scaleForWidth = Math.max(1, (SLIDE_SCALE_MAX * size.width) / SLIDE.width)
   const scaleForHeight = size.height / (HEADROOM * layoutRows(diagram, 0).height)
   const scaleMax = Math.max(SCALE_MIN, Math.min(scaleForWidth, scaleForHeight))
-  let layout = size.width < FITTED_WIDTH_MIN ? undefined : fitLayout(diagram, size, scaleMax)
+  let layout = size.width < FITTED_WIDTH_MIN && !size.isCompact ? undefined : fitLayout(diagram, size, scaleMax)
   const scale = Math.min(scaleMax, SCROLLING_SCALE)
-  for (let width = Math.max(size.width / scale, SCROLLING_WIDTH_MIN); layout === undefined; width *= 1.2)
+  const widthMin = size.isCompact ? 0 : SCROLLING_WIDTH_MIN
+  for (let width = Math.max(size.width / scale, widthMin); layout === undefined; width *= 1.2)
     layout = bestOf(attemptLayouts(diagram, layoutRows(diagram, size.height / scale), width, scale))
   return layout
+}
+
+/**
+ * Estimates, without placing any label, whether a diagram is readable in a space without scrolling. Its text is then
+ * larger than the smallest, and its labels cover only a part of the gaps between the lanes.
+ */
+export function fitsIn(diagram: SequenceDiagram, size: Size): boolean {
+  const [width, height] = [size.width / COMPACT_SCALE, size.height / COMPACT_SCALE]
+  const rows = layoutRows(diagram, height)
+  const { required } = listDemands(diagram, rows, new Set())
+  const gutter = gutterOf(diagram)
+  const right = xAt(buildTimeAxis(required, [], gutter, gutter), Infinity) + RIGHT_MARGIN
+  const broadcasts = new Map(diagram.messages.map(arrow => [[arrow.from, arrow.sentMs, arrow.label].join(), arrow]))
+  const labelsWidth =
+    sumBy([...broadcasts.values()].map(messageWidths), ({ content, remark }) => content + remark) +
+    sumBy([...diagram.faults, ...diagram.marks], ({ label }) => paddedWidth(label))
+  const gapsArea = (width - gutter) * sumBy(rows.gaps.slice(1, -1), ({ top, bottom }) => bottom - top)
+  return right <= width && rows.height <= height + 1 && labelsWidth * LABEL_HEIGHT <= LABELS_SHARE_MAX * gapsArea
 }
 
 /** Returns the x up to which a figure is uncovered at an instant. */

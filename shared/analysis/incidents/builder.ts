@@ -42,7 +42,7 @@ export const incidentIdOf = ({ kind, fact, atMs, card }: NodeDecision): Incident
 const isMistake = ({ kind, mistake }: NodeDecision): boolean => mistake !== null && kind !== 'warned'
 
 /** Returns the fact of a decision, completed as `IncidentOutline.decision` describes. */
-function factOf({ facts }: RoundTrace, { kind, fact: n, atMs, request, arrival }: NodeDecision): Fact {
+export function decisionFactOf({ facts }: RoundTrace, { kind, fact: n, atMs, request, arrival }: NodeDecision): Fact {
   const fact = facts[n] ?? fail(`the round has no fact ${n}`)
   if (kind === 'late') return { ...fact, atMs }
   if (kind !== 'wait' || fact.kind !== 'acted') return fact
@@ -179,7 +179,7 @@ export class IncidentBuilder {
   #outlineOf(cause: NodeDecision | FactOf<'violated'>): IncidentOutline {
     const { mission, trace } = this.#round
     const isBlamed = cause.kind !== 'violated'
-    const decision = isBlamed ? factOf(trace, cause) : cause
+    const decision = isBlamed ? decisionFactOf(trace, cause) : cause
     const mistake = isBlamed ? cause.mistake : null
     const request = isBlamed ? (cause.request ?? null) : null
     return {

@@ -8,12 +8,9 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import { texts as all } from '#text/replay'
-import { itemsOf } from '#shared/analysis/incidents/involvement.ts'
-import { arrowIdsOf, requestIdOf } from '#shared/review/story/diagram.ts'
-import type { Story } from '#shared/review/story/story.ts'
 import { CausalHistory } from '#shared/analysis/causality/causal-past.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
-import { SegmentedControl, Select, Stage, Button } from '../../../components/index.ts'
+import { SegmentedControl, Select, Stage } from '../../../components/index.ts'
 import type { ReplayStart } from '../../../model/replay/replay-start.ts'
 import { factsAround } from '../../../model/replay/replay.ts'
 import type { ReplayRound } from '../../../model/replay/replay.ts'
@@ -25,9 +22,7 @@ import { ReplicaTable } from '../../../components/stage/replica-table.tsx'
 import { badgesOfSubject } from '../../../model/cluster/subject-badges.ts'
 import { KnownScene } from '../../../model/replay/known-scene.ts'
 import type { StageScene } from '../../../phaser/scene.ts'
-import { SequenceFigure } from '../../../components/sequence/figure.tsx'
-import { drawPage, paginate, traceOf } from '../../../model/replay/diagram-pages.ts'
-import { useReplayKeys } from '../keys.ts'
+import { DiagramView } from '../diagram-view.tsx'
 import { Playback } from './playback.tsx'
 import { replayStudentScreen } from '../../../model/replay/student-screen.ts'
 import { ScaledScreen } from '../../../screens/round/scaled-screen.tsx'
@@ -120,7 +115,15 @@ function Views({ round, start, story: { story, linkedMs, decision }, moments, na
       <div class="all-messages">
         <ErrorBoundary key={view}>
           {view === 'diagram' && (
-            <PagedDiagram {...props} story={story} ownNode={start.ownNode} showsText={showsText.value} />
+            <DiagramView
+              round={round}
+              atMs={cursor.nowMs}
+              isPlaying={cursor.playing}
+              node={screenNode}
+              decision={null}
+              ownNode={start.ownNode}
+              showsText={showsText.value}
+            />
           )}
           {view === 'cluster' && (
             <ClusterStage
@@ -146,61 +149,6 @@ function Views({ round, start, story: { story, linkedMs, decision }, moments, na
       </div>
       <Playback round={round} cursor={cursor} moments={moments} />
     </>
-  )
-}
-
-/** The page of the round's sequence diagram on which the cursor is, with the current event emphasized. */
-function PagedDiagram({
-  round,
-  cursor,
-  node,
-  story,
-  ...figure
-}: CursorViewProps & { story: Story | null; ownNode: NodeId | null; showsText: boolean }) {
-  const trace = useMemo(() => traceOf(round), [round])
-  const pages = useMemo(() => paginate(trace, node), [trace, node])
-  const index = pages.findLastIndex(({ from }) => from <= Math.max(0, cursor.index))
-  const page = pages[index]
-  const diagram = useMemo(() => page && drawPage(round, trace, page, story), [page, story])
-  const { messages, requests } = itemsOf(trace, trace.facts.slice(cursor.index, cursor.index + 1))
-  const focus = cursor.playing
-    ? []
-    : [...messages.flatMap(({ sent }) => arrowIdsOf(trace, sent)), ...requests.map(requestIdOf)]
-  const turn = (step: 1 | -1) => (): void => {
-    const next = pages[index + step]
-    if (next !== undefined) cursor.goTo(next.from)
-  }
-  useReplayKeys({ PageUp: turn(-1), PageDown: turn(1) })
-  return (
-    <div class="all-messages-diagram">
-      {diagram && (
-        <SequenceFigure
-          view={{ diagram, untilMs: cursor.playing ? cursor.nowMs : diagram.toMs, focus, covered: [] }}
-          {...figure}
-        />
-      )}
-      <div class="all-messages-pages">
-        <Button kind="quiet" icon="left" disabledReason={index === 0 ? texts.noPage : null} onClick={turn(-1)}>
-          {texts.earlier}
-        </Button>
-        <span class="quiet">
-          {texts.page({
-            n: index + 1,
-            count: pages.length,
-            fromMs: page?.subjects[0]?.atMs ?? 0,
-            toMs: page?.subjects.at(-1)?.atMs ?? round.endMs,
-          })}
-        </span>
-        <Button
-          kind="quiet"
-          iconAfter="right"
-          disabledReason={index === pages.length - 1 ? texts.noPage : null}
-          onClick={turn(1)}
-        >
-          {texts.later}
-        </Button>
-      </div>
-    </div>
   )
 }
 

@@ -32,7 +32,11 @@ const formatEntry = ({ id, timestamp }: Entry): string => `${id} ${formatVector(
 const findReceived = ({ inbox }: Self, id: string | undefined): Entry | undefined =>
   inbox.flatMap(({ body }) => (body.kind === 'operation' ? body.entry : [])).find(entry => entry.id === id)
 
-function createLabels(incident: ClockIncident, { labels: t }: StoryText): SequenceLabels<LogicalClocksTypes> {
+function createLabels(
+  incident: ClockIncident,
+  { labels: t }: StoryText,
+  showsClocks: boolean,
+): SequenceLabels<LogicalClocksTypes> {
   const { topic, ids } = focusOf(incident)
   const [first = '', second = ''] = ids
   const involved = new Set(
@@ -53,12 +57,18 @@ function createLabels(incident: ClockIncident, { labels: t }: StoryText): Sequen
     if (applied.includes(first)) return { label, tone: applied.length > 1 ? 'strong' : 'active' }
     return { label, tone: topic === 'order' ? 'rival' : 'active' }
   }
+  /** The deciding node, and one that the operations do not concern, show their own clock. */
+  function stateWithClock(self: Self): LaneState {
+    const { label, tone } = state(self)
+    const showsState = label !== '' && (topic === 'clock' || (incident.node !== null && self.id !== incident.node))
+    return { label: showsState ? label : formatVector(self.disk.timestamp), tone }
+  }
   function labelEntry(entry: Entry): string {
-    if (topic === 'delivery') return entry.id === second ? t.needs({ first, second }) : entry.id
+    if (topic === 'delivery' && !showsClocks) return entry.id === second ? t.needs({ first, second }) : entry.id
     return topic === 'clock' ? t.withClock({ id: entry.id, clock: lamportClock(entry.timestamp) }) : formatEntry(entry)
   }
   return {
-    state,
+    state: showsClocks ? stateWithClock : state,
     message: body => (body.kind === 'ack' ? t.ack(body) : labelEntry(body.entry)),
     request: operation => (operation.kind === 'place' ? t.place(operation) : t[operation.kind]),
     reply(reply) {
@@ -179,7 +189,7 @@ function safeguardOf(self: Self, fact: ClockFact, { safeguards: t }: StoryText):
 }
 
 export const createStory = (t: StoryText): MissionStory<LogicalClocksTypes> => ({
-  labels: incident => createLabels(incident, t),
+  labels: (incident, options) => createLabels(incident, t, options?.showsClocks === true),
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
   describeContext: incident => describeContext(incident, t),
   findHarm,

@@ -1,8 +1,6 @@
 // What the debrief and the replay must show of a round in every mission.
 
 import { expect, test } from 'vitest'
-import { PAGE_SIZE, drawPage, paginate, traceOf } from '#client/model/replay/diagram-pages.ts'
-import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { buildDebriefInSteps, openDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
 import { inputsOf } from '#shared/recording/format.ts'
@@ -54,19 +52,6 @@ export function debriefContract(mission: Mission, rounds: RoundSet): void {
   test('keeps its first review while the others are computed', () => {
     const { debrief, remainingSteps } = opening()
     expect(runToCompletion(remainingSteps).reviews[0]).toBe(debrief.reviews[0])
-  })
-
-  test("the pages of the replay's diagram show every message, a few at a time", () => {
-    const round = runToCompletion(buildReplayRound(replayed()))
-    const trace = traceOf(round)
-    const sent = new Set(trace.messages.map(({ sent }) => sent.message))
-    const drawn = paginate(trace, null).map(page =>
-      drawPage(round, trace, page)
-        .messages.map(({ id }) => id)
-        .filter(id => sent.has(id)),
-    )
-    expect([...new Set(drawn.flat())].toSorted()).toEqual([...sent].toSorted())
-    expect(Math.max(...drawn.map(({ length }) => length))).toBeLessThanOrEqual(PAGE_SIZE)
   })
 
   test('a fork without changes reproduces the round', () => {

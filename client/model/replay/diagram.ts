@@ -1,0 +1,339 @@
+// Draws the sequence diagram of the replay: the exchange behind one decision, or a node's messages around the cursor.
+//
+// The diagram shares the page with a board, so it has less room than a story's. Each kind therefore has a part that is
+// always drawn, and further parts in the order of their importance, which are added while they fit.
+
+import { actionsOf } from '#shared/analysis/decisions/situations.ts'
+import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
+import { decisionFactOf } from '#shared/analysis/incidents/builder.ts'
+import { contextAt, contextOf, itemsOf, subjectOf } from '#shared/analysis/incidents/involvement.ts'
+import type { Evidence, Involvement } from '#shared/analysis/incidents/involvement.ts'
+import { RoundTrace } from '#shared/analysis/round-trace.ts'
+import type { TracedMessage } from '#shared/analysis/round-trace.ts'
+import { ReplaySeeker } from '#shared/recording/seek.ts'
+import type { DecisionMoment } from '#shared/review/moments/moments.ts'
+import { drawScene, intervalOf } from '#shared/review/story/diagram.ts'
+import type { Scene } from '#shared/review/story/diagram.ts'
+import { evidenceOfCard } from '#shared/review/story/safeguard.ts'
+import { createWorld } from '#shared/sim/create-world.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import { harmOf } from '#shared/sim/model/incident.ts'
+import type { IncidentContext } from '#shared/sim/model/incident.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import type { Lane, LaneMark, LaneState, SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
+import type { SequenceLabels } from '#shared/sim/model/view/story.ts'
+import { partitionPoint } from '#shared/util/collections.ts'
+import { groupBy } from '#shared/util/group-by.ts'
+import { texts } from '#text/story'
+import { fitsIn } from '../sequence/layout.ts'
+import { factIndexAt } from './replay.ts'
+import type { ReplayRound } from './replay.ts'
+
+/** The room for a diagram, in CSS pixels. */
+export interface PaneSize {
+  width: number
+  height: number
+}
+
+/** Items that are drawn or left out together, such as the messages of a broadcast. */
+type Part = Partial<Involvement & Pick<Scene, 'marks'>>
+
+/** A stretch of a node's round, during which its diagram stays still. It excludes `toMs`, except at the round's end. */
+export interface Stretch {
+  node: NodeId
+  fromMs: SimMs
+  toMs: SimMs
+  /** What the node sent, received and was asked in it. */
+  events: readonly Fact[]
+  /** The same for the stretch before. */
+  earlier: readonly Fact[]
+}
+
+/** The width in CSS pixels that the events of a stretch take. A request's bar holds two labels. */
+const EVENT_WIDTHS = { margin: 110, message: 62, furtherReceiver: 14, request: 170 }
+/** A card that opens later than this after a stretch has nothing to do with it. */
+const NEXT_CARD_MS_MAX = 15_000
+/** With more nodes, a stretch has lanes only for those that take part. */
+const STEADY_LANES_MAX = 5
+const NO_STATE: LaneState = { label: '', tone: 'idle' }
+
+const kindOf = ({ kind }: { kind: string }): string => kind.replaceAll('-', ' ')
+/** For stored facts, whose contents the current version of the mission need not understand. */
+const PLAIN_LABELS: SequenceLabels = { state: () => NO_STATE, message: kindOf, request: kindOf, reply: kindOf }
+
+/** Returns a round's trace. One from stored facts does not know which messages a slow link delayed. */
+function traceOf({ evaluation, mission, replayed }: ReplayRound): RoundTrace {
+  if (evaluation !== null) return evaluation.trace
+  const { nodes, seed, settings } = replayed.recording.header
+  const world = createWorld(mission, seed, settings)
+  const trace = new RoundTrace(nodes, () => world)
+  for (const fact of replayed.facts) trace.onFact(fact)
+  return trace
+}
+
+const union = <T>(a: readonly T[], b: readonly T[] = []): T[] => [...new Set([...a, ...b])]
+
+const withPart = (scene: Scene, part: Part): Scene => ({
+  ...scene,
+  messages: union(scene.messages, part.messages).toSorted((a, b) => a.sent.n - b.sent.n),
+  requests: union(scene.requests, part.requests).toSorted((a, b) => a.start.n - b.start.n),
+  marks: union(scene.marks, part.marks),
+})
+
+/** Returns for how long a decision's card had been open. */
+const openMsOf = ({ judged }: NodeDecision): number =>
+  judged?.situation ? Math.max(0, judged.self.clockMs - judged.situation.sinceMs) : 0
+
+/** Marks a right answer that came late at the time of the answer, because only then was it right. */
+function markOf({ node, kind, atMs, answeredAtMs, mistake }: NodeDecision): LaneMark {
+  const mark = { id: 'decision', node, atMs }
+  if (answeredAtMs !== undefined) return { ...mark, kind: 'correct', atMs: answeredAtMs, label: texts.labels.late }
+  if (mistake === null) return { ...mark, kind: 'correct', label: texts.labels.right }
+  return { ...mark, kind: 'mistake', label: kind === 'late' ? texts.labels.overdue : texts.labels.mistake }
+}
+
+/** Returns the harm of an incident, with the request that went wrong. */
+function harmPartOf(incident: IncidentContext, { harmed, harmedNode: node }: Evidence): Part {
+  const harm = harmOf(incident)
+  if (harm === null || node === null) return {}
+  const label = harm.kind === 'complained' ? texts.labels.complaint : texts.labels.violation
+  const atMs = Math.max(harmed?.end?.atMs ?? harm.atMs, incident.decision.atMs)
+  return { requests: harmed ? [harmed] : [], marks: [{ id: 'harm', kind: 'violation', node, atMs, label }] }
+}
+
+/** Returns the stretch in which an instant lies. `stretches` is a result of `ReplayDiagrams.divide`. */
+export const stretchAt = (stretches: readonly Stretch[], atMs: SimMs): Stretch | undefined =>
+  stretches[Math.max(0, partitionPoint(stretches, ({ fromMs }) => fromMs <= atMs) - 1)]
+
+/** Draws the diagrams of one round. Each costs one seek from a checkpoint. */
+export class ReplayDiagrams {
+  readonly #round: ReplayRound
+  readonly #trace: RoundTrace
+  /** Null for stored facts, which hold no node's state. */
+  readonly #seeker: ReplaySeeker | null
+
+  constructor(round: ReplayRound) {
+    this.#round = round
+    this.#trace = traceOf(round)
+    this.#seeker = round.evaluation === null ? null : new ReplaySeeker(round.replayed)
+  }
+
+  get #run() {
+    return { mission: this.#round.mission, recording: this.#round.replayed.recording, trace: this.#trace }
+  }
+
+  /**
+   * Returns the diagram of a decision. It always has the decision's mark and the message or request on its card. As far
+   * as they fit, it also has the messages that the decision sent or rested on, the harm, and the rest of the evidence.
+   */
+  drawDecision({ source, incident }: Pick<DecisionMoment, 'source' | 'incident'>, size: PaneSize): SequenceDiagram {
+    const trace = this.#trace
+    const context = incident === null ? this.#contextOfCard(source) : contextOf(trace.facts, incident)
+    const ofIncident = incident && this.#round.evaluation?.incidents.evidenceOf(incident)
+    const evidence = ofIncident?.messages.length ? ofIncident : evidenceOfCard(this.#run, context, openMsOf(source))
+    const prompts = [...this.#promptOf(source), context.decision]
+    const own = itemsOf(trace, prompts)
+    const request = trace.requests.get(source.request ?? '')
+    const exchange = new Set([...prompts, ...(request ? [request.start] : [])].flatMap(fact => trace.exchangeOf(fact)))
+    const isOwn = (message: TracedMessage): boolean =>
+      exchange.has(message) || [message.sent.node, message.sent.to].includes(source.node)
+    const distanceOf = (messages: readonly TracedMessage[]): number =>
+      Math.min(...messages.map(({ sent }) => Math.abs(sent.atMs - source.atMs)))
+    // What a node had received explains its decision better than what followed.
+    const isSequel = (messages: readonly TracedMessage[]): boolean =>
+      messages.every(({ sent }) => sent.atMs >= source.atMs)
+    const groups = [...groupBy(evidence.messages, message => `${message.exchange} ${message.sent.body.kind}`).values()]
+      .toSorted((a, b) => Number(isSequel(a)) - Number(isSequel(b)) || distanceOf(a) - distanceOf(b))
+      .map(messages => ({ messages }))
+    const scene: Scene = {
+      messages: own.messages,
+      requests: union(own.requests, request && [request]),
+      labels: this.#labelsOf(context),
+      marks: [markOf(source)],
+      instantsMs: [source.atMs],
+      fault: trace.faultBehind(incident?.fault?.start?.n) ?? null,
+      harmed: ofIncident?.harmed,
+    }
+    const [nearest = {}, ...others] = groups.filter(({ messages }) => messages.some(isOwn))
+    const parts = [
+      ...others.filter(({ messages }) => messages.some(message => exchange.has(message))),
+      ...(ofIncident ? [harmPartOf(context, ofIncident)] : []),
+      ...others,
+      ...groups,
+      ...evidence.requests.map(other => ({ requests: [other] })),
+    ]
+    return this.#drawFitted(withPart(scene, nearest), parts, size)
+  }
+
+  /** Divides a node's round into stretches, whose events fit a pane. Events of one instant stay together. */
+  divide(node: NodeId, { width }: PaneSize): Stretch[] {
+    const { endMs } = this.#round
+    let current = { node, fromMs: 0, toMs: endMs, events: [] as Fact[], earlier: [] as Fact[] }
+    const stretches = [current]
+    let used = EVENT_WIDTHS.margin
+    const events = this.#trace.facts.filter(fact => this.#isEventOf(node, fact))
+    for (const [atMs, facts] of groupBy(events, fact => fact.atMs)) {
+      const { messages, requests } = itemsOf(this.#trace, facts)
+      const broadcasts = new Set(messages.map(({ sent }) => `${sent.node} ${sent.body.kind}`)).size
+      const forMessages =
+        broadcasts * EVENT_WIDTHS.message + (messages.length - broadcasts) * EVENT_WIDTHS.furtherReceiver
+      const drawn = itemsOf(this.#trace, current.events).requests
+      const added = requests.filter(request => !drawn.includes(request))
+      if (current.events.length > 0 && used + forMessages + added.length * EVENT_WIDTHS.request > width) {
+        current.toMs = atMs
+        current = { node, fromMs: atMs, toMs: endMs, events: [], earlier: current.events }
+        stretches.push(current)
+        used = EVENT_WIDTHS.margin + (requests.length - added.length) * EVENT_WIDTHS.request
+      }
+      used += forMessages + added.length * EVENT_WIDTHS.request
+      current.events.push(...facts)
+    }
+    return stretches
+  }
+
+  /** Returns the decision on the card that a node has at `atMs`, or gets soon after its stretch. A bot has none. */
+  nextDecision({ node, toMs }: Stretch, atMs: SimMs): NodeDecision | null {
+    const decisions = this.#round.evaluation?.quality.decisions() ?? []
+    const next = decisions.find(other => other.node === node && other.atMs > atMs && other.card !== null)
+    return next !== undefined && next.atMs - openMsOf(next) <= toMs + NEXT_CARD_MS_MAX ? next : null
+  }
+
+  /**
+   * Returns the diagram of a stretch, with as much of the one before as fits. Its lanes are about the card of `next`,
+   * or else about the stretch's first request or message.
+   */
+  drawStretch(stretch: Stretch, next: NodeDecision | null, size: PaneSize): SequenceDiagram {
+    const trace = this.#trace
+    const { node, fromMs, toMs, events, earlier } = stretch
+    const first = events.find(fact => trace.requestOf(fact)) ?? events[0] ?? trace.facts[0]
+    const context = () => (next ? this.#contextOfCard(next) : first && contextAt(this.#round.mission, trace, first))
+    const about = this.#seeker && context()
+    const scene: Scene = {
+      ...itemsOf(trace, events),
+      labels: about ? this.#labelsOf({ ...about, node: next && about.node }) : PLAIN_LABELS,
+      marks: [],
+      instantsMs: [fromMs, toMs],
+      fault: null,
+      hasAllFaults: true,
+      harmed: undefined,
+      nodes: trace.nodes.length <= STEADY_LANES_MAX ? trace.nodes : [node],
+    }
+    const leadIn = [...groupBy(earlier, ({ atMs }) => atMs).values()].toReversed()
+    const [mark, ...marks] = this.#marksIn(stretch).map(one => ({ marks: [one] }))
+    // Each part includes the later ones, so that no event is skipped.
+    const parts = leadIn.map((_, index) => itemsOf(trace, leadIn.slice(0, index + 1).flat()))
+    return this.#drawFitted(withPart(scene, mark ?? {}), [...marks, ...parts], size)
+  }
+
+  /** A message to the node counts when it arrives or is lost, because it may be under way for a long time. */
+  #isEventOf(node: NodeId, fact: Fact): boolean {
+    const request = this.#trace.requestOf(fact)
+    if (fact.kind === 'requested' || fact === request?.end) return request?.node === node
+    if (fact.kind === 'lost') return fact.to === node
+    return (fact.kind === 'sent' || fact.kind === 'delivered') && fact.node === node
+  }
+
+  /** Returns the node's wrong presses in a stretch, and the first violation at any node. */
+  #marksIn({ node, fromMs, toMs }: Stretch): LaneMark[] {
+    const { evaluation, replayed } = this.#round
+    const isWithin = ({ atMs }: { atMs: SimMs }): boolean => atMs >= fromMs && atMs < toMs
+    const presses = evaluation?.incidents.wrongPresses().filter(press => press.node === node && isWithin(press)) ?? []
+    const violations = replayed.violations.filter(isWithin).flatMap(({ atMs, because }): LaneMark[] => {
+      const where = because.map(n => replayed.facts[n]?.node).findLast(other => typeof other === 'string')
+      return where ? [{ id: 'harm', kind: 'violation', node: where, atMs, label: texts.labels.violation }] : []
+    })
+    return [...presses.map(press => ({ ...markOf(press), id: `mistake ${press.fact}` })), ...violations.slice(0, 1)]
+  }
+
+  /** Returns the arrival of the message or request on a decision's card. A timer's card has none. */
+  #promptOf({ node, atMs, judged }: NodeDecision): Fact[] {
+    const event = judged?.situation?.event
+    const isPrompt = (fact: Fact): boolean =>
+      event?.on === 'message'
+        ? fact.kind === 'delivered' && fact.inboxNumber === event.message.n
+        : event?.on === 'request' && fact.kind === 'requested' && fact.local === event.request.n
+    const prompt = this.#trace.facts.findLast(fact => fact.node === node && fact.atMs <= atMs && isPrompt(fact))
+    return prompt === undefined ? [] : [prompt]
+  }
+
+  /** Returns the context of a decision without its verdict. A Wait names no subject, so its card's options supply it. */
+  #contextOfCard(source: NodeDecision): IncidentContext {
+    const { mission } = this.#round
+    const trace = this.#trace
+    const { node, request = null, judged } = source
+    const decision = decisionFactOf(trace, source)
+    const { n, atMs, before, because } = decision
+    const offered = actionsOf(judged?.situation?.options ?? []).map((action): Fact => ({
+      n,
+      atMs,
+      before,
+      because,
+      node,
+      kind: 'acted',
+      action,
+      rule: null,
+      message: null,
+      request,
+    }))
+    const facts = [...(source.kind === 'move' ? [decision] : []), ...this.#promptOf(source), ...offered, decision]
+    const [subject = null] = facts.flatMap(fact => subjectOf(mission, trace, fact, null, request) ?? [])
+    return { ...contextAt(mission, trace, decision), node, request, subject, violation: null, witness: [] }
+  }
+
+  #labelsOf(context: IncidentContext): SequenceLabels {
+    return this.#round.mission.story.labels(context, { showsClocks: true })
+  }
+
+  /** Parts that do not fit even between blank lanes are dropped first, so that no states are read for their time. */
+  #drawFitted(essential: Scene, parts: readonly Part[], size: PaneSize): SequenceDiagram {
+    const select = (candidates: readonly Part[], draw: (scene: Scene) => SequenceDiagram) => {
+      let scene = essential
+      const taken = candidates.filter(part => {
+        const larger = withPart(scene, part)
+        const fits = fitsIn(draw(larger), size)
+        if (fits) scene = larger
+        return fits
+      })
+      return { scene, taken }
+    }
+    const blank = this.#trace.nodes.map(node => ({ node, role: null, states: [{ ...NO_STATE, fromMs: 0 }] }))
+    const largest = select(parts, scene => this.#draw(scene, blank))
+    const lanes = this.#readLanes(largest.scene) ?? blank
+    return this.#draw(select(largest.taken, scene => this.#draw(scene, lanes)).scene, lanes)
+  }
+
+  /** `lanes` may cover more time than the scene. */
+  #draw(scene: Scene, lanes: readonly Lane[]): SequenceDiagram {
+    const { fromMs, toMs } = intervalOf(scene, this.#round.endMs)
+    const clipped = lanes.map(({ states, ...lane }) => ({
+      ...lane,
+      states: states
+        .filter((state, index) => state.fromMs <= toMs && (states[index + 1]?.fromMs ?? Infinity) > fromMs)
+        .map(state => ({ ...state, fromMs: Math.max(fromMs, state.fromMs) })),
+    }))
+    return drawScene(this.#run, scene, clipped)
+  }
+
+  #readLanes(scene: Scene): Lane[] | null {
+    const seeker = this.#seeker
+    if (seeker === null) return null
+    const { facts, nodes } = this.#trace
+    const { fromMs, toMs } = intervalOf(scene, this.#round.endMs)
+    const start = seeker.seek(fromMs)
+    const lanes = nodes.map((node, seat) => ({
+      node,
+      role: this.#round.mission.lesson.roles?.[start.self(seat).role ?? '']?.name ?? null,
+      states: [] as Lane['states'][number][],
+    }))
+    const timesMs = facts.slice(factIndexAt(facts, fromMs) + 1, factIndexAt(facts, toMs) + 1).map(({ atMs }) => atMs)
+    for (const atMs of new Set([fromMs, ...timesMs])) {
+      const sim = seeker.seek(atMs)
+      for (const [seat, { states }] of lanes.entries()) {
+        const state = sim.world.nodes[seat]?.isUp ? scene.labels.state(sim.self(seat)) : NO_STATE
+        const last = states.at(-1)
+        if (state.label !== last?.label || state.tone !== last.tone) states.push({ ...state, fromMs: atMs })
+      }
+    }
+    return lanes
+  }
+}
