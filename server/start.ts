@@ -27,6 +27,7 @@ import type { Clock } from './infra/clock.ts'
 import { packagePath } from './infra/invocation.ts'
 import { ResultBackfill } from './coursework/result-backfill.ts'
 import { StoryService } from './stories/story-service.ts'
+import { translateStory } from './stories/translate.ts'
 import { ChallengeRunner } from './class/challenge-runner.ts'
 import { runChallengeInThread, runInStoryThread } from './stories/threads.ts'
 import { scaleTimeout } from './infra/timeouts.ts'
@@ -109,6 +110,7 @@ export async function startServer(options: StartOptions): Promise<RunningServer>
     cluster,
     onResultsMissing: classId => void backfill.fillClass(classId),
     roundListener: stories,
+    readStory: (round, index) => stories.storedStoryAt(round, index).then(story => story && translateStory(story)),
     challengeRunner: new ChallengeRunner(runChallengeInThread),
     mayClaim: () => lock?.isHeld ?? true,
   })

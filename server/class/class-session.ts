@@ -40,6 +40,7 @@ import type { MemoryBudget } from './resources/memory-budget.ts'
 import { RoundLoader } from './resources/round-loader.ts'
 import { RoundLifecycle } from './round-lifecycle.ts'
 import type { RoundListener } from './round-lifecycle.ts'
+import type { StoryReader } from './story-vote.ts'
 import { Scores } from './scores.ts'
 import { Seats } from './attendance/seats.ts'
 import { isFirstLinkUse, recordLinkUse } from '#shared/classroom/tokens.ts'
@@ -73,6 +74,8 @@ export interface ClassSessionOptions {
   /** Called when a round of the class has ended without its results being stored. */
   onResultsMissing?: (classId: string) => void
   roundListener?: RoundListener
+  /** Without it, students vote on a story without its diagram. */
+  readStory?: StoryReader
   /** A server's classes share one that uses worker threads. The default, for the demo class, uses time slices. */
   challengeRunner?: ChallengeRunner
 }
@@ -99,7 +102,7 @@ export class ClassSession implements CommandContext {
   events: ClassEvents = { changed() {}, gone() {} }
   readonly connections: Connections
   readonly rateLimits = new UserRateLimits()
-  readonly questions = new Questions(this)
+  readonly questions: Questions = new Questions(this)
   readonly challenges: Challenges
   readonly scores = new Scores(this)
   readonly failures: FailureHandler = new FailureHandler(this)
@@ -177,6 +180,9 @@ export class ClassSession implements CommandContext {
   }
   get roundListener(): RoundListener | undefined {
     return this.#config.roundListener
+  }
+  get readStory(): StoryReader | undefined {
+    return this.#config.readStory
   }
   changed(when?: 'soon'): void {
     if (this.#sentLesson !== this.record.session) this.#sendPlans(this.connections.instructors.values())

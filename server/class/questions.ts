@@ -18,6 +18,8 @@ import { questionWithoutNotes, withoutNotes } from '#shared/lesson/markup/notes.
 import { inputsOf } from '#shared/recording/format.ts'
 import { applyChange, applyChangeSilently } from './commands/apply-change.ts'
 import type { ClassContext } from './context.ts'
+import { StoryVote } from './story-vote.ts'
+import type { StoryVoteContext } from './story-vote.ts'
 import { NotStoredError } from '../round/class-log.ts'
 import type { Connection } from '../round/connection.ts'
 import type { IdempotencyKey, ClusterLog } from '../round/class-log.ts'
@@ -40,6 +42,7 @@ type Viewer = { role: 'instructor' } | { role: 'projector' } | { role: 'student'
  */
 export class Questions {
   readonly #context: ClassContext
+  readonly #storyVote: StoryVote
   /** The answers from the seats of a round to the vote `n`, keyed by `cluster.seat`. */
   #fromSeats = { n: 0, answers: new Map<string, Answer>() }
   #tallyTimer: NodeJS.Timeout | null = null
@@ -49,8 +52,9 @@ export class Questions {
    */
   readonly #queuedAnswers = new Map<string, QueuedAnswer>()
 
-  constructor(context: ClassContext) {
+  constructor(context: ClassContext & StoryVoteContext) {
     this.#context = context
+    this.#storyVote = new StoryVote(context, () => this.sendToAll())
   }
 
   /** Pauses the round, if it is running, and opens a question. */
@@ -66,6 +70,7 @@ export class Questions {
     // The pause must not carry the command's sequence number. Otherwise a crash before the question is persisted would
     // leave the command recorded as done and lose the question.
     if (round !== null && (round.running || round.isWaitingForStudents)) await round.pause(null)
+    if (story !== undefined) await this.#storyVote.load(story.index)
     return this.open(commandId, before => openQuestion(before, { n: (before.questions ?? 0) + 1, ...fields }))
   }
 
@@ -283,7 +288,11 @@ export class Questions {
     this.#sendToInstructors()
     const viewFor = this.#countVotes()
     for (const [id, connection] of this.#context.connections.students)
-      connection.send('question', { question: viewFor({ role: 'student', id }) })
+      this.#sendView(connection, viewFor({ role: 'student', id }))
+  }
+
+  #sendView(student: Connection, question: QuestionView | null): void {
+    student.send('question', { question, ...this.#storyVote.takeUpdate(student) })
   }
 
   sendToInstructor(connection: Connection): void {
@@ -292,7 +301,8 @@ export class Questions {
 
   /** Sends the question to a student who has joined or answered, and updates the instructors' counts. */
   sendToStudent(id: string): void {
-    this.#context.connections.students.get(id)?.send('question', { question: this.viewFor({ role: 'student', id }) })
+    const connection = this.#context.connections.students.get(id)
+    if (connection !== undefined) this.#sendView(connection, this.viewFor({ role: 'student', id }))
     this.scheduleTallyUpdate()
   }
 

@@ -1,13 +1,14 @@
 // A real `ClassSession` without a server: its store is in memory, its clock advances on request, and its students are
 // simulated. Pages connect to it through message ports instead of WebSockets and HTTP.
 
+import { language } from '#language'
 import { deriveKeys, hashSecret, newSecret, missions } from '#platform'
 import { createClassRecord } from '#shared/classroom/class-phases.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
 import { suggestName } from '#shared/classroom/names.ts'
 import { toRoster } from '#shared/classroom/students.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
-import { STORY_RESOURCES } from '#shared/review/story/stored-story.ts'
+import { formatStoredStory, STORY_RESOURCES } from '#shared/review/story/stored-story.ts'
 import { draw } from '#shared/sim/engine/random.ts'
 import { assert, fail } from '#shared/sim/model/assert.ts'
 import type { Seed } from '#shared/sim/model/types.ts'
@@ -78,6 +79,10 @@ export class DemoClass {
       wallMs: () => clock.nowMs + wallOffsetMs,
       gracePeriodMs: 0,
       roundListener: { onRoundEnded: (round, results) => this.stories.onRoundEnded(round, results) },
+      readStory: async (round, index) => {
+        const story = await this.stories.storedStoryAt(round, index)
+        return story && { [language]: formatStoredStory(story, { catalogues: {} }) }
+      },
       newSeed: () => draw(seed, 'round', seedCount++, 0),
     })
   }

@@ -85,7 +85,9 @@ interface LoadedClass {
 export type CreateClassResult = { ok: true; opened: CreatedClass } | { ok: false; status: number; reason: ServerError }
 
 export interface RegistryOptions
-  extends ClassTimingOptions, Pick<SharedOptions, 'onResultsMissing' | 'roundListener' | 'challengeRunner'> {
+  extends
+    ClassTimingOptions,
+    Pick<SharedOptions, 'onResultsMissing' | 'roundListener' | 'readStory' | 'challengeRunner'> {
   /** Days after its last use until a class is deleted. */
   retentionDays?: number | undefined
   wallClock?: WallClock

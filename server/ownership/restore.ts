@@ -18,7 +18,10 @@ export type ClassTimingOptions = Pick<ClassSessionOptions, 'clock' | 'gracePerio
 
 /** The dependencies that all classes on a server share. */
 export type SharedOptions = ClassTimingOptions &
-  Pick<ClassSessionOptions, 'memory' | 'diskBytesMax' | 'onResultsMissing' | 'roundListener' | 'challengeRunner'>
+  Pick<
+    ClassSessionOptions,
+    'memory' | 'diskBytesMax' | 'onResultsMissing' | 'roundListener' | 'readStory' | 'challengeRunner'
+  >
 
 /** The options of a class's room. They are plain JSON, because another server may be the one to create the room. */
 export type ClassRoomOptions = {

@@ -10,7 +10,7 @@ import type { RecordingHeader } from '#shared/recording/format.ts'
 import { chooseFirstStories, chooseFurtherStories, featuredStoryOf, surveyOf } from '#shared/review/story/choose.ts'
 import type { ClusterSurvey, StorySource } from '#shared/review/story/choose.ts'
 import { STORY_BATCHES } from '#shared/review/story/stored-story.ts'
-import type { StoryBatch, StoryBatchName, StoryResource } from '#shared/review/story/stored-story.ts'
+import type { StoredStory, StoryBatch, StoryBatchName, StoryResource } from '#shared/review/story/stored-story.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { RoundListener } from '../class/round-lifecycle.ts'
@@ -118,6 +118,11 @@ export class StoryService implements RoundListener {
   async storedBatchesOf({ classId, round }: RoundKey): Promise<StoryBatch[]> {
     const bodies = await Promise.all(STORY_BATCHES.map(name => this.#store.readStories({ classId, round }, name)))
     return bodies.flatMap(body => (body === null ? [] : parseBatch(body)))
+  }
+
+  /** Returns the story at `index` of a round, or null if it is not stored. */
+  async storedStoryAt(round: RoundKey, index: number): Promise<StoredStory | null> {
+    return (await this.storedBatchesOf(round)).flatMap(({ stories }) => stories)[index] ?? null
   }
 
   /** Starts no further jobs. Call it before closing the store. */

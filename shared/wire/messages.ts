@@ -228,7 +228,14 @@ export interface MessagesToClient extends SeatMessages {
     recordings: { cluster: number; name: string; id: string }[]
   }
   /** To everyone, on joining and on change: the current question, or null. */
-  question: { question: QuestionView | null }
+  question: {
+    question: QuestionView | null
+    /**
+     * To a student, during the vote on a story: the JSON of a `TranslatedVoteScreen`. Absent if it has not changed since
+     * the connection's last message. A connection begins with null.
+     */
+    voteScreen?: string | null
+  }
   /** To a student, on joining and on change while a challenge is shown. */
   challenge: ClusterChallenge
   /** To instructors, on joining and on change while a challenge is shown. */

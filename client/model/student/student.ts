@@ -1,6 +1,8 @@
 import { batch, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
+import { language } from '#language'
 import type { PageState } from '#shared/recording/seat-replay.ts'
+import type { TranslatedVoteScreen, VoteScreen } from '#shared/review/story/vote-screen.ts'
 import type { PressVerdict } from '#shared/seat/visibility.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ClusterChallenge } from '#shared/wire/challenge.ts'
@@ -18,6 +20,8 @@ export interface StudentModel extends Pick<StudentRound, 'notify' | 'setSpeed'> 
   /** The instructor's announcement, until it is dismissed. */
   readonly announcement: Signal<string | null>
   readonly question: ReadonlySignal<QuestionView | null>
+  /** What the projector shows while the class votes on a story. */
+  readonly voteScreen: ReadonlySignal<VoteScreen | null>
   /** The own cluster's part in the latest challenge. It stays when the slide goes. */
   readonly challenge: ReadonlySignal<ClusterChallenge | null>
   readonly studentId: ReadonlySignal<string | null>
@@ -27,6 +31,12 @@ export interface StudentModel extends Pick<StudentRound, 'notify' | 'setSpeed'> 
   readonly handlers: Handlers<RoundMessage | 'welcome' | 'self' | 'notice' | 'question' | 'challenge' | 'workChanged'>
   /** Shows another moment of a finished round. */
   showMoment(moment: PageState): void
+}
+
+/** Returns the screen in the page's language. */
+function parseVoteScreen(json: string | null): VoteScreen | null {
+  // The cast is safe because the server wrote the JSON.
+  return json === null ? null : ((JSON.parse(json) as TranslatedVoteScreen)[language] ?? null)
 }
 
 /**
@@ -49,6 +59,7 @@ export function createStudentModel(
   const studentId = signal<string | null>(null)
   const announcement = signal<string | null>(null)
   const question = signal<QuestionView | null>(null)
+  const voteScreen = signal<VoteScreen | null>(null)
   const challenge = signal<ClusterChallenge | null>(null)
   let speed = 0
 
@@ -80,15 +91,18 @@ export function createStudentModel(
       studentId.value = message.student
       // The server resends a question that is still open.
       question.value = null
+      voteScreen.value = null
       onWelcome(message.token, message.isListed === true)
     },
     notice(message) {
       if ('text' in message) announcement.value = message.text
       else void describeNotice(message.reason).then(text => notify(text, message.kind))
     },
-    question: message => {
-      question.value = message.question
-    },
+    question: message =>
+      batch(() => {
+        question.value = message.question
+        if (message.voteScreen !== undefined) voteScreen.value = parseVoteScreen(message.voteScreen)
+      }),
     challenge: message => void (challenge.value = message),
     workChanged: () => void workVersion.value++,
     self: snapshot => showMoment({ snapshot, selfAt: new Map(), clockMinMs: 0 }),
@@ -107,6 +121,7 @@ export function createStudentModel(
     workVersion,
     announcement,
     question,
+    voteScreen,
     challenge,
     handlers,
     notify,

@@ -9,11 +9,12 @@ import type { PositionProps } from '../../components/position/closing.tsx'
 import { getMissionIfLoaded } from '../../loader/missions.ts'
 import { discussionOf, frameIndexOf, resultSlide } from '../../model/result-slides.ts'
 import { texts } from '#text/projector'
-import { answerViewOf, ballotOf, questionViewOf } from '#shared/review/story/vote.ts'
+import { voteScreenOf } from '#shared/review/story/vote-screen.ts'
+import { ballotOf } from '#shared/review/story/vote.ts'
 import type { QuestionView } from '#shared/wire/question.ts'
 import { describeBrokenAssumption, ResultChart } from './chart.tsx'
 import { Screen } from './screen.tsx'
-import { Icon } from '../../components/icon.tsx'
+import { StorySource } from '../../components/sequence/story-source.tsx'
 import { StoryStepView } from '../../components/sequence/story-step.tsx'
 import type { StoryFrame } from '../../model/result-slides.ts'
 import { Emphasis } from '../../components/emphasis.tsx'
@@ -148,16 +149,15 @@ interface ProjectorVoteProps {
 }
 
 /** Asks which node broke a rule. The answer names the mistake and marks it. The story tells the rest. */
-function ProjectorVote({ story: { title, vote, steps, cluster }, question, isAnswered }: ProjectorVoteProps) {
-  const diagram = steps[0]?.diagram
-  const view = useMemo(() => diagram && (isAnswered ? answerViewOf : questionViewOf)(diagram), [diagram, isAnswered])
-  if (vote === null || view === undefined) return <Screen class="projector-no-vote" title={t.none} />
-  const { text, options } = ballotOf(vote)
+function ProjectorVote({ story, question, isAnswered }: ProjectorVoteProps) {
+  const screen = useMemo(() => voteScreenOf(story, isAnswered), [story, isAnswered])
+  if (screen === null) return <Screen class="projector-no-vote" title={t.none} />
+  const { text, options } = ballotOf(screen)
   return (
     <Screen
       class={isAnswered ? 'projector-vote is-answer' : 'projector-vote is-question'}
-      title={isAnswered ? title : vote.symptom}
-      aside={<SourceLabel cluster={cluster} />}
+      title={screen.headline}
+      aside={<StorySource isExample={screen.isExample} />}
       footer={
         <>
           <h2>{text}</h2>
@@ -169,17 +169,17 @@ function ProjectorVote({ story: { title, vote, steps, cluster }, question, isAns
                 index={index}
                 shortcut={voteKeysOf(options)[index]}
                 vote={question}
-                isMarked={isAnswered && vote.nodes[index] === vote.culprit}
+                isMarked={isAnswered && screen.nodes[index] === story.vote?.culprit}
               />
             ))}
           </ol>
         </>
       }
     >
-      <SequenceFigure view={view} />
+      <SequenceFigure view={screen.view} />
       <div class="ballot-legend">
         <p>
-          <Emphasis text={vote.legend} />
+          <Emphasis text={screen.legend} />
         </p>
         {question !== null && <VoteStatus {...question} />}
       </div>
@@ -187,20 +187,10 @@ function ProjectorVote({ story: { title, vote, steps, cluster }, question, isAns
   )
 }
 
-/** Says whether a story happened in this class. It never names the cluster. */
-function SourceLabel({ cluster }: Pick<ClassStory, 'cluster'>) {
-  if (cluster !== null) return <span>{texts.story.fromClass}</span>
-  return (
-    <b class="projector-example">
-      <Icon name="bot" /> {texts.story.example}
-    </b>
-  )
-}
-
 /** Shows one step of a story. */
 function ProjectorStory({ story: { title, steps, cluster }, step }: StoryFrame) {
   return (
-    <Screen class="projector-story" title={title} aside={<SourceLabel cluster={cluster} />}>
+    <Screen class="projector-story" title={title} aside={<StorySource isExample={cluster === null} />}>
       <StoryStepView steps={steps} index={step} />
     </Screen>
   )

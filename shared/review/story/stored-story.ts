@@ -65,7 +65,7 @@ export function toStoredStory(
 /** Returns a stored story in the language of `mission`, which may have any version. */
 export function formatStoredStory(
   { cluster, decision, incident, content }: StoredStory,
-  { catalogues }: Mission,
+  { catalogues }: Pick<Mission, 'catalogues'>,
 ): ClassStory {
   const fallback = (field: string): string => (LABEL_FIELDS.includes(field) ? '?' : story.textRemoved)
   const { steps, diagrams, ...rest } = formatCodedText<Content>(

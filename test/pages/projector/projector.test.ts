@@ -5,6 +5,7 @@ import { texts as viewText } from '#text/instructor-view'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts as playText } from '#text/play'
 import { texts as projectorText } from '#text/projector'
+import { texts as sequenceText } from '#text/sequence'
 import { texts as resultText } from '#text/results'
 import { texts as debriefText } from '#text/student-debrief'
 import { startRound } from '../../server/harness/classroom.ts'
@@ -117,7 +118,7 @@ describe('the projector view', () => {
       await student.findByRole('list', { name: new RegExp(stars) })
 
       await command({ kind: 'show', slide: { kind: 'result', part: 'cause' } })
-      await projector.waitForText(projectorText.story.example)
+      await projector.waitForText(sequenceText.source.example)
       const options = projector.texts('.ballot span')
       const story = { index: 0, nodes: [], source: null }
       await command({ kind: 'ask', text: 'Who?', options, story, right: { option: 0, why: 'Too early.' } })
@@ -137,9 +138,9 @@ describe('the projector view', () => {
 
       await command({ kind: 'close-question', disclosure: 'answer' })
       await projector.find('.is-answer .seq-mistake')
-      await projector.find('.is-answer', projectorText.story.example)
+      await projector.find('.is-answer', sequenceText.source.example)
       await command({ kind: 'show', slide: { kind: 'result', part: 'story' } })
-      await projector.find('.projector-story', projectorText.story.example)
+      await projector.find('.projector-story', sequenceText.source.example)
     })
   })
 })

@@ -6,7 +6,7 @@ import { texts as betweenText } from '#text/between-rounds'
 import { texts } from '#text/lesson-plans'
 import { texts as homeText } from '#text/class-home'
 import { texts as frameText } from '#text/instructor-frame'
-import { texts as projectorText } from '#text/projector'
+import { texts as sequenceText } from '#text/sequence'
 import { expectOk, startRound } from '../../server/harness/classroom.ts'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
@@ -42,10 +42,10 @@ describe('the story on the projector', () => {
     const [view, projector] = [await openView(), await openProjector()]
     await projector.find('.projector-chart')
     await vote(view)
-    await projector.find('.is-answer', projectorText.story.fromClass)
+    await projector.find('.is-answer', sequenceText.source.cluster)
     const kinds = await stepThroughStory(view, projector, texts.next.round)
     expect(kinds.join(' ')).toMatch(/knowledge decision .*harm what-if .*harm what-if$/)
-    await projector.find('.projector-story', projectorText.story.example)
+    await projector.find('.projector-story', sequenceText.source.example)
     await view.find('.frame-bottom', betweenText.say.storySteps['what-if'])
     expect(projector.text()).not.toMatch(/Student 1|Heron/)
 
@@ -53,6 +53,27 @@ describe('the story on the projector', () => {
     await waitForStep(projector, 'what-if')
     await pressSpaceFor(view, texts.next.round)
     await projector.find('.projector-briefing')
+  })
+
+  test("has its vote on a student's page too, as a diagram and as text, and marks the mistake only with the answer", async () => {
+    const { code, openView, openProjector } = await endRoundWithViolation()
+    const [view, projector] = [await openView(), await openProjector()]
+    await pressSpaceFor(view, texts.results.cause, texts.next.vote)
+    await projector.find('.is-question .ballot-legend [role=status]')
+    const student = await site.visit(`/play?code=${code}#name=Late`)
+    await student.find('.story-vote .seq-drawing')
+    await student.find('.story-vote', sequenceText.source.cluster)
+    expect(student.all('.seq-mistake, .seq-wrong')).toEqual([])
+    await student.click('button', sequenceText.showText)
+    await student.find('.seq-sentences li')
+    expect(student.texts('.seq-sentences li')).toEqual(projector.texts('.sequence-figure li'))
+
+    await student.press('1')
+    await view.waitForText(betweenText.areRight({ right: 1, total: 1 }))
+    await pressSpaceFor(view, texts.next.answer)
+    await Promise.all([projector.find('.is-answer'), student.find('.story-vote .is-right')])
+    expect(student.texts('.story-vote > header h2')).toEqual(projector.texts('h1'))
+    expect(student.texts('.seq-sentences li')).toEqual(projector.texts('.sequence-figure li'))
   })
 
   test('is previewed beside the chart, except on one screen', async () => {
@@ -79,10 +100,10 @@ describe('the story on the projector', () => {
     await pressSpaceFor(view, texts.cues.terms)
     await vote(view)
     await pressSpaceFor(view, texts.results.story)
-    await view.find('.projector-story', projectorText.story.example)
+    await view.find('.projector-story', sequenceText.source.example)
     await view.click('button', texts.next.chooseStory)
     await vote(view)
-    await view.find('.is-answer', projectorText.story.fromClass)
+    await view.find('.is-answer', sequenceText.source.cluster)
   })
 
   test('does not take a question with the same options for its vote', async () => {
