@@ -18,8 +18,8 @@ interface EarlierVersionsProps {
   piece: PieceAddress
   /** If given, each version says whether it was on time. */
   dueAtMs?: number | undefined
-  /** Renders a homework round from its code. Not needed for a worksheet. */
-  renderRound?: (code: string, submission: Submission) => ComponentChildren
+  /** Renders a homework round from its submission and `EarlierVersion.ordinal`. Not needed for a worksheet. */
+  renderRound?: (submission: Submission, ordinal: number) => ComponentChildren
 }
 
 /** A button that opens the versions of a worksheet or homework round that later submissions replaced. */
@@ -71,13 +71,13 @@ function EarlierVersions({ access, piece, dueAtMs, renderRound }: EarlierVersion
 }
 
 function VersionContent({
-  version: { content, submission, grade },
+  version: { content, submission, grade, ordinal },
   renderRound,
 }: {
   version: EarlierVersionWithContent
   renderRound: EarlierVersionsProps['renderRound']
 }) {
-  if (typeof content === 'string' && submission !== null) return <>{renderRound?.(content, submission)}</>
+  if (typeof content === 'string' && submission !== null) return <>{renderRound?.(submission, ordinal)}</>
   const parsed = parseSheetWork(content)
   return (
     <>

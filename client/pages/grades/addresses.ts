@@ -4,6 +4,7 @@ import type { SubmittedPiece } from '#shared/wire/work.ts'
 import { replaceUrl } from '../../storage/history-entry.ts'
 import { takeUrlCredential } from '../../storage/url-credential.ts'
 import type { ClassAccess } from '../../api/http.ts'
+import { replayFragment } from '../../model/replay/address.ts'
 import { pathTo } from '../../navigation/paths.ts'
 import { findSavedClass } from '../../storage/saved-classes.ts'
 
@@ -36,9 +37,9 @@ export function clearPieceFromUrl(): void {
   replaceUrl(url)
 }
 
-/** Returns the URL of a student's report of a class round. */
-export const reportPath = ({ recording, node }: SeatedParticipation): string =>
-  pathTo(`/report/${recording}#node=${node}`)
+/** Returns the URL of a class round's replay, with a student's answers listed. */
+export const answersPath = ({ recording, node }: SeatedParticipation): string =>
+  pathTo(`/replay/${recording}${replayFragment({ node })}`)
 
 /** Returns the URL of a class's instructor view. It has the key only if this browser has not saved it. */
 export const instructorPath = ({ code, key }: ClassAccess, query: '' | '?students' = ''): string =>

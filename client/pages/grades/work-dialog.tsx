@@ -21,17 +21,15 @@ import { texts as resultText } from '#text/results'
 import { setExcused } from '../../api/work.ts'
 import type { ClassWorkProps } from '../../api/work.ts'
 import { formatGrade } from '../../components/homework/grade-text.ts'
-import { lazyComponent } from '../../components/hooks/use-loaded.ts'
-import { Checkbox, Dialog, LinkButton, Notice } from '../../components/index.ts'
+import { Checkbox, Dialog, LinkButton, NewTabLink, Notice } from '../../components/index.ts'
 import { trackChange } from '../../model/grading/pending-changes.ts'
+import { attemptPath } from '../../navigation/attempt-address.ts'
 import { pieceUrl } from './addresses.ts'
 import { GradeButtons } from './grade-buttons.tsx'
 import { describeUnsavedGrades, outbox, saveGrade } from './grade-outbox.ts'
 import './work-dialog.css'
 
 const texts = all.work
-
-const AttemptReplayLink = lazyComponent(async () => (await import('./attempt-replay.tsx')).AttemptReplayLink)
 
 /** One person's work on one item. */
 export interface WorkTarget {
@@ -82,7 +80,6 @@ export function WorkDialog({ student, item, scale, linksToWork = false, onClose,
             <a href={pieceUrl(piece)}>{texts.open[item.kind]}</a>
           </>
         )}
-        {isRound && exercise !== undefined && <AttemptReplayLink access={props.access} {...{ exercise, piece }} />}
       </p>
       {isRound && <RoundGrade {...props} {...{ scale, piece, status, newerPoints }} />}
       <Excuses {...props} student={student} items={items} note={texts.excuseNote} />
@@ -112,6 +109,11 @@ function RoundGrade({ piece: storedPiece, scale, status, newerPoints, ...props }
     <>
       <p>
         {texts.automatic({ grade: formatGrade(score, scale) })} {explainScore(score).join(' ')}
+      </p>
+      <p>
+        <NewTabLink class="button" href={attemptPath(props.access, piece)}>
+          {texts.answers}
+        </NewTabLink>
       </p>
       {isChanged && (
         <Notice>

@@ -6,7 +6,13 @@ import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
 import { texts } from '#text/replay'
 import { HAND_OVER_PARAM, loadHandedOverRecording } from '../../storage/hand-over.ts'
-import { loadRecordingById, loadRecordingFile, loadRecordingText, recordingIdFromPath } from './load.ts'
+import {
+  loadRecordingById,
+  loadRecordingFile,
+  loadRecordingText,
+  loadSubmittedAttempt,
+  recordingIdFromPath,
+} from './load.ts'
 import type { LoadState } from './load.ts'
 import type { ComponentChildren } from 'preact'
 import { RoundPage } from './round.tsx'
@@ -15,6 +21,7 @@ import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { fetchRecordingInfo } from '../../api/recording-info.ts'
 import { formatStories } from '../../model/stories.ts'
 import { replaceUrl } from '../../storage/history-entry.ts'
+import { parseAttemptQuery } from '../../navigation/attempt-address.ts'
 import { currentPath } from '../../navigation/paths.ts'
 import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
 import { OpenRecording, useLatestLoad } from './open-recording.tsx'
@@ -43,7 +50,13 @@ export function App() {
   const [request, setRequest] = useState<{ id: string } | null>(null)
   const details = useLoaded(() => (request === null ? undefined : fetchDetails(request.id)), [request])
   const [ownNode, setOwnNode] = useState(() => new URLSearchParams(location.search).get(HAND_OVER_PARAM))
+  const [attemptInfo, setAttemptInfo] = useState<RecordingInfo | null>(null)
+  // Also set if the round has failed to load, so that a stored score and its answers can be shown without it.
+  const info = details?.info ?? attemptInfo
   const openId = (): void => {
+    const attempt = id === null ? parseAttemptQuery(location.search) : null
+    if (attempt !== null)
+      startLoading((onState, signal) => loadSubmittedAttempt(attempt, setAttemptInfo, onState, signal))
     if (id === null) return
     setRequest({ id })
     startLoading((onState, signal) => loadRecordingById(id, onState, signal))
@@ -53,6 +66,7 @@ export function App() {
     if (loading.state === 'ready') replaceUrl(location.pathname + location.search)
     setRequest(null)
     setOwnNode(null)
+    setAttemptInfo(null)
     startLoading((onState, signal) => loadRecordingFile(file, onState, signal))
   }
 
@@ -101,7 +115,7 @@ export function App() {
           key={`${loading.loadCount} ${linkCount}`}
           round={loading.round}
           id={loading.id}
-          info={details?.info ?? ownRoundInfo(loading.round, ownNode)}
+          info={info ?? ownRoundInfo(loading.round, ownNode)}
           featured={details?.featured ?? null}
           text={loading.text}
           name={loading.name}

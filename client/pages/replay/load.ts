@@ -15,6 +15,9 @@ import { pathTo } from '../../navigation/paths.ts'
 import { texts as common } from '#text/common'
 import { download } from '../../loader/download.ts'
 import { loadMissions, missionIds } from '../../loader/missions.ts'
+import type { RecordingInfo } from '#shared/wire/recording-info.ts'
+import type { AttemptAddress } from '../../navigation/attempt-address.ts'
+import { LoadError } from './load-error.ts'
 
 /** The state of loading a recording. */
 export type LoadState =
@@ -49,16 +52,6 @@ let loadCount = 0
 export function recordingIdFromPath(path: string): string | null {
   const id = path.split('/')[2] ?? ''
   return id === '' ? null : id
-}
-
-/** An error whose message can be shown to the user. */
-class LoadError extends Error {
-  readonly canRetry: boolean
-
-  constructor(message: string, canRetry = false) {
-    super(message)
-    this.canRetry = canRetry
-  }
 }
 
 /** Fetches and replays a recording, reporting each state to `onState`. Never rejects. */
@@ -103,6 +96,26 @@ async function decompressOrThrow(file: Blob, signal: AbortSignal): Promise<strin
   throw new LoadError(
     result.reason === 'tooLarge' ? texts.links.tooLarge({ megabytes: BYTES_MAX / 1_000_000 }) : texts.links.damaged,
   )
+}
+
+/**
+ * Fetches and replays a homework round that was handed in. Calls `onInfo` once the student's name and stored result are
+ * known, even if the round then cannot be replayed. Never rejects.
+ */
+export function loadSubmittedAttempt(
+  address: AttemptAddress,
+  onInfo: (info: RecordingInfo) => void,
+  onState: OnState,
+  signal: AbortSignal,
+): Loading {
+  return reportingErrors(onState, signal, async () => {
+    onState({ state: 'fetching', statusText: texts.fetching({ percent: 0 }) })
+    const { info, text } = await (await import('./load-attempt.ts')).loadAttempt(address, signal)
+    signal.throwIfAborted()
+    onInfo(info)
+    if (text === null) throw new LoadError(texts.failed.otherVersion)
+    return openRecording(text, 'netsplit.jsonl', onState, signal)
+  })
 }
 
 /** Replays a recording that another page in this tab passed on. Never rejects. */

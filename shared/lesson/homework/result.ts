@@ -1,7 +1,7 @@
 // The result of a homework round. This module does not import the simulation.
 
 import type { StoredAnswers } from '../../analysis/stored-answers.ts'
-import type { MoveCounts, RoundResult, StoredStars } from '../../sim/model/results.ts'
+import type { MoveCounts, RoundResult, StoredStars, StudentScore } from '../../sim/model/results.ts'
 import type { Exercise } from '../../classroom/exercises.ts'
 import type { Submission } from '../../wire/work.ts'
 
@@ -99,6 +99,15 @@ export function storedResultOf({ found }: Pick<Submission, 'found'>): Omit<Homew
     quality: stored.offered === 0 ? null : Math.round((100 * stored.agreed) / stored.offered),
     madeAtMs,
   }
+}
+
+/** Returns a stored result as the student's score, by the rule of its time. Returns null if it has no counts. */
+export function studentScoreOfAttempt({ result, quality }: HomeworkScore): StudentScore | null {
+  if (result === null) return null
+  const { stars, moves } = result
+  // The other reasons that earlier versions stored explain only a missing star.
+  const shortfall = (['too-short', 'away', 'no-answers'] as const).find(reason => reason === result.shortfall) ?? null
+  return { stars, shortfall, moves, percent: quality }
 }
 
 /** Returns the result of the latest submission of an exercise's round (`roundItemOf`). */

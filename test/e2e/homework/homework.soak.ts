@@ -26,7 +26,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     await ana.getByText('Handed in:').waitFor()
     await instructor.getByText('Online,').waitFor()
     const opened = instructor.context().waitForEvent('page')
-    await press(instructor, 'Replay: Ana')
+    await instructor.getByRole('link', { name: 'Replay: Ana' }).click()
     await (await opened).getByText('Homework, round 1').waitFor()
 
     await field.fill('Second thoughts.')
@@ -58,10 +58,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     await press(instructor, 'It is somebody else')
     await instructor.getByText('Imported: 40.').waitFor()
     await instructor.locator('.homework-entry').click()
-    await instructor
-      .getByRole('button', { name: /^Replay/ })
-      .nth(39)
-      .waitFor()
+    await instructor.getByText('The same round as Ana').waitFor()
     expect(await instructor.locator('tbody th .homework-flag').allInnerTexts()).toEqual([
       expect.stringContaining('The same round as Ben'),
       expect.stringContaining('The same round as Ana'),

@@ -43,7 +43,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
       expect.stringContaining(`score ${debriefed[0]}, 1 worksheet. Imported.`),
     ])
     await instructor.locator('.homework-entry').click()
-    await instructor.getByRole('button', { name: 'Replay: Ana' }).waitFor()
+    await instructor.getByRole('link', { name: 'Replay: Ana' }).waitFor()
     const row = instructor.locator('.homework-table tbody tr')
     expect(await row.locator('td > b').allInnerTexts()).toEqual(debriefed.toReversed())
     expect(await row.innerText()).toMatch(/By code.*In time.*1 of 1/s)

@@ -37,7 +37,7 @@ export async function tourHomework({ url, capture, visit }: TourContext): Promis
   await instructor.getByText('For you to decide: 1.').waitFor()
   await capture('homework-codes', instructor, true)
   await instructor.locator('.homework-entry').click()
-  await instructor.getByRole('button', { name: 'Replay: Cleo' }).waitFor()
+  await instructor.getByRole('link', { name: 'Replay: Cleo' }).waitFor()
   await capture('homework-results', instructor, true)
   await press(instructor, 'Set homework')
   await capture('homework-set', instructor, true)

@@ -77,12 +77,30 @@ describe("an instructor's grade of a round", () => {
     await tab.advance(3_000)
     const newer = texts.results.newerAttempt({ grade: `${levels.excellent}, 100 of 100` })
     await tab.find('.homework-table td', new RegExp(`^${levels.minimum}.*Copied\\..*${newer}`))
-    await tab.find('dialog button', texts.results.replay)
+    await tab.find('dialog a[href^="/replay?"]', gradeText.work.answers)
     await tab.waitForText(gradeText.work.newerAttempt({ points: 100 }))
     await tab.press('{Escape}')
     await tab.click('button', `${gradeText.work.useAutomatic}: Ana`)
     await tab.find('.homework-table td', new RegExp(`^${levels.excellent}.*${texts.results.change}$`))
   })
+})
+
+test("a round's cell in the term table opens its replay on the student's node, or its grade", async () => {
+  const { code, exercise, tab: path } = await createClassWithHomework(site.url)
+  const task = taskOf('heartbeat', exercise)
+  await httpRequest(site.url, `/api/classes/${code}/work/handed/${itemKey(roundItemOf(exercise))}`, {
+    keys: path.split('#').slice(1),
+    method: 'POST',
+    body: { who: { name: 'Ana' }, content: encodeAttempt(task, solve(task).solution) },
+  })
+  const tab = await site.visit(path.replace('tab=homework', 'tab=term'))
+  const link = await tab.find('.term .term-work a')
+  link.focus()
+  await tab.press('{ArrowRight}{Enter}')
+  await tab.waitForText(gradeText.work.overrideNote)
+  await tab.goto(link.getAttribute('href')!)
+  await tab.find('.replay-name[data-digest-ok="true"]', 'Homework')
+  expect(tab.url.hash).toContain('node=C')
 })
 
 describe("a lesson's homework slide", () => {

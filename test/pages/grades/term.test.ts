@@ -155,7 +155,7 @@ describe('the term table', () => {
     const piece = { student: studentIdOf(tokens[1]!), item: ITEM }
     await unwrap(gradeSubmission({ code, key: secret }, piece, { of: 1, level: 'target', line: '' }))
     const tab = await site.visit(path)
-    await tab.find(`a[href^="/report/${recordings[0]}"]`)
+    await tab.find(`a[href^="/replay/${recordings[0]}"]`)
     await tab.click('button', termText.summary.points)
     return tab
   }
@@ -189,11 +189,9 @@ describe('the term table', () => {
     await expectRows(tab, SCORED)
   })
 
-  test("links a round's cell to that student's report", async () => {
-    const tab = await site.visit((await playRound()).path)
-    const link = await tab.find('.term-round a', '100')
-    await tab.goto(link.getAttribute('href')!)
-    await tab.find('.report-seat h1', 'B of Heron')
+  test("links a round's cell to that student's answers in the replay", async () => {
+    const { path, recordings } = await playRound()
+    await (await site.visit(path)).find(`.term-round a[href="/replay/${recordings[0]}#node=B"]`, '100')
   })
 
   test('explains a zero that is not for wrong answers', async () => {
@@ -207,7 +205,7 @@ describe('the term table', () => {
     ])
   })
 
-  test("shows an idle student's zero until they are excused, and links to their report", async () => {
+  test("shows an idle student's zero until they are excused, and links to their answers", async () => {
     const { path, fetchSeatings, recordings } = await playRound()
     const idle = JSON.stringify(await fetchSeatings(), (_, value) =>
       value?.node === 'A' ? { ...value, isIdle: true } : value,
@@ -218,7 +216,7 @@ describe('the term table', () => {
     const unexcused = [[NONE, '0', `0 ${termText.parts.idle}`], SCORED[1]!]
     await expectRows(tab, unexcused)
     await tab.click('button', termText.parts.idle)
-    await tab.find(`dialog a[href="/report/${recordings[0]}#node=A"]`)
+    await tab.find(`dialog a[href="/replay/${recordings[0]}#node=A"]`)
     for (const rows of [[[ONE, '–', termText.parts.excused], SCORED[1]!], unexcused]) {
       await tab.click('checkbox', termText.round({ round: 1 }))
       await expectRows(tab, rows)

@@ -22,7 +22,7 @@ async function readRows(tab: Tab, table: string, cells: string): Promise<string[
 describe('a graded term of version 2.0.1', () => {
   test('shows the same scores, grades and totals', async () => {
     const tab = await open('term')
-    const rows = await readRows(tab, '.term', 'td')
+    const rows = await readRows(tab, '.term', 'td:not(:has(.term-attempt)), .term-attempt a')
     expect(
       rows.map(([, , total = '', round = '', sheet = '', score = '']) => ({
         totalPoints: Number.parseFloat(total),

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact'
 import { useMemo, useState } from 'preact/hooks'
 import { toPeople } from '#shared/classroom/confirmed-names.ts'
 import type { Person } from '#shared/classroom/confirmed-names.ts'
-import type { AcceptedCode, CodeCheckResult } from '#shared/lesson/homework/check.ts'
+import type { CodeCheckResult } from '#shared/lesson/homework/check.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
 import { findCopiedAttempts } from '#shared/lesson/homework/plagiarism.ts'
 import { homeworkResultOf } from '#shared/lesson/homework/result.ts'
@@ -16,21 +16,19 @@ import { texts as gradeText } from '#text/grades'
 import { texts as termText } from '#text/lesson/term'
 import { formatDateTime } from '../../../components/homework/exercise-text.ts'
 import { formatLevel } from '../../../components/homework/grade-text.ts'
-import { useTimeSliced } from '../../../components/hooks/use-time-sliced.ts'
 import { EarlierVersionsButton } from '../../../components/sheets/earlier-versions.tsx'
 import { Icon } from '../../../components/icon.tsx'
-import { Notice } from '../../../components/notice.tsx'
 import { texts as tabTexts } from '#text/homework-tab'
 import { language } from '#language'
 import { StudentName } from '../../../components/roster/student-name.tsx'
-import { openAttempt, useReplayResults } from '../attempt-replay.tsx'
+import { attemptPath } from '../../../navigation/attempt-address.ts'
 import { saveGrade } from '../grade-outbox.ts'
 import { explainScore, WorkDialog } from '../work-dialog.tsx'
 import { formatCodeRefusal } from './import-code.ts'
-import { verifyCodeInSteps } from '#shared/lesson/homework/check.ts'
+import { useReplayResults } from './use-replay-results.ts'
 import type { ClassWorkProps } from '../../../api/work.ts'
 import { texts as common } from '#text/common'
-import { LinkButton, TableHead } from '../../../components/index.ts'
+import { LinkButton, NewTabLink, TableHead } from '../../../components/index.ts'
 
 const texts = tabTexts.results
 const HOUR_MS = 3_600_000
@@ -41,7 +39,6 @@ export function ExerciseResults({ task, ...props }: ClassWorkProps & { task: Hom
   const { exercise } = task
   const { scale = DEFAULT_SCALE } = work
   const [item, ...sheetItems] = exerciseItemsOf(exercise)
-  const [errorText, setErrorText] = useState<string | null>(null)
   const [opened, setOpened] = useState<Person | null>(null)
   const { compare } = new Intl.Collator(language)
   const students = toPeople(work.students).toSorted((a, b) => compare(a.name, b.name))
@@ -59,11 +56,9 @@ export function ExerciseResults({ task, ...props }: ClassWorkProps & { task: Hom
     checked?.ok === true ? [[student.id, checked.solution.seed] as const] : [],
   )
   const duplicates = useMemo(() => findCopiedAttempts(new Map(attempts)), [work, attempts.length])
-  const watch = (accepted: AcceptedCode): void => void openAttempt(accepted).then(setErrorText)
   return (
     <>
       <p>{texts.rule}</p>
-      {errorText !== null && <Notice kind="error">{errorText}</Notice>}
       {rows.length > 0 && (
         <table class="homework-table">
           <TableHead titles={[texts.name, texts.grade, texts.score, texts.received, texts.sheets, texts.replay]} />
@@ -121,15 +116,10 @@ export function ExerciseResults({ task, ...props }: ClassWorkProps & { task: Hom
                         access={access}
                         piece={piece}
                         dueAtMs={exercise.dueAtMs}
-                        renderRound={(code, earlier) => (
-                          <EarlierRound
-                            code={code}
-                            submission={earlier}
-                            scale={scale}
-                            task={task}
-                            name={student.name}
-                            onWatch={watch}
-                          />
+                        renderRound={(earlier, ordinal) => (
+                          <EarlierRound score={homeworkResultOf(exercise, earlier)} scale={scale}>
+                            <ReplayCell name={student.name} href={attemptPath(access, { ...piece, ordinal })} />
+                          </EarlierRound>
                         )}
                       />
                     )}
@@ -140,7 +130,7 @@ export function ExerciseResults({ task, ...props }: ClassWorkProps & { task: Hom
                       : texts.countOf({ count: sheets.length, all: exercise.sheets.length })}
                     {lateSheets.length > 0 && <Flag text={texts.lateSheets({ count: lateSheets.length })} />}
                   </td>
-                  <ReplayCell name={student.name} checked={checked} onWatch={watch} />
+                  <ReplayCell name={student.name} href={attemptPath(access, piece)} checked={checked} />
                 </tr>
               )
             })}
@@ -209,17 +199,15 @@ function SubmittedAtCell({
   )
 }
 
-interface EarlierRoundProps extends Omit<ReplayCellProps, 'checked'> {
-  code: string
-  submission: Submission
-  task: HomeworkTask
+interface EarlierRoundProps {
+  score: HomeworkResult
   scale: GradingScale
+  /** The cell with the link to its replay. */
+  children: ComponentChildren
 }
 
-/** Shows the result of a round that a later submission replaced, and a link to its replay. */
-function EarlierRound({ code, submission, task, scale, name, onWatch }: EarlierRoundProps) {
-  const checked = useTimeSliced(() => verifyCodeInSteps(code, [task]), [code])
-  const score = homeworkResultOf(task.exercise, submission)
+/** Shows the result of a round that a later submission replaced. */
+function EarlierRound({ score, scale, children }: EarlierRoundProps) {
   return (
     <table class="homework-table">
       <TableHead titles={[texts.grade, texts.score, texts.replay]} />
@@ -227,7 +215,7 @@ function EarlierRound({ code, submission, task, scale, name, onWatch }: EarlierR
         <tr>
           <td>{formatLevel(score, scale)}</td>
           <ScoreCell score={score} />
-          <ReplayCell name={name} checked={checked ?? undefined} onWatch={onWatch} />
+          {children}
         </tr>
       </tbody>
     </table>
@@ -236,28 +224,26 @@ function EarlierRound({ code, submission, task, scale, name, onWatch }: EarlierR
 
 interface ReplayCellProps {
   name: string
-  checked: CodeCheckResult | undefined
-  onWatch: (accepted: AcceptedCode) => void
+  href: string
+  /** Undefined until the round has been replayed here. */
+  checked?: CodeCheckResult | undefined
 }
 
-function ReplayCell({ name, checked, onWatch }: ReplayCellProps) {
-  if (checked === undefined) return <td class="quiet">{texts.playing}</td>
-  if (!checked.ok)
-    return (
-      <td>
+/** Links to a round's replay, which has its stored result even if the round cannot be replayed. */
+function ReplayCell({ name, href, checked }: ReplayCellProps) {
+  return (
+    <td>
+      <NewTabLink href={href} aria-label={`${texts.replay}: ${name}`}>
+        {texts.replay}
+      </NewTabLink>
+      {checked?.ok === false && (
         <small>
           {checked.refusal.code === 'other-version' ? texts.olderVersion : formatCodeRefusal(checked.refusal)}
           {checked.refusal.code === 'other-version' &&
             checked.refusal.simVersions !== undefined &&
             ` ${common.otherSimVersion(checked.refusal.simVersions)}`}
         </small>
-      </td>
-    )
-  return (
-    <td>
-      <LinkButton label={`${texts.replay}: ${name}`} onClick={() => onWatch(checked)}>
-        {texts.replay}
-      </LinkButton>
+      )}
     </td>
   )
 }

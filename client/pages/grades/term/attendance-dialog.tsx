@@ -5,7 +5,7 @@ import { texts as termText } from '#text/lesson/term'
 import { texts } from '#text/term'
 import type { ClassWorkProps } from '../../../api/work.ts'
 import { Dialog, NewTabLink } from '../../../components/index.ts'
-import { reportPath } from '../addresses.ts'
+import { answersPath } from '../addresses.ts'
 import { Excuses } from '../work-dialog.tsx'
 
 /** One person's attendance at one class round. */
@@ -20,7 +20,7 @@ interface AttendanceDialogProps extends ClassWorkProps, AttendanceTarget {
   onClose: () => void
 }
 
-/** Dialog that excuses a student from a class round, and links to their report if they had a seat. */
+/** Dialog that excuses a student from a class round, and links to their answers if they had a seat. */
 export function AttendanceDialog({ term, student, round, onClose, ...props }: AttendanceDialogProps) {
   const row = term.rows.find(({ id }) => id === student)
   const index = term.rounds.findIndex(played => played.round === round)
@@ -34,7 +34,7 @@ export function AttendanceDialog({ term, student, round, onClose, ...props }: At
         {isSeated(part) && (
           <>
             {' · '}
-            <NewTabLink href={reportPath(part)}>{texts.openReport}</NewTabLink>
+            <NewTabLink href={answersPath(part)}>{texts.openReplay}</NewTabLink>
           </>
         )}
       </p>

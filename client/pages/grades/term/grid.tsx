@@ -1,7 +1,6 @@
 import { isOfEarlierRule } from '#shared/sim/model/results.ts'
 import type { ComponentChildren } from 'preact'
 import { scoreOfAnswers } from '#shared/analysis/student-score.ts'
-import type { Exercise } from '#shared/classroom/exercises.ts'
 import { formatClusterResult, formatScoredMoves } from '#shared/describe/results.ts'
 import { itemTitle, occasionTitle } from '#shared/lesson/term/items.ts'
 import { isMissed, isSeated, summarizeStudent } from '#shared/lesson/term/table.ts'
@@ -19,10 +18,12 @@ import { language } from '#language'
 import { texts as termText } from '#text/lesson/term'
 import { texts as stageText } from '#text/stages'
 import { texts } from '#text/term'
+import type { ClassWorkProps } from '../../../api/work.ts'
 import { NewTabLink } from '../../../components/index.ts'
 import { StudentName } from '../../../components/roster/student-name.tsx'
 import { readKey } from '../../../model/read-key.ts'
-import { reportPath } from '../addresses.ts'
+import { attemptPath } from '../../../navigation/attempt-address.ts'
+import { answersPath } from '../addresses.ts'
 import type { WorkTarget } from '../work-dialog.tsx'
 import type { AttendanceTarget } from './attendance-dialog.tsx'
 
@@ -116,24 +117,39 @@ function renderResult({ item, status, piece, level, points, newerPoints }: WorkR
   return withNote(formatNumber(points), notes.filter(note => note !== false).join(', '))
 }
 
-/** Returns a column for each worksheet and homework round. A press on a cell calls `onOpen`. */
+/**
+ * Returns a column for each worksheet and homework round. A press on a cell calls `onOpen`. The cell of a round that was
+ * handed in links to its replay instead, and has a button for that beside the link.
+ */
 export const workColumns = (
   { items }: TermTableData,
-  exercises: readonly Exercise[],
+  { access, work }: Pick<ClassWorkProps, 'access' | 'work'>,
   onOpen: (target: WorkTarget) => void,
 ): TermColumn[] =>
   items.map((item, index) => ({
     key: itemKey(item),
     kind: 'work',
-    title: occasionTitle(item, exercises),
+    title: occasionTitle(item, work.exercises),
     subtitle: itemTitle(item),
     value: ({ results }) => results[index]?.points ?? (results[index]?.status === 'ungraded' ? -1 : null),
     cell(row) {
       const result = row.results[index]
+      const open = (): void => onOpen({ student: row.id, item })
+      if (item.kind !== 'round' || !result?.piece)
+        return (
+          <CellButton title={result?.piece?.grade?.line} onClick={open}>
+            {result && renderResult(result)}
+          </CellButton>
+        )
       return (
-        <CellButton title={result?.piece?.grade?.line} onClick={() => onOpen({ student: row.id, item })}>
-          {result && renderResult(result)}
-        </CellButton>
+        <div class="term-attempt">
+          <NewTabLink href={attemptPath(access, result.piece)} tabIndex={-1} title={texts.openReplay}>
+            {renderResult(result)}
+          </NewTabLink>
+          <CellButton title={result.piece.grade?.line} onClick={open}>
+            {texts.change}
+          </CellButton>
+        </div>
       )
     },
   }))
@@ -153,7 +169,7 @@ const formatTooltip = ({ cluster, node, stage, moves, result }: SeatedParticipat
     `${texts.seat({ cluster, node })}, ${stageText.names[stage]}`,
     ...(moves === null ? [] : [formatScoredMoves(moves)]),
     ...(result === null ? [] : [`${termText.head.cluster}: ${formatClusterResult(result)}`]),
-    texts.openReport,
+    texts.openReplay,
   ].join('\n')
 
 /** Shows why a student did not attend a round, after the score if they have one. */
@@ -162,7 +178,7 @@ function renderAbsence(part: Participation): ComponentChildren {
   return isSeated(part) && part.score !== null ? withNote(part.score, reason) : quiet(reason)
 }
 
-/** Returns a column for each class round. A cell links to the report, or calls `onOpen` for a missed round. */
+/** Returns a column for each class round. A cell links to the replay, or calls `onOpen` for a missed round. */
 export const roundColumns = ({ rounds }: TermTableData, onOpen: (target: AttendanceTarget) => void): TermColumn[] =>
   rounds.map(({ round, mission }, index) => ({
     key: `round ${round}`,
@@ -179,7 +195,7 @@ export const roundColumns = ({ rounds }: TermTableData, onOpen: (target: Attenda
         return <CellButton onClick={() => onOpen({ student: id, round })}>{renderAbsence(part)}</CellButton>
       if (!isSeated(part)) return part.status === 'pending' ? pending() : quiet(termText.parts[part.status])
       return (
-        <NewTabLink href={reportPath(part)} tabIndex={-1} title={formatTooltip(part)}>
+        <NewTabLink href={answersPath(part)} tabIndex={-1} title={formatTooltip(part)}>
           {renderScore(part)}
         </NewTabLink>
       )
@@ -201,7 +217,7 @@ const ARROW_DELTAS: { readonly [key: string]: readonly [rows: number, columns: n
 }
 
 /**
- * Moves the focus with the arrow keys to the next cell that has a link or button. The whole table is a single tab stop.
+ * Moves the focus with the arrow keys to the next link or button. The whole table is a single tab stop.
  */
 function moveFocus(event: KeyboardEvent): void {
   const step = event.altKey || event.metaKey ? undefined : ARROW_DELTAS[readKey(event)]
@@ -211,9 +227,13 @@ function moveFocus(event: KeyboardEvent): void {
   event.preventDefault()
   const [down, right] = step
   const row = currentCell.closest('tr')?.rowIndex ?? 0
+  const controlsIn = (cell: Element | undefined) => [...(cell?.querySelectorAll<HTMLElement>('a, button') ?? [])]
+  const controls = controlsIn(currentCell)
+  const sibling = right === 0 ? undefined : controls[controls.findIndex(control => control === event.target) + right]
+  if (sibling !== undefined) return sibling.focus()
   for (let n = 1; ; n++) {
     const cell = rows[row + n * down]?.cells[currentCell.cellIndex + n * right]
-    const next = cell?.querySelector<HTMLElement>('a, button')
+    const next = controlsIn(cell).at(right < 0 ? -1 : 0)
     if (cell === undefined) return
     if (!next) continue
     next.focus({ preventScroll: true })

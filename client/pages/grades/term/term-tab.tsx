@@ -151,7 +151,7 @@ function TermTable({ rounds, staleText, ...props }: TermTabProps & { rounds: rea
   const hasRounds = term.rounds.length > 0 && columnFilter !== 'work'
   const columns = [
     ...summaryColumns(term),
-    ...(columnFilter === 'rounds' ? [] : workColumns(term, work.exercises, setTarget)),
+    ...(columnFilter === 'rounds' ? [] : workColumns(term, props, setTarget)),
     ...(hasRounds ? roundColumns(term, setTarget) : []),
   ]
   const rows = sortRows(term.rows, columns, order)

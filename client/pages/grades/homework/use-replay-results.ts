@@ -1,21 +1,13 @@
-// Replays the homework rounds that students have handed in, and opens them in the replay page.
+// Replays the homework rounds that students have handed in.
 
 import { useEffect, useState } from 'preact/hooks'
-import type { Exercise } from '#shared/classroom/exercises.ts'
 import { verifyCodeInSteps } from '#shared/lesson/homework/check.ts'
-import type { AcceptedCode, CodeCheckResult } from '#shared/lesson/homework/check.ts'
+import type { CodeCheckResult } from '#shared/lesson/homework/check.ts'
 import type { HomeworkTask } from '#shared/lesson/homework/code/solution.ts'
-import { encodeRecording } from '#shared/recording/format.ts'
 import type { SubmittedPiece } from '#shared/wire/work.ts'
-import { texts as tabTexts } from '#text/homework-tab'
-import type { ClassAccess } from '../../api/http.ts'
-import { fetchSubmission } from '../../api/work.ts'
-import { LinkButton } from '../../components/index.ts'
-import { getMissionIfLoaded } from '../../loader/missions.ts'
-import { runInSlices } from '../../model/run-in-slices.ts'
-import { openReplay } from '../../navigation/open-replay.ts'
-
-const texts = tabTexts.results
+import type { ClassAccess } from '../../../api/http.ts'
+import { fetchSubmission } from '../../../api/work.ts'
+import { runInSlices } from '../../../model/run-in-slices.ts'
 
 const RETRY_DELAY_MS = 3_000
 /** The results of the replays appear in at most this many steps, because each step renders the whole table. */
@@ -60,36 +52,4 @@ export function useReplayResults(
     return () => controller.abort()
   }, [next && submissionKey(next)])
   return piece => results.get(submissionKey(piece))
-}
-
-/** Opens the replay of an attempt in a new tab. Resolves to an error text, or to null. */
-export async function openAttempt({ outcome }: AcceptedCode): Promise<string | null> {
-  const { header, entries } = outcome.recording
-  const recording = { header: { ...header, cluster: texts.cluster }, entries }
-  const errorCode = await openReplay(encodeRecording(recording), '#above')
-  return errorCode === null ? null : texts[errorCode]
-}
-
-interface AttemptProps {
-  access: ClassAccess
-  piece: SubmittedPiece
-}
-
-/** Continues a line of text with a link to the replay of a submitted round, once it is known to have one. */
-export function AttemptReplayLink({ exercise, ...props }: AttemptProps & { exercise: Exercise }) {
-  const mission = getMissionIfLoaded(exercise.mission)
-  return mission && <VerifiedReplayLink {...props} task={{ exercise, mission }} />
-}
-
-function VerifiedReplayLink({ access, piece, task }: AttemptProps & { task: HomeworkTask }) {
-  const [errorText, setErrorText] = useState<string | null>(null)
-  const checked = useReplayResults(access, task, [piece])(piece)
-  if (checked?.ok !== true) return null
-  return (
-    <>
-      {' · '}
-      <LinkButton onClick={() => void openAttempt(checked).then(setErrorText)}>{texts.replay}</LinkButton>{' '}
-      <span role="alert">{errorText}</span>
-    </>
-  )
 }
