@@ -108,5 +108,8 @@ export async function openClassPages(browsers: Browsers, url: string, { code, se
       await takeShots('chart')
       return { chartMs, causeMs, studentMs }
     },
+
+    /** Resolves once the student's page shows what the class votes on. */
+    waitForVote: () => appears(student, '.story-vote .seq-drawing'),
   }
 }

@@ -14,6 +14,8 @@ export interface LoadStudent {
   /** The recording of the student's cluster, once the round is over. */
   recording?: MessagesToClient['recordings']['recordings'][number] | undefined
   readonly isConnected: boolean
+  /** Chooses the first option of the vote with this number. */
+  vote(question: number): void
   leave(): void
 }
 
@@ -37,6 +39,7 @@ export async function joinLoadStudent(
     get isConnected() {
       return page.open
     },
+    vote: question => void page.send('answer', { seq: page.nextSeq(), question, option: 0, confidence: null }),
     leave() {
       clearInterval(pings)
       player.stop()

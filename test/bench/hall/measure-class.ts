@@ -1,4 +1,4 @@
-// One class on a new server process, from the first join to the debrief.
+// One class on a new server process, from the first join to the vote on its story.
 
 import type { ChildProcess } from 'node:child_process'
 import { once } from 'node:events'
@@ -9,15 +9,19 @@ import { setupOfStage } from '#shared/classroom/stage-setup.ts'
 import { missions } from '#shared/missions/index.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
+import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { openClassAt, until } from '../../server/harness/classroom.ts'
+import { fetchStoryVote } from '../../server/harness/story-vote.ts'
 import { answerCarelessly } from '../../shared/missions/card-students.ts'
 import { percentOf } from '../command.ts'
 import { FrameLog } from '../delay/frame-log.ts'
 import { joinAsInstructor } from '../delay/load-instructor.ts'
+import type { LoadInstructor } from '../delay/load-instructor.ts'
 import { matchDeliveries } from '../delay/match.ts'
 import { launchBrowser } from '../page/browser.ts'
 import { percentile } from '../measure.ts'
 import { requestLiveHeapMb, requestUsage, sleep } from '../server-process.ts'
+import type { Usage } from '../server-process.ts'
 import { nextMessage } from '../../helpers/next-message.ts'
 import { openClassPages } from './class-pages.ts'
 import type { Browsers } from './class-pages.ts'
@@ -33,6 +37,8 @@ const BRIEFING_MS = 2_000
 /** Browsers open this many connections to a server. */
 const SOCKETS_PER_BROWSER = 6
 const PROBE_MS = { interval: 5, afterwards: 1_000 }
+/** A server that uses less CPU time than this in an interval only answers pings. */
+const IDLE = { intervalMs: 2_000, cpuMsMax: 150 }
 /** A message whose added delay is further from zero counts as late or early. */
 export const NOTICEABLE_MS = 100
 
@@ -105,6 +111,47 @@ async function measureLongestWaitMs(url: string, work: () => Promise<void>): Pro
   return state.longestMs
 }
 
+/** The `question` messages that the scripted students have received. */
+interface VoteLog {
+  askedCount: number
+  answeredCount: number
+  bytes: number
+  /** When the latest student was asked, on `performance.now()`. */
+  lastAskedAtMs: number
+}
+
+/** Opens the vote, and lets all scripted students answer at once. `onPage` resolves when the real page has the vote. */
+async function measureVote(
+  { server, control, students }: { server: ChildProcess; control: LoadInstructor; students: readonly LoadStudent[] },
+  ask: InstructorCommand,
+  log: VoteLog,
+  onPage: Promise<unknown> | undefined,
+) {
+  await control.command({ kind: 'show', slide: { kind: 'result', part: 'cause' } })
+  const before = await requestUsage(server)
+  const startMs = performance.now()
+  const [votePageMs] = await Promise.all([onPage?.then(() => performance.now() - startMs), control.command(ask)])
+  await until('the question', () => log.askedCount >= students.length)
+  for (const student of students) student.vote(1)
+  await until('the answers', () => log.answeredCount >= students.length)
+  return {
+    voteMs: log.lastAskedAtMs - startMs,
+    ...(votePageMs !== undefined && { votePageMs }),
+    voteCpuMs: (await requestUsage(server)).cpuMs - before.cpuMs,
+    voteKb: log.bytes / students.length / 1_024,
+  }
+}
+
+/** Resolves to the server's usage once it has done what follows a round, such as storing the facts. */
+async function waitUntilIdle(server: ChildProcess): Promise<Usage> {
+  for (let before = await requestUsage(server); ;) {
+    await sleep(IDLE.intervalMs)
+    const after = await requestUsage(server)
+    if (after.cpuMs - before.cpuMs < IDLE.cpuMsMax) return after
+    before = after
+  }
+}
+
 async function playClass(
   { server, url, browsers }: { server: ChildProcess; url: string; browsers: Browsers | undefined },
   size: number,
@@ -123,6 +170,7 @@ async function playClass(
 
   const classUrl = `${url}/api/classes/${code}`
   const debriefDownloads = new Map<number, Promise<boolean>>()
+  const voteLog: VoteLog = { askedCount: 0, answeredCount: 0, bytes: 0, lastAskedAtMs: 0 }
   let pressCount = 0
   const arrive = async (number: number): Promise<LoadStudent> => {
     await sleep((number / size) * ARRIVALS_MS)
@@ -132,7 +180,12 @@ async function playClass(
       strategy: answerCarelessly(mistakes),
       onMessage({ type, body }, frame) {
         frameLog.add(number, frame)
-        if (type === 'ack') pressCount++
+        if (type === 'ack' && voteLog.askedCount === 0) pressCount++
+        if (type === 'question' && body.question !== null) {
+          voteLog.bytes += frame.bytes.length
+          if (body.question.ownAnswer !== null) voteLog.answeredCount++
+          else Object.assign(voteLog, { askedCount: voteLog.askedCount + 1, lastAskedAtMs: frame.atMs })
+        }
         if (type !== 'recordings') return
         debriefDownloads.set(number, download([`${url}/api/recordings/${body.recordings[0]?.id}`]))
       },
@@ -164,6 +217,7 @@ async function playClass(
   const pause = await pages?.measurePause(control)
   const serverHeapMb = await requestLiveHeapMb(server)
 
+  const atEnd = await requestUsage(server)
   const endMs = performance.now()
   const timeOf = (done: Promise<unknown>): Promise<number> => done.then(() => performance.now() - endMs)
   await control.command({ kind: 'end' })
@@ -171,6 +225,10 @@ async function playClass(
     Promise.all(debriefDownloads.values()),
   )
   const [debrief, downloadsMs] = await Promise.all([pages?.measureDebrief(control, timeOf), timeOf(downloads)])
+  const { command: ask } = await fetchStoryVote(url, opened, students[0]?.recording?.id ?? '')
+  const debriefCpuMs = (await waitUntilIdle(server)).cpuMs - atEnd.cpuMs
+  const vote = await measureVote({ server, control, students }, ask, voteLog, pages?.waitForVote())
+  await pages?.takeShots('vote')
 
   const deliveries = frameLog
     .observe(number => arrived[number - 1]?.recording?.cluster)
@@ -204,5 +262,7 @@ async function playClass(
     ...play,
     ...pause,
     ...debrief,
+    debriefCpuMs,
+    ...vote,
   }
 }

@@ -102,7 +102,7 @@ describe('the vote on the story of a messy class', () => {
 
   test('names no mistake, student, cluster or recording in its messages', () => {
     const { story, source, names, student, instructor } = vote
-    const text = JSON.stringify(student.page.all('question'))
+    const text = JSON.stringify(student.page.all('question')) + sentScreensOf(student.page).join()
     const secrets = [story.incident!.mistake!.code, ...names, ...instructor.lobby.clusters.map(({ name }) => name)]
     expect([...secrets, source.id, '"cluster"', '"incident"'].filter(secret => text.includes(secret))).toEqual([])
   })
