@@ -12,7 +12,7 @@ import { RoundTrace } from '#shared/analysis/round-trace.ts'
 import type { TracedMessage } from '#shared/analysis/round-trace.ts'
 import { ReplaySeeker } from '#shared/recording/seek.ts'
 import type { DecisionMoment } from '#shared/review/moments/moments.ts'
-import { drawScene, intervalOf } from '#shared/review/story/diagram.ts'
+import { drawScene, intervalOf, requestIdOf } from '#shared/review/story/diagram.ts'
 import type { Scene } from '#shared/review/story/diagram.ts'
 import { evidenceOfCard } from '#shared/review/story/safeguard.ts'
 import { createWorld } from '#shared/sim/create-world.ts'
@@ -50,7 +50,7 @@ export interface Stretch {
 }
 
 /** The width in CSS pixels that the events of a stretch take. A request's bar holds two labels. */
-const EVENT_WIDTHS = { margin: 110, message: 62, furtherReceiver: 14, request: 170 }
+const EVENT_WIDTHS = { margin: 110, message: 68, furtherReceiver: 14, request: 125 }
 /** A card that opens later than this after a stretch has nothing to do with it. */
 const NEXT_CARD_MS_MAX = 15_000
 /** With more nodes, a stretch has lanes only for those that take part. */
@@ -101,6 +101,36 @@ function harmPartOf(incident: IncidentContext, { harmed, harmedNode: node }: Evi
   return { requests: harmed ? [harmed] : [], marks: [{ id: 'harm', kind: 'violation', node, atMs, label }] }
 }
 
+/**
+ * Splits the evidence of a decision into parts. `near` has the node's own messages: first those that it had received,
+ * and then the nearest in time. `far` has the rest. The messages of one kind in one exchange stay together, so that no
+ * broadcast seems to have skipped a node. So does all that belongs to a request other than the card's, which would
+ * otherwise seem to have been answered on fewer messages.
+ */
+function splitEvidence({ messages, requests }: Involvement, own: Involvement, { node, atMs }: NodeDecision) {
+  const exchanges = new Set([...own.messages.map(({ exchange }) => exchange), ...own.requests.map(requestIdOf)])
+  const others = requests.filter(request => !exchanges.has(requestIdOf(request)))
+  const foreign = others.map(request => ({
+    requests: [request],
+    messages: messages.filter(({ exchange }) => exchange === requestIdOf(request)),
+  }))
+  const isReceived = ({ endings }: TracedMessage): boolean => endings.some(end => end.node === node && end.atMs <= atMs)
+  // A card without a request, such as the bank's in Exactly-once, can be about a message of another node's request.
+  const isOwn = (message: TracedMessage): boolean => own.requests.length === 0 && isReceived(message)
+  const rest = messages.filter(message => isOwn(message) || !foreign.some(part => part.messages.includes(message)))
+  const distanceOf = (group: readonly TracedMessage[]): number =>
+    Math.min(...group.map(({ sent }) => Math.abs(sent.atMs - atMs)))
+  const groups = [...groupBy(rest, ({ exchange, sent }) => `${exchange} ${sent.body.kind}`).values()]
+    .toSorted((a, b) => Number(b.some(isReceived)) - Number(a.some(isReceived)) || distanceOf(a) - distanceOf(b))
+    .map(group => ({ messages: group }))
+  const isOfNode = (part: Involvement['messages']): boolean =>
+    part.some(({ sent, exchange }) => exchanges.has(exchange) || sent.node === node || sent.to === node)
+  return {
+    near: groups.filter(group => isOfNode(group.messages)),
+    far: [...foreign, ...groups.filter(group => !isOfNode(group.messages))],
+  }
+}
+
 /** Returns the stretch in which an instant lies. `stretches` is a result of `ReplayDiagrams.divide`. */
 export const stretchAt = (stretches: readonly Stretch[], atMs: SimMs): Stretch | undefined =>
   stretches[Math.max(0, partitionPoint(stretches, ({ fromMs }) => fromMs <= atMs) - 1)]
@@ -131,38 +161,20 @@ export class ReplayDiagrams {
     const context = incident === null ? this.#contextOfCard(source) : contextOf(trace.facts, incident)
     const ofIncident = incident && this.#round.evaluation?.incidents.evidenceOf(incident)
     const evidence = ofIncident?.messages.length ? ofIncident : evidenceOfCard(this.#run, context, openMsOf(source))
-    const prompts = [...this.#promptOf(source), context.decision]
-    const own = itemsOf(trace, prompts)
     const request = trace.requests.get(source.request ?? '')
-    const exchange = new Set([...prompts, ...(request ? [request.start] : [])].flatMap(fact => trace.exchangeOf(fact)))
-    const isOwn = (message: TracedMessage): boolean =>
-      exchange.has(message) || [message.sent.node, message.sent.to].includes(source.node)
-    const distanceOf = (messages: readonly TracedMessage[]): number =>
-      Math.min(...messages.map(({ sent }) => Math.abs(sent.atMs - source.atMs)))
-    // What a node had received explains its decision better than what followed.
-    const isSequel = (messages: readonly TracedMessage[]): boolean =>
-      messages.every(({ sent }) => sent.atMs >= source.atMs)
-    const groups = [...groupBy(evidence.messages, message => `${message.exchange} ${message.sent.body.kind}`).values()]
-      .toSorted((a, b) => Number(isSequel(a)) - Number(isSequel(b)) || distanceOf(a) - distanceOf(b))
-      .map(messages => ({ messages }))
+    const own = itemsOf(trace, [...this.#promptOf(source), context.decision, ...(request ? [request.start] : [])])
+    const { near, far } = splitEvidence(evidence, own, source)
     const scene: Scene = {
-      messages: own.messages,
-      requests: union(own.requests, request && [request]),
-      labels: this.#labelsOf(context),
+      ...own,
+      labels: this.#round.mission.story.labels(context, { clocks: 'messages' }),
       marks: [markOf(source)],
       instantsMs: [source.atMs],
       fault: trace.faultBehind(incident?.fault?.start?.n) ?? null,
       harmed: ofIncident?.harmed,
     }
-    const [nearest = {}, ...others] = groups.filter(({ messages }) => messages.some(isOwn))
-    const parts = [
-      ...others.filter(({ messages }) => messages.some(message => exchange.has(message))),
-      ...(ofIncident ? [harmPartOf(context, ofIncident)] : []),
-      ...others,
-      ...groups,
-      ...evidence.requests.map(other => ({ requests: [other] })),
-    ]
-    return this.#drawFitted(withPart(scene, nearest), parts, size)
+    const [nearest = {}, ...rest] = near
+    const harm = ofIncident ? harmPartOf(context, ofIncident) : {}
+    return this.#drawFitted(withPart(scene, nearest), [...rest, harm, ...far], size)
   }
 
   /** Divides a node's round into stretches, whose events fit a pane. Events of one instant stay together. */
@@ -200,17 +212,16 @@ export class ReplayDiagrams {
 
   /**
    * Returns the diagram of a stretch, with as much of the one before as fits. Its lanes are about the card of `next`,
-   * or else about the stretch's first request or message.
+   * or else about the first of its events that has a subject.
    */
   drawStretch(stretch: Stretch, next: NodeDecision | null, size: PaneSize): SequenceDiagram {
     const trace = this.#trace
     const { node, fromMs, toMs, events, earlier } = stretch
-    const first = events.find(fact => trace.requestOf(fact)) ?? events[0] ?? trace.facts[0]
-    const context = () => (next ? this.#contextOfCard(next) : first && contextAt(this.#round.mission, trace, first))
-    const about = this.#seeker && context()
+    const { mission, evaluation } = this.#round
+    const about = next ? this.#contextOfCard(next) : evaluation && this.#contextOfEvents(stretch)
     const scene: Scene = {
       ...itemsOf(trace, events),
-      labels: about ? this.#labelsOf({ ...about, node: next && about.node }) : PLAIN_LABELS,
+      labels: about ? mission.story.labels(about, { clocks: 'lanes' }) : PLAIN_LABELS,
       marks: [],
       instantsMs: [fromMs, toMs],
       fault: null,
@@ -222,7 +233,8 @@ export class ReplayDiagrams {
     const [mark, ...marks] = this.#marksIn(stretch).map(one => ({ marks: [one] }))
     // Each part includes the later ones, so that no event is skipped.
     const parts = leadIn.map((_, index) => itemsOf(trace, leadIn.slice(0, index + 1).flat()))
-    return this.#drawFitted(withPart(scene, mark ?? {}), [...marks, ...parts], size)
+    const diagram = this.#drawFitted(withPart(scene, mark ?? {}), [...marks, ...parts], size)
+    return { ...diagram, lanes: trace.nodes.flatMap(id => diagram.lanes.filter(lane => lane.node === id)) }
   }
 
   /** A message to the node counts when it arrives or is lost, because it may be under way for a long time. */
@@ -275,13 +287,33 @@ export class ReplayDiagrams {
       message: null,
       request,
     }))
-    const facts = [...(source.kind === 'move' ? [decision] : []), ...this.#promptOf(source), ...offered, decision]
-    const [subject = null] = facts.flatMap(fact => subjectOf(mission, trace, fact, null, request) ?? [])
+    const subjectsOf = (facts: readonly Fact[]): string[] => [
+      ...new Set(facts.flatMap(fact => subjectOf(mission, trace, fact, null, request) ?? [])),
+    ]
+    const prompt = this.#promptOf(source)
+    const ofOptions = subjectsOf(offered)
+    const [subject = null] = [
+      ...subjectsOf(source.kind === 'late' ? prompt : [decision, ...prompt]),
+      ...(ofOptions.length === 1 ? ofOptions : []),
+      ...subjectsOf(itemsOf(trace, prompt).messages.map(({ sent }) => sent)),
+    ]
     return { ...contextAt(mission, trace, decision), node, request, subject, violation: null, witness: [] }
   }
 
-  #labelsOf(context: IncidentContext): SequenceLabels {
-    return this.#round.mission.story.labels(context, { showsClocks: true })
+  /** Returns the context of a stretch without a card. Null if nothing at all happened in the round. */
+  #contextOfEvents({ node, events }: Stretch): IncidentContext | null {
+    const { mission } = this.#round
+    const trace = this.#trace
+    const contexts = events
+      .filter(fact => fact.node === node)
+      .map(fact => {
+        const context = contextAt(mission, trace, fact)
+        const sent = fact.kind === 'delivered' ? trace.messageOf(fact)?.sent : undefined
+        return sent ? { ...context, subject: subjectOf(mission, trace, sent) ?? context.subject } : context
+      })
+    const [start] = trace.facts
+    const found = contexts.find(({ subject }) => subject !== null && subject !== node) ?? contexts[0]
+    return found ?? (start ? contextAt(mission, trace, start) : null)
   }
 
   /** Parts that do not fit even between blank lanes are dropped first, so that no states are read for their time. */

@@ -121,7 +121,7 @@ const SCROLLING_WIDTH_MIN = 1_000
 const FITTED_WIDTH_MIN = 500
 /** The scale at which `fitsIn` measures, and the share of the gaps that labels may cover. */
 const COMPACT_SCALE = 0.8
-const LABELS_SHARE_MAX = 0.25
+const LABELS_SHARE_MAX = 0.2
 const SCALE_STEP = 0.93
 const GUTTER_MIN = 76
 const RIGHT_MARGIN = 20

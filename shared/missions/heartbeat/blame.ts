@@ -101,9 +101,13 @@ function findWaitingRequest(facts: readonly HeartbeatFact[], node: NodeId, peer:
 }
 
 /** Returns the node and the peer that an incident is about, and a client's request that was at stake. */
-export function focusOf({ facts, decision, mistake, violation, complaint, witness }: HeartbeatIncident): Focus {
+export function focusOf(incident: HeartbeatIncident): Focus {
+  const { facts, decision, mistake, violation, complaint, witness, subject } = incident
   const node = String(violation?.values['node'] ?? decision.node)
-  const named = violation?.values ?? mistake?.values ?? (decision.kind === 'acted' ? decision.action : {})
+  // A Wait and an overdue card name no peer, but their subject may.
+  const ofSubject = subject === null || subject === node || subject.startsWith('job ') ? {} : { peer: subject }
+  const named = violation?.values ??
+    mistake?.values ?? { ...ofSubject, ...(decision.kind === 'acted' && decision.action) }
   if (!('peer' in named)) return { node, peer: null, request: arrivalOfRequest(facts, witness[0] ?? decision) }
   const peer = String(named.peer)
   if (complaint !== null) return { node, peer, request: arrivalOfRequest(facts, complaint) }

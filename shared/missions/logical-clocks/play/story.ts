@@ -35,7 +35,7 @@ const findReceived = ({ inbox }: Self, id: string | undefined): Entry | undefine
 function createLabels(
   incident: ClockIncident,
   { labels: t }: StoryText,
-  showsClocks: boolean,
+  clocks?: 'messages' | 'lanes',
 ): SequenceLabels<LogicalClocksTypes> {
   const { topic, ids } = focusOf(incident)
   const [first = '', second = ''] = ids
@@ -43,12 +43,12 @@ function createLabels(
     involvedFacts(incident).flatMap(fact => (fact.kind === 'sent' ? [fact.node, fact.to] : fact.node)),
   )
   function state(self: Self): LaneState {
-    if (incident.node !== null && !involved.has(self.id)) return BLANK_LANE
+    if (clocks !== 'lanes' && incident.node !== null && !involved.has(self.id)) return BLANK_LANE
     const { timestamp } = self.disk
     const applied = ids.filter(id => hasApplied(self, id))
     const tone = applied.length === 0 ? 'idle' : 'active'
     if (topic === 'clock') return { label: t.clock({ clock: lamportClock(timestamp) }), tone }
-    if (topic === 'vector' || ids.length === 0) return { label: formatVector(timestamp), tone }
+    if (topic === 'vector' || ids.length === 0 || clocks === 'lanes') return { label: formatVector(timestamp), tone }
     if (applied.length === 0) {
       const isHeld = topic === 'delivery' && findReceived(self, second) !== undefined
       return { label: isHeld ? t.inInbox({ id: second }) : t.lacks({ count: ids.length, id: first }), tone }
@@ -57,18 +57,12 @@ function createLabels(
     if (applied.includes(first)) return { label, tone: applied.length > 1 ? 'strong' : 'active' }
     return { label, tone: topic === 'order' ? 'rival' : 'active' }
   }
-  /** The deciding node, and one that the operations do not concern, show their own clock. */
-  function stateWithClock(self: Self): LaneState {
-    const { label, tone } = state(self)
-    const showsState = label !== '' && (topic === 'clock' || (incident.node !== null && self.id !== incident.node))
-    return { label: showsState ? label : formatVector(self.disk.timestamp), tone }
-  }
   function labelEntry(entry: Entry): string {
-    if (topic === 'delivery' && !showsClocks) return entry.id === second ? t.needs({ first, second }) : entry.id
+    if (topic === 'delivery' && clocks === undefined) return entry.id === second ? t.needs({ first, second }) : entry.id
     return topic === 'clock' ? t.withClock({ id: entry.id, clock: lamportClock(entry.timestamp) }) : formatEntry(entry)
   }
   return {
-    state: showsClocks ? stateWithClock : state,
+    state,
     message: body => (body.kind === 'ack' ? t.ack(body) : labelEntry(body.entry)),
     request: operation => (operation.kind === 'place' ? t.place(operation) : t[operation.kind]),
     reply(reply) {
@@ -189,7 +183,7 @@ function safeguardOf(self: Self, fact: ClockFact, { safeguards: t }: StoryText):
 }
 
 export const createStory = (t: StoryText): MissionStory<LogicalClocksTypes> => ({
-  labels: (incident, options) => createLabels(incident, t, options?.showsClocks === true),
+  labels: (incident, options) => createLabels(incident, t, options?.clocks),
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t),
   describeContext: incident => describeContext(incident, t),
   findHarm,

@@ -62,10 +62,10 @@ export interface Statement<S extends MissionTypes = MissionTypes> {
 /** A mission's part of a story. Each sentence has up to about 26 words, and uses the values that the labels show. */
 export interface MissionStory<S extends MissionTypes = MissionTypes> {
   /**
-   * Returns labels that show only what the incident is about, such as one key. With `showsClocks`, they also show the
-   * logical clocks of a protocol that has them, which a story shows only if it is about them.
+   * Returns labels that show only what the incident is about, such as one key. A protocol that has logical clocks
+   * shows them if the incident is about them. `clocks` asks for them in any case: on the messages, or also on the lanes.
    */
-  labels(incident: IncidentContext<S>, options?: { showsClocks: boolean }): SequenceLabels<S>
+  labels(incident: IncidentContext<S>, options?: { clocks: 'messages' | 'lanes' }): SequenceLabels<S>
   /** Set if each retry makes work for its receiver, so that a diagram must not leave out repeated attempts. */
   drawsEveryAttempt?: true
   /** Says what the node could see, without a verdict. `self` is its state just before the decision. */

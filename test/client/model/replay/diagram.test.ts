@@ -1,32 +1,131 @@
 import { describe, expect, test } from 'vitest'
-import { ReplayDiagrams } from '#client/model/replay/diagram.ts'
+import { ReplayDiagrams, stretchAt } from '#client/model/replay/diagram.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
+import { layoutSequence } from '#client/model/sequence/layout.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { RoundMoments } from '#shared/review/moments/moments.ts'
+import type { SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
 import { memoize } from '../../../helpers/memoize.ts'
 import { replay } from '../../../helpers/recordings.ts'
 import { answerCarelessly, playDecisionCards } from '../../../shared/missions/card-students.ts'
 
 const PANE = { width: 500, height: 400 }
+const PHONE_PANE = { width: 370, height: 320 }
+const VECTOR = /\[\d+( \d+)+\]$/
 
-const replayOf = memoize((id: string) =>
-  replay(playDecisionCards(missions[id]!, { seed: 2, strategy: answerCarelessly(40), untilMs: 90_000 })),
-)
+const roundOf = memoize((id: string, fromCache: boolean) => {
+  const recording = playDecisionCards(missions[id]!, { seed: 2, strategy: answerCarelessly(40), untilMs: 90_000 })
+  return runToCompletion(buildReplayRound({ ...replay(recording), fromCache }))
+})
 
-function drawStretches(id: string, fromCache = false) {
-  const diagrams = new ReplayDiagrams(runToCompletion(buildReplayRound({ ...replayOf(id), fromCache })))
-  return diagrams.divide('B', PANE).map(stretch => diagrams.drawStretch(stretch, null, PANE))
-}
+const drawAnswers = memoize((id: string, size: typeof PANE) => {
+  const round = roundOf(id, false)
+  const moments = new RoundMoments(round.replayed, round.evaluation!)
+  const diagrams = new ReplayDiagrams(round)
+  return ['B', 'C']
+    .flatMap(node => moments.decisionsOf(node))
+    .map(source => moments.momentOf(source))
+    .map(moment => ({ ...moment, diagram: diagrams.drawDecision(moment, size) }))
+})
+
+const drawStretches = memoize((id: string, fromCache: boolean) => {
+  const diagrams = new ReplayDiagrams(roundOf(id, fromCache))
+  return diagrams.divide('B', PANE).map(stretch => {
+    const next = diagrams.nextDecision(stretch, stretch.fromMs)
+    return { next, diagram: diagrams.drawStretch(stretch, next, PANE) }
+  })
+})
+
+const statesOf = ({ lanes }: SequenceDiagram): string[] =>
+  lanes.flatMap(({ states }) => states.map(({ label }) => label)).filter(label => label !== '')
+const keysOf = (diagram: SequenceDiagram): string[] => [...new Set(statesOf(diagram).map(label => label[0]!))]
+/** Reads the key from a card's sentence, such as "A client reads y." or "2 replicas have stored z = 302." */
+const keyOn = (facts: string): string | undefined => /\b([p-z])(?: =|\.)/.exec(facts)?.[1]
+
+describe('the diagram of a decision', { tags: 'slow' }, () => {
+  test('shows the key on the card in every lane of Quorums', () => {
+    const answers = drawAnswers('quorum-store', PANE)
+    const keys = answers.map(({ source }) => keyOn(source.card!.facts))
+    expect(new Set(keys).size).toBeGreaterThan(1)
+    expect(answers.map(({ diagram }) => keysOf(diagram).join())).toEqual(keys)
+  })
+
+  test('shows what a node believed of the peer on its card, also after a Wait', () => {
+    const waits = drawAnswers('heartbeat', PANE).filter(({ source }) => source.kind === 'wait')
+    expect(waits.filter(({ incident }) => incident === null)).not.toEqual([])
+    for (const { source, diagram } of waits) {
+      const peer = /\b[A-E]\b/.exec(source.card!.facts)![0]
+      const own = diagram.lanes.filter(({ node }) => node === source.node)
+      expect(statesOf({ ...diagram, lanes: own }).at(0)).toMatch(new RegExp(`^(trusts|suspects) ${peer}`))
+    }
+  })
+
+  test('has the vector clock on each operation of Logical clocks', () => {
+    const messages = drawAnswers('logical-clocks', PANE).flatMap(({ diagram }) => diagram.messages)
+    const operations = messages.filter(({ family }) => family !== 'answer')
+    expect(new Set(operations.map(({ label }) => VECTOR.test(label.replace(/ \(.*/, ''))))).toEqual(new Set([true]))
+  })
+
+  test('marks the harm of a mistake', () => {
+    const harmful = drawAnswers('quorum-store', PANE).find(({ incident }) => incident?.violation)!
+    expect(harmful.diagram.marks.map(({ kind }) => kind)).toEqual(['mistake', 'violation'])
+  })
+
+  test('marks a right answer that came late as correct, at the time of the answer', () => {
+    const { source } = drawAnswers('quorum-store', PANE).find(({ incident }) => incident !== null)!
+    const late = { ...source, kind: 'late', answeredAtMs: source.atMs + 4_000 } as const
+    const { marks } = new ReplayDiagrams(roundOf('quorum-store', false)).drawDecision(
+      { source: late, incident: null },
+      PANE,
+    )
+    expect(marks).toMatchObject([{ kind: 'correct', atMs: late.answeredAtMs }])
+  })
+
+  test('fits a phone without scrolling', () => {
+    for (const { diagram } of drawAnswers('quorum-store', PHONE_PANE)) {
+      const { width, height, scale } = layoutSequence(diagram, { ...PHONE_PANE, isCompact: true })
+      expect(Math.floor(width * scale)).toBeLessThanOrEqual(PHONE_PANE.width)
+      expect(Math.floor(height * scale)).toBeLessThanOrEqual(PHONE_PANE.height)
+    }
+  })
+})
 
 describe('the diagram at the cursor', { tags: 'slow' }, () => {
-  test("shows only the node's messages", () => {
-    const messages = drawStretches('election').flatMap(diagram => diagram.messages)
-    expect(new Set(messages.map(({ from, to }) => from === 'B' || to === 'B'))).toEqual(new Set([true]))
+  test('shows each message that the node sent or received, and no other', () => {
+    const { messages } = roundOf('election', false).evaluation!.trace
+    const own = messages.filter(({ sent, endings }) => sent.node === 'B' || (sent.to === 'B' && endings.length > 0))
+    const drawn = drawStretches('election', false).flatMap(({ diagram }) => diagram.messages)
+    expect(new Set(drawn.map(({ id }) => id.replace(/ copy \d+$/, '')))).toEqual(
+      new Set(own.map(({ sent }) => sent.message)),
+    )
+  })
+
+  test('includes the cursor, and stays the same for seconds', () => {
+    const round = roundOf('election', false)
+    const stretches = new ReplayDiagrams(round).divide('B', PANE)
+    for (let atMs = 0; atMs <= round.endMs; atMs += 500) {
+      const { diagram } = drawStretches('election', false)[stretches.indexOf(stretchAt(stretches, atMs)!)]!
+      expect([diagram.fromMs <= atMs, atMs <= diagram.toMs]).toEqual([true, true])
+    }
+    expect(round.endMs / stretches.length).toBeGreaterThan(2_000)
+  })
+
+  test("shows the key on the node's next card", () => {
+    const withCard = drawStretches('quorum-store', false).filter(({ next }) => next !== null)
+    expect(withCard).not.toEqual([])
+    expect(withCard.map(({ diagram }) => keysOf(diagram).join())).toEqual(
+      withCard.map(({ next }) => keyOn(next!.card!.facts)),
+    )
+  })
+
+  test('has the vector clock in each lane of Logical clocks', () => {
+    const states = drawStretches('logical-clocks', false).flatMap(({ diagram }) => statesOf(diagram))
+    expect(new Set(states.map(label => VECTOR.test(label)))).toEqual(new Set([true]))
   })
 
   test('has messages but no states if only the facts were stored', () => {
-    const { messages, lanes } = drawStretches('election', true)[0]!
-    expect(messages).not.toEqual([])
-    expect(lanes[0]!.states.map(({ label }) => label)).toEqual([''])
+    const { diagram } = drawStretches('election', true)[0]!
+    expect([diagram.messages.length > 0, statesOf(diagram)]).toEqual([true, []])
   })
 })

@@ -10,6 +10,7 @@ import { memoize } from '../../../helpers/memoize.ts'
 import { replay } from '../../../helpers/recordings.ts'
 import { sampleCases, seedsUpTo } from '../../../helpers/sample-sizes.ts'
 import { firstReviewOf, isAboutMistake, playWithPlantedMistake } from '../../review/debrief/planted-mistake.ts'
+import { replayDiagramContract } from './replay-diagram.contract.ts'
 import type { RoundSet } from './round-set.ts'
 import { forkRound } from '../../recording/fork/fork-round.ts'
 
@@ -53,6 +54,8 @@ export function debriefContract(mission: Mission, rounds: RoundSet): void {
     const { debrief, remainingSteps } = opening()
     expect(runToCompletion(remainingSteps).reviews[0]).toBe(debrief.reviews[0])
   })
+
+  replayDiagramContract(mission)
 
   test('a fork without changes reproduces the round', () => {
     const fork = forkRound(replayed(), 90_001)

@@ -1,0 +1,84 @@
+// What the replay's sequence diagram must show of a messy round in every mission.
+
+import { expect, test } from 'vitest'
+import { ReplayDiagrams } from '#client/model/replay/diagram.ts'
+import { buildReplayRound } from '#client/model/replay/replay.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { RoundMoments } from '#shared/review/moments/moments.ts'
+import type { IncidentContext } from '#shared/sim/model/incident.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import { groupBy } from '#shared/util/group-by.ts'
+import { memoize } from '../../../helpers/memoize.ts'
+import { replay } from '../../../helpers/recordings.ts'
+import { sampleSize } from '../../../helpers/sample-sizes.ts'
+import { playMessyRound } from '../../review/story/messy-round.ts'
+
+const PHONE_PANE = { width: 370, height: 320 }
+
+/** Declares the tests of the replay's diagram. The soak draws every scored answer, and the gate one of each kind. */
+export function replayDiagramContract(mission: Mission): void {
+  const messy = memoize(() => runToCompletion(buildReplayRound(replay(playMessyRound(mission, 1).recording))))
+
+  const drawn = memoize(() => {
+    const round = messy()
+    const contexts: IncidentContext[] = []
+    const labels: Mission['story']['labels'] = (context, options) => {
+      contexts.push(context)
+      return mission.story.labels(context, options)
+    }
+    const diagrams = new ReplayDiagrams({ ...round, mission: { ...mission, story: { ...mission.story, labels } } })
+    const moments = new RoundMoments(round.replayed, round.evaluation!)
+    const scored = round.evaluation!.quality.decisions().filter(({ isCounted }) => isCounted)
+    const kinds = groupBy(scored, ({ kind, about, mistake }) => `${kind} ${about} ${mistake === null}`)
+    return [...kinds.values()]
+      .flatMap(group => group.slice(0, sampleSize({ test: 1, soak: group.length })))
+      .map(source => moments.momentOf(source))
+      .map(moment => ({ ...moment, diagram: diagrams.drawDecision(moment, PHONE_PANE), context: contexts.at(-1)! }))
+  })
+
+  test("the diagram of an answer has the message or request on the answer's card", () => {
+    const { facts } = messy().replayed
+    expect(drawn()).not.toEqual([])
+    for (const { source, screen, diagram } of drawn()) {
+      const event = screen.situation?.event
+      const past = facts.filter(({ node, atMs }) => node === source.node && atMs <= source.atMs)
+      const where = `${source.node} at ${source.atMs} ms`
+      if (event?.on === 'message') {
+        const arrival = past
+          .filter(fact => fact.kind === 'delivered')
+          .findLast(fact => fact.inboxNumber === event.message.n)
+        expect(arrival?.body, where).toEqual(event.message.body)
+        expect(
+          diagram.messages.map(({ id }) => id),
+          where,
+        ).toContain(arrival?.message)
+      }
+      if (event?.on === 'request') {
+        const arrival = past.filter(fact => fact.kind === 'requested').findLast(fact => fact.local === event.request.n)
+        expect(arrival?.operation, where).toEqual(event.request.operation)
+        expect(
+          diagram.requests.map(({ id }) => id),
+          where,
+        ).toContain(arrival?.request)
+      }
+    }
+  })
+
+  test("the lanes of an answer's diagram are about the answer's subject", () => {
+    for (const { source, decision, context } of drawn())
+      expect(context).toMatchObject({
+        node: source.node,
+        decision: { n: source.fact },
+        ...(typeof decision.subject === 'string' && { subject: decision.subject }),
+      })
+  })
+
+  test('the diagram of an answer marks it on its lane, and as a mistake only if it was one', () => {
+    for (const { source, diagram } of drawn()) {
+      const isWrong = source.mistake !== null && source.answeredAtMs === undefined
+      const marks = diagram.marks.filter(({ kind }) => kind !== 'violation')
+      expect(marks).toMatchObject([{ node: source.node, kind: isWrong ? 'mistake' : 'correct' }])
+      expect(diagram.lanes.map(({ node }) => node)).toContain(source.node)
+    }
+  })
+}
