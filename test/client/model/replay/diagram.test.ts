@@ -2,6 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { ReplayDiagrams, stretchAt } from '#client/model/replay/diagram.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { layoutSequence } from '#client/model/sequence/layout.ts'
+import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { RoundMoments } from '#shared/review/moments/moments.ts'
@@ -40,13 +41,18 @@ const drawStretches = memoize((id: string, fromCache: boolean) => {
 const statesOf = ({ lanes }: SequenceDiagram): string[] =>
   lanes.flatMap(({ states }) => states.map(({ label }) => label)).filter(label => label !== '')
 const keysOf = (diagram: SequenceDiagram): string[] => [...new Set(statesOf(diagram).map(label => label[0]!))]
-/** Reads the key from a card's sentence, such as "A client reads y." or "2 replicas have stored z = 302." */
-const keyOn = (facts: string): string | undefined => /\b([p-z])(?: =|\.)/.exec(facts)?.[1]
+
+/** Returns the key of the request or message on a card of Quorums. */
+function keyOn({ judged }: NodeDecision): unknown {
+  const { event } = judged!.situation!
+  const content = event.on === 'request' ? event.request.operation : event.on === 'message' ? event.message.body : {}
+  return 'key' in content ? content.key : undefined
+}
 
 describe('the diagram of a decision', { tags: 'slow' }, () => {
   test('shows the key on the card in every lane of Quorums', () => {
     const answers = drawAnswers('quorum-store', PANE)
-    const keys = answers.map(({ source }) => keyOn(source.card!.facts))
+    const keys = answers.map(({ source }) => keyOn(source))
     expect(new Set(keys).size).toBeGreaterThan(1)
     expect(answers.map(({ diagram }) => keysOf(diagram).join())).toEqual(keys)
   })
@@ -68,7 +74,7 @@ describe('the diagram of a decision', { tags: 'slow' }, () => {
   })
 
   test('marks the harm of a mistake', () => {
-    const harmful = drawAnswers('quorum-store', PANE).find(({ incident }) => incident?.violation)!
+    const harmful = drawAnswers('logical-clocks', PANE).find(({ incident }) => incident?.violation)!
     expect(harmful.diagram.marks.map(({ kind }) => kind)).toEqual(['mistake', 'violation'])
   })
 
@@ -114,9 +120,7 @@ describe('the diagram at the cursor', { tags: 'slow' }, () => {
   test("shows the key on the node's next card", () => {
     const withCard = drawStretches('quorum-store', false).filter(({ next }) => next !== null)
     expect(withCard).not.toEqual([])
-    expect(withCard.map(({ diagram }) => keysOf(diagram).join())).toEqual(
-      withCard.map(({ next }) => keyOn(next!.card!.facts)),
-    )
+    expect(withCard.map(({ diagram }) => keysOf(diagram).join())).toEqual(withCard.map(({ next }) => keyOn(next!)))
   })
 
   test('has the vector clock in each lane of Logical clocks', () => {

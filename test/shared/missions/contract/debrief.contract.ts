@@ -55,7 +55,7 @@ export function debriefContract(mission: Mission, rounds: RoundSet): void {
     expect(runToCompletion(remainingSteps).reviews[0]).toBe(debrief.reviews[0])
   })
 
-  replayDiagramContract(mission)
+  replayDiagramContract(mission, rounds)
 
   test('a fork without changes reproduces the round', () => {
     const fork = forkRound(replayed(), 90_001)

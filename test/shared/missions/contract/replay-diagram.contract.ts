@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest'
 import { ReplayDiagrams } from '#client/model/replay/diagram.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
+import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { RoundMoments } from '#shared/review/moments/moments.ts'
 import type { IncidentContext } from '#shared/sim/model/incident.ts'
@@ -10,14 +11,22 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { memoize } from '../../../helpers/memoize.ts'
 import { replay } from '../../../helpers/recordings.ts'
-import { sampleSize } from '../../../helpers/sample-sizes.ts'
+import { SOAK_SEED, byTier, sampleCases } from '../../../helpers/sample-sizes.ts'
 import { playMessyRound } from '../../review/story/messy-round.ts'
+import type { RoundSet } from './round-set.ts'
 
 const PHONE_PANE = { width: 370, height: 320 }
 
-/** Declares the tests of the replay's diagram. The soak draws every scored answer, and the gate one of each kind. */
-export function replayDiagramContract(mission: Mission): void {
-  const messy = memoize(() => runToCompletion(buildReplayRound(replay(playMessyRound(mission, 1).recording))))
+/**
+ * Declares the tests of the replay's diagram. The gate draws one answer of each kind in a round that other contracts
+ * share. The soak draws every scored answer of a round with added faults.
+ */
+export function replayDiagramContract(mission: Mission, rounds: RoundSet): void {
+  const play = byTier<() => { recording: Recording }>({
+    test: () => rounds.carelessClasses()[0],
+    soak: () => playMessyRound(mission, SOAK_SEED),
+  })
+  const messy = memoize(() => runToCompletion(buildReplayRound(replay(play().recording))))
 
   const drawn = memoize(() => {
     const round = messy()
@@ -31,7 +40,7 @@ export function replayDiagramContract(mission: Mission): void {
     const scored = round.evaluation!.quality.decisions().filter(({ isCounted }) => isCounted)
     const kinds = groupBy(scored, ({ kind, about, mistake }) => `${kind} ${about} ${mistake === null}`)
     return [...kinds.values()]
-      .flatMap(group => group.slice(0, sampleSize({ test: 1, soak: group.length })))
+      .flatMap(group => sampleCases(group, 1))
       .map(source => moments.momentOf(source))
       .map(moment => ({ ...moment, diagram: diagrams.drawDecision(moment, PHONE_PANE), context: contexts.at(-1)! }))
   })
