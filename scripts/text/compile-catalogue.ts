@@ -1,6 +1,6 @@
 // Compiles a catalogue: a JSON file of ICU messages, in groups and lists. English defines the keys and the arguments.
-// A message without arguments becomes a string, and any other a function of one object. A key that starts with `@`
-// describes its namesake to translators, as in the ARB format.
+// A message without arguments becomes a string, and any other a function of one object. A string that depends on
+// `player` is a getter. A key that starts with `@` describes its namesake to translators, as in the ARB format.
 
 import { directionMarkOf, isRightToLeft } from '#shared/i18n/direction.ts'
 import { ARGUMENT_TYPES, callsFormatters, compileMessage } from './compile-message.ts'
@@ -45,8 +45,11 @@ export function compileCatalogue(english: Entry, translation: Entry | undefined,
   const missing: string[] = []
   const errors: string[] = []
   const marksDirection = isRightToLeft(language)
+  /** The keys of the strings that must be formatted each time that they are read. */
+  const getters = new Set<string>()
 
-  function compileLeaf(source: string, translated: string | undefined, key: string): string {
+  function compileLeaf(source: string, translated: string | undefined, path: readonly string[]): string {
+    const key = path.join('.')
     // Translation tools write an empty string for a message that is not translated yet.
     const isMissing = translated === undefined || (translated === '' && source !== '')
     if (isMissing) missing.push(key)
@@ -55,7 +58,12 @@ export function compileCatalogue(english: Entry, translation: Entry | undefined,
     const unmarked = text === source ? original : compileMessage(text, categories)
     checkTranslation(original, unmarked)
     const message = marksDirection ? compileMessage(text, categories, directionMarkOf(unmarked.literalText)) : unmarked
-    if (original.args.size === 0) return message.code
+    if (original.args.size === 0) {
+      if (!message.readsPlayer) return message.code
+      if (/^\d*$/.test(path.at(-1) ?? '')) throw new Error('Expected {player} only in a message that has a name.')
+      getters.add(key)
+      return message.code
+    }
     // English words need English plurals.
     return isMissing && callsFormatters(message.code) ? `(f=>a=>${message.code})(f.english())` : `a=>${message.code}`
   }
@@ -63,14 +71,17 @@ export function compileCatalogue(english: Entry, translation: Entry | undefined,
   function compileEntry(source: Entry, translated: Entry | undefined, path: readonly string[]): string {
     if (translated !== undefined && describeShape(translated) !== describeShape(source))
       throw new Error(`Expected ${describeShape(source)}, but got ${describeShape(translated)}.`)
-    if (typeof source === 'string') return compileLeaf(source, translated?.toString(), path.join('.'))
+    if (typeof source === 'string') return compileLeaf(source, translated?.toString(), path)
     if (typeof source !== 'object' || source === null) throw new Error(`Expected a message, but got ${source}.`)
     const translations = new Map(typeof translated === 'object' ? membersOf(translated) : [])
     for (const key of translations.keys())
       if (!Object.hasOwn(source, key)) errors.push(`${[...path, key].join('.')}: Expected a key that English has.`)
     const members = membersOf(source).map(([key, member]) => {
       const code = compileOrReport(member, translations.get(key), [...path, key])
-      return Array.isArray(source) ? code : `${formatKey(key)}:${code}`
+      if (Array.isArray(source)) return code
+      return getters.has([...path, key].join('.'))
+        ? `get ${formatKey(key)}(){return ${code}}`
+        : `${formatKey(key)}:${code}`
     })
     return Array.isArray(source) ? `[${members.join()}]` : `{${members.join()}}`
   }

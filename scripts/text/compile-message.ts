@@ -6,6 +6,7 @@ import type { FunctionArg, PluralCategory, Select } from '@messageformat/parser'
 import { directionMarkOf } from '#shared/i18n/direction.ts'
 import { CLOCK_STYLES, SECONDS_STYLES } from '#shared/i18n/format.ts'
 import { LIST_STYLES, NUMBER_STYLES } from '#shared/i18n/formatters.ts'
+import { YOU } from '#shared/i18n/viewpoint.ts'
 
 type Token = Select['cases'][number]['tokens'][number]
 
@@ -30,7 +31,10 @@ export interface Argument {
 export interface CompiledMessage {
   /** An expression whose value is the text. */
   code: string
+  /** The arguments that the caller passes. */
   args: Map<string, Argument>
+  /** Whether it reads the argument `player`, which `shared/i18n/viewpoint.ts` supplies. */
+  readsPlayer: boolean
   /** The text of all cases, with spaces for the arguments. */
   literalText: string
 }
@@ -66,9 +70,16 @@ export function compileMessage(
 ): CompiledMessage {
   const args = new Map<string, Argument>()
   let literalText = ''
+  let readsPlayer = false
 
   function useArgument(name: string, kind: ArgumentKind, cases: readonly string[] = []): string {
     if (!/^[a-z]\w*$/i.test(name)) throw new Error(`Expected an argument name such as {node}, but got {${name}}.`)
+    if (name === 'player') {
+      if (specificity(kind) > specificity('text') || cases.some(key => key !== YOU))
+        throw new Error(`Expected {player} to be printed, or to select between "${YOU}" and "other".`)
+      readsPlayer = true
+      return 'f.player()'
+    }
     const known = args.get(name) ?? { kind, cases: [], formats: new Set<string>() }
     args.set(name, {
       kind: specificity(kind) > specificity(known.kind) ? kind : known.kind,
@@ -152,5 +163,5 @@ export function compileMessage(
 
   const code = compileTokens(parse(source, { cardinal: pluralCategories }), '', true)
   const needsMark = directionMark !== '' && directionMarkOf(source.charAt(0)) !== directionMark
-  return { code: needsMark ? `"${directionMark}"+${code}` : code, args, literalText }
+  return { code: needsMark ? `"${directionMark}"+${code}` : code, args, readsPlayer, literalText }
 }

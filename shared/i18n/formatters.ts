@@ -3,6 +3,7 @@
 import { capitalize, formatClock, formatSeconds } from './format.ts'
 import type { ClockStyle, SecondsStyle } from './format.ts'
 import { nameOfNode } from './node-names.ts'
+import { currentPlayer } from './viewpoint.ts'
 
 /** The styles of `{value, number, STYLE}`, as ICU names them. */
 export const NUMBER_STYLES = {
@@ -37,6 +38,8 @@ interface Formatters {
   node(id: string | number, noun: string, startsSentence: boolean): string
   /** Like `list`, with names within `withNodeNames`. If they do not all fit, the last nodes keep their letters. */
   nodes(ids: readonly (string | number)[], style: (typeof LIST_STYLES)[number], startsSentence: boolean): string
+  /** Returns the argument `player`: see `viewpoint.ts`. */
+  player(): string
   /** Lets a phrase keep its own direction within a message. Single words stay together, as in `x = 1`. */
   isolate(value: string | number): string
   /** Returns the formatters for a message that falls back to English. */
@@ -95,6 +98,7 @@ export const formattersFor = /* @__PURE__ */ memoize((language: string): Formatt
       }
       return withNames(ids.length)
     },
+    player: currentPlayer,
     isolate: value => (String(value).includes(' ') ? `\u2068${value}\u2069` : String(value)),
     english: () => formattersFor('en'),
   }

@@ -8,6 +8,7 @@ import { readLocales } from '#scripts/text/locales.ts'
 import { capitalize } from '#shared/i18n/format.ts'
 import { formattersFor } from '#shared/i18n/formatters.ts'
 import { withNodeNames } from '#shared/i18n/node-names.ts'
+import { asOnlookerOf } from '#shared/i18n/viewpoint.ts'
 import { temporaryFolder } from '../helpers/cleanup.ts'
 
 function load(english: Entry, translation: Entry | undefined, language: string) {
@@ -45,6 +46,22 @@ describe('a compiled message', () => {
     const format = () => load(message, message, 'en')({ n })
     expect(withNodeNames({ A: 'your node (A)', B: 'Ana (B)' }, format)).toBe(named)
     expect(format()).toBe(plain)
+  })
+
+  test('speaks of the player in the third person only to an onlooker, with or without other arguments', () => {
+    const english = { paid: 'Paid', leads: '{player, select, you {You lead} other {{player} leads}} term {term}.' }
+    const texts = load(english, { paid: '{player, select, you {Pagaste} other {{player} pagó}}' }, 'es')
+    const format = () => [texts.paid, texts.leads({ term: 2 })]
+    expect(asOnlookerOf('C', format)).toEqual(['C pagó', 'C leads term 2.'])
+    expect(format()).toEqual(['Pagaste', 'You lead term 2.'])
+  })
+
+  test.each<[Entry, string]>([
+    [{ a: '{player, select, tu {Tú} other {}}' }, 'a: Expected {player} to be printed, or to select between'],
+    [{ a: '{player, number}' }, 'a: Expected {player} to be printed, or to select between'],
+    [{ a: ['{player}'] }, 'a.0: Expected {player} only in a message that has a name.'],
+  ])('cannot use the player as in %j', (catalogue, error) => {
+    expect(compileCatalogue(catalogue, catalogue, 'en').errors).toEqual([expect.stringContaining(error)])
   })
 
   test('leaves the last nodes of a long list their letters', () => {

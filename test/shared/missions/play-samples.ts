@@ -2,6 +2,8 @@
 // samples, and `npm run shots -- boards` draws them.
 
 import { actionsOf, completeAction, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { explainDecision } from '#shared/review/moments/pictures.ts'
+import type { Viewer } from '#shared/review/moments/pictures.ts'
 import { snapshotGroundTruth } from '#shared/review/moments/truth.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
@@ -33,14 +35,18 @@ export interface PlaySample extends Moment {
 }
 
 /** Returns the debrief that each option of the card would get. Each has three boards, so samples do not retain them. */
-export function explainOptions(mission: Mission, { self, truth, situations: [situation] }: PlaySample) {
+export function explainOptions(
+  mission: Mission,
+  { self, truth, situations: [situation] }: PlaySample,
+  viewer: Viewer = { isOwn: true, names: PLAYER_NAMES },
+) {
   if (situation === undefined) return []
   return situation.options.flatMap(option => {
     const [chosen] = actionsOf([option])
     const action = chosen === undefined ? 'nothing' : completeAction(mission, self, chosen)
     const mistake = mission.protocol.judge(self, situation.event, action)
     const decision = { self, situation, action, mistake, violation: null, truth } as const
-    const explanation = mission.play.explain(decision, PLAYER_NAMES)
+    const explanation = explainDecision(mission, decision, viewer)
     return [{ option: option.id, isSound: mistake === null, explanation }]
   })
 }

@@ -113,7 +113,7 @@ function rowMarks(
   const { left, right, height, xOf } = layout
   const { size, names } = context
   const isOwn = id === self.id
-  const name = isOwn ? t.you : shortenName(names[id], COMPACT_NAME_LENGTH)
+  const name = (isOwn && t.you) || shortenName(names[id], COMPACT_NAME_LENGTH)
   const color = isOwn ? 'accent-ink' : 'ink-2'
   const width = bar === null ? 0 : Math.round(xOf(bar.toMs) - xOf(bar.fromMs))
   const marks = [

@@ -220,7 +220,10 @@ function drawOpinions(self: Self, layout: Layout, { size, names }: StripOptions,
   const left = opinionsX + labelPx / 2
   const nameOf = (node: NodeId): string => (!size.isCompact && shortenName(names[node], nameLengthMax(size))) || node
   const cells = self.peers.flatMap(peer => {
-    const all = [...(suspects(self, peer) ? [t.you] : []), ...othersSuspecting(self, peer).map(nameOf)]
+    const all = [
+      ...(suspects(self, peer) ? [t.you || nameOf(self.id)] : []),
+      ...othersSuspecting(self, peer).map(nameOf),
+    ]
     const labels = all.map((_, hiddenCount) => {
       const listed = all.slice(0, all.length - hiddenCount).join(size.isCompact ? ' ' : ', ')
       return hiddenCount === 0 ? listed : `${listed} +${hiddenCount}`

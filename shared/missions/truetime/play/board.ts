@@ -120,7 +120,8 @@ function drawNodes(self: Self, context: Context, t: BoardText): BoardMark[] {
   const marks = Object.entries(places).map(([id, at]) => {
     if (id === self.id) return nodeMark(id, at, context, { state: 'own', label: t.you })
     if (!masters.includes(id)) return nodeMark(id, at, context, { state: 'known' })
-    return nodeMark(id, at, context, { state: isUnheard ? 'unknown' : 'known', label: size.isCompact ? t.master : '' })
+    const label = size.isCompact ? t.master : undefined
+    return nodeMark(id, at, { size, names: {} }, { state: isUnheard ? 'unknown' : 'known', label })
   })
   if (size.isCompact) return marks
   const caption = text([0, 0], isUnheard ? t.noReply : t.masters, { sizePx: size.fontPxMin })

@@ -193,7 +193,7 @@ export interface NodeStyle {
   state: 'own' | 'known' | 'unknown' | 'suspected' | 'faulty'
   /** Where the player's name goes. It takes up to 122 px, or 44 px in the compact size. Default: below. */
   nameSide?: 'below' | 'above' | 'left' | 'right'
-  /** Replaces the player's name. Use it to label the student's own node as "you". */
+  /** Replaces the player's name, unless it is empty. Use it to label the student's own node as "you". */
   label?: string | undefined
 }
 
@@ -214,7 +214,7 @@ export function nodeMark(
 ): BoardMark {
   const radius = nodeRadius(size)
   const { ink, ...paint } = NODE_PAINT[state]
-  const name = label ?? shortenName(names[id], nameLengthMax(size))
+  const name = label || shortenName(names[id], nameLengthMax(size))
   const font: Font = { sizePx: size.fontPxMin, color: state === 'own' ? 'accent-ink' : 'ink-2' }
   const gap = radius + 4 + size.fontPxMin / 2
   const nameText = {

@@ -10,6 +10,7 @@ import { debriefContract } from './debrief.contract.ts'
 import { misconceptionsContract } from './misconceptions.contract.ts'
 import { mistakesContract } from './mistakes.contract.ts'
 import { namesContract } from './names.contract.ts'
+import { onlookerContract } from './onlooker.contract.ts'
 import { playContract } from './play.contract.ts'
 import { createRoundSet } from './round-set.ts'
 import { missionOf } from './rounds.ts'
@@ -24,6 +25,7 @@ const CONTRACTS = {
   stages: stagesContract,
   play: playContract,
   names: namesContract,
+  onlooker: onlookerContract,
   board: boardContract,
   mistakes: mistakesContract,
   scoring: scoringContract,
