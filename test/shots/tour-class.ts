@@ -13,6 +13,7 @@ import { textsIn as replayTextIn } from '#text/replay'
 import { textsIn as voteTextIn } from '#text/vote'
 import { advanceClassClock } from '../helpers/held-pages.ts'
 import { httpRequest } from '../server/harness/played-class.ts'
+import { fetchStoryVote } from '../server/harness/story-vote.ts'
 import { openFault, showSection } from '../e2e/instructor/round-steps.ts'
 import { hideAdvanced } from '../e2e/instructor/steps.ts'
 import { storeSeat } from '../e2e/lesson/partitioned-class.ts'
@@ -179,13 +180,18 @@ async function tourQuestion({ student, view, command, stop }: ClassTour): Promis
   await command({ kind: 'dismiss' })
 }
 
-async function tourDebrief({ student, command, stop, stopInLight }: ClassTour): Promise<void> {
+async function tourDebrief(tour: ClassTour): Promise<void> {
+  const { url, code, secret, instructor, student, command, stop, stopInLight } = tour
   await command({ kind: 'end' })
   await waitForDebrief(student)
   await stop('student', 'debrief', '.debrief-headline')
   await stopInLight('student', 'debrief')
   await stop('instructor', 'debrief', '.between-rounds')
   await stop('projector', 'debrief', '.projector-chart')
+  const { recordings } = await instructor.first('recordings')
+  await command((await fetchStoryVote(url, { code, secret }, recordings[0]!.id)).command)
+  await stop('student', 'story-vote', '.story-vote .seq-drawing')
+  await command({ kind: 'dismiss' })
   await command({ kind: 'session', plan: null })
   await stop('instructor', 'home', '.past-round')
   await command({ kind: 'session', plan: firstLesson })
