@@ -60,7 +60,8 @@ const CHUNK_GROUPS: readonly ChunkGroup[] = [
   {
     name: 'common',
     selections: [
-      { roots: [PLAY_PAGE], except: new RegExp(`^client/pages|${ROUND_CODE.source}`) },
+      // Sequence diagrams stay in the class page's own script, because a round outside a class needs none.
+      { roots: [PLAY_PAGE], except: new RegExp(`^client/pages|/sequence/|${ROUND_CODE.source}`) },
       { roots: ['client/api/format-reason.ts', 'client/components/course/continue.tsx'] },
       // Each later file would otherwise need a second request for its styles, and a third for its text.
       { roots: [PLAY_PAGE, SHEET_PAGE, JOIN_PICTURE, PUZZLES, SLIDES, ...DEBRIEF], only: /\.css$/ },

@@ -17,8 +17,6 @@ import { StudentDebrief } from './student-debrief.tsx'
 import type { StudentDebriefProps } from './student-debrief.tsx'
 import { isPlayable } from '#shared/sim/model/stages.ts'
 
-export { StoryVote } from './story-vote.tsx'
-
 interface RecordedDebriefProps extends Omit<StudentDebriefProps, 'recording' | 'seat' | 'onReplay'> {
   id: string
   node: NodeId

@@ -10,7 +10,7 @@ import { SequenceFigure } from '../../components/sequence/figure.tsx'
 import { StorySource } from '../../components/sequence/story-source.tsx'
 import './story-vote.css'
 
-export interface StoryVoteProps {
+interface StoryVoteProps {
   screen: VoteScreen
   question: QuestionView
   /** Gets the question in the page's language. */
