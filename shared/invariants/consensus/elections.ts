@@ -160,14 +160,16 @@ export const electionSafety = (
 
 interface QuorumState {
   votes: { [node: NodeId]: { [term: string]: { [voter: NodeId]: FactNo } } }
+  /** The fact at which a node first voted for itself. */
+  candidacies: { [node: NodeId]: { [term: string]: FactNo } }
   led: { [node: NodeId]: { [term: string]: true } }
 }
 
 /**
  * Checks that a node acts as leader of a term only after receiving votes from a majority (Ongaro and Ousterhout, 2014,
- * section 5.2). Its own vote counts without being sent. `deliveredVotes` extracts the delivered votes, `leads` actions
- * as leader, and `votes` the votes cast. Every candidate exercises the invariant. O(1) per fact, plus one pass over the
- * votes per leader and term.
+ * section 5.2). Its own vote counts only if it was a candidate. `deliveredVotes` extracts the delivered votes, `leads`
+ * actions as leader, and `votes` the votes cast. Every candidate exercises the invariant. O(1) per fact, plus one pass
+ * over the votes per leader and term.
  */
 export const quorumToLead = (
   deliveredVotes: Extractor<VoteDelivered>,
@@ -175,24 +177,30 @@ export const quorumToLead = (
   votes: Extractor<VoteCast>,
 ): InvariantCheck<QuorumState> => ({
   severity: 'severe',
-  init: () => ({ votes: {}, led: {} }),
+  init: () => ({ votes: {}, candidacies: {}, led: {} }),
   folds: combineFactHandlers(
     createEventHandlers<QuorumState, VoteDelivered>(deliveredVotes, (state, { node, term, from }, fact) => {
       ;((state.votes[node] ??= {})[term] ??= {})[from] ??= fact.n
+    }),
+    createEventHandlers<QuorumState, VoteCast>(votes, (state, { node, term, to }, fact) => {
+      if (to === node) (state.candidacies[node] ??= {})[term] ??= fact.n
     }),
     createEventHandlers<QuorumState, LeaderEvent>(leads, (state, { node, term }, fact, checker, cluster) => {
       const led = (state.led[node] ??= {})
       if (led[term] === true) return
       led[term] = true
       const votes = state.votes[node]?.[term] ?? {}
+      // A delivered vote proves a candidacy too.
+      const proof =
+        Object.keys(votes).length > 0 ? Object.values(votes) : [state.candidacies[node]?.[term] ?? []].flat()
       const voters = [
-        node,
+        ...(proof.length > 0 ? [node] : []),
         ...Object.keys(votes)
           .filter(voter => voter !== node)
           .toSorted(),
       ]
       if (voters.length >= cluster.majority) return
-      checker.reportViolation(`${node} term ${term}`, sortWitness(...Object.values(votes), fact.n), {
+      checker.reportViolation(`${node} term ${term}`, sortWitness(...proof, fact.n), {
         node,
         term,
         count: voters.length,

@@ -24,6 +24,7 @@ export function couldCause(
   facts: readonly ElectionFact[],
   mistake: Mistake,
 ): boolean {
+  if (invariant === 'leader-serves' && action.kind !== 'serve') return false
   if (mistake.code === 'notPersisted') return n < Math.min(...because)
   const isPersisted = !('durable' in action) || action.durable
   if (isPersisted && INVARIANTS_OF_ONE_TERM.has(invariant) && mistake.values['term'] !== values['term']) return false

@@ -27,7 +27,7 @@ import { workload } from './workload.ts'
 export const createMission = (t: ElectionText, kit: KitText): Mission<ElectionTypes> =>
   defineMission<ElectionTypes, Mistake>(t, kit, {
     id: 'election',
-    version: 10,
+    version: 11,
     setup: { timings, giveHeadStart },
     protocol,
     workload,

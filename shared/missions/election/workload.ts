@@ -31,6 +31,7 @@ function findAnomaly(history: readonly FinishedRequest<ElectionTypes>[]): Anomal
   const values = { first: earlier.node, firstTerm: earlier.reply.term, second: harmed.node, term }
   const anomaly = { values, harmed, evidence: [earlier] }
   if (term < values.firstTerm) return { ...anomaly, code: 'earlierTerm', invariant: 'no-stale-serve' }
+  // A client cannot tell a second leader from a follower that serves, which violates `leader-serves` instead.
   // Going back to the first of two nodes shows nothing new.
   const hasComplained = earlier.isHarmed && history.at(-3)?.node === harmed.node
   return term === values.firstTerm && earlier.node !== harmed.node && !hasComplained

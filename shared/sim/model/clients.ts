@@ -28,7 +28,10 @@ export interface Complaint {
 
 /** Something wrong that a client has found in its own history. */
 export interface Anomaly<S extends MissionTypes = MissionTypes> extends Complaint {
-  /** The id of the invariant that the anomaly proves violated. Null for a cost that correct nodes can cause too. */
+  /**
+   * The id of the invariant that the anomaly proves violated, or the graver of two that the client cannot tell apart.
+   * Null for a cost that correct nodes can cause too.
+   */
   invariant: string | null
   /** The request that went wrong. It no longer counts as served, and gets no second complaint. */
   harmed: FinishedRequest<S>

@@ -70,11 +70,11 @@ function describeContext(incident: ElectionIncident, t: Text): Statement<Electio
   ]
 }
 
-/** One reply of a node that does not lead makes no second leader, as the invariants' sentences would have it. */
+/** Names the client that a node served without being the leader, and the term's real leader. */
 function findHarm(incident: ElectionIncident) {
-  const { node, violation, mistake, witness } = incident
+  const { node, violation, witness } = incident
   const reply = witness.filter(fact => fact.kind === 'replied').find(fact => fact.node === node)
-  if (mistake?.code !== 'notLeader' || violation?.invariant === 'no-stale-serve' || reply === undefined) return null
+  if (violation?.invariant !== 'leader-serves' || reply === undefined) return null
   const { term } = reply.reply
   const [winner, rival] = listElections(historyOf(incident)).filter(
     other => other.term === term && other.leader !== node,

@@ -78,6 +78,8 @@ export function stagesContract(mission: Mission, rounds: RoundSet): void {
     for (const { facts } of rounds.carelessClasses()) {
       const violated = facts.flatMap(fact => (fact.kind === 'violated' ? fact.invariant : []))
       const claimed = complaintsOf(facts).flatMap(({ invariant }) => invariant ?? [])
+      // A client cannot tell a follower that serves it from a second leader.
+      if (violated.includes('leader-serves')) violated.push('election-safety')
       expect(claimed.filter(invariant => !violated.includes(invariant))).toEqual([])
     }
   })

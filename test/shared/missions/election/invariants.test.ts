@@ -82,12 +82,13 @@ describe('quorum-to-lead', () => {
     ])
   })
 
-  test('is violated by a node that serves a request with only its own vote', () => {
+  test('counts the own vote of a candidate, but not of a follower that sends a heartbeat', () => {
     const history = historyFor('quorum-to-lead')
-    const served = history.reply(2_000, 'A', reply(3))
-    expect(history.verdicts).toMatchObject([
-      { witness: [served], values: { node: 'A', term: 3, count: 1, nodes: 5, majority: 3, voters: ['A'] } },
-    ])
+    history.send(1_000, 'A', 'B', requestVote(3))
+    history.send(1_500, 'B', 'A', vote(3))
+    history.send(2_000, 'A', 'C', heartbeat(3))
+    history.send(2_000, 'B', 'C', heartbeat(3))
+    expect(history.verdicts.map(({ values }) => values['voters'])).toEqual([['A'], []])
   })
 
   test('ignores duplicate votes, denials, and votes for another term or candidate', () => {
@@ -136,17 +137,12 @@ describe('quorum-to-lead', () => {
 })
 
 describe('election-safety', () => {
-  test('is violated when a second node sends a heartbeat or serves a request in the same term', () => {
-    for (const second of [
-      (history: InvariantHarness) => history.send(2_000, 'B', 'C', heartbeat(3)),
-      (history: InvariantHarness) => history.reply(2_000, 'B', reply(3)),
-    ]) {
-      const history = historyFor('election-safety')
-      const first = history.send(1_000, 'A', 'C', heartbeat(3))
-      expect(history.verdicts).toEqual([])
-      const last = second(history)
-      expect(history.verdicts).toMatchObject([{ witness: [first, last], values: { term: 3, first: 'A', second: 'B' } }])
-    }
+  test('is violated when a second node sends a heartbeat in the same term', () => {
+    const history = historyFor('election-safety')
+    const first = history.send(1_000, 'A', 'C', heartbeat(3))
+    expect(history.verdicts).toEqual([])
+    const last = history.send(2_000, 'B', 'C', heartbeat(3))
+    expect(history.verdicts).toMatchObject([{ witness: [first, last], values: { term: 3, first: 'A', second: 'B' } }])
   })
 
   test('holds for leaders of different terms, for other messages of the term, and for a leader that restarts', () => {
@@ -187,6 +183,33 @@ describe('term-monotonic', () => {
     history.send(3_000, 'A', 'C', heartbeat(7))
     history.deliver(4_000, 'A', 'B', requestVote(2))
     expect(history.verdicts).toEqual([])
+  })
+})
+
+describe('leader-serves', () => {
+  test('is the only invariant that a follower violates by serving a request', () => {
+    const violated = Object.keys(election.scoring.invariants).filter(id => {
+      const history = historyFor(id, 3)
+      history.send(500, 'A', 'B', requestVote(1))
+      history.send(600, 'B', 'A', vote(1))
+      history.deliver(700, 'A', 'B', vote(1))
+      history.act(800, 'A', { kind: 'become-leader' })
+      history.send(800, 'A', 'B', heartbeat(1))
+      history.reply(2_000, 'B', reply(1))
+      return history.verdicts.length > 0
+    })
+    expect(violated).toEqual(['leader-serves'])
+  })
+
+  test('holds for a leader in its own term, but not before its election or in a later term', () => {
+    const history = historyFor('leader-serves')
+    history.send(500, 'A', 'B', requestVote(2))
+    const asCandidate = history.reply(600, 'A', reply(2))
+    history.send(700, 'A', 'B', requestVote(3))
+    history.act(800, 'A', { kind: 'become-leader' })
+    history.reply(900, 'A', reply(3))
+    const asFollower = history.reply(2_000, 'A', reply(4))
+    expect(history.verdicts.map(({ witness }) => witness)).toEqual([[asCandidate], [asFollower]])
   })
 })
 
