@@ -65,9 +65,10 @@ export function describeExposure(fault: Exposure, mission: Mission): string {
   }
   const { effect, start, node, atMs, endMs } = fault
   if (effect === 'other') return describeFact(start, mission)
-  return effect === 'pause' && endMs !== null
+  if (endMs === null) return t.faults[effect]({ node })
+  return effect === 'pause'
     ? t.faults.pausedFor({ node, ms: endMs - atMs })
-    : t.faults[effect]({ node })
+    : t.faults.restarted({ node, isCrash: effect === 'crash', endMs })
 }
 
 /** Says what an incident's violation consisted of. Returns null if it has none. */

@@ -14,12 +14,16 @@ import type { Disturbance, RoundTrace, TracedFault, TracedMessage } from '../rou
 import { actsOnNodes } from './involvement.ts'
 import type { Evidence } from './involvement.ts'
 
-/** Returns what a fault had done to a node by the time of `end`. Pauses that overlap last until the node resumes. */
+/** Returns what a fault had done to a node by the time of `end`. Faults that overlap last until the node runs again. */
 export function exposureAtNode(trace: RoundTrace, fault: TracedFault, node: NodeId, end: Fact): Exposure {
   const { start } = fault
   const effectOf = (other: TracedFault) =>
     nodeEffectOf(other.start, node, { ids: trace.nodes, phase: 0 })?.power ?? 'other'
   const effect = effectOf(fault)
+  if (effect === 'crash' || effect === 'power-cut') {
+    const restart = trace.facts.slice(start.n, end.n).find(fact => fact.kind === 'restarted' && fact.node === node)
+    return { effect, start, node, atMs: start.atMs, endMs: restart?.atMs ?? null }
+  }
   const endMs = trace.faults
     .filter(other => effect === 'pause' && effectOf(other) === effect)
     .reduce((untilMs, other) => (other.start.atMs < untilMs ? Math.max(untilMs, other.endMs) : untilMs), fault.endMs)

@@ -2,6 +2,7 @@
 
 import type { StoryText } from '#text/missions/heartbeat'
 import { formatByKind } from '../../../i18n/message.ts'
+import type { FactOf } from '../../../sim/model/facts.ts'
 import type { LaneState } from '../../../sim/model/view/sequence.ts'
 import type { MissionStory, Safeguard, Statement } from '../../../sim/model/view/story.ts'
 import { arrivalOfRequest, sendingOf } from '../../kit/incident-messages.ts'
@@ -88,8 +89,16 @@ function nextHeartbeat(facts: readonly HeartbeatFact[], n: number, focus: Focus)
   return next?.kind === 'delivered' ? next : undefined
 }
 
+/** Finds the restart of a peer whose crash went undetected. Its lane shows it running, and it may even run a job. */
+function findUnnoticedRestart({ facts, witness }: HeartbeatIncident, { n, values }: FactOf<'violated'>) {
+  const crash = witness.find(({ kind }) => kind === 'crashed')
+  const restart = facts.slice(crash?.n ?? n, n).find(fact => fact.kind === 'restarted' && fact.node === crash?.node)
+  if (restart === undefined) return null
+  return { code: 'unnoticedRestart', values: { ...values, restartedAtMs: restart.atMs }, facts: [] }
+}
+
 /** Finds the job that a premature suspicion restarted, if the suspicion was false. */
-function findHarm(incident: HeartbeatIncident) {
+function findNeedlessRestart(incident: HeartbeatIncident) {
   const { facts, violation } = incident
   const focus = focusOf(incident)
   const { node, peer, request } = focus
@@ -190,7 +199,10 @@ export const createStory = (t: StoryText): MissionStory<HeartbeatTypes> => ({
   },
   describeKnowledge: (self, incident) => describeKnowledge(self, incident, t.knowledge),
   describeContext: incident => describeContext(incident, t),
-  findHarm,
+  findHarm: incident =>
+    incident.violation?.invariant === 'strong-completeness'
+      ? findUnnoticedRestart(incident, incident.violation)
+      : findNeedlessRestart(incident),
   describeAlternative: (incident, fork, firstChanged) =>
     describeAlternative(incident, fork, firstChanged, t.alternatives),
   safeguardOf: (self, fact) => safeguardOf(self, fact, t.safeguards),

@@ -29,7 +29,10 @@ describe('the story', tierOf(mission), () => {
       strategyOf: () => 'trusting',
     }).recording
     const sentences = sentencesOf(mission, recording, 'strong-completeness')
-    expect(sentences['fault']).toBe('Node C crashed and lost its memory.')
+    expect(sentences['fault']).toBe('Node C crashed and lost its memory. It restarted at 0:33.')
+    expect(sentences['harm']).toMatch(
+      /^Undetected crash: node C was down from 0:\d\d to 0:33\. Node D still trusted it/,
+    )
     expect(sentences['decision']).toBe('Node D did not suspect node C when the timeout expired.')
     expect(sentences['what-if']).toBe(
       'Had node D suspected node C then, it would have sent node C no further job during that silence.',
@@ -44,7 +47,7 @@ describe('the story', tierOf(mission), () => {
       round,
       ({ subject, violation }) => subject === peer && Number(violation?.values['suspectedAtMs']) > 30_000,
     )
-    expect(sentences['fault']).toBe(`Node ${peer} crashed and lost its memory.`)
+    expect(sentences['fault']).toBe(`Node ${peer} crashed and lost its memory. It restarted at 1:00.`)
   })
 
   test('relates a wasteful mistake about the same peer', () => {
