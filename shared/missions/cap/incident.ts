@@ -132,12 +132,15 @@ const gossipOf = ({ facts, node, decision }: CapIncident, update: Update): Sent[
     body => body.kind === 'gossip' && carries(body, update),
   )
 
-/** Returns the messages that would have brought, or asked for, the first update that the node lacked. */
+/**
+ * Returns the messages that would have brought, or asked for, the first update that the node lacked. Another peer's
+ * answer may carry it too, but that is drawn as a confirmation of the peer's own ledger.
+ */
 export function missedMessages(incident: CapIncident): Sent[] {
   const [update] = updatesOf(incident)
   if (update === undefined) return []
   const queries = ownQueriesOf(incident).filter(
-    ({ n, to, body }) => carries(body, update) || (to === update.node && n > update.n),
+    ({ n, node, to, body }) => (node === update.node && carries(body, update)) || (to === update.node && n > update.n),
   )
   return [...queries, ...gossipOf(incident, update)]
 }

@@ -45,6 +45,16 @@ const amountOf = (request: Request | undefined): number =>
 const reportedBalance = ({ self, request }: Decision): number =>
   request === undefined ? balanceOf(self.disk.ledgers) : balanceToReport(self, request)
 
+/**
+ * Returns the balance that every peer has confirmed, if the account has changed since. The account held it at the
+ * instant of the query: no ledger changed between the node's snapshot and its owner's answer.
+ */
+function earlierTrueBalance(decision: Decision): number | null {
+  const { self, request, truth } = decision
+  if (request?.operation.kind !== 'balance' || unconfirmedPeers(self, request).length > 0) return null
+  return reportedBalance(decision) === trueBalance(truth) ? null : reportedBalance(decision)
+}
+
 function describeDecision(decision: Decision, t: DebriefText['decision']): string {
   const { self, action, request, mistake } = decision
   if (action === 'nothing') return t.waited
@@ -143,10 +153,12 @@ function truePicture(decision: Decision, known: Picture, t: PlayText): Picture {
   const allPosts = truth.nodes.flatMap(({ self: { id, disk } }) => disk.posts.filter(({ node }) => node === id))
   const lastPost = known.thread.at(-1)?.post ?? undefined
   const isWrongBalance = mistake?.code === 'unconfirmedBalance' && trueBalance(truth) !== reportedBalance(decision)
+  const amount = trueBalance(truth)
+  const earlier = earlierTrueBalance(decision)
   const picture: Picture = {
     shares,
     ...(far.length > 0 && { partitionAfter: near.length }),
-    balance: t.pictures.trueBalance({ amount: trueBalance(truth) }),
+    balance: earlier === null ? t.pictures.trueBalance({ amount }) : t.pictures.changedBalance({ amount, earlier }),
     subject: known.subject,
     ...(known.withdrawal !== undefined && { withdrawal: known.withdrawal }),
     thread: chainTo(threadOf(allPosts, lastPost), lastPost?.id),
@@ -155,7 +167,10 @@ function truePicture(decision: Decision, known: Picture, t: PlayText): Picture {
   return known.subject === 'read' ? withReadersView(picture, decision, t) : picture
 }
 
-function describeTruth({ self, truth, request }: Decision, t: DebriefText['truth']): string {
+function describeTruth(decision: Decision, t: DebriefText['truth']): string {
+  const { self, truth, request } = decision
+  const earlier = earlierTrueBalance(decision)
+  if (earlier !== null) return t.changedBalance({ earlier, amount: trueBalance(truth) })
   const { far } = sidesOf(truth, self.id)
   const down = truth.nodes.flatMap(({ self: { id }, state }) => (state === 'ok' || id === self.id ? [] : id))
   const withoutPartition = down.length > 0 ? t.down({ peers: down }) : t.noPartition

@@ -103,6 +103,21 @@ describe('the debrief', () => {
     expect(advice.caption).toBe(texts.mistakes.unconfirmedBalance.advice({ nextStep: 'reply-marked' }))
   })
 
+  test('shows the instant at which a confirmed balance was true, if the account has changed since', () => {
+    const nodes = [createNode('A'), createNode('B'), createNode('C')] as const
+    const [a, b, c] = nodes
+    const request = a.addRequest({ kind: 'balance' }).n
+    a.perform({ kind: 'query-peers', request })
+    for (const peer of [b, c]) {
+      peer.perform({ kind: 'send-ledgers', message: peer.receiveFrom(a) })
+      a.perform({ kind: 'merge', message: a.receiveFrom(peer) })
+    }
+    payOut(b, 15)
+    const { truth } = explain(nodes, { kind: 'reply-marked', request })
+    expect(truth.caption).toBe(texts.play.debrief.truth.changedBalance({ earlier: 60, amount: 45 }))
+    expect(textsOf(truth.board)).toContain(texts.play.pictures.changedBalance({ earlier: 60, amount: 45 }))
+  })
+
   test('explains advice to borrow from a peer across a partition that the node has not noticed', () => {
     const nodes = createClusterWithSilentPeer()
     const [a, , c] = nodes

@@ -1,4 +1,7 @@
 import { describe, expect, test } from 'vitest'
+import { contextOf } from '#shared/analysis/incidents/involvement.ts'
+import { missedMessages, updatesOf } from '#shared/missions/cap/incident.ts'
+import type { CapIncident } from '#shared/missions/cap/incident.ts'
 import { mission } from '#shared/missions/cap/index.ts'
 import { memoize } from '../../../helpers/memoize.ts'
 import { tierOf } from '../../../helpers/missions.ts'
@@ -46,9 +49,16 @@ describe('the story of a round', tierOf(mission), () => {
 })
 
 describe('a balance that was confirmed too early', tierOf(mission), () => {
-  const story = memoize(() => {
-    const round = playMessyRound(mission, 1)
-    return storiesToCheck(mission, round, [round.results.incidents.find('1356')])[0]!.story
+  const round = memoize(() => playMessyRound(mission, 1))
+  const story = memoize(() => storiesToCheck(mission, round(), [round().results.incidents.find('1356')])[0]!.story)
+
+  test('is exposed only by a message to or from the node whose update it missed', () => {
+    const { incidents, trace } = round().results
+    const isDirect = incidents.outlines().flatMap(outline => {
+      const incident = contextOf(trace.facts, outline) as CapIncident
+      return missedMessages(incident).map(({ node, to }) => [node, to].includes(updatesOf(incident)[0]!.node))
+    })
+    expect(new Set(isDirect)).toEqual(new Set([true]))
   })
 
   test('has the client’s complaint as well as the violation', () => {
