@@ -1,6 +1,7 @@
 // Finds the two operations that an incident is about, and the messages that carried them.
 
 import type { Fact, FactOf } from '../../sim/model/facts.ts'
+import { INBOX_MAX } from '../../sim/model/limits.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { IncidentContext, SubjectQuery } from '../../sim/model/incident.ts'
 import { arrivalOfRequest, isAction, replyTo, sendingOf, sentIn, transmissionsOf } from '../kit/incident-messages.ts'
@@ -28,6 +29,26 @@ export function operationIdOf(fact: ClockFact): string | undefined {
 /** Returns the event at which a node delivered or created an operation. Without a node, it returns the creation. */
 export const findEvent = (facts: readonly ClockFact[], id: string, node?: NodeId | null): Move | undefined =>
   facts.find((fact): fact is Move => (node === undefined || fact.node === node) && operationIdOf(fact) === id)
+
+/**
+ * Returns what had become of an undelivered operation that reached the node before its decision. Returns null
+ * if it had not arrived, or if a crash had erased it.
+ */
+export function fateInInbox({ facts, node, decision }: ClockIncident, id: string): 'waiting' | 'dropped' | null {
+  let laterCount = 0
+  for (let n = facts.findLastIndex(({ atMs }) => atMs <= decision.atMs); n >= 0; n--) {
+    const fact = facts[n]
+    if (fact === undefined || (decision.kind === 'acted' && n >= decision.n)) continue
+    if (isAction(fact, 'create-operation') && operationIdOf(fact) === id) break
+    if (fact.node !== node) continue
+    if (fact.kind === 'crashed') break
+    if (fact.kind !== 'delivered') continue
+    if (fact.body.kind === 'operation' && fact.body.entry.id === id)
+      return laterCount < INBOX_MAX ? 'waiting' : 'dropped'
+    laterCount++
+  }
+  return null
+}
 
 const delivery = (id: unknown, node: unknown): string => `${String(id)}@${String(node)}`
 

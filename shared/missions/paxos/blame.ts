@@ -150,7 +150,9 @@ export function involvedFacts(incident: PaxosIncident, defaults: readonly PaxosF
   if (move === null) {
     const prepares = messages.filter(sent => sent.node === node && sent.body.kind === 'prepare')
     const latest = prepares.filter(({ body }) => body.ballot === prepares.at(-1)?.body.ballot)
-    return [...accepts, ...latest, ...defaults]
+    // A retry is drawn with the promises for the ballot that it abandons.
+    const abandoned = incident.mistake?.code === 'earlyRetry' ? prepares.findLast(({ n }) => n < decision.n) : undefined
+    return [...accepts, ...latest, ...messagesOfPhase(messages, abandoned?.body.ballot, 'prepare'), ...defaults]
   }
   const later = messagesOf(defaults, flight).filter(sent => sent.node === node && sent.n > decision.n)
   const respondedAtMs = Math.min(...later.map(({ atMs }) => atMs))

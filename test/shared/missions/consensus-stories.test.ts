@@ -66,13 +66,14 @@ describe('election', () => {
         "Node B became the leader of term 2 with the votes of A, B and D.",
         "Node E became the leader of term 2 with the votes of A, C and E, but node A had voted twice.",
         "Nodes B and E both acted as the leader of term 2.",
-        "Had node A denied the second vote, node B would have been the only leader of term 2.",
+        "Client 1 complained: “Node B and node E both served me as the leader of term 2.”",
+        "Had node A denied the second vote, client 1 would have been served by node B, the leader of term 2.",
       ]
     `)
   })
 
   test('an early election is not blamed for two leaders of one term', () => {
-    expect(blamedFor(election, 2, 'election-safety')).toEqual(['notLeader', 'secondVote'])
+    expect(blamedFor(election, 2, 'election-safety')).toEqual(['secondVote'])
   })
 
   test('a follower that answers a request is no second leader, and a double vote before it is mentioned', () => {
@@ -128,6 +129,18 @@ describe('election', () => {
 })
 
 describe('replicated-log', () => {
+  test('names every conflicting entry, up to the one that the lanes show', () => {
+    expect(messySentences(replicatedLog, 7, ({ id }) => id === '1301')).toMatchInlineSnapshot(`
+      [
+        "Node E committed without a majority.",
+        "Node C sent entries 5 to 7. Node A already had entries at those indices, from another term.",
+        "Node A acknowledged the leader’s entry 5, but kept its own from another term.",
+        "Nodes E and A had different entries at index 7, although their next entries had the same term.",
+        "**Delete and accept.** At a conflict, the leader’s log wins.",
+      ]
+    `)
+  })
+
   test('a what-if draws the acks that the leader counted, also one that overtook another', () => {
     const { steps } = analyse(replicatedLog, messyRound('replicated-log', 9105).recording).story
     const { messages, requests } = steps.at(-1)!.diagram

@@ -6,6 +6,7 @@ import type { MissionStory, Safeguard, SequenceLabels, Statement } from '../../.
 import { replyTo, sendingOf } from '../../kit/incident-messages.ts'
 import { BLANK_LANE, safeguard } from '../../kit/play.ts'
 import {
+  fateInInbox,
   findEvent,
   focusOf,
   historyOfOperations,
@@ -50,8 +51,8 @@ function createLabels(
     if (topic === 'clock') return { label: t.clock({ clock: lamportClock(timestamp) }), tone }
     if (topic === 'vector' || ids.length === 0 || clocks === 'lanes') return { label: formatVector(timestamp), tone }
     if (applied.length === 0) {
-      const isHeld = topic === 'delivery' && findReceived(self, second) !== undefined
-      return { label: isHeld ? t.inInbox({ id: second }) : t.lacks({ count: ids.length, id: first }), tone }
+      const received = ids.filter(id => findReceived(self, id) !== undefined).join(', ')
+      return { label: received === '' ? t.lacks({ count: ids.length, id: first }) : t.inInbox({ id: received }), tone }
     }
     const label = t.has({ ids: applied.join(', ') })
     if (applied.includes(first)) return { label, tone: applied.length > 1 ? 'strong' : 'active' }
@@ -85,7 +86,14 @@ const missingFor = (self: Self, { dependencies }: Entry): string[] =>
     return count < (dependencies[seat] ?? 0) ? `${origin}${count + 1}` : []
   })
 
-function describeKnowledge(self: Self, incident: ClockIncident, { knowledge: t }: StoryText): string {
+/** Completes a sentence about an operation that a node had not delivered, if the diagram shows it arriving. */
+function withFate(sentence: string, id: string, incident: ClockIncident, t: StoryText): string {
+  const fate = fateInInbox(incident, id)
+  return fate === null ? sentence : `${sentence} ${t.fates[fate]({ id })}`
+}
+
+function describeKnowledge(self: Self, incident: ClockIncident, text: StoryText): string {
+  const t = text.knowledge
   const node = self.id
   const { topic, ids } = focusOf(incident)
   const [first, second] = ids.flatMap(id => findEntry(self, id) ?? [])
@@ -98,12 +106,12 @@ function describeKnowledge(self: Self, incident: ClockIncident, { knowledge: t }
   if (body?.kind !== 'operation') return t.own(clock)
   const { entry } = body
   const { id } = entry
-  if (!isDeliverable(self, entry))
-    return t.missing({
-      node,
-      id,
-      missing: id === ids[1] && topic === 'delivery' ? ids.slice(0, 1) : missingFor(self, entry),
-    })
+  if (!isDeliverable(self, entry)) {
+    const missing = id === ids[1] && topic === 'delivery' ? ids.slice(0, 1) : missingFor(self, entry)
+    const drawn = missing.find(other => ids.includes(other))
+    const sentence = t.missing({ node, id, missing })
+    return drawn === undefined ? sentence : withFate(sentence, drawn, incident, text)
+  }
   const awaited = topic === 'delivery' ? awaitedBy(self, entry) : undefined
   if (awaited !== undefined && incident.mistake === null) return t.held({ node, id, awaited })
   return topic === 'delivery' ? t.ready({ node, id }) : t.received({ ...clock, id, received: format(entry.timestamp) })
@@ -125,7 +133,9 @@ function describeContext(incident: ClockIncident, t: StoryText): Statement<Logic
   const arrival = facts
     .filter(({ n }) => n < incident.decision.n)
     .find(fact => fact.kind === 'delivered' && sendings.some(({ message }) => message === fact.message))
-  return [{ text: describe(values), facts: arrival === undefined ? sendings : [...sendings, arrival] }]
+  const creation = { ...incident, node: newer.node, decision: newer }
+  const text = isAfter ? describe(values) : withFate(describe(values), first, creation, t)
+  return [{ text, facts: arrival === undefined ? sendings : [...sendings, arrival] }]
 }
 
 /** Names the same missing cause as the rest of the story. */

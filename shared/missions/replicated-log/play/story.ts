@@ -24,7 +24,7 @@ import {
   subjectOf,
 } from '../blame.ts'
 import type { LogFact, LogIncident, Subject } from '../blame.ts'
-import { findConflict, findOperation, hasEntry, isSameEntry, isUpToDate, lastEntryId } from '../log.ts'
+import { findConflict, findOperation, hasEntry, isSameEntry, isUpToDate, lastEntryId, lastNewIndex } from '../log.ts'
 import { isCandidate, isLeader, majorityMatchIndex } from '../protocol.ts'
 import type { AppendEntries, Command, ReplicatedLogFactTypes, Self } from '../state.ts'
 import { entriesAfter } from './describe.ts'
@@ -59,7 +59,7 @@ function entryState(self: Self, subject: Subject, detail: Detail, lastIndex: num
   const own = log[index - 1]
   const leads = isLeader(self)
   const withRole = (label: string): string => (leads ? t.states.leader({ term, entry: label }) : label)
-  const isUnread = !leads && self.inbox.some(({ body }) => carries(body, subject))
+  const isUnread = !leads && self.inbox.some(({ body, handled }) => !handled && carries(body, subject))
   if (own === undefined) return { label: withRole(t.states[isUnread ? 'unread' : 'lacks']({ index })), tone: 'idle' }
   const isOther = entry !== undefined && !isSameEntry(own, entry)
   const tone = isOther ? 'rival' : 'active'
@@ -96,14 +96,27 @@ function createLabels(incident: LogIncident, t: Text): SequenceLabels<Replicated
   }
 }
 
-/** Compares an AppendEntries with the follower's term and log. */
-function describeAppend({ id: node, disk }: Self, from: string, body: AppendEntries, { knowledge: t }: Text): string {
+/** Compares an AppendEntries with the follower's term and log. It also names `subject`, which the lanes show. */
+function describeAppend(self: Self, from: string, body: AppendEntries, subject: Subject | null, text: Text): string {
+  const { id: node, disk } = self
+  const t = text.knowledge
   const { log, term } = disk
   const { prevLog } = body
   if (body.term < term) return t.staleAppend({ node, from })
-  if (!hasEntry(log, prevLog)) return t.gap({ node, from, ...prevLog, isMissing: log.length < prevLog.index })
+  function withSubject(sentence: string, first: number, last = first): string {
+    if (subject === null) return sentence
+    const { index, entry } = subject
+    if (index > last && index <= lastNewIndex(body)) return `${sentence} ${t.carried({ index })}`
+    const isLacking = index < first && entry !== undefined && !isSameEntry(log[index - 1], entry)
+    return isLacking ? `${sentence} ${t.lacked({ index })}` : sentence
+  }
+  if (!hasEntry(log, prevLog))
+    return withSubject(t.gap({ node, from, ...prevLog, isMissing: log.length < prevLog.index }), prevLog.index)
   const index = findConflict(log, body)
-  return index === null ? t.noConflict({ node, from }) : t.conflict({ node, from, index })
+  if (index === null) return t.noConflict({ node, from })
+  let last = index
+  while (last < Math.min(log.length, lastNewIndex(body)) && log[last]?.term !== body.entriesTerm) last++
+  return withSubject(t[last === index ? 'conflict' : 'conflicts']({ node, from, index, last }), index, last)
 }
 
 function describeKnowledge(self: Self, incident: LogIncident, t: Text): string {
@@ -112,7 +125,7 @@ function describeKnowledge(self: Self, incident: LogIncident, t: Text): string {
   const { node: from = '', body } = findTrigger(incident) ?? {}
   const values = { node, term: disk.term, nodes: peers.length + 1 }
   const subject = subjectOf(incident)
-  if (body?.kind === 'append-entries') return describeAppend(self, from, body, t)
+  if (body?.kind === 'append-entries') return describeAppend(self, from, body, subject, t)
   if (body?.kind === 'request-vote') {
     if (mistake !== null && mistake.code !== 'outdatedCandidate') return describeVoter(self, from, body.term, t.raft)
     return t.knowledge.logs({ node, from, hasSameTerm: body.lastLog.term === lastEntryId(disk.log).term })
@@ -128,7 +141,7 @@ function describeKnowledge(self: Self, incident: LogIncident, t: Text): string {
     .filter(replica => replica !== node)
     .toSorted()
   // A commit covers the earlier entries too, and the story may be about one of those.
-  const isEarlier = subject !== null && subject.index < index && isSameEntry(disk.log[subject.index - 1], subject.entry)
+  const isEarlier = subject !== null && subject.index < index
   return t.knowledge.replicas({
     ...values,
     index,
@@ -175,13 +188,15 @@ function describeContext(incident: LogIncident, t: Text): LogStatement[] {
   return [...describeFate(incident, subject, t), ...commits, ...elections]
 }
 
-/** Names the entry that the lanes show, where the invariant's sentence would name a later one. */
+/** Names the entry that the lanes show, where the invariant's sentence would name another, or says that it is another. */
 function findHarm(incident: LogIncident) {
   const { invariant, values: { first, second, committedBy, conflictingTerm, index } = {} } = incident.violation ?? {}
   const subject = subjectOf(incident)
   if (subject === null || subject.index === index) return null
   if (invariant === 'log-matching' && first && second && first !== second)
     return { code: 'divergent', values: { first, second, index: subject.index }, facts: [] }
+  if (invariant === 'state-machine-safety' && first && second && index)
+    return { code: 'appliedElsewhere', values: { first, second, index }, facts: [] }
   if (invariant !== 'no-lost-commit' || conflictingTerm !== null || !committedBy || !subject.entry?.command) return null
   return {
     code: 'notDurable',

@@ -4,6 +4,8 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
 import { tierOf } from '../../../helpers/missions.ts'
 import { botSentences } from '../../review/story/bot-sentences.ts'
+import { findStoryErrors, storiesToCheck } from '../../review/story/checks.ts'
+import { playMessyRound } from '../../review/story/messy-round.ts'
 import { storyWhere } from '../../review/story/sentences.ts'
 import { playPacedClass } from '../../analysis/paced-class.ts'
 import { classRound } from '../card-students.ts'
@@ -28,6 +30,24 @@ describe('the story of a round', tierOf(mission), () => {
       'Wrong causal order: node B told a client that B1 happened before C1, but they were concurrent.',
       'Had node B compared the vectors entry by entry, client 4 would have learnt that B1 and C1 were concurrent.',
     ])
+  })
+
+  test('says what became of a dependency that had reached the node', () => {
+    const round = playMessyRound(mission, 13)
+    const checked = storiesToCheck(
+      mission,
+      round,
+      ['2889', '3271'].map(id => round.results.incidents.find(id)),
+    )
+    expect(checked.flatMap(findStoryErrors)).toEqual([])
+    expect(
+      checked.map(({ story }) => story.steps.find(({ kind }) => kind === 'knowledge')?.sentence),
+    ).toMatchInlineSnapshot(`
+      [
+        "Node D had received A8, but had not delivered E8, on which A8 depends. E8 was still waiting in its inbox.",
+        "Node A had received D9, but had not delivered B6, on which D9 depends. Its full inbox had dropped B6.",
+      ]
+    `)
   })
 
   test('shows an operation that was held back in a safe round', () => {

@@ -22,6 +22,7 @@ import type { Incident } from '#shared/sim/model/incident.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SequenceDiagram } from '#shared/sim/model/view/sequence.ts'
 import { findOverlaps } from '../../../client/model/sequence/examples.ts'
+import { findUnexplainedArrivals } from './lacked-messages.ts'
 
 /** The figure's part of a projector of 1366 by 768 pixels, and the least scale that its back row can read. */
 const PROJECTED_FIGURE = { width: 1300, height: 500 }
@@ -132,6 +133,18 @@ function checkRegrants(checked: CheckedStory): string[] {
       return unless(isExplained, `${name} regrants the lock without the release of token ${token}`)
     })
   })
+}
+
+const checkLacks = ({ mission, story }: CheckedStory): string[] => findUnexplainedArrivals(mission.id, story)
+
+/** The lanes of a log show one index. A sentence about what a follower saw must lead from its own index to that one. */
+function checkEntries({ mission, story }: CheckedStory): string[] {
+  const sentence = story.steps.find(({ kind }) => kind === 'knowledge')?.sentence ?? ''
+  const named = [...sentence.matchAll(/entr(?:y|ies)\s(\d+)(?:\sto\s(\d+))?/g)]
+  const shown = Number(/entry\s(\d+)/.exec(labelsOf({ ...diagramOf(story), messages: [] }))?.[1])
+  if (mission.id !== 'replicated-log' || named.length === 0 || Number.isNaN(shown)) return []
+  const isNamed = named.some(([, first, last = first]) => Number(first) <= shown && shown <= Number(last))
+  return unless(isNamed, `the lanes show entry ${shown}: ${sentence}`)
 }
 
 function checkMarks(checked: CheckedStory): string[] {
@@ -262,6 +275,8 @@ export const STORY_CHECKS = {
   '3. every value, node and client that a sentence mentions is drawn': checkMentions,
   '3. every drawn reply has its request': checkReplies,
   '3. every early regrant has its release': checkRegrants,
+  '3. no message that a node is said to lack reaches it unexplained': checkLacks,
+  '3. the entry that the lanes show is the one that the node decided on': checkEntries,
   '4. every drawn wrong move is marked, and a vote has one': checkMarks,
   '4. a projected diagram is legible': checkLegibility,
   '5. no wrong option of the ballot erred, and the question names no node': checkBallot,

@@ -7,11 +7,13 @@ const time = (atMs: number): string => formatClock(atMs, 'm:ss')
 
 function printDiagram({ lanes, requests, messages, faults, marks }: SequenceDiagram): string[] {
   return [
-    lanes.map(({ node, states }) => `${node}: ${states.map(({ label }) => label).join(' > ')}`),
+    lanes.map(
+      ({ node, states }) => `${node}: ${states.map(({ label, fromMs }) => `${time(fromMs)} ${label}`).join(' > ')}`,
+    ),
     requests.map(bar => `${time(bar.fromMs)}-${time(bar.toMs)} c${bar.client}@${bar.node} ${bar.label}: ${bar.reply}`),
     messages.map(
-      ({ sentMs, from, to, label, fate }) =>
-        `${time(sentMs)} ${from}${to} ${label}${fate === 'delivered' ? '' : ` (${fate})`}`,
+      ({ sentMs, endMs, from, to, label, fate }) =>
+        `${time(sentMs)}-${time(endMs)} ${from}${to} ${label}${fate === 'delivered' ? '' : ` (${fate})`}`,
     ),
     [
       ...faults.map(({ fromMs, label, nodes }) => `${time(fromMs)} ${label} ${nodes.join('')}`),
