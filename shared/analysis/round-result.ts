@@ -163,14 +163,13 @@ export function watchResult(
 }
 
 /**
- * Replays a recording up to `endMs`, at most one simulated second per `next()`, and returns its finished watcher. Its
- * decisions have their cards.
+ * Replays a recording up to `endMs`, at most one simulated second per `next()`, and returns its finished watcher. By
+ * default its decisions have their cards.
  */
 export const computeResultInSteps = (
   recording: Recording,
   mission: Mission,
   endMs = recordingEndMs(recording),
+  options: QualityOptions = { retainsCards: true },
 ): Generator<void, ResultWatcher, void> =>
-  watchReplayInSteps(recording, mission, endMs, getSim =>
-    watchResult(mission, recording.header, getSim, { retainsCards: true }),
-  )
+  watchReplayInSteps(recording, mission, endMs, getSim => watchResult(mission, recording.header, getSim, options))

@@ -68,15 +68,29 @@ export class ReplaySeeker {
     if (this.#position === null || world === undefined || world.factCount > n || world.nowMs < checkpoint.atMs)
       this.#position = this.#restore(checkpoint)
     const { sim } = this.#position
-    const results: T[] = []
-    this.#onFact = fact => void (fact.n === n && results.push(read(sim)))
+    const results: { value: T }[] = []
+    this.#onFact = fact => void (fact.n === n && results.push({ value: read(sim) }))
     try {
       // Several inputs can have the same time. Stopping between them lets the next of them be read without a rewind.
       this.#advance(this.#position, this.#clamp(atMs), () => results.length > 0)
     } finally {
       this.#onFact = null
     }
-    return results[0] ?? fail(`the round has no fact ${n} at ${atMs} ms`)
+    return (results[0] ?? fail(`the round has no fact ${n} at ${atMs} ms`)).value
+  }
+
+  /** Seeks to just before an input, given by its index among the recording's inputs. Throws if there is none. */
+  seekBeforeInput(index: number): Simulation {
+    const { atMs } = this.#inputs[index] ?? fail(`the round has no input ${index}`)
+    const checkpoint = findCheckpoint(this.#checkpoints, Math.max(0, atMs - 1))
+    const position = this.#position
+    const isUsable = position !== null && position.inputs <= index && position.sim.world.nowMs >= checkpoint.atMs
+    this.#position = isUsable ? position : this.#restore(checkpoint)
+    const { sim } = this.#position
+    for (const input of this.#inputs.slice(this.#position.inputs, index)) sim.submit(input)
+    this.#position.inputs = index
+    sim.runUntil(atMs)
+    return sim
   }
 
   /** Advances from the current position to `ms` without skipping, and passes each fact to the sink. */

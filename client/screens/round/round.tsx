@@ -3,7 +3,7 @@
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { missionForRole } from '#shared/describe/resolve-text.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
-import { isGuided } from '#shared/sim/model/stages.ts'
+import { showsRules } from '#shared/sim/model/stages.ts'
 import type { Self, NodeId, Roles } from '#shared/sim/model/types.ts'
 import type { Board, BoardSize } from '#shared/sim/model/view/board.ts'
 import type { BoardContext, Situation } from '#shared/sim/model/view/play.ts'
@@ -188,7 +188,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
     ...lastStep,
     self: { ...lastStep.self, clockMs: pacing?.question?.clockMs ?? student.round.clockMs() },
   }
-  const showsRule = pacing === undefined ? isGuided(seat.stage) : (pacing.question?.showsRule ?? !pacing.isHomework)
+  const showsRule = showsRules(seat.stage, pacing)
   const { mission, level, self } = seat
   const isCrashed = student.round.crash.value !== null
   const names = usePlayerNames(game)

@@ -7,9 +7,9 @@ import type { ActionForm } from '../../model/student/card-state.ts'
 import { Form } from '../../components/index.ts'
 import { Icon } from '../../components/icon.tsx'
 import type { PacingView, AnswerVerdict } from '#shared/analysis/decisions/self-pacing.ts'
+import { formatFieldValue } from '#shared/describe/field-value.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { texts as common } from '#text/common'
 import { texts } from '#text/play'
 import type { IdleStatus, Situation } from '#shared/sim/model/view/play.ts'
 import { describeWait, withPlayerNames } from '../../model/student/player-names.ts'
@@ -136,9 +136,6 @@ function TimestampInput({
   )
 }
 
-const formatValueWithUnit = (value: number, unit: string): string =>
-  unit === 'ms' ? common.seconds.short({ ms: value }) : unit === '' ? String(value) : `${value} ${unit}`
-
 /** Returns zeros for a timestamp. A number starts at its current value, rounded and clamped, or else at its default. */
 function initialValues({ mission, self }: SeatState, { action, fields }: ActionForm): FormValues {
   const peer = self.peers.find(id => Object.values(action).includes(id)) ?? null
@@ -181,7 +178,7 @@ function ActionFormView({ seat, form, label, onSubmit, onCancel }: ActionFormPro
           if (field.type === 'stamp' && Array.isArray(value))
             return <TimestampInput label={field.label} peers={seat.self.peers} value={value} onInput={onInput} />
           if (field.type !== 'integer' || Array.isArray(value)) return null
-          return <Slider {...field} value={value} text={formatValueWithUnit(value, field.unit)} onInput={onInput} />
+          return <Slider {...field} value={value} text={formatFieldValue(value, field.unit)} onInput={onInput} />
         })}
       </div>
       <Button kind="light" type="submit">

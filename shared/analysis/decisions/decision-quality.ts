@@ -7,11 +7,10 @@ import type { Mission } from '../../sim/model/mission.ts'
 import type { MoveCounts } from '../../sim/model/results.ts'
 import { isAdversary } from '../../sim/model/secret-roles.ts'
 import { triggerOf } from '../../sim/model/types.ts'
-import type { FactNo, NodeId } from '../../sim/model/types.ts'
+import type { FactNo, NodeId, Self } from '../../sim/model/types.ts'
 import type { NodeWorld } from '../../sim/model/world.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import { sumBy } from '../../util/arithmetic.ts'
-import { cloneJson } from '../../util/json.ts'
 import { MISTAKES_LISTED_MAX } from '../public-results.ts'
 import type { QualitySummary } from '../public-results.ts'
 import { wasAway } from '../student-score.ts'
@@ -61,12 +60,12 @@ export interface QualityOptions {
   retainsCards?: boolean
 }
 
-/** Returns the decision behind an action of a misconception's rule, if it is wrong. */
+/** Returns the decision behind a wrong action of a misconception's rule. It has its state only with `takeSnapshot`. */
 function findBotMistake(
   mission: Mission,
   { self, misconception, level }: NodeWorld,
   fact: FactOf<'acted'>,
-  retainsCards: boolean,
+  takeSnapshot: (() => Self) | null,
 ): NodeDecision[] {
   const { action, atMs, n, node, rule } = fact
   const { misconceptions, rules } = mission.protocol
@@ -86,7 +85,9 @@ function findBotMistake(
     mistake,
     request: fact.request ?? undefined,
   } as const
-  const copy = retainsCards && { judged: { self: cloneJson(before), situation: null, action, level, atMs } }
+  const copy = takeSnapshot && {
+    judged: { self: stateBefore(takeSnapshot(), action), situation: null, action, level, atMs },
+  }
   return [{ ...move, applicableRules: [], isCounted: false, card: null, label: '', ...copy }]
 }
 
@@ -107,12 +108,12 @@ export function watchDecisionQuality(
         let seat = seats[index]
         // A latecomer is not accountable for the seat's previous student.
         if (seat === undefined || (isOwn && fact.kind === 'seat-changed' && fact.reason === 'latecomer')) {
-          seat = seats[index] = new SeatDecisions(mission, index, node, retainsCards)
+          seat = seats[index] = new SeatDecisions(mission, sim, index, node, retainsCards)
           everyone.push(seat)
         }
         seat.onFact(fact, sim, node)
         if (isOwn && fact.kind === 'acted' && node.misconception !== null)
-          botMistakes.push(...findBotMistake(mission, node, fact, retainsCards))
+          botMistakes.push(...findBotMistake(mission, node, fact, retainsCards ? () => sim.snapshot(index) : null))
       }
     },
     result: () =>

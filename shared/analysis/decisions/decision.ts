@@ -19,7 +19,7 @@ export interface Decision {
   applicableRules: readonly string[]
 }
 
-/** A copy of the state and the card on which a decision was judged, with the answer that was given. */
+/** The state and the card on which a decision was judged, with the answer that was given. Do not mutate them. */
 export interface JudgedCard extends Pick<ReviewedDecision, 'self' | 'situation' | 'action'> {
   level: Level
   /** When the node had that state. It precedes the press if the answer was judged on what the card showed earlier. */

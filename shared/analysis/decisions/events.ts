@@ -27,6 +27,11 @@ export function nodeEventOf(self: Self, fact: Fact): NodeEvent | null {
 export const messageKey = (mission: MissionModel, { from, body }: InboxMessage): string =>
   `message ${body.kind} ${from} ${mission.protocol.messages[body.kind]?.subject(body) ?? ''}`
 
+/** Returns whether the node has the message and the request that an action is about. */
+export const canPerform = ({ inbox, requests }: Self, { message, request }: MissionTypes['action']): boolean =>
+  (message === undefined || inbox.some(({ n }) => n === message)) &&
+  (request === undefined || requests.some(({ n }) => n === request))
+
 /** Returns the node's state before an action. When its fact is emitted, its message is already marked as handled. */
 export const stateBefore = (self: Self, action: MissionTypes['action']): Self => ({
   ...self,

@@ -12,6 +12,12 @@ const CHANGE_KINDS: ReadonlySet<Fact['kind']> = new Set(['delivered', 'requested
 /** Bounds the states that are retained for a card that nobody answers. */
 export const SHOWN_MS_MAX = 120_000
 
+/** A state of a node, and a time at which the node had it. */
+export interface TimedState {
+  self: Self
+  atMs: SimMs
+}
+
 /** The states of one student's node during the last `GRACE_MS`, and since their card appeared. */
 export class RecentStates {
   /** Each state with the time at which it ended, oldest first. */
@@ -43,21 +49,28 @@ export class RecentStates {
 
   /** Returns each state of the grace period before `nowMs`, with the clock at its beginning and at its end. */
   before(nowMs: SimMs, current: Self): Self[] {
-    return this.#between(nowMs - GRACE_MS, nowMs, current)
+    return this.#between(nowMs - GRACE_MS, nowMs, current).map(({ self }) => self)
   }
 
   /** Like `before`, for the time for which the card has been on screen. */
   whileShown(nowMs: SimMs, current: Self): Self[] {
-    return this.#between(this.#shownSince(nowMs), nowMs, current)
+    return this.#between(this.#shownSince(nowMs), nowMs, current).map(({ self }) => self)
   }
 
-  #between(sinceMs: SimMs, nowMs: SimMs, current: Self): Self[] {
+  /** Returns the states of both periods with their times, oldest first. */
+  all(nowMs: SimMs, current: Self): TimedState[] {
+    const graceFromMs = nowMs - GRACE_MS
+    const shown = this.#between(this.#shownSince(nowMs), nowMs, current).filter(({ atMs }) => atMs < graceFromMs)
+    return [...shown, ...this.#between(graceFromMs, nowMs, current)]
+  }
+
+  #between(sinceMs: SimMs, nowMs: SimMs, current: Self): TimedState[] {
     let fromMs = Math.max(sinceMs, this.#actedAtMs)
     return [...this.#states, { self: current, untilMs: nowMs }].flatMap(({ self, untilMs }) => {
       if (untilMs < fromMs) return []
-      const atBeginning = { ...self, clockMs: self.clockMs - (untilMs - fromMs) }
+      const atBeginning = { self: { ...self, clockMs: self.clockMs - (untilMs - fromMs) }, atMs: fromMs }
       fromMs = untilMs
-      return [atBeginning, self]
+      return [atBeginning, { self, atMs: untilMs }]
     })
   }
 }

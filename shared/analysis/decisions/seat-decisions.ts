@@ -37,13 +37,15 @@ import { getOrInsert } from '../../util/collections.ts'
 import { cloneJson } from '../../util/json.ts'
 import { AttendanceTracker } from './attendance.ts'
 import type { JudgedCard, NodeDecision } from './decision.ts'
-import { nodeEventOf, stateBefore, stateBeforeStep } from './events.ts'
+import { canPerform, nodeEventOf, stateBefore, stateBeforeStep } from './events.ts'
 import { hasWrongOption, judgeAction, judgeAnswer, labelOf } from './judge-move.ts'
 import type { Verdict } from './judge-move.ts'
+import { findJudgedCard } from './judged-card.ts'
 import { pendingActions, pendingRules, pendingTasks } from './pending-tasks.ts'
 import { possibleMistakesInSetting, possibleMistakesOnCard } from './possible-mistakes.ts'
 import { Provocation } from './provocation.ts'
 import { RecentStates } from './recent-states.ts'
+import type { TimedState } from './recent-states.ts'
 import { answersTo, chooseCard, completeAction, isNoteAbout, situationsOf } from './situations.ts'
 
 type Action = MissionTypes['action']
@@ -87,10 +89,6 @@ interface CardState {
 const eventKeyOf = (event: Exclude<NodeEvent, { on: 'message' }>): string =>
   event.on === 'request' ? `request ${event.request.n}` : triggerOf(event)
 
-const canPerform = ({ inbox, requests }: Self, { message, request }: Action): boolean =>
-  (message === undefined || inbox.some(({ n }) => n === message)) &&
-  (request === undefined || requests.some(({ n }) => n === request))
-
 /** The decisions of one student in one seat. */
 export class SeatDecisions {
   /** Every press and every late card, in order. */
@@ -122,6 +120,9 @@ export class SeatDecisions {
   /** By card, the codes of the mistakes that the student has avoided by not pressing since their last press. */
   readonly #avoidedCodes = new Map<string, string[]>()
   #node: NodeWorld
+  #sim: Simulation
+  /** The state in which the latest press reached the node. It is valid only while that press is judged. */
+  #stateAtPress: Self
   #isSelfPaced = false
   #isHomework = false
   #shown: Situation | null = null
@@ -132,17 +133,20 @@ export class SeatDecisions {
   /** Since when the node has been running without a processing delay. Null while it is not. */
   #responsiveSinceMs: SimMs | null = -1
 
-  constructor(mission: Mission, seat: number, node: NodeWorld, retainsCards: boolean) {
+  constructor(mission: Mission, sim: Simulation, seat: number, node: NodeWorld, retainsCards: boolean) {
     this.#mission = mission
     this.#retainsCards = retainsCards
     this.#seat = seat
     this.#node = node
+    this.#sim = sim
+    this.#stateAtPress = node.self
     this.#provocation = new Provocation(mission, node.self.id)
   }
 
   /** Call with every fact of the cluster, in order. `node` is the seat's node in `sim`. */
   onFact(fact: Fact, sim: Simulation, node: NodeWorld): void {
     this.#node = node
+    this.#sim = sim
     this.#isSelfPaced = sim.world.settings.isSelfPaced === true
     this.#isHomework = sim.world.settings.isHomework === true
     const isOwn = fact.node === node.self.id
@@ -171,8 +175,9 @@ export class SeatDecisions {
         this.participation.hasAnswered = true
         return
       }
+      this.#stateAtPress = wasHandled || isCardNote(fact.action) ? node.self : stateBefore(node.self, fact.action)
       if (isCardNote(fact.action)) this.#onNote(fact)
-      else this.#onMove(fact, wasHandled ? node.self : stateBefore(node.self, fact.action))
+      else this.#onMove(fact, this.#stateAtPress)
       if (fact.isAutomatic) this.#onAutomaticAnswer(fact)
       if (isCardNote(fact.action)) return
     }
@@ -293,15 +298,27 @@ export class SeatDecisions {
       request: this.#node.requestIds[request ?? -1],
       arrival: kind === 'wait' && event?.on === 'message' ? this.#factOf(event) : undefined,
       label: answer === null ? '' : labelOf(this.#mission, verdict, answer),
-      ...(this.#retainsCards && { judged: this.#copyCard(kind, atMs, verdict, answer) }),
+      ...(this.#retainsCards && { judged: this.#copyCard(atMs, verdict, answer) }),
     }
   }
 
-  #copyCard(kind: NodeDecision['kind'], atMs: SimMs, verdict: Verdict, answer: PartialAction | null): JudgedCard {
-    const { self, situation } = verdict
+  /** `answer` is null for an overdue card. */
+  #copyCard(nowMs: SimMs, verdict: Verdict, answer: PartialAction | null): JudgedCard {
+    const { level } = this.#node
+    const now = { self: answer === null ? verdict.self : this.#stateAtPress, atMs: nowMs }
+    const states = (): TimedState[] => (this.#isSelfPaced ? [now] : this.#recentStates.all(nowMs, now.self))
+    const found = answer && findJudgedCard(this.#mission, level, verdict, answer, states())
+    const { self, atMs, situation } = found ?? { ...now, situation: verdict.situation }
     const action = answer === null || isWait(answer) ? 'nothing' : completeAction(this.#mission, self, answer)
-    const earlierByMs = kind === 'late' ? 0 : Math.max(0, this.#node.self.clockMs - self.clockMs)
-    return { ...cloneJson({ self, situation, action }), level: this.#node.level, atMs: atMs - earlierByMs }
+    return { ...cloneJson({ situation, action }), self: this.#retain(self), level, atMs }
+  }
+
+  /** Returns a state that later steps leave as it is. It shares its unchanged parts with the node's other snapshots. */
+  #retain(self: Self): Self {
+    if (self.disk !== this.#node.self.disk) return self
+    const { disk, memory } = this.#sim.snapshot(this.#seat)
+    const inbox = self.inbox.map(message => (message.handled ? message : { ...message }))
+    return { ...self, disk, memory, inbox, requests: [...self.requests] }
   }
 
   /** Records a Wait or a warned press. Neither changes the node, so neither provokes anything. */

@@ -31,6 +31,10 @@ export const agreesWith = (offered: PartialAction, action: PartialAction): boole
   isSameMove(offered, action) &&
   Object.entries(offered).every(([name, value]) => action[name] === undefined || action[name] === value)
 
+/** Returns whether one of a card's buttons, or of those that they lead to, agrees with an action. */
+export const offersAction = ({ options }: Situation, action: PartialAction): boolean =>
+  actionsOf(options).some(offered => agreesWith(offered, action))
+
 /** Returns the message or the request that an action is about, if any. */
 const subjectOf = ({ inbox, requests }: Self, action: Action) =>
   inbox.find(({ n }) => n === action.message) ?? requests.find(({ n }) => n === action.request) ?? null

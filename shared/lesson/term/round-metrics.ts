@@ -29,6 +29,8 @@ export function computeRoundMetrics(mission: Mission, text: string): RoundMetric
   const { header } = recording
   const endMs = recordingEndMs(recording)
   const isScored = outdated === null && isPlayable(header.settings)
-  const watcher = isScored ? runToCompletion(computeResultInSteps(recording, mission, endMs)) : null
+  const watcher = isScored
+    ? runToCompletion(computeResultInSteps(recording, mission, endMs, { retainsCards: false }))
+    : null
   return roundMetricsOf({ header, inputs: inputsOf(recording), endMs }, watcher)
 }

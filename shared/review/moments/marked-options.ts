@@ -10,6 +10,7 @@ import {
   isSameMove,
   waitActionFor,
 } from '../../analysis/decisions/situations.ts'
+import { formatFieldValue } from '../../describe/field-value.ts'
 import { formatLogicalTimestamp } from '../../sim/model/fields.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { Mistake } from '../../sim/model/mistake.ts'
@@ -23,18 +24,22 @@ export interface MarkedOption extends Pick<DecisionOption, 'id' | 'label' | 'not
   pressed: { detail: string; mistake: Mistake | null } | null
   /** Set on the option that a correct node takes. */
   right: { detail: string } | null
-  /** Whether the mission's `judge` accepts it, or one of the options that it leads to. */
+  /** Whether the mission's `judge` accepts it or one of the options that it leads to, or the score accepted it. */
   isAllowed: boolean
 }
 
 type Answer = PartialAction | 'nothing'
 
-/** Returns the option that leads to an answer. An exact match wins over one that differs in a value. */
+/**
+ * Returns the option that leads to an answer. An exact match wins over one that differs in a value, and that over one
+ * for another copy of the message.
+ */
 function optionFor(options: readonly DecisionOption[], answer: Answer): DecisionOption | undefined {
   if (answer === 'nothing' || isWait(answer)) return options.find(({ choice }) => choice === 'wait')
   const offering = (matches: typeof isSameMove) =>
     options.find(option => actionsOf([option]).some(offered => matches(offered, answer)))
-  return offering(agreesWith) ?? offering(isSameMove)
+  const isAboutCopy: typeof isSameMove = ({ message: _copy, ...offered }, action) => agreesWith(offered, action)
+  return offering(agreesWith) ?? offering(isSameMove) ?? offering(isAboutCopy)
 }
 
 /** Returns the nested option that an answer took, or the values that the student had to supply. */
@@ -47,7 +52,7 @@ function detailOf(mission: Mission, card: JudgedCard, { choice }: DecisionOption
     .flatMap(([name, field]) => {
       const value = answer[name]
       if (field.type === 'stamp' && Array.isArray(value)) return formatLogicalTimestamp(value.map(Number))
-      if (field.type === 'integer' && typeof value === 'number') return `${value} ${field.unit}`.trim()
+      if (field.type === 'integer' && typeof value === 'number') return formatFieldValue(value, field.unit)
       if (field.type === 'choice' && typeof value === 'string') return field.names?.[value] ?? value
       return field.type === 'peer' && typeof value === 'string' ? value : []
     })
@@ -63,21 +68,26 @@ export function markOptions(
   const { self, situation, level, action } = card
   if (situation === null) return []
   const correct = correctAnswerTo(mission, level, self, situation)
-  const rightOption = correct === null ? undefined : optionFor(situation.options, correct)
   const pressedOption = kind === 'late' ? undefined : optionFor(situation.options, action)
+  const correctOption = correct === null ? undefined : optionFor(situation.options, correct)
   const isAccepted = (answer: PartialAction): boolean =>
     !mission.protocol.actions[answer.kind]?.refusal?.(self, completeAction(mission, self, answer)) &&
     judgeAnswer(mission, self, situation, answer) === null
   return situation.options.map(option => {
     const { id, label, note, choice } = option
     const answers = choice === 'wait' ? [waitActionFor(situation)] : actionsOf([option])
+    const pressed = option === pressedOption ? { detail: detailOf(mission, card, option, action), mistake } : null
+    const right = correct && option === correctOption ? { detail: detailOf(mission, card, option, correct) } : null
+    // The score's verdict wins. A wrong answer's option can still be the right one, but only with another detail.
+    const isRejected =
+      pressed !== null && mistake !== null && (pressed.detail === '' || pressed.detail === right?.detail)
     return {
       id,
       label,
       ...(note !== undefined && { note }),
-      pressed: option === pressedOption ? { detail: detailOf(mission, card, option, action), mistake } : null,
-      right: correct !== null && option === rightOption ? { detail: detailOf(mission, card, option, correct) } : null,
-      isAllowed: option === rightOption || answers.some(isAccepted),
+      pressed,
+      right: isRejected ? null : right,
+      isAllowed: !isRejected && (right !== null || pressed?.mistake === null || answers.some(isAccepted)),
     }
   })
 }

@@ -1,22 +1,34 @@
 // Rebuilds a moment of a finished round: what one node had on its screen, and what was true. The replay page, the
 // projector view, the debrief and Compare screens all take their moments from here.
 
-import type { NodeDecision } from '../../analysis/decisions/decision.ts'
-import { chooseCard, situationsOf } from '../../analysis/decisions/situations.ts'
+import type { JudgedCard, NodeDecision } from '../../analysis/decisions/decision.ts'
+import {
+  chooseCard,
+  completeAction,
+  isNoteAbout,
+  offersAction,
+  situationsOf,
+} from '../../analysis/decisions/situations.ts'
 import { incidentIdOf } from '../../analysis/incidents/builder.ts'
 import { subjectOf } from '../../analysis/incidents/involvement.ts'
 import type { ResultWatcher } from '../../analysis/round-result.ts'
+import { inputsOf } from '../../recording/format.ts'
 import { ReplaySeeker } from '../../recording/seek.ts'
 import type { SeekableRound } from '../../recording/seek.ts'
 import { fail } from '../../sim/model/assert.ts'
-import type { Fact } from '../../sim/model/facts.ts'
+import type { Fact, FactOf } from '../../sim/model/facts.ts'
 import type { Incident, IncidentId } from '../../sim/model/incident.ts'
-import { isGuided } from '../../sim/model/stages.ts'
+import type { Input, RecordedAction } from '../../sim/model/inputs.ts'
+import { showsRules } from '../../sim/model/stages.ts'
 import type { NodeId, Self, SimMs } from '../../sim/model/types.ts'
+import type { PartialAction } from '../../sim/model/view/board.ts'
 import type { ReviewedDecision, Situation } from '../../sim/model/view/play.ts'
-import { cloneJson } from '../../util/json.ts'
+import { isCardNote } from '../../sim/model/wait.ts'
+import { toLocalAction } from '../../sim/node/student-action.ts'
+import { cloneJson, sameJson } from '../../util/json.ts'
 import { markOptions } from './marked-options.ts'
 import type { MarkedOption } from './marked-options.ts'
+import { PacingHistory } from './pacing-history.ts'
 import { snapshotGroundTruth } from './truth.ts'
 
 /** What a node had on its screen at one instant. Later seeks leave it as it is. */
@@ -37,7 +49,10 @@ export interface DecisionMoment {
   source: NodeDecision
   /** As `Incident.decision`. */
   fact: Fact
-  /** The board and the card before the press. */
+  /**
+   * The board and the card before the press. If only a grace period made the answer right, they are the last on which
+   * it was. A mistake that a slow or paused node made of a press has the state in which the node performed it.
+   */
   screen: NodeScreen
   /** The card's options. Empty if no card offered the move. */
   options: readonly MarkedOption[]
@@ -47,11 +62,26 @@ export interface DecisionMoment {
   decision: ReviewedDecision
 }
 
+/** Returns whether a fact is the performance of a recorded action. */
+function performs(fact: FactOf<'acted'>, { message, request, ...fields }: RecordedAction): boolean {
+  const performed: PartialAction = fact.action
+  // The id of a duplicate adds its number to the message's id.
+  const isSameMessage = message === undefined || `${message} `.startsWith(`${fact.message} `)
+  return (
+    isSameMessage &&
+    (request ?? null) === fact.request &&
+    Object.entries(fields).every(([name, value]) => sameJson(performed[name], value))
+  )
+}
+
 /** Gives access to the moments of a round in any order. The recording must be one that this version reproduces. */
 export class RoundMoments {
   readonly #round: SeekableRound
   readonly #results: ResultWatcher
   readonly #seeker: ReplaySeeker
+  readonly #inputs: readonly Input[]
+  /** Null unless the round is self-paced. */
+  readonly #pacing: PacingHistory | null
   readonly #moments = new Map<NodeDecision, DecisionMoment>()
 
   /** `results` is the round's finished evaluation, whose decisions have their cards (`retainsCards`). */
@@ -59,11 +89,44 @@ export class RoundMoments {
     this.#round = round
     this.#results = results
     this.#seeker = new ReplaySeeker(round)
+    this.#inputs = inputsOf(round.recording)
+    this.#pacing = round.recording.header.settings.isSelfPaced ? new PacingHistory(round) : null
   }
 
-  get #isUnguided(): boolean {
-    const { stage, isHomework } = this.#round.recording.header.settings
-    return isHomework === true || !isGuided(stage)
+  #isUnguidedAt(...point: Parameters<PacingHistory['viewAt']>): boolean {
+    return !showsRules(this.#round.recording.header.settings.stage, this.#pacing?.viewAt(...point))
+  }
+
+  /** Returns the index of a student's input if a slow or paused node performed it later, and otherwise null. */
+  #findDelayedInput(fact: Fact): number | null {
+    if (fact.kind !== 'acted' || fact.rule !== null) return null
+    const seat = this.#round.recording.header.nodes.indexOf(fact.node)
+    // A page does not send an action again while the node has yet to perform it.
+    const index = this.#inputs.findLastIndex(
+      input => input.kind === 'act' && input.seat === seat && input.atMs <= fact.atMs && performs(fact, input.action),
+    )
+    return (this.#inputs[index]?.atMs ?? Infinity) < fact.atMs ? index : null
+  }
+
+  /** Returns the state and the card on which an input was pressed. Null if none of the cards then had that button. */
+  #cardAtInput(index: number, judged: JudgedCard): JudgedCard | null {
+    const { mission } = this.#round
+    const input = this.#inputs[index]
+    if (input?.kind !== 'act') return null
+    const sim = this.#seeker.seekBeforeInput(index)
+    const node = sim.world.nodes[input.seat] ?? fail(`the cluster has no seat ${input.seat}`)
+    const resolved = toLocalAction(node, input.action)
+    if (!resolved.ok) return null
+    const sent: PartialAction = { ...resolved.local, kind: input.action.kind }
+    // The screen of a paused node stands still, and so does the clock on it.
+    const self = cloneJson(node.pausedAtMs === null ? sim.self(input.seat) : node.self)
+    const open = situationsOf(mission, node.level, self)
+    const offering = open.filter(card => (isCardNote(sent) ? isNoteAbout(sent, card) : offersAction(card, sent)))
+    const isJudged = ({ key }: Situation): boolean => key === judged.situation?.key
+    const situation = offering.find(isJudged) ?? offering[0] ?? open.find(isJudged) ?? null
+    if (situation === null && judged.situation !== null) return null
+    const action = isCardNote(sent) ? judged.action : completeAction(mission, self, sent)
+    return { self, situation, action, level: node.level, atMs: input.atMs }
   }
 
   /** Returns the presses and overdue cards of a node's last student, in order. The scored ones have `isCounted`. */
@@ -85,10 +148,17 @@ export class RoundMoments {
     const { mission } = this.#round
     const { trace, incidents } = this.#results
     const judged = source.judged ?? fail('the round was evaluated without its cards')
-    const { self, situation, action, atMs } = judged
     const event = trace.facts[source.fact] ?? fail(`the round has no fact ${source.fact}`)
+    const delayed = source.kind === 'late' ? null : this.#findDelayedInput(event)
+    const card = (delayed === null || source.mistake !== null ? null : this.#cardAtInput(delayed, judged)) ?? judged
+    const { self, situation, action, atMs } = card
     const incident = source.mistake === null ? null : incidents.find(incidentIdOf(source))
-    const isUnguided = this.#isUnguided
+    const isUnguided =
+      source.kind === 'late'
+        ? this.#isUnguidedAt('atMs', source.atMs)
+        : delayed === null
+          ? this.#isUnguidedAt('factCount', event.n)
+          : this.#isUnguidedAt('inputCount', delayed)
     const truth =
       source.kind === 'late'
         ? snapshotGroundTruth(this.#seeker.seek(source.atMs))
@@ -97,7 +167,7 @@ export class RoundMoments {
       source,
       fact: incident?.decision ?? event,
       screen: { atMs, state: 'ok', self, situation, isUnguided },
-      options: markOptions(mission, source, judged),
+      options: markOptions(mission, source, card),
       incident,
       decision: {
         self,
@@ -116,7 +186,7 @@ export class RoundMoments {
 
   /**
    * Returns a node's screen after everything that happened up to `atMs`. Of several open cards, it has the one that
-   * the student answered next. A bot has no card.
+   * the pacer had chosen, or else the one that the student answered next. A bot has no card.
    */
   screenAt(node: NodeId, atMs: SimMs): NodeScreen {
     const sim = this.#seeker.seek(atMs)
@@ -125,10 +195,19 @@ export class RoundMoments {
     const state = !isUp ? 'crashed' : pausedAtMs === null ? 'ok' : 'paused'
     const self = cloneJson(sim.self(seat))
     const open = state === 'ok' && playedBy === 'student' ? situationsOf(this.#round.mission, level, self) : []
+    const pacing = this.#pacing?.viewAt('atMs', atMs)
+    const situation =
+      pacing === undefined
+        ? this.#findShownCard(node, atMs, open)
+        : (open.find(({ key }) => key === pacing.key) ?? null)
+    return { atMs, state, self, situation, isUnguided: this.#isUnguidedAt('atMs', atMs) }
+  }
+
+  /** Returns the open card that a node's student answered next, or else the one that a page shows first. */
+  #findShownCard(node: NodeId, atMs: SimMs, open: readonly Situation[]): Situation | null {
     const next = this.#results.quality
       .decisions()
       .find(other => other.node === node && other.atMs > atMs && open.some(({ key }) => key === other.card?.key))
-    const situation = open.find(({ key }) => key === next?.card?.key) ?? chooseCard(open, null, () => false)
-    return { atMs, state, self, situation, isUnguided: this.#isUnguided }
+    return open.find(({ key }) => key === next?.card?.key) ?? chooseCard(open, null, () => false)
   }
 }

@@ -82,6 +82,15 @@ export const isPlayable = ({ stage, level }: { stage?: Stage | undefined; level:
 export const isGuided = (stage: Stage | undefined): boolean => stage === undefined || stage === 'guided'
 
 /**
+ * Returns whether a student's card states its facts and its rule now, and their board draws conclusions. In a
+ * self-paced round that depends on the question, so `pacing` must be its `PacingView`.
+ */
+export const showsRules = (
+  stage: Stage | undefined,
+  pacing: { isHomework: boolean; question: { showsRule: boolean } | null } | undefined,
+): boolean => (pacing === undefined ? isGuided(stage) : (pacing.question?.showsRule ?? !pacing.isHomework))
+
+/**
  * Returns whether a cluster that starts with these players gets its stage's cooperative setup. It needs two students:
  * among bots, the setup would only make a student wait.
  */
