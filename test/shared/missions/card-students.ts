@@ -7,7 +7,7 @@ import type { DecisionCardController, DecisionCardView } from '#client/model/stu
 import { includesFields } from '#client/model/student/action-queue.ts'
 import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
 import { SelfPacing } from '#shared/analysis/decisions/self-pacing.ts'
-import type { AnswerVerdict } from '#shared/analysis/decisions/self-pacing.ts'
+import type { AnswerVerdict, PacingView } from '#shared/analysis/decisions/self-pacing.ts'
 import { correctAnswerTo } from '#shared/analysis/decisions/correct-answer.ts'
 import { backlogOf } from '#shared/analysis/decisions/pending-tasks.ts'
 import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
@@ -85,6 +85,15 @@ export interface Look {
   queue: Situation[]
 }
 
+/** What a student's page shows. The simulation goes on changing `self`. */
+export interface Page {
+  seat: number
+  atMs: SimMs
+  self: Self
+  card: DecisionCardView
+  pacing: PacingView | undefined
+}
+
 export interface DecisionCardRoundOptions {
   seed: number
   /** Default: none, so that the round has the mission's default fault plan. */
@@ -119,7 +128,22 @@ export interface DecisionCardRoundOptions {
   extraSteps?: readonly PlanStep[]
   /** The students stop halfway through the round. In a class, bots then stand in as they do on the server. */
   stopsHalfway?: 'absent' | 'idle'
+  /** Changes of seats, in order. Each takes effect at the first look from its time on. */
+  seatChanges?: readonly Extract<Input, { kind: 'seat' }>[]
+  /** The percentage of warnings after which a student draws back. Default: none. */
+  withdrawPercent?: number
+  /** Whether a student finishes their answer on the screen of a node that has just been paused. */
+  pressesWhilePaused?: boolean
+  /** The time that a press takes to reach its node, below `LOOK_INTERVAL_MS`. Not for a self-paced round. */
+  transitMs?: SimMs
   onLook?(look: Look): void
+  /** Called at each look at a running node, after any answer. */
+  onPage?(page: Page): void
+  /**
+   * Called for each press that sends an action, with the ids of the pressed options, outermost first. The function
+   * that it returns is called with the node's state just before the action is submitted, if it is.
+   */
+  onPress?(page: Page, action: PartialAction, optionIds: readonly string[]): (self: Self) => void
   /** Called with what a self-paced round says about each answer. */
   onVerdict?(verdict: AnswerVerdict): void
   onFact?(fact: Fact, sim: Simulation): void
@@ -171,6 +195,8 @@ interface Round {
   options: DecisionCardRoundOptions
   pacing: SelfPacing | null
   submit(input: Input): void
+  /** The submissions of the presses that have yet to reach their nodes. */
+  inTransit: (() => void)[]
   drawBetween(min: number, max: number): number
 }
 
@@ -192,6 +218,8 @@ class Student {
   #pageOnlyMs = 0
   #hasSetSliders = false
   #lastSent: PartialAction | null = null
+  #page: Page | null = null
+  #pressedIds: readonly string[] = []
   /** The time on the wall clock for which work has been pending since the student stopped playing. */
   #idleMs = 0
 
@@ -213,7 +241,9 @@ class Student {
     const node = sim.world.nodes[seat]
     if (this.#round.pacing !== null) return this.#lookSelfPaced(this.#round.pacing, atMs)
     if (options.stopsHalfway && 2 * atMs >= sim.world.settings.durationMs) return this.#stayAway(options.stopsHalfway)
+    if (node?.playedBy === 'bot') return
     if (node?.isUp !== true || node.pausedAtMs !== null) {
+      if (options.pressesWhilePaused && node?.isUp && this.#thought !== null) this.#answerWhilePaused(atMs)
       this.#thought = null
       this.#hasSetSliders &&= node?.isUp === true
       return options.onLook?.({ sim, seat, atMs, self: null, situations: [], queue: [] })
@@ -233,6 +263,29 @@ class Student {
     // The page disables a button until a slow node has performed its action.
     else if (atMs >= this.#thought.answerAtMs && node.backlog.every(({ kind }) => kind !== 'act'))
       this.#answer(self, shown, atMs)
+  }
+
+  /** Passes the page to `onPage`, unless the node is down or a bot plays it. */
+  report(): void {
+    const { sim, options } = this.#round
+    const node = sim.world.nodes[this.#seat]
+    if (options.onPage === undefined || !node?.isUp || node.pausedAtMs !== null || node.playedBy === 'bot') return
+    this.#view()
+    if (this.#page !== null) options.onPage(this.#page)
+  }
+
+  #answerWhilePaused(atMs: SimMs): void {
+    const { situation } = this.#view()
+    const isBusy = this.#round.sim.world.nodes[this.#seat]?.backlog.some(({ kind }) => kind === 'act')
+    if (situation !== null && situation.key === this.#thought?.key && !isBusy)
+      this.#answer(this.#self(), situation, atMs)
+  }
+
+  /** Returns the node's state as its page has it. The clock of a paused node's page stands still. */
+  #self(): Self {
+    const { sim } = this.#round
+    const node = sim.world.nodes[this.#seat]
+    return node === undefined || node.pausedAtMs === null ? sim.self(this.#seat) : { ...node.self }
   }
 
   #lookSelfPaced(pacing: SelfPacing, atMs: SimMs): void {
@@ -270,19 +323,26 @@ class Student {
   #view(): DecisionCardView {
     const { mission, sim } = this.#round
     const { level, stage } = sim.world.settings
-    return this.#cards.update(
-      { round: 1, mission, level, stage, self: sim.self(this.#seat) },
-      false,
-      this.#round.pacing?.view,
-    )
+    const self = this.#self()
+    const pacing = this.#round.pacing?.view
+    const card = this.#cards.update({ round: 1, mission, level, stage, self }, false, pacing)
+    this.#page = { seat: this.#seat, atMs: sim.world.nowMs, self, card, pacing }
+    return card
   }
 
   #send(action: PartialAction): void {
-    const { mission, sim } = this.#round
+    const { mission, sim, options, inTransit } = this.#round
     const seat = this.#seat
-    const parsed = parseAction({ mission, sim }, seat, action)
+    const onArrival = this.#page && options.onPress?.(this.#page, action, this.#pressedIds)
+    const arrive = (): void => {
+      const parsed = parseAction({ mission, sim }, seat, action)
+      if (!parsed.ok) return
+      onArrival?.(this.#self())
+      this.#round.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action: parsed.action })
+    }
     this.#lastSent = action
-    if (parsed.ok) this.#round.submit({ kind: 'act', atMs: sim.world.nowMs, seat, action: parsed.action })
+    if (options.transitMs === undefined) arrive()
+    else inTransit.push(arrive)
   }
 
   #setSliders(): void {
@@ -333,9 +393,10 @@ class Student {
 
   /** Presses the options of `path`, supplies any missing fields, and confirms a warning. */
   #press(path: readonly string[], answer: PartialAction): void {
-    const { mission, sim } = this.#round
+    const { mission, options } = this.#round
     const cards = this.#cards
-    const complete = completeAction(mission, sim.self(this.#seat), answer)
+    const complete = completeAction(mission, this.#self(), answer)
+    this.#pressedIds = path
     for (const id of path) cards.press(id)
     let view = this.#view()
     const isOnCard = path.length > 0 && (view.prompt === null || view.feedback?.kind === 'alert')
@@ -343,12 +404,14 @@ class Student {
       cards.act(complete)
       view = this.#view()
     }
-    if (view.feedback?.kind === 'alert') {
+    const drawsBack = (percent = 0): boolean => percent > 0 && this.#round.drawBetween(0, 99) < percent
+    if (view.feedback?.kind === 'alert' && !drawsBack(options.withdrawPercent)) {
       this.#pageOnlyMs += CONFIRM_MS_MIN
       if (isOnCard) cards.press(path.at(-1) ?? '')
       else cards.act(complete)
     }
     cards.cancel()
+    this.#pressedIds = []
   }
 }
 
@@ -424,13 +487,24 @@ export function runDecisionCards(
     else pacing.submit(input)
     plan.markApplied(input)
   }
-  const round = { mission, sim, options, pacing, submit, drawBetween }
+  const round: Round = { mission, sim, options, pacing, submit, inTransit: [], drawBetween }
   const students = settings.playedBy.flatMap((player, seat) => (player === 'student' ? new Student(round, seat) : []))
   const intervalMs = LOOK_INTERVAL_MS * Math.max(1, mission.setup.speed(settings.level))
-  for (let atMs = intervalMs; atMs < untilMs; atMs += intervalMs) {
+  const seatChanges = [...(options.seatChanges ?? [])]
+  function runUntil(atMs: SimMs): void {
     runPlanUntil(sim, leaders, plan, atMs + 1, submit)
     sim.runUntil(atMs)
+  }
+  for (let atMs = intervalMs; atMs < untilMs; atMs += intervalMs) {
+    runUntil(atMs)
+    const dueCount = seatChanges.filter(change => change.atMs <= atMs).length
+    for (const change of seatChanges.splice(0, dueCount)) submit({ ...change, atMs })
     for (const student of students) student.look(atMs)
+    // A press can make an event due at once.
+    sim.runUntil(atMs)
+    for (const student of students) student.report()
+    if (round.inTransit.length > 0) runUntil(Math.min(untilMs - 1, atMs + (options.transitMs ?? 0)))
+    for (const arrive of round.inTransit.splice(0)) arrive()
   }
   submit({ kind: 'end', atMs: untilMs })
   return { seed, settings, inputs }
