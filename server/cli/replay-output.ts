@@ -1,3 +1,4 @@
+import { untracedIncidents } from '#shared/analysis/incidents/untraced.ts'
 import type { Measurement } from '#shared/analysis/mission-metrics.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
 import { computeResultInSteps } from '#shared/analysis/round-result.ts'
@@ -5,13 +6,14 @@ import { describeViolation, describeFact } from '#shared/describe/facts.ts'
 import { formatClusterResult, formatMoves, formatServedCounts } from '#shared/describe/results.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
-import { reportIncidentsInSteps } from '#shared/review/report/incidents.ts'
+import { reportIncidentsInSteps, toReportedIncident } from '#shared/review/report/incidents.ts'
 import type { ReportedIncident, ReportedViolation } from '#shared/review/report/report.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { isVerified, versionsOf } from '#shared/recording/replay.ts'
 import type { ReplayResult, RecordedAndCurrentVersions } from '#shared/recording/replay.ts'
 import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { isPlayable } from '#shared/sim/model/stages.ts'
 import type { Metric } from '#shared/sim/model/metric.ts'
 import { texts as incidentText } from '#text/incident'
 import { texts as resultText } from '#text/results'
@@ -95,11 +97,39 @@ export function computeOutcome(
   facts: readonly Fact[],
   endMs: SimMs,
 ): RoundOutcome {
-  const watcher = runToCompletion(computeResultInSteps(recording, mission, endMs))
+  const watcher = runToCompletion(computeResultInSteps(recording, mission, endMs, { retainsCards: false }))
   const violations = facts.filter(fact => fact.kind === 'violated')
   return {
     result: watcher.result(),
     incidents: runToCompletion(reportIncidentsInSteps(watcher, mission)),
+    violations: violations.map(violation => describeReportedViolation(violation, facts, mission)),
+  }
+}
+
+/** How a recorded round went. */
+export interface RecordedOutcome extends Omit<RoundOutcome, 'result'> {
+  /** Null if the round was played by other rules. Its incidents then blame nobody. */
+  result: RoundResult | null
+}
+
+/**
+ * Returns the outcome of a replayed recording. It judges no answer of a round that another version of the mission
+ * recorded, or that students played without today's cards.
+ */
+export function outcomeOfReplay({
+  recording,
+  mission,
+  facts,
+  violations,
+  endMs,
+  version,
+}: ReplayResult): RecordedOutcome {
+  const { settings } = recording.header
+  if (version === 'same' && (isPlayable(settings) || !settings.playedBy.includes('student')))
+    return computeOutcome(recording, mission, facts, endMs)
+  return {
+    result: null,
+    incidents: untracedIncidents(violations).map(incident => toReportedIncident(incident, mission)),
     violations: violations.map(violation => describeReportedViolation(violation, facts, mission)),
   }
 }

@@ -70,6 +70,16 @@ describe('replayRecording', () => {
     expect(replayRecording(recording)).toEqual(report)
   })
 
+  test('neither scores nor blames in a recording of another version of the mission', () => {
+    const parsed = parseRecording(recording)
+    if (!parsed.ok) throw new Error(parsed.error)
+    const { header, entries } = parsed.recording
+    const older = replayRecording(encodeRecording({ header: { ...header, missionVersion: 0 }, entries }))
+    expect(report.incidents.some(({ node }) => node !== null)).toBe(true)
+    expect(older).toMatchObject({ result: null, violations: report.violations, isVerified: true })
+    expect(new Set(older.incidents.map(({ node }) => node))).toEqual(new Set([null]))
+  })
+
   test('reports damage, and does not call the round verified', () => {
     const damage = expect.stringContaining('damaged')
     expect(replayRecording(recording.slice(0, -20))).toMatchObject({ isVerified: false, damage })

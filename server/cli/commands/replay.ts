@@ -4,14 +4,13 @@ import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { replay, versionsOf } from '#shared/recording/replay.ts'
 import type { ReplayResult } from '#shared/recording/replay.ts'
 import { measureRound } from '#shared/analysis/mission-metrics.ts'
-import { computeOutcome, formatIncidents, formatObjective, formatResult, versionLines } from '../replay-output.ts'
+import { formatIncidents, formatObjective, formatResult, outcomeOfReplay, versionLines } from '../replay-output.ts'
 import { formatCount, formatMetric, formatInteger } from '../print.ts'
 import type { CommandDefinition, CommandResult } from '../definition.ts'
 import { RECORDING_DESCRIPTION } from '../options.ts'
 import type { OptionsOf } from '../options.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { readRecording } from '../parse-recording.ts'
-import { isPlayable } from '#shared/sim/model/stages.ts'
 import { texts as reportText } from '#text/report-metrics'
 
 const DESCRIPTION = `Runs a recording again, compares its digests on the way, and prints its result,
@@ -37,10 +36,8 @@ function runReplay(file: string, options: OptionsOf<typeof declareReplay>): Comm
   const { mission, recording, damage } = readRecording(file)
   const replayed = replay(mission, recording, damage)
   const { header } = replayed.recording
-  const outcome = computeOutcome(replayed.recording, mission, replayed.facts, replayed.endMs)
-  const { incidents, violations } = outcome
-  // Students' moves are judged as answers to cards, which earlier kinds of round did not have.
-  const result = isPlayable(header.settings) || !header.settings.playedBy.includes('student') ? outcome.result : null
+  const outcome = outcomeOfReplay(replayed)
+  const { result, incidents, violations } = outcome
   const missed = measureRound(mission, header, replayed.facts, replayed.endMs).filter(({ met }) => met === false)
   const status = violations.length > 0 || !replayed.digestOk || replayed.damage !== null ? 1 : 0
   if (options.json === true) {
@@ -61,7 +58,6 @@ function runReplay(file: string, options: OptionsOf<typeof declareReplay>): Comm
       divergedAtFact: replayed.divergedAtFact,
       damage: replayed.damage,
       ...outcome,
-      result,
       // The value of each metric that missed its objective.
       missed: Object.fromEntries(missed.map(({ id, value }) => [id, value])),
     }
@@ -82,9 +78,6 @@ function runReplay(file: string, options: OptionsOf<typeof declareReplay>): Comm
       digestLine(replayed),
       ...(replayed.damage === null ? [] : [`Damaged: ${replayed.damage}`]),
       '',
-      ...(replayed.version === 'same' || result === null
-        ? []
-        : ['Scored by the rules of this version, which may differ from those of the round:']),
       ...(result === null ? [reportText.noResult] : formatResult(result)),
       '',
       ...formatIncidents(incidents, violations.length, violations),

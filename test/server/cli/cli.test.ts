@@ -228,6 +228,7 @@ describe('netsplit replay', () => {
     expect((await netsplit(['replay', bare])).out).toContain(`\n${versions} It may replay to different facts.\n`)
     expect(JSON.parse((await netsplit(['replay', path, '--json'])).out)).toMatchObject({
       version: 'other',
+      result: null,
       versions: { recorded: { mission: 0 }, current: { mission: header.missionVersion } },
     })
     expect([(await netsplit(['report', path])).err, (await netsplit(['report', bare])).err]).toEqual([
