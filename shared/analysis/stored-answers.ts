@@ -11,7 +11,7 @@ import type { NodeDecision } from './decisions/decision.ts'
 export const STORED_ANSWERS_MAX = 450
 
 /** An answer without its time. `about` and `choice` are as in `Decision`. */
-type AnswerKind = {
+export type StoredAnswer = {
   about: Trigger
   choice: string
   /** Absent if the answer was right. */
@@ -22,7 +22,7 @@ type AnswerKind = {
 
 /** A round repeats a few kinds of answer, so each is stored once. Thirty answers take less than 1 kB as JSON. */
 export type StoredAnswers = {
-  kinds: readonly AnswerKind[]
+  kinds: readonly StoredAnswer[]
   /** Every answer that the score counts, in order. `kind` is an index into `kinds`. */
   list: readonly (readonly [atMs: SimMs, kind: number])[]
 }
@@ -34,10 +34,10 @@ export type StoredAnswers = {
 export function storedAnswersOf(decisions: readonly NodeDecision[]): StoredAnswers | null {
   const answers = decisions.filter(({ isCounted }) => isCounted)
   if (answers.length > STORED_ANSWERS_MAX) return null
-  const kinds: AnswerKind[] = []
+  const kinds: StoredAnswer[] = []
   const indexes = new Map<string, number>()
   const list = answers.map(({ atMs, about, choice, mistake, kind }) => {
-    const answer: AnswerKind = {
+    const answer: StoredAnswer = {
       about,
       choice,
       ...(mistake !== null && { mistake: { code: mistake.code, severity: mistake.severity } }),

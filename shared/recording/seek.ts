@@ -29,20 +29,16 @@ export class ReplaySeeker {
   readonly #replayed: SeekableRound
   readonly #checkpoints: readonly Checkpoint[]
   readonly #inputs: readonly Input[]
-  readonly #sink: (fact: Fact) => void
   #position: SeekPosition | null = null
-  #isForwarding = false
   #onFact: ((fact: Fact) => void) | null = null
 
-  /** `sink` receives facts only during `advanceTo`. */
-  constructor(replayed: SeekableRound, sink: (fact: Fact) => void = () => undefined) {
+  constructor(replayed: SeekableRound) {
     const { seed, settings } = replayed.recording.header
     this.#checkpoints = replayed.checkpoints ?? [
       { atMs: 0, inputs: 0, world: JSON.stringify(createWorld(replayed.mission, seed, settings)) },
     ]
     this.#replayed = replayed
     this.#inputs = inputsOf(replayed.recording)
-    this.#sink = sink
   }
 
   /** Seeks to `ms`, clamped to the round. The returned simulation is valid only until the next call. */
@@ -93,23 +89,6 @@ export class ReplaySeeker {
     return sim
   }
 
-  /** Advances from the current position to `ms` without skipping, and passes each fact to the sink. */
-  advanceTo(ms: SimMs): Simulation {
-    if (this.#position === null) this.rewind()
-    this.#isForwarding = true
-    try {
-      return this.#advance(this.#position as SeekPosition, this.#clamp(ms))
-    } finally {
-      this.#isForwarding = false
-    }
-  }
-
-  /** Resets the simulation to its initial state. */
-  rewind(): Simulation {
-    this.#position = this.#restore(findCheckpoint(this.#checkpoints, 0))
-    return this.#position.sim
-  }
-
   #clamp(ms: SimMs): SimMs {
     return Math.round(Math.max(0, Math.min(ms, this.#replayed.endMs)))
   }
@@ -120,10 +99,7 @@ export class ReplaySeeker {
       mission: this.#replayed.mission,
       faults,
       skipDigest: true as const,
-      sink: (fact: Fact) => {
-        this.#onFact?.(fact)
-        if (this.#isForwarding) this.#sink(fact)
-      },
+      sink: (fact: Fact) => this.#onFact?.(fact),
     }
     return { sim: resumeSimulation(deps, JSON.parse(checkpoint.world) as World), inputs: checkpoint.inputs }
   }

@@ -36,6 +36,10 @@ export interface StageProps extends Partial<Omit<StageControls, 'focused'>>, Pic
   label?: string
   /** Whether a panel hides the stage. */
   isCovered?: boolean
+  /** Shows the accessible list in place of the picture. */
+  showsText?: boolean | undefined
+  /** The labels are refreshed twice a second, and at once whenever this changes. */
+  revision?: unknown
 }
 
 /**
@@ -60,6 +64,10 @@ export function Stage(props: StageProps) {
   const partitionLines = computePartitionLines(scene.partitions, positions, width, height)
   const quorums = computeGroupQuorums(scene, partitionLines, width)
   const locate = (target: StageTarget) => handle.current?.locate?.(target) ?? null
+
+  useLayoutEffect(() => {
+    if (props.revision !== undefined) setScene(props.scene())
+  }, [props.revision])
 
   useEffect(() => {
     const element = container.current
@@ -121,7 +129,7 @@ export function Stage(props: StageProps) {
         scene={scene}
         label={label}
         quorums={quorums}
-        isVisible={hasFailed}
+        isVisible={hasFailed || props.showsText === true}
         pickable={hasFailed ? pickable.filter(kind => kind === 'node') : pickable}
         locate={locate}
         onPick={target => onPick?.(target, locate(target) ?? { x: 0, y: 0 })}

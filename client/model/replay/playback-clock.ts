@@ -2,7 +2,8 @@ import { signal } from '@preact/signals'
 import type { ReadonlySignal } from '@preact/signals'
 import type { SimMs } from '#shared/sim/model/types.ts'
 
-export const PLAYBACK_SPEEDS: readonly number[] = [0.25, 0.5, 1, 2, 4, 8, 16]
+/** In the order in which the speed button offers them. */
+export const PLAYBACK_SPEEDS: readonly number[] = [1, 2, 4, 8, 0.5]
 
 /** A clock that can play, pause and seek. The caller passes in the wall-clock time. */
 export interface PlaybackClock {

@@ -1,14 +1,7 @@
-import { faultTitle } from '#shared/describe/faults.ts'
 import { REPLAY_FACTS_MAX } from '#shared/recording/format.ts'
 import { isVerified, versionsOf } from '#shared/recording/replay.ts'
 import type { ReplayResult, RecordedAndCurrentVersions } from '#shared/recording/replay.ts'
 import { texts } from '#text/replay'
-
-/** Returns the label for a fault's band on the scrubber. */
-export function faultBandLabel(type: string): string {
-  const labels: { readonly [type: string]: string } = texts.bands
-  return labels[type] ?? faultTitle(type).toLowerCase()
-}
 
 /** Describes, for the top bar, whether the replay matches the recorded digest. */
 export function describeDigest(

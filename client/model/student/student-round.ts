@@ -4,7 +4,6 @@ import { signal } from '@preact/signals'
 import { applyPatch } from 'fast-json-patch'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { ClockMs, Level, MissionTypes, Self, Stage } from '#shared/sim/model/types.ts'
-import type { PageState } from '#shared/recording/seat-replay.ts'
 import { addToTally, EMPTY_TALLY } from '#shared/seat/client-tally.ts'
 import type { PressVerdict, VisibleFact } from '#shared/seat/visibility.ts'
 import { texts } from '#text/play'
@@ -21,8 +20,8 @@ export interface NodeClock {
   sync(clockMs: ClockMs, pageMs: number): void
   /** Sets the speed from now on; 0 stops the clock. */
   setSpeed(speed: number, pageMs: number): void
-  /** Lets the clock go back, to no less than `minMs`, for a new round or a seek. */
-  reset(minMs: ClockMs): void
+  /** Lets the clock go back. */
+  reset(): void
   at(pageMs: number): ClockMs
 }
 
@@ -42,8 +41,8 @@ export function createNodeClock(): NodeClock {
       syncedAtPageMs = pageMs
       speed = next
     },
-    reset(minMs) {
-      displayedMs = minMs
+    reset() {
+      displayedMs = 0
     },
     at(pageMs) {
       displayedMs = Math.max(displayedMs, Math.round(extrapolate(pageMs)))
@@ -179,7 +178,7 @@ export class StudentRound {
   #setPaused(shouldPause: boolean, forMs = 0): void {
     if (shouldPause === this.isPaused.value) return
     if (shouldPause) this.#pausedAtMs = this.#page.animationNow()
-    this.#stopwatch.reset(0)
+    this.#stopwatch.reset()
     this.#stopwatch.sync(forMs, this.#page.now())
     this.isPaused.value = shouldPause
     this.#updateClockSpeeds()
@@ -239,8 +238,8 @@ export class StudentRound {
   }
 
   /** Replaces the node's state. `mission` is the one with `missionId`, which may have had to load first. */
-  applySnapshot(mission: Mission, { snapshot, selfAt, clockMinMs }: PageState): void {
-    this.#clock.reset(this.seat.peek() === null ? 0 : clockMinMs)
+  applySnapshot(mission: Mission, snapshot: MessagesToClient['self']): void {
+    this.#clock.reset()
     this.#operations.clear()
     this.answerLabels.clear()
     this.#packets.clear()
@@ -256,8 +255,7 @@ export class StudentRound {
       stage: snapshot.stage,
       self: snapshot.self,
     }
-    for (const item of snapshot.visibleFacts)
-      this.#applyFact({ ...current, self: selfAt.get(item) ?? current.self }, item, false)
+    for (const item of snapshot.visibleFacts) this.#applyFact(current, item, false)
     for (const item of snapshot.self.requests)
       if (!this.#operations.has(item.n)) this.#operations.set(item.n, mission.view.describeRequest(snapshot.self, item))
     if (this.crash.value !== null && snapshot.crashed === null) this.notify(texts.restarted, 'info')

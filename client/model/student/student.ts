@@ -1,7 +1,6 @@
 import { batch, signal } from '@preact/signals'
 import type { ReadonlySignal, Signal } from '@preact/signals'
 import { language } from '#language'
-import type { PageState } from '#shared/recording/seat-replay.ts'
 import type { TranslatedVoteScreen, VoteScreen } from '#shared/review/story/vote-screen.ts'
 import type { PressVerdict } from '#shared/seat/visibility.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -29,8 +28,6 @@ export interface StudentModel extends Pick<StudentRound, 'notify' | 'setSpeed'> 
   readonly workVersion: ReadonlySignal<number>
   /** Handlers for server messages. */
   readonly handlers: Handlers<RoundMessage | 'welcome' | 'self' | 'notice' | 'question' | 'challenge' | 'workChanged'>
-  /** Shows another moment of a finished round. */
-  showMoment(moment: PageState): void
 }
 
 /** Returns the screen in the page's language. */
@@ -76,14 +73,6 @@ export function createStudentModel(
     return next
   }
 
-  const showMoment = (moment: PageState): void =>
-    batch(() => {
-      const entered = enterRound(moment.snapshot)
-      const mission = missionOf(entered.missionId)
-      if (mission === null) notify(texts.unknownMission, 'warning')
-      else entered.applySnapshot(mission, moment)
-    })
-
   const handlers: StudentModel['handlers'] = {
     welcome(message) {
       // The page may have missed a change while it was disconnected.
@@ -105,7 +94,13 @@ export function createStudentModel(
       }),
     challenge: message => void (challenge.value = message),
     workChanged: () => void workVersion.value++,
-    self: snapshot => showMoment({ snapshot, selfAt: new Map(), clockMinMs: 0 }),
+    self: snapshot =>
+      batch(() => {
+        const entered = enterRound(snapshot)
+        const mission = missionOf(entered.missionId)
+        if (mission === null) notify(texts.unknownMission, 'warning')
+        else entered.applySnapshot(mission, snapshot)
+      }),
     recordings: message => batch(() => enterRound(message).handlers.recordings(message)),
     step: message => round.peek().handlers.step(message),
     frozen: message => round.peek().handlers.frozen(message),
@@ -125,7 +120,6 @@ export function createStudentModel(
     challenge,
     handlers,
     notify,
-    showMoment,
     setSpeed(next) {
       speed = next
       round.peek().setSpeed(next)

@@ -2,6 +2,10 @@ import '../../style/index.css'
 import './projector.css'
 import { followChosenLanguage } from '../../boot/language.ts'
 import { connectProjector } from '../../room/projector-connection.ts'
+import type { ProjectorConnection } from '../../room/projector-connection.ts'
+import { useMemo } from 'preact/hooks'
+import { ProjectionFollower } from '../../model/replay/projection.ts'
+import { ReplayOrClass } from './followed-replay.tsx'
 import { texts } from '#text/projector'
 import { ProjectorPage, ProjectorNotice } from './projector.tsx'
 import { ProjectorKeys } from './keys.tsx'
@@ -12,6 +16,21 @@ import { watchPublicLink } from '../../api/public-link.ts'
 import { SignOutButton } from '../../components/identity/sign-out.tsx'
 import { findUrlKey } from '../../storage/saved-classes.ts'
 import { reloadOnNewCredential } from '../../storage/url-credential.ts'
+
+function ClassProjector({ code, link }: { code: string; link: ProjectorConnection }) {
+  const follower = useMemo(() => new ProjectionFollower(), [])
+  return (
+    <>
+      <ReplayOrClass follower={follower} link={link}>
+        <ProjectorPage link={link} />
+      </ReplayOrClass>
+      <ProjectorKeys code={code} follower={follower} />
+      <aside class="projector-sign-out">
+        <SignOutButton kind="button button-plain" />
+      </aside>
+    </>
+  )
+}
 
 // Always use the light theme, which is easier to read on a projector in a bright room.
 document.documentElement.dataset['theme'] = 'light'
@@ -26,13 +45,7 @@ mount(
   key === null ? (
     <ProjectorNotice title={texts.noKey} note={texts.noKeyNote} />
   ) : (
-    <>
-      <ProjectorPage link={connectProjector({ code: key.code, key: key.secret })} />
-      <ProjectorKeys code={key.code} />
-      <aside class="projector-sign-out">
-        <SignOutButton kind="button button-plain" />
-      </aside>
-    </>
+    <ClassProjector code={key.code} link={connectProjector({ code: key.code, key: key.secret })} />
   ),
 )
 

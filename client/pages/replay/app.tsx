@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks'
+import { useEffect, useMemo, useState } from 'preact/hooks'
 import { ProgressNotice } from '../../components/notice.tsx'
 import { FogPanel, TopBar } from '../../components/index.ts'
 import { useFileDrop } from '../../components/hooks/use-file-drop.ts'
@@ -16,13 +16,14 @@ import {
 import type { LoadState } from './load.ts'
 import type { ComponentChildren } from 'preact'
 import { RoundPage } from './round.tsx'
-import { StoredStoryView } from './story.tsx'
+import { hasStoredAccount, StoredRoundPage } from './stored-round.tsx'
+import { Projection } from '../../model/replay/projection.ts'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { fetchRecordingInfo } from '../../api/recording-info.ts'
 import { formatStories } from '../../model/stories.ts'
 import { replaceUrl } from '../../storage/history-entry.ts'
 import { parseAttemptQuery } from '../../navigation/attempt-address.ts'
-import { currentPath } from '../../navigation/paths.ts'
+import { currentPath, pathTo } from '../../navigation/paths.ts'
 import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
 import { OpenRecording, useLatestLoad } from './open-recording.tsx'
 
@@ -44,7 +45,6 @@ function ownRoundInfo({ replayed }: ReplayRound, ownNode: string | null): Record
 
 /** The replay page. Loads a recording from the server by its URL, or from a local file. */
 export function App() {
-  const id = recordingIdFromPath(currentPath())
   const [loading, startLoading] = useLatestLoad<LoadState>({ state: 'idle' })
   // Null once a local file has replaced the server's recording.
   const [request, setRequest] = useState<{ id: string } | null>(null)
@@ -53,7 +53,10 @@ export function App() {
   const [attemptInfo, setAttemptInfo] = useState<RecordingInfo | null>(null)
   // Also set if the round has failed to load, so that a stored score and its answers can be shown without it.
   const info = details?.info ?? attemptInfo
+  const featured = details?.featured ?? null
+  const projection = useMemo(() => new Projection(), [])
   const openId = (): void => {
+    const id = recordingIdFromPath(currentPath())
     const attempt = id === null ? parseAttemptQuery(location.search) : null
     if (attempt !== null)
       startLoading((onState, signal) => loadSubmittedAttempt(attempt, setAttemptInfo, onState, signal))
@@ -61,8 +64,13 @@ export function App() {
     setRequest({ id })
     startLoading((onState, signal) => loadRecordingById(id, onState, signal))
   }
+  // The page stays, so that a projector goes on following it.
+  const openCluster = (id: string): void => {
+    replaceUrl(pathTo(`/replay/${id}`))
+    openId()
+  }
   const openFile = (file: File): void => {
-    // The fragment names an incident of the previous recording.
+    // The fragment names a moment of the previous recording.
     if (loading.state === 'ready') replaceUrl(location.pathname + location.search)
     setRequest(null)
     setOwnNode(null)
@@ -71,33 +79,24 @@ export function App() {
   }
 
   useEffect(() => {
-    const handoffText =
-      id === null && new URLSearchParams(location.search).has(HAND_OVER_PARAM) ? loadHandedOverRecording() : null
+    const isHandedOver =
+      recordingIdFromPath(currentPath()) === null && new URLSearchParams(location.search).has(HAND_OVER_PARAM)
+    const handoffText = isHandedOver ? loadHandedOverRecording() : null
     if (handoffText === null) openId()
     else startLoading((onState, signal) => loadRecordingText(handoffText, 'netsplit.jsonl', onState, signal))
   }, [])
   useFileDrop(openFile)
-  // A link to another incident of the same recording does not load the page again.
-  const [linkCount, setLinkCount] = useState(0)
-  useWindowEvent('hashchange', () => setLinkCount(count => count + 1))
+  useWindowEvent('pagehide', () => projection.state.value === 'here' || projection.stop())
 
   const isFinal = loading.state === 'ready' || (loading.state === 'failed' && !loading.canRetry)
-  if (isFinal && request !== null && details === null) return <LoadingPage text={texts.story.pending} />
+  if (isFinal && request !== null && details === null) return <LoadingPage text={texts.replaying({ percent: 100 })} />
   switch (loading.state) {
     case 'fetching':
     case 'replaying':
       return <LoadingPage text={loading.statusText} />
     case 'idle':
     case 'failed':
-      if (isFinal && details?.featured)
-        return (
-          <div class="replay">
-            <TopBar left={<h1 class="replay-name">{texts.title}</h1>} />
-            <main>
-              <StoredStoryView story={details.featured} />
-            </main>
-          </div>
-        )
+      if (isFinal && hasStoredAccount({ info, featured })) return <StoredRoundPage info={info} featured={featured} />
       return (
         <CardPage>
           <OpenRecording
@@ -112,14 +111,16 @@ export function App() {
     case 'ready':
       return (
         <RoundPage
-          key={`${loading.loadCount} ${linkCount}`}
+          key={loading.loadCount}
           round={loading.round}
           id={loading.id}
           info={info ?? ownRoundInfo(loading.round, ownNode)}
-          featured={details?.featured ?? null}
+          featured={featured}
           text={loading.text}
           name={loading.name}
+          projection={projection}
           onFile={openFile}
+          onCluster={openCluster}
         />
       )
   }

@@ -118,9 +118,15 @@ export function loadSubmittedAttempt(
   })
 }
 
-/** Replays a recording that another page in this tab passed on. Never rejects. */
-export function loadRecordingText(text: string, name: string, onState: OnState, signal: AbortSignal): Loading {
-  return reportingErrors(onState, signal, () => openRecording(text, name, onState, signal))
+/** Replays a recording that another page passed on. With its `id`, its stored facts can be used. Never rejects. */
+export function loadRecordingText(
+  text: string,
+  name: string,
+  onState: OnState,
+  signal: AbortSignal,
+  id: string | null = null,
+): Loading {
+  return reportingErrors(onState, signal, () => openRecording(text, name, onState, signal, id))
 }
 
 async function reportingErrors(onState: OnState, signal: AbortSignal, work: () => Promise<LoadedRecording>): Loading {

@@ -1,5 +1,4 @@
 import '../../style/index.css'
-import '../../style/timeline.css'
 import './replay.css'
 import { App } from './app.tsx'
 import { texts } from '#text/replay'

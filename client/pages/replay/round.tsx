@@ -1,38 +1,37 @@
-// The page of a replayed round. It opens on the story. "All messages" and the dialogs load on demand.
+// The page of a replayed round: a list of moments, the chosen one in two panes, and the controls that move through it.
 
-import { useMemo, useState } from 'preact/hooks'
-import { formatClusterResult } from '#shared/describe/results.ts'
+import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { formatClock } from '#shared/i18n/format.ts'
-import { topicHeading } from '#shared/lesson/topic-heading.ts'
-import { displayedRound } from '#shared/recording/format.ts'
 import type { Story } from '#shared/review/story/story.ts'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { texts } from '#text/replay'
 import { currentFragment } from '../../boot/query-copy.ts'
-import { useLoaded } from '../../components/hooks/use-loaded.ts'
-import {
-  Button,
-  FilePicker,
-  InvariantStatusIcon,
-  NewTabLink,
-  SegmentedControl,
-  TopBar,
-} from '../../components/index.ts'
-import { Menu } from '../../components/menu.tsx'
-import { enterFullScreen } from '../../navigation/full-screen.ts'
-import { pathTo } from '../../navigation/paths.ts'
-import { recordingStem } from '../../storage/document-name.ts'
-import { findReplayStart, fragmentOf } from '../../model/replay/replay-start.ts'
-import { describeDigest, replayWarnings } from '../../model/replay/replay-text.ts'
-import type { ReplayRound } from '../../model/replay/replay.ts'
-import { StoryView, useStory } from './story.tsx'
-import { useMoments } from './use-moments.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
+import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
+import { Button, InvariantStatusIcon, SegmentedControl } from '../../components/index.ts'
+import { parseReplayFragment, replayFragment } from '../../model/replay/address.ts'
+import { isQuestionForClass } from '../../model/replay/moment.ts'
+import { ReplayNavigator } from '../../model/replay/navigator.ts'
+import type { ProjectedRecording, Projection } from '../../model/replay/projection.ts'
+import { replayWarnings } from '../../model/replay/replay-text.ts'
+import type { ReplayRound } from '../../model/replay/replay.ts'
+import { ReplayLists } from '../../model/replay/rows.ts'
+import { replaceUrl } from '../../storage/history-entry.ts'
+import { useReplayKeys } from './keys.ts'
+import { MomentList, NodeTabs } from './moment-list.tsx'
+import { MomentView } from './moment-view.tsx'
+import { PlayButtons, RoundTimeline, StepButtons, stepsOf } from './playback.tsx'
+import { ProjectorLayout, useMoment } from './projected.tsx'
+import { StoryView, useStory } from './story.tsx'
+import { ReplayTopBar } from './top-bar.tsx'
 
-const TABS = ['story', 'allMessages'] as const
-const DIALOGS = ['share', 'export'] as const
+/** Safari refuses more than 100 changes of the URL in 30 seconds. */
+const ADDRESS_INTERVAL_MS = 400
 
-interface RoundPageProps {
+/** What a narrow screen can show, one at a time. */
+type PhonePane = 'list' | 'saw' | 'truth'
+
+export interface RoundPageProps {
   round: ReplayRound
   /** The recording's id on the server; null for a local file. */
   id: string | null
@@ -42,31 +41,48 @@ interface RoundPageProps {
   /** The recording's text. `name` is its file name. */
   text: string
   name: string
+  projection: Projection
   onFile: (file: File) => void
+  /** Opens the recording of another cluster. */
+  onCluster: (id: string) => void
 }
 
-/** Names the round and its result. The tooltip has the digest. */
-function RoundName({ round: { replayed, mission, result } }: { round: ReplayRound }) {
-  const { header } = replayed.recording
-  return (
-    <h1
-      class="replay-name"
-      title={describeDigest(replayed)}
-      data-digest={replayed.digest}
-      data-digest-ok={replayed.digestOk}
-      data-facts={replayed.facts.length}
-    >
-      {texts.which({ cluster: header.cluster, round: displayedRound(header), mission: topicHeading(mission.id).name })}{' '}
-      {result !== null && <small>{formatClusterResult(result)}</small>}
-      {header.whatIf !== undefined && (
-        <small>{texts.whatIfOf({ clock: formatClock(header.whatIf.fromMs), text: header.whatIf.description })}</small>
-      )}
-    </h1>
-  )
+/** Writes a fragment to the address bar: at once, or as soon as the browser allows the next change. */
+function useAddressBar(fragment: string): void {
+  const writtenAtMs = useRef(-Infinity)
+  useLayoutEffect(() => {
+    const write = (): void => {
+      writtenAtMs.current = performance.now()
+      replaceUrl(fragment)
+    }
+    const waitMs = writtenAtMs.current + ADDRESS_INTERVAL_MS - performance.now()
+    if (waitMs <= 0) return write()
+    const timer = setTimeout(write, waitMs)
+    return () => clearTimeout(timer)
+  }, [fragment])
 }
 
-function Warnings({ round, isUnknown }: { round: ReplayRound; isUnknown: boolean }) {
-  const warnings = [...replayWarnings(round.replayed), ...(isUnknown ? [texts.story.unknown] : [])]
+/** Sends the position to the projector views after every move. During playback they follow their own clock. */
+function usePublish(
+  { projection, text, id, info = null, featured = null }: RoundPageProps,
+  navigator: ReplayNavigator,
+) {
+  const recording = useMemo((): ProjectedRecording => ({ text, id, featured, info }), [navigator])
+  const { clock, position } = navigator
+  const projector = position.isRevealed ? 'answer' : 'question'
+  const isPlaying = clock.playing.value
+  const view = replayFragment({ ...navigator.address, atMs: undefined, projector })
+  useLayoutEffect(() => {
+    const fragment = replayFragment({ ...navigator.address, atMs: clock.at(performance.now()), projector })
+    projection.publish(recording, { fragment, isPlaying, speed: clock.speed.peek() })
+  }, [recording, view, clock.version.value, isPlaying, projection.state.value === 'off'])
+}
+
+function Warnings({ navigator }: { navigator: ReplayNavigator }) {
+  const warnings = [
+    ...replayWarnings(navigator.round.replayed),
+    ...(navigator.isLinkUnknown.value ? [texts.unknownLink] : []),
+  ]
   if (warnings.length === 0) return null
   return (
     <div class="replay-warnings" role="alert">
@@ -80,82 +96,126 @@ function Warnings({ round, isUnknown }: { round: ReplayRound; isUnknown: boolean
   )
 }
 
-export function RoundPage({ round, id, info = null, featured = null, text, name: fileName, onFile }: RoundPageProps) {
-  const start = useMemo(() => findReplayStart(round, currentFragment(), featured), [round])
-  const state = useStory(round, start)
-  const moments = useMoments(round)
-  const [tab, setTab] = useState<(typeof TABS)[number]>(start.opensAllMessages ? 'allMessages' : 'story')
-  const [dialog, setDialog] = useState<(typeof DIALOGS)[number] | null>(null)
-  const allMessages = useLoaded(
-    () => (tab === 'allMessages' ? import('./all-messages/all-messages.tsx') : undefined),
-    [tab],
+function useNavigator({ round, info = null, featured = null, projection }: RoundPageProps): ReplayNavigator {
+  const navigator = useMemo(() => {
+    const address = parseReplayFragment(currentFragment())
+    if (address.projector !== undefined) projection.state.value = 'here'
+    const lists = new ReplayLists(round, info, featured)
+    return new ReplayNavigator(round, lists, featured, address, () => performance.now())
+  }, [round])
+  // A link to another moment of the same recording does not load the page again.
+  useWindowEvent('hashchange', () => navigator.open(parseReplayFragment(currentFragment())))
+  return navigator
+}
+
+export function RoundPage(props: RoundPageProps) {
+  const { info = null, projection } = props
+  const navigator = useNavigator(props)
+  const moment = useMoment(navigator)
+  const story = useStory(navigator, moment)
+  const [showsText, setShowsText] = useState(false)
+  const [phonePane, setPhonePane] = useState<PhonePane>('saw')
+  const { atMs, node, step, showsDiagram, isRevealed } = navigator.position
+  const { ownNode } = navigator.lists
+  const isProjectedHere = projection.state.value === 'here'
+  const isCovered = projection.state.value !== 'off' && isQuestionForClass(moment) && !isRevealed
+  const steps = stepsOf(navigator, story.story, isCovered)
+  const openStory = story.label === null ? null : () => navigator.showStep(0)
+  const toggleStory = step === null ? openStory : () => navigator.showStep(null)
+  const leaveProjector = (): void => {
+    projection.stop()
+    if (document.fullscreenElement !== null) void document.exitFullscreen()
+  }
+
+  const projector = isRevealed ? 'answer' : 'question'
+  useAddressBar(replayFragment({ ...navigator.address, projector: isProjectedHere ? projector : undefined }))
+  usePublish(props, navigator)
+  useReplayKeys({
+    ...steps,
+    play: step === null ? () => navigator.togglePlayback() : steps.next,
+    story: toggleStory,
+    close: step === null ? (isProjectedHere ? leaveProjector : null) : toggleStory,
+  })
+  useEffect(() => {
+    projection.onPress = press => (press === 'story' ? toggleStory : steps[press])?.()
+  })
+
+  const storyButton = toggleStory && (
+    <Button title={texts.story.key} onClick={toggleStory}>
+      {step === null ? story.label : texts.story.close}
+    </Button>
   )
-  const dialogs = useLoaded(() => (dialog === null ? undefined : import('./dialogs.tsx')), [dialog])
-  const name = info === null ? fileName : `${recordingStem(info, round.replayed.recording.header)}.jsonl`
-  const stem = name.replace(/\.\w+$/, '')
-  const labelledMs = tab === 'story' ? state.linkedMs : null
-  const RoundDialog = dialog && dialogs?.ROUND_DIALOGS[dialog]
+  if (isProjectedHere)
+    return (
+      <ProjectorLayout navigator={navigator} moment={moment} story={story}>
+        <footer class="replay-footer">
+          <Button kind="quiet" icon="exit" onClick={leaveProjector}>
+            {texts.projector.leave}
+          </Button>
+          <PlayButtons navigator={navigator} />
+          {storyButton}
+          <StepButtons {...steps} />
+        </footer>
+      </ProjectorLayout>
+    )
+
+  const name = info?.seats.find(seat => seat.node === node)?.name
+  const viewSwitch = (
+    <SegmentedControl
+      label={texts.panes.view}
+      value={showsDiagram ? 'diagram' : 'picture'}
+      options={(['picture', 'diagram'] as const).map(value => ({ value, label: texts.panes.views[value] }))}
+      onChange={value => navigator.showDiagram(value === 'diagram')}
+    />
+  )
+  const phonePanes: { value: PhonePane; label: string }[] = [
+    { value: 'list', label: texts.list.label },
+    { value: 'saw', label: texts.panes.saw({ node, isOwn: node === ownNode }) },
+    { value: 'truth', label: texts.panes.truth },
+  ]
   return (
     <div class="replay">
-      <TopBar
-        left={<RoundName round={round} />}
-        right={
-          <>
-            <SegmentedControl
-              label={texts.title}
-              value={tab}
-              onChange={setTab}
-              options={TABS.map(value => ({
-                value,
-                label:
-                  value === 'allMessages' && labelledMs !== null
-                    ? texts.tabs.allMessagesAt({ atMs: labelledMs })
-                    : texts.tabs[value],
-              }))}
-            />
-            <Menu label={texts.tools.menu}>
-              {DIALOGS.map(item => (
-                <Button kind="quiet" opensDialog onClick={() => setDialog(item)}>
-                  {texts.tools[item]}
-                </Button>
-              ))}
-              {id !== null && (
-                <NewTabLink class="button button-quiet" href={pathTo(`/report/${id}`)}>
-                  {texts.tools.report}
-                </NewTabLink>
-              )}
-              {document.fullscreenEnabled && (
-                <Button kind="quiet" onClick={enterFullScreen}>
-                  {texts.tools.fullScreen}
-                </Button>
-              )}
-              <FilePicker label={texts.open.other} kind="button button-quiet" onFile={onFile} />
-            </Menu>
-          </>
-        }
+      <ReplayTopBar
+        {...props}
+        navigator={navigator}
+        story={story.story}
+        showsText={showsText}
+        onShowText={setShowsText}
       />
-      <Warnings round={round} isUnknown={state.isUnknown} />
-      <main>
-        <ErrorBoundary key={tab}>
-          {tab === 'story' && <StoryView round={round} state={state} name={stem} />}
-          {tab === 'allMessages' && allMessages && (
-            <allMessages.AllMessagesView round={round} start={start} story={state} moments={moments} name={stem} />
+      <Warnings navigator={navigator} />
+      <main class="replay-main" data-pane={step === null ? phonePane : 'story'}>
+        <NodeTabs navigator={navigator} />
+        <MomentList navigator={navigator} info={info} onChosen={() => setPhonePane('saw')} />
+        <div class="replay-headline">
+          <h2 aria-live={navigator.clock.playing.value ? 'off' : 'polite'} aria-atomic="true">
+            <time class="mono">{formatClock(atMs, 'm:ss')}</time> {story.story?.title ?? moment.headline}
+          </h2>
+          {storyButton}
+        </div>
+        <div class="replay-phone-panes">
+          <SegmentedControl label={texts.panes.label} value={phonePane} options={phonePanes} onChange={setPhonePane} />
+        </div>
+        <ErrorBoundary resetKey={String(step)}>
+          {step === null ? (
+            <MomentView
+              navigator={navigator}
+              moment={moment}
+              ownNode={ownNode}
+              theme="dark"
+              showsText={showsText}
+              seenTools={name && <bdi class="replay-student">{name}</bdi>}
+              truthTools={viewSwitch}
+            />
+          ) : (
+            <StoryView state={story} step={step} ownNode={ownNode} showsText={showsText} />
           )}
         </ErrorBoundary>
       </main>
-      {RoundDialog && (
-        <ErrorBoundary>
-          <RoundDialog
-            round={round}
-            id={id}
-            info={info}
-            fragment={fragmentOf(state.incident)}
-            text={moments.embedIn(text)}
-            name={name}
-            onClose={() => setDialog(null)}
-          />
-        </ErrorBoundary>
-      )}
+      <footer class="replay-footer">
+        <PlayButtons navigator={navigator} />
+        <RoundTimeline navigator={navigator} />
+        <StepButtons {...steps} />
+      </footer>
     </div>
   )
 }

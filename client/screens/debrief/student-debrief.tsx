@@ -18,7 +18,7 @@ import { Dialog } from '../../components/dialog.tsx'
 import { useMediaQuery } from '../../components/hooks/use-media-query.ts'
 import { useTimeSliced } from '../../components/hooks/use-time-sliced.ts'
 import { OwnPositionSummary } from '../../components/position/closing.tsx'
-import { fragmentOf } from '../../model/replay/replay-start.ts'
+import { replayFragment } from '../../model/replay/address.ts'
 import { texts } from '#text/student-debrief'
 import { ClosingCard } from './closing-card.tsx'
 import type { CourseStanding } from './closing-card.tsx'
@@ -170,7 +170,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
     setPanelIndex(0)
     setRetrySound(null)
   }
-  const replayHash = fragmentOf(review ? review.incident : debrief.brokenAssumption, debrief.node, review?.fact.n)
+  const replayHash = replayFragment({ node: debrief.node, decision: review?.incident?.id ?? review?.fact.n.toString() })
   return (
     <DebriefFrame topBar={props.topBar}>
       <div class="debrief-screen" key={stepIndex} data-step={step} ref={screenRef} tabIndex={-1}>
@@ -270,7 +270,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
               <MoveList
                 mission={mission}
                 decisions={debrief.decisions}
-                onReplay={id => props.onReplay(fragmentOf({ id }, debrief.node))}
+                onReplay={id => props.onReplay(replayFragment({ node: debrief.node, decision: id }))}
               />
             )}
             {overlay === 'details' && <RoundDetails mission={mission} recordings={recordings} debrief={debrief} />}

@@ -21,7 +21,7 @@ import { isWait } from '../../sim/model/wait.ts'
 /** An option of a card, after the round. A `detail` is what was chosen or entered after its button, or else empty. */
 export interface MarkedOption extends Pick<DecisionOption, 'id' | 'label' | 'note'> {
   /** Set on the option that was pressed. `mistake` is the score's verdict. */
-  pressed: { detail: string; mistake: Mistake | null } | null
+  pressed: { detail: string; mistake: Pick<Mistake, 'severity'> | null } | null
   /** Set on the option that a correct node takes. */
   right: { detail: string } | null
   /** Whether the mission's `judge` accepts it or one of the options that it leads to, or the score accepted it. */

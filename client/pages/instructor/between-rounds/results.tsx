@@ -9,7 +9,7 @@ import { InvariantStatusIcon, NewTabLink } from '../../../components/index.ts'
 import { pathTo } from '../../../navigation/paths.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts } from '#text/between-rounds'
-import { fragmentOf } from '../../../model/replay/replay-start.ts'
+import { replayFragment } from '../../../model/replay/address.ts'
 import { describeLoadState } from '../../../model/load-state.ts'
 import { CountRoundButton } from '../class/count-round.tsx'
 import { ClusterList } from '../frame/cluster-list.tsx'
@@ -112,5 +112,5 @@ function replayPath(session: InstructorSession, played: PlayedRound, selected: n
     selected === null && story?.cluster === cluster
       ? story.incident
       : session.classView.value?.clusters[cluster]?.incidents[0]
-  return `/replay/${id}${incident === undefined ? '' : fragmentOf(incident)}`
+  return `/replay/${id}${replayFragment({ decision: incident?.id })}`
 }

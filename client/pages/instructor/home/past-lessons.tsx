@@ -17,7 +17,7 @@ import type { ClassAccess } from '../../../api/http.ts'
 import { pathTo } from '../../../navigation/paths.ts'
 import { rankClusters } from '../../../model/class-history.ts'
 import type { PastLesson } from '../../../model/class-history.ts'
-import { fragmentOf } from '../../../model/replay/replay-start.ts'
+import { replayFragment } from '../../../model/replay/address.ts'
 import { CountRoundButton } from '../class/count-round.tsx'
 import { missionName, planName } from '../lesson/names.ts'
 import { VoteResult } from '../../../components/class/vote-result.tsx'
@@ -79,7 +79,7 @@ function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound
     const cluster = played.clusters[index]
     return cluster === undefined ? [] : [{ ...cluster, isUnsafe: summary?.unsafeClusters.includes(index) }]
   })
-  const fragment = story ? fragmentOf(story.incident) : firstViolation ? `#cause=${firstViolation.fact}` : ''
+  const fragment = firstViolation ? `#cause=${firstViolation.fact}` : replayFragment({ decision: story?.incident?.id })
   return (
     <div class="past-round" role="group" aria-label={common.rounds.round({ n: round })}>
       <p>
@@ -169,7 +169,9 @@ function VoteRow({ vote, rounds }: { vote: PastVote; rounds: readonly PastRound[
       </summary>
       <VoteResult question={{ ...latest, options: question.options, firstVote, correctAnswer }} />
       {cluster && (
-        <NewTabLink href={pathTo(`/replay/${cluster.id}${fragmentOf({ id: source.incident })}`)}>{t.replay}</NewTabLink>
+        <NewTabLink href={pathTo(`/replay/${cluster.id}${replayFragment({ decision: source.incident })}`)}>
+          {t.replay}
+        </NewTabLink>
       )}
     </details>
   )

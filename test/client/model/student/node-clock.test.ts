@@ -14,7 +14,7 @@ describe('NodeClock', () => {
     clock.sync(10_900, 9_050)
     expect(clock.at(9_060)).toBe(11_000)
     expect(clock.at(9_500)).toBe(11_350)
-    clock.reset(0)
+    clock.reset()
     clock.sync(5_000, 10_000)
     expect(clock.at(10_000)).toBe(5_000)
   })

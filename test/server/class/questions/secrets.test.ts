@@ -1,5 +1,5 @@
 import { afterAll, beforeAll, expect, test } from 'vitest'
-import { recordedQuestions } from '#client/model/replay/bookmarks.ts'
+import { recordedQuestions } from '#client/model/replay/notes.ts'
 import type { CreatedClass } from '#shared/wire/messages.ts'
 import { createTestClass, expectOk, joinAt, startRound, startTestServer, until } from '../../harness/classroom.ts'
 import type { TestServer, TestPage } from '../../harness/classroom.ts'

@@ -1,0 +1,145 @@
+// Works out what a replay shows at a position: the node's screen, the decision or incident, and the headline.
+
+import { subjectOf } from '#shared/analysis/incidents/involvement.ts'
+import { untracedIncidents } from '#shared/analysis/incidents/untraced.ts'
+import { describeFault } from '#shared/describe/faults.ts'
+import { incidentTitle } from '#shared/describe/incident.ts'
+import type { MarkedOption } from '#shared/review/moments/marked-options.ts'
+import type { DecisionMoment, NodeScreen } from '#shared/review/moments/moments.ts'
+import type { Story } from '#shared/review/story/story.ts'
+import type { Incident, IncidentOutline } from '#shared/sim/model/incident.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import { texts as all } from '#text/replay'
+import type { Position } from './navigator.ts'
+import type { ReplayRound } from './replay.ts'
+import type { Row } from './rows.ts'
+
+const texts = all.headline
+
+/** The contents of both panes. */
+export interface ShownMoment {
+  /** Empty if nothing in particular is going on. */
+  headline: string
+  /** Null for a round from stored facts. */
+  screen: NodeScreen | null
+  /** Null unless the chosen row is a decision that this version may judge. */
+  decision: DecisionMoment | null
+  /** The marked options of the card, if it was answered at this moment. */
+  options: readonly MarkedOption[] | null
+  incident: Incident | null
+  /** The key, Paxos instance or peer that the card or the incident is about, if any. */
+  subject: string | null
+}
+
+/** What a moment is computed from. */
+interface Source {
+  round: ReplayRound
+  featured: Story | null
+}
+
+/** Returns an incident's title. The mission may no longer know the mistake of the story that was stored. */
+export const titleOf = ({ round, featured }: Source, outline: IncidentOutline): string =>
+  outline === featured?.incident ? featured.title : incidentTitle(outline, round.mission)
+
+function completeIncident({ round, featured }: Source, outline: IncidentOutline): Incident | null {
+  if (outline === featured?.incident) return featured.incident
+  const incidents = round.evaluation?.incidents
+  return (
+    incidents?.complete(outline) ??
+    untracedIncidents(round.replayed.violations).find(({ id }) => id === outline.id) ??
+    null
+  )
+}
+
+/** Returns the subject of the card on a screen, from the decision that answered it. */
+function subjectOfCard({ mission, evaluation, moments }: ReplayRound, screen: NodeScreen | null): string | null {
+  if (!screen?.situation || evaluation === null) return null
+  const { self, situation, atMs } = screen
+  const answer = moments?.decisionsOf(self.id).find(other => other.atMs >= atMs && other.card?.key === situation.key)
+  const fact = evaluation.trace.facts[answer?.fact ?? -1]
+  return fact === undefined ? null : subjectOf(mission, evaluation.trace, fact, null, answer?.request)
+}
+
+function atInstant({ round }: Source, node: NodeId, atMs: SimMs): ShownMoment {
+  const screen = round.moments?.screenAt(node, atMs) ?? null
+  const fault = round.observer.faultsAt(atMs).findLast(({ type }) => type !== 'adversary')
+  return {
+    headline: fault === undefined ? '' : describeFault(fault.type, fault.params),
+    screen,
+    decision: null,
+    options: null,
+    incident: null,
+    subject: subjectOfCard(round, screen),
+  }
+}
+
+/** Leaves only the mark of the press, because this version's right answer need not be that of the round's version. */
+const withPressOnly = (options: readonly MarkedOption[], mistake?: NonNullable<MarkedOption['pressed']>['mistake']) =>
+  options.map(option => ({
+    ...option,
+    pressed: option.pressed && (mistake === undefined ? option.pressed : { ...option.pressed, mistake }),
+    right: null,
+    isAllowed: false,
+  }))
+
+function atDecision(source: Source, decision: DecisionMoment, incident: Incident | null): ShownMoment {
+  const { node, label, kind, isCounted, mistake } = decision.source
+  const press = kind === 'warned' ? 'withdrawn' : isCounted && mistake === null ? 'right' : 'pressed'
+  const unanswered = kind === 'late' ? texts.overdue({ node }) : texts[press]({ node, label })
+  return {
+    headline: incident === null ? unanswered : titleOf(source, incident),
+    screen: decision.screen,
+    decision,
+    options: source.round.replayed.version === 'same' ? decision.options : withPressOnly(decision.options),
+    incident,
+    subject: decision.decision.subject ?? null,
+  }
+}
+
+function atIncident(source: Source, outline: IncidentOutline, instant: () => ShownMoment): ShownMoment {
+  const { moments } = source.round
+  const incident = completeIncident(source, outline)
+  const cause = outline.node === null ? null : (moments?.decisionOf(outline.id) ?? null)
+  if (moments !== null && cause !== null) return atDecision(source, moments.momentOf(cause), incident)
+  return { ...instant(), headline: titleOf(source, outline), incident, subject: outline.subject }
+}
+
+function atStoredAnswer({ round }: Source, row: Extract<Row, { kind: 'stored' }>, instant: () => ShownMoment) {
+  const { node, answer, decision } = row
+  const headline = texts.stored({ node, verdict: answer.mistake?.severity ?? 'right' })
+  if (decision === null || round.moments === null) return { ...instant(), headline }
+  const { screen, options, decision: reviewed } = round.moments.momentOf(decision)
+  const marked = withPressOnly(options, answer.mistake ?? null)
+  return { headline, screen, decision: null, options: marked, incident: null, subject: reviewed.subject ?? null }
+}
+
+/** Returns what a position shows. It costs at most one seek, and one search for an incident. */
+export function momentAt(source: Source, { row, node, atMs }: Pick<Position, 'row' | 'node' | 'atMs'>): ShownMoment {
+  const { moments, evaluation } = source.round
+  const instant = (): ShownMoment => atInstant(source, node, atMs)
+  switch (row?.kind) {
+    case 'incident':
+      return atIncident(source, row.outline, instant)
+    case 'answer': {
+      if (moments === null) return instant()
+      const decision = moments.momentOf(row.decision)
+      // An answer that the grace period made right can still have done harm.
+      const incident = decision.incident ?? (row.isHarmful ? (evaluation?.incidents.find(row.id) ?? null) : null)
+      return atDecision(source, decision, incident)
+    }
+    case 'stored':
+      return atStoredAnswer(source, row, instant)
+    case 'fault':
+      return { ...instant(), headline: describeFault(row.fault.type, row.fault.params) }
+    case 'question':
+      return { ...instant(), headline: texts.question }
+    case 'bookmark':
+      return { ...instant(), headline: row.text }
+    case undefined:
+      return instant()
+  }
+}
+
+/** Returns whether a projector first covers a moment's answer, so that the class can find it. */
+export const isQuestionForClass = ({ decision, incident }: ShownMoment): boolean =>
+  decision !== null && (decision.source.mistake !== null || incident !== null)

@@ -1,0 +1,237 @@
+// Where a reader is in a replay, and every way to move. The replay page and the projector view each have a navigator,
+// and the page passes its address on to the other.
+
+import { batch, signal } from '@preact/signals'
+import type { Story } from '#shared/review/story/story.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import { clamp } from '#shared/util/arithmetic.ts'
+import type { ParsedAddress, ReplayAddress } from './address.ts'
+import { createPlaybackClock } from './playback-clock.ts'
+import type { PlaybackClock } from './playback-clock.ts'
+import type { ReplayRound } from './replay.ts'
+import { cursorOf, isProblem, nodeOf } from './rows.ts'
+import type { ReplayLists, Row } from './rows.ts'
+
+/** What a replay shows. */
+export interface Position {
+  atMs: SimMs
+  /** The node whose screen is shown. */
+  node: NodeId
+  /** Whether the list is the cluster's, or else that node's. */
+  listsCluster: boolean
+  /** The chosen row. Null while playing, and after a seek. */
+  row: Row | null
+  /** The index of the story's step, or null while the story is closed. */
+  step: number | null
+  showsDiagram: boolean
+  /** Whether a projector may show the answer to the chosen mistake. */
+  isRevealed: boolean
+}
+
+/** Moves through a replayed round. Times on the wall clock come from `now`, in ms. */
+export class ReplayNavigator {
+  readonly round: ReplayRound
+  readonly lists: ReplayLists
+  /** The story that the class discussed, as it was stored. */
+  readonly featured: Story | null
+  readonly clock: PlaybackClock
+  /** Whether the link named a moment that the round does not have, until the reader moves. */
+  readonly isLinkUnknown = signal(false)
+  /** Whether a node's list also has what its score does not count. */
+  readonly listsUnscored = signal(false)
+
+  readonly #position
+  readonly #now: () => number
+
+  constructor(
+    round: ReplayRound,
+    lists: ReplayLists,
+    featured: Story | null,
+    address: ParsedAddress,
+    now: () => number,
+  ) {
+    this.round = round
+    this.lists = lists
+    this.featured = featured
+    this.#now = now
+    this.clock = createPlaybackClock(round.endMs)
+    this.#position = signal(this.#resolve(address))
+    this.open(address)
+  }
+
+  get position(): Position {
+    return this.#position.value
+  }
+
+  /** The address of the current position. */
+  get address(): ReplayAddress {
+    const { atMs, node, listsCluster, row, step, showsDiagram } = this.position
+    return { atMs, node, listsCluster, decision: row?.id, step: step === null ? undefined : step + 1, showsDiagram }
+  }
+
+  /** The rows of the list on show. A harmful mistake is listed even if the score does not count it. */
+  get rows(): readonly Row[] {
+    const { node, listsCluster, row } = this.position
+    const answers = listsCluster ? null : this.lists.answersOf(node)
+    if (answers?.scored === undefined || answers.scored === null) return this.lists.cluster
+    const isListed = (other: Row): boolean =>
+      this.listsUnscored.value || other === row || (other.kind === 'answer' && other.isHarmful)
+    return [...answers.scored, ...answers.unscored.filter(isListed)].toSorted(
+      (a, b) => a.atMs - b.atMs || (a.kind === 'answer' && b.kind === 'answer' ? a.decision.fact - b.decision.fact : 0),
+    )
+  }
+
+  /** Goes to an address. Without a moment, that is the best incident of the node or of the cluster. */
+  open(address: ParsedAddress): void {
+    const position = this.#resolve(address)
+    const isNamed = address.decision !== undefined || address.violation !== undefined
+    this.#moveTo(position)
+    this.isLinkUnknown.value = isNamed && this.#findNamed(address) === undefined
+  }
+
+  /** Goes to a row, and to its node if it has one. */
+  choose(row: Row): void {
+    this.#moveTo({ atMs: cursorOf(row), node: nodeOf(row) ?? this.position.node, row, step: null, isRevealed: false })
+  }
+
+  /** Shows a node's screen at the same time, and its answers. Null shows the cluster's list instead. */
+  chooseNode(node: NodeId | null): void {
+    const { row } = this.position
+    if (node === null) return this.#update({ listsCluster: true, row: row && (this.lists.find(row.id) ?? row) })
+    const owner = row && nodeOf(row)
+    const isSameMoment = row !== null && (owner === null || owner === node)
+    const sameRow = isSameMoment ? (this.lists.find(row.id, node) ?? row) : null
+    this.#update({ node, listsCluster: false, row: sameRow, step: null })
+  }
+
+  /** Returns the row after or before the position, if any. */
+  adjacentRow(direction: 1 | -1): Row | undefined {
+    const { rows } = this
+    const { row, atMs } = this.position
+    const index = rows.findIndex(({ id }) => id === row?.id)
+    if (index >= 0) return rows[index + direction]
+    return direction === 1 ? rows.find(other => other.atMs >= atMs) : rows.findLast(other => other.atMs <= atMs)
+  }
+
+  /** Goes to the row after or before the position, if there is one. */
+  chooseAdjacent(direction: 1 | -1): void {
+    const row = this.adjacentRow(direction)
+    if (row !== undefined) this.choose(row)
+  }
+
+  /** Moves the cursor. Playback goes on from there. */
+  seek(atMs: SimMs): void {
+    batch(() => {
+      this.clock.seek(atMs, this.#now())
+      this.#update({ atMs: this.#clockMs(), row: null, step: null })
+    })
+  }
+
+  /** Plays from the cursor, or pauses. */
+  togglePlayback(): void {
+    batch(() => {
+      if (this.clock.playing.value) this.clock.pause(this.#now())
+      else this.clock.play(this.#now())
+      this.#update({ atMs: this.#clockMs(), row: null, step: null })
+    })
+  }
+
+  /** Follows the clock while it plays, and stops at the next problem in the list, or at the end. */
+  tick(): void {
+    if (!this.clock.playing.value) return
+    const [fromMs, atMs] = [this.position.atMs, this.#clockMs()]
+    const reached = this.rows.find(row => isProblem(row) && row.atMs > fromMs && row.atMs <= atMs)
+    if (reached !== undefined) this.choose(reached)
+    else if (atMs >= this.round.endMs) this.#moveTo({ atMs })
+    else this.#update({ atMs })
+  }
+
+  /** Opens the story at a step, or closes it with null. The moment stays the same. */
+  showStep(step: number | null): void {
+    this.#moveTo({ step, isRevealed: true })
+  }
+
+  showDiagram(showsDiagram: boolean): void {
+    this.#update({ showsDiagram })
+  }
+
+  /** Uncovers the answer on the projector, or covers it again. */
+  reveal(isRevealed: boolean): void {
+    this.#update({ isRevealed })
+  }
+
+  #clockMs(): SimMs {
+    return Math.round(this.clock.at(this.#now()))
+  }
+
+  #update(change: Partial<Position>): void {
+    batch(() => {
+      this.isLinkUnknown.value = false
+      this.#position.value = { ...this.position, ...change }
+    })
+  }
+
+  /** Pauses at a position. */
+  #moveTo(change: Partial<Position>): void {
+    batch(() => {
+      this.#update(change)
+      this.clock.pause(this.#now())
+      this.clock.seek(this.position.atMs, this.#now())
+    })
+  }
+
+  #ownerOf({ node, isOwnNode }: ParsedAddress): NodeId | undefined {
+    const named = isOwnNode === true ? this.lists.ownNode : node
+    return this.round.replayed.recording.header.nodes.find(id => id === named)
+  }
+
+  /** Returns the row that an address names. */
+  #findNamed(address: ParsedAddress): Row | undefined {
+    const { evaluation, replayed } = this.round
+    const { decision, violation, listsCluster } = address
+    if (violation === undefined)
+      return decision === undefined
+        ? undefined
+        : this.lists.find(decision, listsCluster ? undefined : this.#ownerOf(address))
+    const invariant = replayed.violations.find(({ n }) => n === violation)?.invariant
+    const id = evaluation?.incidents.idOfViolation(violation)
+    return this.lists.cluster.find(
+      row =>
+        row.kind === 'incident' && (id === undefined ? row.outline.violation?.invariant === invariant : row.id === id),
+    )
+  }
+
+  /** Returns the best incident of a node or of the cluster. Failing that, it is the list's first problem or row. */
+  #findBest(node: NodeId | undefined): Row | undefined {
+    const { cluster } = this.lists
+    const scored = node === undefined ? null : (this.lists.answersOf(node)?.scored ?? null)
+    const rows = scored ?? cluster.filter(row => node === undefined || (nodeOf(row) ?? node) === node)
+    const ids = new Set(rows.filter(isProblem).map(({ id }) => id))
+    const discussed = this.featured?.incident?.id
+    const bestId =
+      discussed !== undefined && ids.has(discussed)
+        ? discussed
+        : this.round.evaluation?.incidents.best(({ id }) => ids.has(id))?.id
+    return rows.find(({ id }) => id === bestId) ?? rows.find(isProblem) ?? rows[0]
+  }
+
+  #resolve(address: ParsedAddress): Position {
+    const { nodes, settings } = this.round.replayed.recording.header
+    const owner = this.#ownerOf(address)
+    const named = this.#findNamed(address)
+    const isOpenEnded = address.atMs === undefined && address.decision === undefined && address.violation === undefined
+    const listed = owner ?? (isOpenEnded ? (this.lists.ownNode ?? undefined) : undefined)
+    const row = named ?? (address.atMs === undefined ? this.#findBest(listed) : undefined) ?? null
+    const firstStudent = nodes.find((_, seat) => settings.playedBy[seat] === 'student')
+    const isAnswer = row?.kind === 'answer' || row?.kind === 'stored'
+    return {
+      atMs: row === null ? clamp(address.atMs ?? 0, 0, this.round.endMs) : cursorOf(row),
+      node: (row && nodeOf(row)) ?? listed ?? this.lists.ownNode ?? firstStudent ?? nodes[0] ?? '',
+      listsCluster: address.listsCluster === true || (listed === undefined && !isAnswer),
+      row,
+      step: address.step === undefined ? null : Math.max(0, address.step - 1),
+      showsDiagram: address.showsDiagram === true,
+      isRevealed: address.projector === 'answer',
+    }
+  }
+}

@@ -1,0 +1,210 @@
+// The lists of a replay: what happened to the cluster, and what one node's student answered. Each row is a moment.
+
+import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
+import { incidentIdOf } from '#shared/analysis/incidents/builder.ts'
+import { isHarmful } from '#shared/analysis/incidents/ranking.ts'
+import { untracedIncidents } from '#shared/analysis/incidents/untraced.ts'
+import type { StoredAnswer, StoredAnswers } from '#shared/analysis/stored-answers.ts'
+import type { Story } from '#shared/review/story/story.ts'
+import { isAnsweredLate } from '#shared/sim/model/incident.ts'
+import type { IncidentOutline } from '#shared/sim/model/incident.ts'
+import type { StudentScore } from '#shared/sim/model/results.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import type { RecordingInfo } from '#shared/wire/recording-info.ts'
+import type { ObservedFault } from '../cluster/fault-effects.ts'
+import { bookmarksOf, recordedQuestions } from './notes.ts'
+import type { RecordedQuestion } from './notes.ts'
+import type { ReplayRound } from './replay.ts'
+
+/** A fault's effect shows best just before it ends. */
+const FAULT_END_MARGIN_MS = 1_000
+
+/** A row of a list. `id` names it in an address. */
+export type Row = { id: string; atMs: SimMs } & (
+  | { kind: 'fault'; fault: ObservedFault; endMs: SimMs }
+  /** A mistake with its harm, or violations for which no node is to blame. */
+  | { kind: 'incident'; outline: IncidentOutline }
+  | { kind: 'question'; question: RecordedQuestion }
+  | { kind: 'bookmark'; text: string }
+  | { kind: 'answer'; decision: NodeDecision; isHarmful: boolean }
+  /** An answer as it was stored. `decision` is the same press, if this version can still replay the round. */
+  | { kind: 'stored'; node: NodeId; answer: StoredAnswer; decision: NodeDecision | null }
+)
+
+/** The answers of one node's student. */
+export interface AnswerList {
+  /** The stored score, if there is one. Only a round of this version is ever scored here. */
+  score: StudentScore | null
+  /** Null if they are not known, because the mission has changed and none were stored. */
+  scored: readonly Row[] | null
+  /** The presses that the score does not count, and the overdue cards. */
+  unscored: readonly Row[]
+}
+
+const byTime = (a: Row, b: Row): number => a.atMs - b.atMs
+
+/** Returns the time to which choosing a row moves the cursor. */
+export const cursorOf = (row: Row): SimMs =>
+  row.kind === 'fault' ? Math.max(row.atMs, row.endMs - FAULT_END_MARGIN_MS) : row.atMs
+
+/** Returns the node that a row is about, or null if it concerns the cluster. */
+export function nodeOf(row: Row): NodeId | null {
+  if (row.kind === 'incident') return row.outline.node
+  if (row.kind === 'stored') return row.node
+  return row.kind === 'answer' ? row.decision.node : null
+}
+
+/** Returns whether a row is a wrong answer or a harm. Playback stops there. */
+export function isProblem(row: Row): boolean {
+  if (row.kind === 'stored') return row.answer.mistake !== undefined
+  if (row.kind !== 'answer') return row.kind === 'incident'
+  return row.isHarmful || (row.decision.mistake !== null && row.decision.kind !== 'late')
+}
+
+const incidentRow = (outline: IncidentOutline): Row => ({
+  kind: 'incident',
+  id: outline.id,
+  atMs: outline.decision.atMs,
+  outline,
+})
+
+/**
+ * Returns the incidents that the cluster's list has, and the number of the other mistakes. In a round of another
+ * version, only a recorded violation makes an incident, because the answers were given under other rules.
+ */
+function listIncidents({ evaluation, mission, replayed }: ReplayRound) {
+  if (evaluation === null) return { listed: untracedIncidents(replayed.violations), otherCount: 0 }
+  const all = evaluation.incidents.outlines()
+  if (replayed.version !== 'same') return { listed: all.filter(({ violation }) => violation !== null), otherCount: 0 }
+  const isOther = (outline: IncidentOutline): boolean => !isHarmful(mission, outline) && outline.isOverdue !== true
+  return { listed: all.filter(outline => isHarmful(mission, outline)), otherCount: all.filter(isOther).length }
+}
+
+/** Returns the rows of stored answers, without their presses. */
+export const storedRowsOf = (node: NodeId, { kinds, list }: StoredAnswers): Extract<Row, { kind: 'stored' }>[] =>
+  list.flatMap(([atMs, index], n) => {
+    const answer = kinds[index]
+    return answer === undefined
+      ? []
+      : { kind: 'stored', id: `answer-${node}-${n + 1}`, atMs, node, answer, decision: null }
+  })
+
+/** The lists of one round, for one reader. */
+export class ReplayLists {
+  /** Faults, harmful mistakes, violations without a culprit, questions and bookmarks, in time order. */
+  readonly cluster: readonly Row[]
+  /** The number of wrong presses that the cluster's list leaves out, because no harm was traced to them. */
+  readonly otherMistakeCount: number
+  /** The reader's node, if they played one. */
+  readonly ownNode: NodeId | null
+
+  readonly #round: ReplayRound
+  readonly #info: RecordingInfo | null
+  readonly #answers = new Map<NodeId, AnswerList | null>()
+
+  /** `featured` is the story that the class discussed. Its incident is listed even if this version finds no such one. */
+  constructor(round: ReplayRound, info: RecordingInfo | null, featured: Story | null) {
+    this.#round = round
+    this.#info = info
+    this.ownNode = info?.seats.find(({ isOwn }) => isOwn)?.node ?? null
+    const { recording, digest } = round.replayed
+    const { listed, otherCount } = listIncidents(round)
+    const discussed = featured?.incident
+    const isMissing = discussed && listed.every(({ id }) => id !== discussed.id)
+    // Without a trace, the violation of the discussed mistake would be listed once more by itself.
+    const incidents = isMissing
+      ? [discussed, ...listed.filter(({ id }) => id !== String(discussed.violation?.n))]
+      : listed
+    this.otherMistakeCount = otherCount
+    this.cluster = [
+      // The adversary is part of the mission, and runs for the whole round.
+      ...round.observer.faults
+        .filter(({ type }) => type !== 'adversary')
+        .map((fault): Row => {
+          const endMs = fault.endedMs ?? round.endMs
+          return { kind: 'fault', id: `fault-${fault.fact}`, atMs: fault.startedMs, fault, endMs }
+        }),
+      ...incidents.map(incidentRow).toSorted((a, b) => factOf(a) - factOf(b)),
+      ...recordedQuestions(recording).map((question): Row => ({
+        kind: 'question',
+        id: `question-${question.n}`,
+        atMs: question.atMs,
+        question,
+      })),
+      ...bookmarksOf(recording, digest).map(({ atMs, text }): Row => ({
+        kind: 'bookmark',
+        id: `bookmark-${atMs}`,
+        atMs,
+        text,
+      })),
+    ].toSorted(byTime)
+  }
+
+  /** Returns whether the reader may list a node's answers. A student gets only their own. */
+  mayList(node: NodeId): boolean {
+    return this.#info?.viewer !== 'student' || node === this.ownNode
+  }
+
+  /** Returns the answers of a node, or null if the reader may not list them or no student played it. */
+  answersOf(node: NodeId): AnswerList | null {
+    if (!this.#answers.has(node)) this.#answers.set(node, this.mayList(node) ? this.#listAnswers(node) : null)
+    return this.#answers.get(node) ?? null
+  }
+
+  /**
+   * Returns the row with an id, also one that no list has, such as a harmless mistake of a bot. `node` says whose
+   * answers to search first, because a harmful mistake is in two lists.
+   */
+  find(id: string, node?: NodeId): Row | undefined {
+    const { evaluation, replayed } = this.#round
+    const answersOf = (other: NodeId): Row[] => {
+      const { scored, unscored = [] } = this.answersOf(other) ?? {}
+      return [...(scored ?? []), ...unscored]
+    }
+    const isNamed = (row: Row): boolean =>
+      row.id === id || (row.kind === 'stored' && row.decision !== null && incidentIdOf(row.decision) === id)
+    const listed = [
+      ...(node === undefined ? [] : answersOf(node)),
+      ...this.cluster,
+      ...replayed.recording.header.nodes.flatMap(answersOf),
+    ].find(isNamed)
+    const outlines = replayed.version === 'same' ? evaluation?.incidents.outlines() : undefined
+    return listed ?? outlines?.filter(outline => outline.id === id).map(incidentRow)[0]
+  }
+
+  #listAnswers(node: NodeId): AnswerList | null {
+    const { evaluation, moments, replayed } = this.#round
+    const { nodes, settings } = replayed.recording.header
+    const seat = nodes.indexOf(node)
+    const stored = this.#info?.seats.find(other => other.node === node)
+    const decisions = moments?.decisionsOf(node) ?? []
+    if (replayed.version !== 'same' || evaluation === null) {
+      if (stored?.score === undefined && settings.playedBy[seat] !== 'student') return null
+      const presses = decisions.filter(({ kind }) => kind !== 'late')
+      const scored = stored?.answers && storedRowsOf(node, stored.answers).map(row => withPress(row, presses))
+      return { score: stored?.score ?? null, scored: scored ?? null, unscored: [] }
+    }
+    const score = stored?.score ?? evaluation.studentScore(seat)
+    if (score === null) return null
+    const harmful = new Set(this.cluster.map(({ id }) => id))
+    const toRow = (decision: NodeDecision): Row => {
+      const id = incidentIdOf(decision)
+      return { kind: 'answer', id, atMs: decision.atMs, decision, isHarmful: harmful.has(id) }
+    }
+    const isWorthListing = (decision: NodeDecision): boolean =>
+      !isAnsweredLate(decision) || harmful.has(incidentIdOf(decision))
+    return {
+      score,
+      scored: decisions.filter(({ isCounted }) => isCounted).map(toRow),
+      unscored: decisions.filter(decision => !decision.isCounted && isWorthListing(decision)).map(toRow),
+    }
+  }
+}
+
+const factOf = (row: Row): number => (row.kind === 'incident' ? row.outline.decision.n : 0)
+
+/** Pairs a stored answer with the first press of the same time and kind, which it removes from `presses`. */
+function withPress(row: Extract<Row, { kind: 'stored' }>, presses: NodeDecision[]): Row {
+  const index = presses.findIndex(({ atMs, choice }) => atMs === row.atMs && choice === row.answer.choice)
+  return { ...row, decision: index < 0 ? null : (presses.splice(index, 1)[0] ?? null) }
+}

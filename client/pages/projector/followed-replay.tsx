@@ -1,0 +1,38 @@
+import type { ComponentChildren } from 'preact'
+import { useLayoutEffect } from 'preact/hooks'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
+import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { useWindowEvent } from '../../components/hooks/use-window-event.ts'
+import type { ProjectionFollower } from '../../model/replay/projection.ts'
+import type { ProjectorConnection } from '../../room/projector-connection.ts'
+
+interface ReplayOrClassProps {
+  follower: ProjectionFollower
+  link: ProjectorConnection
+  /** The class's own screen. */
+  children: ComponentChildren
+}
+
+/** Shows the replay that another tab has put on the projector, until that ends or the lesson moves on. */
+export function ReplayOrClass({ follower, link, children }: ReplayOrClassProps) {
+  const followed = follower.followed.value
+  const view = link.view.value
+  const lessonStep = view && [view.round, view.phase, view.activeSlide?.sinceMs, view.question?.n].join()
+  const isFollowing = followed !== null
+  const leave = (): void => follower.leave()
+  const module = useLoaded(
+    () => (isFollowing ? import('../replay/projected.tsx').catch(() => void leave()) : undefined),
+    [isFollowing],
+  )
+  // The first view of the class is no step of the lesson.
+  useLayoutEffect(() => (lessonStep === null ? undefined : leave), [lessonStep])
+  useWindowEvent('pagehide', leave)
+  if (followed === null || !module || view?.isBlank === true) return <>{children}</>
+  return (
+    <ErrorBoundary resetKey={followed.position.fragment}>
+      <module.FollowedReplay {...followed} onFailed={leave}>
+        {children}
+      </module.FollowedReplay>
+    </ErrorBoundary>
+  )
+}

@@ -1,0 +1,164 @@
+// One moment of a replay, on the page and on the projector: what the node saw, beside what was true.
+
+import type { ComponentChildren } from 'preact'
+import { useEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { formatClock } from '#shared/i18n/format.ts'
+import type { DecisionMoment } from '#shared/review/moments/moments.ts'
+import { explainDecision } from '#shared/review/moments/pictures.ts'
+import type { Viewer } from '#shared/review/moments/pictures.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
+import { texts as all } from '#text/replay'
+import { Emphasis } from '../../components/emphasis.tsx'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
+import { NodeBoard, Pane, StillBoard } from '../../components/moment/panes.tsx'
+import { CardText, PastOptions } from '../../components/moment/past-card.tsx'
+import { runWhenIdle } from '../../components/run-when-idle.ts'
+import { ReplicaTable } from '../../components/stage/replica-table.tsx'
+import { Stage } from '../../components/stage/stage.tsx'
+import { badgesOfSubject } from '../../model/cluster/subject-badges.ts'
+import type { ShownMoment } from '../../model/replay/moment.ts'
+import type { ReplayNavigator } from '../../model/replay/navigator.ts'
+import type { StageScene } from '../../phaser/scene.ts'
+import { MomentAccount } from './account.tsx'
+import { DiagramView } from './diagram-view.tsx'
+import './moment-view.css'
+
+const texts = all.panes
+
+export interface MomentViewProps {
+  navigator: ReplayNavigator
+  moment: ShownMoment
+  /** The node that the pictures call "you". */
+  ownNode: NodeId | null
+  theme: 'dark' | 'light'
+  /** Shows the board and the card without marks, and nothing of the truth. */
+  isCovered?: boolean
+  showsText?: boolean
+  /** Stand beside the headings of the panes. */
+  seenTools?: ComponentChildren
+  truthTools?: ComponentChildren
+}
+
+const viewerOf = ({ navigator, ownNode }: MomentViewProps): Viewer => ({
+  isOwn: navigator.position.node === ownNode,
+  names: {},
+})
+
+function SeenPane(props: MomentViewProps) {
+  const { navigator, moment, isCovered, showsText } = props
+  const { mission } = navigator.round
+  const { node, atMs } = navigator.position
+  const { screen, options } = moment
+  const viewer = viewerOf(props)
+  const isEarlier = screen !== null && formatClock(screen.atMs, 'm:ss') !== formatClock(atMs, 'm:ss')
+  const heading = isEarlier ? texts.sawAt({ node, ...viewer, atMs: screen.atMs }) : texts.saw({ node, ...viewer })
+  if (screen === null)
+    return (
+      <Pane side="saw" heading={heading} tools={props.seenTools}>
+        <p class="moment-absence">{texts.noState}</p>
+      </Pane>
+    )
+  const footer = (
+    <>
+      <CardText mission={mission} screen={screen} />
+      <PastOptions options={(isCovered ? null : options) ?? screen.situation?.options ?? []} isOwn={viewer.isOwn} />
+    </>
+  )
+  return (
+    <Pane side="saw" heading={heading} tools={props.seenTools} footer={footer}>
+      <NodeBoard mission={mission} screen={screen} viewer={viewer} showsText={showsText} />
+    </Pane>
+  )
+}
+
+/** The cluster at the cursor. It loads ahead of its first use and then stays, so that no moment waits for Phaser. */
+function ClusterStage({ navigator, moment, theme, showsText, isShown }: MomentViewProps & { isShown: boolean }) {
+  const { round, clock, position } = navigator
+  const { nodes } = round.replayed.recording.header
+  const shownMs = useRef(0)
+  const [isWanted, setWanted] = useState(isShown)
+  useEffect(() => (isShown ? setWanted(true) : runWhenIdle(() => setWanted(true))), [isShown])
+  if (!isWanted && !isShown) return null
+  const scene = (): StageScene => {
+    // A hidden stage must not make its cursor seek.
+    if (isShown) shownMs.current = clock.at(performance.now())
+    const atMs = shownMs.current
+    const { badges, selves, students } = round.cursor.at(atMs)
+    const disks = selves.map(({ disk }) => disk)
+    return round.observer.sceneAt(atMs, badgesOfSubject(round.mission, badges, disks, moment.subject), {
+      selected: position.node,
+      isPaused: !clock.playing.peek(),
+      students: seat => students[seat] ?? false,
+    })
+  }
+  const badges = isShown ? round.cursor.at(clock.at(performance.now())).badges : []
+  return (
+    <div class="replay-stage" data-hidden={isShown ? undefined : true} data-text={showsText || undefined}>
+      <ReplicaTable mission={round.mission} nodes={nodes} badges={badges} />
+      <Stage theme={theme} scene={scene} isCovered={!isShown} showsText={showsText} revision={isShown && moment} />
+    </div>
+  )
+}
+
+function TruthPane(props: MomentViewProps) {
+  const { navigator, moment, ownNode, isCovered = false, showsText = false } = props
+  const { round, position, clock } = navigator
+  const viewer = viewerOf(props)
+  const explained: DecisionMoment | null = position.showsDiagram || isCovered ? null : moment.decision
+  const truth = useMemo(
+    () => explained && explainDecision(round.mission, explained.decision, viewer).truth,
+    [explained, viewer.isOwn],
+  )
+  // Covered text takes up its room, so that the board beside it stays where it is.
+  const footer = (
+    <div style={isCovered ? { visibility: 'hidden' } : undefined}>
+      <MomentAccount navigator={navigator} moment={moment} />
+    </div>
+  )
+  return (
+    <Pane
+      side="truth"
+      heading={truth?.isHypothetical ? texts.hypothetical : texts.truth}
+      tools={props.truthTools}
+      footer={footer}
+    >
+      {isCovered && <div class="replay-covered" role="img" aria-label={texts.covered} />}
+      {truth !== null && <StillBoard board={truth.board} showsText={showsText} />}
+      {truth !== null && (
+        <p class="moment-caption">
+          <Emphasis text={truth.caption} />
+        </p>
+      )}
+      {position.showsDiagram && !isCovered && (
+        <div class="replay-diagram">
+          <DiagramView
+            round={round}
+            atMs={position.atMs}
+            isPlaying={clock.playing.value}
+            node={position.node}
+            decision={moment.decision}
+            ownNode={ownNode}
+            showsText={showsText}
+          />
+        </div>
+      )}
+      <ClusterStage {...props} isShown={!isCovered && !position.showsDiagram && truth === null} />
+    </Pane>
+  )
+}
+
+/** Shows both panes of a moment side by side. A failure in one leaves the other. */
+export function MomentView(props: MomentViewProps) {
+  const { row, node, showsDiagram } = props.navigator.position
+  const resetKey = [row?.id, node, showsDiagram].join()
+  return (
+    <div class="replay-panes" data-moment={row?.id}>
+      <ErrorBoundary resetKey={resetKey}>
+        <SeenPane {...props} />
+      </ErrorBoundary>
+      <ErrorBoundary resetKey={resetKey}>
+        <TruthPane {...props} />
+      </ErrorBoundary>
+    </div>
+  )
+}

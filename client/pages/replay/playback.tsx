@@ -1,0 +1,136 @@
+// The controls that move through a replay: playback, the timeline, and the buttons and keys that go to the next moment.
+
+import { useEffect, useMemo } from 'preact/hooks'
+import type { Story } from '#shared/review/story/story.ts'
+import { texts as all } from '#text/replay'
+import { Button } from '../../components/controls.tsx'
+import { Icon } from '../../components/icon.tsx'
+import { Timeline } from '../../components/timeline/timeline.tsx'
+import type { ReplayNavigator } from '../../model/replay/navigator.ts'
+import { PLAYBACK_SPEEDS } from '../../model/replay/playback-clock.ts'
+import { isProblem } from '../../model/replay/rows.ts'
+import type { Row } from '../../model/replay/rows.ts'
+import { timelineTicks } from '../../model/timeline-layout.ts'
+import { describeRow } from './moment-list.tsx'
+import '../../style/timeline.css'
+
+const texts = all.playback
+
+/** How often the boards and the list follow the clock. The stage follows it on every frame. */
+const TICK_MS = 100
+/** Most rows of faults above the timeline. Further ones overlap. */
+const BAND_ROWS_MAX = 3
+
+/** Advances a navigator while it plays. */
+export function usePlayback(navigator: ReplayNavigator): void {
+  const isPlaying = navigator.clock.playing.value
+  useEffect(() => {
+    if (!isPlaying) return
+    const timer = setInterval(() => navigator.tick(), TICK_MS)
+    return () => clearInterval(timer)
+  }, [navigator, isPlaying])
+}
+
+/** What the two step buttons, their keys and a clicker do. A press is null where it leads nowhere. */
+export interface Steps {
+  nextLabel: string
+  next: (() => void) | null
+  back: (() => void) | null
+}
+
+/** Returns the steps through an open story, to a covered answer, or else through the list. */
+export function stepsOf(navigator: ReplayNavigator, story: Story | null, isCovered: boolean): Steps {
+  const { step } = navigator.position
+  if (step !== null) {
+    const lastIndex = (story?.steps.length ?? 0) - 1
+    const index = Math.min(step, lastIndex)
+    return {
+      nextLabel: index < lastIndex || story === null ? texts.nextStep : texts.closeStory,
+      next: story && (() => navigator.showStep(index < lastIndex ? index + 1 : null)),
+      back: () => navigator.showStep(index > 0 ? index - 1 : null),
+    }
+  }
+  const go = (direction: 1 | -1) =>
+    navigator.adjacentRow(direction) ? () => navigator.chooseAdjacent(direction) : null
+  if (isCovered) return { nextLabel: texts.reveal, next: () => navigator.reveal(true), back: go(-1) }
+  return { nextLabel: texts.next, next: go(1), back: go(-1) }
+}
+
+export function StepButtons({ nextLabel, next, back }: Steps) {
+  return (
+    <div class="replay-steps">
+      <Button
+        label={texts.back}
+        title={texts.back}
+        disabledReason={back ? null : texts.atFirst}
+        onClick={() => back?.()}
+      >
+        <Icon name="left" />
+      </Button>
+      <Button kind="primary" iconAfter="right" disabledReason={next ? null : texts.atLast} onClick={() => next?.()}>
+        {nextLabel}
+      </Button>
+    </div>
+  )
+}
+
+export function PlayButtons({ navigator }: { navigator: ReplayNavigator }) {
+  const { clock } = navigator
+  const speed = clock.speed.value
+  const nextSpeed = PLAYBACK_SPEEDS[(PLAYBACK_SPEEDS.indexOf(speed) + 1) % PLAYBACK_SPEEDS.length] ?? 1
+  return (
+    <div class="replay-play">
+      <Button
+        icon={clock.playing.value ? 'pause' : 'play'}
+        title={texts.space}
+        onClick={() => navigator.togglePlayback()}
+      >
+        {clock.playing.value ? texts.pause : texts.play}
+      </Button>
+      <Button title={texts.speed} onClick={() => clock.setSpeed(nextSpeed, performance.now())}>
+        <span class="sr-only">{texts.speed} </span>
+        {texts.times({ speed })}
+      </Button>
+    </div>
+  )
+}
+
+/** The whole round. Its marks are the faults, and the problems of the list on show. */
+export function RoundTimeline({ navigator }: { navigator: ReplayNavigator }) {
+  const { round, lists, position } = navigator
+  const marks = useMemo(() => {
+    const marksOf = (rows: readonly Row[], tone: string) =>
+      rows.flatMap(row => {
+        const text = describeRow(navigator, row)
+        return text.tone === tone ? { atMs: row.atMs, label: texts.mark({ atMs: row.atMs, title: text.title }) } : []
+      })
+    const problems = navigator.rows.filter(isProblem)
+    const bands = lists.cluster.flatMap(row =>
+      row.kind === 'fault'
+        ? {
+            key: row.id,
+            label: describeRow(navigator, row).title,
+            fromMs: row.atMs,
+            toMs: row.endMs,
+            kind: 'ran' as const,
+          }
+        : [],
+    )
+    return {
+      bands,
+      violations: marksOf(problems, 'harm'),
+      mistakes: marksOf(problems, 'wrong'),
+      ticks: timelineTicks(round.endMs),
+    }
+  }, [navigator, position.listsCluster, position.node])
+  return (
+    <Timeline
+      label={texts.timeline}
+      durationMs={round.endMs}
+      rowsMax={BAND_ROWS_MAX}
+      cursorMs={position.atMs}
+      onSeek={atMs => navigator.seek(atMs)}
+      {...marks}
+    />
+  )
+}

@@ -1,0 +1,104 @@
+// A replay in the projector's layout. It shows one moment, and nothing by which the class could identify a student: no
+// name, cluster, score, list or timeline.
+
+import type { ComponentChildren } from 'preact'
+import { useLayoutEffect, useMemo } from 'preact/hooks'
+import { formatClock } from '#shared/i18n/format.ts'
+import { topicHeading } from '#shared/lesson/topic-heading.ts'
+import { texts as all } from '#text/replay'
+import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { Logo } from '../../components/stage/brand.tsx'
+import { parseReplayFragment } from '../../model/replay/address.ts'
+import { isQuestionForClass, momentAt } from '../../model/replay/moment.ts'
+import type { ShownMoment } from '../../model/replay/moment.ts'
+import { ReplayNavigator } from '../../model/replay/navigator.ts'
+import type { ProjectedPosition, ProjectedRecording } from '../../model/replay/projection.ts'
+import { ReplayLists } from '../../model/replay/rows.ts'
+import { loadRecordingText } from './load.ts'
+import { MomentView } from './moment-view.tsx'
+import { usePlayback } from './playback.tsx'
+import { StoryView, useStory } from './story.tsx'
+import type { StoryState } from './story.tsx'
+
+const texts = all.projector
+
+/** Returns the moment at a navigator's position, and plays it. */
+export function useMoment(navigator: ReplayNavigator): ShownMoment {
+  const { row, node, atMs } = navigator.position
+  usePlayback(navigator)
+  return useMemo(() => momentAt(navigator, { row, node, atMs }), [navigator, row, node, atMs])
+}
+
+interface ProjectorLayoutProps {
+  navigator: ReplayNavigator
+  moment: ShownMoment
+  story: StoryState
+  /** The controls, if this tab follows no other. */
+  children?: ComponentChildren
+}
+
+/** Lays a moment or its story out for a projector. A mistake's answer is covered until it is revealed. */
+export function ProjectorLayout({ navigator, moment, story, children }: ProjectorLayoutProps) {
+  const { atMs, node, step, isRevealed } = navigator.position
+  const isCovered = isQuestionForClass(moment) && !isRevealed && step === null
+  const headline = step === null ? moment.headline : (story.story?.title ?? moment.headline)
+  return (
+    <main class="replay-projected" data-theme="light">
+      <div>
+        <header>
+          <Logo sizePx={42} />
+          <h1>
+            <time class="mono">{formatClock(atMs, 'm:ss')}</time> {isCovered ? texts.question({ node }) : headline}
+          </h1>
+          <p>{texts.origin({ mission: topicHeading(navigator.round.mission.id).name })}</p>
+        </header>
+        {step === null ? (
+          <MomentView navigator={navigator} moment={moment} ownNode={null} theme="light" isCovered={isCovered} />
+        ) : (
+          <StoryView state={story} step={step} ownNode={null} />
+        )}
+        {children}
+      </div>
+    </main>
+  )
+}
+
+function Follower({ navigator, position }: { navigator: ReplayNavigator; position: ProjectedPosition }) {
+  useLayoutEffect(() => {
+    navigator.open(parseReplayFragment(position.fragment))
+    navigator.clock.setSpeed(position.speed, performance.now())
+    if (position.isPlaying) navigator.togglePlayback()
+  }, [navigator, position])
+  const moment = useMoment(navigator)
+  return <ProjectorLayout navigator={navigator} moment={moment} story={useStory(navigator, moment)} />
+}
+
+interface FollowedReplayProps {
+  recording: ProjectedRecording
+  position: ProjectedPosition
+  /** Called if the recording cannot be replayed here. */
+  onFailed: () => void
+  /** Shown until the recording has been replayed. */
+  children: ComponentChildren
+}
+
+/** Replays a recording that another tab has sent, and shows the position that it sends. */
+export function FollowedReplay({ recording, position, onFailed, children }: FollowedReplayProps) {
+  const { text, id, info, featured } = recording
+  const loaded = useLoaded(
+    signal => loadRecordingText(text, '', ({ state }) => state === 'failed' && onFailed(), signal, id),
+    [recording],
+  )
+  const navigator = useMemo(() => {
+    if (loaded === null) return null
+    const lists = new ReplayLists(loaded.round, info, featured)
+    return new ReplayNavigator(loaded.round, lists, featured, parseReplayFragment(position.fragment), () =>
+      performance.now(),
+    )
+  }, [loaded])
+  return navigator === null ? (
+    <>{children}</>
+  ) : (
+    <Follower key={loaded?.loadCount} navigator={navigator} position={position} />
+  )
+}

@@ -1,0 +1,148 @@
+// The top of a replay: which round it is, its result, the projector, and the dialogs, which load on demand.
+
+import { useState } from 'preact/hooks'
+import { formatClusterResult } from '#shared/describe/results.ts'
+import { formatClock } from '#shared/i18n/format.ts'
+import { topicHeading } from '#shared/lesson/topic-heading.ts'
+import { displayedRound } from '#shared/recording/format.ts'
+import type { Story } from '#shared/review/story/story.ts'
+import { texts } from '#text/replay'
+import { LinkButton } from '../../components/controls.tsx'
+import { ErrorBoundary } from '../../components/error-boundary.tsx'
+import { lazyComponent, useLoaded } from '../../components/hooks/use-loaded.ts'
+import { Button, FilePicker, TopBar } from '../../components/index.ts'
+import { Menu } from '../../components/menu.tsx'
+import { saveFigure } from '../../components/sequence/save.ts'
+import { replayFragment } from '../../model/replay/address.ts'
+import type { ReplayNavigator } from '../../model/replay/navigator.ts'
+import { describeDigest } from '../../model/replay/replay-text.ts'
+import type { ReplayRound } from '../../model/replay/replay.ts'
+import { enterFullScreen } from '../../navigation/full-screen.ts'
+import { recordingStem } from '../../storage/document-name.ts'
+import type { RoundPageProps } from './round.tsx'
+
+const DIALOGS = ['share', 'export'] as const
+
+const LazyResults = lazyComponent(async () => (await import('./results-dialog.tsx')).ResultsDialog)
+
+interface ReplayTopBarProps extends RoundPageProps {
+  navigator: ReplayNavigator
+  /** The open story, if any. */
+  story: Story | null
+  showsText: boolean
+  onShowText: (showsText: boolean) => void
+}
+
+/** Names the round. Only a round of a class has a number and a cluster. The tooltip has the digest. */
+function RoundName({ round: { replayed, mission } }: { round: ReplayRound }) {
+  const { header } = replayed.recording
+  const { name } = topicHeading(mission.id)
+  return (
+    <h1
+      class="replay-name"
+      title={describeDigest(replayed)}
+      data-digest={replayed.digest}
+      data-digest-ok={replayed.digestOk}
+      data-facts={replayed.facts.length}
+    >
+      {isPlayedAlone(replayed) ? name : texts.which({ round: displayedRound(header), mission: name })}{' '}
+      {header.whatIf !== undefined && (
+        <small>{texts.whatIfOf({ clock: formatClock(header.whatIf.fromMs), text: header.whatIf.description })}</small>
+      )}
+    </h1>
+  )
+}
+
+const isChallenge = ({ recording }: ReplayRound['replayed']): boolean => recording.header.settings.stage === 'challenge'
+
+const isPlayedAlone = (replayed: ReplayRound['replayed']): boolean =>
+  replayed.recording.header.settings.isSelfPaced === true || isChallenge(replayed)
+
+/** Names the cluster. An instructor can switch to the others. */
+function ClusterSwitch({ round: { replayed }, id, info, onCluster }: RoundPageProps) {
+  const { cluster } = replayed.recording.header
+  const clusters = info?.viewer === 'instructor' ? info.clusters : []
+  if (isPlayedAlone(replayed)) return null
+  if (clusters.length < 2) return <span>{cluster}</span>
+  return (
+    <Menu class="replay-clusters" buttonClass="button button-plain" label={cluster}>
+      {clusters.map(other => (
+        <Button kind="quiet" pressed={other.id === id} onClick={() => other.id !== id && onCluster(other.id)}>
+          {other.name}
+        </Button>
+      ))}
+    </Menu>
+  )
+}
+
+export function ReplayTopBar(props: ReplayTopBarProps) {
+  const { round, id, info = null, text, navigator, story, projection, showsText } = props
+  const [dialog, setDialog] = useState<(typeof DIALOGS)[number] | 'results' | null>(null)
+  const isRoundDialog = dialog !== null && dialog !== 'results'
+  const dialogs = useLoaded(() => (isRoundDialog ? import('./dialogs.tsx') : undefined), [isRoundDialog])
+  const RoundDialog = isRoundDialog ? dialogs?.ROUND_DIALOGS[dialog] : undefined
+  const name =
+    info?.startedAtMs === undefined ? props.name : `${recordingStem(info, round.replayed.recording.header)}.jsonl`
+  const { step, showsDiagram } = navigator.position
+  const isProjected = projection.state.value !== 'off'
+  const project = (): void => {
+    navigator.reveal(false)
+    projection.start(enterFullScreen)
+  }
+  const save = (format: 'svg' | 'png'): void => {
+    const svg = document.querySelector<SVGSVGElement>('.sequence-figure svg')
+    const stem = name.replace(/\.\w+$/, '')
+    if (svg !== null)
+      void saveFigure(svg, format, step === null ? stem : `${stem}-${step + 1}`, story?.steps[step ?? -1])
+  }
+  const left = (
+    <>
+      <RoundName round={round} />
+      <ClusterSwitch {...props} />
+      <p class="replay-result">
+        {round.result !== null && !isChallenge(round.replayed) && formatClusterResult(round.result)}{' '}
+        <LinkButton opensDialog onClick={() => setDialog('results')}>
+          {texts.tools.results}
+        </LinkButton>
+      </p>
+    </>
+  )
+  const right = (
+    <>
+      {info?.viewer !== 'student' && (
+        <Button kind={isProjected ? 'light' : 'plain'} onClick={isProjected ? () => projection.stop() : project}>
+          {isProjected ? texts.projector.stop : texts.projector.start}
+        </Button>
+      )}
+      <Menu label={texts.tools.menu}>
+        <Button kind="quiet" onClick={() => props.onShowText(!showsText)}>
+          {showsText ? texts.figure.picture : texts.figure.text}
+        </Button>
+        {(story !== null || (showsDiagram && step === null)) &&
+          (['svg', 'png'] as const).map(format => (
+            <Button kind="quiet" onClick={() => save(format)}>
+              {texts.figure.save({ format: format.toUpperCase() })}
+            </Button>
+          ))}
+        {DIALOGS.map(item => (
+          <Button kind="quiet" opensDialog onClick={() => setDialog(item)}>
+            {texts.tools[item]}
+          </Button>
+        ))}
+        <FilePicker label={texts.open.other} kind="button button-quiet" onFile={props.onFile} />
+      </Menu>
+    </>
+  )
+  const onClose = (): void => setDialog(null)
+  return (
+    <>
+      <TopBar left={left} right={right} />
+      <ErrorBoundary resetKey={String(dialog)}>
+        {dialog === 'results' && <LazyResults round={round} onClose={onClose} />}
+        {RoundDialog && (
+          <RoundDialog {...{ round, id, info, text, name, onClose }} fragment={replayFragment(navigator.address)} />
+        )}
+      </ErrorBoundary>
+    </>
+  )
+}
