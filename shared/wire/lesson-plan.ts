@@ -8,6 +8,7 @@ import {
   LESSON_FORMAT,
   STEP_KINDS,
   STEP_MINUTES_MAX,
+  STEP_MINUTES_UNIT,
   STEP_TEXT_LENGTH_MAX,
   STEPS_MAX,
   LATE_CUE_POLICIES,
@@ -15,6 +16,7 @@ import {
 import type { LessonPlan } from '../classroom/lesson/plan.ts'
 import {
   RESULT_PARTS,
+  SCREENS_PARTS,
   SLIDE_MARKDOWN_LENGTH_MAX,
   SLIDE_TITLE_LENGTH_MAX,
   STORY_FRAME_MAX,
@@ -89,6 +91,7 @@ const cue = z.discriminatedUnion('kind', [
   sheet.extend(late),
   home.extend(late),
   variant('puzzle').extend({ puzzle: id, ...late }),
+  variant('screens').extend({ part: z.enum(SCREENS_PARTS), ...late }),
   result.extend(late),
   text,
   question,
@@ -105,7 +108,7 @@ const cue = z.discriminatedUnion('kind', [
 
 const step = z.strictObject({
   kind: z.enum(STEP_KINDS),
-  minutes,
+  minutes: z.number().min(1).max(STEP_MINUTES_MAX).multipleOf(STEP_MINUTES_UNIT),
   cues: z.array(cue).min(1).max(CUES_MAX),
   students: singleLineTextSchema(STEP_TEXT_LENGTH_MAX, 0).exactOptional(),
   say: singleLineTextSchema(STEP_TEXT_LENGTH_MAX, 0).exactOptional(),

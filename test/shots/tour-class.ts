@@ -199,7 +199,7 @@ async function tourDebrief(tour: ClassTour): Promise<void> {
   await stop('instructor', 'puzzle', '.puzzle-solution')
   await command({ kind: 'session-go', step: 2, cue: 0 })
   await stop('instructor', 'lesson', '.between-rounds')
-  await command({ kind: 'session-go', step: 7, cue: 0 })
+  await command({ kind: 'session-go', step: 8, cue: 0 })
   for (const role of ['student', 'projector'] as const) await stop(role, 'news', '.stage-news')
 }
 

@@ -87,6 +87,15 @@ export function SlideView({ slide, code, elapsedMs, submissionCount, homework }:
       return <SentencesSlide count={slide.count} />
     case 'mistakes':
       return <LazyMistakesSlide {...slide} />
+    case 'screens':
+      return (
+        <div class="slide slide-screens">
+          <p>{texts.screens.title}</p>
+          <h2>{texts.screens.ask}</h2>
+          <p>{texts.screens[slide.part]}</p>
+          <p class="slide-foot">{texts.screens.withoutSplit}</p>
+        </div>
+      )
     case 'terms':
       return <KeyTermsSlide />
     case 'home':

@@ -55,9 +55,12 @@ export function ClassDebrief({ game, lobby, work }: { game: StudentSession; lobb
   // A second vote has a new number, so it comes to the front again.
   const [hiddenVote, setHiddenVote] = useState<number | null>(null)
   const isQuestionHidden = question?.n === hiddenVote
+  const slide = lobby.shown?.slide
+  const screensPart = slide?.kind === 'screens' ? slide.part : null
   const buttons =
     question === null ? (
-      recording !== null && work && <WorkLinks {...work} mission={missionId} />
+      // A worksheet lists the round's partitions.
+      recording !== null && screensPart !== 'question' && work && <WorkLinks {...work} mission={missionId} />
     ) : (
       <Button onClick={() => setHiddenVote(isQuestionHidden ? null : question.n)}>
         {isQuestionHidden ? texts.inClass.showQuestion : texts.inClass.showDebrief}
@@ -115,6 +118,8 @@ export function ClassDebrief({ game, lobby, work }: { game: StudentSession; lobb
         id={recording.id}
         mission={mission}
         node={node}
+        // A lone student has nobody to compare with.
+        screensPart={screensPart !== null && students.length < 2 ? 'answer' : screensPart}
         names={Object.fromEntries(students.map(student => [student.node, student.name]))}
         topBar={topBar}
         nextSteps={nextSteps}

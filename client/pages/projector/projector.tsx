@@ -95,14 +95,16 @@ function PhaseView({ view, link }: { view: ProjectorView; link: ProjectorConnect
   if (slide?.kind === 'puzzle') return <LazyPuzzle view={view} puzzleId={slide.puzzle} />
   if (slide?.kind === 'challenge') return <LazyChallenge view={view} slide={slide} />
   if (slide?.kind === 'code') return <ProjectorLobby view={view} />
-  if (slide !== null && slide.kind !== 'result') return <ProjectorSlide slide={slide} view={view} link={link} />
+  // Outside a debrief, the laptops have no screens to compare.
+  if (slide !== null && slide.kind !== 'result' && (slide.kind !== 'screens' || phase === 'debrief'))
+    return <ProjectorSlide slide={slide} view={view} link={link} />
   if (view.loadState !== '')
     return <ProjectorNotice title={describeRound(view)} note={describeLoadState(view.loadState, view.simVersions)} />
   if (phase === 'lobby') return <ProjectorLobby view={view} />
   if (isMissionLoading(view.mission)) return <ProjectorNotice title={describeRound(view)} />
   if (phase === 'briefing') return <Briefing view={view} />
   if (phase === 'round') return <InPlay view={view} link={link} />
-  return <ProjectorDebrief view={view} slide={slide} stories={stories} />
+  return <ProjectorDebrief view={view} slide={slide?.kind === 'result' ? slide : null} stories={stories} />
 }
 
 const LazyPuzzle = lazyComponent(async () => (await import('./puzzle.tsx')).ProjectorPuzzle)

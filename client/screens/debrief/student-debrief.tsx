@@ -66,7 +66,7 @@ function markAnswerSeen(recording: Recording): void {
 }
 
 /** Time slices can be long because the page is not interactive until the debrief is computed. */
-const DEBRIEF_SLICE_MS = 250
+export const DEBRIEF_SLICE_MS = 250
 /** Matches the screens on which `student-debrief.css` shows one panel at a time. */
 const ONE_PANEL_QUERY = '(max-width: 63.25em)'
 

@@ -40,6 +40,7 @@ export const STEP_KINDS = [
   'demo',
   'practice',
   'play',
+  'screens',
   'debrief',
   'compare',
   'challenge',
@@ -54,6 +55,7 @@ type StepKind = (typeof STEP_KINDS)[number]
 /** One step of a session. `students` and `say` replace the built-in scripts of its cues with the instructor's text. */
 export interface LessonStep {
   kind: StepKind
+  /** A multiple of `STEP_MINUTES_UNIT`. */
   minutes: number
   cues: readonly Cue[]
   students?: string
@@ -104,6 +106,7 @@ export const CUE_KINDS = [
   'puzzle',
   'rules',
   'round',
+  'screens',
   'result',
   'demo',
   'lab',
@@ -118,7 +121,11 @@ export const CUE_KINDS = [
 ] as const satisfies readonly Cue['kind'][]
 
 /** Returns whether a cue shows, plays or reviews the lesson's mission. */
-export const needsMission = ({ kind }: Cue): boolean => ['rules', 'round', 'result', 'demo', 'mistakes'].includes(kind)
+export const needsMission = ({ kind }: Cue): boolean =>
+  ['rules', 'round', 'screens', 'result', 'demo', 'mistakes'].includes(kind)
+
+/** The missions whose boards show a split. Their ready lessons have Compare screens after the guided round. */
+export const SCREENS_MISSION_IDS: readonly string[] = ['quorum-store', 'election', 'heartbeat']
 
 /** The position of a cue in a plan. Both indices start at 0. */
 export interface CuePosition {
@@ -144,6 +151,8 @@ export interface RunningLesson {
   played: readonly CuePosition[]
   /** A cue of `played` that is to be played again. It counts as unplayed until the next round starts. */
   repeating?: CuePosition | undefined
+  /** Whether Compare screens is passed over, because the latest round's faults were projected or it was too short. */
+  skipsScreens?: boolean | undefined
   /** The state of the class when the session was last synchronised with it. */
   seen: { round: number; isPlaying: boolean }
 }
@@ -153,6 +162,7 @@ export const SAVED_LESSONS_MAX = 50
 export const STEPS_MAX = 16
 export const CUES_MAX = 60
 export const STEP_MINUTES_MAX = 120
+export const STEP_MINUTES_UNIT = 0.5
 /** The time for a worksheet, unless the instructor sets another. */
 export const SHEET_MINUTES_DEFAULT = 7
 /** Maximum length of an instructor's text for a step, in characters. */

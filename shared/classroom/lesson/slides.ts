@@ -27,6 +27,10 @@ export interface ResultSlide {
   frame?: number
 }
 
+/** The parts of Compare screens: each laptop shows its own board at a split, and then the other side's beside it. */
+export const SCREENS_PARTS = ['question', 'answer'] as const
+export type ScreensPart = (typeof SCREENS_PARTS)[number]
+
 /** A mission's challenge, on whose setting each cluster votes. */
 export interface ChallengeSlide {
   kind: 'challenge'
@@ -64,6 +68,8 @@ export type Slide =
   | { kind: 'demo'; missionId: string }
   /** A puzzle that every student attacks or, with `attack`, the codes of a win that the class looks at. */
   | { kind: 'puzzle'; puzzle: string; attack?: readonly string[] }
+  /** Compare screens. Each laptop finds the moment in its own recording. */
+  | { kind: 'screens'; part: ScreensPart }
   | ChallengeSlide
   | ResultSlide
   | TextSlide

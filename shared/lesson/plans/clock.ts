@@ -14,8 +14,8 @@ export const ABANDONED_AFTER_MS = 4 * 3_600_000
 export const plannedMinutes = ({ steps }: Pick<LessonPlan, 'steps'>): number => sumBy(steps, ({ minutes }) => minutes)
 
 /**
- * Returns the length of a shortened step in whole minutes. The cues (items of the step) for rounds and worksheets have
- * their own lengths. The other cues share the remaining time evenly, and one that is shortened takes half of its share.
+ * Returns the length of a shortened step in minutes. The cues (items of the step) for rounds and worksheets have their
+ * own lengths. The other cues share the remaining time evenly, and one that is shortened takes half of its share.
  */
 function shortenedMinutes({ minutes, cues }: LessonStep): number {
   const timed = cues.flatMap(cue => ('minutes' in cue ? [cue.minutes] : []))
@@ -25,7 +25,9 @@ function shortenedMinutes({ minutes, cues }: LessonStep): number {
     if ('minutes' in cue) return cue.minutes - (cue.late === 'skip' ? 0 : shortenedCueMinutes(cue))
     return cue.late === 'skip' ? share : share / 2
   })
-  return cues.every(({ late }) => late === 'skip') ? 0 : Math.max(1, Math.round(minutes - sum(saved)))
+  return cues.every(({ late }) => late === 'skip')
+    ? 0
+    : Math.max(1, Math.min(minutes, Math.round(minutes - sum(saved))))
 }
 
 /**

@@ -16,7 +16,7 @@ import type { Stage } from '../../sim/model/types.ts'
 import { findTopic } from '../topics.ts'
 
 /** A plan and the indices of its shortened steps. */
-export type PlanWithShortenedSteps = Pick<RunningLesson, 'plan' | 'shortened'>
+export type PlanWithShortenedSteps = Pick<RunningLesson, 'plan' | 'shortened' | 'skipsScreens'>
 
 export const isSameCue = (position: CuePosition, other: CuePosition): boolean =>
   position.step === other.step && position.cue === other.cue
@@ -65,9 +65,12 @@ export const ownMaterialOf = ({ steps }: LessonPlan) => steps.flatMap(({ cues })
 /** Returns whether the session is at a prepared question. */
 export const isAtQuestion = ({ plan, at }: RunningLesson): boolean => cueAt(plan, at)?.kind === 'question'
 
+/** Returns whether a cue looks back at the round before it. */
+export const reviewsRound = (cue: ResolvedCue | undefined): boolean => cue?.kind === 'result' || cue?.kind === 'screens'
+
 /** Returns whether a cue is a result of a stored round that does not resolve to a round. */
 export function isResultWithoutRound(plan: LessonPlan, position: CuePosition): boolean {
-  if (storedCueAt(plan, position)?.kind !== 'result') return false
+  if (!reviewsRound(storedCueAt(plan, position))) return false
   const round = plan.steps
     .slice(0, position.step + 1)
     .flatMap(({ cues }, step) => (step === position.step ? cues.slice(0, position.cue) : cues))
@@ -75,8 +78,12 @@ export function isResultWithoutRound(plan: LessonPlan, position: CuePosition): b
   return round !== undefined && resolveCue(plan, round).kind !== 'round'
 }
 
-export const isSkipped = ({ plan, shortened }: PlanWithShortenedSteps, position: CuePosition): boolean =>
-  (shortened.includes(position.step) && cueAt(plan, position)?.late === 'skip') || isResultWithoutRound(plan, position)
+/** Returns whether Next and Back pass over a cue. */
+export function isSkipped({ plan, shortened, skipsScreens }: PlanWithShortenedSteps, position: CuePosition): boolean {
+  const cue = cueAt(plan, position)
+  if (cue?.kind === 'screens' && skipsScreens === true) return true
+  return (shortened.includes(position.step) && cue?.late === 'skip') || isResultWithoutRound(plan, position)
+}
 
 /** Returns the index of a step's first cue that is not skipped, or 0 if all are. */
 export const firstUnskippedCueIndex = (effectivePlan: PlanWithShortenedSteps, step: number): number =>
@@ -141,7 +148,7 @@ export const roundCueAt = (plan: LessonPlan, position: CuePosition | undefined):
 export function presentableCuesFrom(running: RunningLesson, direction: 1 | -1): CuePosition[] {
   const { plan, at } = running
   return cuePositionsFrom(running, at, direction).filter(position => {
-    if (cueAt(plan, position)?.kind !== 'result') return true
+    if (!reviewsRound(cueAt(plan, position))) return true
     const round = cuePositionsFrom({ plan, shortened: [] }, position, -1).find(earlier => roundCueAt(plan, earlier))
     return round === undefined || wasPlayed(running, round)
   })

@@ -16,6 +16,7 @@ export const LESSON_TEXT_MAX = 262_144
 export type FieldConstraint =
   | { is: 'type'; type: string }
   | { is: 'max' | 'min'; of: 'text' | 'list' | 'number'; bound: number }
+  | { is: 'multiple'; unit: number }
   | { is: 'one-of'; values: readonly string[] }
   | { is: 'absent'; name: string }
   | { is: 'distinct' }
@@ -43,6 +44,8 @@ function constraintOf(issue: z.core.$ZodIssue): FieldConstraint {
         of: issue.origin === 'string' ? 'text' : issue.origin === 'array' ? 'list' : 'number',
         bound: Number(issue.code === 'too_big' ? issue.maximum : issue.minimum),
       }
+    case 'not_multiple_of':
+      return { is: 'multiple', unit: issue.divisor }
     case 'invalid_value':
       return { is: 'one-of', values: issue.values.map(String) }
     case 'invalid_union':

@@ -3,10 +3,10 @@
 // a final round or another puzzle. A topic without a mission has a short lesson. The concepts lecture covers many ideas
 // in one hour, with one round.
 
-import { LESSON_FORMAT } from '../../classroom/lesson/plan.ts'
+import { LESSON_FORMAT, SCREENS_MISSION_IDS } from '../../classroom/lesson/plan.ts'
 import type { Cue, LessonPlan, LessonStep, LateCuePolicy } from '../../classroom/lesson/plan.ts'
 import { ROUND_MINUTES_DEFAULT } from '../../classroom/round-length.ts'
-import { RESULT_PARTS } from '../../classroom/lesson/slides.ts'
+import { RESULT_PARTS, SCREENS_PARTS } from '../../classroom/lesson/slides.ts'
 import type { ResultPart } from '../../classroom/lesson/slides.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { ConceptCardId } from '../cards/ids.ts'
@@ -33,21 +33,42 @@ const result = (part: ResultPart): Cue => ({ kind: 'result', part })
 const home = (...sheets: SheetId[]): Cue => ({ kind: 'home', sheets })
 const puzzleStep = (puzzle: string): LessonStep => step('puzzle', PUZZLE_MINUTES, { kind: 'puzzle', puzzle })
 
-/** The lengths that differ between lessons. `round` is that of both card rounds: the stages' `classMinutes`. */
-type LessonMinutes = Record<'orient' | 'practice' | 'round' | 'debrief' | 'concepts', number>
+/** The step Compare screens, which belongs straight after a round. */
+export const screensStep = step('screens', 1.5, ...SCREENS_PARTS.map((part): Cue => ({ kind: 'screens', part })))
 
-const MINUTES_DEFAULT: LessonMinutes = { orient: 2, practice: 2, round: ROUND_MINUTES_DEFAULT, debrief: 6, concepts: 3 }
+/** The lengths that differ between lessons. `round` is that of both card rounds: the stages' `classMinutes`. */
+type LessonMinutes = Record<'orient' | 'practice' | 'round' | 'debrief' | 'concepts' | 'compare', number>
+
+const MINUTES_DEFAULT: LessonMinutes = {
+  orient: 2,
+  practice: 2,
+  round: ROUND_MINUTES_DEFAULT,
+  debrief: 6,
+  concepts: 3,
+  compare: 4,
+}
 // Shorter rounds leave more time for choosing tables, for the debrief, and for the briefing that ends the concepts.
 const FOUR_MINUTE_ROUNDS: LessonMinutes = { ...MINUTES_DEFAULT, round: 4, orient: 3, concepts: 4 }
 const THREE_MINUTE_ROUNDS: LessonMinutes = { ...FOUR_MINUTE_ROUNDS, round: 3, debrief: 8 }
 
+/** Takes the time for Compare screens from the two discussions of results. */
+const withScreens = (minutes: LessonMinutes): LessonMinutes => ({
+  ...minutes,
+  debrief: minutes.debrief + 1 - screensStep.minutes,
+  compare: minutes.compare - 1,
+})
+
 /** Returns the steps up to the first debrief. The step of round 1 has an extra minute, for its paused vote. */
-const untilFirstDebrief = ({ lessonPuzzle }: Topic, minutes: Omit<LessonMinutes, 'concepts'>): LessonStep[] => [
+const untilFirstDebrief = (
+  { id, lessonPuzzle }: Topic,
+  minutes: Omit<LessonMinutes, 'concepts' | 'compare'>,
+): LessonStep[] => [
   step('orient', minutes.orient, { kind: 'code' }),
   puzzleStep(lessonPuzzle),
   step('brief', 1, { kind: 'rules' }),
   step('practice', minutes.practice, { kind: 'round', minutes: minutes.practice, isPractice: true }),
   step('play', minutes.round + 1, { kind: 'round', minutes: minutes.round, isVoted: true }),
+  ...(SCREENS_MISSION_IDS.includes(id) ? [screensStep] : []),
   step('debrief', minutes.debrief, ...RESULT_PARTS.map(result)),
 ]
 
@@ -71,7 +92,7 @@ export const firstLesson: LessonPlan = {
   ready: 'first',
   mission: { missionId: 'quorum-store', faults: 'mission' },
   steps: [
-    ...untilFirstDebrief(topicOf('quorum-store'), { orient: 4, practice: 3, round: 4, debrief: 9 }),
+    ...untilFirstDebrief(topicOf('quorum-store'), { orient: 4, practice: 3, round: 4, debrief: 7.5 }),
     step('concepts', 8, optionalCard('silence'), card('quorum'), { kind: 'rules' }),
     unguidedStep(4),
     step('compare', 5, result('chart'), card('cap')),
@@ -91,12 +112,12 @@ interface LessonContents {
 }
 
 const CONTENTS: { readonly [missionId: string]: LessonContents } = {
-  'quorum-store': { cards: ['quorum', 'replication-sharding'], minutes: FOUR_MINUTE_ROUNDS },
-  heartbeat: { cards: ['slow-or-dead', 'measure-first'], minutes: THREE_MINUTE_ROUNDS },
+  'quorum-store': { cards: ['quorum', 'replication-sharding'], minutes: withScreens(FOUR_MINUTE_ROUNDS) },
+  heartbeat: { cards: ['slow-or-dead', 'measure-first'], minutes: withScreens(THREE_MINUTE_ROUNDS) },
   'logical-clocks': { cards: ['vectors', 'dynamo'], minutes: THREE_MINUTE_ROUNDS },
   cap: { cards: ['cap', 'ladder'], question: 3 },
   crdt: { cards: ['or-set', 'crdt', 'ladder'], question: 3 },
-  election: { cards: ['silence', 'lease', 'loop'] },
+  election: { cards: ['silence', 'lease', 'loop'], minutes: withScreens(MINUTES_DEFAULT) },
   lease: { cards: ['fencing', 'compared', 'truetime'], question: 2 },
   'exactly-once': { question: 4 },
   sharding: { cards: ['copy-or-split', 'crdt'] },
@@ -120,7 +141,7 @@ export function missionLesson(missionId: string): LessonPlan {
       ...untilFirstDebrief(topic, minutes),
       step('concepts', minutes.concepts, ...cards.slice(0, 1).map(card), { kind: 'rules' }),
       unguidedStep(minutes.round),
-      step('compare', 4, result('chart'), ...cards.slice(1, 2).map(optionalCard), ...lab),
+      step('compare', minutes.compare, result('chart'), ...cards.slice(1, 2).map(optionalCard), ...lab),
       step('worksheet', 6, whenLate('skip', sheet(topic.sheet ?? 'reflection', 6, question))),
       finalStep(missionId),
       step('slack', 3, ...cards.slice(2).map(optionalCard), { kind: 'mistakes' }, home()),

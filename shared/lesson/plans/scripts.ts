@@ -3,13 +3,14 @@
 // the catalogue `lesson-scripts.json`.
 
 import type { CuePosition, LessonPlan, ResolvedCue } from '../../classroom/lesson/plan.ts'
-import type { ResultPart } from '../../classroom/lesson/slides.ts'
+import type { ResultPart, ScreensPart } from '../../classroom/lesson/slides.ts'
 import { lacksMission } from '../topics.ts'
 import { cueAt, roundsBefore } from './cues.ts'
 
 export type ScriptId =
-  | Exclude<ResolvedCue['kind'], 'result'>
+  | Exclude<ResolvedCue['kind'], 'result' | 'screens'>
   | ResultPart
+  | `screens-${ScreensPart}`
   | 'code-without-rounds'
   | 'voted-card'
   | 'practice'
@@ -40,6 +41,8 @@ export function scriptIdAt(plan: LessonPlan, position: CuePosition): ScriptId | 
       if (cue.position !== undefined) return 'position'
       if (cue.stage === 'unguided') return 'unguided'
       return earlierRounds.length > 0 ? 'round-again' : 'round'
+    case 'screens':
+      return `screens-${cue.part}`
     case 'result': {
       const [last, beforeLast] = earlierRounds.toReversed()
       if (last?.position !== undefined) return cue.part === 'cause' ? 'position-question' : cue.part

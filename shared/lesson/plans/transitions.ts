@@ -21,6 +21,7 @@ import type {
 import { SUMMARY_SENTENCE_COUNT } from '../../classroom/lesson/slides.ts'
 import type { Slide } from '../../classroom/lesson/slides.ts'
 import { countedSummariesOf, withProjectedStory } from '../../classroom/round-results.ts'
+import { isRoundTooShort } from '../../classroom/stored-results.ts'
 import { lacksMission } from '../topics.ts'
 import { lessonTrends } from '../mistakes/trends.ts'
 import { openChallenge } from './challenge-step.ts'
@@ -34,6 +35,7 @@ import {
   cuePositionsFrom,
   cuePositionsOf,
   isPracticeNext,
+  reviewsRound,
   roundCueAt,
   roundsBefore,
   nextUnplayedRound,
@@ -258,8 +260,12 @@ export function goToCue(record: ClassRecord, position: CuePosition, context: Les
   const { missions, connected, nowMs } = context
   if (record.session === undefined) return rejectChange(NO_LESSON)
   if (record.phase === 'round') return rejectChange(ROUND_IN_PROGRESS)
-  const session = movedTo(record.session, position, nowMs)
-  const cue = cueAt(session.plan, position)
+  const cue = cueAt(record.session.plan, position)
+  // An instructor who selects a skipped Compare screens gets both of its parts.
+  const session = {
+    ...movedTo(record.session, position, nowMs),
+    ...(cue?.kind === 'screens' && { skipsScreens: false }),
+  }
   const moved = { ...withoutPreparedQuestion(record), session }
   if (cue === undefined) return rejectChange(NO_CUE)
   const [next] = isResultWithoutRound(session.plan, position) ? cuePositionsFrom(session, position, 1) : []
@@ -370,11 +376,29 @@ export function shortenStep(record: ClassRecord, step: number, isOn: boolean, co
 }
 
 /**
- * Synchronises the session with the class. Any round that starts counts as the plan's next one, and when it ends, the
- * following result slide is shown. After a practice round, any following cue is. Returns the same record if nothing
- * changed.
+ * Notes whether the latest round leaves Compare screens without a question: the class has seen its faults on the
+ * projector, or it ended too early.
  */
-export function syncLesson(missions: MissionsById, record: ClassRecord, nowMs: number): ClassRecord {
+function syncScreens(record: ClassRecord): ClassRecord {
+  const { session, round, phase, projectorHidesFaults = true } = record
+  if (session === undefined || (phase !== 'round' && !session.seen.isPlaying)) return record
+  const { skipsScreens: before = false } = session
+  const results = record.results?.find(stored => stored.round === roundNumberOf(record, round))
+  const skipsScreens =
+    (before && session.seen.round === round) ||
+    (phase === 'round' ? !projectorHidesFaults : isRoundTooShort(results?.clusters ?? []))
+  return skipsScreens === before ? record : { ...record, session: { ...session, skipsScreens } }
+}
+
+/**
+ * Synchronises the session with the class. Any round that starts counts as the plan's next one, and when it ends, the
+ * following result slide or Compare screens is shown. After a practice round, any following cue is. Returns the same
+ * record if nothing changed.
+ */
+export const syncLesson = (missions: MissionsById, record: ClassRecord, nowMs: number): ClassRecord =>
+  syncPosition(missions, syncScreens(record), nowMs)
+
+function syncPosition(missions: MissionsById, record: ClassRecord, nowMs: number): ClassRecord {
   const { session, round } = record
   const isPlaying = record.phase === 'round'
   if (session === undefined || (session.seen.round === round && session.seen.isPlaying === isPlaying)) return record
@@ -395,7 +419,7 @@ export function syncLesson(missions: MissionsById, record: ClassRecord, nowMs: n
   const last = running.played.at(-1)
   const synced = { ...record, session: running }
   if (last === undefined || !isSameCue(last, running.at) || next === undefined) return synced
-  if (cueAt(running.plan, next)?.kind !== 'result' && !isPracticeRound(record, round)) return synced
+  if (!reviewsRound(cueAt(running.plan, next)) && !isPracticeRound(record, round)) return synced
   const seated = record.clusters.flatMap(({ seats }) => seats.filter(student => student !== null))
   const advanced = goToCue(synced, next, { missions, connected: seated, nowMs })
   return advanced.ok ? advanced.record : synced

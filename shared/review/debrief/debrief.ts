@@ -70,7 +70,8 @@ export function watchRound(mission: Mission, round: RoundStart, getSim: () => Si
 }
 export type RoundEvaluation = ReturnType<typeof watchRound>
 
-function* evaluateInSteps(mission: Mission, recording: Recording): Generator<void, RoundEvaluation, void> {
+/** Evaluates a recording incrementally. It must be from this version. */
+export function* evaluateInSteps(mission: Mission, recording: Recording): Generator<void, RoundEvaluation, void> {
   let replayed: Simulation | null = null
   const evaluation = watchRound(mission, recording.header, () => replayed ?? fail('the replay has not started'))
   const observer: ReplayObserver = {

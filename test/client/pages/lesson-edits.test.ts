@@ -36,6 +36,12 @@ describe('the draft of a lesson', () => {
       cues: [{ kind: 'puzzle', puzzle: 'gc-pause' }],
     }))
 
+  test('adds Compare screens as a step with its question and its answer', () =>
+    expect(planOfDraft(addCue(draftAt(8), newCue('screens'))).steps[9]).toMatchObject({
+      kind: 'screens',
+      cues: [{ part: 'question' }, { part: 'answer' }],
+    }))
+
   test('continues a deck in a new step when its own is full, and keeps the cues that follow', () => {
     const markdown = '# Part\n---\n'.repeat(70)
     const draft = splitAllDecks(addCue(draftAt(0), { kind: 'text', title: '', markdown }))

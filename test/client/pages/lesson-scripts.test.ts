@@ -20,7 +20,7 @@ const scriptIdsOf = (plan: LessonPlan): string =>
 describe('the script of a cue', () => {
   test('depends on the rounds before it', () => {
     expect(scriptIdsOf(firstLesson)).toBe(
-      'code puzzle rules practice round chart cause answer story card card agree unguided compare-stages card sheet challenge mistakes home',
+      'code puzzle rules practice round screens-question screens-answer chart cause answer story card card agree unguided compare-stages card sheet challenge mistakes home',
     )
     const round = { kind: 'round', minutes: 5 } as const
     const cues = [
@@ -55,8 +55,8 @@ describe('the script of a cue', () => {
   test("gives way to the instructor's own sentence at the first cue that is not skipped", () => {
     const plan = { ...firstLesson, steps: firstLesson.steps.map(step => ({ ...step, say: 'Hello.' })) }
     const sentenceAt = (cue: number, shortened: number[]): string =>
-      currentGuidance({ plan, shortened, at: { step: 6, cue } }).talkingPoints
-    expect([sentenceAt(0, []), sentenceAt(1, []), sentenceAt(1, [6])]).toEqual([
+      currentGuidance({ plan, shortened, at: { step: 7, cue } }).talkingPoints
+    expect([sentenceAt(0, []), sentenceAt(1, []), sentenceAt(1, [7])]).toEqual([
       'Hello.',
       english.cards.quorum,
       'Hello.',

@@ -36,7 +36,7 @@ test.each([
   ['nothing', 'null', 'its "format" must be'],
   ['no steps', JSON.stringify({ ...lesson, steps: [] }), 'The lesson: "steps" must have at least 1 entry.'],
   ['no minutes', withStep({ minutes: 0 }), 'Step 2: "minutes" must be 1 or more.'],
-  ['half minutes', withStep({ minutes: 1.5 }), 'Step 2: "minutes" must be a whole number.'],
+  ['quarter minutes', withStep({ minutes: 1.25 }), 'Step 2: "minutes" must be a multiple of 0.5.'],
   ['a speech', withStep({ say: 'x'.repeat(201) }), 'Step 2: "say" may have 200 characters at most.'],
   ['a slip of the pen', withStep({ minuts: 3 }), 'Step 2 must not have a field "minuts".'],
   ['another kind', withStep({ cues: [{ kind: 'film' }] }), 'Step 2, item 1: "kind" must be one of: card, sheet,'],

@@ -69,7 +69,7 @@ describe.skipIf(isMissing('chromium'))('a clicker', () => {
     await play(140_000)
     await pressFor(controlText.poll.button, next.votes, next.answer, viewText.bar.resume)
     await play()
-    await pressFor(results.cause, next.vote, next.answer)
+    await pressFor(lessonPlanText.screens.answer, results.chart, results.cause, next.vote, next.answer)
     await pressThroughStory(results.story)
     await pressToProject('[data-card=silence]', '[data-card=quorum]')
     await pressFor(next.brief, next.start)

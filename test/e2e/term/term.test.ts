@@ -132,8 +132,13 @@ async function playRound(term: Term, entry: Topic): Promise<void> {
   await clock.advance(1_000)
 }
 
-/** Goes through the chart, the vote on the cause and the whole story. */
-async function debrief({ instructor, projector, ana }: Term): Promise<void> {
+/** Goes through Compare screens, if the lesson shows it, the chart, the vote on the cause and the whole story. */
+async function debrief({ scripted, instructor, projector, ana }: Term): Promise<void> {
+  const control = scripted.instructor
+  await until('the debrief', () => control.lobby.phase === 'debrief')
+  if (control.lobby.shown?.kind === 'screens')
+    for (const label of [lessonPlanText.screens.answer, lessonPlanText.results.chart])
+      await pressSpaceFor(instructor, label)
   await projector.locator('.projector-chart').waitFor()
   await waitForDebrief(ana)
   await pressSpaceFor(instructor, lessonPlanText.results.cause)

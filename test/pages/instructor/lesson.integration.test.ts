@@ -16,6 +16,7 @@ import { texts as projectorText } from '#text/projector'
 import { texts as puzzleText } from '#text/puzzle-step'
 import { texts as quorumPuzzles } from '#text/puzzles/quorum-store'
 import { texts as lessonPlanText } from '#text/lesson-plans'
+import { texts as slideText } from '#text/slides'
 import { texts as scriptText } from '#text/lesson-scripts'
 import { texts as stageText } from '#text/stages'
 import { texts as debriefText } from '#text/student-debrief'
@@ -77,7 +78,11 @@ describe('a lesson', () => {
     await pressSpaceFor(view, voteText.again, next.votes, next.answer)
     await ada.first('question', ({ question }) => question?.disclosure === 'answer')
     await pressSpaceFor(view, viewText.bar.resume)
-    await playUntilStep(steps.debrief)
+    await playUntilStep(steps.screens)
+    await projector.find('.slide-screens', slideText.screens.question)
+    await pressSpaceFor(view, lessonPlanText.screens.answer)
+    await projector.find('.slide-screens', slideText.screens.answer)
+    await pressSpaceFor(view, results.chart)
     await projector.find('.result-mark')
     expect(projector.all('.result-previous')).toEqual([])
 
@@ -101,10 +106,10 @@ describe('a lesson', () => {
   test('can be skipped step by step, which leaves out the results of the skipped rounds', async () => {
     const view = await (await openClass(site, 1)).openView()
     await pressSpaceFor(view, next.puzzle)
-    // Step 6 is the debrief of round 1, and step 9 begins with the chart of round 2.
-    for (const n of [2, 3, 4, 5, 7, 8, 9, 10, 11, 12]) {
-      await view.find('.frame-step', frameText.stepOf({ n, count: 12 }))
-      if (n === 9) await view.find('.preview [data-card=cap]')
+    // Steps 6 and 7 review round 1, and step 10 begins with the chart of round 2.
+    for (const n of [2, 3, 4, 5, 8, 9, 10, 11, 12, 13]) {
+      await view.find('.frame-step', frameText.stepOf({ n, count: 13 }))
+      if (n === 10) await view.find('.preview [data-card=cap]')
       await view.click('button', next.skipStep)
     }
     await view.click('button', frameText.end.label)

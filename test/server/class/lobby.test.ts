@@ -74,6 +74,7 @@ describe('the child schemas', () => {
       ],
     },
     terms: { kind: 'terms' },
+    screens: { kind: 'screens', part: 'answer' },
     home: { kind: 'home' },
     demo: { kind: 'demo', missionId: 'election' },
     puzzle: { kind: 'puzzle', attack: ['pause A 400'], puzzle: 'gc-pause' },

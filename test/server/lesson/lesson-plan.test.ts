@@ -50,7 +50,8 @@ test('a practice round is in no list of rounds, and the round after it is round 
     (await httpRequest<Body>(server.url, path, { keys: [opened.secret] })).body
   await expectOk(instructor.command({ kind: 'session', plan: firstLesson }))
   await expectOk(instructor.command({ kind: 'session-go', step: 2, cue: 0 }))
-  for (const nextStep of [4, 5]) {
+  // Round 1 is too short for Compare screens.
+  for (const nextStep of [4, 6]) {
     await expectOk(instructor.command({ kind: 'start', chaos: true }))
     await expectOk(instructor.command({ kind: 'end' }))
     await instructor.first('session', ({ running }) => running?.at.step === nextStep)

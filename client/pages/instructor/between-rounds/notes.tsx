@@ -123,7 +123,7 @@ export function Notes(props: SessionProps & Pick<Navigation, 'played' | 'challen
         </div>
       )}
       {lobby.shown?.slide.kind === 'sheet' && <LazySheetNotes {...lobby.shown.slide} />}
-      {(slideKind === 'puzzle' || slideKind === 'challenge') && running !== null && (
+      {(slideKind === 'puzzle' || slideKind === 'challenge' || slideKind === 'screens') && running !== null && (
         <Note title={lessonPlanText.steps[slideKind]} text={formatStepTimeLeft(session, running)} />
       )}
       {lobby.shown?.slide.kind === 'puzzle' && lobby.shown.slide.attack === undefined && (

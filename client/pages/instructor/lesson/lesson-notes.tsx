@@ -133,7 +133,7 @@ function StepRows({ plan, step }: { plan: LessonPlan; step: number }) {
           <tr key={index}>
             {index === 0 && (
               <>
-                <td rowSpan={cues.length}>{plannedMinutes({ steps: plan.steps.slice(0, step) })}</td>
+                <td rowSpan={cues.length}>{Math.floor(plannedMinutes({ steps: plan.steps.slice(0, step) }))}</td>
                 <th rowSpan={cues.length} scope="rowgroup">
                   {stepName(plan, step)}
                 </th>

@@ -96,6 +96,8 @@ export function cueName(plan: LessonPlan, given: ResolvedCue): string {
       })
     case 'challenge':
       return texts.challenge
+    case 'screens':
+      return texts.screens[cue.part]
     case 'result':
       return texts.results[cue.part]
     case 'text':

@@ -379,6 +379,8 @@ function backInPlanAction({ session, lobby, played }: NavigationProps, running: 
   const isOutsidePlan = currentResultPart(lobby) === 'story' && resultPartAt(running, running.at) !== 'story'
   const [position] = isOutsidePlan ? [running.at] : cuesToShow(running, played, -1)
   if (position === undefined) return null
+  // The cue of a finished round shows the debrief on every laptop, which gives away the answer of Compare screens.
+  if (lobby.shown?.slide.kind === 'screens' && cueAt(running.plan, position)?.kind === 'round') return null
   const goBack = async (): Promise<void> => {
     await goToCue(session, position)
     if (resultPartAt(running, position) === 'story')

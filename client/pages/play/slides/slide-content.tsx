@@ -25,7 +25,7 @@ import { NewTabLink } from '../../../components/index.ts'
 
 export interface SlideContentProps {
   game: StudentSession
-  slide: Exclude<Slide, { kind: 'puzzle' | 'challenge' | 'code' | 'blank' | 'demo' | 'result' }>
+  slide: Exclude<Slide, { kind: 'puzzle' | 'challenge' | 'code' | 'blank' | 'demo' | 'screens' | 'result' }>
   /** When the slide was first shown, as Unix time. */
   sinceMs: number
   work: SeatWork | null

@@ -61,7 +61,7 @@ function FullScreenDialog({ onClose, children }: { onClose(): void; children: pr
   )
 }
 
-/** Returns null for slides that appear only in the projector view. */
+/** Returns null for slides that appear only in the projector view, and for Compare screens, which the debrief shows. */
 function renderSlide({ game, activeSlide: { slide, sinceMs }, work }: SlideOverlayProps) {
   switch (slide.kind) {
     case 'puzzle':
@@ -71,6 +71,7 @@ function renderSlide({ game, activeSlide: { slide, sinceMs }, work }: SlideOverl
     case 'code':
     case 'blank':
     case 'demo':
+    case 'screens':
     case 'result':
       return null
     default:

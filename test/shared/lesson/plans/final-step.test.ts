@@ -30,6 +30,12 @@ const withChallenge = missionTopics.filter(({ hasChallenge }) => hasChallenge)
 const withRound = missionTopics.filter(({ finalPosition }) => finalPosition !== undefined)
 const withPuzzle = missionTopics.filter(topic => ![...withChallenge, ...withRound].includes(topic))
 
+/** Returns a mission's ready lesson without Compare screens, so that its last activity has the index `STEP`. */
+function readyLesson(missionId: string): LessonPlan {
+  const plan = missionLesson(missionId)
+  return { ...plan, steps: plan.steps.filter(({ kind }) => kind !== 'screens') }
+}
+
 /** Returns a mission's ready lesson as version 2.0 exported it, after a round trip through a file. */
 function storedLesson(missionId: string): LessonPlan {
   const parts = findTopic(missionId)?.finalPosition ? RESULT_PARTS : (['chart', 'story'] as const)
@@ -37,7 +43,7 @@ function storedLesson(missionId: string): LessonPlan {
     { kind: 'round', minutes: 5, stage: 'challenge', late: 'skip' },
     ...parts.map(part => ({ kind: 'result', part, late: 'skip' }) as const),
   ]
-  const plan = missionLesson(missionId)
+  const plan = readyLesson(missionId)
   const steps = plan.steps.with(STEP, { kind: 'challenge', minutes: 7, cues })
   const parsed = parseLessonPlan(JSON.stringify({ ...plan, steps }))
   if (!parsed.ok) throw new Error(parsed.error.code)
@@ -56,7 +62,7 @@ function reach(plan: LessonPlan, position = AT_CHALLENGE): ClassRecord {
 
 describe.each([
   ['stored', storedLesson],
-  ['ready', missionLesson],
+  ['ready', readyLesson],
 ])('the last activity of a %s lesson', (_name, lessonOf) => {
   const nameOf = ({ session }: ClassRecord): string => runningStepName(session!, STEP, { roundNumber: 2 })
 

@@ -1,17 +1,24 @@
 import { describe, expect, test } from 'vitest'
 import { validatePlan } from '#shared/chaos/validate-plan.ts'
-import { createClassRecord, startBriefing, startDebrief, startRound } from '#shared/classroom/class-phases.ts'
+import {
+  createClassRecord,
+  setOptions,
+  startBriefing,
+  startDebrief,
+  startRound,
+} from '#shared/classroom/class-phases.ts'
 import type { ClassChange, ClassRecord } from '#shared/classroom/class-record.ts'
 import { previousResults, withResults } from '#shared/classroom/round-results.ts'
 import type { ClusterResult } from '#shared/classroom/stored-results.ts'
 import type { RunningLesson, LessonPlan } from '#shared/classroom/lesson/plan.ts'
 import { behindMs, plannedMinutes, stepLeftMs, stepToShorten } from '#shared/lesson/plans/clock.ts'
-import { cueAt, cuePositionsFrom, cuePositionsOf, isChallengeCue } from '#shared/lesson/plans/cues.ts'
+import { cueAt, cuePositionsFrom, cuePositionsOf, isChallengeCue, reviewsRound } from '#shared/lesson/plans/cues.ts'
 import {
   beginLesson,
   blankProjector,
   syncLesson,
   goToCue,
+  repeatRound,
   shortenStep,
   showSlide,
 } from '#shared/lesson/plans/transitions.ts'
@@ -62,15 +69,15 @@ function stepsByHand(first: ClassRecord, rounds: number): number[] {
 }
 
 test('the session follows rounds that the instructor starts manually', () => {
-  expect(stepsByHand(begun(election), 4)).toEqual([0, 3, 4, 4, 4, 5, 5, 7, 8, 8, 8, 8])
+  expect(stepsByHand(begun(election), 4)).toEqual([0, 3, 4, 4, 4, 5, 5, 8, 9, 9, 9, 9])
   expect(stepsByHand(begun(lesson), 2)).toEqual([0, 2, 3, 3, 3, 3])
 })
 
 test('a round that starts at a manually chosen cue belongs to that cue', () => {
-  const playing = started(go(begun(election), 7))
-  expect(sessionOf(playing).at).toEqual({ step: 7, cue: 0 })
+  const playing = started(go(begun(election), 8))
+  expect(sessionOf(playing).at).toEqual({ step: 8, cue: 0 })
   expect(commit(startDebrief(playing))).toMatchObject({
-    session: { at: { step: 8 } },
+    session: { at: { step: 9 } },
     shown: { slide: { kind: 'result' } },
   })
 })
@@ -90,10 +97,10 @@ test('a round cue sets up and briefs the round, and paging back retains its resu
   })
   expect(briefed.shown).toBeUndefined()
   expect(go(commit(startDebrief(started(briefed))), 2).phase).toBe('debrief')
-  const rules = go({ ...begun(election), plan: briefed.plan as never }, 6, 1)
+  const rules = go({ ...begun(election), plan: briefed.plan as never }, 7, 1)
   expect(rules).toMatchObject({ phase: 'briefing', setup: { missionId: 'election' } })
   expect(rules.plan).toBeUndefined()
-  expect(go(commit(startDebrief(started(rules))), 6, 1).phase).toBe('debrief')
+  expect(go(commit(startDebrief(started(rules))), 7, 1).phase).toBe('debrief')
 })
 
 test('no slide can cover a running round', () => {
@@ -171,7 +178,7 @@ test('each mission has a lesson, and the first has the first lesson', () => {
 })
 
 test("a lesson's suggestion of homework outlasts its end, and a false start of the next", () => {
-  const ended = endLesson(missions, go(begun(firstLesson), 11, 1))
+  const ended = endLesson(missions, go(begun(firstLesson), 12, 1))
   const abandoned = endLesson(missions, commit(beginLesson(ended, election, atMinute(70))))
   expect(suggestedHomeworkOf(abandoned)).toEqual({ mission: 'quorum-store', sheets: ['reflection'] })
 })
@@ -193,14 +200,14 @@ test('a lesson file of version 1.1 plays at its help level, for at most ten minu
   })
 })
 
-test('each preset round but the practice is followed by a result, and only a final round is ever skipped', () => {
+test('each preset round but the practice is reviewed at once, and only a final round is ever skipped', () => {
   for (const { steps } of [lesson, firstLesson, ...missionLessons]) {
     const cues = steps.flatMap(step => step.cues)
     const after = cues.filter((_, index) => {
       const before = cues[index - 1]
       return before?.kind === 'round' && before.isPractice !== true && !isChallengeCue(before)
     })
-    expect(new Set(after.map(({ kind }) => kind))).toEqual(new Set(['result']))
+    expect(after.filter(cue => !reviewsRound(cue))).toEqual([])
     const required = steps.slice(0, -2).flatMap(step => step.cues)
     expect(required.filter(({ kind, late }) => ['round', 'result'].includes(kind) && late === 'skip')).toEqual([])
   }
@@ -258,9 +265,53 @@ test.each([firstLesson, ...missionLessons])(
     const briefing = plan.steps.findIndex(({ kind }) => kind === 'brief')
     const afterRound1 = finished(finished(go(begun(plan), briefing)))
     expect(previousResults(afterRound1)).toBeNull()
-    expect(previousResults(finished(go(afterRound1, briefing + 5)))?.round).toBe(1)
+    expect(
+      previousResults(finished(go(afterRound1, plan.steps.findIndex(({ kind }) => kind === 'compare') - 1)))?.round,
+    ).toBe(1)
   },
 )
+
+describe('Compare screens', () => {
+  const playing = started(go(begun(election), 4))
+  const projectFaults = (record: ClassRecord, isOn: boolean) =>
+    commit(setOptions(record, { projectorHidesFaults: !isOn }))
+  const end = (record: ClassRecord, results = RESULTS) => commit(startDebrief(withResults(record, results)))
+  const afterProjectedFaults = end(projectFaults(projectFaults(playing, true), false))
+  const question = { kind: 'screens', part: 'question' }
+  const chart = { kind: 'result', part: 'chart' }
+
+  test('is in the lessons of three missions', () =>
+    expect(
+      missionLessons
+        .filter(({ steps }) => steps[5]?.kind === 'screens')
+        .map(({ mission }) => mission.missionId)
+        .toSorted(),
+    ).toEqual(['election', 'heartbeat', 'quorum-store']))
+
+  test('asks its question in the same change that ends the round, and has 90 seconds', () => {
+    const ended = end(playing)
+    expect([ended.shown?.slide, stepLeftMs(sessionOf(ended), 0)]).toEqual([question, 90_000])
+  })
+
+  test('is passed over in both directions if the faults were projected at any time of the round', () => {
+    const running = sessionOf(afterProjectedFaults)
+    expect(afterProjectedFaults.shown?.slide).toEqual(chart)
+    expect(cuePositionsFrom(running, running.at, -1)[0]).toEqual({ step: 4, cue: 0 })
+  })
+
+  test('is passed over after a round that was too short', () => {
+    const results = RESULTS.map(result => ({ ...result, safety: { ...result.safety, isTooShort: true as const } }))
+    expect(end(playing, results).shown?.slide).toEqual(chart)
+  })
+
+  test('returns when the round is played again without projected faults', () =>
+    expect(finished(commit(repeatRound(afterProjectedFaults, atMinute(0)))).shown?.slide).toEqual(question))
+
+  test('leads to its answer if the instructor selects it although it was passed over', () => {
+    const running = sessionOf(go(afterProjectedFaults, 5))
+    expect(cuePositionsFrom(running, running.at, 1)[0]).toEqual({ step: 5, cue: 1 })
+  })
+})
 
 describe('the first lesson', () => {
   function faultsAt(step: number, clusterSize: number) {
@@ -276,11 +327,11 @@ describe('the first lesson', () => {
 
   test('starts its steps at the planned minutes', () =>
     expect(firstLesson.steps.map((_, end) => plannedMinutes({ steps: firstLesson.steps.slice(0, end) }))).toEqual([
-      0, 4, 9, 10, 13, 18, 27, 35, 39, 44, 50, 57,
+      0, 4, 9, 10, 13, 18, 19.5, 27, 35, 39, 44, 50, 57,
     ]))
 
   test.each([3, 4, 5, 6, 7])('repeats preset faults on other nodes in round 2, with %i nodes', clusterSize => {
-    const [first, second] = [faultsAt(4, clusterSize), faultsAt(7, clusterSize)]
+    const [first, second] = [faultsAt(4, clusterSize), faultsAt(8, clusterSize)]
     for (const faults of [first, second])
       expect(faults.map(({ type, atMs, durationMs }) => [type, atMs, durationMs])).toEqual([
         ['partition', 115_000, 60_000],
@@ -299,12 +350,12 @@ describe('the first lesson', () => {
 
   test('when late, drops the card on silence, then sends the worksheet home, then drops the challenge', () => {
     let record = begun(firstLesson)
-    for (const step of [6, 9, 10]) {
+    for (const step of [7, 10, 11]) {
       expect(stepToShorten(sessionOf(record))).toBe(step)
       record = commit(shortenStep(record, step, true, atMinute(0)))
     }
     expect(stepToShorten(sessionOf(record))).toBeNull()
-    expect(cuePositionsFrom(sessionOf(record), { step: 5, cue: 3 }, 1)[0]).toEqual({ step: 6, cue: 1 })
+    expect(cuePositionsFrom(sessionOf(record), { step: 6, cue: 3 }, 1)[0]).toEqual({ step: 7, cue: 1 })
     expect(suggestedHomeworkOf(record)?.sheets).toEqual(['partition-table', 'reflection'])
   })
 })

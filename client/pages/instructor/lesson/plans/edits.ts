@@ -4,6 +4,7 @@ import { ROUND_MINUTES_DEFAULT } from '#shared/classroom/round-length.ts'
 import { CUES_MAX, SHEET_MINUTES_DEFAULT, STEP_MINUTES_MAX, STEPS_MAX } from '#shared/classroom/lesson/plan.ts'
 import type { Cue, CueOrigins, LessonPlan, LessonStep } from '#shared/classroom/lesson/plan.ts'
 import { cueAt, cuePositionsOf, isOwnMaterial } from '#shared/lesson/plans/cues.ts'
+import { screensStep } from '#shared/lesson/plans/presets.ts'
 import { PUZZLE_MINUTES } from '#shared/lesson/plans/puzzle-step.ts'
 import { findTopic } from '#shared/lesson/topics.ts'
 import type { TextSlide } from '#shared/classroom/lesson/slides.ts'
@@ -46,25 +47,30 @@ function withCues(step: LessonStep, cues: readonly Cue[]): LessonStep {
   return { ...step, cues, minutes: Math.min(STEP_MINUTES_MAX, Math.max(1, minutes)) }
 }
 
-/** Adds a step with one cue after the selected step. */
+/** Adds a step for a cue after the selected step. Compare screens comes with both of its parts. */
 export function addStep(draft: LessonDraft, cue: Cue): LessonDraft {
   const step = draft.selected.step + 1
   const added: LessonStep =
     cue.kind === 'puzzle'
       ? { kind: 'puzzle', minutes: PUZZLE_MINUTES, cues: [cue] }
-      : { kind: 'concepts', minutes: 1, cues: [cue] }
+      : cue.kind === 'screens'
+        ? screensStep
+        : { kind: 'concepts', minutes: 1, cues: [cue] }
   const steps = draft.plan.steps.toSpliced(step, 0, added)
   return withSteps(draft, steps, { step, cue: 0 })
 }
 
-/** Adds a cue after the selected one, or at the start of the selected step. A puzzle gets a step of its own. */
+/**
+ * Adds a cue after the selected one, or at the start of the selected step. A puzzle and Compare screens get a step of
+ * their own.
+ */
 export function addCue(draft: LessonDraft, added: Cue): LessonDraft {
   const { steps } = draft.plan
   const { step, cue = -1 } = draft.selected
   const current = steps[step]
   // What follows the class code is no part of joining.
   const isAfterJoining = current?.cues[cue]?.kind === 'code' && cue === current.cues.length - 1
-  const needsStep = isAfterJoining || added.kind === 'puzzle'
+  const needsStep = isAfterJoining || added.kind === 'puzzle' || added.kind === 'screens'
   if (current === undefined || (needsStep && steps.length < STEPS_MAX)) return addStep(draft, added)
   const changed = withCues(current, current.cues.toSpliced(cue + 1, 0, added))
   return withSteps(draft, steps.with(step, changed), { step, cue: cue + 1 })
@@ -156,6 +162,8 @@ export function newCue(kind: Cue['kind'], missionId = ''): Cue {
       return { kind, puzzle: findTopic(missionId)?.lessonPuzzle ?? PUZZLE_DEFAULT }
     case 'round':
       return { kind, minutes: ROUND_MINUTES_DEFAULT }
+    case 'screens':
+      return { kind, part: 'question' }
     case 'result':
       return { kind, part: 'chart' }
     case 'home':

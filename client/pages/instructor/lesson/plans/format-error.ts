@@ -12,6 +12,8 @@ function formatExpectation(expected: FieldConstraint): string {
     case 'max':
     case 'min':
       return formatText(t[expected.is][expected.of], expected)
+    case 'multiple':
+      return t.multiple(expected)
     case 'one-of':
       return t.oneOf({ values: expected.values.join(', ') })
     case 'distinct':

@@ -2,9 +2,14 @@ import { useState } from 'preact/hooks'
 import { EXERCISE_SHEETS_MAX } from '#shared/classroom/exercises.ts'
 import { ROUND_MINUTES_MAX } from '#shared/classroom/limits.ts'
 import { roundMinutesOf } from '#shared/classroom/round-length.ts'
-import { STEP_KINDS, STEP_MINUTES_MAX, STEP_TEXT_LENGTH_MAX } from '#shared/classroom/lesson/plan.ts'
+import { STEP_KINDS, STEP_MINUTES_MAX, STEP_MINUTES_UNIT, STEP_TEXT_LENGTH_MAX } from '#shared/classroom/lesson/plan.ts'
 import type { Cue, LessonPlan, LessonStep } from '#shared/classroom/lesson/plan.ts'
-import { RESULT_PARTS, SLIDE_MARKDOWN_LENGTH_MAX, SLIDE_TITLE_LENGTH_MAX } from '#shared/classroom/lesson/slides.ts'
+import {
+  RESULT_PARTS,
+  SCREENS_PARTS,
+  SLIDE_MARKDOWN_LENGTH_MAX,
+  SLIDE_TITLE_LENGTH_MAX,
+} from '#shared/classroom/lesson/slides.ts'
 import { getConceptCard } from '#shared/lesson/cards/card.ts'
 import { CONCEPT_CARD_IDS, isConceptCardId } from '#shared/lesson/cards/ids.ts'
 import { hasShortForm, isChallengeCue, stageOfCue } from '#shared/lesson/plans/cues.ts'
@@ -52,7 +57,12 @@ export function StepFields({ plan, step, stepIndex, onChange }: StepProps) {
           nameOf={kind => texts.steps[kind]}
           onChange={kind => change({ kind })}
         />
-        <MinutesField value={step.minutes} max={STEP_MINUTES_MAX} onChange={minutes => change({ minutes })} />
+        <MinutesField
+          value={step.minutes}
+          max={STEP_MINUTES_MAX}
+          unit={STEP_MINUTES_UNIT}
+          onChange={minutes => change({ minutes })}
+        />
       </div>
       <InputField
         labelClass="plan-line"
@@ -117,6 +127,15 @@ export function CueFields({
         />
       )}
       {cue.kind === 'puzzle' && <PuzzleField value={cue.puzzle} onChange={puzzle => onChange({ ...cue, puzzle })} />}
+      {cue.kind === 'screens' && (
+        <SelectField
+          label={t.part}
+          value={cue.part}
+          options={SCREENS_PARTS}
+          nameOf={part => texts.screens[part]}
+          onChange={part => onChange({ ...cue, part })}
+        />
+      )}
       {cue.kind === 'result' && (
         <SelectField
           label={t.part}
@@ -281,8 +300,16 @@ function SlideFields({ slide, onChange }: SlideFieldsProps) {
 
 // Form fields of the lesson plan editor.
 
+interface MinutesFieldProps {
+  value: number
+  max: number
+  /** Default: whole minutes. */
+  unit?: number
+  onChange(minutes: number): void
+}
+
 /** Number input that passes its value on unchecked. Plan validation reports any error. */
-function MinutesField({ value, max, onChange }: { value: number; max: number; onChange(minutes: number): void }) {
+function MinutesField({ value, max, unit = 1, onChange }: MinutesFieldProps) {
   return (
     <InputField
       label={texts.edit.minutes}
@@ -290,6 +317,7 @@ function MinutesField({ value, max, onChange }: { value: number; max: number; on
       type="number"
       min={1}
       max={max}
+      step={unit}
       value={value === 0 ? '' : value}
       onInput={text => onChange(Number(text))}
     />

@@ -1,0 +1,127 @@
+// Compare screens on a student's laptop. During the question it shows only the student's own board at the cluster's
+// split. The answer says who was cut off, and puts a board from the other side beside it.
+
+import { useMemo, useState } from 'preact/hooks'
+import type { ScreensPart } from '#shared/classroom/lesson/slides.ts'
+import type { RoundMoments } from '#shared/review/moments/moments.ts'
+import { nodesAcross, sideOf } from '#shared/review/moments/split.ts'
+import type { Split } from '#shared/review/moments/split.ts'
+import type { Mission } from '#shared/sim/model/mission.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
+import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import type { BoardContext } from '#shared/sim/model/view/play.ts'
+import { texts } from '#text/compare-screens'
+import { Button, SegmentedControl } from '../../components/controls.tsx'
+import { useMediaQuery } from '../../components/hooks/use-media-query.ts'
+import { NodeBoard, Pane } from '../../components/moment/panes.tsx'
+import { CardText } from '../../components/moment/past-card.tsx'
+import { replayFragment } from '../../model/replay/address.ts'
+import './compare-screens.css'
+
+/** Matches the screens on which a wide board's text would be too small. */
+const COMPACT_QUERY = '(max-width: 63.25em), (max-height: 36em)'
+
+interface CompareScreensProps {
+  mission: Mission
+  moments: RoundMoments
+  split: Split
+  /** The student's node. */
+  node: NodeId
+  names: BoardContext['names']
+  part: ScreensPart
+  /** Goes on to the student's debrief. */
+  onContinue(): void
+  /** Opens the replay at the URL fragment `hash`. */
+  onReplay(hash: string): void
+}
+
+function Question({ mission, moments, split: { atMs }, node, names }: CompareScreensProps) {
+  const screen = useMemo(() => moments.screenAt(node, atMs), [moments, node, atMs])
+  const size = useMediaQuery(COMPACT_QUERY) ? COMPACT_BOARD : WIDE_BOARD
+  return (
+    <>
+      <section class="compare-own" aria-label={texts.own}>
+        <NodeBoard mission={mission} screen={screen} viewer={{ isOwn: true, names }} size={size} />
+        <CardText mission={mission} screen={screen} />
+      </section>
+      <footer>
+        <p>{texts.instruction}</p>
+      </footer>
+    </>
+  )
+}
+
+function Answer({ mission, moments, split, node, names, onContinue, onReplay }: CompareScreensProps) {
+  const { atMs, fromMs, leader } = split
+  const across = nodesAcross(split, node)
+  const [other = node, setOther] = useState(leader !== null && across.includes(leader) ? leader : across[0])
+  const ownScreen = useMemo(() => moments.screenAt(node, atMs), [moments, node, atMs])
+  const otherScreen = useMemo(() => moments.screenAt(other, atMs), [moments, other, atMs])
+  const side = sideOf(split, node) ?? 'neither'
+  const options = across.map(id => ({ value: id, label: id }))
+  return (
+    <>
+      <div class="compare-panes" data-side={side}>
+        <Pane side="saw" heading={texts.own} footer={<CardText mission={mission} screen={ownScreen} />}>
+          <NodeBoard mission={mission} screen={ownScreen} viewer={{ isOwn: true, names }} />
+        </Pane>
+        <div class="compare-divider" />
+        <Pane
+          side="saw"
+          heading={texts.other({ node: other })}
+          tools={
+            across.length > 1 && (
+              <SegmentedControl label={texts.otherNode} options={options} value={other} onChange={setOther} />
+            )
+          }
+          footer={<CardText mission={mission} screen={otherScreen} />}
+        >
+          <NodeBoard mission={mission} screen={otherScreen} viewer={{ isOwn: false, names }} />
+        </Pane>
+      </div>
+      <footer>
+        <Button kind="primary" iconAfter="right" onClick={onContinue}>
+          {texts.decisions}
+        </Button>
+        <p>
+          {texts.began({ fromMs })} {leader !== null && texts.elected({ side, leader })}
+        </p>
+        <Button icon="play" onClick={() => onReplay(replayFragment({ atMs: fromMs, node }))}>
+          {texts.replay({ fromMs })}
+        </Button>
+      </footer>
+    </>
+  )
+}
+
+/** Says who was cut off from whom, from the point of view of a node's student. */
+function describeSides(split: Split, node: NodeId): string {
+  const { minority, majority } = split
+  const withoutOwn = (nodes: readonly NodeId[]): NodeId[] => nodes.filter(other => other !== node)
+  switch (sideOf(split, node)) {
+    case 'minority':
+      return texts.sides.minority({ count: minority.length - 1, others: withoutOwn(minority), majority })
+    case 'majority':
+      return texts.sides.others({ count: minority.length, minority, majority: [texts.you, ...withoutOwn(majority)] })
+    case null:
+      return `${texts.sides.others({ count: minority.length, minority, majority })} ${texts.sides.neither}`
+  }
+}
+
+/** Shows the question or the answer of Compare screens. */
+export function CompareScreens(props: CompareScreensProps) {
+  const { split, node, part } = props
+  const isQuestion = part === 'question'
+  return (
+    <div class="compare-screens" data-part={part}>
+      <header aria-live="polite">
+        <h2>
+          {isQuestion ? texts.title : texts.questionAt(split)}{' '}
+          <em>{isQuestion ? texts.question : describeSides(split, node)}</em>
+        </h2>
+        {isQuestion && <p>{texts.sameInstant(split)}</p>}
+      </header>
+      {isQuestion ? <Question {...props} /> : <Answer {...props} />}
+    </div>
+  )
+}

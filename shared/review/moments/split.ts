@@ -1,0 +1,73 @@
+// Chooses the moment of Compare screens: an instant at which the cluster was split, so that the boards of its two
+// sides disagree. A mistake would not do, because it is judged by what one node knew. The choice depends only on the
+// round's facts, so every laptop of a cluster makes the same one.
+
+import { rankByCriteria } from '../../analysis/incidents/ranking.ts'
+import type { RoundTrace } from '../../analysis/round-trace.ts'
+import type { Mission } from '../../sim/model/mission.ts'
+import { majorityOf } from '../../sim/model/types.ts'
+import type { NodeId, SimMs } from '../../sim/model/types.ts'
+import { findIsolations } from '../debrief/isolation.ts'
+import type { Isolation } from '../debrief/isolation.ts'
+
+/** The last millisecond of a split. A node that could still reach some of the majority is on neither side. */
+export interface Split {
+  atMs: SimMs
+  /** When the split began. */
+  fromMs: SimMs
+  /** The nodes that were cut off from the whole of `majority`, and perhaps from each other. */
+  minority: readonly NodeId[]
+  majority: readonly NodeId[]
+  /** The last node of the majority to become the leader during the split. */
+  leader: NodeId | null
+}
+
+function isEveryNodeRunning({ facts, nodes }: RoundTrace, atMs: SimMs): boolean {
+  const changes = facts.filter(
+    fact => fact.atMs <= atMs && ['crashed', 'restarted', 'paused', 'resumed'].includes(fact.kind),
+  )
+  return nodes.every(node => {
+    const kind = changes.findLast(fact => fact.node === node)?.kind
+    return kind !== 'crashed' && kind !== 'paused'
+  })
+}
+
+/** Returns the split at the end of an isolation. Null unless a majority of its peers was not isolated then. */
+function splitAtEnd(isolation: Isolation, isolations: readonly Isolation[], nodes: readonly NodeId[]): Split | null {
+  const { fromMs, toMs, leader } = isolation
+  const atMs = toMs - 1
+  const current = isolations.filter(other => other.fromMs <= atMs && atMs < other.toMs)
+  // A node that loses its peers one after another has several isolations at once.
+  const lostPeersOf = (id: NodeId): NodeId[] => current.flatMap(({ node, peers }) => (node === id ? peers : []))
+  const majority = nodes.filter(id => lostPeersOf(isolation.node).includes(id) && lostPeersOf(id).length === 0)
+  if (majority.length < majorityOf(nodes.length)) return null
+  const minority = nodes.filter(id => majority.every(peer => lostPeersOf(id).includes(peer)))
+  return { atMs, fromMs, minority, majority, leader: majority.find(id => id === leader) ?? null }
+}
+
+/**
+ * Returns the end of an isolation from a majority, at which every node ran and none of that majority was isolated. It
+ * prefers one that hid an election, then one that puts every node on a side, and then the longest. Null if the finished
+ * round has none.
+ */
+export function findSplit(mission: Mission, trace: RoundTrace): Split | null {
+  const { nodes } = trace
+  const isolations = nodes.flatMap(node => findIsolations(mission, trace, node))
+  const rankOf = ({ leader, minority, majority }: Split): number =>
+    rankByCriteria([leader !== null, minority.length + majority.length === nodes.length])
+  const splits = isolations
+    .filter(({ peers }) => peers.length >= majorityOf(nodes.length))
+    .flatMap(isolation => splitAtEnd(isolation, isolations, nodes) ?? [])
+    .toSorted((a, b) => rankOf(b) - rankOf(a) || b.atMs - b.fromMs - (a.atMs - a.fromMs))
+  return splits.find(({ atMs }) => isEveryNodeRunning(trace, atMs)) ?? null
+}
+
+/** Returns the side of a split on which a node was, or null if it was on neither. */
+export const sideOf = ({ minority, majority }: Split, node: NodeId): 'minority' | 'majority' | null =>
+  minority.includes(node) ? 'minority' : majority.includes(node) ? 'majority' : null
+
+/** Returns the nodes whose boards a node's student compares with their own: the other side, or else both sides. */
+export function nodesAcross(split: Split, node: NodeId): readonly NodeId[] {
+  const side = sideOf(split, node)
+  return [...(side === 'minority' ? [] : split.minority), ...(side === 'majority' ? [] : split.majority)]
+}
