@@ -41,6 +41,31 @@ export const fitStepsToRound = (
     fitsRound(atMs, durationMs),
   )
 
+/** How long before the end of a short round its partition heals, so that the class also sees the recovery. */
+const RECOVERY_MS = 10_000
+
+/**
+ * Fits the plan of one lap to a round that would end before its first partition does. It removes the stretch of time
+ * just before the partition, which keeps its length and begins no earlier than `REACTION_MS`. Faults that reach into
+ * that stretch become shorter, and are left out if too little remains. Null if the plan needs no change.
+ */
+export function movePartitionForward(steps: readonly MissionStep[], durationMs: SimMs): MissionStep[] | null {
+  const partition = steps.find(step => step.do === 'fault' && step.type === 'partition')
+  if (partition?.do !== 'fault' || partition.durationMs === null) return null
+  if (partition.atMs + partition.durationMs <= durationMs) return null
+  const startMs = Math.max(REACTION_MS, durationMs - RECOVERY_MS - partition.durationMs)
+  const move = (atMs: SimMs): SimMs =>
+    atMs < partition.atMs ? Math.min(atMs, startMs) : atMs - partition.atMs + startMs
+  return steps
+    .flatMap((step): MissionStep | never[] => {
+      const atMs = move(step.atMs)
+      if (step.do === 'halt' || step.durationMs === null) return { ...step, atMs }
+      const leftMs = move(step.atMs + step.durationMs) - atMs
+      return leftMs < Math.min(step.durationMs, REACTION_MS) ? [] : { ...step, atMs, durationMs: leftMs }
+    })
+    .filter(({ atMs }) => fitsRound(atMs, durationMs))
+}
+
 /**
  * Delays each step by a random whole number of seconds, up to its `jitterMs`, so that a class cannot predict a round
  * from an earlier replay. The cues are left out, since the result is sent and stored.

@@ -74,6 +74,20 @@ describe('stepsOfClassRound', () => {
       quorumStore.stages.guided.plans.slice(0, 2),
     ))
 
+  const periodsOf = (id: string, minutes: number) =>
+    stepsOfClassRound(missions[id]!, {}, 1, minutes * 60_000).map(
+      step => step.do === 'fault' && `${step.type} ${step.atMs / 1_000}+${(step.durationMs ?? 0) / 1_000}`,
+    )
+
+  test('leaves a partition that ends within a shorter round where it is', () =>
+    expect(periodsOf('quorum-store', 3)).toEqual(periodsOf('quorum-store', 4)))
+
+  test('moves the partition of a short round forward, and leaves out the fault that would overlap it', () =>
+    expect(periodsOf('heartbeat', 2)).toEqual(['adversary 0+80', 'partition 80+30', 'crash 20+30']))
+
+  test('leaves time before the partition of the shortest round', () =>
+    expect(periodsOf('election', 1)).toEqual(['adversary 0+140', 'partition 20+50']))
+
   test('gives a round without a stage a guided plan', () =>
     expect(stepsOfClassRound(quorumStore, {}, 2, LAP_MS)).toEqual(
       stepsOfClassRound(quorumStore, { stage: 'guided' }, 2, LAP_MS),
