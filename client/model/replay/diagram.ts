@@ -25,7 +25,7 @@ import type { SequenceLabels } from '#shared/sim/model/view/story.ts'
 import { partitionPoint } from '#shared/util/collections.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { texts } from '#text/story'
-import { fitsIn } from '../sequence/layout.ts'
+import { COMPACT_WIDTH_MAX, fitsIn } from '../sequence/layout.ts'
 import { factIndexAt } from './replay.ts'
 import type { ReplayRound } from './replay.ts'
 
@@ -178,7 +178,8 @@ export class ReplayDiagrams {
   }
 
   /** Divides a node's round into stretches, whose events fit a pane. Events of one instant stay together. */
-  divide(node: NodeId, { width }: PaneSize): Stretch[] {
+  divide(node: NodeId, size: PaneSize): Stretch[] {
+    const width = Math.min(size.width, COMPACT_WIDTH_MAX)
     const { endMs } = this.#round
     let current = { node, fromMs: 0, toMs: endMs, events: [] as Fact[], earlier: [] as Fact[] }
     const stretches = [current]

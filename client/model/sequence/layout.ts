@@ -122,6 +122,8 @@ const FITTED_WIDTH_MIN = 500
 /** The scale at which `fitsIn` measures, and the share of the gaps that labels may cover. */
 const COMPACT_SCALE = 0.8
 const LABELS_SHARE_MAX = 0.2
+/** A wider space, as on the projector, enlarges a compact diagram and adds nothing to it. */
+export const COMPACT_WIDTH_MAX = 540
 const SCALE_STEP = 0.93
 const GUTTER_MIN = 76
 const RIGHT_MARGIN = 20
@@ -512,7 +514,7 @@ export function layoutSequence(diagram: SequenceDiagram, size: Size = SLIDE): Se
  * larger than the smallest, and its labels cover only a part of the gaps between the lanes.
  */
 export function fitsIn(diagram: SequenceDiagram, size: Size): boolean {
-  const [width, height] = [size.width / COMPACT_SCALE, size.height / COMPACT_SCALE]
+  const [width, height] = [Math.min(size.width, COMPACT_WIDTH_MAX) / COMPACT_SCALE, size.height / COMPACT_SCALE]
   const rows = layoutRows(diagram, height)
   const { required } = listDemands(diagram, rows, new Set())
   const gutter = gutterOf(diagram)
