@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest'
 import { findUnlabelled, layoutSequence } from '#client/model/sequence/layout.ts'
+import { translateStory } from '#server/stories/translate.ts'
 import { isCentral } from '#shared/analysis/incidents/ranking.ts'
 import { exampleOf } from '#shared/missions/examples.ts'
 import { inputsOf } from '#shared/recording/format.ts'
@@ -91,6 +92,12 @@ export function storyContract(mission: Mission, rounds: RoundSet): void {
   ] as const)('a stored story reads like one that was built in %s', async (language, reader) => {
     const formatted = (await stored()).map(story => inLanguage(language, () => formatStoredStory(story, reader)))
     expect(formatted).toEqual(translated().map(built => ({ ...built[language], cluster: 0 })))
+  })
+
+  test('the server translates a stored story as the pages do', async () => {
+    expect(await Promise.all((await stored()).map(translateStory))).toMatchObject(
+      translated().map(({ en, es }) => ({ en, es })),
+    )
   })
 
   test('a stored story holds no sentence', async () => {
