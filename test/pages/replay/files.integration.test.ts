@@ -17,7 +17,7 @@ import { memoryStore } from '../../server/store/memory.ts'
 import { aClass } from '../../server/store/samples.ts'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
-import { chooseFile, openReplay, openTool, showAllMessages } from './steps.ts'
+import { chooseFile, openReplay, openTool, showDiagram } from './steps.ts'
 import { recordTestRound } from '../../shared/missions/test-rounds.ts'
 
 const mission = missions['election']!
@@ -62,9 +62,9 @@ describe('a recording of an older mission version', () => {
     await tab.reload()
     await tab.waitForText(texts.fromCache(versions))
     await waitForDigest(tab)
-    await tab.findByRole('region', { name: /Majority to lead/ })
-    await showAllMessages(tab)
-    await tab.find('.seq-drawing')
+    await tab.find('.replay-headline', 'was violated')
+    await tab.find('[data-side="saw"]', texts.panes.noState)
+    await showDiagram(tab)
   })
 
   test('is shown from its stored facts if the mission no longer allows its settings', async () => {
@@ -77,9 +77,10 @@ describe('a recording of an older mission version', () => {
   test('has a story without a what-if if its digest matches', async () => {
     const tab = await site.visit(await storeRound('alike', { missionVersion: 0 }))
     await waitForDigest(tab)
-    await tab.find('.replay-story[aria-busy="false"] .story-step')
     expect(tab.all('.replay-warnings')).toEqual([])
-    await tab.press('{End}')
+    await tab.click('button', texts.story.open)
+    await tab.find('.story-step')
+    await tab.press('{ArrowRight}'.repeat(tab.all('.story-step-progress i').length - 1))
     await tab.find('.story-step[data-kind="harm"]')
   })
 })
@@ -107,7 +108,7 @@ describe('the replay page', () => {
     const lines = encodeRecording(eager).split('\n').with(-3, 'scratched')
     const tab = await openReplay(site, lines.join('\n'))
     await tab.waitForText(texts.damaged({ damage: `Line ${lines.length - 2} is damaged` }))
-    await tab.find('.story-step')
+    await tab.find('.board-picture')
     await tab.find('.replay-name[data-digest-ok="true"]')
   })
 
@@ -154,23 +155,5 @@ describe('the replay page', () => {
     await tab.find('[role="alert"]', 'Elle has nothing to check')
     await tab.press('{Escape}')
     await tab.waitForNone('dialog')
-  })
-
-  test.each([
-    ['share', texts.links.download],
-    ['export', texts.save.recording],
-  ] as const)('saves its bookmarks in the file of the %s dialog', async (tool, button) => {
-    const tab = await site.visit(await storeRound(tool))
-    await showAllMessages(tab)
-    await tab.find('.playback')
-    await tab.press('{Home}m')
-    await tab.click('button', texts.scrub.moments)
-    await tab.fill(texts.moments.note({ clock: '00:00.0' }), 'Look here')
-    await tab.press('{Escape}')
-    await openTool(tab, tool)
-    const elsewhere = await openReplay(site, await tab.download(button))
-    await waitForDigest(elsewhere)
-    await showAllMessages(elsewhere)
-    await elsewhere.findByLabelText(texts.scrub.markWithText({ clock: '00:00.0', text: 'Look here' }))
   })
 })

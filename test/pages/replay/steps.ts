@@ -15,18 +15,18 @@ export async function chooseFile(tab: Tab, content: Recording | File | string, s
   await tab.user.upload(await tab.find(`${scope} input[type="file"]`), file)
 }
 
-/** Opens a file on the replay page of a new profile, and waits for its story. */
+/** Opens a file on the replay page of a new profile, and waits for its first moment. */
 export async function openReplay(site: Site, content: Recording | File | string, hash = ''): Promise<Tab> {
   const tab = await site.visit(`/replay${hash}`)
   await chooseFile(tab, content)
-  await tab.find('.replay-story[aria-busy="false"]')
+  await tab.find('.replay-panes')
   return tab
 }
 
-export async function showAllMessages(tab: Tab): Promise<void> {
-  await tab.click('radio', texts.tabs.allMessages, '.topbar')
-  // A focused tab would take the arrow keys.
-  tab.all(':focus')[0]?.blur()
+/** Switches the truth to the sequence diagram. */
+export async function showDiagram(tab: Tab): Promise<void> {
+  await tab.click('radio', texts.panes.views.diagram)
+  await tab.find('.seq-drawing')
 }
 
 export async function openTool(tab: Tab, tool: 'share' | 'export'): Promise<void> {

@@ -21,8 +21,8 @@ describe('the story that a class discussed', () => {
 
   test.each([
     // With another seed the replay diverges, as it does under other rules.
-    ['mission', { missionVersion: 0, seed: 99 }, texts.tabs.allMessages],
-    ['simulation', { simVersion: 1 }, texts.story.onlyStored],
+    ['mission', { missionVersion: 0, seed: 99 }, texts.panes.noState],
+    ['simulation', { simVersion: 1 }, texts.onlyStored],
   ])('is linked from the class home, and opens the replay after an update of the %s', async (_, header, rest) => {
     outdated = {}
     const { endRound, openView } = withPages(site, await pausedLesson(site.url, site.clock))
@@ -31,16 +31,20 @@ describe('the story that a class discussed', () => {
     await view.click('button', frameText.home)
     const summary = await view.find('.past-incident summary')
     const { pathname, hash } = await view.findControl<HTMLAnchorElement>('link', homeText.replayOf({ round: 1 }))
-    expect(hash).toMatch(/^#incident=\d/)
+    expect(hash).toMatch(/^#decision=\d/)
 
     outdated = header
     for (const path of [pathname, pathname + hash]) {
       const replay = await view.profile.visit(path)
       await replay.waitForText(rest)
-      await replay.find('.seq-drawing')
-      const [title = ''] = replay.texts('.replay-toolbar h2')
+      await replay.press('s')
+      await replay.find('.story-step .seq-drawing')
+      const title = replay
+        .texts('.replay-headline h2, h2.replay-headline')
+        .join()
+        .replace(/^\d+:\d\d /, '')
       expect(summary.textContent).toBe(homeText.incident({ cluster: 'Plover', title }))
-      expect(replay.text()).not.toContain(texts.story.unknown)
+      expect(replay.text()).not.toContain(texts.unknownLink)
     }
   })
 })

@@ -1,15 +1,16 @@
 import { beforeAll, describe, expect, test } from 'vitest'
-import { describeFact, describeViolation } from '#shared/describe/facts.ts'
-import { formatClock } from '#shared/i18n/format.ts'
+import { loadChallenge } from '#shared/challenges/registry.ts'
+import { runChallengeInSteps } from '#shared/challenges/run.ts'
+import { describeIncident } from '#shared/describe/incident.ts'
+import { formatScoredMoves } from '#shared/describe/results.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { texts as momentText } from '#text/moment'
 import { texts as playText } from '#text/play'
 import { texts } from '#text/replay'
-import { texts as sequenceText } from '#text/sequence'
 import { texts as storyText } from '#text/story'
 import { playAnnotatedRound, QUESTION } from '../../e2e/replay/annotated-round.ts'
-import { replay } from '../../helpers/recordings.ts'
 import { startRound } from '../../server/harness/classroom.ts'
 import { answerCarelessly, playDecisionCards } from '../../shared/missions/card-students.ts'
 import { analyse } from '../../shared/review/story/samples.ts'
@@ -17,11 +18,11 @@ import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 import { openClass } from '../instructor/steps.ts'
 import { waitForDebrief } from '../student/steps.ts'
-import { chooseFile, openReplay, showAllMessages } from './steps.ts'
-import { loadChallenge } from '#shared/challenges/registry.ts'
-import { runChallengeInSteps } from '#shared/challenges/run.ts'
+import { chooseFile, openReplay, showDiagram } from './steps.ts'
 
 const site = setUpSite()
+
+const plain = (sentence: string): string => sentence.replaceAll('**', '')
 
 describe('a replay with violations', () => {
   const mission = missions['quorum-store']!
@@ -33,169 +34,127 @@ describe('a replay with violations', () => {
     recording = playDecisionCards(mission, { seed: 3, stage: 'guided', strategy, untilMs: 45_000 })
     analysis = analyse(mission, recording)
   })
+  const best = () => analysis.story.incident!
 
-  test('leads through its steps and back to the first, with Space alone', async () => {
+  test('opens on the best incident, with its card, the marked options and the reason', async () => {
     const tab = await openReplay(site, recording)
+    const { title, decision } = describeIncident(best(), mission)
+    await tab.find('.replay-headline', title)
+    await tab.find('[data-side="saw"] [data-tone="wrong"]', momentText.pressed({ isOwn: false, verdict: 'unsafe' }))
+    await tab.find('[data-side="saw"] [data-tone="right"]', momentText.right)
+    await tab.find('[data-side="truth"]', plain(decision!.sentence))
+  })
+
+  test('leads through the story with Space, and then returns to the moment', async () => {
+    const tab = await openReplay(site, recording)
+    await tab.press('s')
     for (const { sentence } of analysis.story.steps) {
-      await tab.find('.story-step-sentence', sentence.replaceAll('**', ''))
+      await tab.find('.story-step-sentence', plain(sentence))
       await tab.press(' ')
     }
-    await tab.find('.story-step-sentence', analysis.story.steps[0]!.sentence)
+    await tab.find(`.replay-panes[data-moment="${best().id}"]`)
   })
 
-  test.each(['link', 'menu'])('shows the incident that the %s names, with its witness one step further', async way => {
-    const { id, violation } = runToCompletion(analysis.results.incidents.highlightsInSteps(2))[1]!
-    const tab = await openReplay(site, recording, way === 'link' ? `#incident=${id}` : '')
-    if (way === 'menu') {
-      await tab.click('button', texts.story.others)
-      await tab.user.click(tab.all('.menu-items button')[1]!)
-    }
-    await tab.click('button', texts.story.witness)
-    await tab.find('dialog', describeViolation(violation!, mission))
-    expect(tab.url.hash).toBe(`#incident=${id}`)
-  })
-
-  test("says that the link's incident is unknown", async () => {
-    const tab = await openReplay(site, recording, '#incident=0')
-    await tab.find('.replay-warnings', texts.story.unknown)
-  })
-
-  test("marks a student's node in a diagram that can also be read as text", async () => {
-    const tab = await openReplay(site, recording, '#node=C')
-    await tab.find('.seq-drawing', sequenceText.you)
-    for (const name of [texts.figure.menu, texts.figure.text]) await tab.click('button', name)
-    await tab.find('.seq-sentences')
-  })
-
-  test('opens All messages at the decision that the story tells', async () => {
+  test("lists a node's scored answers under its score, and keeps the chosen one across a reload", async () => {
     const tab = await openReplay(site, recording)
-    await showAllMessages(tab)
-    const { decision } = analysis.story
-    await tab.find(
-      '.event-list [aria-current="true"]',
-      `${formatClock(decision.atMs)} ${describeFact(decision, mission)}`,
-    )
-    await tab.find('.seq-drawing', storyText.labels.mistake)
-  })
-
-  test('turns the page in All messages, and jumps to the next mistake', async () => {
-    const tab = await openReplay(site, recording, '#t=0')
-    await showAllMessages(tab)
-    await tab.click('button', texts.allMessages.later)
-    await tab.waitForText('Page 2 of ')
-    await tab.click('button', texts.scrub.incident)
-    await tab.find('.seq-drawing', storyText.labels.mistake)
-  })
-})
-
-describe('All messages', () => {
-  let recording: Recording
-  beforeAll(() => {
-    recording = playAnnotatedRound()
-  })
-  const expectTime = (tab: Tab, ms: number) => tab.find('.playback time', formatClock(ms))
-  async function openAt(ms: number): Promise<Tab> {
-    const tab = await openReplay(site, recording, `#t=${ms}`)
-    await showAllMessages(tab)
-    await expectTime(tab, ms)
-    return tab
-  }
-
-  test("shows a chosen node's events", async () => {
-    const tab = await openAt(41_500)
-    await tab.select(texts.allMessages.node, 'B')
-    await tab.findByRole('region', { name: texts.allMessages.eventsAt({ node: 'B' }) })
-  })
-
-  test("steps from the link's time with the arrows, and plays with Space", async () => {
-    const tab = await openAt(41_500)
-    const next = replay(recording).facts.find(({ atMs }) => atMs > 41_500)!
-    await tab.press('{ArrowRight}')
-    await expectTime(tab, next.atMs)
-    await tab.press(' ')
-    await tab.waitForNone('.playback time', formatClock(next.atMs))
-  })
-
-  test('jumps between questions and bookmarks, and lists the answers', async () => {
-    const tab = await openAt(0)
-    await tab.findByLabelText(texts.scrub.questionAsked({ clock: '00:20.0', question: QUESTION }))
-    for (const [key, ms] of [
-      [']', 20_000],
-      [']', 33_000],
-      ['{End}', 60_000],
-      ['[[', 33_000],
-    ] as const) {
-      await tab.press(key)
-      await expectTime(tab, ms)
-    }
-    await tab.click('button', texts.scrub.moments)
-    expect((await tab.findByRole('list', { name: QUESTION })).textContent).toContain(
-      texts.moments.sure({ percent: 90 }),
-    )
-  })
-
-  test('keeps a named bookmark across a reload, until its key removes it', async () => {
-    const tab = await openAt(0)
-    const clock = '01:00.0'
-    await tab.press('{End}m')
-    await tab.findByLabelText(texts.scrub.mark({ clock }))
-    await tab.click('button', texts.scrub.moments)
-    await tab.user.type(await tab.findByLabelText(texts.moments.note({ clock })), 'The end{Escape}')
+    const { moves } = analysis.results.studentScore(1)!
+    await tab.click('radio', 'B')
+    await tab.find('.replay-score', formatScoredMoves(moves))
+    expect(tab.all('.replay-row')).toHaveLength(moves.right + moves.wrong)
+    const row = tab.all('.replay-row').at(-1)!
+    const selector = `.replay-panes[data-moment="${row.dataset['row']}"]`
+    await tab.user.click(row)
+    await tab.find(selector, texts.panes.saw({ node: 'B', isOwn: false }))
+    await tab.advance(500)
     await tab.reload()
     await chooseFile(tab, recording)
-    await showAllMessages(tab)
-    await tab.findByLabelText(texts.scrub.markWithText({ clock, text: 'The end' }))
-    await tab.press('{End}m')
-    await tab.waitForNone(`[aria-label^="${texts.scrub.mark({ clock })}"]`)
+    await tab.find(selector)
+    await tab.find('.replay-score')
+  })
+
+  test("says that the link's moment is unknown", async () => {
+    const tab = await openReplay(site, recording, '#incident=0')
+    await tab.find('.replay-warnings', texts.unknownLink)
+  })
+
+  test('marks the mistake in the diagram, and reads both panes as text', async () => {
+    const tab = await openReplay(site, recording)
+    await showDiagram(tab)
+    await tab.find('.seq-drawing', storyText.labels.mistake)
+    for (const name of [texts.tools.menu, texts.figure.text]) await tab.click('button', name)
+    await tab.find('[data-side="truth"] .seq-sentences')
+    await tab.find('[data-side="saw"] .moment-summary')
+  })
+
+  test('plays with Space up to the next mistake', async () => {
+    const tab = await openReplay(site, recording, `#t=${best().decision.atMs - 300}`)
+    await tab.press(' ')
+    await tab.advance(1_000)
+    await tab.find(`.replay-panes[data-moment="${best().id}"]`)
+    await tab.findControl('button', texts.playback.play)
+  })
+
+  test("takes the projector's layout if no projector view answers, and covers the answer at first", async () => {
+    const tab = await openReplay(site, recording)
+    await tab.click('button', texts.projector.start)
+    await tab.advance(1_000)
+    await tab.find('.replay-projected h1', texts.projector.question({ node: best().node! }))
+    expect(tab.all('[data-mark], .replay-list, .timeline, [data-side="truth"] .board-picture')).toEqual([])
+    await tab.press('{PageDown}')
+    await tab.find('.replay-projected [data-mark="wrong"]')
+    await tab.advance(500)
+    expect(tab.url.hash).toContain('projector=answer')
+    await tab.press('{Escape}')
+    await tab.find('.replay-list')
   })
 })
 
-describe("a replay of a class's round", () => {
-  test("shows a node's screen as its student saw it at the pause", async () => {
-    const parts = [
-      '.live-board .sr-only',
-      '.play-board > .sr-only',
-      '.situation-queue',
-      '.decision-card > :not(.sr-only)',
-      '.client-tally',
-    ]
-    const readScreen = (tab: Tab): string[][] => parts.map(part => tab.texts(`.play-screen ${part}`))
-    const { instructor, join, command } = await openClass(site)
-    const student = await join()
-    await startRound(instructor, 3, false, { mission: 'heartbeat', level: 'L2' })
-    await student.find('.play-screen')
-    // The student is isolated, so that the card shows a decision.
-    await command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null })
-    await site.clock.advance(5_000)
-    await command({ kind: 'pause' })
-    await student.waitForText(playText.stopped)
-    await student.advance(1_000)
-    await student.find('[data-option="suspect"]')
-    const live = readScreen(student)
-    expect(live).not.toContainEqual([])
-    await command({ kind: 'end' })
-    await waitForDebrief(student)
-    await student.click('button', texts.title)
-    await expect.poll(() => student.profile.tabs[1]?.text()).toBeTruthy()
-    const tab = student.profile.tabs[1]!
-    await showAllMessages(tab)
-    await tab.find('.replay-toolbar')
-    await tab.user.click(tab.all('.replay-toolbar [role="radio"]')[2]!)
-    await tab.press('{End}')
-    await expect.poll(() => readScreen(tab)).toEqual(live)
-    await tab.press('{Home}')
-    await expect.poll(() => readScreen(tab)[0]).not.toEqual(live[0])
-  })
+test("steps to the instructor's question with its answers, and to a bookmark of version 2.0", async () => {
+  const tab = await openReplay(site, playAnnotatedRound(), '#t=19999')
+  await tab.press('{ArrowRight}')
+  expect((await tab.findByRole('list', { name: QUESTION })).textContent).toContain(texts.account.sure({ percent: 90 }))
+  await tab.user.click(await tab.find('.replay-row', 'The first leader'))
+  await tab.find('.replay-headline', '0:33 The first leader')
 })
 
-test("a challenge's run opens with its story, and shows the screen of the node that chose the setting", async () => {
+test("shows a student's card as they saw it at the pause, and only their own answers", async () => {
+  const readCard = (tab: Tab, scope: string): string[] =>
+    tab.all(`${scope} [data-option]`).map(({ dataset }) => dataset['option']!)
+  const { instructor, join, command } = await openClass(site)
+  const student = await join()
+  await startRound(instructor, 3, false, { mission: 'heartbeat', level: 'L2' })
+  await student.find('.play-screen')
+  // The student is isolated, so that the card shows a decision.
+  await command({ kind: 'fault', cluster: 0, type: 'partition', params: { side: ['A'] }, durationMs: null })
+  await site.clock.advance(5_000)
+  await command({ kind: 'pause' })
+  await student.waitForText(playText.stopped)
+  await student.advance(1_000)
+  await student.find('[data-option="suspect"]')
+  const options = readCard(student, '.decision-card')
+  const [cardText] = student.texts('.decision-card')
+  await command({ kind: 'end' })
+  await waitForDebrief(student)
+  await student.click('button', texts.title)
+  await expect.poll(() => student.profile.tabs[1]?.text()).toBeTruthy()
+  const { pathname } = student.profile.tabs[1]!.url
+  const tab = await student.profile.visit(`${pathname}#t=999999&node=A`)
+  await tab.find('[data-side="saw"] h3', texts.panes.saw({ node: 'A', isOwn: true }))
+  expect(readCard(tab, '.moment-options')).toEqual(options)
+  expect(cardText).toContain(tab.texts('.moment-card-facts')[0])
+  await tab.click('radio', 'B')
+  await tab.find('.replay-list', texts.list.onlyOwn)
+  expect(tab.all('button', texts.projector.start)).toEqual([])
+})
+
+test("a challenge's run opens without a round's number, and shows every node's screen", async () => {
   const challenge = (await loadChallenge('quorum-store'))!
   const { recording } = runToCompletion(runChallengeInSteps(challenge, { readQuorum: 3, writeQuorum: 2 }))
   const tab = await openReplay(site, recording)
-  await showAllMessages(tab)
-  await tab.find('.replay-toolbar')
-  await tab.user.click(tab.all('.replay-toolbar [role="radio"]')[2]!)
-  await tab.press('{End}')
-  await tab.find('.play-screen .play-dock-card > *')
-  expect(tab.all('.panel-error')).toEqual([])
+  expect(tab.texts('.replay-name')).toEqual(['Quorums'])
+  for (const node of recording.header.nodes) {
+    await tab.click('radio', node)
+    await tab.find('[data-side="saw"]', texts.panes.saw({ node, isOwn: false }))
+    expect(tab.all('.panel-error')).toEqual([])
+  }
 })

@@ -40,9 +40,8 @@ describe('the story of a round', tierOf(mission), () => {
       ['2889', '3271'].map(id => round.results.incidents.find(id)),
     )
     expect(checked.flatMap(findStoryErrors)).toEqual([])
-    expect(
-      checked.map(({ story }) => story.steps.find(({ kind }) => kind === 'knowledge')?.sentence),
-    ).toMatchInlineSnapshot(`
+    expect(checked.map(({ story }) => story.steps.find(({ kind }) => kind === 'knowledge')?.sentence))
+      .toMatchInlineSnapshot(`
       [
         "Node D had received A8, but had not delivered E8, on which A8 depends. E8 was still waiting in its inbox.",
         "Node A had received D9, but had not delivered B6, on which D9 depends. Its full inbox had dropped B6.",

@@ -1,0 +1,205 @@
+import { describe, expect, test } from 'vitest'
+import { parseReplayFragment, replayFragment } from '#client/model/replay/address.ts'
+import { momentAt } from '#client/model/replay/moment.ts'
+import { ReplayNavigator } from '#client/model/replay/navigator.ts'
+import { buildReplayRound } from '#client/model/replay/replay.ts'
+import type { ReplayRound } from '#client/model/replay/replay.ts'
+import { isProblem, ReplayLists } from '#client/model/replay/rows.ts'
+import { missions } from '#shared/missions/index.ts'
+import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import type { RecordingInfo } from '#shared/wire/recording-info.ts'
+import { replay } from '../../../helpers/recordings.ts'
+import { answerCarelessly, playDecisionCards } from '../../../shared/missions/card-students.ts'
+
+const PARTITION = {
+  do: 'fault',
+  id: 'x',
+  atMs: 20_000,
+  type: 'partition',
+  params: { side: ['A'] },
+  durationMs: 12_000,
+} as const
+const replayed = replay(
+  playDecisionCards(missions['quorum-store']!, {
+    seed: 3,
+    stage: 'guided',
+    strategy: answerCarelessly(50),
+    seats: [0, 1, 2, 3],
+    extraSteps: [PARTITION],
+    untilMs: 70_000,
+  }),
+)
+const round = runToCompletion(buildReplayRound(replayed))
+const evaluation = round.evaluation!
+const best = evaluation.incidents.best()!
+const other = evaluation.incidents.best(({ node, violation }) => node !== best.node && violation !== null)!
+
+function open(fragment = '', info: RecordingInfo | null = null, source: ReplayRound = round) {
+  const time = { nowMs: 0 }
+  const lists = new ReplayLists(source, info, null)
+  return {
+    time,
+    lists,
+    navigator: new ReplayNavigator(source, lists, null, parseReplayFragment(fragment), () => time.nowMs),
+  }
+}
+
+const infoOf = (viewer: RecordingInfo['viewer'], seats: RecordingInfo['seats']): RecordingInfo => ({
+  viewer,
+  clusters: [],
+  seats,
+})
+
+describe("the cluster's list", () => {
+  const { cluster } = open().lists
+
+  test('is in time order', () => {
+    expect(cluster.map(({ atMs }) => atMs)).toEqual(cluster.map(({ atMs }) => atMs).toSorted((a, b) => a - b))
+  })
+
+  test('has a row for the cause of every violation', () => {
+    const causes = new Set(replayed.violations.map(({ n }) => evaluation.incidents.idOfViolation(n)))
+    expect(causes.size).toBeGreaterThan(1)
+    expect(cluster.map(({ id }) => id)).toEqual(expect.arrayContaining([...causes]))
+  })
+
+  test('has the faults, but not the standing adversary', () => {
+    expect(round.observer.faults.map(({ type }) => type)).toContain('adversary')
+    expect(cluster.flatMap(row => (row.kind === 'fault' ? row.fault.type : []))).toEqual(['partition'])
+  })
+})
+
+describe("a node's list", () => {
+  test.each(['A', 'B', 'C', 'D'])('adds up to the score of %s', node => {
+    const { scored, score } = open().lists.answersOf(node)!
+    const wrong = scored!.filter(row => row.kind === 'answer' && row.decision.mistake !== null).length
+    expect({ right: scored!.length - wrong, wrong }).toEqual({ right: score!.moves.right, wrong: score!.moves.wrong })
+  })
+
+  test('does not exist for a bot', () => {
+    expect(open().lists.answersOf('E')).toBeNull()
+  })
+
+  test('is open to a student only for their own node', () => {
+    const { lists } = open('', infoOf('student', [{ node: 'B', name: 'Bo', isOwn: true }]))
+    expect(['A', 'B'].map(node => lists.answersOf(node) !== null)).toEqual([false, true])
+  })
+})
+
+describe('a round of another version', () => {
+  const seat = replayed.recording.header.nodes.indexOf(best.node!)
+  const score = { ...evaluation.studentScore(seat)!, percent: 41 }
+  const { kinds, list } = evaluation.storedAnswers(seat)!
+  // The earlier version took every answer for right.
+  const answers = { list, kinds: kinds.map(({ about, choice }) => ({ about, choice })) }
+  const stored = { node: best.node!, name: 'Ana', isOwn: false, score }
+  const verified = runToCompletion(buildReplayRound({ ...replayed, version: 'other' }))
+  const cached = runToCompletion(buildReplayRound({ ...replayed, version: 'other', fromCache: true }))
+
+  test.each([
+    ['verified', verified],
+    ['from stored facts', cached],
+  ])('lists the stored answers under the stored score if it is %s', (_, source) => {
+    const listed = open('', infoOf('instructor', [{ ...stored, answers }]), source).lists.answersOf(best.node!)!
+    expect(listed.score).toBe(score)
+    expect(listed.scored!.map(({ atMs }) => atMs)).toEqual(list.map(([atMs]) => atMs))
+    expect(listed.scored!.filter(isProblem)).toEqual([])
+  })
+
+  test('marks a stored answer with its stored verdict, and no option as right', () => {
+    const { navigator } = open(
+      `#node=${best.node}&decision=${best.id}`,
+      infoOf('instructor', [{ ...stored, answers }]),
+      verified,
+    )
+    const options = momentAt(navigator, navigator.position).options!
+    expect(options.flatMap(({ pressed }) => pressed ?? [])).toMatchObject([{ mistake: null }])
+    expect(options.filter(({ right, isAllowed }) => right !== null || isAllowed)).toEqual([])
+  })
+
+  test('lists no answers and computes no score where none were stored', () => {
+    const { lists } = open('', infoOf('instructor', [stored]), verified)
+    expect(lists.answersOf(best.node!)).toEqual({ score, scored: null, unscored: [] })
+    expect(lists.answersOf(other.node!)).toEqual({ score: null, scored: null, unscored: [] })
+  })
+
+  test('has a row for each violated invariant of its stored facts', () => {
+    const { cluster } = open('', null, cached).lists
+    expect(cluster.flatMap(row => (row.kind === 'incident' ? row.outline.violation?.invariant : []))).toEqual([
+      ...new Set(replayed.violations.map(({ invariant }) => invariant)),
+    ])
+  })
+})
+
+describe('ReplayNavigator', () => {
+  test.each([
+    ['', { id: best.id, node: best.node, listsCluster: true }],
+    [`#incident=${other.id}`, { id: other.id, node: other.node, listsCluster: true }],
+    [`#cause=${other.violation!.n}`, { id: other.id, node: other.node, listsCluster: true }],
+    [`#node=${best.node}`, { id: best.id, node: best.node, listsCluster: false }],
+    ['#t=999999999&node=B', { id: undefined, node: 'B', atMs: round.endMs }],
+    ['#decision=0', { id: best.id, isUnknown: true }],
+    ['#violation=0&node=Z', { id: best.id, isUnknown: true }],
+  ])('opens "%s" paused on its moment', (fragment, expected) => {
+    const { position, isLinkUnknown, clock } = open(fragment).navigator
+    expect({ ...position, id: position.row?.id, isUnknown: isLinkUnknown.value }).toMatchObject({
+      isUnknown: false,
+      ...expected,
+    })
+    expect(clock.playing.value).toBe(false)
+  })
+
+  test("opens a student's replay on their own answers", () => {
+    const { position } = open('', infoOf('student', [{ node: other.node!, name: null, isOwn: true }])).navigator
+    expect(position).toMatchObject({ node: other.node, listsCluster: false, row: { kind: 'answer' } })
+  })
+
+  test('returns to every row from its address', () => {
+    const { navigator } = open()
+    for (const node of [null, 'A', 'C']) {
+      navigator.chooseNode(node)
+      for (const row of navigator.rows) {
+        navigator.choose(row)
+        expect(open(replayFragment(navigator.address)).navigator.position).toEqual(navigator.position)
+      }
+    }
+  })
+
+  test("goes to a fault's last second, and keeps that time for another node", () => {
+    const { navigator, lists } = open()
+    navigator.choose(lists.cluster.find(({ kind }) => kind === 'fault')!)
+    navigator.chooseNode('D')
+    expect(navigator.position).toMatchObject({ atMs: 31_000, node: 'D', row: { kind: 'fault' } })
+  })
+
+  test("shows another node's screen at the time of a mistake", () => {
+    const { navigator } = open()
+    navigator.chooseNode(other.node)
+    expect(navigator.position).toMatchObject({ atMs: best.decision.atMs, node: other.node, row: null })
+  })
+
+  test('stops playing at each listed mistake in turn, and then at the end', () => {
+    const { navigator, lists, time } = open('#t=0')
+    const stops: (string | undefined)[] = []
+    while (navigator.position.atMs < round.endMs) {
+      navigator.togglePlayback()
+      time.nowMs += round.endMs
+      navigator.tick()
+      stops.push(navigator.position.row?.id)
+    }
+    expect(stops).toEqual([...lists.cluster.filter(isProblem).map(({ id }) => id), undefined])
+  })
+
+  test('returns from the story to the same moment', () => {
+    const { navigator } = open(`#decision=${other.id}&step=3`)
+    expect(navigator.position.step).toBe(2)
+    navigator.showStep(null)
+    expect(navigator.position).toMatchObject({ step: null, row: { id: other.id }, atMs: other.decision.atMs })
+  })
+
+  test('covers the answer again at the next moment', () => {
+    const { navigator } = open('#projector=answer')
+    navigator.chooseAdjacent(1)
+    expect(navigator.position.isRevealed).toBe(false)
+  })
+})
