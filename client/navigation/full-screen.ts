@@ -2,3 +2,8 @@
 export function enterFullScreen(): void {
   document.documentElement.requestFullscreen?.().catch(() => undefined)
 }
+
+/** Returns the page to its window, if it fills the screen. Safari on a phone has neither property. */
+export function leaveFullScreen(): void {
+  if (document.fullscreenElement) document.exitFullscreen().catch(() => undefined)
+}

@@ -16,6 +16,7 @@ import type { ProjectedRecording, Projection } from '../../model/replay/projecti
 import { replayWarnings } from '../../model/replay/replay-text.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
 import { ReplayLists } from '../../model/replay/rows.ts'
+import { leaveFullScreen } from '../../navigation/full-screen.ts'
 import { replaceUrl } from '../../storage/history-entry.ts'
 import { useReplayKeys } from './keys.ts'
 import { MomentList, NodeTabs } from './moment-list.tsx'
@@ -124,7 +125,7 @@ export function RoundPage(props: RoundPageProps) {
   const toggleStory = step === null ? openStory : () => navigator.showStep(null)
   const leaveProjector = (): void => {
     projection.stop()
-    if (document.fullscreenElement !== null) void document.exitFullscreen()
+    leaveFullScreen()
   }
 
   const projector = isRevealed ? 'answer' : 'question'

@@ -81,8 +81,7 @@ export function ReplayTopBar(props: ReplayTopBarProps) {
   const isRoundDialog = dialog !== null && dialog !== 'results'
   const dialogs = useLoaded(() => (isRoundDialog ? import('./dialogs.tsx') : undefined), [isRoundDialog])
   const RoundDialog = isRoundDialog ? dialogs?.ROUND_DIALOGS[dialog] : undefined
-  const name =
-    info?.startedAtMs === undefined ? props.name : `${recordingStem(info, round.replayed.recording.header)}.jsonl`
+  const name = info === null ? props.name : `${recordingStem(info, round.replayed.recording.header)}.jsonl`
   const { step, showsDiagram } = navigator.position
   const isProjected = projection.state.value !== 'off'
   const project = (): void => {

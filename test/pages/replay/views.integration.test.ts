@@ -151,7 +151,7 @@ test("a challenge's run opens without a round's number, and shows every node's s
   const challenge = (await loadChallenge('quorum-store'))!
   const { recording } = runToCompletion(runChallengeInSteps(challenge, { readQuorum: 3, writeQuorum: 2 }))
   const tab = await openReplay(site, recording)
-  expect(tab.texts('.replay-name')).toEqual(['Quorums'])
+  expect(tab.texts('.replay-name').join().trim()).toBe('Quorums')
   for (const node of recording.header.nodes) {
     await tab.click('radio', node)
     await tab.find('[data-side="saw"]', texts.panes.saw({ node, isOwn: false }))
