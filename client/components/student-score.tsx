@@ -53,7 +53,14 @@ export function ScoreSummary({ score: { percent, moves, stars, shortfall }, grad
         </span>
       </p>
       {grade === undefined ? <StarList stars={stars} isEarlier={isEarlier} /> : <p class="score-grade">{grade}</p>}
-      <p class="score-rule">{isEarlier ? texts.earlierRule : texts.rule}</p>
+      {isEarlier ? (
+        <p class="score-rule">{texts.earlierRule}</p>
+      ) : (
+        <details class="score-rule">
+          <summary>{texts.showRule}</summary>
+          <p>{texts.rule}</p>
+        </details>
+      )}
     </div>
   )
 }

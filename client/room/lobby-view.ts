@@ -42,8 +42,6 @@ export interface LobbyView {
   /** Whether the class has met before, and has nothing in progress. */
   isBetweenLessons?: boolean
   isProjectorBlank?: boolean
-  /** Whether the page shows a part of a finished round again, in a replay or a retry. */
-  isReplay?: boolean
   missionId: string
   /** The topic of the running lesson if it has no mission. `missionId` is then left from earlier. */
   shortLessonTopic?: string | undefined

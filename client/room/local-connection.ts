@@ -5,7 +5,6 @@ import { RunningPlan } from '#shared/chaos/plan-runner.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { runPlanUntil } from '#shared/chaos/run-plan.ts'
 import { SimClock } from '#shared/classroom/sim-clock.ts'
-import type { RetryScript } from '#shared/review/debrief/retry.ts'
 import { hasRoomForMove } from '#shared/lesson/homework/limits.ts'
 import type { LiveCluster } from '#shared/seat/seat-view.ts'
 import { SeatView } from '#shared/seat/seat-view.ts'
@@ -16,7 +15,6 @@ import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
-import { WARNED_KIND } from '#shared/sim/model/wait.ts'
 import { startSimulation } from '#shared/sim/simulation.ts'
 import type { Simulation } from '#shared/sim/simulation.ts'
 import { nodeIds, seatCountOf } from '#shared/sim/create-world.ts'
@@ -47,13 +45,6 @@ export interface LocalRound {
   results?: LiveCluster['results']
   /** The progress before a reload. The round resumes there, paused. */
   played?: RoundProgress
-  /** Makes the round a retry of one decision. */
-  script?: RetryScript & {
-    /** The reason for refusing an action before time has stopped. */
-    tooEarlyReason: string
-    /** Receives the student's first action, before the node does. */
-    onChoice(action: SentAction): void
-  }
 }
 
 /** The inputs of a round up to a simulated time. */
@@ -70,7 +61,7 @@ export interface LocalConnection extends RoomConnection {
   /** All inputs so far, from which a recording can be built. */
   readonly inputs: readonly Input[]
   readonly lobby: ReadonlySignal<LobbyView>
-  /** Undefined unless the round is self-paced, which a retry never is. */
+  /** Undefined unless the round is self-paced. */
   readonly pacing: ReadonlySignal<PacingView | undefined>
   /** Lets a self-paced round go on after a mistake. */
   dismissVerdict(): void
@@ -94,8 +85,8 @@ export function createLocalConnection(
   on: MessageHandlers,
   onFact: (fact: Fact) => void,
 ): LocalConnection {
-  const { mission, settings, seed, seat, script, results } = round
-  const durationMs = script?.endMs ?? settings.durationMs
+  const { mission, settings, seed, seat, results } = round
+  const { durationMs } = settings
   const now = (): number => performance.now()
   const ids = nodeIds(settings.nodes)
   const inputs: Input[] = []
@@ -114,18 +105,14 @@ export function createLocalConnection(
     },
   }
   const normalSpeed = mission.setup.speed(settings.level)
-  const clock = new SimClock(script?.fromMs ?? 0, normalSpeed)
-  // A retry has the settings of its recording, but only its script may stop the clock.
-  const pacing = settings.isSelfPaced && script === undefined ? new SelfPacing(mission, sim, seat) : null
+  const clock = new SimClock(0, normalSpeed)
+  const pacing = settings.isSelfPaced ? new SelfPacing(mission, sim, seat) : null
   const pacingView = signal(pacing?.view)
   let nextPollMs = pacing === null ? Infinity : PACING_POLL_MS
   const plan = new RunningPlan(round.steps, { seed: null })
   let timer: ReturnType<typeof setTimeout> | undefined
   let lastRunMs = now()
   let closed = false
-  let scriptedCount = 0
-  /** The time that a retry cannot pass until the student has chosen. */
-  let stopAtMs = script?.stopAtMs ?? Infinity
 
   const seats = ids.slice(0, seatCountOf(mission, ids.length)).map((node, index) => ({
     node,
@@ -141,7 +128,6 @@ export function createLocalConnection(
       clusterSize: seats.length,
       speed: clock.speed,
       durationMs,
-      isReplay: script !== undefined,
       readAtMs: now(),
       clusters: [{ name: round.cluster, seats }],
     }),
@@ -176,26 +162,8 @@ export function createLocalConnection(
     publishLobby()
   }
 
-  /** Submits a retry's inputs up to `untilMs`. They do not count towards the limits on the student's moves. */
-  function runScript(untilMs: number): void {
-    for (const input of script?.inputs.slice(scriptedCount) ?? []) {
-      if (input.atMs > untilMs) break
-      sim.submit(input)
-      scriptedCount++
-    }
-  }
-
-  /** Stops time at a retry's card. Unlike a pause, this leaves the screen playable. */
-  function stopAtCard(): void {
-    clock.setSpeed(0, now())
-    clock.set(stopAtMs, now())
-    publishLobby()
-    view.sendSnapshot(page)
-  }
-
   /** Advances the simulation, applying the fault plan on the way. */
   function simulateUntil(targetMs: number): void {
-    runScript(targetMs)
     runPlanUntil(sim, leaders, plan, Math.min(durationMs, targetMs + 1), applyInput)
     if (!sim.world.ended) sim.runUntil(Math.max(sim.world.nowMs, targetMs))
     if (targetMs >= durationMs && !sim.world.ended) applyInput({ kind: 'end', atMs: durationMs })
@@ -218,9 +186,7 @@ export function createLocalConnection(
   /** Advances the simulation to the current time. */
   function run(): void {
     skipSleep()
-    const target = Math.min(durationMs, stopAtMs, Math.floor(clock.simTimeAt(now())))
-    advanceTo(target)
-    if (target === stopAtMs && clock.speed > 0) stopAtCard()
+    advanceTo(Math.min(durationMs, Math.floor(clock.simTimeAt(now()))))
   }
 
   /** Gives the clock the speed that a self-paced round calls for. */
@@ -247,13 +213,7 @@ export function createLocalConnection(
       }
       return
     }
-    const nextMs = Math.min(
-      sim.nextAtMs() ?? durationMs,
-      plan.nextAtMs() ?? durationMs,
-      durationMs,
-      stopAtMs,
-      nextPollMs,
-    )
+    const nextMs = Math.min(sim.nextAtMs() ?? durationMs, plan.nextAtMs() ?? durationMs, durationMs, nextPollMs)
     const waitMs = clock.wallTimeAt(nextMs) - now()
     if (waitMs < Infinity) timer = setTimeout(pump, Math.min(TIMER_MS_MAX, Math.max(0, Math.ceil(waitMs))))
   }
@@ -278,16 +238,6 @@ export function createLocalConnection(
     if (!parsed.ok) return { ok: false, reason: parsed.refusal }
     if (settings.isHomework && pacing?.isAnswer({ kind: 'act', atMs: nowMs, seat, action: parsed.action }) === false)
       return { ok: false, reason: texts.pacing.cardsOnly }
-    if (script !== undefined && stopAtMs < Infinity && sim.world.nowMs < stopAtMs)
-      return { ok: false, reason: script.tooEarlyReason }
-    // In a retry, time stays stopped while the student reads a warning.
-    if (script !== undefined && stopAtMs < Infinity && action.kind !== WARNED_KIND) {
-      script.onChoice(action)
-      stopAtMs = Infinity
-      lastRunMs = now()
-      clock.setSpeed(normalSpeed, now())
-      publishLobby()
-    }
     // Submit at the instant at which the action was parsed, because homework verification parses it again at that
     // instant.
     applyInputNow({ kind: 'act', seat, action: parsed.action })
@@ -318,12 +268,6 @@ export function createLocalConnection(
   // Defer the first message until the caller has the connection.
   queueMicrotask(() => {
     if (round.played !== undefined) replayProgress(round.played)
-    if (script !== undefined) {
-      runScript(script.fromMs)
-      sim.runUntil(script.fromMs)
-      clock.set(script.fromMs, now())
-      publishLobby()
-    }
     page.send('welcome', { token: '', student: '1', nextSeq: 1 })
     view.sendSnapshot(page)
     pump()

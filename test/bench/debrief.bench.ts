@@ -24,8 +24,8 @@ function measure(mission: Mission) {
     if (round === null) continue
     played++
     const review = firstReviewOf(mission, round)
-    const explanation = review && mission.play.explain(review.decision, {})
-    const headline = explanation === undefined ? 'no decision' : `${explanation.decision} ${explanation.consequence}`
+    const explanation = review && mission.play.explain(review.getMoment().decision, {})
+    const headline = explanation === null ? 'no decision' : `${explanation.decision} ${explanation.consequence}`
     const { atMs, choice } = round.mistake
     if (isAboutMistake(review, round)) headlines.add(headline)
     else

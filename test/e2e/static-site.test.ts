@@ -21,7 +21,7 @@ import { answerClient, viewOf } from './demo/steps.ts'
 import { beginRound, createClassWithHomework, endAndWrite, pasteCodes, press } from './homework/steps.ts'
 import { newContext } from './page-pool.ts'
 import { messageButton } from './puzzles/steps.ts'
-import { chooseMenuItem, openDetails, openReplay, leaveBriefing, waitForDebrief } from './student/steps.ts'
+import { chooseMenuItem, continueToClosing, openReplay, leaveBriefing, waitForDebrief } from './student/steps.ts'
 
 const DIST = join(REPO_ROOT, 'dist')
 const WORKS_OFFLINE = 'This site now works offline.'
@@ -156,7 +156,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       await chooseMenuItem(page, 'End the round')
       await waitForDebrief(page)
       await (await openReplay(page)).close()
-      await openDetails(page)
+      await continueToClosing(page)
       const sheet = await openTab(page.locator('.ws-links a').first())
       await sheet.locator('.ws-form').first().waitFor()
       await sheet.getByRole('link', { name: 'All worksheets' }).click()
@@ -217,7 +217,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       const replay = await openTab(frame.getByRole('button', { name: 'Replay', exact: true }))
       await replay.locator('.replay-story').waitFor()
       expect(await replay.evaluate(() => Object.keys(localStorage))).not.toContain('netsplit-progress')
-      await frame.locator('.debrief-more').click()
+      await continueToClosing(frame)
       const sheet = await openTab(frame.locator('.ws-links a').first())
       await sheet.locator('.ws-form').first().waitFor()
       expect(await sheet.evaluate(() => sessionStorage.getItem('netsplit-recording'))).toContain('heartbeat')

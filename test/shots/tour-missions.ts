@@ -16,6 +16,8 @@ import type { TourContext } from './tour-context.ts'
 const ROUND_MS = 120_000
 /** A round and its debrief fit these without scrolling. */
 const ROOMY_SCREENS = [SHORT_VIEWPORT, TABLET_VIEWPORT, PHONE_VIEWPORT].map(unscrolled)
+/** On a phone, a review's captions follow its card and its board, so it scrolls. */
+const REVIEW_SCREENS = [unscrolled(SHORT_VIEWPORT), unscrolled(TABLET_VIEWPORT), PHONE_VIEWPORT]
 // The pages of `tourMissions` have the size of the shortest screen, so these lists leave it out.
 const SMALL_SCREENS = STUDENT_SCREENS.filter(screen => screen !== SIDEWAYS_PHONE)
 const ROUND_SCREENS = SMALL_SCREENS.map(screen => (screen === UPRIGHT_PHONE ? unscrolled(screen) : screen))
@@ -115,7 +117,7 @@ async function tourInEnglish({ captureLayout }: TourContext, page: Page, mission
   await showRoundAt(page, mission, { seed: 1 }, 50_000)
   await captureLayout(`${name}-round`, page, [...NARROWEST, ...ROOMY_SCREENS])
   await endRound(page, soloText.end)
-  await captureLayout(`${name}-debrief`, page, [...NARROWEST, ...ROOMY_SCREENS])
+  await captureLayout(`${name}-debrief`, page, [...NARROWEST, ...REVIEW_SCREENS])
 }
 
 /** Tours the practice, the round and the debrief of every mission, in both languages. */
@@ -129,7 +131,7 @@ export async function tourMissions(tour: TourContext): Promise<void> {
   }
 }
 
-/** Tours what all missions share: the course page, the briefing, the coach, a retry and the closing. */
+/** Tours what all missions share: the course page, the briefing, the coach, a second try and the closing. */
 export async function tourSolo({ url, visit, capture, captureLight }: TourContext): Promise<void> {
   const page = await visit('/course')
   async function stop(name: string, selector: string, screens = ROOMY_SCREENS): Promise<void> {
@@ -152,10 +154,9 @@ export async function tourSolo({ url, visit, capture, captureLight }: TourContex
 
   const { recording } = playSoloRound(mission, { seed: 1, durationMs: ROUND_MS, mistakePercent: 10 })
   await restartSolo(page, savedSoloRound(mission, recording, ROUND_MS))
-  await stop('retry-offer', '.debrief-offer')
-  await activate(page, '.debrief-buttons > :first-child')
-  await stop('retry', '.retry[data-phase="choose"]', [...STUDENT_SCREENS, unscrolled(PHONE_VIEWPORT)])
-  await page.getByRole('button', { name: 'Back to your result' }).click()
+  await stop('second-try', '.debrief-offer', [...STUDENT_SCREENS, unscrolled(PHONE_VIEWPORT)])
+  await activate(page, '[data-ready] .decision-option')
+  await stop('second-try-verdict', '.debrief-verdict', REVIEW_SCREENS)
   while ((await page.locator('.debrief-closing').count()) === 0) await activate(page, '.debrief-buttons .button')
   await activate(page, '.exam-question button')
   await stop('closing', '.exam-reason:not(:empty)')

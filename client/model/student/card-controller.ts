@@ -62,7 +62,8 @@ export const REREAD_MS = 1_500
 export const RULE_STREAK_MIN = 3
 /** The remark on a wasteful move takes the place of the rule for this long for each of its words. */
 export const READING_MS_PER_WORD = 250
-const BACK_OPTION = 'back'
+/** The id of the button that closes nested options. */
+export const BACK_OPTION = 'back'
 
 interface OptionView {
   id: string
@@ -224,6 +225,27 @@ function askFor(fields: readonly StudentFilledField[], { action, label, rootId }
   return { rootId, prompt: label, form: { action, fields } }
 }
 
+/** Returns what keeps a move from being made: a question for its missing fields, or the node's refusal. */
+export function findObstacle(
+  { mission, level, self }: Pick<SeatState, 'mission' | 'level' | 'self'>,
+  move: Move,
+): { detour: Detour } | { refusal: string } | null {
+  const { action } = move
+  const fields = missingFields(mission, level, self, action)
+  if (fields.length > 0) return { detour: askFor(fields, move, self) }
+  const reason = mission.protocol.actions[action.kind]?.refusal?.(self, completeAction(mission, self, action)) ?? null
+  return reason === null ? null : { refusal: describeRefusal(reason, mission) }
+}
+
+/** Returns where an option leads. `detour` is the one that offers it, or null for an option of the card itself. */
+export function followOption(option: DecisionOption, detour: Detour | null): 'wait' | Move | Detour {
+  const { choice } = option
+  if (choice === 'wait') return choice
+  const rootId = detour === null ? option.id : detour.rootId
+  const label = detour === null ? option.label : `${detour.prompt}: ${option.label}`
+  return 'kind' in choice ? { action: choice, label, rootId } : { rootId, prompt: label, options: choice.options }
+}
+
 /** Creates the controller of one student's card, for one round. */
 export function createDecisionCardController({
   now,
@@ -278,14 +300,11 @@ export function createDecisionCardController({
 
   /** Sends a move, unless it is incomplete, impossible, or has a warning that the student has not confirmed. */
   function attempt(move: Move): void {
-    const { action } = move
-    if (state.seat === null || isQueued(action)) return
-    const { mission, level, self } = state.seat
-    const fields = missingFields(mission, level, self, action)
-    if (fields.length > 0) return dispatchActivity({ kind: 'detour-opened', detour: askFor(fields, move, self) })
-    const reason = mission.protocol.actions[action.kind]?.refusal?.(self, completeAction(mission, self, action)) ?? null
-    if (reason === null) sendOrWarn(move)
-    else dispatchActivity({ kind: 'alerted', alert: { kind: 'refusal', text: describeRefusal(reason, mission) } })
+    if (state.seat === null || isQueued(move.action)) return
+    const obstacle = findObstacle(state.seat, move)
+    if (obstacle === null) sendOrWarn(move)
+    else if ('detour' in obstacle) dispatchActivity({ kind: 'detour-opened', detour: obstacle.detour })
+    else dispatchActivity({ kind: 'alerted', alert: { kind: 'refusal', text: obstacle.refusal } })
   }
 
   /**
@@ -310,12 +329,10 @@ export function createDecisionCardController({
     if (detour !== null && optionId === BACK_OPTION) return dispatch({ kind: 'cancelled' })
     const option = visibleOptions(state, nowMs).find(({ id }) => id === optionId)
     if (option === undefined || optionStateOf({ state, nowMs, isQueued }, option) === 'spent') return
-    const { choice } = option
-    const rootId = detour === null ? option.id : detour.rootId
-    const label = detour === null ? option.label : `${detour.prompt}: ${option.label}`
-    if (choice === 'wait') wait(option)
-    else if ('kind' in choice) attempt({ action: choice, label, rootId })
-    else dispatchActivity({ kind: 'detour-opened', detour: { rootId, prompt: label, options: choice.options } })
+    const next = followOption(option, detour)
+    if (next === 'wait') wait(option)
+    else if ('action' in next) attempt(next)
+    else dispatchActivity({ kind: 'detour-opened', detour: next })
   }
 
   function update(seat: SeatState, isCrashed = false, pacing?: PacingView): DecisionCardView {

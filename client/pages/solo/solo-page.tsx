@@ -77,7 +77,7 @@ export function SoloPage({ mission }: { mission: Mission }) {
         </>
       }
       navButtons={courseLink}
-      detailsButton={
+      extraButton={
         <Button icon="again" onClick={() => play({ ...choice, previousStars: solo.stars() })}>
           {texts.sameRound}
         </Button>

@@ -64,8 +64,8 @@ interface SoloDebriefProps {
   nextButton: ComponentChildren
   /** Buttons in the top bar that lead away from this round. */
   navButtons: ComponentChildren
-  /** A further button, for the dialog with the details. */
-  detailsButton?: ComponentChildren
+  /** A further button, for the closing card. */
+  extraButton?: ComponentChildren
   course?: CourseStanding
   /** Takes the place of the stars, as in `StudentDebriefProps`. */
   grade?: ComponentChildren
@@ -79,7 +79,7 @@ function SoloDebrief({
   onAgain,
   nextButton,
   navButtons,
-  detailsButton,
+  extraButton,
   course,
   grade,
   offersSheets = true,
@@ -133,7 +133,7 @@ function SoloDebrief({
                 {texts.save}
               </Button>
             </p>
-            {detailsButton && <p>{detailsButton}</p>}
+            {extraButton && <p>{extraButton}</p>}
           </>
         }
         onReplay={hash => void watchReplay(hash)}

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact'
 import { useLayoutEffect } from 'preact/hooks'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { findTopic } from '#shared/lesson/topics.ts'
@@ -23,6 +24,8 @@ interface ClosingCardProps {
   mission: Mission
   round: RecordingHeader
   course: CourseStanding | undefined
+  /** Further links and lists. */
+  extras: ComponentChildren
 }
 
 /** The rounds of the course share no seed, so a topic's final round has the last question to itself. */
@@ -34,7 +37,7 @@ export function examsInCourse({ id, play }: Mission, position: string | undefine
 }
 
 /** The last screen of a mission: its source, five terms and an exam question. The course repeats only the last. */
-export function ClosingCard({ mission, round, course }: ClosingCardProps) {
+export function ClosingCard({ mission, round, course, extras }: ClosingCardProps) {
   const { algorithm, origin, terms, exams } = mission.play.closing
   useLayoutEffect(() => course?.onTermsSeen(), [])
   const isShort = course?.hasSeenTerms === true
@@ -63,6 +66,7 @@ export function ClosingCard({ mission, round, course }: ClosingCardProps) {
         )}
       </section>
       <ExamQuestion exam={examOfRound(offered, round.seed, round.settings.stage)} />
+      <div class="debrief-extras">{extras}</div>
     </div>
   )
 }

@@ -25,7 +25,7 @@ export const DebriefPlaceholder = ({ topBar, failure, children }: FrameProps & {
         <h2>{texts.waiting}</h2>
       </div>
     ) : (
-      <div class="debrief-details debrief-failed">
+      <div class="debrief-failed">
         <h2 aria-live="polite">{failure}</h2>
         {children}
       </div>

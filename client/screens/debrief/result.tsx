@@ -1,7 +1,6 @@
 import type { ComponentChildren } from 'preact'
 import type { Debrief } from '#shared/review/debrief/debrief.ts'
 import { formatServedCounts, formatVerdict } from '#shared/describe/results.ts'
-import { percentServed } from '#shared/sim/model/availability.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { RoundResult } from '#shared/sim/model/results.ts'
@@ -16,35 +15,44 @@ function describeSafety(safety: RoundResult['safety'], reviewed: Mistake | null)
 }
 
 interface ResultBandProps {
-  mission: Mission
-  debrief: Debrief
-  /** The mistake that the debrief shows below the result. */
-  reviewed: Mistake | null
+  score: Debrief['score']
   /** The stars of the previous attempt with the same seed and faults. */
   previousStars: number | undefined
   /** Takes the place of the stars, as in `ScoreSummary`. */
   grade?: ComponentChildren
+  /** The strip of answers. */
+  children?: ComponentChildren
 }
 
-/** Shows the student's own score, and the cluster's availability and safety. */
-export function ResultBand({ mission, debrief, reviewed, previousStars, grade }: ResultBandProps) {
-  const { result, score } = debrief
-  const { availability } = result
-  const labels = mission.play.resultLabels
+/** Shows the student's own score, beside the answers behind it. */
+export function ResultBand({ score, previousStars, grade, children }: ResultBandProps) {
   const before =
     previousStars === undefined ? undefined : texts.result.before({ stars: resultText.stars({ stars: previousStars }) })
   return (
     <section class="debrief-band" aria-label={texts.result.title}>
       {score !== null && <ScoreSummary score={score} grade={grade} remark={before} />}
-      <div class="debrief-cluster">
-        <p>
-          {labels?.served ?? texts.result.served} <b>{formatServedCounts(availability)}</b>
-        </p>
-        <i class="debrief-meter" style={{ '--share': (percentServed(availability) ?? 0) / 100 }} />
-        <p>
-          {resultText.safetyLabel} <b>{describeSafety(result.safety, reviewed)}</b>
-        </p>
-      </div>
+      {children}
     </section>
+  )
+}
+
+interface ClusterResultProps {
+  mission: Mission
+  result: RoundResult
+  /** The mistake that the debrief shows. */
+  reviewed: Mistake | null
+}
+
+/** Shows the cluster's availability and safety. */
+export function ClusterResult({ mission, result, reviewed }: ClusterResultProps) {
+  return (
+    <div class="debrief-cluster">
+      <p>
+        {mission.play.resultLabels?.served ?? texts.result.served} <b>{formatServedCounts(result.availability)}</b>
+      </p>
+      <p>
+        {resultText.safetyLabel} <b>{describeSafety(result.safety, reviewed)}</b>
+      </p>
+    </div>
   )
 }

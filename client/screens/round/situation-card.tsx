@@ -137,7 +137,7 @@ function TimestampInput({
 }
 
 /** Returns zeros for a timestamp. A number starts at its current value, rounded and clamped, or else at its default. */
-function initialValues({ mission, self }: SeatState, { action, fields }: ActionForm): FormValues {
+function initialValues({ mission, self }: ActionFormProps['seat'], { action, fields }: ActionForm): FormValues {
   const peer = self.peers.find(id => Object.values(action).includes(id)) ?? null
   const current = mission.protocol.actions[action.kind]?.currentValues?.(self, peer) ?? {}
   return Object.fromEntries(
@@ -151,7 +151,7 @@ function initialValues({ mission, self }: SeatState, { action, fields }: ActionF
 }
 
 interface ActionFormProps {
-  seat: SeatState
+  seat: Pick<SeatState, 'mission' | 'self'>
   form: ActionForm
   label: string
   onSubmit: (values: FormValues) => void
@@ -159,7 +159,7 @@ interface ActionFormProps {
 }
 
 /** Asks for the numbers and timestamps that an action lacks, in the place of the card's options. */
-function ActionFormView({ seat, form, label, onSubmit, onCancel }: ActionFormProps) {
+export function ActionFormView({ seat, form, label, onSubmit, onCancel }: ActionFormProps) {
   const [values, setValues] = useState(() => initialValues(seat, form))
   const element = useRef<HTMLFormElement>(null)
   useTemporaryFocus(() => element.current?.querySelector('input')?.focus())

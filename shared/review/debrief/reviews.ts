@@ -1,59 +1,43 @@
-// Selects the decisions that a student's debrief is about, and rebuilds the state just before each. They are the
-// student's own incidents, in the ranking that every screen uses. Without any, it is one good decision.
+// Lists the decisions that a student can review in their debrief, and selects the one that it opens on. That is the
+// student's best incident, in the ranking that every screen uses. Without any, it is one good decision.
 
-import { stateBefore } from '../../analysis/decisions/events.ts'
 import type { NodeDecision } from '../../analysis/decisions/decision.ts'
-import { judgeAction } from '../../analysis/decisions/judge-move.ts'
-import { situationsOf } from '../../analysis/decisions/situations.ts'
 import { incidentIdOf } from '../../analysis/incidents/builder.ts'
-import { subjectOf } from '../../analysis/incidents/involvement.ts'
-import { isNotable } from '../../analysis/incidents/ranking.ts'
+import { isHarmful, isNotable } from '../../analysis/incidents/ranking.ts'
 import type { ResultWatcher } from '../../analysis/round-result.ts'
-import { fail } from '../../sim/model/assert.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import { isAnsweredLate } from '../../sim/model/incident.ts'
-import type { Incident, IncidentId } from '../../sim/model/incident.ts'
-import { cloneJson } from '../../util/json.ts'
+import type { Incident, IncidentId, IncidentOutline } from '../../sim/model/incident.ts'
 import type { Mission } from '../../sim/model/mission.ts'
-import { isGuided } from '../../sim/model/stages.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
-import type { ReviewedDecision } from '../../sim/model/view/play.ts'
-import type { Simulation } from '../../sim/simulation.ts'
+import { sumBy } from '../../util/arithmetic.ts'
+import type { DecisionMoment, RoundMoments } from '../moments/moments.ts'
 import type { Isolation } from './isolation.ts'
-import type { ReplayObserver } from './observed-replay.ts'
-import { groundTruthOf, snapshotGroundTruth } from '../moments/truth.ts'
 
-/** The number of incidents that a debrief offers. */
-const REVIEWS_MAX = 3
 /** What a good decision is worth as an example. Restraint is a refusal or a wait. Any cost outweighs them all. */
 const MERITS = { restraint: 4, whileCutOff: 2, duringFault: 1 }
 const COSTLESS_MERIT_MAX = MERITS.restraint + MERITS.whileCutOff + MERITS.duringFault
 
-/** A decision that the debrief shows. */
+/** A decision that the debrief can show. */
 export interface Review {
+  /** As in a replay's address. */
+  id: IncidentId
   /** A delay is a wrong Wait or an unanswered card that did no notable harm, or a right answer that came too late. */
   kind: 'mistake' | 'delay' | 'broken-assumption' | 'sound'
-  /** The time of the state in `decision`. */
   atMs: SimMs
-  /** As `Incident.decision`. */
-  fact: Fact
-  /** Null for a sound decision. */
-  incident: Incident | null
-  decision: ReviewedDecision
-  /** The label of the button that the student pressed. Empty if they pressed none. */
-  label: string
-}
-
-/** A review whose state the replay has yet to reach. */
-interface Candidate extends Pick<Review, 'kind' | 'fact' | 'incident'> {
   /** Null for a broken assumption. */
   source: NodeDecision | null
+  isHarmful: boolean
+  /** Returns the same object each time. The first call replays the round up to the decision. */
+  getMoment(this: void): Omit<DecisionMoment, 'source'>
 }
 
+/** What is known about a seat's round. */
 interface SeatEvaluation {
-  seat: number
+  mission: Mission
+  node: NodeId
   results: ResultWatcher
-  decisions: readonly NodeDecision[]
+  moments: RoundMoments
   ownMistakes: ReadonlyMap<IncidentId, NodeDecision>
   brokenAssumption: Incident | null
   isolations: readonly Isolation[]
@@ -73,137 +57,95 @@ export function findOwnMistakes({ quality, trace }: ResultWatcher, node: NodeId)
   )
 }
 
-/** Returns the student's best incident of each kind of mistake. A broken assumption teaches more than a delay. */
-function listIncidents(mission: Mission, { results, ownMistakes, brokenAssumption }: SeatEvaluation): Candidate[] {
-  const candidates: Candidate[] = []
-  const lessons = new Set<string | undefined>()
-  while (candidates.length < REVIEWS_MAX) {
-    const incident = results.incidents.best(({ id, mistake }) => ownMistakes.has(id) && !lessons.has(mistake?.code))
-    if (incident === null) break
-    lessons.add(incident.mistake?.code)
-    const source = ownMistakes.get(incident.id) ?? null
-    const isDelay = isAnsweredLate(incident) || (source?.choice === 'nothing' && !isNotable(mission, incident))
-    const kind = isDelay ? 'delay' : 'mistake'
-    candidates.push({ kind, fact: incident.decision, incident, source })
+function kindOf(mission: Mission, source: NodeDecision, incident: IncidentOutline | undefined): Review['kind'] {
+  if (source.mistake === null) return 'sound'
+  if (incident === undefined) return 'mistake'
+  return isAnsweredLate(incident) || (source.choice === 'nothing' && !isNotable(mission, incident))
+    ? 'delay'
+    : 'mistake'
+}
+
+/** Returns the review of a broken assumption, if the mission can picture it and the node was up at the time. */
+function reviewAssumption({ mission, node, moments, brokenAssumption: incident }: SeatEvaluation): Review | null {
+  if (incident === null || !mission.play.reviewsBrokenAssumptions) return null
+  const moment = moments.momentOfAssumption(node, incident)
+  if (moment.screen.state === 'crashed') return null
+  const { id, decision } = incident
+  return { id, kind: 'broken-assumption', atMs: decision.atMs, source: null, isHarmful: true, getMoment: () => moment }
+}
+
+/** Returns the right decision that is the best example, and the earliest of equals. Yields after each seek. */
+function* findSoundDecision(evaluation: SeatEvaluation): Generator<void, NodeDecision | null, void> {
+  const { mission, node, results, moments, isolations } = evaluation
+  const { protocol, play } = mission
+  const faultFacts = results.trace.facts.filter(({ kind }) => kind === 'fault-started' || kind === 'fault-ended')
+  const faultCountAt = (n: number): number =>
+    sumBy(faultFacts, fact => (fact.n > n ? 0 : fact.kind === 'fault-started' ? 1 : -1))
+  let best: { source: NodeDecision; merit: number } | null = null
+  for (const source of moments.decisionsOf(node)) {
+    const { mistake, isCounted, kind, judged, atMs } = source
+    if (mistake !== null || !(isCounted || kind === 'wait') || !judged?.situation) continue
+    const { self, situation, action } = judged
+    // A press that only the grace period made right is a bad example.
+    if (judged.atMs !== atMs || protocol.judge(self, situation.event, action) !== null) continue
+    const cost = play.costOf?.(moments.momentOf(source).decision) ?? 0
+    if (play.costOf !== undefined) yield
+    const isRestraint = action === 'nothing' || protocol.actions[action.kind]?.refuses === true
+    const isCutOff = isolations.some(({ fromMs, toMs }) => fromMs <= atMs && atMs <= toMs)
+    const isDuringFault = faultCountAt(source.fact) > 0 && situation.options.length > 1
+    const merit =
+      cost > 0
+        ? COSTLESS_MERIT_MAX + cost
+        : (isRestraint ? MERITS.restraint : 0) +
+          (isCutOff ? MERITS.whileCutOff : 0) +
+          (isDuringFault ? MERITS.duringFault : 0)
+    if (best === null || merit > best.merit) best = { source, merit }
   }
-  if (brokenAssumption === null || !mission.play.reviewsBrokenAssumptions) return candidates
-  const excused: Candidate = {
-    kind: 'broken-assumption',
-    fact: brokenAssumption.decision,
-    incident: brokenAssumption,
-    source: null,
-  }
-  return candidates
-    .toSpliced(candidates.findLastIndex(({ kind }) => kind === 'mistake') + 1, 0, excused)
-    .slice(0, REVIEWS_MAX)
+  return best?.source ?? null
 }
 
-/** Returns the right answers. */
-const listSoundDecisions = ({ decisions, results }: SeatEvaluation): Candidate[] =>
-  decisions
-    .filter(({ mistake, isCounted, kind }) => mistake === null && (isCounted || kind === 'wait'))
-    .map(source => {
-      const fact = results.trace.facts[source.fact] ?? fail(`the round has no fact ${source.fact}`)
-      return { kind: 'sound', fact, incident: null, source }
-    })
-
-/** The part of a reviewed decision that depends only on the student's node. */
-type Choice = Pick<ReviewedDecision, 'self' | 'situation' | 'action'>
-
-/** Returns the card behind a decision. Call it when the fact of a press is emitted, or when a card is overdue. */
-export function choiceOf(mission: Mission, sim: Simulation, { node, kind, card }: NodeDecision, fact: Fact): Choice {
-  const seat = sim.ids.indexOf(node)
-  const { level } = sim.world.nodes[seat] ?? sim.world.settings
-  if (kind === 'move' && fact.kind === 'acted') {
-    const { action } = fact
-    const { self, situation } = judgeAction(mission, level, stateBefore(sim.self(seat), action), action)
-    return { self, situation, action }
-  }
-  const self = sim.self(seat)
-  const situation = situationsOf(mission, level, self).find(({ key }) => key === card?.key) ?? null
-  return { self, situation, action: 'nothing' }
+/** The reviews of a debrief. */
+export interface Reviews {
+  /** Every scored answer in order. Then come the first review and a broken assumption, unless they are among those. */
+  reviews: readonly Review[]
+  /** The one that the debrief opens on, with its moment already computed. Null if there is nothing to review. */
+  firstReview: Review | null
 }
 
-/**
- * Rates a sound decision as an example. Returns -1 for a bad one, such as one that only the grace period made sound.
- */
-function meritOf(
-  { protocol, play }: Mission,
-  sim: Simulation,
-  choice: Choice,
-  isolations: readonly Isolation[],
-): number {
-  const { self, situation, action } = choice
-  if (situation === null || protocol.judge(self, situation.event, action) !== null) return -1
-  const cost = play.costOf?.({ ...choice, mistake: null, violation: null, truth: groundTruthOf(sim) }) ?? 0
-  if (cost > 0) return COSTLESS_MERIT_MAX + cost
-  const isRestraint = action === 'nothing' || protocol.actions[action.kind]?.refuses === true
-  const isDuringFault = sim.world.faults.length > 0 && situation.options.length > 1
-  const isCutOff = isolations.some(({ fromMs, toMs }) => fromMs <= sim.world.nowMs && sim.world.nowMs <= toMs)
-  return (
-    (isRestraint ? MERITS.restraint : 0) +
-    (isCutOff ? MERITS.whileCutOff : 0) +
-    (isDuringFault ? MERITS.duringFault : 0)
-  )
-}
-
-interface ReviewSelection extends ReplayObserver {
-  /** Returns the reviews so far, in order. */
-  result(): Review[]
-  /** Returns whether the rest of the replay cannot change the first review. */
-  isFirstFinal(): boolean
-  /** Returns whether the rest of the replay cannot change any review. */
-  isDone(): boolean
-}
-
-/** Builds the reviews during a replay of a round that has already been evaluated. */
-export function watchReviews(mission: Mission, evaluation: SeatEvaluation): ReviewSelection {
-  const { seat, results, isolations } = evaluation
-  const incidents = listIncidents(mission, evaluation)
-  const candidates = incidents.length > 0 ? incidents : listSoundDecisions(evaluation)
-  const pending = new Set(candidates)
-  const reviews = new Map<Candidate | undefined, Review>()
-  const unbeatableMerit = COSTLESS_MERIT_MAX - (isolations.length === 0 ? MERITS.whileCutOff : 0)
-  let bestMerit = -1
-
-  function consider(candidate: Candidate, sim: Simulation): void {
-    pending.delete(candidate)
-    const { kind, fact, incident, source } = candidate
-    if (source === null && sim.world.nodes[seat]?.isUp !== true) return
-    const choice: Choice = source
-      ? choiceOf(mission, sim, source, fact)
-      : { self: sim.self(seat), situation: null, action: 'nothing' }
-    if (kind === 'sound') {
-      const merit = meritOf(mission, sim, choice, isolations)
-      if (merit <= bestMerit) return
-      bestMerit = merit
-      reviews.clear()
-      if (merit === unbeatableMerit && mission.play.costOf === undefined) pending.clear()
+/** Lists a seat's reviews. A mistake comes first, and a broken assumption teaches more than a delay. */
+export function* listReviewsInSteps(evaluation: SeatEvaluation): Generator<void, Reviews, void> {
+  const { mission, node, results, moments, ownMistakes } = evaluation
+  const outlines = new Map(results.incidents.outlines().map(outline => [outline.id, outline]))
+  function reviewOf(source: NodeDecision): Review {
+    const id = incidentIdOf(source)
+    const incident = source.mistake === null ? undefined : outlines.get(id)
+    return {
+      id,
+      kind: kindOf(mission, source, incident),
+      atMs: source.atMs,
+      source,
+      isHarmful: incident !== undefined && isHarmful(mission, incident),
+      getMoment: () => moments.momentOf(source),
     }
-    const { mistake = null, violation = null } = incident ?? {}
-    const decision = {
-      ...cloneJson(choice),
-      mistake,
-      violation,
-      subject: incident ? incident.subject : subjectOf(mission, results.trace, fact, null, source?.request),
-      truth: snapshotGroundTruth(sim),
-      isUnguided: !isGuided(sim.world.settings.stage),
-    }
-    reviews.set(candidate, { kind, atMs: sim.world.nowMs, fact, incident, decision, label: source?.label ?? '' })
   }
-
-  return {
-    result: () => candidates.flatMap(candidate => reviews.get(candidate) ?? []),
-    isFirstFinal: () => pending.size === 0 || reviews.has(incidents[0]),
-    isDone: () => pending.size === 0,
-    extraSampleTimesMs: candidates.flatMap(({ source }) => (source?.kind === 'late' ? source.atMs : [])),
-    onFact({ n }, sim) {
-      for (const candidate of pending)
-        if (candidate.fact.n === n && candidate.source?.kind !== 'late') consider(candidate, sim)
-    },
-    onSample(sim) {
-      for (const candidate of pending)
-        if (candidate.source?.kind === 'late' && candidate.source.atMs <= sim.world.nowMs) consider(candidate, sim)
-    },
-  }
+  const scored = moments
+    .decisionsOf(node)
+    .filter(({ isCounted }) => isCounted)
+    .map(reviewOf)
+  const findReview = (source: NodeDecision | null | undefined): Review | null =>
+    source ? (scored.find(review => review.source === source) ?? reviewOf(source)) : null
+  const own = findReview(ownMistakes.get(results.incidents.best(({ id }) => ownMistakes.has(id))?.id ?? ''))
+  yield
+  const assumption = reviewAssumption(evaluation)
+  // A press that was withdrawn after a warning is a wrong answer, but no incident.
+  const warned = scored.find(({ source }) => source?.kind === 'warned')
+  const firstReview =
+    (own?.kind === 'mistake' ? own : null) ??
+    warned ??
+    assumption ??
+    own ??
+    findReview(yield* findSoundDecision(evaluation))
+  firstReview?.getMoment()
+  const reviews = [...new Set([...scored, firstReview, assumption])].filter(review => review !== null)
+  return { reviews, firstReview }
 }

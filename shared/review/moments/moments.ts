@@ -185,6 +185,24 @@ export class RoundMoments {
   }
 
   /**
+   * Returns a node's moment at the violation of an incident for which nobody is to blame, as
+   * `MissionPlay.reviewsBrokenAssumptions` describes it. Each call costs one seek.
+   */
+  momentOfAssumption(node: NodeId, incident: Incident): Omit<DecisionMoment, 'source'> {
+    const { decision: fact, violation, subject } = incident
+    const truth = this.#seeker.readAt(fact, snapshotGroundTruth)
+    const { self, state } = truth.nodes.find(other => other.self.id === node) ?? fail(`the cluster has no node ${node}`)
+    const isUnguided = this.#isUnguidedAt('factCount', fact.n)
+    return {
+      fact,
+      screen: { atMs: fact.atMs, state, self, situation: null, isUnguided },
+      options: [],
+      incident,
+      decision: { self, situation: null, action: 'nothing', mistake: null, violation, subject, truth, isUnguided },
+    }
+  }
+
+  /**
    * Returns a node's screen after everything that happened up to `atMs`. Of several open cards, it has the one that
    * the pacer had chosen, or else the one that the student answered next. A bot has no card.
    */

@@ -25,7 +25,6 @@ import type { StoryStep } from '../../sim/model/view/story.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import { cloneJson } from '../../util/json.ts'
 import { replayWithObservers } from '../debrief/observed-replay.ts'
-import { choiceOf } from '../debrief/reviews.ts'
 import type { Steps, TracedRun } from './diagram.ts'
 import { evidenceOfCard, findSafeguardInSteps, rankFaults, stateAtDecision } from './safeguard.ts'
 import { draftContext, draftFault, draftKnowledge, draftRelated, illustrateInSteps, sceneOf } from './steps.ts'
@@ -191,11 +190,11 @@ function draftUneventful({ mission, trace }: TracedRun, last: Fact, sentence: st
 }
 
 /** Drafts the story of a right press for which the mission has no safeguard, such as a Wait, from its card. */
-function* draftPress(run: TracedRun, press: NodeDecision) {
+function draftPress(run: TracedRun, press: NodeDecision) {
   const { mission, trace } = run
   const { node, label, request = null } = press
   const decision = trace.facts[press.fact] ?? fail(`the round has no fact ${press.fact}`)
-  const { self, situation } = yield* readAt(run, decision, sim => choiceOf(mission, sim, press, decision))
+  const { self, situation, atMs } = press.judged ?? fail('the round was evaluated without its cards')
   if (situation === null) return null
   const subject = subjectOf(mission, trace, decision, null, request)
   const context = { ...contextAt(mission, trace, decision), request, subject }
@@ -212,7 +211,8 @@ function* draftPress(run: TracedRun, press: NodeDecision) {
       mark,
     },
   ]
-  return { context, evidence: evidenceOfCard(run, context, self.clockMs - situation.sinceMs), drafts }
+  const ageMs = self.clockMs - situation.sinceMs + press.atMs - atMs
+  return { context, evidence: evidenceOfCard(run, context, ageMs), drafts }
 }
 
 function* draftSafeguard(run: TracedRun, verdict: string | null, isEligible: (decision: Fact) => boolean) {
@@ -248,7 +248,7 @@ function* safeStory(run: TracedRun, results: ResultWatcher, last: Fact, options:
   const press = decisions.find(({ fact, mistake }) => fact === correctPress && mistake === null)
   const isEligible = ({ n, node }: Fact): boolean =>
     press ? n === press.fact : !mistakes.has(n) && node === (ownNode ?? node)
-  const found = (yield* draftSafeguard(run, verdict, isEligible)) ?? (press && (yield* draftPress(run, press)))
+  const found = (yield* draftSafeguard(run, verdict, isEligible)) ?? (press && draftPress(run, press))
   const nothing = ownNode === undefined ? t.noSafeguard : t.noOwnSafeguard({ node: ownNode })
   const { context, evidence, drafts } = found ?? draftUneventful(run, last, nothing, verdict)
   const scene = sceneOf(run, context, evidence, drafts, results.incidents.findRelated(context, evidence))

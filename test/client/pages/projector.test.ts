@@ -11,10 +11,7 @@ import {
 } from '#client/pages/projector/chart.tsx'
 import { noteOf } from '#client/pages/projector/chart-layout.ts'
 import { ServedShares } from '#client/pages/projector/served-shares.tsx'
-import { ResultBand } from '#client/screens/debrief/result.tsx'
-import { markOf } from '#client/screens/debrief/round-details.tsx'
-import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
-import type { Debrief } from '#shared/review/debrief/debrief.ts'
+import { ClusterResult } from '#client/screens/debrief/result.tsx'
 import type { VisibleSeat } from '#shared/review/report/names.ts'
 import { missions } from '#shared/missions/index.ts'
 import { INITIAL_RESULT } from '../../shared/analysis/results.ts'
@@ -37,11 +34,7 @@ test('says when no invariant was exercised, on the projector and on student page
   const exercised = { ...result, safety: { causes: 0, violations: 0, isExercised: true } }
   expect(describeResults({ round: 1, clusters: [exercised] }, null)).toBe('')
   expect(describeResults({ round: 1, clusters: [exercised, result] }, null)).toBe('Not tested: 1.')
-  const debrief = {
-    result: INITIAL_RESULT,
-    metrics: {},
-  } as Debrief
-  const band = ResultBand({ mission: missions['election']!, debrief, reviewed: null, previousStars: undefined })
+  const band = ClusterResult({ mission: missions['election']!, result: INITIAL_RESULT, reviewed: null })
   expect(JSON.stringify(band)).toContain('Not tested')
 })
 
@@ -50,11 +43,8 @@ test.each([
   [NEEDLESS, false],
   [null, false],
 ])('a student’s result speaks of luck only above an unsafe move: %j', (reviewed, isLucky) => {
-  const debrief = {
-    result: { ...INITIAL_RESULT, safety: { ...INITIAL_RESULT.safety, isLucky: true } },
-    metrics: {},
-  } as Debrief
-  const band = ResultBand({ mission: missions['election']!, debrief, reviewed, previousStars: undefined })
+  const lucky = { ...INITIAL_RESULT, safety: { ...INITIAL_RESULT.safety, isLucky: true } } as const
+  const band = ClusterResult({ mission: missions['election']!, result: lucky, reviewed })
   expect(JSON.stringify(band).includes('Safe by luck')).toBe(isLucky)
 })
 
@@ -78,16 +68,6 @@ test.each([
 ])('notes beside the mark of %j only what its row does not say', (safety, note) => {
   expect(noteOf({ ...result, safety })).toBe(note)
 })
-
-test.each([
-  ['right', 'move', null, true],
-  ['unsafe', 'move', unsafe('secondVote', {}), true],
-  ['wasteful', 'wait', NEEDLESS, true],
-  ['warned', 'warned', unsafe('secondVote', {}), true],
-  ['right', 'wait', null, false],
-])('marks a move as %s', (mark, kind, mistake, isCounted) =>
-  expect(markOf({ kind, mistake, isCounted } as NodeDecision)).toBe(mark),
-)
 
 test('shows availability but no safety while the result is hidden', () => {
   const cluster = { name: 'Heron', seats: [], recording: null, availability: { served: 1, ended: 4 } }

@@ -3,7 +3,6 @@ import { createLocalConnection } from '#client/room/local-connection.ts'
 import type { LocalRound } from '#client/room/local-connection.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
-import { partial } from '../../helpers/partial.ts'
 
 describe('a round in the page', () => {
   const action = { kind: 'set-timeout', timeoutMs: 30_000 }
@@ -33,17 +32,5 @@ describe('a round in the page', () => {
     const link = await start({ played: { inputs, untilMs: 2_000 } })
     vi.advanceTimersByTime(3_000)
     expect([link.inputs, link.lobby.value]).toMatchObject([inputs, { paused: true, elapsedMs: 2_000 }])
-  })
-
-  test('stops a retry at its card, and takes the first action there as the choice', async () => {
-    const onChoice = vi.fn<() => void>()
-    const script = { inputs: [], fromMs: 1_000, stopAtMs: 2_000, endMs: 9_000, tooEarlyReason: 'Not yet.', onChoice }
-    const link = await start({ script: partial(script) })
-    expect(await link.request('act', { action })).toEqual({ ok: false, reason: 'Not yet.' })
-    vi.advanceTimersByTime(4_000)
-    for (let n = 0; n < 2; n++) await link.request('act', { action })
-    expect([link.inputs, onChoice.mock.calls]).toMatchObject([[{ atMs: 2_000 }, { atMs: 2_000 }], [[action]]])
-    vi.advanceTimersByTime(20_000)
-    expect(link.lobby.value).toMatchObject({ phase: 'debrief', elapsedMs: 9_000 })
   })
 })

@@ -5,7 +5,7 @@ import { formatSoloChoice } from '#client/solo/choice-url.ts'
 import { deserializeRound, saveRound, resumeRound, serializeRound } from '#client/solo/saved-round.ts'
 import { startSolo } from '#client/solo/solo-game.ts'
 import type { SoloGame, SoloChoice } from '#client/solo/solo-game.ts'
-import { buildDebriefInSteps, openDebriefInSteps } from '#shared/review/debrief/debrief.ts'
+import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { missions } from '#shared/missions/index.ts'
@@ -73,9 +73,12 @@ for (const { id } of sampleMissions('election', 'heartbeat', 'lease', 'byzantine
     }
     solo.link.end()
     const round = [solo.choice.mission, solo.partialRecording(), solo.seat] as const
-    const live = runToCompletion(runToCompletion(openDebriefInSteps(...round, solo.evaluation)).remainingSteps)
-    // The ground truth of a review holds a function.
-    expect(JSON.stringify(live)).toBe(JSON.stringify(runToCompletion(buildDebriefInSteps(...round))))
+    const [live, replayed] = [solo.evaluation, undefined].map(evaluation => {
+      const debrief = runToCompletion(buildDebriefInSteps(...round, evaluation))
+      // Reviews and their ground truth hold functions.
+      return JSON.stringify([debrief, debrief.firstReview?.getMoment()])
+    })
+    expect(live).toBe(replayed)
     solo.game.close()
   })
 

@@ -2,7 +2,7 @@ import { describe, expect, test } from 'vitest'
 import { CONCEPT_CARD_IDS } from '#shared/lesson/cards/ids.ts'
 import { expectOk, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import { setUpApp } from '../browser.ts'
-import { openDetails } from '../student/steps.ts'
+import { continueToClosing } from '../student/steps.ts'
 
 describe('the cards page', () => {
   const app = setUpApp('cards-page')
@@ -69,8 +69,8 @@ describe('the cards page', () => {
     await tab.getByText('Five replicas. A write waits for 4.').waitFor()
     await tab.close()
     await expectOk(instructor.command({ kind: 'end' }))
-    await openDetails(student)
-    expect(await student.getByRole('dialog').getByRole('link', { name: 'Quorums' }).getAttribute('href')).toBe(
+    await continueToClosing(student)
+    expect(await student.locator('.card-links').getByRole('link', { name: 'Quorums' }).getAttribute('href')).toBe(
       '/cards#quorum',
     )
     await instructor.leave()

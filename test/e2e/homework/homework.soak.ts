@@ -65,7 +65,6 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     ])
   })
 
-  // `sharding` lazily loads a counterfactual for its debrief.
   test('works offline, in Spanish and with its worksheets', async () => {
     const [mission, level] = ['sharding', 'L2'] as const
     const sheets = sheetsForMission(mission).slice(0, 3)

@@ -9,7 +9,7 @@ import { expectOk, until } from '../../server/harness/classroom.ts'
 import type { TestPage } from '../../server/harness/classroom.ts'
 import type { TestClock } from '../../server/harness/clock.ts'
 import type { BlockingProxy } from '../student/blocking-proxy.ts'
-import { waitForCanvas, waitForDebrief, waitForRound } from '../student/steps.ts'
+import { continueToClosing, waitForCanvas, waitForRound } from '../student/steps.ts'
 import { passTime, waitUntilIdle, withInstantNetwork } from './instant-network.ts'
 
 /** How much of a round the server simulates. The page's timers get the whole planned time. */
@@ -35,14 +35,10 @@ interface LessonRequests {
   afterRounds: string[][]
 }
 
-/** Goes through the student's own debrief: every screen, and the details. */
+/** Goes through the student's own debrief: every screen. */
 async function readDebrief(page: Page): Promise<void> {
-  await waitForDebrief(page)
-  const lastScreen = page.locator('.debrief-screen[data-step="closing"]')
-  while (!(await lastScreen.isVisible())) await page.locator('.debrief-buttons > :last-child').press('Enter')
-  await page.locator('.debrief-more').press('Enter')
-  await page.locator('.debrief-details a[href*="/sheet"]').first().waitFor()
-  await page.keyboard.press('Escape')
+  await continueToClosing(page)
+  await page.locator('.debrief-extras a[href*="/sheet"]').first().waitFor()
 }
 
 /** Runs a lesson in the instructor's class, and closes the page afterwards. */

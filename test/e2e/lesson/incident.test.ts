@@ -2,14 +2,16 @@ import type { Locator, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { texts as frameText } from '#text/instructor-frame'
 import { texts as lessonPlanText } from '#text/lesson-plans'
+import { texts as debriefText } from '#text/student-debrief'
 import { isMissing } from '../../helpers/needs.ts'
 import { expectOk, openClassAt } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { IDLE_STUDENT, joinMessyClass } from '../../server/harness/messy-class.ts'
 import { setUpApp } from '../browser.ts'
 import { pressSpaceFor } from '../instructor/steps.ts'
+import { LAPTOP_VIEWPORT } from '../page-pool.ts'
 import { storeSeat } from './partitioned-class.ts'
-import { openDetails, openReplay } from '../student/steps.ts'
+import { openReplay } from '../student/steps.ts'
 
 const PARTS = ['decision', 'fault', 'harm']
 const PLAYED_MS = 150_000
@@ -32,6 +34,31 @@ async function readStory(screen: Page, control = screen): Promise<(string | unde
     sentences.set(kind, await screen.locator('.story-step-sentence').innerText())
   }
   return PARTS.map(part => sentences.get(part))
+}
+
+/** Opens each wrong answer of a debrief, and checks that its card, choice, right answer and reason are in view. */
+async function expectEveryMistakeInTwoClicks(student: Page): Promise<void> {
+  const tiles = (marks: string) => student.locator(`.answer-tile[data-scored=true]:is(${marks}) input`)
+  const mistakes = await tiles('[data-mark=wrong], [data-mark=harmful]').all()
+  const counts = `${await tiles('[data-mark=right]').count()} right, ${mistakes.length} wrong`
+  expect(await student.locator('.score-counts').innerText()).toContain(counts)
+  expect(mistakes.length).toBeGreaterThan(1)
+  const review = student.locator('.debrief-review')
+  for (const tile of mistakes) {
+    await tile.click()
+    if (await review.locator('.decision-card').isVisible())
+      await student.getByRole('button', { name: debriefText.offer.showAnswer }).click()
+    const parts = [
+      review.locator('.moment-card-facts'),
+      review.locator('.moment-options [data-mark=wrong]', { hasText: 'Your answer' }),
+      review.locator('.moment-options [data-mark=right]'),
+      review.locator('.debrief-panel[data-panel=advice] span'),
+    ]
+    for (const part of parts) {
+      const { y, height } = (await part.boundingBox())!
+      expect(y >= 0 && height > 0 && y + height <= LAPTOP_VIEWPORT.height, await part.innerText()).toBe(true)
+    }
+  }
 }
 
 describe.skipIf(isMissing('headless'))('one mistake of a messy class', () => {
@@ -82,8 +109,7 @@ describe.skipIf(isMissing('headless'))('one mistake of a messy class', () => {
     expect(await readStory(ownReplay), "the student's replay").toEqual(account)
     expect(await student.locator('.debrief-headline [data-part=harm]').innerText()).toBe(account[2])
     expect(await student.locator('.debrief-notes [data-part=fault]').innerText()).toContain(account[1])
-    await openDetails(student)
-    expect(await readSummary(student.locator('.debrief-incidents')), 'the debrief').toEqual(account)
+    await expectEveryMistakeInTwoClicks(student)
 
     await expectOk(instructor.command({ kind: 'brief' }))
     await view.getByRole('button', { name: frameText.home }).click()

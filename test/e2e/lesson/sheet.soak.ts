@@ -7,7 +7,7 @@ import { playWithStudents } from '../../shared/review/debrief/students.ts'
 import { setUpApp } from '../browser.ts'
 import { resumeSoloRound } from '../student/resume-solo.ts'
 import { playPartitionedRound, storeSeat } from './partitioned-class.ts'
-import { openDetails } from '../student/steps.ts'
+import { continueToClosing } from '../student/steps.ts'
 
 describe.skipIf(isMissing('chromium'))('worksheets offline and without a class', () => {
   const app = setUpApp('sheet-days')
@@ -17,7 +17,7 @@ describe.skipIf(isMissing('chromium'))('worksheets offline and without a class',
     const play = await app.visit('/sheet')
     await storeSeat(play, played)
     await play.goto(`${app.served.url}/play?code=${played.code}`)
-    await openDetails(play)
+    await continueToClosing(play)
     const opening = play.context().waitForEvent('page')
     await play.getByRole('link', { name: 'All worksheets' }).click()
     const page = await opening
@@ -49,7 +49,7 @@ describe.skipIf(isMissing('chromium'))('worksheets offline and without a class',
       playWithStudents(mission, { seed: 1, seats: [0], durationMs: 120_000 }).recording,
       120_000,
     )
-    await openDetails(solo)
+    await continueToClosing(solo)
     const opening = solo.context().waitForEvent('page')
     await solo.getByRole('link', { name: 'All worksheets' }).click()
     const page = await opening

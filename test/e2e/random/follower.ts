@@ -70,7 +70,7 @@ async function pressSuggested({ draw, declined }: { draw: number; declined: stri
     .find(found => found.length > 0)
   const control = controls?.[Math.floor(draw * controls.length)]
   if (control === undefined) return { text, label: '', outcome: dialog === undefined ? 'wait' : 'covered' }
-  const screen = control.closest('#app > *')?.classList[0] ?? ''
+  const screen = control.closest('.debrief-offer')?.classList[1] ?? control.closest('#app > *')?.classList[0] ?? ''
   const label = `${screen} "${control.innerText.replaceAll(/\s+/g, ' ').slice(0, 60)}"`
   control.scrollIntoView({ block: 'center', behavior: 'instant' })
   const { x, y, width, height } = control.getBoundingClientRect()

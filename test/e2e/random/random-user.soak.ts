@@ -65,7 +65,7 @@ const endingAt = (page: Page, selector: string): Activity => ({
   isFinished: () => page.locator(selector).first().isVisible(),
 })
 
-const hasRetried = ({ trace }: RandomUser): boolean => trace.some(line => line.includes('follow: answer retry'))
+const hasRetried = ({ trace }: RandomUser): boolean => trace.some(line => line.includes('follow: answer debrief-offer'))
 
 /** Returns a user whose trace is printed if the test fails. */
 function createUser(): RandomUser {

@@ -25,7 +25,7 @@ import { resumeSoloRound } from './resume-solo.ts'
 import {
   electionButton,
   openCoach,
-  openDetails,
+  continueToClosing,
   skipCoach,
   skipCoachButton,
   waitForCanvas,
@@ -105,7 +105,7 @@ describe.skipIf(isMissing('chromium'))("a student's screens", () => {
     await command({ kind: 'end' })
     await waitForDebrief(page)
     await fits(page)
-    await openDetails(page)
+    await continueToClosing(page)
     await expect.poll(() => page.locator('.debrief-questions li').count()).toBe(3)
   })
 

@@ -3,7 +3,14 @@ import { isMissing } from '../../helpers/needs.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { setUpApp } from '../browser.ts'
 import { launchBrowser } from '../../bench/page/browser.ts'
-import { chooseMenuItem, leaveBriefing, openDetails, openReplay, suspectSilentPeer, waitForDebrief } from './steps.ts'
+import {
+  chooseMenuItem,
+  leaveBriefing,
+  continueToClosing,
+  openReplay,
+  suspectSilentPeer,
+  waitForDebrief,
+} from './steps.ts'
 import { showAllMessages } from '../replay/steps.ts'
 
 describe.skipIf(isMissing('chromium'))('solo practice', () => {
@@ -59,12 +66,12 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     // The replay page needs the network, so the student stays here and is told what to do.
     await page.getByRole('button', { name: 'Replay', exact: true }).click()
     await page.getByText('You are offline, so the replay page cannot load. Save the recording').waitFor()
-    await openDetails(page)
+    await continueToClosing(page)
     const saved = page.waitForEvent('download')
     await page.getByRole('button', { name: 'Save the recording' }).click()
     expect((await saved).suggestedFilename()).toMatch(/^netsplit-\d{4}-\d\d-\d\d-heartbeat-4711\.jsonl$/)
     await page.context().setOffline(false)
-    await page.keyboard.press('Escape')
+    await page.getByRole('button', { name: 'Back', exact: true }).click()
     const replay = await openReplay(page)
     await showAllMessages(replay, 'cluster')
     await replay.getByText('Solo, round 1').waitFor()

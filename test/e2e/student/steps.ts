@@ -1,6 +1,6 @@
 // What a student does on the briefing, the round's screen and the debrief. The page must be in English.
 
-import type { Locator, Page } from 'playwright-core'
+import type { FrameLocator, Locator, Page } from 'playwright-core'
 import { CONFIRM_MS_MIN } from '#client/model/student/press-guard.ts'
 
 /** Matches the option `id`, also if its id continues with a peer or an amount, as in `borrow B`. */
@@ -44,7 +44,7 @@ export async function chooseOption(page: Page, id: string): Promise<void> {
 
 export const waitForRound = (page: Page): Promise<void> => page.locator('.round-timer').waitFor()
 
-/** Waits for the debrief, and goes past its offer of a retry, by keyboard and in any language. */
+/** Waits for the debrief, and goes past its offer of a second try, by keyboard and in any language. */
 export async function waitForDebrief(page: Page): Promise<void> {
   await page.locator('.debrief-screen').waitFor()
   const showAnswer = page.locator('.debrief-offer + footer .debrief-buttons > :last-child')
@@ -120,9 +120,11 @@ export async function startElection(page: Page): Promise<void> {
   await waitForBoard(page, 'You are a candidate')
 }
 
-export async function openDetails(page: Page): Promise<void> {
-  await waitForDebrief(page)
-  await page.locator('.debrief-more').click()
+/** Goes through the debrief to its closing card, by keyboard and in any language. */
+export async function continueToClosing(page: Page | FrameLocator): Promise<void> {
+  await page.locator('.debrief-screen').waitFor()
+  while (!(await page.locator('.debrief-closing').isVisible()))
+    await page.locator('.debrief-buttons > :last-child').press('Enter')
 }
 
 /** Opens the replay from the debrief, and returns its tab once the story is shown. */

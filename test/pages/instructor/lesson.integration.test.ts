@@ -23,6 +23,7 @@ import { texts as debriefText } from '#text/student-debrief'
 import { texts as voteText } from '#text/vote'
 import { until } from '../../server/harness/classroom.ts'
 import { setUpSite } from '../harness/site.ts'
+import { continueToClosing } from '../student/steps.ts'
 import {
   advanceUntilShown,
   openClass,
@@ -243,7 +244,7 @@ describe('a lesson', () => {
     await student.find('.vote', voteText.own)
     await view.click('button', poll.takeOff)
     await student.waitForNone('.vote')
-    await student.user.click(await student.find('.debrief-more'))
+    await continueToClosing(student)
     await student.findByRole('heading', { name: debriefText.inClass.questions })
   })
 

@@ -120,7 +120,9 @@ describe('byzantine', () => {
     await story.end()
 
     expect(await reviewKind(loyal)).toBe('safety-violation')
-    expect(loyal.texts('[data-panel="truth"] p').join()).toBe('In battle 1, the commander B (Bo) was the traitor.')
+    expect(loyal.texts('.debrief-panel[data-panel="truth"] span').join()).toBe(
+      'In battle 1, the commander B (Bo) was the traitor.',
+    )
     expect(await reviewKind(traitor)).toBeNull()
     await loyal.click('button', debriefText.continue)
     await loyal.find('h1, h2, h3', 'Best traitor: Bo, with 1 win.')

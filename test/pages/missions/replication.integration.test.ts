@@ -2,7 +2,6 @@
 
 import { describe, expect, test } from 'vitest'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
-import { texts as debriefText } from '#text/student-debrief'
 import type { Tab } from '../harness/tab.ts'
 import { showSection } from '../instructor/steps.ts'
 import {
@@ -113,7 +112,7 @@ describe('crdt', () => {
 })
 
 describe('sharding', () => {
-  test('moves a shard from B to A, and the debrief shows what replication would have changed', async () => {
+  test('moves a shard from B to A', async () => {
     const story = await briefStory({ missionId: 'sharding', clusterSize: 5 })
     const { a, b } = story
     await story.start()
@@ -126,12 +125,6 @@ describe('sharding', () => {
     await story.play(a, 'install-shard')
     await waitForBoard(a, new RegExp(`You own[^.]* ${shard} `))
     await story.runToFact('delivered', ({ node, body }) => node === 'B' && body.kind === 'move-ack')
-
-    await story.end()
-    for (const tab of [a, b]) {
-      await tab.click('button', debriefText.details.link)
-      await tab.find('.counterfactual', /As played: \d+.*replicate.*: \d+/)
-    }
   })
 })
 

@@ -3,7 +3,6 @@
 import { describe, expect, test } from 'vitest'
 import { withNodeNames } from '#shared/i18n/node-names.ts'
 import { missions } from '#shared/missions/index.ts'
-import { texts as debriefText } from '#text/student-debrief'
 import { BOARD_SUMMARY, cardKeyOf, expectBriefedAs, reviewKind, waitForBoard } from '../student/steps.ts'
 import { setUpStories } from '../student/story.ts'
 
@@ -22,8 +21,6 @@ describe('heartbeat', () => {
     await a.waitForNone(BOARD_SUMMARY, 'You suspect')
     await story.end()
     expect(await reviewKind(a)).not.toBe('sound')
-    await a.click('button', debriefText.details.link)
-    await a.find('.debrief-details .mission-metrics')
   })
 })
 

@@ -27,7 +27,7 @@ import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 import { openClass, setAdvanced } from '../instructor/steps.ts'
 import { chooseFile } from '../replay/steps.ts'
-import { waitForDebrief } from '../student/steps.ts'
+import { continueToClosing } from '../student/steps.ts'
 
 const site = setUpSite()
 const hrefOf = async (tab: Tab, name: string) => (await tab.findControl('link', name)).getAttribute('href')
@@ -166,10 +166,6 @@ describe("a class's finished round", () => {
     const { recordings } = await created.instructor.first('recordings')
     return { ...created, student, view, id: recordings[0]!.id }
   }
-  async function openDetails(student: Tab): Promise<void> {
-    await waitForDebrief(student)
-    await student.user.click(await student.find('.debrief-more'))
-  }
   /** Waits for a link to a past round. It expands the class home's lists of clusters whenever they are collapsed. */
   const pastHrefOf = (tab: Tab, name: string) =>
     tab.waitFor(() => {
@@ -179,7 +175,7 @@ describe("a class's finished round", () => {
 
   test('is linked from both debriefs, the lobby and the class home', async () => {
     const { id, student, view } = await playRound()
-    await openDetails(student)
+    await continueToClosing(student)
     expect(await hrefOf(student, debriefText.inClass.report)).toBe(`/report/${id}#own`)
     await view.find('.between-rounds')
     await setAdvanced(view)
@@ -205,7 +201,7 @@ describe("a class's finished round", () => {
     await command({ kind: 'brief' }, { kind: 'start', chaos: false }, { kind: 'pause' })
     await student.find('.play-screen')
     await command({ kind: 'end' })
-    await openDetails(student)
+    await continueToClosing(student)
     expect(await hrefOf(student, common.rounds.reportOf(first))).toBe(`/report/${id}`)
     await view.click('button', frameText.home)
     await view.find('.past-lessons')

@@ -4,7 +4,6 @@ import { TICK_MS } from '#server/demo/clock.ts'
 import { texts as commonText } from '#text/common'
 import { texts as joinText } from '#text/join'
 import { texts as playText } from '#text/play'
-import { texts as debriefText } from '#text/student-debrief'
 import { closeLater } from '../../helpers/cleanup.ts'
 import { Profile } from '../harness/tab.ts'
 import type { Tab } from '../harness/tab.ts'
@@ -107,7 +106,7 @@ describe('a student in a round', () => {
     await story.runToElement(a, BOARD_SUMMARY, /You are a follower.*in term [1-9]/)
   })
 
-  test('can retry a move from before a reload, until a question interrupts the retry', async () => {
+  test('can try a move from before a reload again, until a question interrupts that', async () => {
     const story = await startAlone('heartbeat')
     const { a } = story
     await story.fault('partition', { side: ['A'] })
@@ -115,8 +114,7 @@ describe('a student in a round', () => {
     await a.reload()
     await a.find('.round-timer')
     await story.end()
-    await a.click('button', debriefText.retry.start)
-    await a.find('.round-timer')
+    await a.find('.debrief-offer [data-option="suspect"]')
     await story.command({ kind: 'ask', text: 'Could anybody have known?', options: ['Yes', 'No'] })
     await a.waitForText(playText.questionTitle)
   })

@@ -4,6 +4,7 @@ import { PAUSE_MS_MAX } from '#shared/sim/model/limits.ts'
 import { texts as playText } from '#text/play'
 import { texts as soloText } from '#text/solo'
 import { texts as examText } from '#text/exam'
+import { parseReplayFragment } from '#client/model/replay/address.ts'
 import { texts as debriefText } from '#text/student-debrief'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
@@ -13,6 +14,7 @@ import { answerCorrectly, playDecisionCards } from '../../shared/missions/card-s
 import {
   chooseMenuItem,
   chooseOption,
+  continueToClosing,
   resumeSoloRound,
   showOption,
   startSoloRound,
@@ -144,26 +146,19 @@ describe('the debrief', () => {
     return resumeSoloRound(site.newProfile(), recording, 120_000)
   }
 
-  async function continueToClosing(tab: Tab): Promise<void> {
-    await waitForDebrief(tab)
-    while (tab.all('.debrief-closing').length === 0) await tab.click('button', debriefText.continue)
-  }
-
   async function findReplay(tab: Tab): Promise<Tab> {
     const replay = await until('the replay', () => tab.profile.tabs.find(({ url }) => url.hash.includes('node=A')))
     await replay.find('.replay-story[aria-busy="false"]')
     return replay
   }
 
-  test('opens the replay on the mistake that is on screen', async () => {
+  test('opens the replay on the answer that is selected', async () => {
     const tab = await openDebrief('quorum-store', 30)
-    await waitForDebrief(tab)
-    await tab.user.click(await tab.find('.debrief-other'))
-    await waitForDebrief(tab)
+    const tile = await tab.find<HTMLInputElement>('.answer-tile input:not(:checked)')
+    await tab.user.click(tile)
     await tab.click('button', debriefText.replay)
-    const replay = await findReplay(tab)
-    await tab.click('button', debriefText.details.link)
-    expect(replay.texts('.replay-toolbar h2')).toEqual([tab.texts('.debrief-incidents > li > b')[1]])
+    const replay = await until('the replay', () => tab.profile.tabs.find(({ url }) => url.hash.includes('node=A')))
+    expect(parseReplayFragment(replay.url.hash).decision).toBe(tile.value)
   })
 
   test('tells a faultless leader, also in the replay, who was elected while it was cut off', async () => {
@@ -182,7 +177,7 @@ describe('the debrief', () => {
     await waitForDebrief(tab)
     const stars = (await tab.find('.score-stars')).getAttribute('aria-label')
     await continueToClosing(tab)
-    for (const name of [debriefText.details.link, soloText.sameRound]) await tab.click('button', name)
+    await tab.click('button', soloText.sameRound)
     await tab.find('.round-timer')
     await tab.advance(1_000)
     await tab.reload()
@@ -201,28 +196,23 @@ describe('the debrief', () => {
     expect(tab.all('.debrief-terms')).toEqual([])
   })
 
-  test('lets the student try the moment again before the answer, and judges each new choice', async () => {
+  test('offers a wrong answer’s card again without its answer, and ignores the keys of the round', async () => {
     const tab = await openDebrief('quorum-store', 10)
-    const { retry } = debriefText
+    await tab.find('.debrief-offer .decision-card[data-ready]')
+    await tab.user.keyboard('120{Enter} ')
+    expect(tab.all('.debrief-offer')).toHaveLength(1)
+    expect(tab.all('.debrief-panel, .moment-options, .debrief-notes')).toEqual([])
+  })
+
+  test('judges a second try at once, keeps the score, and does not hide the answer after a reload', async () => {
+    const tab = await openDebrief('quorum-store', 30)
     const { textContent: result } = await tab.find('.debrief-band', /Score \d+\s*\d+ right, [1-9]\d* wrong/)
-    for (const name of [retry.start, retry.leave]) await tab.click('button', name)
-    expect(tab.texts('.debrief-screen button')).toEqual([retry.start, debriefText.offer.showAnswer, debriefText.replay])
-    expect(tab.all('.debrief-panel')).toEqual([])
-    const verdicts = new Set<string | undefined>()
-    for (let index = 1; verdicts.size < 2; index++) {
-      await tab.click('button', retry.start)
-      while (!tab.text().includes(retry.choose)) await tab.advance(250)
-      expect(tab.texts('.round-timer').join().trim()).toBe(playText.paused)
-      await chooseOption(tab, tab.all('.decision-option').at(-index)!.dataset['option']!)
-      verdicts.add((await tab.find('.retry .debrief-verdict')).dataset['sound'])
-      await tab.click('button', retry.seeWhy)
-      await tab.waitForText(debriefText.panels.advice)
-    }
-    expect(verdicts).toEqual(new Set(['true', 'false']))
+    const { option } = (await tab.find('.decision-option')).dataset
+    await chooseOption(tab, option!)
+    await tab.find(`.moment-options [data-option="${option}"]`, 'Second try: ')
     expect(tab.texts('.debrief-band')).toEqual([result])
     await tab.reload()
-    await tab.click('button', debriefText.moves.title)
-    await tab.find('.move-list .is-wrong')
+    await tab.find('.debrief-panel[aria-pressed="true"][data-panel="truth"]')
   })
 
   test("explains the closing card's question after the first answer, which cannot be changed", async () => {

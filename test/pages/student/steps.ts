@@ -78,10 +78,16 @@ export async function chooseMenuItem(tab: Tab, name: string): Promise<void> {
   for (const button of [playText.menu, name]) await tab.click('button', button)
 }
 
-/** Waits for the debrief, and goes past its offer of a retry. */
+/** Waits for the debrief, and goes past its offer of a second try. */
 export async function waitForDebrief(tab: Tab): Promise<void> {
   await tab.find('.debrief-screen')
   if (tab.all('.debrief-offer').length > 0) await tab.click('button', debriefText.offer.showAnswer)
+}
+
+/** Goes through the debrief to its closing card. */
+export async function continueToClosing(tab: Tab): Promise<void> {
+  await waitForDebrief(tab)
+  while (tab.all('.debrief-closing').length === 0) await tab.click('button', debriefText.continue)
 }
 
 /** Returns the kind of the debrief's review, `safety-violation` for a mistake that caused one, or null without any. */

@@ -49,8 +49,7 @@ describe('a right answer that comes late', () => {
     const debrief = runToCompletion(buildDebriefInSteps(mission, playDecisionCards(mission, options), 0))
     expect(debrief.score).toMatchObject({ percent: 100, stars: 3 })
     expect(debrief.score?.moves.late).toBeGreaterThan(0)
-    expect(debrief.reviews.map(({ kind }) => kind)).toEqual(['sound'])
-    expect(debrief.decisions.filter(({ mistake }) => mistake !== null)).toEqual([])
+    expect(new Set(debrief.reviews.map(({ kind }) => kind))).toEqual(new Set(['sound']))
   })
 
   test('is told as a delay if it did harm, and not as the wrong choice', () => {

@@ -1,7 +1,7 @@
 // What the debrief and the replay must show of a round in every mission.
 
 import { expect, test } from 'vitest'
-import { buildDebriefInSteps, openDebriefInSteps } from '#shared/review/debrief/debrief.ts'
+import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
 import { inputsOf } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -17,7 +17,6 @@ import { forkRound } from '../../recording/fork/fork-round.ts'
 /** Declares the tests of what follows a mission's round. */
 export function debriefContract(mission: Mission, rounds: RoundSet): void {
   const careless = () => rounds.loneStudent('careless', 1).recording
-  const opening = memoize(() => runToCompletion(openDebriefInSteps(mission, careless(), 0)))
   const replayed = memoize(() => replay(careless()))
 
   test('opens on the one mistake of a student who otherwise plays correctly', () => {
@@ -34,25 +33,18 @@ export function debriefContract(mission: Mission, rounds: RoundSet): void {
   })
 
   const faultless = (seed: number) => rounds.loneStudent('faultless', seed).recording
-  const soundReviewsOf = memoize(
-    (seed: number) => runToCompletion(buildDebriefInSteps(mission, faultless(seed), 0)).reviews,
-  )
+  const soundDebriefOf = memoize((seed: number) => runToCompletion(buildDebriefInSteps(mission, faultless(seed), 0)))
 
   test.each(sampleCases([1, 2], 1))('does not blame a student who plays correctly (seed %i)', seed => {
-    expect(soundReviewsOf(seed).filter(({ decision }) => decision.mistake !== null)).toEqual([])
+    expect(soundDebriefOf(seed).reviews.filter(({ source }) => source?.mistake)).toEqual([])
   })
 
   test("tells the story of the decision in a faultless student's debrief", () => {
-    const { fact, incident } = soundReviewsOf(1)[0]!
+    const { fact, incident } = soundDebriefOf(1).firstReview!.getMoment()
     const story = runToCompletion(
       buildStoryInSteps(mission, faultless(1), { incident, ownNode: 'A', correctPress: fact.n }),
     )
     expect(story?.decision).toEqual(fact)
-  })
-
-  test('keeps its first review while the others are computed', () => {
-    const { debrief, remainingSteps } = opening()
-    expect(runToCompletion(remainingSteps).reviews[0]).toBe(debrief.reviews[0])
   })
 
   replayDiagramContract(mission, rounds)

@@ -217,8 +217,8 @@ test(
   tierOf(mission),
   () => {
     const recording = playDecisionCards(mission, { seed: 2, stage: 'unguided', isSolo: true })
-    const { kind, decision } = runToCompletion(buildDebriefInSteps(mission, recording, 2)).reviews[0]!
-    expect([kind, mission.play.explain(decision, {}).consequence]).toEqual([
+    const { kind, getMoment } = runToCompletion(buildDebriefInSteps(mission, recording, 2)).firstReview!
+    expect([kind, mission.play.explain(getMoment().decision, {}).consequence]).toEqual([
       'sound',
       expect.stringMatching(/^Your timeout allowed that/),
     ])

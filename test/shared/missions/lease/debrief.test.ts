@@ -11,7 +11,7 @@ test("a faultless file server's debrief is about a stale write that it rejected"
   const nodes = nodeIds(5)
   const seat = nodes.findIndex(node => lease.setup.assignRoles?.(nodes, 0)[node] === 'file')
   const recording = playDecisionCards(lease, { seed: 1, stage: 'unguided', turn: 0, seats: [seat] })
-  expect(runToCompletion(buildDebriefInSteps(lease, recording, seat)).reviews[0]?.decision).toMatchObject({
+  expect(runToCompletion(buildDebriefInSteps(lease, recording, seat)).firstReview?.getMoment().decision).toMatchObject({
     action: { kind: 'reject' },
     situation: { event: { message: { body: { kind: 'write' } } } },
   })

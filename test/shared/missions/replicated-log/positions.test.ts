@@ -163,7 +163,7 @@ describe('figure 8', tierOf(mission), () => {
         durationMs: 90_000,
       })
       const { reviews } = runToCompletion(buildDebriefInSteps(mission, recording, 0))
-      return reviews.filter(({ decision }) => decision.mistake !== null && decision.action !== 'nothing')
+      return reviews.filter(({ source }) => source?.mistake && source.choice !== 'nothing')
     }
     expect(mistakesOf(mission)).toEqual([])
     expect(mistakesOf(countingOldTerms)).not.toEqual([])

@@ -103,16 +103,17 @@ describe('the debrief of truetime', () => {
     tierOf(mission),
     () => {
       const setup = { seed: 1, seats: [1], position: 'bad-clock', durationMs: 180_000, reactionS: [8, 14] } as const
-      const { reviews } = debriefOf(playWithStudents(mission, setup).recording)
-      expect(reviews.map(({ kind }) => kind)).toEqual(['broken-assumption'])
+      const { firstReview, reviews } = debriefOf(playWithStudents(mission, setup).recording)
+      expect(firstReview?.kind).toBe('broken-assumption')
+      expect(reviews.filter(({ source }) => source?.mistake)).toEqual([])
     },
   )
 
   test.each([1, 2, 3])('opens on the bad clock if its student made no mistake (seed %i)', tierOf(mission), seed => {
     const { recording } = playWithStudents(mission, { seed, seats: [1], position: 'bad-clock', durationMs: 180_000 })
-    const { reviews } = debriefOf(recording)
-    expect(reviews.map(({ kind }) => kind)).toEqual(['broken-assumption'])
-    const { decision } = reviews[0]!
+    const { kind, getMoment } = debriefOf(recording).firstReview!
+    expect(kind).toBe('broken-assumption')
+    const { decision } = getMoment()
     expect(play.explain(decision, {}).decision).toBe(texts.play.debrief.badClock.leftOwnInterval)
     const panels = [mission, spanishMissions['truetime']!].flatMap(language => {
       const { saw, truth, advice } = language.play.explain(decision, {})

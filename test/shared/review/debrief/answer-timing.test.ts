@@ -43,6 +43,6 @@ describe('a right answer to a message', () => {
   })
 
   test('is reviewed if a retransmission has just replaced the message on the card', () => {
-    expect(debriefOfGrant(2).reviews).toMatchObject([{ decision: { action: { kind: 'grant' }, mistake: null } }])
+    expect(debriefOfGrant(2).firstReview?.source).toMatchObject({ choice: 'grant', mistake: null })
   })
 })

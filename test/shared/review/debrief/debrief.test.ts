@@ -93,12 +93,13 @@ test.each(['C', 'D'])(
 
 describe('debrief', () => {
   test('rebuilds the state just before a wrong move, and links it to its violation', () => {
-    const { atMs, decision } = debriefOf(
+    const { atMs, getMoment } = debriefOf(
       heartbeat,
       60_000,
       fault(25_000, 'partition', { side: ['E'] }),
       suspectB(26_000),
-    ).reviews[0]!
+    ).firstReview!
+    const { decision } = getMoment()
     expect([atMs, decision.action]).toMatchObject([26_000, { kind: 'suspect', peer: 'B' }])
     expect(decision.violation?.invariant).toBe('suspicion-earned')
     expect(decision.self.memory).toMatchObject({ peers: { B: { belief: 'alive' } } })
@@ -126,7 +127,6 @@ describe('debrief', () => {
     expect(runToCompletion(buildDebriefInSteps(heartbeat, recording, 2))).toMatchObject({
       reviews: [],
       incidentOfOthers: { node: 'A' },
-      unreviewed: { best: [{ node: 'A' }] },
     })
   })
 
@@ -134,7 +134,7 @@ describe('debrief', () => {
     expect(debriefOf(heartbeat, 30_000, suspectB(26_000))).toMatchObject({
       result: { safety: { causes: 1, violations: 1 } },
       score: { moves: { wrong: 1 } },
-      reviews: [{ incident: { node: 'A', decision: { atMs: 26_000 } } }],
+      firstReview: { atMs: 26_000, kind: 'mistake', isHarmful: true },
       incidentOfOthers: null,
     })
   })
@@ -149,10 +149,11 @@ describeEachMission(mission => {
       mistakePercent: thresholds.mistakePercent(id),
     })
     const spanish = spanishMissions[id]!
-    const { reviews, result } = runToCompletion(buildDebriefInSteps(spanish, recording, 4))
-    expect(reviews[0]?.decision.mistake).toHaveProperty('code')
-    expect(result.safety.causes === 0 || reviews.some(({ decision }) => decision.violation !== null)).toBe(true)
-    const explanations = reviews.map(({ decision }) => spanish.play.explain(decision, {}))
+    const { firstReview, reviews, result } = runToCompletion(buildDebriefInSteps(spanish, recording, 4))
+    expect(firstReview?.source?.mistake).toHaveProperty('code')
+    const decisions = reviews.map(({ getMoment }) => getMoment().decision)
+    expect(result.safety.causes === 0 || decisions.some(({ violation }) => violation !== null)).toBe(true)
+    const explanations = decisions.map(decision => spanish.play.explain(decision, {}))
     expect(JSON.stringify(explanations)).not.toMatch(/undefined|NaN/)
   })
 

@@ -3,7 +3,7 @@
 import { stateBeforeStep } from '#shared/analysis/decisions/events.ts'
 import { SHOWN_MS_MAX } from '#shared/analysis/decisions/recent-states.ts'
 import { actionsOf, completeAction, situationsOf, waitActionFor } from '#shared/analysis/decisions/situations.ts'
-import { openDebriefInSteps } from '#shared/review/debrief/debrief.ts'
+import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import type { Review } from '#shared/review/debrief/reviews.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -104,13 +104,13 @@ export function playWithPlantedMistake(mission: Mission, seed: number, stage?: S
 }
 
 /** Returns the decision that the round's debrief opens on. */
-export const firstReviewOf = (mission: Mission, { recording, seat }: PlantedRound): Review | undefined =>
-  runToCompletion(openDebriefInSteps(mission, recording, seat)).debrief.reviews[0]
+export const firstReviewOf = (mission: Mission, { recording, seat }: PlantedRound): Review | null =>
+  runToCompletion(buildDebriefInSteps(mission, recording, seat)).firstReview
 
 /** Returns whether a review is about the planted mistake: its time, its card and its option. */
-export function isAboutMistake(review: Review | undefined, { mistake }: PlantedRound): boolean {
-  if (review === undefined || review.decision.mistake === null) return false
-  const { action, situation } = review.decision
+export function isAboutMistake(review: Review | null, { mistake }: PlantedRound): boolean {
+  if (!review?.source?.mistake) return false
+  const { action, situation } = review.getMoment().decision
   const isSameOption = action === 'nothing' ? isWait(mistake.choice) : action.kind === mistake.choice.kind
   return review.atMs === mistake.atMs && situation?.key === mistake.situationKey && isSameOption
 }
