@@ -1,5 +1,5 @@
-// Brings the screen of the vote on a story to the students. It is read from the stored story and serialised once for the
-// whole class, and a connection receives it only when it has changed.
+// Brings the screen of the vote on a story to the students. It is read from the stored story and serialised once for
+// the whole class, and a connection receives it only when it has changed.
 
 import { logger } from '#platform'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'

@@ -231,8 +231,8 @@ export interface MessagesToClient extends SeatMessages {
   question: {
     question: QuestionView | null
     /**
-     * To a student, during the vote on a story: the JSON of a `TranslatedVoteScreen`. Absent if it has not changed since
-     * the connection's last message. A connection begins with null.
+     * To a student, during the vote on a story: the JSON of a `TranslatedVoteScreen`. Absent if it has not changed
+     * since the connection's last message. A connection begins with null.
      */
     voteScreen?: string | null
   }

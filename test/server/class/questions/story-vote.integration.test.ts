@@ -17,7 +17,7 @@ import { fetchStoryVote } from '../../harness/story-vote.ts'
 const MISSION_ID = 'quorum-store'
 const PLAYED_MS = 150_000
 
-/** Plays a messy round in two clusters, and opens the vote. `student` sat in the cluster that the story is not about. */
+/** Opens the vote after a messy round of two clusters. `involved` sat in the story's cluster, `student` not. */
 async function openVote() {
   let seed = 0
   const server = await startHeldServer({ newSeed: () => ++seed })
