@@ -213,9 +213,7 @@ export function computeGroupQuorums(
 ): GroupQuorum[] {
   const ids = nodes.map(({ id }) => id)
   const grouping = findGrouping(ids, partitions, width)
-  const isClean = partitionLines.every(
-    partitionLine => partitionLine.isBetweenGroups && !partitionLine.oneWay && partitionLine.partition.unknown !== true,
-  )
+  const isClean = partitionLines.every(partitionLine => partitionLine.isBetweenGroups && !partitionLine.oneWay)
   if (quorumSize === undefined || grouping === null || grouping.bridge !== null || !isClean) return []
   const running = nodes.filter(({ state }) => state !== 'crashed' && state !== 'paused')
   return grouping.groups.map(group => ({

@@ -25,8 +25,6 @@ export interface StageNode {
   labelLines: string[]
   /** Whether a slow-node fault is active. */
   slow?: boolean
-  /** Greyed out, because the viewer could not have known it. Packets and partitions have the same flag. */
-  unknown?: boolean
 }
 
 export interface StagePacket {
@@ -52,7 +50,6 @@ export interface StagePacket {
   pathRange?: readonly [from: number, to: number]
   /** The fraction of the path at which a lost packet ends, if known. */
   endFraction?: number
-  unknown?: boolean
 }
 
 export type PartitionSides = [string[], string[]]
@@ -65,7 +62,6 @@ export interface StagePartition {
   oneWay: boolean
   /** Progress of the opening animation, from 0 to 1. */
   progress: number
-  unknown?: boolean
 }
 
 /** A running fault and the places where it acts. */
@@ -80,7 +76,6 @@ export interface StageFault {
   links: readonly (readonly [from: string, to: string])[]
   /** On the scene's time axis. Null if the fault lasts until it is healed. */
   endsAtMs: number | null
-  unknown?: boolean
 }
 
 /** What can be picked on the stage. A link's nodes are in the scene's order, and a message has its packet's key. */

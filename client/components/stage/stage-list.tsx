@@ -31,7 +31,6 @@ function describeNode(node: StageNode): string {
     node.badge,
     node.isLeader ? texts.stage.leads : null,
     ...node.labelLines,
-    node.unknown === true ? texts.stage.unknown : null,
   ]
     .filter(part => part !== null && part !== '')
     .join(', ')

@@ -249,8 +249,8 @@ function FaultLabels({ scene, stage, positions, partitionLines, onHeal }: FaultL
       aria-label={faultLabelsTexts.running}
       tabIndex={isListed && !onHeal ? 0 : undefined}
     >
-      {faults.map(({ id, label, mark, endsAtMs, unknown }) => (
-        <li key={id} class={unknown === true || mark === 'none' ? 'fault-label is-quiet' : 'fault-label'}>
+      {faults.map(({ id, label, mark, endsAtMs }) => (
+        <li key={id} class={mark === 'none' ? 'fault-label is-quiet' : 'fault-label'}>
           <span>{endsAtMs === null ? label : formatTimed({ label, left: formatDuration(endsAtMs - nowMs) })}</span>
           {onHeal && (
             <button

@@ -17,8 +17,6 @@ interface TimelineMark {
 
 export interface TimelineProps {
   durationMs: number
-  /** Bookmarked instants, each drawn as its icon. */
-  bookmarks?: readonly (TimelineMark & { icon: IconName })[]
   bands: readonly TimelineBand[]
   violations?: readonly TimelineMark[]
   /** In time order. */
@@ -61,7 +59,6 @@ function thinTicks<T extends { atMs: number }>(ticks: readonly T[], msPerPx: num
  */
 export function Timeline({
   durationMs,
-  bookmarks = [],
   bands: allBands,
   violations: allViolations = [],
   mistakes = [],
@@ -156,11 +153,8 @@ export function Timeline({
         renderMarker('violation-mark', <ViolationGlyph />, first, more),
       )}
       {groupViolationMarkers(mistakes.filter(isVisible), durationMs, width).map(({ first, more }) =>
-        renderMarker('timeline-mark is-mistake', <Icon name="cross" sizePx={14} />, first, more),
+        renderMarker('mistake-mark', <Icon name="cross" sizePx={14} />, first, more),
       )}
-      {bookmarks
-        .filter(isVisible)
-        .map(mark => renderMarker('timeline-mark', <Icon name={mark.icon} sizePx={14} />, mark))}
     </div>
   )
 }

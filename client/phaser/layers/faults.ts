@@ -10,7 +10,6 @@ import type { Palette } from '../palette.ts'
 import type { NodePosition, Point, StageFault, StageScene, FaultPreview, NodePositions } from '../scene.ts'
 import { tracePolyline } from '../stroke.ts'
 import type { SceneLayout } from './scene-layout.ts'
-import { unknownAlpha } from './surface.ts'
 
 /** The distance between two marks on one link. */
 const LANE_PX = 9
@@ -83,12 +82,12 @@ function linesOf({ fault: { mark }, isOneWay, isThin }: LinkMark, path: LinkPath
 }
 
 /** Draws a clock face at a node's upper left, where it has no other badge. */
-function drawClock(graphics: Graphics, node: NodePosition, palette: Palette, alpha: number): void {
+function drawClock(graphics: Graphics, node: NodePosition, palette: Palette): void {
   const r = Math.max(8, node.r * 0.4)
   const x = node.x - node.r * 0.85
   const y = node.y - node.r * 0.85
-  graphics.fillStyle(colourNumber(palette.fault), alpha).fillCircle(x, y, r)
-  graphics.lineStyle(2, colourNumber(palette['on-fault']), alpha)
+  graphics.fillStyle(colourNumber(palette.fault)).fillCircle(x, y, r)
+  graphics.lineStyle(2, colourNumber(palette['on-fault']))
   strokePolyline(graphics, [
     { x, y: y - r * 0.7 },
     { x, y },
@@ -103,20 +102,18 @@ export function drawFaults(
   { faults }: StageScene,
   layout: SceneLayout,
 ): void {
-  const alphaOf = ({ unknown }: StageFault): number => (unknown === true ? unknownAlpha : 1)
   onLinks.clear()
   for (const marks of computeLinkMarks(faults, layout))
     for (const [lane, mark] of marks.entries()) {
       const { fault, link, isThin } = mark
       const lanePx = (lane - (marks.length - 1) / 2) * LANE_PX * (link[0] < link[1] ? 1 : -1)
       const path = linkPath(layout.positions, link, lanePx)
-      onLinks.lineStyle(isThin ? 1.2 : 3, colourNumber(palette.fault), alphaOf(fault) * (isThin ? 0.75 : 1))
+      onLinks.lineStyle(isThin ? 1.2 : 3, colourNumber(palette.fault), isThin ? 0.75 : 1)
       for (const line of path ? linesOf(mark, path) : []) strokePolyline(onLinks, line)
     }
   atNodes.clear()
   for (const fault of faults.filter(({ mark }) => mark === 'clock'))
-    for (const node of fault.nodes.flatMap(id => layout.positions[id] ?? []))
-      drawClock(atNodes, node, palette, alphaOf(fault))
+    for (const node of fault.nodes.flatMap(id => layout.positions[id] ?? [])) drawClock(atNodes, node, palette)
 }
 
 /** Offset of an arrow from its link's centre line, so that the two directions do not overlap. */

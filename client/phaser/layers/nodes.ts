@@ -2,7 +2,7 @@ import type Phaser from 'phaser'
 import type { StageNode, StageScene } from '../scene.ts'
 import type { Palette } from '../palette.ts'
 import type { SceneLayout } from './scene-layout.ts'
-import { showSprite, unknownAlpha } from './surface.ts'
+import { showSprite } from './surface.ts'
 import type { Surface } from './surface.ts'
 import { colourNumber } from '../palette.ts'
 
@@ -197,7 +197,7 @@ export function drawNodes(
       { key, sizePx: position.r * NODE_EXTENT_RADII * 2, depth: 5 },
       context => paintNode(context, node, position.r, surface.palette),
     )
-    images.set(id, image.setPosition(position.x, position.y).setAlpha(node.unknown === true ? unknownAlpha : 1))
+    images.set(id, image.setPosition(position.x, position.y))
   }
 }
 

@@ -8,7 +8,7 @@ import { paintPacket, paintPacketLabel } from '../paint-packet.ts'
 import { colourNumber } from '../palette.ts'
 import type { StagePacket, StageScene } from '../scene.ts'
 import type { SceneLayout } from './scene-layout.ts'
-import { showSprite, unknownAlpha } from './surface.ts'
+import { showSprite } from './surface.ts'
 import type { Surface } from './surface.ts'
 
 /** A reply points in its direction of travel. Each rotation step has its own texture. */
@@ -64,8 +64,7 @@ export function drawPackets(
     const isDropped =
       packet.fate === 'lost' && (pose.alpha < 1 || fractionAt(packet, scene.nowMs, false, endFraction) === endFraction)
     if (isDropped) pose.alpha = Math.min(pose.alpha, DROPPED_ALPHA_MAX)
-    if (isDropped && packet.unknown !== true) drawCross(tails, pose, colourNumber(palette.fault))
-    if (packet.unknown === true) pose.alpha *= unknownAlpha
+    if (isDropped) drawCross(tails, pose, colourNumber(palette.fault))
     const rotationStep = packet.family === 'answer' ? Math.round((pose.angle / (Math.PI * 2)) * ROTATION_STEPS) : 0
     const key = `packet ${packet.family} ${packet.hollow} ${rotationStep} ${packetPx}`
     const image = showSprite(surface, images[drawn.length], { key, sizePx: packetPx * 1.6, depth: 6 }, context =>

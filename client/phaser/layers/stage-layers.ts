@@ -2,7 +2,7 @@ import type Phaser from 'phaser'
 import { paintFaultPreview, drawFaults } from './faults.ts'
 import type { StageScene, Point } from '../scene.ts'
 import { tracePolyline } from '../stroke.ts'
-import { hideOverlay, showOverlay, unknownAlpha } from './surface.ts'
+import { hideOverlay, showOverlay } from './surface.ts'
 import { isLinkPartitioned } from '../groups.ts'
 import { colourNumber } from '../palette.ts'
 import type { Palette } from '../palette.ts'
@@ -57,7 +57,7 @@ function staticCacheKey(
     })),
     faults,
     faultPreview,
-    partitions.map(cut => [cut.key, cut.sides, partitionAnimationStep(cut.progress), cut.unknown === true]),
+    partitions.map(cut => [cut.key, cut.sides, partitionAnimationStep(cut.progress)]),
   ])
 }
 
@@ -133,12 +133,12 @@ function drawPartitionLines(surface: Surface, { partitionLines }: SceneLayout): 
   for (const key of surface.overlays.keys())
     if (key.startsWith('partition ') && !partitions.has(key)) hideOverlay(surface, key)
   for (const [key, partition] of partitions) {
-    const { oneWay, progress, unknown } = partition
+    const { oneWay, progress } = partition
     const lines = partitionLines.filter(partitionLine => partitionLine.partition === partition).map(({ line }) => line)
     const cacheKey = JSON.stringify([size, lines, oneWay, partitionAnimationStep(progress)])
     showOverlay(surface, { key, cacheKey, depth: 3 }, context => {
       for (const line of lines) paintPartitionLine(context, ...line, progress, oneWay, palette)
-    }).setAlpha(unknown === true ? unknownAlpha : 1)
+    })
   }
 }
 

@@ -15,9 +15,6 @@ export interface Surface {
 
 type Paint = (context: CanvasRenderingContext2D) => void
 
-/** Opacity of things that the viewer could not have known. */
-export const unknownAlpha = 0.3
-
 /** Adds a texture and paints it. Its size is in CSS pixels. */
 export function makeTexture(
   { phaserScene, pixelScale }: Surface,
