@@ -124,7 +124,7 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
     const opened = page.context().waitForEvent('page')
     await page.keyboard.press('Enter')
     const replay = await opened
-    await replay.locator('.replay-story').waitFor()
+    await replay.locator('.replay-panes').waitFor()
   })
 
   test('lets an instructor start every fault of the stage in one cluster, and heal each', async () => {

@@ -215,7 +215,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       for (const name of ['Go', 'Skip examples', 'Menu', 'End the round'])
         await frame.getByRole('button', { name, exact: true }).click()
       const replay = await openTab(frame.getByRole('button', { name: 'Replay', exact: true }))
-      await replay.locator('.replay-story').waitFor()
+      await replay.locator('.replay-panes').waitFor()
       expect(await replay.evaluate(() => Object.keys(localStorage))).not.toContain('netsplit-progress')
       await continueToClosing(frame)
       const sheet = await openTab(frame.locator('.ws-links a').first())
@@ -223,7 +223,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       expect(await sheet.evaluate(() => sessionStorage.getItem('netsplit-recording'))).toContain('heartbeat')
       await page.close()
       await replay.reload()
-      await replay.locator('.replay-story').waitFor()
+      await replay.locator('.replay-panes').waitFor()
     })
   })
 

@@ -84,7 +84,6 @@ describe('a screen reader', () => {
     const tab = await site.visit('/replay')
     const file = new File([encodeRecording(recordRound('heartbeat'))], 'round.jsonl')
     await tab.user.upload(await tab.find('input[type="file"]'), file)
-    await tab.user.click(await tab.find('.replay > .topbar [role="radio"]:last-child'))
     expect((await tab.find('.timeline-cursor')).getAttribute('aria-valuetext')).toMatch(/^\d\d:\d\d\.\d$/)
   })
 })

@@ -179,9 +179,7 @@ async function reviewRound({ instructor, projector }: Classroom, recording: stri
   await stepThroughStory(instructor, projector, 'What if')
   await capture('story', projector)
   const replay = await open(`/replay/${recording}`)
-  await replay.locator('.seq-drawing').waitFor()
-  await replay.keyboard.press('End')
-  await replay.keyboard.press('ArrowLeft')
+  await replay.locator('.replay-panes [data-mark="wrong"]').waitFor()
   await capture('replay', replay)
 }
 

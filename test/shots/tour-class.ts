@@ -30,7 +30,7 @@ import type { TourContext } from './tour-context.ts'
 import { PAGE_SCREENS, STUDENT_SCREENS, unscrolled } from './layout-problems.ts'
 import type { Screen } from './layout-problems.ts'
 import { SHORT_VIEWPORT, WAIT_MS } from '../e2e/page-pool.ts'
-import { showAllMessages } from '../e2e/replay/steps.ts'
+import { openStory, showDiagram, showStage } from '../e2e/replay/steps.ts'
 
 /** During a round, the instructor view fits these without scrolling. */
 const SMALL_LAPTOPS = [SHORT_VIEWPORT, { width: 1024, height: 600 }].map(unscrolled)
@@ -245,16 +245,16 @@ async function tourReplay({ url, instructor, student: page, capture }: ClassTour
   const { recordings } = await instructor.first('recordings')
   const violation = factsOf(instructor, 0).find(({ kind }) => kind === 'violated')
   await page.goto(`${url}/replay/${recordings[0]?.id}#violation=${violation?.n}&node=C`)
-  await page.getByRole('button', { name: replayTextIn('es').story.witness }).waitFor()
+  await page.locator('.replay-panes').waitFor()
   const screens = [...PAGE_SCREENS, ...SMALL_LAPTOPS]
-  await page.locator('.seq-drawing').waitFor()
-  await capture('replay-story', page, true, screens)
-  await showAllMessages(page)
-  await capture('replay-diagram', page, true, screens)
-  await showAllMessages(page, 'cluster')
-  await capture('replay-cluster', page, true, SMALL_LAPTOPS)
-  await showAllMessages(page, 'screen')
-  await capture('replay-screen', page, true, screens)
+  await capture('replay-moment', page, true, screens)
+  await capture('replay-story', await openStory(page), true, screens)
+  await page.keyboard.press('Escape')
+  await showDiagram(page)
+  await capture('replay-diagram', page, true, SMALL_LAPTOPS)
+  await page.getByRole('radio', { name: replayTextIn('es').panes.views.picture }).click()
+  await showStage(page)
+  await capture('replay-stage', page, true, SMALL_LAPTOPS)
 }
 
 /** Tours the dialogs that need a particular history, and the pages that no other part visits. */

@@ -1,5 +1,7 @@
 // The sentences below the truth: why an answer was wrong, what harm followed, and how the score counts it.
 
+import { useMemo } from 'preact/hooks'
+import { describeIsolation, findIsolations } from '#shared/review/debrief/isolation.ts'
 import { describeViolation } from '#shared/describe/facts.ts'
 import { describeFault } from '#shared/describe/faults.ts'
 import { describeIncident } from '#shared/describe/incident.ts'
@@ -113,6 +115,16 @@ function OtherFaults({ navigator: { round, position }, headline }: { navigator: 
   )
 }
 
+/** Says whom the node could not reach at the cursor, and what they did meanwhile. The adversary's splits have no row. */
+function IsolationNote({ navigator: { round, position } }: { navigator: ReplayNavigator }) {
+  const { mission, evaluation } = round
+  const { node, atMs } = position
+  const isolations = useMemo(() => (evaluation ? findIsolations(mission, evaluation.trace, node) : []), [round, node])
+  const current = isolations.filter(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs)
+  const text = describeIsolation(mission, current)
+  return text === null ? null : <p data-part="isolation">{text}</p>
+}
+
 /** Explains a moment in a few sentences. */
 export function MomentAccount({ navigator, moment }: { navigator: ReplayNavigator; moment: ShownMoment }) {
   const { mission, replayed } = navigator.round
@@ -137,7 +149,10 @@ export function MomentAccount({ navigator, moment }: { navigator: ReplayNavigato
       )}
       {row?.kind === 'question' && <Tally {...row.question} />}
       {decision === null && incident === null && row?.kind !== 'question' && (
-        <OtherFaults navigator={navigator} headline={moment.headline} />
+        <>
+          <IsolationNote navigator={navigator} />
+          <OtherFaults navigator={navigator} headline={moment.headline} />
+        </>
       )}
     </div>
   )

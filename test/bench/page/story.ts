@@ -51,7 +51,7 @@ export async function measureStory(browser: Browser, url: string, mission: Missi
   await show({}, '.projector-chart')
   const otherClusterMs = await timeFigure(page, () => show(showing({ ...STORY, story: 1 }), 'body'))
   // Intercepting requests has disabled the cache.
-  const replayMs = await timeFigure(page, () => page.goto(`${url}/replay/${recordingIdOf(1)}`))
+  const replayMs = await timeFigure(page, () => page.goto(`${url}/replay/${recordingIdOf(1)}#step=1`))
   await context.close()
   return { readyMs, pressMs, otherClusterMs, replayMs }
 }

@@ -89,7 +89,7 @@ async function weighPages(browser: Browser, url: string, clock: TestClock): Prom
 
   const id = await until('the recording', () => instructor.all('recordings').at(-1)?.recordings[0]?.id)
   const replay = await open(browser, `${url}/replay/${id}`)
-  await replay.page.locator('.replay-story[aria-busy="false"]').waitFor()
+  await replay.page.locator('.replay-panes').waitFor()
   const report = await open(browser, `${url}/report/${id}`)
   await report.page.locator('.report-head').first().waitFor()
   const homework = await open(browser, url + (await createClassWithHomework(url, { mission: MISSION_ID })).path)

@@ -38,9 +38,8 @@ describe.skipIf(isMissing('headless'))('an instructor', () => {
     await page.goto(
       app.served.url + (await page.getByRole('link', { name: betweenText.openReplay }).getAttribute('href')),
     )
-    await page.locator('.replay-story[aria-busy="false"] .seq-drawing').waitFor()
-    await page.getByText('More', { exact: true }).click()
-    await press(replayText.tools.fullScreen)
+    await page.locator('.replay-panes [data-mark="wrong"], .replay-account [data-part="harm"]').first().waitFor()
+    await press(replayText.projector.start)
     await expect.poll(() => page.evaluate(() => document.fullscreenElement !== null)).toBe(true)
   })
 })

@@ -7,6 +7,7 @@ import { isMissing } from '../../helpers/needs.ts'
 import { expectOk, openClassAt } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { IDLE_STUDENT, joinMessyClass } from '../../server/harness/messy-class.ts'
+import { openStory } from '../replay/steps.ts'
 import { setUpApp } from '../browser.ts'
 import { pressSpaceFor } from '../instructor/steps.ts'
 import { LAPTOP_VIEWPORT } from '../page-pool.ts'
@@ -86,7 +87,7 @@ describe.skipIf(isMissing('headless'))('one mistake of a messy class', () => {
 
     await expectOk(instructor.command({ kind: 'end' }))
     const { recordings } = await clock.advanceUntil('the end', () => instructor.all('recordings')[0])
-    const link = `/replay/${recordings[0]?.id}#incident=${id}`
+    const link = `/replay/${recordings[0]?.id}#decision=${id}`
     const projector = await app.visit(`/projector#${opened.code}.${opened.secret}`)
     expect(await readSummary(view.locator('.story-account')), 'the preview of the vote').toEqual(account)
     for (const label of [lessonPlanText.results.cause, lessonPlanText.next.vote]) await pressSpaceFor(view, label)
@@ -106,7 +107,7 @@ describe.skipIf(isMissing('headless'))('one mistake of a messy class', () => {
     await storeSeat(student, { ...opened, token: (await own.first('welcome')).token })
     await student.goto(`${app.served.url}/play?code=${opened.code}`)
     const ownReplay = await openReplay(student)
-    expect(await readStory(ownReplay), "the student's replay").toEqual(account)
+    expect(await readStory(await openStory(ownReplay)), "the student's replay").toEqual(account)
     expect(await student.locator('.debrief-headline [data-part=harm]').innerText()).toBe(account[2])
     expect(await student.locator('.debrief-notes [data-part=fault]').innerText()).toContain(account[1])
     await expectEveryMistakeInTwoClicks(student)
@@ -122,6 +123,6 @@ describe.skipIf(isMissing('headless'))('one mistake of a messy class', () => {
     expect(await view.locator('.report-incident a').first().getAttribute('href')).toBe(link)
 
     await view.goto(`${app.served.url}${link}`)
-    expect(await readStory(view), 'the replay').toEqual(account)
+    expect(await readStory(await openStory(view)), 'the replay').toEqual(account)
   })
 })

@@ -74,6 +74,6 @@ describe.skipIf(isMissing('headless'))('a class in which 40% and then 10% reply 
     expect(await findAxeViolations(page)).toEqual([])
     await expectLayoutFits(page, SIZES, false)
     const link = await group.getByRole('link').last().getAttribute('href')
-    expect(link).toMatch(new RegExp(`^/replay/${recording?.recordingId}#incident=\\d+$`))
+    expect(link).toMatch(new RegExp(`^/replay/${recording?.recordingId}#decision=\\d+$`))
   })
 })

@@ -18,22 +18,17 @@ import { sampleRound } from '../../shared/review/story/samples.ts'
 import { findAxeViolations } from '../../shots/axe.ts'
 import { expectLayoutFits, PHONE_VIEWPORT, SHORT_VIEWPORT, setUpApp } from '../browser.ts'
 import { visibleControls } from '../instructor/steps.ts'
-import { clickOnStage } from '../stage-steps.ts'
 import { playAnnotatedRound, QUESTION } from './annotated-round.ts'
-import { chooseFromMenu, showAllMessages, openRecording } from './steps.ts'
+import { chooseFromMenu, openRecording, openStory, showDiagram } from './steps.ts'
 
-const CONTROLS_MAX = { story: 12, allMessages: 25 }
+/** Apart from the rows of the list. */
+const CONTROLS_MAX = 18
 const EXTREME_VIEWPORTS = [
   { width: 1920, height: 1080 },
   { width: 1024, height: 600 },
 ]
 
 const click = (page: Page, name: string) => page.getByRole('button', { name }).click()
-
-async function expectFewControls(page: Page, max: number): Promise<void> {
-  const controls = await visibleControls(page)
-  expect(controls.length, controls.join(' | ')).toBeLessThanOrEqual(max)
-}
 
 describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
   const clock = new TestClock()
@@ -88,7 +83,7 @@ describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
     for (const name of [links.withNames, links.days({ days: 30 })]) await page.getByRole('radio', { name }).click()
     await click(page, links.make)
     await page.getByText(links.created).waitFor()
-    const shareId = /\/replay\/([\w-]{24})#incident=[\w-]+$/.exec(await page.getByRole('textbox').inputValue())![1]!
+    const shareId = /\/replay\/([\w-]{24})#t=\d+&node=\w/.exec(await page.getByRole('textbox').inputValue())![1]!
     expect(shareId).not.toBe(id)
     expect(namesIn(await fetchRecordingInfo(url, shareId))).toEqual(['Student 1', 'Student 2', null])
     await expectLayoutFits(page, EXTREME_VIEWPORTS, false)
@@ -98,80 +93,66 @@ describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
     expect([(await fetchRecordingInfo(url, shareId)).status, await page.getByRole('textbox').count()]).toEqual([404, 0])
   })
 
-  test('has a story with few controls, which Space continues after a click, and which saves as PNG', async () => {
-    const page = await open(careless)
-    await expectFewControls(page, CONTROLS_MAX.story)
-    for (const mark of ['.band', '.is-mistake', '.violation-mark'])
-      expect(await page.locator(`.timeline ${mark}`).count(), mark).toBeGreaterThan(0)
+  test('has a story that Space continues after a click, and that saves as PNG', async () => {
+    const page = await openStory(await open(careless))
     const sentence = () => page.locator('.story-step-sentence').textContent()
     const first = await sentence()
     await page.keyboard.press('ArrowRight')
-    await click(page, texts.story.back)
+    await click(page, texts.playback.back)
     await expect.poll(sentence).toBe(first)
     await page.keyboard.press(' ')
     await expect.poll(sentence).not.toBe(first)
     const saving = page.waitForEvent('download')
-    await chooseFromMenu(page, texts.figure.save({ format: 'PNG' }), texts.figure.menu)
+    await chooseFromMenu(page, texts.figure.save({ format: 'PNG' }))
     expect((await saving).suggestedFilename()).toBe('round-2.png')
   })
 
-  test("fits the story's last step and All messages in Spanish, with few controls", async () => {
-    const page = await open(careless, '?lang=es#t=90000')
-    await showAllMessages(page)
-    await expectFewControls(page, CONTROLS_MAX.allMessages)
-    const overflowPx = () =>
-      page
-        .locator('.seq-scroller, .all-messages-side')
-        .evaluateAll(boxes => boxes.map(box => box.scrollHeight - box.clientHeight + box.scrollWidth - box.clientWidth))
-    await expect.poll(overflowPx).toEqual([0, 0])
-    await page.locator('.replay > .topbar').getByRole('radio').first().click()
-    await page.locator('.story-step').waitFor()
-    await page.keyboard.press('End')
+  test("fits a mistake, its diagram and its story's last step in Spanish, with few controls", async () => {
+    const page = await open(careless, '?lang=es')
+    const controls = await visibleControls(page)
+    expect(controls.filter(name => !/^\d+:\d\d/.test(name)).length, controls.join(' | ')).toBeLessThanOrEqual(
+      CONTROLS_MAX,
+    )
+    expect(await findAxeViolations(page)).toEqual([])
+    await expectLayoutFits(page, [PHONE_VIEWPORT], false)
+    await expectLayoutFits(page, EXTREME_VIEWPORTS)
+    await showDiagram(page)
+    await expectLayoutFits(page, EXTREME_VIEWPORTS)
+    await page.evaluate(() => (location.hash += '&step=9'))
     await page.locator('.story-step[data-kind="what-if"]').waitFor()
     await expectLayoutFits(page, [...EXTREME_VIEWPORTS, SHORT_VIEWPORT])
     await expectLayoutFits(page, [PHONE_VIEWPORT], false)
   })
 
-  test('draws faults without Heal, and greys them out for a node that is clicked', async () => {
-    const page = await open(careless, '#t=155000')
-    await showAllMessages(page, 'cluster')
-    await page.locator('.fault-label:not(.is-quiet)', { hasText: 'Partition' }).waitFor()
-    expect(await page.locator('.fault-label button, [data-link]').count()).toBe(0)
-    await clickOnStage(page, { node: 'B' })
-    await page.locator('.replay-grey', { hasText: /\bB\b/ }).waitFor()
-    await expect.poll(() => page.locator('.fault-label:not(.is-quiet)').count()).toBe(0)
-  })
-
-  test('takes a click on a node as soon as the stage has loaded', async () => {
+  test('shows one pane at a time on a phone', async () => {
     const page = await open(careless)
-    // A real mouse could not be relied on to come before the next animation frame.
-    await page.evaluate(() => {
-      new MutationObserver((_, observer) => {
-        const label = document.querySelector('.stage[aria-busy="false"] .stage-label.is-below')
-        if (label === null) return
-        observer.disconnect()
-        const { x, y, width } = label.getBoundingClientRect()
-        const onNode = { clientX: x + width / 2, clientY: y - 30 }
-        for (const type of ['pointerover', 'mousedown', 'mouseup'])
-          document.querySelector('.stage canvas')?.dispatchEvent(new MouseEvent(type, onNode))
-      }).observe(document.body, { subtree: true, attributeFilter: ['aria-busy'] })
-    })
-    await showAllMessages(page, 'cluster')
-    await expect.poll(() => page.locator('.replay-grey').count()).toBe(1)
+    await page.setViewportSize(PHONE_VIEWPORT)
+    const visiblePanes = () =>
+      Promise.all(['.replay-list', '[data-side="saw"]', '[data-side="truth"]'].map(it => page.locator(it).isVisible()))
+    await page.getByRole('radio', { name: texts.list.label }).click()
+    expect(await visiblePanes()).toEqual([true, false, false])
+    await page.locator('.replay-row').last().click()
+    expect(await visiblePanes()).toEqual([false, true, false])
+    await page.getByRole('radio', { name: texts.panes.truth }).click()
+    expect(await visiblePanes()).toEqual([false, false, true])
   })
 
-  test("scales a node's screen to its place, and gives it no focus", async () => {
-    const page = await open(playAnnotatedRound(), '#t=41500')
-    await showAllMessages(page, 'screen')
-    await page.locator('.eyes-screen button').first().focus()
-    expect(await page.locator('.eyes-screen :focus').count()).toBe(0)
-    for (const size of EXTREME_VIEWPORTS) {
-      await expectLayoutFits(page, [size])
-      const [screen, place] = await Promise.all(
-        ['.eyes-screen', '.eyes-place'].map(it => page.locator(it).boundingBox()),
-      )
-      expect(Math.max(screen!.height - place!.height, screen!.width - place!.width)).toBeLessThanOrEqual(2)
-    }
+  test('has its list as one tab stop, in which the arrows choose', async () => {
+    const page = await open(careless, '#t=0')
+    await page.getByRole('radio', { name: texts.list.cluster }).focus()
+    for (const key of ['Tab', 'ArrowDown', 'ArrowDown']) await page.keyboard.press(key)
+    await page.locator('.replay-rows li:nth-child(2) [aria-current]:focus').waitFor()
+    await page.keyboard.press('Tab')
+    expect(await page.locator('.replay-rows :focus').count()).toBe(0)
+  })
+
+  test('draws a partition without Heal, and reads the stage as text', async () => {
+    const page = await open(careless, '#t=155000')
+    await page.locator('.fault-label', { hasText: 'Partition' }).waitFor()
+    expect(await page.locator('.fault-label button, [data-link]').count()).toBe(0)
+    await chooseFromMenu(page, texts.figure.text)
+    await page.locator('.stage-twin:not(.sr-only)', { hasText: 'Partition' }).waitFor()
+    expect(await page.locator('.stage canvas').isVisible()).toBe(false)
   })
 
   test('replaces its round with a dropped file, and lists its questions accessibly', async () => {
@@ -184,9 +165,7 @@ describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
     }, encodeRecording(recording))
     await page.dispatchEvent('body', 'drop', { dataTransfer })
     await page.locator(`.replay-name[data-digest="${replay(recording).digest}"]`).waitFor()
-    await showAllMessages(page)
-    await page.keyboard.press('m')
-    await page.getByRole('button', { name: texts.scrub.moments }).press('Enter')
+    await click(page, QUESTION)
     await page.getByRole('list', { name: QUESTION }).waitFor()
     expect(await findAxeViolations(page)).toEqual([])
   })

@@ -10,24 +10,34 @@ const asFile = (recording: Recording) => ({
   buffer: Buffer.from(encodeRecording(recording)),
 })
 
-/** Opens a recording on the empty replay page, and waits for its story. */
+/** Opens a recording on the empty replay page, and waits for its first moment. */
 export async function openRecording(page: Page, recording: Recording): Promise<Page> {
   await page.locator('input[type="file"]').setInputFiles(asFile(recording))
-  await page.locator('.replay-story[aria-busy="false"]').waitFor()
+  await page.locator('.replay-panes').waitFor()
   return page
 }
 
-const VIEWS = { diagram: '.seq-drawing', cluster: '.stage-container canvas', screen: '.eyes-screen' }
-
-/** Switches to a view of All messages, in any language. */
-export async function showAllMessages(page: Page, view: keyof typeof VIEWS = 'diagram'): Promise<void> {
-  await page.locator('.replay > .topbar').getByRole('radio').last().click()
-  await page.locator('.replay-toolbar').getByRole('radio').nth(Object.keys(VIEWS).indexOf(view)).click()
-  await page.locator(`.all-messages ${VIEWS[view]}`).waitFor()
+/** Opens the story of the moment on show, in any language. */
+export async function openStory(page: Page): Promise<Page> {
+  await page.locator('.replay-headline > button').click()
+  await page.locator('.story-step .seq-drawing').waitFor()
+  return page
 }
 
-/** Chooses an item of one of the replay page's menus. */
-export async function chooseFromMenu(page: Page, item: string, menu: string = texts.tools.menu): Promise<void> {
-  await page.getByRole('button', { name: menu, exact: true }).click()
+/** Switches the truth to the sequence diagram, in any language. */
+export async function showDiagram(page: Page): Promise<void> {
+  await page.locator('[data-side="truth"]').getByRole('radio').last().click()
+  await page.locator('.replay-diagram .seq-drawing').waitFor()
+}
+
+/** Moves the cursor off any decision, and waits for the stage. */
+export async function showStage(page: Page): Promise<void> {
+  await page.locator('.timeline-cursor').press('ArrowRight')
+  await page.locator('.replay-stage:not([data-hidden]) .stage[aria-busy="false"] canvas').waitFor()
+}
+
+/** Chooses an item of the replay page's menu. */
+export async function chooseFromMenu(page: Page, item: string): Promise<void> {
+  await page.getByRole('button', { name: texts.tools.menu, exact: true }).click()
   await page.getByRole('button', { name: item, exact: true }).click()
 }

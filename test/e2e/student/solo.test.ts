@@ -11,7 +11,7 @@ import {
   suspectSilentPeer,
   waitForDebrief,
 } from './steps.ts'
-import { showAllMessages } from '../replay/steps.ts'
+import { showStage } from '../replay/steps.ts'
 
 describe.skipIf(isMissing('chromium'))('solo practice', () => {
   const app = setUpApp('solo')
@@ -73,8 +73,7 @@ describe.skipIf(isMissing('chromium'))('solo practice', () => {
     await page.context().setOffline(false)
     await page.getByRole('button', { name: 'Back', exact: true }).click()
     const replay = await openReplay(page)
-    await showAllMessages(replay, 'cluster')
-    await replay.getByText('Solo, round 1').waitFor()
+    await showStage(replay)
     await expect.poll(() => replay.locator('.stage-label').count()).toBeGreaterThan(0)
     // The result is still displayed, and the URL contains the seed.
     expect(await page.locator('.debrief-band').count()).toBe(1)

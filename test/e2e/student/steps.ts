@@ -127,12 +127,12 @@ export async function continueToClosing(page: Page | FrameLocator): Promise<void
     await page.locator('.debrief-buttons > :last-child').press('Enter')
 }
 
-/** Opens the replay from the debrief, and returns its tab once the story is shown. */
+/** Opens the replay from the debrief, and returns its tab once its moment is shown. */
 export async function openReplay(page: Page): Promise<Page> {
   await waitForDebrief(page)
   const opened = page.context().waitForEvent('page', { predicate: tab => !tab.isClosed() })
   await page.getByRole('button', { name: 'Replay', exact: true }).click()
   const replay = await opened
-  await replay.locator('.replay-story[aria-busy="false"]').waitFor()
+  await replay.locator('.replay-panes').waitFor()
   return replay
 }

@@ -39,7 +39,7 @@ describe('the instructor view after a round', () => {
     const { view } = await openDebrief()
     await view.user.click(await view.find('.cluster-row', /^Plover.*\d/))
     await view.find('.cluster-summary', VIOLATION)
-    await view.find('a[href*="#incident="]', betweenText.openReplay)
+    await view.find('a[href*="#decision="]', betweenText.openReplay)
   })
 
   test('leaves the round out of the results, and counts it again from the class home', async () => {
@@ -63,7 +63,7 @@ describe('the instructor view after a round', () => {
   test('links to the moment of a violation in the replay', async () => {
     const { view } = await openDebrief()
     await view.user.click(await view.find('.cluster-row', /^Plover.*\d/))
-    await view.user.click(await view.find('a[href*="#incident="]', betweenText.openReplay))
+    await view.user.click(await view.find('a[href*="#decision="]', betweenText.openReplay))
     const replay = view.profile.tabs[1]!
     await replay.find('.seq-drawing')
     await replay.press('{End}{ArrowLeft}')
@@ -157,10 +157,10 @@ describe('the instructor view after a round', () => {
       return { view, instructor }
     }
 
-    test("reaches the story of yesterday's violation with the second click", async () => {
+    test("reaches yesterday's violation with the second click", async () => {
       const { view } = await openFromStartPage()
       await view.click('link', homeText.replayOf({ round: 1 }))
-      await view.profile.tabs[1]!.find('.replay-story .seq-drawing')
+      await view.profile.tabs[1]!.find('.replay-account [data-part="harm"]')
       await view.profile.tabs[1]!.waitForText('Plover')
     })
 

@@ -124,7 +124,7 @@ describe('the story on the projector', () => {
     await view.waitForText(betweenText.areRight({ right: 1, total: 1 }))
     await command({ kind: 'brief' })
     await view.click('button', frameText.home)
-    await view.find('.past-vote:has(a[href*="#incident="])', homeText.votes.right({ right: 1, total: 1 }))
+    await view.find('.past-vote:has(a[href*="#decision="])', homeText.votes.right({ right: 1, total: 1 }))
   })
 
   test('goes on with the lesson and back into the story, on one screen', async () => {

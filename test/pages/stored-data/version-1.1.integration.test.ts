@@ -14,7 +14,7 @@ import stored from '../../server/store/version-1.1/classes.json' with { type: 'j
 import { createDataFolder } from '../../server/store/version-1.1/data-folder.ts'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
-import { showAllMessages } from '../replay/steps.ts'
+import { showDiagram } from '../replay/steps.ts'
 
 const site = setUpSite(() => ({ folder: createDataFolder() }))
 const { instructor, student } = browsers
@@ -113,8 +113,7 @@ describe("an instructor's browser of version 1.1", () => {
   test('replays the round', async () => {
     const tab = await visitAs(instructor, `/replay/${stored.recordingId}`)
     await tab.find('.replay-name[data-digest-ok="true"]')
-    await showAllMessages(tab)
-    await tab.find('.seq-drawing')
+    await showDiagram(tab)
   })
 
   test('reports on the round', async () => {
