@@ -105,7 +105,7 @@ export function drawFaults(
   onLinks.clear()
   for (const marks of computeLinkMarks(faults, layout))
     for (const [lane, mark] of marks.entries()) {
-      const { fault, link, isThin } = mark
+      const { link, isThin } = mark
       const lanePx = (lane - (marks.length - 1) / 2) * LANE_PX * (link[0] < link[1] ? 1 : -1)
       const path = linkPath(layout.positions, link, lanePx)
       onLinks.lineStyle(isThin ? 1.2 : 3, colourNumber(palette.fault), isThin ? 0.75 : 1)

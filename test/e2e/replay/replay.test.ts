@@ -98,7 +98,7 @@ describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
     const sentence = () => page.locator('.story-step-sentence').textContent()
     const first = await sentence()
     await page.keyboard.press('ArrowRight')
-    await click(page, texts.playback.back)
+    await page.getByRole('button', { name: texts.playback.back, exact: true }).click()
     await expect.poll(sentence).toBe(first)
     await page.keyboard.press(' ')
     await expect.poll(sentence).not.toBe(first)
