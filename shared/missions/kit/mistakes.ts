@@ -9,6 +9,7 @@ import type { Mission, MissionView } from '../../sim/model/mission.ts'
 import type { Mistake, MistakeDescription } from '../../sim/model/mistake.ts'
 import type { MissionTypes, NodeId } from '../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../sim/model/view/board.ts'
+import { cutOffFrom } from '../../sim/model/view/shapes.ts'
 import type { BoardContext, DebriefPanel, DecisionExplanation, ReviewedDecision } from '../../sim/model/view/play.ts'
 
 type Entry<Values> = { readonly [Part in keyof MistakeDescription]: TextMessage<Values & { node: NodeId }> }
@@ -55,17 +56,21 @@ export function createMistakeDescriber(table: object, kit: KitText): DescribeMis
 export function withMistakeText<S extends MissionTypes>(
   play: PlayDefinition<S, Mistake>,
   describeMistake: DescribeMistake,
-  { anyMistake, consequences }: KitText,
+  { anyMistake, consequences, partition }: KitText,
 ): Mission<S>['play'] {
   return {
     ...play,
     explain(decision, names) {
       const { self, mistake } = decision
       const context = { size: COMPACT_BOARD, names, situation: null, explored: {} }
-      const { ifSound = consequences.sound, advice, ...pictures } = play.explain(decision, context)
+      const { ifSound = consequences.sound, advice, truth, ...pictures } = play.explain(decision, context)
       const text = mistake && describeMistake(self.id, mistake)
+      const { summary, marks } = truth.board
+      const peers = marks.some(({ key }) => key === 'partition') ? cutOffFrom(decision.truth, self.id) : []
       return {
         ...pictures,
+        truth:
+          peers.length === 0 ? truth : { ...truth, board: { summary: `${summary} ${partition({ peers })}`, marks } },
         consequence: mistake === null ? ifSound : (text?.consequence ?? consequences[mistake.severity]),
         advice: { ...advice, caption: text?.advice ?? advice.caption ?? anyMistake.advice },
       }

@@ -147,6 +147,7 @@ export function explainDecision(
         battle: battleOf(self),
         traitors,
         traitorCount: traitors.length,
+        isUnderway: decision.truth.nodes.some(node => !isTraitor(node.self) && movesOf(node.self).decision === null),
         isCommanderTraitor: correct.traitors.includes(commanderOf(self)),
       }),
     },

@@ -24,13 +24,13 @@ import {
   line,
   mark,
   nodeMark,
-  partitionLine,
   polygon,
   polyline,
   rect,
   strong,
   text,
   textMark,
+  partitionMarks,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
@@ -297,14 +297,6 @@ const NODE_STATE: { readonly [State in Share['state']]: NodeStyle['state'] } = {
   down: 'faulty',
 }
 
-/** Returns the partition line, between `topY` and the bottom of the board. */
-function partitionMarks({ left, columnWidth, bottomY }: Frame, { partitionAfter }: Picture, topY: number): BoardMark[] {
-  if (partitionAfter === undefined) return []
-  return [
-    mark('partition-line', [left + partitionAfter * columnWidth, (topY + bottomY) / 2], partitionLine(bottomY - topY)),
-  ]
-}
-
 function summaryOf({ shares, balance, thread, note }: Picture, t: PlayText['board']): string {
   const posts = thread.map(({ post }) =>
     post === null ? t.missingSummary : t.postSummary({ post: t.topics[post.topic]?.[post.depth] ?? '' }),
@@ -344,7 +336,12 @@ export function drawPicture(picture: Picture, context: PictureContext, { board: 
   return {
     summary: summaryOf(picture, t),
     marks: [
-      ...partitionMarks(frame, picture, showsBank ? layout.zoneY : layout.amountY),
+      ...partitionMarks(picture.cutOff, {
+        kind: 'columns',
+        nodes: picture.shares,
+        edgeOf: column => frame.left + column * frame.columnWidth,
+        extent: [showsBank ? layout.zoneY : layout.amountY, frame.bottomY],
+      }),
       ...(showsBank ? bankMarks(frame, picture) : []),
       ...(showsChat ? chatMarks(frame, picture) : []),
       ...nodes,

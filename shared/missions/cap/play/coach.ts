@@ -61,7 +61,7 @@ function silentPeersPay(known: Picture, t: PlayText): Picture {
   return {
     ...known,
     shares,
-    partitionAfter: known.shares.findIndex(({ state }) => state === 'silent'),
+    cutOff: known.shares.flatMap(({ id, state }) => (state === 'silent' ? id : [])),
     balance: t.pictures.trueBalance({ amount: totalOf(shares) }),
     isFault: true,
     note: t.board.outcomes.confirmed({ amount: totalOf(known.shares) }),

@@ -4,7 +4,7 @@ import type { PlayText } from '#text/missions/cap'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { ReviewedDecision } from '../../../sim/model/view/play.ts'
 import type { GlobalState } from '../../../sim/model/view/screen.ts'
-import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import { cutOffFrom } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { messageOnCard, requestOfAction, requestOnCard } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
@@ -140,13 +140,12 @@ function withReadersView(picture: Picture, decision: Decision, { pictures }: Pla
   }
 }
 
-/** Returns every node's real share, with the student's side of a partition first, and the thread with all its posts. */
+/** Returns every node's real share, in the order of the board, and the thread with all its posts. */
 function truePicture(decision: Decision, known: Picture, t: PlayText): Picture {
   const { self, truth, mistake } = decision
-  const { near, far } = sidesOf(truth, self.id)
   const ledgers = trueLedgers(truth)
   const isDown = (id: string): boolean => truth.nodes.some(node => node.self.id === id && node.state !== 'ok')
-  const shares = [...near, ...far].map((id): Share => {
+  const shares = known.shares.map(({ id }): Share => {
     const peerState = isDown(id) ? 'down' : 'known'
     return { id, amount: shareOf(ledgers, id), state: id === self.id ? 'own' : peerState }
   })
@@ -157,7 +156,7 @@ function truePicture(decision: Decision, known: Picture, t: PlayText): Picture {
   const earlier = earlierTrueBalance(decision)
   const picture: Picture = {
     shares,
-    ...(far.length > 0 && { partitionAfter: near.length }),
+    cutOff: cutOffFrom(truth, self.id),
     balance: earlier === null ? t.pictures.trueBalance({ amount }) : t.pictures.changedBalance({ amount, earlier }),
     subject: known.subject,
     ...(known.withdrawal !== undefined && { withdrawal: known.withdrawal }),
@@ -171,10 +170,12 @@ function describeTruth(decision: Decision, t: DebriefText['truth']): string {
   const { self, truth, request } = decision
   const earlier = earlierTrueBalance(decision)
   if (earlier !== null) return t.changedBalance({ earlier, amount: trueBalance(truth) })
-  const { far } = sidesOf(truth, self.id)
+  const far = cutOffFrom(truth, self.id)
   const down = truth.nodes.flatMap(({ self: { id }, state }) => (state === 'ok' || id === self.id ? [] : id))
   const withoutPartition = down.length > 0 ? t.down({ peers: down }) : t.noPartition
   const network = far.length > 0 ? t.partition({ peers: far }) : withoutPartition
+  const loan = shareOf(trueLedgers(truth), self.id) - shareOf(self.disk.ledgers, self.id)
+  if (request?.operation.kind === 'withdraw' && loan > 0) return `${t.loanUnderway({ amount: loan })} ${network}`
   if (request?.operation.kind !== 'read') return `${t.balance({ amount: trueBalance(truth) })} ${network}`
   const missing = currentThread(self).find(({ post }) => post === null)
   const origin = truth.nodes.flatMap(node => node.self.disk.posts).find(({ id }) => id === missing?.id)?.node
@@ -215,7 +216,7 @@ function adviceFor({ self, request, action, situation }: Decision): Advice {
 /** The advice follows from what the node knew. If it relies on a peer that could not answer, the caption says so. */
 function describeAdvice(advice: Advice, { self, request, truth }: Decision, t: DebriefText): string {
   if (request === undefined) return t.advice[advice]
-  const { far } = sidesOf(truth, self.id)
+  const far = cutOffFrom(truth, self.id)
   const cannotAnswer = (peer: NodeId | null): boolean =>
     truth.nodes.some(({ self: { id }, state }) => id === peer && (state !== 'ok' || far.includes(id)))
   const isFutile =

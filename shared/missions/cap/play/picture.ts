@@ -39,8 +39,8 @@ export interface Share {
 export interface Picture {
   /** From left to right. The student's node is first, and silent or unreachable peers are last. */
   shares: readonly Share[]
-  /** The number of nodes on the student's side of a partition. Only the coach and the debrief know it. */
-  partitionAfter?: number
+  /** The nodes that a partition separates from the student's. */
+  cutOff?: readonly NodeId[]
   /** The label over the whole account. */
   balance: string
   /** What the client in focus wants. The compact board shows either the bank or the chat. */

@@ -12,10 +12,10 @@ import {
   mark,
   nodeMark,
   packet,
-  partitionLine,
   strong,
   text,
   textMark,
+  partitionMarks,
 } from '../../../sim/model/view/shapes.ts'
 import { requestOnCard } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
@@ -263,8 +263,8 @@ interface ReplicaPicture {
   item: Item
   replicas: readonly { id: NodeId; tags: readonly Tag[]; isWrong?: boolean }[]
   title: string
-  /** The number of replicas to the left of a partition. */
-  partitionAfter?: number | undefined
+  /** The nodes that a partition separates from the student's. */
+  cutOff?: readonly NodeId[]
 }
 
 /** The most tags that fit below a replica. */
@@ -272,7 +272,7 @@ const TAGS_DRAWN_MAX = 2
 
 /** Draws the replicas side by side. No node knows this much, so it is only for the coach and the debrief. */
 export function drawReplicas(picture: ReplicaPicture, context: Context, t: PlayText): Board {
-  const { ownId, item, replicas, title, partitionAfter } = picture
+  const { ownId, item, replicas, title, cutOff } = picture
   const { size } = context
   const scale = size.isCompact ? 1 : 1.6
   const columnWidth = Math.min(size.width, 900) / replicas.length
@@ -297,9 +297,7 @@ export function drawReplicas(picture: ReplicaPicture, context: Context, t: PlayT
     summary: replicas.map(({ id, tags }) => t.summary.replica({ node: id, ...holdingOf(item, tags, t) })).join(' '),
     marks: [
       textMark('title', [size.width / 2, 34 * scale], title, titleFont),
-      ...(partitionAfter === undefined
-        ? []
-        : [mark('partition', [xOf(partitionAfter), 180 * scale], partitionLine(230 * scale))]),
+      ...partitionMarks(cutOff, { kind: 'columns', nodes: replicas, edgeOf: xOf, extent: [65 * scale, 295 * scale] }),
       ...columns,
     ],
   }

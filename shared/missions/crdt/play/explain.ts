@@ -6,7 +6,7 @@ import { capitalize } from '../../../i18n/format.ts'
 import type { FactOf } from '../../../sim/model/facts.ts'
 import type { Board } from '../../../sim/model/view/board.ts'
 import type { DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import { cutOffFrom } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf, subjectOfDecision } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
@@ -25,15 +25,12 @@ interface Review extends ReviewedDecision<CrdtTypes, Mistake> {
 
 const statesOf = ({ truth }: Review, item: Item): ItemState[] => truth.nodes.map(({ self }) => stateOf(self.disk, item))
 
-/** Draws every replica's true tags, with the student's side of a partition first. */
+/** Draws every replica's true tags. */
 function drawTruth({ self, truth, context, t }: Review, item: Item): Board {
-  const { near, far } = sidesOf(truth, self.id)
-  const replicas = [...near.toSorted(), ...far].flatMap(id =>
-    truth.nodes.filter(node => node.self.id === id).map(node => ({ id, tags: stateOf(node.self.disk, item).tags })),
-  )
-  const partitionAfter = far.length > 0 ? near.length : undefined
+  const replicas = truth.nodes.map(({ self: { id, disk } }) => ({ id, tags: stateOf(disk, item).tags }))
+  const cutOff = cutOffFrom(truth, self.id)
   return drawReplicas(
-    { ownId: self.id, item, replicas, partitionAfter, title: capitalize(t.pictures.everywhere(t.items[item])) },
+    { ownId: self.id, item, replicas, cutOff, title: capitalize(t.pictures.everywhere(t.items[item])) },
     context,
     t,
   )

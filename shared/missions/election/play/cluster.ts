@@ -11,11 +11,11 @@ import {
   mark,
   nodeMark,
   nodeRadius,
-  partitionLine,
   polygon,
   rect,
   strong,
   text,
+  partitionMarks,
 } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
 import type { PictureContext } from '../../kit/play.ts'
@@ -44,8 +44,8 @@ export interface ClusterPicture {
   members: readonly Member[]
   /** At most two. */
   groups: readonly Group[]
-  /** The number of nodes to the left of a partition. */
-  partitionAfter?: number
+  /** The nodes that a partition separates from the student's. */
+  cutOff?: readonly NodeId[]
 }
 
 /** How many different column heights there are. */
@@ -60,7 +60,7 @@ function layoutOf({ width, isCompact }: BoardSize, count: number) {
 }
 
 export function drawCluster(
-  { ownId, members, groups, partitionAfter }: ClusterPicture,
+  { ownId, members, groups, cutOff }: ClusterPicture,
   context: PictureContext,
   { pictures: t, board }: PlayText,
 ): Board {
@@ -123,11 +123,12 @@ export function drawCluster(
       ],
     )
   })
-  const partitionHeight = baseY - 20
-  const partition =
-    partitionAfter === undefined
-      ? []
-      : [mark('partition', [xOf(partitionAfter - 0.5), baseY - partitionHeight / 2], partitionLine(partitionHeight))]
+  const partition = partitionMarks(cutOff, {
+    kind: 'columns',
+    nodes: members,
+    edgeOf: column => xOf(column - 0.5),
+    extent: [20, baseY],
+  })
   return {
     summary: [
       ...members.map(({ id, term, isLeader = false, fault }) =>

@@ -41,7 +41,7 @@ const twoLeaders = (rivalTerm: number, ownLabel: string, rivalLabel: string): Cl
     { first: 0, count: 2, label: ownLabel, color: 'accent-ink' },
     { first: 2, count: 3, label: rivalLabel, color: 'fault' },
   ],
-  partitionAfter: 2,
+  cutOff: ['C', 'D', 'E'],
 })
 
 /** Returns a picture in which nobody has replaced A, which is just as possible for all that A knows. */

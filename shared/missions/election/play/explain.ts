@@ -5,7 +5,17 @@ import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import { boundsOf, COMPACT_BOARD } from '../../../sim/model/view/board.ts'
 import type { Board, BoardColor, BoardMark, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { arrow, line, mark, nodeRadius, rect, sidesOf, strong, text, textMark } from '../../../sim/model/view/shapes.ts'
+import {
+  arrow,
+  line,
+  mark,
+  nodeRadius,
+  rect,
+  cutOffFrom,
+  strong,
+  text,
+  textMark,
+} from '../../../sim/model/view/shapes.ts'
 import { cloneJson } from '../../../util/json.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf, nodesInOrder, subjectOfDecision } from '../../kit/play.ts'
@@ -186,10 +196,9 @@ const doubleVoteOf = ({ mistake }: Decision) => (mistake?.code === 'secondVote' 
 
 function truePicture(decision: Decision, { pictures: t }: PlayText): ClusterPicture {
   const { self, truth, mistake } = decision
-  const { near, far } = sidesOf(truth, self.id)
   const leaders = leadersIn(decision)
   const doubleVote = doubleVoteOf(decision)
-  const members = nodesInOrder(truth, [...near, ...far]).map(({ self: { id, disk }, state }): Member => ({
+  const members = nodesInOrder(truth, [self.id, ...self.peers]).map(({ self: { id, disk }, state }): Member => ({
     id,
     term: disk.term,
     votedFor:
@@ -210,7 +219,7 @@ function truePicture(decision: Decision, { pictures: t }: PlayText): ClusterPict
   const mistakes: Group[] =
     mistake === null ? [] : [{ first: 0, count: 1, label: labelMove(decision, t), color: 'fault' }]
   const groups = doubleVote === null ? [...mistakes, ...leases].slice(0, 2) : mistakes
-  return { ownId: self.id, members, groups, ...(far.length > 0 && { partitionAfter: near.length }) }
+  return { ownId: self.id, members, groups, cutOff: cutOffFrom(truth, self.id) }
 }
 
 /** Returns the peers whose votes for the node were on their way, or lost. */

@@ -4,7 +4,7 @@ import type { PlayText } from '#text/missions/latency-budget'
 import { formatText, messageOrOther } from '../../../i18n/message.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { BoardContext, DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import { cutOffFrom } from '../../../sim/model/view/shapes.ts'
 import { sumBy } from '../../../util/arithmetic.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { findNode, kindOf, subjectOfDecision } from '../../kit/play.ts'
@@ -54,7 +54,6 @@ function createPanels({ self, truth }: Decision, context: BoardContext<LatencyBu
     },
     /** Draws every queue as it really was, and highlights the GETs for `request`. */
     allQueues(caption: string, request?: PageRequest): DebriefPanel {
-      const { near, far } = sidesOf(truth, self.id)
       const queueOf = (id: NodeId): NodeQueue => {
         const node = findNode(truth, id)
         if (node === undefined || node.state === 'crashed') return { id, gets: [], trouble: 'crashed' }
@@ -64,8 +63,8 @@ function createPanels({ self, truth }: Decision, context: BoardContext<LatencyBu
         if (node.state !== 'ok') return { id, gets, trouble: 'paused' }
         return { id, gets, trouble: isStalled(node.self) ? 'stalled' : undefined }
       }
-      const partition = far.length > 0 && { partitionAfter: near.length }
-      return queues({ queues: [...near, ...far].map(queueOf), limit: queueLimit(self), ...partition }, caption)
+      const cutOff = cutOffFrom(truth, self.id)
+      return queues({ queues: [self.id, ...self.peers].map(queueOf), limit: queueLimit(self), cutOff }, caption)
     },
   }
 }
@@ -80,7 +79,7 @@ const countQueued = ({ truth }: Decision): number =>
 function describeDelay(decision: Decision, request: PageRequest, t: DebriefText['truth']): string {
   const { self, truth } = decision
   if (hasAllParts(self, request)) return t.complete
-  const { far } = sidesOf(truth, self.id)
+  const far = cutOffFrom(truth, self.id)
   const causes = outstandingGets(self)
     .filter(get => get.request.n === request.n)
     .map(({ peer, part }) => {

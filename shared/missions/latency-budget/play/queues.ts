@@ -3,7 +3,7 @@
 import type { PlayText } from '#text/missions/latency-budget'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board, BoardMark, BoardSize, Paint, Shape } from '../../../sim/model/view/board.ts'
-import { arrow, line, mark, nodeMark, partitionLine, rect, strong, text } from '../../../sim/model/view/shapes.ts'
+import { arrow, line, mark, nodeMark, rect, strong, text, partitionMarks } from '../../../sim/model/view/shapes.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import type { Self } from '../state.ts'
 import { labelWithin } from './axis.ts'
@@ -25,8 +25,8 @@ export interface QueuesPicture {
   ownId: NodeId
   queues: readonly NodeQueue[]
   limit: number
-  /** The number of queues on the student's side of a partition. */
-  partitionAfter?: number
+  /** The nodes that a partition separates from the student's. */
+  cutOff?: readonly NodeId[]
   /** The node to which the student replies BUSY. */
   rejected?: NodeId | undefined
 }
@@ -73,7 +73,7 @@ export const knownQueues = ({ id, peers, memory }: Self, added: readonly QueuedG
 ]
 
 export function drawQueues(picture: QueuesPicture, context: PictureContext, t: PlayText): Board {
-  const { ownId, queues, limit, partitionAfter, rejected } = picture
+  const { ownId, queues, limit, cutOff, rejected } = picture
   const { size } = context
   const { margin, top, bottom, slotHeightMax, nodeGap } = size.isCompact ? COMPACT : WIDE
   const plot = { left: margin, right: size.width - margin, top, bottom }
@@ -112,9 +112,13 @@ export function drawQueues(picture: QueuesPicture, context: PictureContext, t: P
     mark('queues title', [size.width / 2, size.isCompact ? 16 : 52], [title]),
     mark('limit', [0, bottom - limit * slotHeight], [limitLine]),
     ...columns,
+    ...partitionMarks(cutOff, {
+      kind: 'columns',
+      nodes: queues,
+      edgeOf: column => xOf(column - 0.5),
+      extent: [2.5 * size.fontPxMin, size.height - 4],
+    }),
   ]
-  if (partitionAfter !== undefined)
-    marks.push(mark('partition', [xOf(partitionAfter - 0.5), size.height / 2], partitionLine(size.height - 8)))
   if (rejected !== undefined) {
     const [fromX, toX] = [xOfNode(ownId), xOfNode(rejected)]
     const label = text([(fromX + toX) / 2, size.fontPxMin], t.board.busy, strong(size.fontPxMin, 'accent-ink'))

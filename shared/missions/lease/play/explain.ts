@@ -5,7 +5,7 @@ import { fail } from '../../../sim/model/assert.ts'
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { Board } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import { cutOffFrom } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { aboutMessage, messageOfAction, messageOnCard } from '../../kit/play.ts'
 import { remainingAtDecisionMs } from '../protocol.ts'
@@ -305,7 +305,7 @@ function accessTimeline(
 
 function trueTimeline(decision: Decision, t: PlayText): Timeline {
   const { self, truth, action, mistake } = decision
-  const { far } = sidesOf(truth, self.id)
+  const far = cutOffFrom(truth, self.id)
   const lanesOf = (role: string, describe: (node: Self) => Omit<Lane, 'id'>): Lane[] =>
     truth.nodes
       .filter(node => node.self.role === role)

@@ -8,7 +8,6 @@ import type { BoardColor, BoardMark, Handle, Paint, Point, Shape } from '../../.
 import {
   arrow,
   circle,
-  horizontalPartitionLine,
   line,
   mark,
   nodeMark,
@@ -19,6 +18,7 @@ import {
   text,
   textMark,
   translate,
+  partitionMarks,
 } from '../../../sim/model/view/shapes.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { compareVectors } from '../protocol.ts'
@@ -50,8 +50,8 @@ export interface Diagram {
   gaps?: { entry: Entry; origins: readonly NodeId[]; style: 'gap' | 'missed' }
   /** How the first picked operation is said to relate to the second. `isClaim` marks the student's own answer. */
   answer?: { relation: CausalRelation; color: BoardColor; isClaim?: true }
-  /** The number of lanes above a partition. */
-  partitionAfter?: number
+  /** The nodes that a partition separates from the student's. */
+  cutOff?: readonly NodeId[]
   /** The nodes that are crashed or paused. */
   faulty?: readonly NodeId[]
 }
@@ -362,13 +362,6 @@ function answerMarks(scene: Scene, t: PlayText): BoardMark[] {
   return [mark('answer', [first[0] + dx, first[1] + dy], shapes)]
 }
 
-function partitionMarks({ diagram: { partitionAfter }, layout: { nodeX, size, yOf } }: Scene): BoardMark[] {
-  if (partitionAfter === undefined) return []
-  const left = nodeX + 20
-  const horizontal = horizontalPartitionLine(size.width - left - 4)
-  return [mark('partition', [(left + size.width) / 2, yOf(partitionAfter - 0.5)], horizontal)]
-}
-
 export function diagramMarks(diagram: Diagram, layout: Layout, context: PictureContext, t: PlayText): BoardMark[] {
   const columns = columnsOf(diagram, layout.columnCount)
   const placed = placeEvents(diagram, columns)
@@ -384,7 +377,12 @@ export function diagramMarks(diagram: Diagram, layout: Layout, context: PictureC
   })
   return [
     ...axisMarks(scene, t),
-    ...partitionMarks(scene),
+    ...partitionMarks(diagram.cutOff, {
+      kind: 'rows',
+      nodes: diagram.lanes.map(id => ({ id })),
+      edgeOf: lane => layout.yOf(lane - 0.5),
+      extent: [layout.nodeX + 20, layout.size.width - 4],
+    }),
     ...laneMarks(scene, context, t),
     ...gapLabelMarks(scene, t),
     ...messageMarks(scene),

@@ -5,7 +5,7 @@ import { formatText, messageOrOther } from '../../../i18n/message.ts'
 import { formatLogicalTimestamp } from '../../../sim/model/fields.ts'
 import { cloneJson } from '../../../util/json.ts'
 import type { ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import { cutOffFrom } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf, messageOfAction, requestOfAction, requestOnCard } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
@@ -63,13 +63,12 @@ const unappliedOperations = ({ self, truth }: Decision): Entry[] =>
 
 /** Adds what the node could not know: the operations that had not reached it, a partition, and faulty nodes. */
 function withTruth({ gaps: _gaps, ...picture }: ClockPicture, decision: Decision): ClockPicture {
-  const { near, far } = sidesOf(decision.truth, decision.self.id)
   const unknown = unappliedOperations(decision).filter(({ id }) => !picture.events.some(({ entry }) => entry.id === id))
   return {
     ...picture,
     events: [...picture.events, ...unknown.map(entry => ({ entry, style: 'missed' as const }))],
     faulty: decision.truth.nodes.filter(({ state }) => state !== 'ok').map(({ self }) => self.id),
-    ...(far.length > 0 && { lanes: [...near.toSorted(), ...far], partitionAfter: near.length }),
+    cutOff: cutOffFrom(decision.truth, decision.self.id),
   }
 }
 

@@ -14,13 +14,13 @@ import {
   mark,
   nodeMark,
   packet,
-  partitionLine,
   polygon,
   rect,
   strong,
   tag,
   text,
   textMark,
+  partitionMarks,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
@@ -57,7 +57,8 @@ export interface BallotTable {
   request?: { body: ProposerRequest; isRejected: boolean; handle?: Handle }
   /** The ballots of earlier Prepares, which are drawn small in their proposers' columns. */
   earlierBallots?: readonly number[]
-  partitionAfter?: number
+  /** The nodes that a partition separates from the student's. */
+  cutOff?: readonly NodeId[]
   /** Returns the handle of an accepted proposal. */
   handleFor?(value: Gate): Handle
 }
@@ -238,7 +239,7 @@ function otherSetMarks(table: BallotTable, layout: Layout): BoardMark[] {
   return setMarks(table, table.otherSet, { name: 'other', top, bottom, labelY: bottom, paint }, layout)
 }
 
-function dividerMarks({ majority, partitionAfter }: BallotTable, layout: Layout, t: PlayText): BoardMark[] {
+function dividerMarks({ majority, columns, cutOff }: BallotTable, layout: Layout, t: PlayText): BoardMark[] {
   const { left, pitch, top, setBottom, labelPx } = layout
   const marks: BoardMark[] = []
   if (majority !== undefined) {
@@ -247,11 +248,8 @@ function dividerMarks({ majority, partitionAfter }: BallotTable, layout: Layout,
     const label = text([0, 0], t.board.majority, strong(labelPx))
     marks.push(mark('majority', [left + pitch * majority, labelY], [divider, label]))
   }
-  if (partitionAfter !== undefined)
-    marks.push(
-      mark('partition', [left + pitch * partitionAfter, (top + setBottom) / 2], partitionLine(setBottom - top)),
-    )
-  return marks
+  const edgeOf = (column: number): number => left + pitch * column
+  return [...marks, ...partitionMarks(cutOff, { kind: 'columns', nodes: columns, edgeOf, extent: [top, setBottom] })]
 }
 
 /** Returns a highlight behind the acceptors that are in both sets. */

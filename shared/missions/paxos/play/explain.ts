@@ -2,7 +2,7 @@
 
 import type { PlayText } from '#text/missions/paxos'
 import type { ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import { cutOffFrom } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf, nodesInOrder, subjectOfDecision } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
@@ -142,10 +142,9 @@ function sawPanel(self: Self, { flight, request }: Subject, t: PlayText): Panel 
   }
 }
 
-/** Shows every acceptor's disk, with the student's side of a partition first. */
+/** Shows every acceptor's disk, in the order of the board. */
 function truthPanel({ self, truth }: Decision, flight: number, t: PlayText): Panel {
-  const { near, far } = sidesOf(truth, self.id)
-  const columns = nodesInOrder(truth, [...near, ...far]).map((node): Column => ({
+  const columns = nodesInOrder(truth, [self.id, ...self.peers]).map((node): Column => ({
     ...columnFromDisk(node.self, flight),
     ...(node.state !== 'ok' && { fault: node.state }),
   }))
@@ -163,7 +162,7 @@ function truthPanel({ self, truth }: Decision, flight: number, t: PlayText): Pan
       ownId: self.id,
       columns,
       ...(chosen !== null && { ownSet: { members: [], label: t.board.chosen({ value: t.gates[chosen] }) } }),
-      ...(far.length > 0 && { partitionAfter: near.length }),
+      cutOff: cutOffFrom(truth, self.id),
     },
     caption: chosen === null ? holders : captions.chosen({ value: chosen }),
   }

@@ -71,7 +71,8 @@ export function missingAnswers(self: Self, active: ActiveRequest): IdleStatus['a
   return { nodes: self.peers.filter(peer => !members.includes(peer)), count: size - members.length }
 }
 
-function outlineAround(self: Self, members: readonly NodeId[]): Pick<Quorum, 'first' | 'count' | 'gaps'> {
+/** Returns the columns of an outline around these replicas. */
+export function outlineAround(self: Self, members: readonly NodeId[]): Pick<Quorum, 'first' | 'count' | 'gaps'> {
   const isMember = columnIds(self).map(id => members.includes(id))
   const first = isMember.indexOf(true)
   const gaps = isMember.flatMap((isInside, column) => (isInside || column < first ? [] : column))

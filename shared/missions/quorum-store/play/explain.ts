@@ -3,10 +3,11 @@
 import type { PlayText } from '#text/missions/quorum-store'
 import { formatText, messageOrOther } from '../../../i18n/message.ts'
 import { compareVersions } from '../../../invariants/replication/session-step.ts'
+import type { NodeId } from '../../../sim/model/types.ts'
 import type { DebriefPanel, ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import { cutOffFrom } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { kindOf, subjectOfDecision } from '../../kit/play.ts'
+import { kindOf, nodesInOrder, subjectOfDecision } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import {
@@ -22,14 +23,14 @@ import type { Mistake } from '../protocol.ts'
 import { comparisonOf, isNewerThanLocal, localValue } from '../replica.ts'
 import type { StoreMessage } from '../replica.ts'
 import { hasManualReplicas, isNewerVersion, quorumSizes, UNWRITTEN } from '../state.ts'
-import type { ActiveRequest, Key, QuorumSizes, QuorumStoreTypes, VersionedValue } from '../state.ts'
-import { gatheredQuorum, keyInFocus, knownReplicas, requestInFocus, sizesInFocus } from './board.ts'
+import type { ActiveRequest, Key, QuorumSizes, QuorumStoreTypes, Self, VersionedValue } from '../state.ts'
+import { gatheredQuorum, keyInFocus, knownReplicas, outlineAround, requestInFocus, sizesInFocus } from './board.ts'
 import { columnIds, drawQuorums } from './quorum-picture.ts'
 import type { Quorum, QuorumPicture, Replica } from './quorum-picture.ts'
 import { drawStore } from './replica-picture.ts'
 
 type Decision = ReviewedDecision<QuorumStoreTypes, Mistake>
-type TrueReplicas = Pick<QuorumPicture, 'replicas' | 'partitionAfter'>
+type TrueReplicas = Pick<QuorumPicture, 'replicas'> & { cutOff: readonly NodeId[] }
 
 /** A decision, with what its three panels have in common. */
 interface Review extends Decision {
@@ -45,16 +46,11 @@ interface Review extends Decision {
 
 type Panel = Omit<QuorumPicture, 'ownId'> & Omit<DebriefPanel, 'board'>
 
-/** Returns every replica's true content, with the student's side of a partition first, and newer versions first. */
-function trueReplicas({ self, truth }: Decision, key: Key): TrueReplicas {
-  const { near, far } = sidesOf(truth, self.id)
-  const replicasOf = (ids: readonly string[]): Replica[] =>
-    truth.nodes
-      .filter(node => ids.includes(node.self.id))
-      .map(node => ({ id: node.self.id, copy: localValue(node.self, key) }))
-      .toSorted((a, b) => compareVersions(b.copy.version, a.copy.version))
-  return { replicas: [...replicasOf(near), ...replicasOf(far)], ...(far.length > 0 && { partitionAfter: near.length }) }
-}
+/** Returns every replica's true content, in the order of the board. */
+const trueReplicas = ({ self, truth }: Decision, key: Key): TrueReplicas => ({
+  replicas: nodesInOrder(truth, columnIds(self)).map(node => ({ id: node.self.id, copy: localValue(node.self, key) })),
+  cutOff: cutOffFrom(truth, self.id),
+})
 
 const newestOf = (replicas: readonly Replica[]): VersionedValue =>
   replicas
@@ -80,9 +76,11 @@ function reviewOf(decision: Decision): Review {
   return { ...decision, active, sizes, actual, newest, followed: isSettled ? resultOf(active.coordination) : newest }
 }
 
-/** Returns whether a read of the replicas that are drawn last would return something older than `followed`. */
-const couldReadMiss = ({ actual, sizes, followed }: Review): boolean =>
-  isNewerVersion(followed.version, newestOf(actual.replicas.slice(-sizes.readQuorum)).version)
+/** Returns the `count` replicas with the oldest or unknown values. Of equal ones, it takes those that are drawn last. */
+const oldestOf = (replicas: readonly Replica[], count: number): Replica[] =>
+  replicas
+    .toSorted((a, b) => compareVersions((b.copy ?? UNWRITTEN).version, (a.copy ?? UNWRITTEN).version))
+    .slice(-count)
 
 const writeQuorumOf = (count: number, t: PlayText): Quorum => ({
   first: 0,
@@ -91,12 +89,14 @@ const writeQuorumOf = (count: number, t: PlayText): Quorum => ({
   label: t.pictures.writeQuorum({ size: count }),
 })
 
-/** Returns the outline of a later read, around the replicas that are drawn last. */
-const nextReadOf = (replicas: readonly Replica[], count: number, color: Quorum['color'], t: PlayText): Quorum => ({
-  first: replicas.length - count,
-  count,
+/** Returns the outline of a later read that reaches these replicas. */
+const nextReadOf = (self: Self, reached: readonly Replica[], color: Quorum['color'], t: PlayText): Quorum => ({
+  ...outlineAround(
+    self,
+    reached.map(({ id }) => id),
+  ),
   color,
-  label: t.pictures.nextRead({ value: newestOf(replicas.slice(-count)).value }),
+  label: t.pictures.possibleRead({ value: newestOf(reached).value }),
 })
 
 function sawPanel({ self, active, sizes }: Review, t: PlayText): Panel {
@@ -122,12 +122,12 @@ function sawPanel({ self, active, sizes }: Review, t: PlayText): Panel {
 }
 
 /** When R and W are chosen, the replicas may all agree. This shows what those sizes allow after the next write. */
-function missedWritePanel({ actual, sizes, newest }: Review, t: PlayText): Panel {
+function missedWritePanel({ self, actual, sizes, newest }: Review, t: PlayText): Panel {
   const next: VersionedValue = { value: String(Number(newest.value) + 1), version: [newest.version[0] + 1, ''] }
   const replicas = actual.replicas.map(({ id }, column) => ({ id, copy: column < sizes.writeQuorum ? next : newest }))
   return {
     replicas,
-    quorums: [writeQuorumOf(sizes.writeQuorum, t), nextReadOf(replicas, sizes.readQuorum, 'fault', t)],
+    quorums: [writeQuorumOf(sizes.writeQuorum, t), nextReadOf(self, replicas.slice(-sizes.readQuorum), 'fault', t)],
     caption: t.debrief.missedWrite,
     isHypothetical: true,
   }
@@ -135,8 +135,11 @@ function missedWritePanel({ actual, sizes, newest }: Review, t: PlayText): Panel
 
 function truthPanel(review: Review, t: PlayText): Panel {
   if (review.mistake?.code === 'noOverlap') return missedWritePanel(review, t)
-  const { actual, sizes, newest, followed } = review
-  const { replicas, partitionAfter } = actual
+  const { self, mistake, actual, sizes, newest, followed } = review
+  const { replicas, cutOff } = actual
+  const worstRead = oldestOf(replicas, sizes.readQuorum)
+  // A read may miss a value that no client has been told about, so that is a harm only after an unsafe move.
+  const isHarmful = mistake?.severity === 'unsafe' && isNewerVersion(followed.version, newestOf(worstRead).version)
   const holders = replicas.filter(({ copy }) => copy !== null && !isNewerVersion(followed.version, copy.version))
   const caption = isNewerVersion(newest.version, followed.version)
     ? t.debrief.overwritten({
@@ -149,11 +152,12 @@ function truthPanel(review: Review, t: PlayText): Panel {
         count: holders.length,
         total: replicas.length,
         value: followed.value,
-        isPartitioned: partitionAfter !== undefined,
+        cutOff,
+        cutOffCount: cutOff.length,
       })
   return {
     ...actual,
-    quorums: [nextReadOf(replicas, sizes.readQuorum, couldReadMiss(review) ? 'fault' : 'ink', t)],
+    quorums: [nextReadOf(self, worstRead, isHarmful ? 'fault' : 'ink', t)],
     caption,
   }
 }
@@ -181,7 +185,11 @@ function advicePanel(review: Review, t: PlayText): Panel {
   if (step === 'await-responses') {
     const { replicas } = review.actual
     const label = t.board.readQuorum({ size: safe.readQuorum })
-    return { replicas, quorums: [{ ...nextReadOf(replicas, safe.readQuorum, 'accent', t), label }], caption }
+    return {
+      replicas,
+      quorums: [{ ...nextReadOf(self, oldestOf(replicas, safe.readQuorum), 'accent', t), label }],
+      caption,
+    }
   }
   const stored = completedValueOf(review)
   const replicas = knownReplicas(self, active).map(({ id }, column) => ({
@@ -190,7 +198,7 @@ function advicePanel(review: Review, t: PlayText): Panel {
   }))
   return {
     replicas,
-    quorums: [writeQuorumOf(safe.writeQuorum, t), nextReadOf(replicas, safe.readQuorum, 'ink', t)],
+    quorums: [writeQuorumOf(safe.writeQuorum, t), nextReadOf(self, replicas.slice(-safe.readQuorum), 'ink', t)],
     caption,
   }
 }

@@ -10,7 +10,6 @@ import {
   ellipse,
   mark,
   nodeMark,
-  partitionLine,
   polygon,
   polyline,
   rect,
@@ -18,6 +17,7 @@ import {
   tag,
   text,
   textMark,
+  partitionMarks,
 } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
 import type { PictureContext } from '../../kit/play.ts'
@@ -52,8 +52,8 @@ export interface QuorumPicture {
   quorums: readonly Quorum[]
   /** Stands above the replicas, in a picture without quorums. */
   title?: string
-  /** The number of replicas to the left of a partition. */
-  partitionAfter?: number
+  /** The nodes that a partition separates from the student's. */
+  cutOff?: readonly NodeId[]
   /** The handle of the first replica with the newest version. */
   newestHandle?: Handle
 }
@@ -249,11 +249,6 @@ function overlapMarks([a, b]: readonly Quorum[], layout: Layout, t: PlayText): B
   return [mark('overlap', [xOf(first) - pitch / 2, top + shift], shapes)]
 }
 
-function partitionMarks({ partitionAfter }: QuorumPicture, { xOf, edges: [top, bottom] }: Layout): BoardMark[] {
-  if (partitionAfter === undefined) return []
-  return [mark('partition', [xOf(partitionAfter - 0.5), (top + bottom) / 2 + 10], partitionLine(bottom - top - 30))]
-}
-
 function summaryOf({ replicas, quorums, title }: QuorumPicture, t: PlayText): string {
   const ids = replicas.map(({ id }) => id)
   // Without a quorum there is no request, to which a replica could have replied.
@@ -292,7 +287,13 @@ export function drawQuorums(picture: QuorumPicture, context: PictureContext, t: 
       ...quorums.map((quorum, index) => outlineMark(quorum, index, layout)),
       ...quorums.map((quorum, index) => labelMark(quorum, index, layout)),
       ...replicaMarks(picture, layout, context, t),
-      ...partitionMarks(picture, layout),
+      ...partitionMarks(picture.cutOff, {
+        kind: 'columns',
+        nodes: replicas,
+        edgeOf: column => layout.xOf(column - 0.5),
+        // Beside the stacks, the lines would hide the outlines of the quorums.
+        extent: [layout.nodeY - 20, layout.edges[1] - 8],
+      }),
     ],
   }
 }

@@ -5,7 +5,7 @@ import type { PlayText } from '#text/missions/replicated-log'
 import { messageOrOther } from '../../../i18n/message.ts'
 import type { InboxMessage, PendingRequest } from '../../../sim/model/types.ts'
 import type { ReviewedDecision } from '../../../sim/model/view/play.ts'
-import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import { cutOffFrom } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf, nodesInOrder, nodesWhere, subjectOfDecision } from '../../kit/play.ts'
@@ -207,11 +207,13 @@ function reviewOf(decision: Decision, t: PlayText): Review {
   return kind === 'commit' || withheldCommit ? reviewCommit(decision, t) : reviewOther(decision, t)
 }
 
-/** Returns every node's real log, with the student's side of a partition first. */
-function trueLogs({ self, truth, violation }: Decision, index: number, t: PlayText): LogGrid {
-  const { near, far } = sidesOf(truth, self.id)
+/** Returns every node's real log, in the order of the `known` ones. */
+function trueLogs({ self, truth, violation }: Decision, known: LogGrid, index: number, t: PlayText): LogGrid {
   const committed = lastCommittedEntry(truth)
-  const nodes = nodesInOrder(truth, [...near, ...far])
+  const nodes = nodesInOrder(
+    truth,
+    known.rows.map(({ id }) => id),
+  )
   const rows = nodes.map(({ self: node, state }): Row => {
     const healthy: NodeStyle = node.id === self.id ? { state: 'own', label: t.board.you } : { state: 'known' }
     const { log } = node.disk
@@ -234,7 +236,7 @@ function trueLogs({ self, truth, violation }: Decision, index: number, t: PlayTe
       index === 0
         ? undefined
         : { index, label: t.pictures.entry({ index }), frames, color: violation === null ? 'ink' : 'fault' },
-    partitionAfter: far.length > 0 ? near.length : undefined,
+    cutOff: cutOffFrom(truth, self.id),
   }
 }
 
@@ -243,7 +245,7 @@ export function explainDecision(decision: Decision, context: PictureContext, t: 
   const review = reviewOf(decision, t)
   const { message } = subjectOfDecision(decision)
   const known = knownLogs(self, message, t)
-  const actual = trueLogs(decision, review.index ?? 0, t)
+  const actual = trueLogs(decision, known, review.index ?? 0, t)
   const advised = knownLogs(review.after ?? self, message, t)
   // The three pictures have the same columns, so that they can be compared.
   const grids = [known, actual, advised]

@@ -10,7 +10,6 @@ import {
   arrow,
   centredRect,
   circle,
-  horizontalPartitionLine,
   line,
   mark,
   nodeMark,
@@ -23,6 +22,7 @@ import {
   tag,
   text,
   textMark,
+  partitionMarks,
 } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import type { PictureContext } from '../../kit/play.ts'
@@ -68,8 +68,8 @@ export interface LogGrid {
   highlight?: { index: number; label: string; frames: readonly Frame[]; color: 'ink' | 'fault' } | undefined
   /** Returns the text below a column. */
   footerAt?: ((index: number) => string | null) | undefined
-  /** The number of rows above a partition. */
-  partitionAfter?: number | undefined
+  /** The nodes that a partition separates from the student's. */
+  cutOff?: readonly NodeId[]
 }
 
 const TERM_COLORS = [
@@ -263,10 +263,9 @@ function highlightMarks({ highlight }: LogGrid, layout: Layout): BoardMark[] {
   return [...frames, mark('highlight', [x, layout.gapY], tag(label, font))]
 }
 
-function partitionMarks({ partitionAfter }: LogGrid, { size, yOf, gapY }: Layout): BoardMark[] {
-  if (partitionAfter === undefined) return []
-  const y = partitionAfter === 1 ? gapY : (yOf(partitionAfter - 1) + yOf(partitionAfter)) / 2
-  return [mark('partition', [size.width / 2, y], horizontalPartitionLine(size.width - 8))]
+/** Returns the upper edge of a row, or the lower edge of the last. */
+function rowEdge(row: number, { yOf, heightOf, gapY, pad }: Layout): number {
+  return row === 1 ? gapY : yOf(row) - (heightOf(row) + pad) / 2
 }
 
 function describeRow({ id, cellAt, note }: Row, indexes: readonly number[], t: PlayText): string {
@@ -309,7 +308,12 @@ export function drawGrid(grid: LogGrid, context: PictureContext, t: PlayText): B
       ...columnMarks(grid, layout, t),
       ...commitMarks(grid, layout, t),
       ...grid.rows.flatMap((row, position) => rowMarks(row, position, layout, context, t)),
-      ...partitionMarks(grid, layout),
+      ...partitionMarks(grid.cutOff, {
+        kind: 'rows',
+        nodes: grid.rows,
+        edgeOf: row => rowEdge(row, layout),
+        extent: [4, layout.size.width - 4],
+      }),
       ...highlightMarks(grid, layout),
     ],
   }

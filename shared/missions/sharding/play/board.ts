@@ -14,12 +14,12 @@ import {
   line,
   mark,
   nodeMark,
-  partitionLine,
   rect,
   strong,
   text,
   textMark,
   translate,
+  partitionMarks,
 } from '../../../sim/model/view/shapes.ts'
 import { messageOnCard } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
@@ -157,12 +157,11 @@ function peerMarks(scene: Scene, peer: PeerPicture): BoardMark[] {
   ].concat(peerShardMarks(scene, peer, boxWidth))
 }
 
-function partitionMarks(scene: Scene): BoardMark[] {
-  const { partitionAfter } = scene.picture
-  if (partitionAfter === undefined) return []
+function cutOffPeerMarks(scene: Scene): BoardMark[] {
+  const { cutOff, peers } = scene.picture
   const { left, statusY } = scene.layout.peers
-  const x = Math.max(10, left + partitionAfter * columnWidth(scene))
-  return [mark('partition', [x, statusY / 2 + 4], partitionLine(statusY))]
+  const edgeOf = (column: number): number => Math.max(10, left + column * columnWidth(scene))
+  return partitionMarks(cutOff, { kind: 'columns', nodes: peers, edgeOf, extent: [4, statusY + 4] })
 }
 
 // The key space
@@ -437,7 +436,7 @@ function drawMarks(picture: ShardPicture, context: Scene['context'], t: BoardTex
     ...picture.slots.flatMap(slot => slotMarks(scene, slot)),
     ...picture.peers.flatMap(peer => peerMarks(scene, peer)),
     ...highlightMarks(scene),
-    ...partitionMarks(scene),
+    ...cutOffPeerMarks(scene),
     ...picture.slots.flatMap(slot => transferMarks(scene, slot)),
     ...queueMarks(scene),
     ownNodeMark(scene),

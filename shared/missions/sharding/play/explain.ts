@@ -79,7 +79,7 @@ function explainIncoming(decision: Decision, { body }: MessageOf<Message, 'move'
     decision: describeDecision(),
     ifSound: action === 'nothing' ? undefined : benefit,
     saw: t.saw.incoming({ epoch, ownedEpoch: highestEpochOwned(self, shardId) }),
-    truth: isNew && !hasLaterOwner ? t.truth.newCopy({ shard: shardId }) : t.truth.oldCopy,
+    truth: isNew && !hasLaterOwner ? t.truth.newCopy({ shard: shardId }) : t.truth.oldCopy({ shard: shardId }),
     advice: isNew ? t.advice.takeOver : t.advice.acknowledgeOnly,
     revealed: {
       shardId,

@@ -3,7 +3,7 @@
 
 import type { NodeId } from '../../../sim/model/types.ts'
 import type { GlobalState } from '../../../sim/model/view/screen.ts'
-import { sidesOf } from '../../../sim/model/view/shapes.ts'
+import { cutOffFrom } from '../../../sim/model/view/shapes.ts'
 import { nodesInOrder } from '../../kit/play.ts'
 import { isMessage } from '../../kit/protocol.ts'
 import type { MessageOf } from '../../kit/protocol.ts'
@@ -61,8 +61,8 @@ export interface ShardPicture {
   hotShardId: ShardId | null
   queue: readonly { request: number; shardId: ShardId }[]
   overloadThreshold: number
-  /** The number of peers on the student's side of a partition. They come first. */
-  partitionAfter?: number
+  /** The nodes that a partition separates from the student's. */
+  cutOff?: readonly NodeId[]
   /** A shard to which something bad happens, and what that is. */
   harm?: { shardId: ShardId; label: string }
   /** What a picture of the debrief points out: a peer, a shard, or both. */
@@ -139,8 +139,7 @@ export function knownPicture(self: Self, shownMessage?: number): ShardPicture {
 
 /** Returns the node's own state with the true shards and queues of its peers. */
 export function truePicture(self: Self, truth: GlobalState<ShardingTypes>): ShardPicture {
-  const { near, far } = sidesOf(truth, self.id)
-  const peers = nodesInOrder(truth, [...near.slice(1), ...far]).map(({ self: peer, state }): PeerPicture => ({
+  const peers = nodesInOrder(truth, self.peers).map(({ self: peer, state }): PeerPicture => ({
     id: peer.id,
     shardIds: peer.disk.shards.map(({ shardId }) => shardId),
     status: state === 'crashed' || state === 'paused' ? state : null,
@@ -150,7 +149,7 @@ export function truePicture(self: Self, truth: GlobalState<ShardingTypes>): Shar
   const hasArrived = ({ shardId, transfer }: Slot): boolean =>
     transfer?.direction === 'out' && peers.some(({ shardIds }) => shardIds.includes(shardId))
   const slots = known.slots.map(slot => (hasArrived(slot) ? { ...slot, transfer: null } : slot))
-  return { ...known, slots, peers, ...(far.length > 0 && { partitionAfter: near.length - 1 }) }
+  return { ...known, slots, peers, cutOff: cutOffFrom(truth, self.id) }
 }
 
 export const withSlot = (picture: ShardPicture, shardId: ShardId, change: Partial<Slot>): ShardPicture => ({

@@ -124,12 +124,12 @@ function describeKnowledge({ self, task, target, changedRead }: Review, t: PlayT
 function truthPanel(review: Review, t: PlayText): DebriefPanel {
   const { self, truth, task, target, changedRead } = review
   if (changedRead !== undefined && target !== undefined) {
-    const { timestamp, newValue } = changedRead
+    const { timestamp, value, newValue } = changedRead
     const timeline = withWrite(timelineOf(self, task, t.board), target)
     const marker = answerMarker(timestamp, newValue, false, t)
     return panelOf(
       { ...timeline, marker },
-      t.debrief.truth.sameRead({ timestamp: target.timestamp, value: newValue }),
+      t.debrief.truth.sameRead({ readAt: timestamp, value, timestamp: target.timestamp, newValue }),
       t,
     )
   }

@@ -244,9 +244,45 @@ export const horizontalPartitionLine = (width: number): Shape[] =>
     shape.kind === 'path' ? { ...shape, points: shape.points.map(([x, y]): Point => [y, x / 2]) } : shape,
   )
 
-/** Splits the nodes into those that can exchange messages with `id`, which comes first, and the others. */
-export function sidesOf({ nodes, link }: GlobalState, id: NodeId): { near: NodeId[]; far: NodeId[] } {
-  const peers = nodes.map(({ self }) => self.id).filter(other => other !== id)
-  const far = peers.filter(peer => link(id, peer) === 'cut' || link(peer, id) === 'cut')
-  return { near: [id, ...peers.filter(peer => !far.includes(peer))], far }
+/** Returns the peers that cannot exchange messages with `id`, in one direction or both. */
+export const cutOffFrom = ({ nodes, link }: GlobalState, id: NodeId): NodeId[] =>
+  nodes.map(({ self }) => self.id).filter(peer => peer !== id && (link(id, peer) === 'cut' || link(peer, id) === 'cut'))
+
+/** The nodes of a picture, each with a column or a row of its own. */
+interface Lanes {
+  kind: 'columns' | 'rows'
+  nodes: readonly { id: NodeId }[]
+  /** Returns the left or top edge of a lane. The number of lanes gives the far edge of the last. */
+  edgeOf(lane: number): number
+  /** Where every lane begins and ends. */
+  extent: readonly [from: number, to: number]
+}
+
+/**
+ * Shades the lanes of the nodes that are cut off, and draws a partition line wherever they border on another lane. No
+ * node has to move, so the picture can be compared with the node's own board. The mark's key is `partition`.
+ */
+export function partitionMarks(cutOff: readonly NodeId[] | undefined, lanes: Lanes): BoardMark[] {
+  const { kind, nodes, extent } = lanes
+  const isCutOff = nodes.map(({ id }) => cutOff?.includes(id) === true)
+  if (!isCutOff.includes(true)) return []
+  const [from, to] = extent
+  const [length, middle] = [to - from, (from + to) / 2]
+  const shading: Paint = { fill: 'fault', opacity: 0.12 }
+  const shades = isCutOff.flatMap((isShaded, lane) => {
+    if (!isShaded || isCutOff[lane - 1]) return []
+    const start = lanes.edgeOf(lane)
+    const breadth = lanes.edgeOf([...isCutOff, false].indexOf(false, lane)) - start
+    return kind === 'columns'
+      ? rect([start, from], breadth, length, shading)
+      : rect([from, start], length, breadth, shading)
+  })
+  const borders = isCutOff.flatMap((isShaded, lane) => (lane > 0 && isShaded !== isCutOff[lane - 1] ? lane : []))
+  // If the picture has only nodes that are cut off, the line stands before the first.
+  const lines = (borders.length > 0 ? borders : [0]).flatMap(lane =>
+    kind === 'columns'
+      ? translate(partitionLine(length), [lanes.edgeOf(lane), middle])
+      : translate(horizontalPartitionLine(length), [middle, lanes.edgeOf(lane)]),
+  )
+  return [mark('partition', ORIGIN, [...shades, ...lines])]
 }

@@ -6,7 +6,9 @@ import { announcementKey } from '#client/model/announcement.ts'
 import { pendingTasks } from '#shared/analysis/decisions/pending-tasks.ts'
 import { actionsOf, completeAction, isSameMove, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import type { Board } from '#shared/sim/model/view/board.ts'
 import type { DecisionExplanation, Situation } from '#shared/sim/model/view/play.ts'
 import { memoize } from '../../../helpers/memoize.ts'
 import { countWords, findBoardErrors, textsOf } from '../board-errors.ts'
@@ -62,6 +64,20 @@ const findExplanationErrors = ({ decision, consequence, saw, truth, advice }: De
     )
     .map(sentence => `not one or two short sentences: ${sentence}`),
 ]
+
+/**
+ * Returns `A left of B` or `A above B` for the nodes of a board whose peers of `ownId`, at least three, are all in one
+ * row or column. Other boards, such as a ring or a queue, have no order to keep.
+ */
+function nodeOrderOf({ marks }: Board, ownId: NodeId): string[] {
+  const nodes = marks.filter(({ node }) => node !== undefined)
+  const peers = nodes.filter(({ node }) => node !== ownId)
+  if (peers.length < 3 || [0, 1].every(axis => new Set(peers.map(({ at }) => at[axis])).size > 1)) return []
+  return nodes.flatMap(({ node, at: [x, y] }) => [
+    ...nodes.filter(({ at }) => at[1] === y && at[0] > x).map(other => `${node} left of ${other.node}`),
+    ...nodes.filter(({ at }) => at[0] === x && at[1] > y).map(other => `${node} above ${other.node}`),
+  ])
+}
 
 function declareScreenTests(mission: Mission, rounds: RoundSet): void {
   const { play } = mission
@@ -187,8 +203,22 @@ function declareScreenTests(mission: Mission, rounds: RoundSet): void {
 }
 
 /** Declares the tests of a mission's boards, cards and explanations, in every language. */
-export function playContract({ id }: Mission, rounds: RoundSet): void {
+export function playContract(mission: Mission, rounds: RoundSet): void {
   describe.each(Object.entries(missionsIn))('in %s', (_language, missions) => {
-    declareScreenTests(missions[id]!, rounds)
+    declareScreenTests(missions[mission.id]!, rounds)
+  })
+
+  test('the picture of what was true keeps the order of the nodes on the board beside it', () => {
+    const swapped = rounds.screens().flatMap(({ moments }) =>
+      moments.flatMap(moment => {
+        const sample = showMoment(mission, moment)
+        const context = { size: COMPACT_BOARD, situation: sample.situations[0] ?? null, explored: {}, names: {} }
+        const seen = nodeOrderOf(mission.play.board(sample.self, context), sample.self.id)
+        return explainOptions(mission, sample)
+          .flatMap(({ explanation }) => nodeOrderOf(explanation.truth.board, sample.self.id))
+          .filter(pair => seen.includes(pair.replace(/^(\w+)(.+ )(\w+)$/, '$3$2$1')))
+      }),
+    )
+    expect(unique(swapped)).toEqual([])
   })
 }
