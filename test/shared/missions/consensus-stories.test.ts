@@ -133,12 +133,18 @@ describe('replicated-log', () => {
     expect(messySentences(replicatedLog, 7, ({ id }) => id === '1301')).toMatchInlineSnapshot(`
       [
         "Node E committed without a majority.",
-        "Node C sent entries 5 to 7. Node A already had entries at those indices, from another term.",
+        "Node C’s message included entries 5 to 7. Node A already had entries at those indices, from another term.",
         "Node A acknowledged the leader’s entry 5, but kept its own from another term.",
         "Nodes E and A had different entries at index 7, although their next entries had the same term.",
         "**Delete and accept.** At a conflict, the leader’s log wins.",
       ]
     `)
+  })
+
+  test('says that a follower had rejected the entry that it lacks', () => {
+    expect(messySentences(replicatedLog, 8, ({ id }) => id === '687')).toContainEqual(
+      expect.stringMatching(/had no entry there\. It had rejected an earlier message with that entry\.$/),
+    )
   })
 
   test('a what-if draws the acks that the leader counted, also one that overtook another', () => {

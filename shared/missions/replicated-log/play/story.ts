@@ -96,27 +96,50 @@ function createLabels(incident: LogIncident, t: Text): SequenceLabels<Replicated
   }
 }
 
-/** Compares an AppendEntries with the follower's term and log. It also names `subject`, which the lanes show. */
-function describeAppend(self: Self, from: string, body: AppendEntries, subject: Subject | null, text: Text): string {
+/** Says what a follower did with an earlier message that brought it the entry, if there was one. */
+function describeEarlierCarrier({ facts, node, decision }: LogIncident, subject: Subject, t: Text): string | null {
+  const past = facts.slice(0, decision.n)
+  const carriers = new Set(carriersOf(past, subject).map(({ message }) => message))
+  const move = past.findLast(fact => fact.kind === 'acted' && fact.node === node && carriers.has(fact.message ?? ''))
+  return move === undefined ? null : t.knowledge.handled({ isRejected: isAction(move, 'reject') })
+}
+
+/** Leads from the entries `first` to `last`, on which a follower decided, to the entry that the lanes show. */
+function describeShownEntry(
+  { disk: { log } }: Self,
+  incident: LogIncident,
+  body: AppendEntries,
+  [first, last]: readonly [number, number],
+  t: Text,
+): string | null {
+  const subject = subjectOf(incident)
+  if (subject === null) return null
+  const { index, entry } = subject
+  if (index === body.prevLog.index && log.length < index) return describeEarlierCarrier(incident, subject, t)
+  if (index >= first && index <= last) return null
+  if (index > last && index <= lastNewIndex(body)) return t.knowledge.carried({ index })
+  const isLacking = index < first && entry !== undefined && !isSameEntry(log[index - 1], entry)
+  return t.knowledge[isLacking ? 'lacked' : 'elsewhere']({ index })
+}
+
+/** Compares an AppendEntries with the follower's term and log. */
+function describeAppend(self: Self, incident: LogIncident, from: string, body: AppendEntries, text: Text): string {
   const { id: node, disk } = self
-  const t = text.knowledge
   const { log, term } = disk
   const { prevLog } = body
-  if (body.term < term) return t.staleAppend({ node, from })
-  function withSubject(sentence: string, first: number, last = first): string {
-    if (subject === null) return sentence
-    const { index, entry } = subject
-    if (index > last && index <= lastNewIndex(body)) return `${sentence} ${t.carried({ index })}`
-    const isLacking = index < first && entry !== undefined && !isSameEntry(log[index - 1], entry)
-    return isLacking ? `${sentence} ${t.lacked({ index })}` : sentence
+  const t = text.knowledge
+  function withShownEntry(sentence: string, first: number, last = first): string {
+    const sequel = describeShownEntry(self, incident, body, [first, last], text)
+    return sequel === null ? sentence : `${sentence} ${sequel}`
   }
+  if (body.term < term) return t.staleAppend({ node, from })
   if (!hasEntry(log, prevLog))
-    return withSubject(t.gap({ node, from, ...prevLog, isMissing: log.length < prevLog.index }), prevLog.index)
+    return withShownEntry(t.gap({ node, from, ...prevLog, isMissing: log.length < prevLog.index }), prevLog.index)
   const index = findConflict(log, body)
   if (index === null) return t.noConflict({ node, from })
   let last = index
   while (last < Math.min(log.length, lastNewIndex(body)) && log[last]?.term !== body.entriesTerm) last++
-  return withSubject(t[last === index ? 'conflict' : 'conflicts']({ node, from, index, last }), index, last)
+  return withShownEntry(t[last === index ? 'conflict' : 'conflicts']({ node, from, index, last }), index, last)
 }
 
 function describeKnowledge(self: Self, incident: LogIncident, t: Text): string {
@@ -125,7 +148,7 @@ function describeKnowledge(self: Self, incident: LogIncident, t: Text): string {
   const { node: from = '', body } = findTrigger(incident) ?? {}
   const values = { node, term: disk.term, nodes: peers.length + 1 }
   const subject = subjectOf(incident)
-  if (body?.kind === 'append-entries') return describeAppend(self, from, body, subject, t)
+  if (body?.kind === 'append-entries') return describeAppend(self, incident, from, body, t)
   if (body?.kind === 'request-vote') {
     if (mistake !== null && mistake.code !== 'outdatedCandidate') return describeVoter(self, from, body.term, t.raft)
     return t.knowledge.logs({ node, from, hasSameTerm: body.lastLog.term === lastEntryId(disk.log).term })

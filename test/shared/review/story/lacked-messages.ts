@@ -125,7 +125,7 @@ function isExplained(arrow: MessageArrow, { sentence, note, diagram, untilMs }: 
   const isNamed = (text: string): boolean =>
     text.includes('inbox') &&
     (text.match(/\w*\d+/g) ?? []).some(id => isAmong(id, arrow.label) || isEntryIn(arrow.label, Number(id)))
-  return isErased || isNamed(state?.label ?? '') || /inbox/.test(`${sentence} ${note}`)
+  return isErased || isNamed(state?.label ?? '') || /inbox|had (rejected|accepted)/.test(`${sentence} ${note}`)
 }
 
 function arrivalsAt(node: NodeId, { messages }: SequenceDiagram, untilMs: SimMs): MessageArrow[] {
