@@ -88,6 +88,12 @@ describe('the diagram of a decision', { tags: 'slow' }, () => {
     expect(marks).toMatchObject([{ kind: 'correct', atMs: late.answeredAtMs }])
   })
 
+  test('has fewer messages in a smaller pane', () => {
+    const countIn = (size: typeof PANE): number =>
+      drawAnswers('quorum-store', size).flatMap(({ diagram }) => diagram.messages).length
+    expect(countIn(PHONE_PANE)).toBeLessThan(countIn(PANE))
+  })
+
   test('fits a phone without scrolling', () => {
     for (const { diagram } of drawAnswers('quorum-store', PHONE_PANE)) {
       const { width, height, scale } = layoutSequence(diagram, { ...PHONE_PANE, isCompact: true })
