@@ -269,7 +269,7 @@ export class ReplayDiagrams {
     return prompt === undefined ? [] : [prompt]
   }
 
-  /** Returns the context of a decision without its verdict. A Wait names no subject, so its card's options supply it. */
+  /** Returns the context of a decision without its verdict. A Wait takes its subject from its card. */
   #contextOfCard(source: NodeDecision): IncidentContext {
     const { mission } = this.#round
     const trace = this.#trace

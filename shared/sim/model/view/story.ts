@@ -63,7 +63,7 @@ export interface Statement<S extends MissionTypes = MissionTypes> {
 export interface MissionStory<S extends MissionTypes = MissionTypes> {
   /**
    * Returns labels that show only what the incident is about, such as one key. A protocol that has logical clocks
-   * shows them if the incident is about them. `clocks` asks for them in any case: on the messages, or also on the lanes.
+   * shows them if the incident is about them. `clocks` asks for them in any case: on messages, or also on lanes.
    */
   labels(incident: IncidentContext<S>, options?: { clocks: 'messages' | 'lanes' }): SequenceLabels<S>
   /** Set if each retry makes work for its receiver, so that a diagram must not leave out repeated attempts. */

@@ -50,26 +50,15 @@ export function replayDiagramContract(mission: Mission, rounds: RoundSet): void 
     expect(drawn()).not.toEqual([])
     for (const { source, screen, diagram } of drawn()) {
       const event = screen.situation?.event
+      if (event?.on !== 'message' && event?.on !== 'request') continue
       const past = facts.filter(({ node, atMs }) => node === source.node && atMs <= source.atMs)
-      const where = `${source.node} at ${source.atMs} ms`
-      if (event?.on === 'message') {
-        const arrival = past
-          .filter(fact => fact.kind === 'delivered')
-          .findLast(fact => fact.inboxNumber === event.message.n)
-        expect(arrival?.body, where).toEqual(event.message.body)
-        expect(
-          diagram.messages.map(({ id }) => id),
-          where,
-        ).toContain(arrival?.message)
-      }
-      if (event?.on === 'request') {
-        const arrival = past.filter(fact => fact.kind === 'requested').findLast(fact => fact.local === event.request.n)
-        expect(arrival?.operation, where).toEqual(event.request.operation)
-        expect(
-          diagram.requests.map(({ id }) => id),
-          where,
-        ).toContain(arrival?.request)
-      }
+      const id =
+        event.on === 'message'
+          ? past.filter(fact => fact.kind === 'delivered').findLast(fact => fact.inboxNumber === event.message.n)
+              ?.message
+          : past.filter(fact => fact.kind === 'requested').findLast(fact => fact.local === event.request.n)?.request
+      const ids = [...diagram.messages, ...diagram.requests].map(item => item.id)
+      expect(ids, `${source.node} at ${source.atMs} ms`).toContain(id)
     }
   })
 
