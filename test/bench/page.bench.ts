@@ -7,10 +7,11 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { NOISE } from './baseline.ts'
 import type { Metric } from './baseline.ts'
 import { benchCommand, missionOption, report, selectMissions } from './command.ts'
-import { measureReferenceMs } from './measure.ts'
+import { measureReferenceMs, percentile } from './measure.ts'
 import { launchBrowser } from './page/browser.ts'
 import { measureChallengeRuns } from './page/challenges.ts'
 import { measurePuzzleEdits } from './page/puzzles.ts'
+import { measureMoments } from './page/replay.ts'
 import { measureResponses } from './page/response.ts'
 import { CHART_MS, measureStory } from './page/story.ts'
 import { measureWeights } from './page/weight.ts'
@@ -18,6 +19,7 @@ import { forkBenchProcess, serve, SERVE } from './server-process.ts'
 import { nextMessage } from '../helpers/next-message.ts'
 
 const STORY_MS_MAX = 2_000
+const MOMENT_MS_MAX = 100
 const EDIT_MS_MAX = 100
 const RUN_MS_MAX = { medianMs: 1_000, worstMs: 3_000, frameMs: 200 }
 /** A press waits for the next poll of the projector, which may take about this many reference loops. */
@@ -42,6 +44,15 @@ const TIMED_PARTS = {
       yield { name: `${story} of another cluster, ms from the press`, value: otherClusterMs, goal, tolerance: ONE_POLL }
       yield { name: `${story} on the replay page, ms from the navigation`, value: replayMs, goal }
     }
+  },
+  async *replay(browser, url, missions) {
+    const goal = MOMENT_MS_MAX
+    for (const mission of missions)
+      for await (const { view, direction, timesMs } of measureMoments(browser, url, mission)) {
+        const name = `${mission.id}: ${view}, ${direction}`
+        yield { name: `${name}, median ms`, value: percentile(timesMs, 50), goal, tolerance: NOISE.wallClock }
+        yield { name: `${name}, 95th percentile ms`, value: percentile(timesMs, 95), goal }
+      }
   },
   async *puzzles(browser, url) {
     for await (const { id, medianMs, worstMs } of measurePuzzleEdits(browser, url)) {
@@ -88,6 +99,7 @@ async function measure(): Promise<void> {
         'weight',
         'response',
         'story',
+        'replay',
         'puzzles',
         'challenges',
       ] as const),
