@@ -27,7 +27,7 @@ const STANDALONE_PAGES = [
   'homework',
 ]
 /** The pages that need a class. At their addresses, the start page's script explains how to get a live class. */
-const CLASS_PAGES = ['instructor', 'projector', 'play', 'grades', 'report', 'preflight', 'privacy']
+const CLASS_PAGES = ['instructor', 'projector', 'play', 'grades', 'preflight', 'privacy']
 
 /** Bundles a file of `client/offline` as a classic script. `constants` replace global names. */
 const bundle = (name: string, constants = {}) =>

@@ -5,9 +5,6 @@ import { pathTo } from '../navigation/paths.ts'
 import { findSavedClass, saveClass } from '../storage/saved-classes.ts'
 import { KEYS_HEADER } from '#shared/wire/headers.ts'
 
-/** URL fragment that opens a report at the reader's own seat. */
-export const OWN_SEAT_HASH = '#own'
-
 /** `story` is the one that the class discussed, if it came from this recording. */
 type InfoWithStory = RecordingInfo & { story?: StoredStory }
 

@@ -3,14 +3,13 @@ import { loadChallenge } from '#shared/challenges/registry.ts'
 import { texts as joinText } from '#text/join'
 import { texts as preflightText } from '#text/preflight'
 import { openClassAt } from '../server/harness/classroom.ts'
-import { mockRecordingsApi, encodeClassRecordings } from '../e2e/replay/report-class.ts'
 import { runSetting } from '../e2e/challenges/steps.ts'
 import { goOn, messageButton } from '../e2e/puzzles/steps.ts'
 import type { TourContext } from './tour-context.ts'
 
 /**
- * Tours the pages that need no running class: the join page, invalid codes and keys, the lab, puzzles, preflight,
- * replay and report.
+ * Tours the pages that need no running class: the join page, invalid codes and keys, the lab, puzzles, preflight
+ * and replay.
  */
 export async function tourStandalonePages(tour: TourContext): Promise<void> {
   const { url, capture, visit } = tour
@@ -45,7 +44,6 @@ export async function tourStandalonePages(tour: TourContext): Promise<void> {
     ['lab', '/lab', '.curve'],
     ['replay-empty', '/replay', '#app h1'],
     ['replay-unknown', '/replay/none', 'text=no recording under this address'],
-    ['report-open', '/report', 'text=A report on a round'],
     ['styleguide', '/styleguide.html?still', '[data-part="fog"]'],
   ] as const) {
     await page.goto(url + path)
@@ -54,7 +52,6 @@ export async function tourStandalonePages(tour: TourContext): Promise<void> {
   }
   await tourPuzzles(tour, page)
   await tourChallenge(tour, page)
-  await tourReports(tour, page)
 
   await preflight.getByRole('button', { name: preflightText.copy }).waitFor()
   await capture('preflight-done', preflight)
@@ -92,24 +89,4 @@ async function tourChallenge({ url, capture, captureLight }: TourContext, page: 
   await runSetting(page, challenge, challenge.solution)
   await captureLight('challenge-won', page)
   await capture('challenge-won', page)
-}
-
-/** Tours the report: the instructor's cluster, node and class views, the student's view and the print layout. */
-async function tourReports({ url, capture }: TourContext, page: Page): Promise<void> {
-  const texts = encodeClassRecordings()
-  for (const viewer of ['student', 'instructor'] as const) {
-    await mockRecordingsApi(page, texts, viewer)
-    await page.goto(`${url}/report/heron`)
-    await page.getByRole('heading', { name: 'Heron, round 2' }).waitFor()
-    await capture(`report-${viewer}`, page)
-    if (viewer === 'student') continue
-    await page.getByRole('radio', { name: 'A', exact: true }).click()
-    await capture('report-seat', page)
-    await page.getByRole('radio', { name: 'Whole class' }).click()
-    await page.locator('.report-class tbody tr').nth(2).waitFor()
-    await page.locator('.report > main .notice').waitFor({ state: 'detached' })
-    await capture('report-class', page)
-    await page.emulateMedia({ media: 'print' })
-    await capture('report-paper', page, false, [])
-  }
 }

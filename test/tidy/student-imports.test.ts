@@ -44,7 +44,7 @@ function findMissionImports(entry: string): string[] {
 }
 
 describe('missions in pages', () => {
-  test.each(['join', 'play', 'solo', 'replay', 'report', 'projector'])('the %s page imports none directly', page => {
+  test.each(['join', 'play', 'solo', 'replay', 'projector'])('the %s page imports none directly', page => {
     const entry = `client/pages/${page}/main.tsx`
     expect(importsOf(entry)).not.toEqual([])
     expect(findMissionImports(entry)).toEqual([])

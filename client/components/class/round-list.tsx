@@ -23,22 +23,16 @@ export interface RoundListProps {
   children?: ComponentChildren
 }
 
-/** Links to the replay and the report of the recording `id`, which the cluster `name` played. */
-export function ClusterLinks({ id, name, round }: { id: string; name: string; round: number }) {
-  const values = { cluster: name, n: round }
+/** Links to the replay of the recording `id`, which the cluster `name` played. */
+export function ClusterReplayLink({ id, name, round }: { id: string; name: string; round: number }) {
   return (
-    <>
-      <NewTabLink href={pathTo(`/replay/${id}`)} aria-label={texts.replayOf(values)}>
-        {texts.replay}
-      </NewTabLink>
-      <NewTabLink href={pathTo(`/report/${id}`)} aria-label={texts.reportOf(values)}>
-        {texts.report}
-      </NewTabLink>
-    </>
+    <NewTabLink href={pathTo(`/replay/${id}`)} aria-label={texts.replayOf({ cluster: name, n: round })}>
+      {texts.replay}
+    </NewTabLink>
   )
 }
 
-/** Lists the rounds of a class, latest first, with links to each cluster's replay and report. */
+/** Lists the rounds of a class, latest first, with a link to each cluster's replay. */
 export function RoundList({ code, secret, beforeRound = Infinity, header, children }: RoundListProps) {
   const [rounds, setRounds] = useState<readonly PlayedRound[] | RoundsFailure | null>(null)
   const [attempts, setAttempts] = useState(0)
@@ -83,7 +77,7 @@ export function RoundList({ code, secret, beforeRound = Infinity, header, childr
               {clusters.map(({ id, name }) => (
                 <li key={id}>
                   <b>{name}</b>
-                  <ClusterLinks id={id} name={name} round={round} />
+                  <ClusterReplayLink id={id} name={name} round={round} />
                 </li>
               ))}
             </ul>

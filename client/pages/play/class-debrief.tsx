@@ -2,12 +2,10 @@ import { useState } from 'preact/hooks'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { MissionConceptCardLinks } from '../../components/cards/card-links.tsx'
-import { Button, NewTabLink } from '../../components/controls.tsx'
+import { Button } from '../../components/controls.tsx'
 import { OpenHomeworkList, WorkLinks } from '../../components/homework/open-homework.tsx'
 import { ClassSheetLinks } from '../../components/sheets/class-sheet-links.tsx'
 import { formatClusterResult } from '#shared/describe/results.ts'
-import { OWN_SEAT_HASH } from '../../api/recording-info.ts'
-import { pathTo } from '../../navigation/paths.ts'
 import { getMissionIfLoaded } from '../../loader/missions.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { describeLoadState } from '../../model/load-state.ts'
@@ -76,14 +74,7 @@ export function ClassDebrief({ game, lobby, work }: { game: StudentSession; lobb
   const extras = (
     <>
       {mission !== null && <DiscussionQuestions mission={mission} />}
-      {recording !== null && (
-        <>
-          <p>
-            <NewTabLink href={pathTo(`/report/${recording.id}${OWN_SEAT_HASH}`)}>{texts.inClass.report}</NewTabLink>
-          </p>
-          <ClassSheetLinks code={game.code} mission={missionId} />
-        </>
-      )}
+      {recording !== null && <ClassSheetLinks code={game.code} mission={missionId} />}
       <MissionConceptCardLinks mission={missionId} />
       {work && <OpenHomeworkList {...work} />}
       {lobby.roundNumber > 1 && <OwnRounds game={game} beforeRound={lobby.roundNumber} />}

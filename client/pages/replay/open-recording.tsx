@@ -1,4 +1,4 @@
-// What the replay and the report show until their recording has loaded.
+// What the replay shows until its recording has loaded.
 
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { Button, FilePicker, Notice } from '../../components/index.ts'

@@ -1,11 +1,11 @@
 import { Option } from '@commander-js/extra-typings'
 import type { Command } from '@commander-js/extra-typings'
+import { terminalSafeJson } from '#shared/export/format.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { replay } from '#shared/recording/replay.ts'
 import { buildReport } from '#shared/review/report/index.ts'
 import { metricGroups, seatMetricRows, formatMetricValue } from '#shared/review/report/metric-rows.ts'
 import type { MetricRow } from '#shared/review/report/metric-rows.ts'
-import { reportJson } from '#shared/review/report/names.ts'
 import type { MissionMetric, Report } from '#shared/review/report/report.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts as t } from '#text/report-metrics'
@@ -61,7 +61,7 @@ function runReport(file: string, options: OptionsOf<typeof declareReport>): Comm
   const report = buildReport(replayed, mission)
   const status = report.isVerified ? 0 : 1
   const notes = replayWarnings(replayed)
-  const lines = format === 'json' ? [reportJson({ report, recordingInfo: null })] : formatReport(report, mission)
+  const lines = format === 'json' ? [terminalSafeJson(report)] : formatReport(report, mission)
   const parts = lines.map(line => `${line}\n`)
   if (outputFile === undefined) return format === 'text' ? { lines, notes, status } : { parts, notes, status }
   writeChunks(outputFile, parts)
@@ -88,7 +88,7 @@ function formatReport(report: Report, mission: Mission): string[] {
     ...(report.result === null ? [t.noResult] : formatResult(report.result)),
     '',
     ...formatIncidents(report.incidents, report.violations.length),
-    ...metricGroups([report]).flatMap(({ title, lines }) => [
+    ...metricGroups(report).flatMap(({ title, lines }) => [
       '',
       title,
       ...indented(formatTable(lines.map(line => [line.label, formatValue(line)]))),

@@ -18,14 +18,17 @@ const API_PATHS = /^\/(?:api|assets|matchmake|servers)(?:\/|$)/i
 /** Paths with another server's route, or with a prefix that is not this server's base path. */
 const MISROUTED_PATHS = /^\/servers\/|^(?!\/api\/)\/.+\/(?:api|matchmake|servers)\//
 const PAGE_PATHS =
-  /^\/(?:(play|instructor|projector|course|lab|puzzles|challenge|solo|cards|sheet|grades|homework|preflight|privacy|styleguide|demo|demo-view)|(replay|report)(?:\/[^/]+)?)(?:\.html|\/)?$/i
+  /^\/(?:(play|instructor|projector|course|lab|puzzles|challenge|solo|cards|sheet|grades|homework|preflight|privacy|styleguide|demo|demo-view)|(replay)(?:\/[^/]+)?)(?:\.html|\/)?$/i
+/** Up to version 2.0, a round also had a report page, at the same addresses as its replay. */
+const REPORT_PATHS = /^\/report(?:\/[^/]+)?(?:\.html|\/)?$/i
 
 /** The pages that the public link serves. */
 const STUDENT_PAGES =
-  /^(?:index|missing|play|sheet|homework|replay|report|course|puzzles|challenge|solo|cards|lab|preflight|privacy)$/
+  /^(?:index|missing|play|sheet|homework|replay|course|puzzles|challenge|solo|cards|lab|preflight|privacy)$/
 
 /** Returns whether a path collides with one of the server's routes, and so cannot be the base path. */
-export const isReservedPath = (path: string): boolean => API_PATHS.test(path) || PAGE_PATHS.test(path)
+export const isReservedPath = (path: string): boolean =>
+  [API_PATHS, PAGE_PATHS, REPORT_PATHS].some(paths => paths.test(path))
 
 /** Returns a build id: a hash of the asset file names in `dist`. Servers of the same version have the same id. */
 export function computeBuildId(dist: string): string {
@@ -53,14 +56,14 @@ export function pageRoutes(router: Express, { dist, build, basePath, publicLink 
     publicLink === undefined
       ? ''
       : `<meta name="${PUBLIC_LINK_META}" content="${publicLink.listenerId}" data-permanent="${publicLink.isPermanent}">`
+  const rootUrlFor = ({ path }: Request): string =>
+    basePath === undefined
+      ? '../'.repeat(Math.min(STEPS_UP_MAX, path.slice(1).split('/').length - 1)) || './'
+      : `${basePath}/`
   const send = async (name: string, request: Request, response: Response): Promise<void> => {
     if (publicLink !== undefined && !STUDENT_PAGES.test(name)) return send('missing', request, response.status(404))
     const html = await readFile(join(dist, `${name}.html`), 'utf8').catch(() => null)
     if (html === null) return sendNotFound(response)
-    const rootUrl =
-      basePath === undefined
-        ? '../'.repeat(Math.min(STEPS_UP_MAX, request.path.slice(1).split('/').length - 1)) || './'
-        : `${basePath}/`
     // The demo page frames this one, which can reach neither a real class nor the browser's storage.
     const mayBeFramed = name === 'demo-view'
     const inlineScripts = html.match(/(?<=<script>).*?(?=<\/script>)/gs) ?? []
@@ -68,7 +71,7 @@ export function pageRoutes(router: Express, { dist, build, basePath, publicLink 
     response.setHeader('Cache-Control', 'no-cache').vary('Accept-Encoding').type('html')
     const page = html
       .replace('</head>', `<link rel="home" href="./"><meta name="build" content="${build}">${linkMeta}</head>`)
-      .replaceAll('="./', `="${rootUrl}`)
+      .replaceAll('="./', `="${rootUrlFor(request)}`)
     if (request.acceptsEncodings('gzip') === false) response.send(page)
     else response.setHeader('Content-Encoding', 'gzip').send(await promisify(gzip)(page))
   }
@@ -78,6 +81,11 @@ export function pageRoutes(router: Express, { dist, build, basePath, publicLink 
   router.get(PAGE_PATHS, (request, response) =>
     send(String(request.params[0] ?? request.params[1]).toLowerCase(), request, response),
   )
+  // A browser keeps the fragment across a redirect.
+  router.get(REPORT_PATHS, (request, response) => {
+    const query = /\?.*/.exec(request.url)?.[0] ?? ''
+    response.redirect(`${rootUrlFor(request)}replay${request.path.slice('/report'.length)}${query}`)
+  })
   router.get('/favicon.ico', (_request, response) => void response.status(204).end())
   // Also accept characters that no code contains. The page drops them, so the student sees which ones to correct.
   router.get('/:code', (request, response, next) =>

@@ -163,14 +163,6 @@ export const countMoves = (decisions: readonly NodeDecision[]): MoveCounts => ({
   late: decisions.filter(({ kind }) => kind === 'late').length,
 })
 
-/** Adds up counts of moves. */
-export const sumMoves = (counts: readonly MoveCounts[]): MoveCounts => ({
-  right: sumBy(counts, ({ right }) => right),
-  wrong: sumBy(counts, ({ wrong }) => wrong),
-  unsafe: sumBy(counts, ({ unsafe = 0 }) => unsafe),
-  late: sumBy(counts, ({ late }) => late),
-})
-
 /** Returns a seat's counts and its first few unsound decisions. */
 export const summarizeQuality = ({ decisions }: SeatDecisionQuality): QualitySummary => ({
   moves: countMoves(decisions),

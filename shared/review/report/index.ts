@@ -6,7 +6,6 @@ import type { NodeDecision } from '../../analysis/decisions/decision.ts'
 import { versionsOf } from '../../recording/replay.ts'
 import type { ReplayResult } from '../../recording/replay.ts'
 import { computeResultInSteps } from '../../analysis/round-result.ts'
-import type { ResultWatcher } from '../../analysis/round-result.ts'
 import { isListed, watchCoverage } from '../../analysis/invariant-coverage.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { Mission } from '../../sim/model/mission.ts'
@@ -26,9 +25,6 @@ import { watchSkew } from './skew.ts'
 import { invariantName } from '../../describe/invariant-name.ts'
 import { isPlayable } from '../../sim/model/stages.ts'
 
-/** Number of facts processed between yields, so that the page stays responsive. */
-const FACTS_PER_SLICE = 2_000
-
 /** Returns the wrong answers among the decisions at a seat. `own` are the decisions of its last student. */
 const wrongAnswersOf = (
   mission: Mission,
@@ -46,15 +42,10 @@ const wrongAnswersOf = (
   })
 
 /**
- * Builds the report of a replayed round incrementally. A replay from cached facts (`fromCache`) has no result,
- * causes or moves, because judging a move needs the node's state.
- * Passing the round's `evaluation` saves a replay.
+ * Builds the report of a replayed round. A replay from cached facts (`fromCache`) has no result, causes or moves,
+ * because judging a move needs the node's state.
  */
-export function* buildReportInSteps(
-  replayed: ReplayResult,
-  mission: Mission,
-  evaluation: ResultWatcher | null = null,
-): Generator<void, Report, void> {
+export function buildReport(replayed: ReplayResult, mission: Mission): Report {
   const { recording, facts, endMs, fromCache } = replayed
   const { header } = recording
   const { nodes, settings } = header
@@ -65,21 +56,20 @@ export function* buildReportInSteps(
   const seats = watchSeats(recording, facts)
   const coverage = watchCoverage(mission, recording.header)
   const folds = createMetricFolds(mission, recording.header)
-  for (const [at, fact] of facts.entries()) {
+  for (const fact of facts) {
     for (const watch of [requests, loadWatcher, uptime, skew, seats, coverage]) watch.onFact(fact)
     foldMissionMetrics(folds, fact)
-    if (at % FACTS_PER_SLICE === 0) yield
   }
   // A round of another version may replay exactly, and yet have been judged by other rules.
   const watcher =
     fromCache || replayed.version === 'other' || !isPlayable(settings)
       ? null
-      : (evaluation ?? (yield* computeResultInSteps(recording, mission, endMs)))
+      : runToCompletion(computeResultInSteps(recording, mission, endMs))
   const quality = watcher?.quality.result() ?? []
   const incidents =
     watcher === null
       ? untracedIncidents(replayed.violations).map(incident => toReportedIncident(incident, mission))
-      : yield* reportIncidentsInSteps(watcher, mission)
+      : runToCompletion(reportIncidentsInSteps(watcher, mission))
   const requestMetrics = requests.result(endMs)
   const loadMetrics = loadWatcher.result(endMs)
   const uptimeMetrics = uptime.result(endMs)
@@ -159,7 +149,3 @@ export function* buildReportInSteps(
     }),
   }
 }
-
-/** Builds the report synchronously. */
-export const buildReport = (replayed: ReplayResult, mission: Mission): Report =>
-  runToCompletion(buildReportInSteps(replayed, mission))

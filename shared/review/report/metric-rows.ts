@@ -1,18 +1,12 @@
 import { language } from '#language'
 import { texts as t } from '#text/report-metrics'
 import { ERROR_CAUSES } from '../../analysis/load.ts'
-import { sumMoves } from '../../analysis/decisions/decision-quality.ts'
 import { percentServed } from '../../sim/model/availability.ts'
 import type { Severity } from '../../sim/model/facts.ts'
-import { sumBy } from '../../util/arithmetic.ts'
-import { aggregateMetrics } from './class-metrics.ts'
 import type { Report, SeatReport, MaxAndMean } from './report.ts'
 import { formattersFor } from '../../i18n/formatters.ts'
 
-/**
- * A labelled metric of a report. The report page and the command line are both built from these rows. An
- * `ms` value is an integer, and a `percent` value is from 0 to 100.
- */
+/** A labelled metric of a report. An `ms` value is an integer, and a `percent` value is from 0 to 100. */
 export interface MetricRow {
   key: string
   label: string
@@ -52,24 +46,11 @@ function lagRows(metricRow: RowBuilder<'behindMax' | 'behindMean'>, lag: MaxAndM
   ].map(row => (unit === undefined ? row : { ...row, label: t.counted({ label: row.label, unit }) }))
 }
 
-/** Adds up the causes, violations and moves of reports. Returns null if one of them has no result. */
-export function totalResult(reports: readonly Report[]) {
-  const results = reports.flatMap(({ result }) => result ?? [])
-  if (results.length < reports.length) return null
-  return {
-    causes: sumBy(results, ({ safety }) => safety.causes),
-    violations: sumBy(results, ({ safety }) => safety.violations),
-    moves: sumMoves(results.map(({ moves }) => moves)),
-  }
-}
-
-/** Returns the grouped metrics of one cluster or of several combined. Needs at least one report. */
-export function metricGroups(reports: readonly Report[]): MetricGroup[] {
+/** Returns the grouped metrics of a report's cluster. */
+export function metricGroups({ metrics, result, labels, seats, violations }: Report): MetricGroup[] {
   const { clients, errors, upShare, runningShare, leaderless, replicationLag, queue, missedHeartbeats, skewMs } =
-    aggregateMetrics(reports)
-  const total = totalResult(reports)
+    metrics
   const { why } = t
-  const labels = reports[0]?.labels
   const noLatencyReason = clients === null ? why.noClients : why.nobodyAnswered
   const metricRow = createRowBuilder(t.lines, labels)
   const group = (key: keyof typeof t.groups, lines: readonly MetricRow[]): MetricGroup => ({
@@ -77,8 +58,7 @@ export function metricGroups(reports: readonly Report[]): MetricGroup[] {
     title: labels?.[key] ?? t.groups[key],
     lines,
   })
-  const hasStudents = reports.some(({ seats }) => seats.some(({ playedBy }) => playedBy !== 'bot'))
-  const violations = reports.flatMap(report => report.violations)
+  const hasStudents = seats.some(({ playedBy }) => playedBy !== 'bot')
   return [
     group('result', [
       metricRow(
@@ -87,11 +67,11 @@ export function metricGroups(reports: readonly Report[]): MetricGroup[] {
         'percent',
         clients === null ? why.noClients : why.nobodyDone,
       ),
-      metricRow('causes', total?.causes ?? null, 'count', why.factsOnly),
-      metricRow('unsafe', total?.violations ?? null, 'count', why.factsOnly),
+      metricRow('causes', result?.safety.causes ?? null, 'count', why.factsOnly),
+      metricRow('unsafe', result?.safety.violations ?? null, 'count', why.factsOnly),
       ...MOVE_ROWS.map(([key, kind]) =>
         hasStudents
-          ? metricRow(key, total?.moves[kind] ?? null, 'count', why.factsOnly)
+          ? metricRow(key, result?.moves[kind] ?? null, 'count', why.factsOnly)
           : metricRow(key, null, 'count', why.noStudents),
       ),
     ]),

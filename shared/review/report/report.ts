@@ -155,7 +155,7 @@ export interface SeatReport {
   refused: number
   /** Null if no student played the seat, or if the report is based on cached facts. */
   quality: QualitySummary | null
-  /** The student's own score. Null without `quality`, unless `visibleSeats` has found a stored one. */
+  /** The student's own score. Null without `quality`. */
   score: StudentScore | null
   /** In time order. Empty if the report is based on cached facts. */
   wrongAnswers: readonly WrongAnswer[]

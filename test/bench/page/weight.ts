@@ -90,14 +90,12 @@ async function weighPages(browser: Browser, url: string, clock: TestClock): Prom
   const id = await until('the recording', () => instructor.all('recordings').at(-1)?.recordings[0]?.id)
   const replay = await open(browser, `${url}/replay/${id}`)
   await replay.page.locator('.replay-panes').waitFor()
-  const report = await open(browser, `${url}/report/${id}`)
-  await report.page.locator('.report-head').first().waitFor()
   const homework = await open(browser, url + (await createClassWithHomework(url, { mission: MISSION_ID })).path)
   await homework.page.getByLabel('Your name').fill('Ana')
   await press(homework.page, 'Start the round')
   await leaveBriefing(homework.page)
   await waitForCanvas(homework.page)
-  const others = Object.entries({ projector, replay, report, homework }).map(async ([name, visit]) => {
+  const others = Object.entries({ projector, replay, homework }).map(async ([name, visit]) => {
     const files = await visit.close()
     const scripts = files.filter(file => file.endsWith('.js') && !read(file).includes(PHASER_MARKER))
     return [weigh(`/${name}, script without Phaser`, scripts, KB_MAX.script), weigh(`/${name}, all assets`, files)]

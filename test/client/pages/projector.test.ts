@@ -1,6 +1,5 @@
 import { expect, test } from 'vitest'
 import { NEEDLESS, unsafe } from '#shared/sim/model/mistake.ts'
-import { initialView } from '#client/pages/report/document.tsx'
 import {
   describeBrokenAssumption,
   describeLargeClass,
@@ -12,7 +11,6 @@ import {
 import { noteOf } from '#client/pages/projector/chart-layout.ts'
 import { ServedShares } from '#client/pages/projector/served-shares.tsx'
 import { ClusterResult } from '#client/screens/debrief/result.tsx'
-import type { VisibleSeat } from '#shared/review/report/names.ts'
 import { missions } from '#shared/missions/index.ts'
 import { INITIAL_RESULT } from '../../shared/analysis/results.ts'
 
@@ -94,16 +92,6 @@ test('asks about liveness if every cluster was safe in a mission that discusses 
 test('counts the lucky clusters of a large class', () => {
   const lucky = { ...result, safety: { ...result.safety, isLucky: true } } as const
   expect(describeLargeClass([lucky, safe, result])).toContain('Safe by luck: 1.')
-})
-
-test("opens the report at the student's own seat only for the own-seat link", () => {
-  const seats = ['A', 'B'].map(node => ({
-    seat: { node },
-    name: null,
-    isOwn: node === 'B',
-  })) as unknown as VisibleSeat[]
-  expect(initialView('#own', seats)).toEqual({ node: 'B' })
-  expect([initialView('', seats), initialView('#own', seats.slice(0, 1))]).toEqual(['cluster', 'cluster'])
 })
 
 test('warns that availability is not comparable if only one round had extra faults', () => {

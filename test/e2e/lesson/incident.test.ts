@@ -118,10 +118,6 @@ describe.skipIf(isMissing('headless'))('one mistake of a messy class', () => {
     for (const row of ['.past-round', '.past-vote'])
       expect(await view.locator(`${row} a`).first().getAttribute('href')).toBe(link)
 
-    await view.goto(`${app.served.url}/report/${recordings[0]?.id}`)
-    expect(await readSummary(view.locator('.report-incident')), 'the report').toEqual(account)
-    expect(await view.locator('.report-incident a').first().getAttribute('href')).toBe(link)
-
     await view.goto(`${app.served.url}${link}`)
     expect(await readStory(await openStory(view)), 'the replay').toEqual(account)
   })

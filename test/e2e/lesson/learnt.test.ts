@@ -63,17 +63,4 @@ describe.skipIf(isMissing('headless'))('a class in which 40% and then 10% reply 
     for (const { made, met, timesMade } of tallies.map(tally => tally.replyBeforeQuorum))
       expect(workbook['Mistakes']?.join()).toContain(`,Replied before a quorum,${made.size},${met.size},${timesMade},`)
   })
-
-  test("has who made which mistake in a cluster's report, with links to the replay", async () => {
-    const [recording] = await store.listRecordings(CODE)
-    const page = await app.visit(`/instructor#${CODE}.${SECRET}`)
-    await page.locator('.frame-next').waitFor()
-    await page.goto(`${app.served.url}/report/${recording?.recordingId}`)
-    const group = page.locator('.report-mistakes details', { hasText: 'Replied before a quorum' })
-    await group.getByText(/\d+ times, by A \(Student 1\)/).click()
-    expect(await findAxeViolations(page)).toEqual([])
-    await expectLayoutFits(page, SIZES, false)
-    const link = await group.getByRole('link').last().getAttribute('href')
-    expect(link).toMatch(new RegExp(`^/replay/${recording?.recordingId}#decision=\\d+$`))
-  })
 })

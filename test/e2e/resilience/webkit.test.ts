@@ -87,7 +87,7 @@ describe.skipIf(isMissing('webkit'))('WebKit', () => {
     await expectText('main')
   })
 
-  test('shows the practice, replay, report, projector view and instructor view', async () =>
+  test('shows the practice, replay, projector view and instructor view', async () =>
     playFullRound(await openForTest(), app.served.url, clock))
 
   test.each([

@@ -32,7 +32,7 @@ export const expectDebrief = (browser: BrowserDriver): Promise<void> => createEx
 
 /**
  * Smoke test of a full round: a student joins, becomes a candidate, sees the debrief and opens the replay with its
- * forks. Then the report, projector view and instructor view are opened. No page may show an error. Saves a screenshot
+ * forks. Then the projector view and instructor view are opened. No page may show an error. Saves a screenshot
  * of each step if `screenshotDir` is given.
  */
 export async function playFullRound(
@@ -83,8 +83,6 @@ export async function playFullRound(
   await expectText('.moment-card')
   await browser.click('[data-side="truth"] [role="radio"]:nth-child(2)')
   await expectText('.replay-diagram .seq-drawing')
-  await browser.goto(`${url}/report/${id}`)
-  await expectText('main table')
   await browser.goto(`${url}/projector#${code}.${(await instructor.first('instructorWelcome')).links?.projector}`)
   await expectText('.projector-chart h1')
   await startRound(instructor, 3)

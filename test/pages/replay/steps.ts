@@ -1,4 +1,4 @@
-// Steps that the page tests of the replay and the report share.
+// Steps that the page tests of the replay share.
 
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'

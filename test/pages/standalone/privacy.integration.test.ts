@@ -55,7 +55,7 @@ describe('data retention and deletion', () => {
     const tab = await join()
     await tab.goto(`/instructor#${code}.${secret}`)
     await tab.find('.instructor-lobby')
-    for (const path of ['/lab', '/puzzles', '/course', '/solo?mission=cap', '/replay', '/report', '/privacy?lang=en']) {
+    for (const path of ['/lab', '/puzzles', '/course', '/solo?mission=cap', '/replay', '/privacy?lang=en']) {
       await tab.goto(path)
       expect(tab.window.document.cookie).toBe('')
     }
@@ -87,14 +87,12 @@ describe('data retention and deletion', () => {
     expect(view.profile.localStorage.getItem('netsplit-host-classes')).toBe('[]')
   })
 
-  test('links from a report to its class, where names can be removed while the rounds remain', async () => {
+  test('lets the names of a closed class be removed while the rounds remain', async () => {
     const { code, secret, instructor, recordings, openView } = await playClass(site)
     const fetchInfo = () => fetchRecordingInfo(site.url, recordings[0]!, secret)
     await expectOk(instructor.command({ kind: 'close' }))
     const tab = await openView()
     await tab.findControl('button', retention.names)
-    await tab.goto(`/report/${recordings[0]}`)
-    await tab.click('link', retention.title)
     await tab.click('radio', retention.year)
     await tab.find('[aria-checked="true"]', retention.year)
     await tab.click('button', retention.names)

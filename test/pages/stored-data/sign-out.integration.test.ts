@@ -56,9 +56,9 @@ describe('signing out', () => {
     const { opened, recordings } = await playShortRound(site)
     const tab = await site.visit(`/instructor#${opened.code}.${opened.secret}`)
     await tab.find('.frame')
-    for (const path of ['/', '/privacy', '/instructor', `/replay/${recordings[0]}`, `/report/${recordings[0]}`]) {
+    for (const path of ['/', '/privacy', '/instructor', `/replay/${recordings[0]}`]) {
       await tab.goto(path)
-      if (path.startsWith('/re')) await tab.find('.replay-name, .report-head')
+      if (path.startsWith('/re')) await tab.find('.replay-name')
       await openDialog(tab, linkText.download)
     }
   })

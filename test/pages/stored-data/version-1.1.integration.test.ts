@@ -115,11 +115,6 @@ describe("an instructor's browser of version 1.1", () => {
     await tab.find('.replay-name[data-digest-ok="true"]')
     await showDiagram(tab)
   })
-
-  test('reports on the round', async () => {
-    const tab = await visitAs(instructor, `/report/${stored.recordingId}`)
-    await tab.waitForText('A led term 1 with 1 of 5 votes')
-  })
 })
 
 describe("a student's browser of version 1.1", () => {

@@ -73,3 +73,11 @@ test('serves joins and pages under BASE_PATH, whether or not the proxy strips it
   }
   expect((await fetch(`${server.url}/cs/netsplitplay`)).status).toBe(404)
 })
+
+test.each([
+  ['/cs/netsplit/report/x?lang=es', '/cs/netsplit/replay/x?lang=es'],
+  ['/report/x/', '/cs/netsplit/replay/x/'],
+  ['/cs/netsplit/report.html', '/cs/netsplit/replay.html'],
+])('redirects the former report page %s to %s', async (path, location) => {
+  expect((await fetch(server.url + path, { redirect: 'manual' })).headers.get('location')).toBe(location)
+})

@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { summarizeQuality, sumMoves } from '#shared/analysis/decisions/decision-quality.ts'
+import { summarizeQuality } from '#shared/analysis/decisions/decision-quality.ts'
 import { SHOWN_MS_MAX } from '#shared/analysis/decisions/recent-states.ts'
 import { warnedActionFor } from '#shared/analysis/decisions/situations.ts'
 import { partial } from '../../helpers/partial.ts'
@@ -578,13 +578,4 @@ describe('a seat', () => {
     round.press(REFUSE)
     expect(JSON.stringify(round.watcher.quality.result().map(summarizeQuality))).not.toMatch(/A request|Refuse it/)
   })
-})
-
-test('sumMoves adds up each count', () => {
-  expect(
-    sumMoves([
-      { right: 1, wrong: 2, late: 3 },
-      { right: 10, wrong: 20, unsafe: 4, late: 30 },
-    ]),
-  ).toEqual({ right: 11, wrong: 22, unsafe: 4, late: 33 })
 })

@@ -53,7 +53,7 @@ describe('a report', () => {
   const reportOf = (mission: typeof store) => {
     const { recording } = playPacedClass(mission, { seed: 1, paceMs: 6_000 })
     const report = buildReport(replay(recording), mission)
-    const row = metricGroups([report]).flatMap(({ lines }) => lines.find(({ key }) => key === 'availability') ?? [])
+    const row = metricGroups(report).flatMap(({ lines }) => lines.find(({ key }) => key === 'availability') ?? [])
     return { report, availability: report.result!.availability, percent: row[0]?.value }
   }
 

@@ -7,7 +7,6 @@ import { computeRoundMetrics } from '#shared/lesson/term/round-metrics.ts'
 import { missions } from '#shared/missions/index.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { buildReport } from '#shared/review/report/index.ts'
-import { visibleSeats } from '#shared/review/report/names.ts'
 import { unsafe } from '#shared/sim/model/mistake.ts'
 import { replay } from '../../helpers/recordings.ts'
 import { answerCarelessly, classRound, playDecisionCards } from '../missions/card-students.ts'
@@ -60,16 +59,14 @@ describe('a stored score', () => {
     seats: [{ node: 'A', played: 100, moves: { right: 6, wrong: 2, late: 0 }, percent, stars: 0 }],
   })
 
-  test("is the one in the student's report", () => {
+  test("is the one in the round's report", () => {
     expect(report.nodes.map(node => storedScoreOf(metrics, node))).toEqual(report.seats.map(({ score }) => score))
     expect(new Set(report.seats.map(({ score }) => score?.percent)).size).toBeGreaterThan(1)
   })
 
-  test('of version 2.0 takes the place of the computed one', () => {
-    const score = storedScoreOf(storedBy2(75), 'A')!
-    const seats = [{ node: 'A', name: 'Ada', isOwn: true, score }]
-    const [own] = visibleSeats({ report, recordingInfo: { viewer: 'student', clusters: [], seats } })
-    expect(own?.seat.score).toEqual({ percent: 75, stars: 0, shortfall: null, moves: { right: 6, wrong: 2, late: 0 } })
+  test('of version 2.0 keeps its number and its stars', () => {
+    const moves = { right: 6, wrong: 2, late: 0 }
+    expect(storedScoreOf(storedBy2(75), 'A')).toEqual({ percent: 75, stars: 0, shortfall: null, moves })
   })
 
   test('of version 2.0 is explained by absence if right answers scored 0, and is missing without a number', () => {

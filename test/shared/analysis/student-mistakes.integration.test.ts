@@ -7,12 +7,10 @@ import { missions } from '#shared/missions/index.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { buildReport } from '#shared/review/report/index.ts'
-import { visibleSeats } from '#shared/review/report/names.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { NEEDLESS } from '#shared/sim/model/mistake.ts'
 import { isAdversary } from '#shared/sim/model/secret-roles.ts'
 import { isWait } from '#shared/sim/model/wait.ts'
-import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { replay } from '../../helpers/recordings.ts'
 import { answerCarelessly, answerCorrectly, runDecisionCards, scoreDecisionCards } from '../missions/card-students.ts'
 import type { DecisionCardRoundOptions, Strategy } from '../missions/card-students.ts'
@@ -114,15 +112,12 @@ describe('a seat that changes hands', () => {
     }),
   )
 
-  test('has every wrong answer in its report, of which the latecomer sees only their own', () => {
+  test('has every wrong answer in its report, and marks those from before the latecomer', () => {
     const report = buildReport(replay(handOver('latecomer')), store)
     const all = report.seats.flatMap(({ wrongAnswers }) => wrongAnswers)
     expect(all).toHaveLength(report.result!.moves.wrong)
-    const recordingInfo = {
-      viewer: 'student',
-      seats: [{ node: 'A', name: 'Ada', isOwn: true }],
-    } as unknown as RecordingInfo
-    const [own] = visibleSeats({ report, recordingInfo })
-    expect(own?.seat.wrongAnswers).toEqual(all.filter(answer => answer.atMs > atMs))
+    expect(report.seats[0]?.wrongAnswers.filter(({ isByEarlierStudent }) => !isByEarlierStudent)).toEqual(
+      all.filter(answer => answer.atMs > atMs),
+    )
   })
 })

@@ -28,12 +28,14 @@ import type { SheetWorkParseResult, SheetOrigin } from '#shared/lesson/sheets/sh
 import { sheetOf } from '#shared/lesson/sheets/registry.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { formatClusterResult, formatMoves } from '#shared/describe/results.ts'
-import type { Report } from '#shared/review/report/report.ts'
+import { getOrInsert } from '#shared/util/collections.ts'
 import { fetchSubmission } from '../../../api/work.ts'
 import type { ClassWorkProps } from '../../../api/work.ts'
 import { submissionKey } from '../../../model/grading/outbox.ts'
 import type { GradeOutbox } from '../../../model/grading/outbox.ts'
 import { readKey } from '../../../model/read-key.ts'
+import { replayFragment } from '../../../model/replay/address.ts'
+import type { RoundSummary } from './load-round-summary.ts'
 
 const texts = all.sheets
 const roundTexts = all.sheets.round
@@ -234,7 +236,7 @@ export function GradingView({ access, work, pile, outbox, saveGrade }: GradingPr
           <>
             {!isWorkedExample(sheet.parsed.work) && <RubricChecklist work={sheet.parsed.work} isGrading />}
             <ExampleSheetButton sheet={sheet.parsed.work.sheet} label={texts.model} />
-            <RoundSummary from={sheet.parsed.work.from} />
+            <SheetRound from={sheet.parsed.work.from} />
           </>
         )}
       </aside>
@@ -309,26 +311,22 @@ function SubmissionList({ item, pieces, students, openStudent, onOpen }: Submiss
   )
 }
 
-/** Reports by recording id, which the students of a cluster share. Failures are not cached. */
-const reports = new Map<string, Promise<Report | null>>()
+/** Summaries by recording id, which the students of a cluster share. Failures are not cached. */
+const summaries = new Map<string, Promise<RoundSummary | null>>()
 
-async function computeReport(recording: string): Promise<Report | null> {
-  const { loadReport } = await import('../../report/load-report.ts')
-  const loaded = await loadReport(recording, () => undefined, new AbortController().signal)
-  if (loaded === null) reports.delete(recording)
-  return loaded?.report ?? null
-}
-
-function cachedReport(recording: string): Promise<Report | null> {
-  const report = reports.get(recording) ?? computeReport(recording)
-  reports.set(recording, report)
-  return report
+async function computeSummary(recording: string): Promise<RoundSummary | null> {
+  const summary = await (await import('./load-round-summary.ts')).loadRoundSummary(recording)
+  if (summary === null) summaries.delete(recording)
+  return summary
 }
 
 /** Summarises the round that a worksheet refers to, with a link to its replay. */
-function RoundSummary({ from }: { from: SheetOrigin | null }) {
+function SheetRound({ from }: { from: SheetOrigin | null }) {
   const recording = from?.recording ?? null
-  const report = useLoaded(() => (recording === null ? undefined : cachedReport(recording)), [recording])
+  const summary = useLoaded(
+    () => (recording === null ? undefined : getOrInsert(summaries, recording, () => computeSummary(recording))),
+    [recording],
+  )
   if (from === null) return <p class="marking-round quiet">{roundTexts.none}</p>
   return (
     <section class="marking-round">
@@ -339,21 +337,21 @@ function RoundSummary({ from }: { from: SheetOrigin | null }) {
           ? roundTexts.alone({ node: from.node })
           : roundTexts.where({ round: from.round, cluster: from.cluster, node: from.node })}
       </p>
-      {report !== null && <Summary report={report} node={from.node} />}
+      {summary !== null && <Summary summary={summary} node={from.node} />}
       {recording !== null && (
         <p>
-          <NewTabLink href={pathTo(`/replay/${recording}`)}>{roundTexts.replay}</NewTabLink>
+          <NewTabLink href={pathTo(`/replay/${recording}${replayFragment({ node: from.node })}`)}>
+            {roundTexts.replay}
+          </NewTabLink>
         </p>
       )}
     </section>
   )
 }
 
-function Summary({ report: { seats, result, incidents }, node }: { report: Report; node: string }) {
+function Summary({ summary: { seats, result }, node }: { summary: RoundSummary; node: string }) {
   if (result === null) return <p class="quiet">{roundTexts.noStars}</p>
-  const seat = seats.find(candidate => candidate.node === node)
-  const moves = seat?.quality?.moves
-  const incident = seat?.incident ?? incidents[0]
+  const { moves, incident } = seats.find(seat => seat.node === node) ?? {}
   return (
     <>
       <p>

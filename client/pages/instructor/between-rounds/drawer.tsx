@@ -233,7 +233,7 @@ function MetricsTable({ session }: { session: InstructorSession }) {
               {formatObjective(metric) !== null && <small>{formatObjective(metric)}</small>}
             </th>
           ))}
-          <th scope="col">{debriefTexts.report}</th>
+          <th scope="col">{common.rounds.replay}</th>
         </tr>
       </thead>
       <tbody>
@@ -258,10 +258,10 @@ function MetricsTable({ session }: { session: InstructorSession }) {
                   <span class="quiet">{debriefTexts.saving}</span>
                 ) : (
                   <NewTabLink
-                    href={pathTo(`/report/${id}`)}
-                    aria-label={debriefTexts.reportOf({ cluster: cluster.name })}
+                    href={pathTo(`/replay/${id}`)}
+                    aria-label={debriefTexts.replayOf({ cluster: cluster.name })}
                   >
-                    {debriefTexts.report}
+                    {common.rounds.replay}
                   </NewTabLink>
                 )}
               </td>

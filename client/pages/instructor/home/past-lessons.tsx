@@ -9,7 +9,7 @@ import { texts as stageTexts } from '#text/stages'
 import type { PastVote } from '#shared/classroom/questions/question.ts'
 import { ballotOf } from '#shared/review/story/vote.ts'
 import { sum } from '#shared/util/arithmetic.ts'
-import { ClusterLinks } from '../../../components/class/round-list.tsx'
+import { ClusterReplayLink } from '../../../components/class/round-list.tsx'
 import { useStoredStories } from '../../../components/hooks/use-class-stories.ts'
 import { IncidentSummary } from '../../../components/incident.tsx'
 import { Button, Icon, NewTabLink } from '../../../components/index.ts'
@@ -115,7 +115,7 @@ function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound
                   </span>
                 </small>
               </p>
-              <ClusterLinks id={id} name={name} round={round} />
+              <ClusterReplayLink id={id} name={name} round={round} />
             </li>
           ))}
         </ul>

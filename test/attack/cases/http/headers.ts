@@ -15,7 +15,6 @@ const PAGES = [
   '/preflight',
   '/privacy',
   '/replay',
-  '/report',
   '/styleguide.html',
 ]
 

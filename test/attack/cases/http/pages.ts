@@ -74,15 +74,7 @@ export const pages: Attack = {
       const {
         recordings: [first],
       } = await instructor.first('recordings')
-      for (const path of [
-        '/',
-        '/course',
-        '/solo?mission=cap',
-        '/lab',
-        `/replay/${first?.id}`,
-        `/report/${first?.id}`,
-        '/styleguide.html',
-      ])
+      for (const path of ['/', '/course', '/solo?mission=cap', '/lab', `/replay/${first?.id}`, '/styleguide.html'])
         await checkPage(await visit(path), path.replace(first?.id ?? '-', 'ID'))
       assertBlocked(
         pageTexts.filter(text => text.includes('<img src=')).length >= 3,

@@ -106,6 +106,10 @@ describe('the public listener', () => {
         )
   })
 
+  test("redirects a link to the former report page, relative to any proxy's prefix", async () => {
+    expect((await rawRequest(`${linked.tunnel.url}/report/x`)).location).toBe('../replay/x')
+  })
+
   test("serves only the students' pages", async () => {
     const pages = readdirSync(join(REPO_ROOT, 'dist')).filter(name => name.endsWith('.html'))
     const refused: string[] = []

@@ -11,7 +11,6 @@ import type { HeadlessOptions } from '#shared/recording/play-headless.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { metricGroups } from '#shared/review/report/metric-rows.ts'
 import { buildReport } from '#shared/review/report/index.ts'
-import { reportJson } from '#shared/review/report/names.ts'
 import { verdictOf } from '#shared/sim/model/results.ts'
 import { texts as reportText } from '#text/report-metrics'
 import { missionOf } from '#shared/missions/index.ts'
@@ -32,13 +31,13 @@ test(
     const live = scoreDecisionCards(mission, options).result()
     expect(Math.min(live.safety.violations, live.moves.wrong, live.availability.served)).toBeGreaterThan(0)
 
-    const named = { report: buildReport(replay(recording), mission), recordingInfo: null }
-    expect(JSON.parse(reportJson(named))).toHaveProperty('result', live)
-    expect(named.report.metrics.clients).toMatchObject({
+    const report = buildReport(replay(recording), mission)
+    expect(report.result).toEqual(live)
+    expect(report.metrics.clients).toMatchObject({
       answered: live.availability.served,
       ended: live.availability.ended,
     })
-    const lines = metricGroups([named.report]).flatMap(group => group.lines)
+    const lines = metricGroups(report).flatMap(group => group.lines)
     const { answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves } = reportText.lines
     expect(
       [answered, ended, causes, unsafe, rightMoves, wrongMoves, lateMoves].map(
@@ -59,7 +58,7 @@ test(
     writeFileSync(file, encodeRecording(recording))
     expect(JSON.parse((await netsplit(['replay', file, '--json'])).out)).toMatchObject({
       result: live,
-      incidents: named.report.incidents,
+      incidents: report.incidents,
     })
 
     expect(computeRoundMetrics(mission, encodeRecording(recording))?.result).toEqual(live)

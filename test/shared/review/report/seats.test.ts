@@ -4,16 +4,14 @@ import { recordInputs } from '#shared/recording/play-headless.ts'
 import { createSettings } from '#shared/recording/header.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import { replayFromCache } from '#shared/recording/cached-facts.ts'
-import { aggregateMetrics } from '#shared/review/report/class-metrics.ts'
-import { percentServed, sumAvailability } from '#shared/sim/model/availability.ts'
+import { percentServed } from '#shared/sim/model/availability.ts'
 import { buildReport } from '#shared/review/report/index.ts'
-import { metricGroups, totalResult, seatMetricRows, formatMetricValue } from '#shared/review/report/metric-rows.ts'
+import { metricGroups, seatMetricRows, formatMetricValue } from '#shared/review/report/metric-rows.ts'
 import type { Report } from '#shared/review/report/report.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { play } from '../../analysis/scripted-students.ts'
 import { answerCarelessly, playDecisionCards } from '../../missions/card-students.ts'
-import { percentile } from './brute-force.ts'
 import { parseRecording, replay } from '../../../helpers/recordings.ts'
 import { recordTestRound } from '../../missions/test-rounds.ts'
 
@@ -22,9 +20,9 @@ const standInInputs: Input[] = [
   { kind: 'seat', atMs: 40_000, seat: 0, playedBy: 'bot' },
   { kind: 'seat', atMs: 70_000, seat: 0, playedBy: 'student' },
 ]
-const metricValuesOf = (reports: readonly Report[]): { [key: string]: number | string | null } =>
+const metricValuesOf = (report: Report): { [key: string]: number | string | null } =>
   Object.fromEntries(
-    metricGroups(reports).flatMap(({ lines }) =>
+    metricGroups(report).flatMap(({ lines }) =>
       lines.map(({ key, value, missingReason }) => [key, value ?? missingReason]),
     ),
   )
@@ -70,12 +68,7 @@ describe('seat reports', () => {
     expect(own?.quality).toEqual(summarizeQuality(quality!))
     expect(moves.wrong).toBeGreaterThan(0)
     expect([other?.manualActions, other?.quality]).toEqual([0, null])
-    expect(totalResult([report, report])?.moves).toEqual({
-      right: 2 * moves.right,
-      wrong: 2 * moves.wrong,
-      unsafe: 2 * moves.unsafe!,
-      late: 2 * moves.late,
-    })
+    expect(report.result?.moves).toEqual(moves)
   })
 
   test('count received and handled messages', () => {
@@ -160,7 +153,7 @@ describe('seat reports', () => {
         causedViolations: null,
       })),
     })
-    expect(metricValuesOf([fromCachedFacts])['causes']).toBe('played with another version')
+    expect(metricValuesOf(fromCachedFacts)['causes']).toBe('played with another version')
   })
 
   test('cover a damaged recording up to the damage, and describe it', () => {
@@ -175,47 +168,11 @@ describe('seat reports', () => {
   })
 })
 
-describe('aggregateMetrics', () => {
-  const reports = [botRound(1), botRound(2), botRound(3, 'election', 5)]
-
-  test('pools percentiles, adds counts and weights means by time', () => {
-    const combined = aggregateMetrics(reports)
-    const tookMs = reports.flatMap(({ metrics }) => metrics.clients?.sortedLatenciesMs ?? [])
-    for (const percent of [50, 95, 99, 99.9] as const)
-      expect(combined.clients?.latencyMs[`${percent}`]).toBe(percentile(tookMs, percent))
-    const means =
-      reports.map(({ metrics }) => metrics.clients?.latencyMs['95'] ?? 0).reduce((sum, item) => sum + item, 0) / 3
-    expect(combined.clients?.latencyMs['95']).not.toBe(means)
-    expect(combined.clients?.asked).toBe(reports.reduce((sum, { metrics }) => sum + (metrics.clients?.asked ?? 0), 0))
-    const ms = reports.reduce((sum, { metrics }) => sum + (metrics.leaderless?.ms ?? 0), 0)
-    expect(combined.leaderless).toEqual({ ms, share: ms / 660_000 })
-    expect(combined.upShare).toBeCloseTo(
-      reports.reduce((sum, { metrics, endMs }) => sum + metrics.upShare * endMs, 0) / 660_000,
-      12,
-    )
-    expect(combined.queue.mean).toBeCloseTo(
-      reports.reduce((sum, { metrics, endMs }) => sum + metrics.queue.mean * endMs, 0) / 660_000,
-      12,
-    )
-    expect([combined.queue.max, combined.skewMs, combined.missedHeartbeats, combined.replicationLag?.max]).toEqual([
-      Math.max(...reports.map(({ metrics }) => metrics.queue.max)),
-      Math.max(...reports.map(({ metrics }) => metrics.skewMs)),
-      Math.max(...reports.map(({ metrics }) => metrics.missedHeartbeats ?? 0)),
-      Math.max(...reports.map(({ metrics }) => metrics.replicationLag?.max ?? 0)),
-    ])
-  })
-
-  test("returns a single cluster's own metrics", () => {
-    const [{ metrics } = { metrics: null }] = reports
-    expect(aggregateMetrics(reports.slice(0, 1))).toEqual(metrics)
-  })
-})
-
-test("a class's availability is over all its requests, and rounded down like a cluster's", () => {
-  const reports = [botRound(1), botRound(2), botRound(3)]
-  const total = sumAvailability(reports.map(({ result }) => result!.availability))
-  expect(total.served).toBeLessThan(total.ended)
-  expect(metricValuesOf(reports)).toMatchObject({ availability: percentServed(total) })
+test("the row of availability is rounded down, like a cluster's result", () => {
+  const report = botRound(1)
+  const { availability } = report.result!
+  expect(availability.served).toBeLessThan(availability.ended)
+  expect(metricValuesOf(report)).toMatchObject({ availability: percentServed(availability) })
 })
 
 /** Returns the report of a round of `heartbeat` whose clients are switched off. */
@@ -228,7 +185,7 @@ function roundWithoutClients(): Report {
 test('every metric has either a value or a reason for its absence', { tags: 'slow' }, () => {
   const heartbeat = roundWithoutClients()
   const clocks = botRound(1, 'logical-clocks')
-  expect(metricValuesOf([heartbeat])).toMatchObject({
+  expect(metricValuesOf(heartbeat)).toMatchObject({
     asked: 'no clients in this round',
     p99: 'no clients in this round',
     timeout: 'no clients in this round',
@@ -236,10 +193,10 @@ test('every metric has either a value or a reason for its absence', { tags: 'slo
     behindMax: 'this mission does not measure lag',
     rightMoves: 'no student played',
   })
-  expect(metricValuesOf([clocks])['missedBeats']).toBe('no heartbeats in this mission')
+  expect(metricValuesOf(clocks)['missedBeats']).toBe('no heartbeats in this mission')
   for (const report of [heartbeat, clocks])
     for (const lines of [
-      metricGroups([report]).flatMap(group => group.lines),
+      metricGroups(report).flatMap(group => group.lines),
       ...report.seats.map(seat => seatMetricRows(seat, report)),
     ]) {
       expect(lines.filter(({ value, missingReason }) => (value === null) === (missingReason === null))).toEqual([])
@@ -300,7 +257,7 @@ test('a request that drew a complaint is served neither in the result nor in the
   )
   const report = buildReport(round, store)
   expect(round.facts.some(fact => fact.kind === 'complained' && fact.wasServed)).toBe(true)
-  const { answered, ended } = metricValuesOf([report])
+  const { answered, ended } = metricValuesOf(report)
   expect({ served: answered, ended }).toEqual(report.result?.availability)
 })
 
