@@ -27,7 +27,7 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     await instructor.getByText('Online,').waitFor()
     const opened = instructor.context().waitForEvent('page')
     await instructor.getByRole('link', { name: 'Replay: Ana' }).click()
-    await (await opened).getByText('Homework, round 1').waitFor()
+    await (await opened).locator('.replay-name[data-digest-ok="true"]').waitFor()
 
     await field.fill('Second thoughts.')
     await ana.getByText('You have changed something since.').waitFor()

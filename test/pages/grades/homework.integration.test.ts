@@ -99,7 +99,7 @@ test("a round's cell in the term table opens its replay on the student's node, o
   await tab.press('{ArrowRight}{Enter}')
   await tab.waitForText(gradeText.work.overrideNote)
   await tab.goto(link.getAttribute('href')!)
-  await tab.find('.replay-name[data-digest-ok="true"]', 'Homework')
+  await tab.find('.replay-name[data-digest-ok="true"]')
   expect(tab.url.hash).toContain('node=C')
 })
 

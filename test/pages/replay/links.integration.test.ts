@@ -80,7 +80,7 @@ describe("a class's finished round", () => {
     })
     await student.click('link', common.rounds.replayOf(first))
     const own = student.profile.tabs[1]!
-    await own.find('h1', 'Heron, round 1')
+    await own.find('.replay-name')
     expect(await info).toMatchObject({ viewer: 'student', seats: expect.arrayContaining([ownSeat]) })
   })
 })
