@@ -3,7 +3,6 @@
 import { parseClassCode } from '#shared/classroom/class-code.ts'
 import { itemKey, parseItemKey } from '#shared/wire/work.ts'
 import type { SubmittedPiece } from '#shared/wire/work.ts'
-import type { ClassAccess } from '../api/http.ts'
 import { findSavedClass } from '../storage/saved-classes.ts'
 import { pathTo } from './paths.ts'
 
@@ -16,7 +15,7 @@ export interface Attempt extends Pick<SubmittedPiece, 'student' | 'item'> {
 export type AttemptAddress = Attempt & { code: string }
 
 /** Returns the URL of an attempt's replay. It has the instructor's key only if this browser has not saved it. */
-export function attemptPath({ code, key }: ClassAccess, { student, item, ordinal }: Attempt): string {
+export function attemptPath({ code, key }: { code: string; key: string }, { student, item, ordinal }: Attempt): string {
   const query = new URLSearchParams({ class: code, student, item: itemKey(item) })
   if (ordinal !== undefined) query.set('version', String(ordinal))
   return pathTo(`/replay?${query.toString()}${findSavedClass(code)?.secret === key ? '' : `#${code}.${key}`}`)

@@ -118,8 +118,8 @@ function renderResult({ item, status, piece, level, points, newerPoints }: WorkR
 }
 
 /**
- * Returns a column for each worksheet and homework round. A press on a cell calls `onOpen`. The cell of a round that was
- * handed in links to its replay instead, and has a button for that beside the link.
+ * Returns a column for each worksheet and homework round. A press on a cell calls `onOpen`. The cell of a submitted
+ * round links to its replay, and has a button beside the link that calls `onOpen`.
  */
 export const workColumns = (
   { items }: TermTableData,
