@@ -12,6 +12,7 @@ import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { texts as all } from '#text/replay'
 import type { Position } from './navigator.ts'
 import type { ReplayRound } from './replay.ts'
+import { isListedFault } from './rows.ts'
 import type { Row } from './rows.ts'
 
 const texts = all.headline
@@ -62,7 +63,7 @@ function subjectOfCard({ mission, evaluation, moments }: ReplayRound, screen: No
 
 function atInstant({ round }: Source, node: NodeId, atMs: SimMs): ShownMoment {
   const screen = round.moments?.screenAt(node, atMs) ?? null
-  const fault = round.observer.faultsAt(atMs).findLast(({ type }) => type !== 'adversary')
+  const fault = round.observer.faultsAt(atMs).findLast(isListedFault)
   return {
     headline: fault === undefined ? '' : describeFault(fault.type, fault.params),
     screen,

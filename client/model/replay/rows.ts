@@ -41,6 +41,9 @@ export interface AnswerList {
   unscored: readonly Row[]
 }
 
+/** Returns false for the adversary, which is part of a mission and runs for the whole round. */
+export const isListedFault = ({ type }: { type: string }): boolean => type !== 'adversary'
+
 const byTime = (a: Row, b: Row): number => a.atMs - b.atMs
 
 /** Returns the time to which choosing a row moves the cursor. */
@@ -117,13 +120,10 @@ export class ReplayLists {
       : listed
     this.otherMistakeCount = otherCount
     this.cluster = [
-      // The adversary is part of the mission, and runs for the whole round.
-      ...round.observer.faults
-        .filter(({ type }) => type !== 'adversary')
-        .map((fault): Row => {
-          const endMs = fault.endedMs ?? round.endMs
-          return { kind: 'fault', id: `fault-${fault.fact}`, atMs: fault.startedMs, fault, endMs }
-        }),
+      ...round.observer.faults.filter(isListedFault).map((fault): Row => {
+        const endMs = fault.endedMs ?? round.endMs
+        return { kind: 'fault', id: `fault-${fault.fact}`, atMs: fault.startedMs, fault, endMs }
+      }),
       ...incidents.map(incidentRow).toSorted((a, b) => factOf(a) - factOf(b)),
       ...recordedQuestions(recording).map((question): Row => ({
         kind: 'question',

@@ -21,6 +21,7 @@ import { TallyChart } from '../../components/tally.tsx'
 import type { ShownMoment } from '../../model/replay/moment.ts'
 import type { ReplayNavigator } from '../../model/replay/navigator.ts'
 import type { RecordedQuestion } from '../../model/replay/notes.ts'
+import { isListedFault } from '../../model/replay/rows.ts'
 
 const texts = all.account
 
@@ -104,7 +105,7 @@ function Tally({ question, answers }: RecordedQuestion) {
 
 /** Lists the running faults that the headline leaves out. */
 function OtherFaults({ navigator: { round, position }, headline }: { navigator: ReplayNavigator; headline: string }) {
-  const running = round.observer.faultsAt(position.atMs).filter(({ type }) => type !== 'adversary')
+  const running = round.observer.faultsAt(position.atMs).filter(isListedFault)
   const sentences = new Set(running.map(({ type, params }) => describeFault(type, params)))
   const others = [...sentences].filter(sentence => sentence !== headline)
   if (others.length === 0) return null

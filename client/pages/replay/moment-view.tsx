@@ -18,6 +18,7 @@ import { Stage } from '../../components/stage/stage.tsx'
 import { badgesOfSubject } from '../../model/cluster/subject-badges.ts'
 import type { ShownMoment } from '../../model/replay/moment.ts'
 import type { ReplayNavigator } from '../../model/replay/navigator.ts'
+import { isListedFault } from '../../model/replay/rows.ts'
 import type { StageScene } from '../../phaser/scene.ts'
 import { MomentAccount } from './account.tsx'
 import { DiagramView } from './diagram-view.tsx'
@@ -85,11 +86,12 @@ function ClusterStage({ navigator, moment, theme, showsText, isShown }: MomentVi
     const atMs = shownMs.current
     const { badges, selves, students } = round.cursor.at(atMs)
     const disks = selves.map(({ disk }) => disk)
-    return round.observer.sceneAt(atMs, badgesOfSubject(round.mission, badges, disks, moment.subject), {
+    const truth = round.observer.sceneAt(atMs, badgesOfSubject(round.mission, badges, disks, moment.subject), {
       selected: position.node,
       isPaused: !clock.playing.peek(),
       students: seat => students[seat] ?? false,
     })
+    return { ...truth, faults: truth.faults.filter(isListedFault) }
   }
   const badges = isShown ? round.cursor.at(clock.at(performance.now())).badges : []
   return (
