@@ -1,3 +1,4 @@
+import type { QualityOptions } from '#shared/analysis/decisions/decision-quality.ts'
 import { waitActionFor, warnedActionFor } from '#shared/analysis/decisions/situations.ts'
 import { watchResult } from '#shared/analysis/round-result.ts'
 import type { ResultWatcher } from '#shared/analysis/round-result.ts'
@@ -25,10 +26,10 @@ export class TinyRound {
   readonly watcher: ResultWatcher
   #requestCount = 0
 
-  constructor({
-    level = 'L2',
-    ...stage
-  }: Partial<Pick<Settings, 'level' | 'stage' | 'isSelfPaced' | 'isHomework'>> = {}) {
+  constructor(
+    { level = 'L2', ...stage }: Partial<Pick<Settings, 'level' | 'stage' | 'isSelfPaced' | 'isHomework'>> = {},
+    options?: QualityOptions,
+  ) {
     const nodeOf = (self: TinySelf, playedBy: PlayedBy) =>
       partial<NodeWorld>({
         self,
@@ -51,7 +52,7 @@ export class TinyRound {
       self: seat => nodes[seat]!.self,
       snapshot: seat => structuredClone(nodes[seat]!.self),
     })
-    this.watcher = watchResult(this.mission, { seed: 1, settings }, () => sim)
+    this.watcher = watchResult(this.mission, { seed: 1, settings }, () => sim, options)
     this.advance(0)
   }
 

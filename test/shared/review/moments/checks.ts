@@ -29,6 +29,8 @@ export const NO_COUNTS = {
   delayed: 0,
   /** Those of them that were wrong at the press. The score counts them as right, because they were by then. */
   savedByDelay: 0,
+  /** Moves that two open cards offered. */
+  ambiguous: 0,
   /** Unscored presses, overdue cards and excused mistakes. */
   otherMoments: 0,
   incidents: 0,
@@ -48,18 +50,14 @@ function differencesOf(mission: Mission, { self, situation, isUnguided }: NodeSc
 }
 
 /** Returns how the marks contradict the score, or the press. */
-function findMarkErrors(
-  { source, options, screen }: DecisionMoment,
-  press: SeenPress | undefined,
-  isInTransit: boolean,
-): string[] {
+function findMarkErrors({ source, options, screen }: DecisionMoment, press: SeenPress | undefined): string[] {
   const pressed = options.filter(option => option.pressed !== null)
   const [option] = pressed
   const errors: string[] = []
   if (source.kind === 'late' || screen.situation === null) return pressed.length > 0 ? ['an option is pressed'] : []
   if (!option?.pressed || pressed.length > 1) return [`${pressed.length} options are pressed`]
-  // An id can contain a value of the node's state, which may change while the press is in transit.
-  const nameOf = (id = ''): string => (isInTransit ? id.replaceAll(/\d/g, '') : id)
+  // An id can contain a value of the node's state, so it can differ in the state of another instant.
+  const nameOf = (id = ''): string => (screen.atMs === press?.atMs ? id : id.replaceAll(/\d/g, ''))
   if (source.isCounted && nameOf(option.id) !== nameOf(press?.optionIds[0]))
     errors.push(`${option.id} is pressed, and not ${press?.optionIds[0]}`)
   if (option.pressed.mistake !== source.mistake) errors.push('the pressed option has another verdict')
@@ -94,6 +92,7 @@ export function checkMoments(mission: Mission, round: WitnessedRound): { errors:
     counts.wrong += Number(source.mistake !== null)
     counts.withdrawn += Number(source.kind === 'warned')
     if (press === undefined) return ['nobody pressed it']
+    counts.ambiguous += Number(press.isAmbiguous)
     const { situation, isUnguided, atMs } = screen
     if (situation?.key !== press.key) return [`it opens card ${situation?.key}, and not ${press.key}`]
     if (isUnguided !== press.isUnguided) return ['it has another level of help']

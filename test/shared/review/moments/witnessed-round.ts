@@ -4,7 +4,7 @@
 import { Cluster } from '#server/round/cluster/cluster.ts'
 import { NO_FAULT_PLAN } from '#server/round/cluster/planned-inputs.ts'
 import { judgeAnswer } from '#shared/analysis/decisions/judge-move.ts'
-import { isNoteAbout } from '#shared/analysis/decisions/situations.ts'
+import { isNoteAbout, offersAction, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { watchResult } from '#shared/analysis/round-result.ts'
 import type { ResultWatcher } from '#shared/analysis/round-result.ts'
 import type { StoredAnswers } from '#shared/analysis/stored-answers.ts'
@@ -62,6 +62,8 @@ export interface SeenPress extends Sight {
   isAboutEarlierRevision: boolean
   /** Whether `judge` rejects the answer on the card of the press. Only a grace period can then make it right. */
   isWrongNow: boolean
+  /** Whether another open card offered the same move. A recording does not say on which it was pressed. */
+  isAmbiguous: boolean
   /** The result of `describeState` when the press reached its node. */
   stateOnArrival?: string
   /** In a self-paced round, whether the page then called the answer wrong. */
@@ -213,7 +215,15 @@ export function playWitnessedRound(mission: Mission, setting: Setting, seed: num
       const isAboutEarlierRevision = isCardNote(action) && situation !== null && !isNoteAbout(action, situation)
       const isWrongNow =
         situation !== null && action.kind !== WARNED_KIND && judgeAnswer(mission, page.self, situation, action) !== null
-      const press: SeenPress = { ...sightOf(page, situation), optionIds, isAboutEarlierRevision, isWrongNow }
+      const isAmbiguous =
+        situationsOf(mission, settings.level, page.self).filter(card => offersAction(card, action)).length > 1
+      const press: SeenPress = {
+        ...sightOf(page, situation),
+        optionIds,
+        isAboutEarlierRevision,
+        isWrongNow,
+        isAmbiguous,
+      }
       lastPress = press
       return self => {
         press.stateOnArrival = describeState(self)
