@@ -50,6 +50,12 @@ function valuesOf(facts: readonly StoreFact[], fact: Reply) {
   }
 }
 
+/** Returns the value of a version that has reached a replica, but still waits in its inbox. */
+const findUnreadValue = ({ inbox }: Self, key: Key, version: Version) =>
+  inbox
+    .flatMap(({ body, handled }) => (!handled && body.kind === 'store' && body.key === key ? body.versionedValue : []))
+    .find(other => other.version.join() === version.join())?.value
+
 function createLabels(incident: StoreIncident, t: StoryText): SequenceLabels<QuorumStoreTypes> {
   const { facts, witness, decision } = incident
   const conflict = findConflict(incident)
@@ -66,7 +72,11 @@ function createLabels(incident: StoreIncident, t: StoryText): SequenceLabels<Quo
     state(self) {
       const { value, version } = localValue(self, key)
       const label = t.state({ key, value, version: tiedLabels.get(version.join()) ?? version[0] })
-      if (subject === undefined || isNewerVersion(subject.version, version)) return { label, tone: 'idle' }
+      if (subject === undefined) return { label, tone: 'idle' }
+      if (isNewerVersion(subject.version, version)) {
+        const unread = findUnreadValue(self, key, subject.version)
+        return { label: unread === undefined ? label : t.unread({ state: label, value: unread }), tone: 'idle' }
+      }
       return { label, tone: isNewerVersion(version, subject.version) ? 'rival' : 'active' }
     },
     message: body =>

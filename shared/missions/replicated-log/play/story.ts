@@ -42,12 +42,13 @@ const labelCommand = (command: Command, t: Text): string =>
   command === null ? t.noOp : formatByKind(t.command, command)
 
 /** What tells the entries at an index apart, as far as the story's sentences mention it. */
-type Detail = 'command' | 'term' | null
+type Detail = 'command' | 'term' | 'holders' | null
 
-function detailOf({ violation }: LogIncident, { index }: Subject): Detail {
+function detailOf({ decision, violation }: LogIncident, { index }: Subject): Detail {
   const { invariant, values = {} } = violation ?? {}
   if (invariant === 'linearizable') return null
-  return 'firstCommand' in values && values['index'] === index ? 'command' : 'term'
+  if ('firstCommand' in values && values['index'] === index) return 'command'
+  return isAction(decision, 'commit') ? 'holders' : 'term'
 }
 
 /**
@@ -62,6 +63,8 @@ function entryState(self: Self, subject: Subject, detail: Detail, lastIndex: num
   const isUnread = !leads && self.inbox.some(({ body, handled }) => !handled && carries(body, subject))
   if (own === undefined) return { label: withRole(t.states[isUnread ? 'unread' : 'lacks']({ index })), tone: 'idle' }
   const isOther = entry !== undefined && !isSameEntry(own, entry)
+  // A story about a commit asks who has the entry, and not what the others have in its place.
+  if (isOther && isUnread && detail === 'holders') return { label: t.states.unread({ index }), tone: 'rival' }
   const tone = isOther ? 'rival' : 'active'
   const name = t.states.has({ index, isOther: isOther && detail !== 'command' })
   if (detail === 'command') return { label: withRole(`${name}: ${labelCommand(own.command, t)}`), tone }
@@ -70,7 +73,7 @@ function entryState(self: Self, subject: Subject, detail: Detail, lastIndex: num
       label: t.states.committed({ index: Math.max(index, Math.min(self.memory.commitIndex, lastIndex)) }),
       tone: 'strong',
     }
-  const showsTerm = detail === 'term' && !(leads && own.term === term)
+  const showsTerm = detail !== null && !(leads && own.term === term)
   return { label: withRole(showsTerm ? t.states.withTerm({ entry: name, term: own.term }) : name), tone }
 }
 

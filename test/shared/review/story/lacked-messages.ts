@@ -115,6 +115,10 @@ const EARLIER_CLAIMS: readonly (readonly [RegExp, (diagram: SequenceDiagram, ...
   ],
 ]
 
+/** Sentences about a value that too few nodes had when it was confirmed, and the labels of the arrows that carry it. */
+const TOO_FEW = /replicas had persisted it|lacked it on disk|nodes\) lacks it/
+const CARRIER = /^(store|AppendEntries) /
+
 /** Returns whether a step shows or says what became of a message after it had reached its node. */
 function isExplained(arrow: MessageArrow, { sentence, note, diagram, untilMs }: StoryStep): boolean {
   const { to, endMs } = arrow
@@ -143,6 +147,20 @@ function findEarlierArrivals(step: StoryStep): MessageArrow[] {
   })
 }
 
+/** Returns the arrows that bring such a value to a node which then shows no sign of it, and gives no answer. */
+function findIgnoredArrivals({ decision }: Story, step: StoryStep): MessageArrow[] {
+  if (!TOO_FEW.test(plain(step.sentence))) return []
+  const { lanes, messages, marks } = step.diagram
+  return lanes.flatMap(({ node, states }) => {
+    const { label = '', tone } = states.findLast(({ fromMs }) => fromMs <= decision.atMs) ?? {}
+    const hasValue = tone !== 'idle' && !label.includes('other entry')
+    const hasReacted = messages.some(({ from }) => from === node) || marks.some(mark => mark.node === node)
+    return arrivalsAt(node, step.diagram, hasValue || hasReacted ? -1 : decision.atMs).filter(
+      arrow => CARRIER.test(arrow.label) && !isExplained(arrow, { ...step, untilMs: decision.atMs }),
+    )
+  })
+}
+
 function findArrivalsBeforeDecision(missionId: string, { decision, incident }: Story, step: StoryStep): MessageArrow[] {
   const node = incident?.node ?? decision.node ?? ''
   const askedMs = step.diagram.requests.find(({ id }) => id === incident?.request)?.fromMs ?? 0
@@ -158,7 +176,8 @@ function findArrivalsBeforeDecision(missionId: string, { decision, incident }: S
 /** Returns an error for each arrow that brings a node what a sentence says it lacks, without an explanation. */
 export const findUnexplainedArrivals = (missionId: string, story: Story): string[] =>
   story.steps.flatMap(step =>
-    (step.kind === 'knowledge' ? findArrivalsBeforeDecision(missionId, story, step) : findEarlierArrivals(step)).map(
-      ({ label, from }) => `“${label}” from ${from} has arrived: ${step.sentence}`,
-    ),
+    (step.kind === 'knowledge'
+      ? findArrivalsBeforeDecision(missionId, story, step)
+      : [...findEarlierArrivals(step), ...findIgnoredArrivals(story, step)]
+    ).map(({ label, from }) => `“${label}” from ${from} has arrived: ${step.sentence}`),
   )
