@@ -119,10 +119,7 @@ export function checkMoments(mission: Mission, round: WitnessedRound): { errors:
     explainDecision(mission, moment.decision, ONLOOKER)
     const press = decision.kind === 'late' ? undefined : round.presses.get(decision.fact)
     counts.otherMoments += Number(!decision.isCounted)
-    return [
-      ...(decision.isCounted ? checkAnswer(moment, press) : []),
-      ...findMarkErrors(moment, press, round.transitMs > 0),
-    ]
+    return [...(decision.isCounted ? checkAnswer(moment, press) : []), ...findMarkErrors(moment, press)]
   }
 
   const { quality, incidents } = results
