@@ -167,7 +167,7 @@ export function formatIncidents(
       return part === null ? [] : [[incidentText.parts[name], formatClock(part.atMs), part.sentence]]
     })
     const witness = witnessed.filter(({ fact }) => fact === incident.violation).flatMap(formatWitness)
-    return ['', `${incident.title} (#incident=${incident.id})`, ...indented([...formatTable(rows), ...witness])]
+    return ['', `${incident.title} (#decision=${incident.id})`, ...indented([...formatTable(rows), ...witness])]
   }
   return [
     violationCount === 0 ? 'No invariant was violated.' : `${formatCount(violationCount, 'violation')}:`,

@@ -105,7 +105,7 @@ export interface MissionMetric {
   met: boolean | null
 }
 
-/** An incident, in words. The replay opens on it with `#incident=ID`. */
+/** An incident, in words. The replay opens on it with `#decision=ID`. */
 export interface ReportedIncident extends IncidentAccount, Pick<Incident, 'id' | 'node' | 'subject'> {
   violation: FactNo | null
 }

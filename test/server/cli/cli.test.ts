@@ -52,7 +52,7 @@ describe('netsplit sim', () => {
     expect(status).toBe(1)
     expect(out).toContain('rules eager, chaos default, level L2')
     expect(out).toMatch(
-      /\(#incident=\d+\)\n {2}Decision .*\n( {2}Fault .*\n)? {2}Harm .*[A-E] led term \d+ with 2 of 5 votes/,
+      /\(#decision=\d+\)\n {2}Decision .*\n( {2}Fault .*\n)? {2}Harm .*[A-E] led term \d+ with 2 of 5 votes/,
     )
     expect(out).toContain('quorum-to-lead (severe)')
     expect(out).toMatch(/fact \d+ {2}\w.*\n {4}\d\d:\d\d\.\d {2}fact \d+/)

@@ -42,7 +42,7 @@ describe('netsplit report', () => {
     expect(out).toMatch(new RegExp(`Messages received +${seats.map(({ messages }) => messages.received).join(' +')}\n`))
     expect(out).toMatch(/\n\d+ causes? of violations, \d+% served\n/)
     const { id, decision, harm } = incidents[0]!
-    for (const text of [`#incident=${id}`, decision!.sentence, harm!.sentence]) expect(out).toContain(text)
+    for (const text of [`#decision=${id}`, decision!.sentence, harm!.sentence]) expect(out).toContain(text)
     expect(out).toContain(`${violations.length} violations:`)
     expect(
       Math.max(
