@@ -15,7 +15,7 @@ import { missionRegistry } from '#shared/missions/registry.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { DEMO_MISSION_ID, DEMO_STUDENT_COUNT, MOMENTS } from '#shared/wire/demo.ts'
-import type { DemoKeys, DemoResponse, Moment, NodeLocation, TourStatus } from '#shared/wire/demo.ts'
+import type { Culprit, DemoKeys, DemoResponse, Moment, TourStatus } from '#shared/wire/demo.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
 import type { Cluster } from '../round/cluster/cluster.ts'
@@ -43,7 +43,7 @@ const VOTING_MS = 13_000
 /** No jump takes longer, in the class's time. */
 const JUMP_MS_MAX = 20 * 60_000
 /** Moments that are so close to the previous one that the views can follow a jump. */
-const NEAR_MOMENTS: readonly Moment[] = ['split', 'answer', 'story', 'whatIf']
+const NEAR_MOMENTS: readonly Moment[] = ['split', 'answer', 'story', 'whatIf', 'replay']
 
 /** Tells the Partition button from a partition whose sides the visitor chose. */
 const PARTITION_BUTTON_PARAMS = { side: ['leaders-minority'] }
@@ -233,12 +233,14 @@ export class Tour {
   }
 
   /** Returns the first node outside the visitor's cluster whose stale read is the incident in the live panel. */
-  #findCulprit(): NodeLocation | null {
+  #findCulprit(): Culprit | null {
     const ownCluster = this.#visitorSeat.cluster
     for (const cluster of this.#clusters) {
       if (cluster === ownCluster) continue
-      const { node, mistake, complaint } = cluster.results.incidents.best() ?? {}
-      if (node && complaint && mistake?.code === 'earlyRead') return { cluster: cluster.header.cluster, node }
+      const incident = cluster.results.incidents.best()
+      if (!incident?.node || !incident.complaint || incident.mistake?.code !== 'earlyRead') continue
+      const { recordingId } = this.demo.session.record.playing?.clusters[cluster.index] ?? fail('no round is running')
+      return { cluster: cluster.header.cluster, node: incident.node, recordingId, incidentId: incident.id }
     }
     return null
   }
@@ -262,6 +264,7 @@ export class Tour {
 
   /** Takes the class from the previous moment to this one. A jump past the debrief leaves out vote and story. */
   async #reach(moment: Moment, target: Moment): Promise<void> {
+    const skipsDebrief = MOMENTS.indexOf(target) >= MOMENTS.indexOf('comparison')
     switch (moment) {
       case 'lobby':
         return
@@ -279,16 +282,19 @@ export class Tour {
         return
       case 'vote':
         await this.#finishRound()
-        return target === 'comparison' ? undefined : this.#startVote()
+        return skipsDebrief ? undefined : this.#startVote()
       case 'answer':
-        return target === 'comparison' ? undefined : this.#discloseAnswer()
+        return skipsDebrief ? undefined : this.#discloseAnswer()
       case 'story':
-        return target === 'comparison' ? undefined : this.#startStory()
+        return skipsDebrief ? undefined : this.#startStory()
       case 'whatIf':
-        return target === 'comparison' ? undefined : this.#showFrame(this.#lastFrame)
+        return skipsDebrief ? undefined : this.#showFrame(this.#lastFrame)
       case 'comparison':
         await this.#startRound(SECOND_ROUND)
         return this.#finishRound()
+      case 'replay':
+        // The class stays on its chart, and the page opens the replay.
+        return
     }
   }
 

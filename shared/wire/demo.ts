@@ -1,5 +1,6 @@
 // The messages between the demo page, its views and the Web Worker that runs the demo class.
 
+import type { IncidentId } from '../sim/model/incident.ts'
 import type { NodeId } from '../sim/model/types.ts'
 import type { PlainLobby } from './lobby.ts'
 import type { JoinOptions, MessagesToClient, MessagesToServer } from './messages.ts'
@@ -21,12 +22,19 @@ export const MOMENTS = [
   'story',
   'whatIf',
   'comparison',
+  'replay',
 ] as const
 export type Moment = (typeof MOMENTS)[number]
 
 export interface NodeLocation {
   cluster: string
   node: NodeId
+}
+
+/** A node that made a mistake, and where the replay finds that mistake. */
+export interface Culprit extends NodeLocation {
+  recordingId: string
+  incidentId: IncidentId
 }
 
 export interface TourStatus {
@@ -39,7 +47,7 @@ export interface TourStatus {
   visitor: NodeLocation | null
   hasVisitorReplied: boolean
   /** The node that caused the first violation after the partition. */
-  culprit: NodeLocation | null
+  culprit: Culprit | null
   /** The number of safe clusters in each finished round. */
   safeCounts: readonly number[]
 }

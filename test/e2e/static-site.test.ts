@@ -17,7 +17,7 @@ import { taskOf } from '../shared/lesson/homework/solved.ts'
 import { REPO_ROOT } from '../helpers/repo-root.ts'
 import { setUpApp, WAIT_MS } from './browser.ts'
 import { runSetting } from './challenges/steps.ts'
-import { answerClient, viewOf } from './demo/steps.ts'
+import { answerClient, viewOf, waitForReplayedMistake } from './demo/steps.ts'
 import { beginRound, createClassWithHomework, endAndWrite, pasteCodes, press } from './homework/steps.ts'
 import { newContext } from './page-pool.ts'
 import { messageButton } from './puzzles/steps.ts'
@@ -424,7 +424,11 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       await answerClient(page)
       await viewOf(page, 'instructor').locator('.stage-container canvas').waitFor()
       await viewOf(page, 'projector').locator('.projector-timer').waitFor()
-      await press(page, 'Open a class')
+      // The jump simulates two rounds of eight clusters.
+      await page.getByRole('button', { name: 'You replay a round' }).click()
+      await page.locator('.demo-busy').waitFor({ state: 'hidden', timeout: 4 * WAIT_MS })
+      await waitForReplayedMistake(page)
+      await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Open a class' }).click()
       await page.getByRole('heading', { name: 'A live class needs a server.' }).waitFor()
 
       for (const name of ['Laboratorio', 'Tarjetas de conceptos', 'Hojas de trabajo', 'Abrir una grabación']) {

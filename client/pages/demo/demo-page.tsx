@@ -3,13 +3,14 @@ import { useEffect, useRef, useState } from 'preact/hooks'
 import { DEMO_STUDENT_COUNT } from '#shared/wire/demo.ts'
 import type { Moment } from '#shared/wire/demo.ts'
 import { Button, SegmentedControl } from '../../components/controls.tsx'
+import { useMediaQuery } from '../../components/hooks/use-media-query.ts'
 import { Icon } from '../../components/icon.tsx'
 import { TopBar } from '../../components/panels.tsx'
 import { pathTo } from '../../navigation/paths.ts'
 import { texts } from '#text/demo'
 import type { DemoConnection } from './demo-connection.ts'
 import { SCENES, TourBar } from './tour-bar.tsx'
-import { urlOfView, ViewFrame, VIEWS } from './view-frame.tsx'
+import { urlOfReplay, urlOfView, ViewFrame, VIEWS } from './view-frame.tsx'
 import type { ScreenSize, View } from './view-frame.tsx'
 
 type Layout = View | 'all'
@@ -18,6 +19,8 @@ type Layout = View | 'all'
 const LAPTOP: ScreenSize = { width: 1366, height: 768 }
 const SMALL_LAPTOP: ScreenSize = { width: 1024, height: 600 }
 const PHONE: ScreenSize = { width: 320, height: 480 }
+/** On a shorter screen, the replay's controls leave no room for its board. */
+const TALL_PHONE: ScreenSize = { width: 320, height: 720 }
 
 /** How often the page looks for a part of the instructor view, which may still be loading. */
 const LOOKUP_INTERVAL_MS = 250
@@ -77,7 +80,12 @@ export function DemoPage({ demo }: { demo: DemoConnection }) {
     isAtMoment ? highlight : undefined,
   )
 
+  // In the last step the replay takes the instructor view's place, where the visitor can watch the projector follow it.
+  const replayed = status?.moment === 'replay' ? status.culprit : null
+  const isReplay = (view: View): boolean => view === 'instructor' && replayed !== null
+  const isNarrow = useMediaQuery('(max-width: 60em)')
   const screenOf = (view: View): ScreenSize => {
+    if (isReplay(view) && isNarrow) return TALL_PHONE
     if (view !== layout) return LAPTOP
     return view === 'student' ? PHONE : SMALL_LAPTOP
   }
@@ -117,13 +125,13 @@ export function DemoPage({ demo }: { demo: DemoConnection }) {
               </button>
               {keys !== null && (
                 <ViewFrame
-                  key={keys.instructor}
+                  key={`${keys.instructor} ${isReplay(view)}`}
                   title={texts.views[view].name}
-                  url={urlOfView(view, keys)}
+                  url={replayed && isReplay(view) ? urlOfReplay(replayed) : urlOfView(view, keys)}
                   keys={keys}
                   screen={screenOf(view)}
                   isInert={view !== activeView}
-                  sharesSpace
+                  sharesSpace={!isReplay(view)}
                   {...(view === 'instructor' && { frameRef: instructorFrame })}
                 />
               )}

@@ -8,10 +8,10 @@ import { texts } from '#text/demo'
 import type { DemoConnection } from './demo-connection.ts'
 import type { View } from './view-frame.tsx'
 
-// The five steps of the tour, and what the page shows at each moment of the class.
+// The steps of the tour, and what the page shows at each moment of the class.
 
 /** The moment at which each step begins. */
-const STEP_STARTS = ['request', 'healthy', 'violation', 'vote', 'comparison'] as const satisfies Moment[]
+const STEP_STARTS = ['request', 'healthy', 'violation', 'vote', 'comparison', 'replay'] as const satisfies Moment[]
 
 interface Scene {
   /** An index into `STEP_STARTS`. */
@@ -33,7 +33,8 @@ export const SCENES: { readonly [M in Moment]: Scene } = {
   answer: { step: 3, largeView: 'projector', next: 'story' },
   story: { step: 3, largeView: 'projector', next: 'whatIf' },
   whatIf: { step: 3, largeView: 'projector', next: 'comparison' },
-  comparison: { step: 4, largeView: 'projector', next: null },
+  comparison: { step: 4, largeView: 'projector', next: 'replay' },
+  replay: { step: 5, largeView: 'instructor', next: null },
 }
 
 /** Returns the sentences under the headline of a moment, with the facts of this class in them. */
@@ -45,7 +46,8 @@ function describeMoment(moment: Moment, status: TourStatus): string {
     case 'request':
       return status.hasVisitorReplied ? moments.request.replied : moments.request.text({ node: visitor?.node ?? '' })
     case 'violation':
-      return moments.violation.text({ node: culprit?.node ?? '', cluster: culprit?.cluster ?? '' })
+    case 'replay':
+      return moments[moment].text({ node: culprit?.node ?? '', cluster: culprit?.cluster ?? '' })
     case 'comparison':
       return moments.comparison.text({ before: safeCounts[0] ?? 0, after: safeCounts[1] ?? 0 })
     default:
@@ -60,7 +62,7 @@ interface TourBarProps {
   isHidden: boolean
 }
 
-/** Shows the five steps, what is happening now, and the button that leads on. */
+/** Shows the steps, what is happening now, and the button that leads on. */
 export function TourBar({ demo, goTo, openClass, isHidden }: TourBarProps) {
   const moment = demo.moment.value
   const status = demo.status.value

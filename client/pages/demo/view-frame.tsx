@@ -3,9 +3,10 @@
 import type { Ref } from 'preact'
 import { useRef, useState } from 'preact/hooks'
 import { DEMO_CODE, DEMO_MISSION_ID } from '#shared/wire/demo.ts'
-import type { DemoKeys } from '#shared/wire/demo.ts'
+import type { Culprit, DemoKeys } from '#shared/wire/demo.ts'
 import { withoutQueryCopy } from '../../boot/query-copy.ts'
 import { useSize } from '../../components/hooks/use-size.ts'
+import { replayFragment } from '../../model/replay/address.ts'
 import { pathTo } from '../../navigation/paths.ts'
 import { PROGRESS_KEY } from '../../storage/progress.ts'
 import { seatUrl } from '../../navigation/seat-urls.ts'
@@ -26,6 +27,9 @@ export interface ScreenSize {
 export function urlOfView(view: View, keys: DemoKeys): string {
   return view === 'student' ? seatUrl(DEMO_CODE, keys.student) : pathTo(`/${view}#${DEMO_CODE}.${keys[view]}`)
 }
+
+export const urlOfReplay = ({ recordingId, incidentId }: Culprit): string =>
+  pathTo(`/replay/${recordingId}${replayFragment({ decision: incidentId })}`)
 
 /** Returns the URL of the frame that loads a page. Its storage starts as in a browser that has played before. */
 function frameUrlOf(page: string, { student }: DemoKeys): string {

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, test } from 'vitest'
 import { isMissing } from '../../helpers/needs.ts'
 import { launchForSimulation, setUpApp } from '../browser.ts'
 import { newPage, WAIT_MS } from '../page-pool.ts'
-import { answerClient, followTour, pressPartition, viewOf, waitForViolation } from './steps.ts'
+import { answerClient, followTour, pressPartition, viewOf, waitForReplayedMistake, waitForViolation } from './steps.ts'
 
 describe.skipIf(isMissing('chromium'))('the demo class', () => {
   const app = setUpApp('demo')
@@ -67,6 +67,21 @@ describe.skipIf(isMissing('chromium'))('the demo class', () => {
     }
     await followTour(page, 'Play round 2')
     await projector.locator('.result-arrow').first().waitFor({ state: 'attached' })
+  })
+
+  test('ends on the replay of the mistake from round 1', async () => {
+    await followTour(page, 'Open the replay')
+    await waitForReplayedMistake(page)
+  })
+
+  test('shows that replay on its own projector, and leaves Space to the replay', async () => {
+    const [replay, projector] = [viewOf(page, 'instructor'), viewOf(page, 'projector')]
+    await replay.getByRole('button', { name: 'Show on projector' }).click()
+    await projector.getByText(/What should node . do/).waitFor()
+    await replay.getByRole('button', { name: 'Take off the projector' }).click()
+    await projector.locator('.result-arrow').first().waitFor({ state: 'attached' })
+    await page.keyboard.press('Space')
+    await replay.getByRole('button', { name: 'Pause' }).waitFor()
   })
 
   test('has used neither the API, a socket nor storage', async () => {

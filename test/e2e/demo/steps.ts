@@ -28,6 +28,17 @@ export async function pressPartition(page: Page): Promise<void> {
   await page.getByRole('heading', { name: 'The network is split' }).waitFor()
 }
 
+/** Waits until the tour's replay is open on the stale read of the node that the caption names. */
+export async function waitForReplayedMistake(page: Page): Promise<void> {
+  const caption = await page.getByText('This is the mistake of node').innerText()
+  const [, node = '', cluster = ''] = /node (\w+) in (\w+)/.exec(caption) ?? []
+  const replay = viewOf(page, 'instructor')
+  await replay.getByRole('banner').getByText(cluster).waitFor()
+  await replay.getByRole('heading', { name: 'Quorums, round 1' }).waitFor()
+  await replay.getByRole('heading', { name: `Node ${node} read from too few replicas` }).waitFor()
+  await replay.locator('.replay-panes [data-mark="wrong"]').waitFor()
+}
+
 export async function waitForViolation(page: Page): Promise<void> {
   await page.getByText('did not wait for a quorum, so').waitFor()
   await viewOf(page, 'instructor').locator('.live-incident').waitFor()

@@ -119,13 +119,13 @@ describe('the tour of the demo class', { tags: 'slow' }, () => {
     expect(countRight(answers)).toBeGreaterThan(countRight(first))
   })
 
-  test('ends on the chart, with more safe clusters whatever the visitor did', () => {
+  test('shows the chart, with more safe clusters whatever the visitor did', () => {
     const [before = 0, after = 0] = at.comparison.safeCounts
     expect(at.comparison.record.shown?.slide).toEqual({ kind: 'result', part: 'chart' })
     expect(after - before).toBeGreaterThanOrEqual(2)
   })
 
-  test('ends without a safe cluster that served every client', () =>
+  test('has no safe cluster in round 2 that served every client', () =>
     expect(
       at.comparison.results.filter(
         ({ safety, availability }) => safety.causes === 0 && availability.served === availability.ended,
