@@ -16,7 +16,7 @@ export function describeDigest(
 }
 
 /** Describes the versions that made a recording, and those of this page. */
-export function describeVersions({ recorded, current }: RecordedAndCurrentVersions): {
+function describeVersions({ recorded, current }: RecordedAndCurrentVersions): {
   recordedWith: string
   current: string
 } {
