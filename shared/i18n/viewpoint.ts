@@ -1,6 +1,6 @@
-// Whom a mission's text is for. A board calls its node "you", which is wrong when somebody else looks at it. Any message
-// can therefore read the argument `player`, which no caller passes: `{player, select, you {You lead} other {{player}
-// leads}}`. It is `you`, except within `asOnlookerOf`. See docs/contributors/text.md.
+// Whom a mission's text is for. A board calls its node "you", which is wrong when somebody else looks at it. Any
+// message can therefore select on the argument `player`, which no caller passes. It is `you`, except within
+// `asOnlookerOf`. See docs/contributors/text.md.
 
 /** The value of `player` for a reader who plays the node. */
 export const YOU = 'you'

@@ -91,11 +91,11 @@ const debriefs = onePerKind(mistakes, ({ option }) => option).map(
     h(
       'div',
       null,
-      h('h3', null, `${decision} ${consequence}`),
+      h('h3', null, `${decision} ${consequence} ${saw}`),
       h(
         'section',
         null,
-        [saw, truth, advice].map(({ board, caption }) => figure(board, COMPACT_BOARD, caption)),
+        [truth, advice].map(({ board, caption }) => figure(board, COMPACT_BOARD, caption)),
       ),
     ),
 )

@@ -91,7 +91,7 @@ export function DecisionReview({ mission, debrief, review, viewer, secondTry }: 
               {panel !== 'saw' && explanation[panel].isHypothetical ? texts.hypothetical : texts.panels[panel]}
             </strong>{' '}
             <span>
-              <Emphasis text={explanation[panel].caption} />
+              <Emphasis text={panel === 'saw' ? explanation.saw : explanation[panel].caption} />
             </span>
           </button>
         ))}

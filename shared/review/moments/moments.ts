@@ -177,7 +177,6 @@ export class RoundMoments {
         violation: incident?.violation ?? null,
         subject: incident ? incident.subject : subjectOf(mission, trace, event, source.mistake, source.request),
         truth,
-        isUnguided,
       },
     }
     this.#moments.set(source, moment)
@@ -198,7 +197,7 @@ export class RoundMoments {
       screen: { atMs: fact.atMs, state, self, situation: null, isUnguided },
       options: [],
       incident,
-      decision: { self, situation: null, action: 'nothing', mistake: null, violation, subject, truth, isUnguided },
+      decision: { self, situation: null, action: 'nothing', mistake: null, violation, subject, truth },
     }
   }
 

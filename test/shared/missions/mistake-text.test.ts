@@ -25,7 +25,10 @@ const early = unsafe('early', { count: 2 })
 const slow = wasteful('slow', {})
 
 /** A mission whose pictures know nothing about these mistakes. */
-const pictures = { explain: () => ({ ifSound: 'Well done.', advice: { caption: 'General advice.' } }) }
+const truth = { board: { marks: [] } }
+const pictures = {
+  explain: () => ({ ifSound: 'Well done.', truth, advice: { caption: 'General advice.' } }),
+}
 const play = withMistakeText(pictures as unknown as PlayDefinition<MissionTypes, Mistake>, describeMistake, kit)
 const explain = (mistake: Mistake | null) => play.explain({ self: { id: 'B' }, mistake } as ReviewedDecision, {})
 
@@ -36,7 +39,7 @@ describe('the entry of a mistake', () => {
   })
 
   test('gives the debrief its consequence and advice', () => {
-    expect(explain(early)).toEqual({ consequence: 'No harm this time.', advice: { caption: '**Wait.**' } })
+    expect(explain(early)).toEqual({ consequence: 'No harm this time.', truth, advice: { caption: '**Wait.**' } })
   })
 
   test('without a consequence gets the sentence of the story, and not that of a sound decision', () => {

@@ -34,7 +34,7 @@ export interface PlaySample extends Moment {
   situations: Situation[]
 }
 
-/** Returns the debrief that each option of the card would get. Each has three boards, so samples do not retain them. */
+/** Returns the debrief that each option of the card would get. Each has two boards, so samples do not retain them. */
 export function explainOptions(
   mission: Mission,
   { self, truth, situations: [situation] }: PlaySample,

@@ -28,9 +28,7 @@ import {
 } from '../state.ts'
 import type { Action, ByzantineTypes, Lie, Order, Self } from '../state.ts'
 import { heldOrderOf, majoritySizeOf, tallyOf, votesOf } from '../votes.ts'
-import { drawBoard } from './board.ts'
 import { drawPhases } from './layout.ts'
-import { drawLieutenantBoard } from './lieutenant-board.ts'
 import { drawOverview, outcomeOf, playOut, toAll, withWrongDecision } from './overview.ts'
 import type { Messages, Overview, Scenario } from './overview.ts'
 
@@ -130,17 +128,13 @@ export function explainDecision(
   const risk = mistake === null || violation !== null || action === 'nothing' ? null : riskOf(self, action, mistake)
   const { correct, chosen } = playBothWays(decision)
   const captions = captionsOf(decision, t.debrief)
-  const isLoyalLieutenant = !isCommander(self) && !isTraitor(self)
   const traitors = correct.traitors.map(id =>
     t.debrief.general({ node: id, name: shortenName(context.names[id], Infinity) || null }),
   )
   const excused = mistake === null && violation !== null ? describeExcused(violation, t.debrief) : null
   return {
     decision: excused?.decision ?? describeChoice(decision, t.debrief),
-    saw: {
-      board: isLoyalLieutenant ? drawLieutenantBoard(self, null, context, t.board) : drawBoard(self, context, t.board),
-      caption: captions.saw,
-    },
+    saw: captions.saw,
     truth: {
       board: drawOverview(self, chosen, context, t.board),
       caption: t.debrief.truth({

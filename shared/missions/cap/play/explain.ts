@@ -285,7 +285,7 @@ export function explainDecision(
   return {
     decision: describeDecision(decision, t.debrief.decision),
     ifSound: describeBenefit(decision, t.debrief.benefit),
-    saw: { board: draw(known), caption: describeKnowledge(decision, t.debrief.saw) },
+    saw: describeKnowledge(decision, t.debrief.saw),
     truth: { board: draw(truePicture(decision, known, t)), caption: describeTruth(decision, t.debrief.truth) },
     advice: {
       board: draw(advicePicture(advice, decision, known, t)),

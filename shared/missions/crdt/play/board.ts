@@ -95,13 +95,7 @@ function mergedPicture(self: Self, { item, state }: ReceivedState, t: PlayText):
 }
 
 /** Draws the two states of a merge. An arrow carries the tag in question, or one that the student touched, across. */
-export function drawMerge(
-  self: Self,
-  received: ReceivedState,
-  question: Question,
-  context: Context,
-  t: PlayText,
-): Board {
+function drawMerge(self: Self, received: ReceivedState, question: Question, context: Context, t: PlayText): Board {
   const { size, explored } = context
   const { item, from, state: other } = received
   const own = stateOf(self.disk, item)

@@ -16,7 +16,7 @@ import { isSeatFree, openQuestion } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
 import { itemsOf, stateOf } from '../state.ts'
 import type { CrdtTypes, Item, OwnAdd, Question, ReceivedState, Self } from '../state.ts'
-import { drawList, drawMerge, drawReplicas } from './board.ts'
+import { drawList, drawReplicas } from './board.ts'
 
 interface Review extends ReviewedDecision<CrdtTypes, Mistake> {
   context: PictureContext
@@ -93,7 +93,7 @@ function explainVerdict(review: Review, received: ReceivedState, question: Quest
   return {
     decision: verdict === undefined ? t.debrief.leftUndecided(values) : text.decision(values),
     ifSound: verdict && text.sound,
-    saw: { board: drawMerge(self, received, question, context, t), caption: t.debrief.sawVector(values) },
+    saw: t.debrief.sawVector(values),
     truth:
       mistake?.code === 'keptRemovedTag' ? wrongKeepResult(review, question) : mergeTruth(review, received, question),
     advice: { board: drawList(merged, question, context, t), caption: t.debrief.verdicts[right].advice(values) },
@@ -110,26 +110,20 @@ function explainRead(review: Review, ownAdd: OwnAdd): DecisionPictures {
   return {
     decision: (action === 'nothing' ? text.waited : text.answered)({ ...t.items[item], tag: tagName(tag) }),
     ifSound: action === 'nothing' ? text.soundWait : text.soundAnswer,
-    saw: {
-      board: drawList(self, ownAdd, context, t),
-      caption: text.saw({ count: state.seen[tag.origin] ?? 0, origin: tag.origin, isSeen, tag: tagName(tag) }),
-    },
+    saw: text.saw({ count: state.seen[tag.origin] ?? 0, origin: tag.origin, isSeen, tag: tagName(tag) }),
     truth: tagTruth(review, ownAdd),
     advice: { board: drawList(arrived, ownAdd, context, t), caption: text.advice({ isSeen, tag: tagName(tag) }) },
   }
 }
 
-/** Returns the three pictures of a decision that concerns no particular tag. */
+/** Returns the panels of a decision that concerns no particular tag. */
 function itemPanels(review: Review, item: Item, advice: string): Pick<DecisionPictures, 'saw' | 'truth' | 'advice'> {
   const { self, context, t } = review
   const board = drawList(self, { item }, context, t)
   const states = statesOf(review, item)
   const count = states.filter(({ tags }) => tags.length > 0).length
   return {
-    saw: {
-      board,
-      caption: t.debrief.sawItem({ isPresent: stateOf(self.disk, item).tags.length > 0, ...t.items[item] }),
-    },
+    saw: t.debrief.sawItem({ isPresent: stateOf(self.disk, item).tags.length > 0, ...t.items[item] }),
     truth: {
       board: drawTruth(review, item),
       caption: t.debrief.itemHeldBy({ count, total: states.length, ...t.items[item] }),

@@ -3,7 +3,7 @@
 import type { PlayText } from '#text/missions/election'
 import type { InboxMessage, NodeId } from '../../../sim/model/types.ts'
 import { boundsOf, COMPACT_BOARD } from '../../../sim/model/view/board.ts'
-import type { Board, BoardColor, BoardMark, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
+import type { Board, BoardMark, Paint, Point, Shape } from '../../../sim/model/view/board.ts'
 import type { BoardContext, ReviewedDecision } from '../../../sim/model/view/play.ts'
 import {
   arrow,
@@ -160,21 +160,6 @@ function reasoningOf(advice: Advice, { cards: t }: PlayText): { option: string |
   }
 }
 
-/** Returns the node's board, on which a mistake is marked. */
-function drawSeen(decision: Decision, advice: Advice, context: Context, t: PlayText): Board {
-  const { self, action, mistake } = decision
-  const board = drawBoard(self, { ...context, isUnguided: decision.isUnguided ?? false }, t)
-  if (mistake === null) return board
-  const servedBy = kindOf(action) === 'serve' ? self.id : null
-  return annotate(board, {
-    isMistake: true,
-    label: labelMove(decision, t.pictures),
-    term: t.board.term({ term: self.disk.term }),
-    evidence: reasoningOf(advice, t).evidence,
-    clientTo: action !== 'nothing' && action.kind === 'redirect' ? action.to : servedBy,
-  })
-}
-
 /** Returns the board of a node that has followed the advice, on which the right option is marked. */
 function drawAdvice(decision: Decision, advice: Advice, context: Context, t: PlayText): Board {
   const self = stateAfter(advice, decision.self, subjectOfDecision(decision).message)
@@ -183,7 +168,6 @@ function drawAdvice(decision: Decision, advice: Advice, context: Context, t: Pla
   if (option === null) return board
   const servedBy = advice === 'serve' ? self.id : null
   return annotate(board, {
-    isMistake: false,
     label: option,
     term: t.board.term({ term: self.disk.term }),
     evidence,
@@ -322,7 +306,7 @@ export function explainDecision(decision: Decision, frame: Context, t: PlayText)
   return {
     decision: describeDecision(decision, t.debrief),
     ifSound: t.debrief.sound,
-    saw: { board: drawSeen(decision, advice, context, t), caption: describeKnowledge(decision, t.debrief) },
+    saw: describeKnowledge(decision, t.debrief),
     truth: {
       board: drawCluster(picture, context, t),
       caption: describeTruth(decision, t.debrief),
@@ -334,10 +318,9 @@ export function explainDecision(decision: Decision, frame: Context, t: PlayText)
   }
 }
 
-// What the debrief of `election` draws on top of a compact board: a move, and the facts that made it wrong or right.
+// What the debrief of `election` draws on top of a compact board: the right move, and the facts that made it right.
 
 interface Annotation {
-  isMistake: boolean
   /** The move, in at most 30 characters. */
   label: string
   /** The node's term, as text. The label takes the place of the row of terms. */
@@ -354,10 +337,9 @@ const OUTLINE_MARGIN = 3
 const CLIENT_RADIUS = 20
 
 const SIGN_PAINT: Paint = { stroke: 'ground', strokeWidth: 3 }
-const CROSS = [line([-6, -6], [6, 6], SIGN_PAINT), line([-6, 6], [6, -6], SIGN_PAINT)]
 const TICK = [line([-7, 0], [-1, 6], SIGN_PAINT), line([-3, 6], [7, -6], SIGN_PAINT)]
 
-function bannerMarks({ isMistake, label, term }: Annotation, color: BoardColor): BoardMark[] {
+function bannerMarks({ label, term }: Annotation): BoardMark[] {
   const { left, top, width, height, fontPx } = BANNER
   const y = top + height / 2
   return [
@@ -366,25 +348,25 @@ function bannerMarks({ isMistake, label, term }: Annotation, color: BoardColor):
       'move',
       [left + 16, y],
       [
-        rect([-16, -height / 2], width, height, { fill: color }, 5),
-        ...(isMistake ? CROSS : TICK),
+        rect([-16, -height / 2], width, height, { fill: 'ink' }, 5),
+        ...TICK,
         text([16, 0], label, { ...strong(fontPx, 'ground'), anchor: 'start' }),
       ],
     ),
   ]
 }
 
-function outlineOf({ at: [x, y], shapes }: BoardMark, color: BoardColor): Shape {
+function outlineOf({ at: [x, y], shapes }: BoardMark): Shape {
   const bounds = shapes.map(boundsOf)
   const left = Math.max(1, x + Math.min(...bounds.map(one => one.left)) - OUTLINE_MARGIN)
   const right = Math.min(COMPACT_BOARD.width - 1, x + Math.max(...bounds.map(one => one.right)) + OUTLINE_MARGIN)
   const top = y + Math.min(...bounds.map(one => one.top)) - OUTLINE_MARGIN
   const bottom = y + Math.max(...bounds.map(one => one.bottom)) + OUTLINE_MARGIN
-  return rect([left, top], right - left, bottom - top, { stroke: color, strokeWidth: 2.5 }, 5)
+  return rect([left, top], right - left, bottom - top, { stroke: 'ink', strokeWidth: 2.5 }, 5)
 }
 
 /** Returns an arrow from the client's icon to the edge of a node, with a border that sets it off from the seats. */
-function clientArrow([x0, y0]: Point, [x1, y1]: Point, isMistake: boolean): Shape[] {
+function clientArrow([x0, y0]: Point, [x1, y1]: Point): Shape[] {
   const from: Point = [x0 + CLIENT_RADIUS, y0]
   const [dx, dy] = [x1 - from[0], y1 - from[1]]
   // oxlint-disable-next-line no-restricted-properties -- No fact depends on a board, so the last bit may differ.
@@ -392,15 +374,14 @@ function clientArrow([x0, y0]: Point, [x1, y1]: Point, isMistake: boolean): Shap
   const to: Point = [from[0] + share * dx, from[1] + share * dy]
   return [
     ...arrow(from, to, { stroke: 'ground', strokeWidth: 8 }, 16),
-    ...arrow(from, to, { stroke: isMistake ? 'fault' : 'answer', strokeWidth: 4 }, 13),
+    ...arrow(from, to, { stroke: 'answer', strokeWidth: 4 }, 13),
   ]
 }
 
 function annotate(board: Board, annotation: Annotation): Board {
-  const { isMistake, label, evidence, clientTo } = annotation
-  const color = isMistake ? 'fault' : 'ink'
-  const marks = [...board.marks.filter(({ key }) => !key.startsWith('term ')), ...bannerMarks(annotation, color)]
-  const outlines = marks.filter(({ key }) => evidence.includes(key)).map(one => outlineOf(one, color))
+  const { label, evidence, clientTo } = annotation
+  const marks = [...board.marks.filter(({ key }) => !key.startsWith('term ')), ...bannerMarks(annotation)]
+  const outlines = marks.filter(({ key }) => evidence.includes(key)).map(outlineOf)
   const from = marks.find(({ key }) => key === 'client')?.at
   const to = marks.find(({ node }) => node === clientTo)?.at
   return {
@@ -408,9 +389,7 @@ function annotate(board: Board, annotation: Annotation): Board {
     marks: [
       ...marks,
       mark('evidence', ORIGIN, outlines),
-      ...(from === undefined || to === undefined
-        ? []
-        : [mark('client arrow', ORIGIN, clientArrow(from, to, isMistake))]),
+      ...(from === undefined || to === undefined ? [] : [mark('client arrow', ORIGIN, clientArrow(from, to))]),
     ],
   }
 }

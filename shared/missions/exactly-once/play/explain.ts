@@ -126,7 +126,7 @@ function paymentPanels(decision: Decision, request: Request, frame: PictureConte
   const served: Story = { kind: 'booked', entries: [{ key, state: 'booked' }] }
   const status = t.debrief.status[statusAtBank(truth, purchase)]
   return {
-    saw: { board: drawPayment(self, request, frame, t), caption: describeKnowledge(self, request, t.debrief) },
+    saw: describeKnowledge(self, request, t.debrief),
     truth: {
       board: drawPurchase(self, request, { headline, stories: [story], faults }, frame, t),
       caption: isPaidTwice ? `${status} ${t.debrief.secondBooking}` : status,
@@ -146,7 +146,7 @@ function backoffPanels(decision: Decision, frame: PictureContext, t: PlayText): 
   const [request] = self.requests
   const backoff = { initialTimeoutMs: self.timings.initialTimeoutMs, backoffMultiplier: BACKOFF_MULTIPLIER }
   return {
-    saw: { board: drawPayment(self, request, frame, t), caption: t.debrief.saw.noQueue },
+    saw: t.debrief.saw.noQueue,
     truth: loadPanel(decision, frame, t),
     advice: {
       board: drawPayment({ ...self, disk: { ...self.disk, ...backoff } }, request, frame, t),
@@ -174,7 +174,7 @@ function headPanels(decision: Decision, head: Charge, frame: PictureContext, t: 
   const right = isDuplicate ? 'ack-duplicate' : 'book'
   const note = t.board.responses[isDuplicate ? 'duplicate' : 'booked']({ key })
   return {
-    saw: { board: drawQueueAndLedger(self, frame, {}, t), caption: t.debrief.saw.head({ key, isDuplicate }) },
+    saw: t.debrief.saw.head({ key, isDuplicate }),
     truth: {
       board: drawStories(picture, frame, t),
       caption: earlier.length === 0 ? t.debrief.purchase.unpaid : repetition,
@@ -198,10 +198,7 @@ function queuePanels(
       : ({ kind, message: message.n } as const)
   const note = right.kind === 'reject' && message !== undefined && t.board.responses.rejected({ key: message.body.key })
   return {
-    saw: {
-      board: drawQueueAndLedger(self, frame, { arrival: message?.n }, t),
-      caption: t.debrief.saw.queue({ waiting: waitingCount(self), capacity: self.disk.queueCapacity }),
-    },
+    saw: t.debrief.saw.queue({ waiting: waitingCount(self), capacity: self.disk.queueCapacity }),
     truth: loadPanel(decision, frame, t),
     advice: {
       board: drawOutcome(self, right, frame, note === false ? {} : { note }, t),

@@ -207,7 +207,7 @@ export function explainDecision(
   return {
     decision,
     ifSound,
-    saw: { board: drawStill(self, options, t), caption: saw ?? describeKnowledge(self, peer, t.debrief) },
+    saw: saw ?? describeKnowledge(self, peer, t.debrief),
     truth: { board: drawStill(self, { ...options, causes }, t), caption: account.truth ?? actual[cause]({ peer }) },
     advice: { board: drawStill(advised, { ...options, focusLabel }, t), caption: advice },
   }

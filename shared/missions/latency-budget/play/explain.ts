@@ -136,7 +136,7 @@ function explainPage(decision: Decision, request: PageRequest, panels: Panels, t
   return {
     decision: formatText(messageOrOther(debrief.pageDecision, kind), { page, ms: ageMs }),
     ifSound: debrief.benefit[step],
-    saw: panels.trace(traceOf(self, request, t), debrief.saw.page({ ms: ageMs, count: receivedCount(self, request) })),
+    saw: debrief.saw.page({ ms: ageMs, count: receivedCount(self, request) }),
     truth: panels.allQueues(describeDelay(decision, request, debrief.truth), request),
     advice: panels.trace(traceAfter(step, self, request, t), formatText(debrief.pageAdvice[step], { hedgeDelayMs })),
   }
@@ -154,7 +154,7 @@ function explainGet(decision: Decision, from: NodeId, panels: Panels, t: Debrief
   return {
     decision: t.getDecision[choice]({ node: from, count: length }),
     ifSound: choice === 'nothing' ? undefined : t.benefit[choice],
-    saw: panels.ownQueue(t.saw.queue({ count: length, limit }), limit, ['own']),
+    saw: t.saw.queue({ count: length, limit }),
     truth: panels.allQueues(
       isStalled(self)
         ? t.truth.ownStall({ ms: stallRemainingMs(self) })
@@ -173,7 +173,7 @@ function explainRoutine(decision: Decision, panels: Panels, t: PlayText): Decisi
   const trace = traceOf(self, self.requests[0], t)
   return {
     decision: action === 'nothing' ? debrief.waited : debrief.routine,
-    saw: panels.trace(trace, debrief.saw.queue({ count: self.memory.queue.length, limit: queueLimit(self) })),
+    saw: debrief.saw.queue({ count: self.memory.queue.length, limit: queueLimit(self) }),
     truth: panels.allQueues(debrief.truth.load({ count: countQueued(decision) })),
     advice: panels.trace(trace, debrief.advice.routine),
   }

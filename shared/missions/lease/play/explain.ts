@@ -28,7 +28,6 @@ import {
 } from '../queries.ts'
 import { fileServerId, nodesWithRole, parseRole } from '../state.ts'
 import type { LeaseTypes, ReceivedMessage, Self } from '../state.ts'
-import { drawBoard } from './board.ts'
 import { drawFence, fencePictureOf, withDecision } from './fence.ts'
 import { drawTimeline } from './timeline.ts'
 import type { Bar, Lane, Timeline } from './timeline.ts'
@@ -350,7 +349,7 @@ export function explainDecision(decision: Decision, frame: Context, t: PlayText)
   const { headline, saw, advice, adviceBoard } = REVIEWERS[parseRole(self.role)](decision, context, t)
   return {
     ...(headline ?? t.debrief.routine),
-    saw: { board: drawBoard(self, context, t.board), caption: saw },
+    saw: saw,
     truth: {
       board: drawTimeline(trueTimeline(decision, t), context, t.board),
       caption: describeTruth(decision, t.debrief),

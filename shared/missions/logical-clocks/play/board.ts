@@ -246,7 +246,7 @@ function footnoteOf(self: Self, { answer, picked, events }: ClockPicture, { boar
 }
 
 /** Removes what would answer a card: the signs between the vectors, and the gaps of missing dependencies. */
-export const withoutConclusions = ({ gaps: _gaps, held, ...picture }: ClockPicture): ClockPicture => ({
+const withoutConclusions = ({ gaps: _gaps, held, ...picture }: ClockPicture): ClockPicture => ({
   ...picture,
   ...(held && { held: { entry: held.entry } }),
   annotation: picture.annotation ?? 'none',

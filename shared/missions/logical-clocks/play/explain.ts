@@ -26,15 +26,7 @@ import type { Mistake } from '../protocol.ts'
 import { lamportClock } from '../state.ts'
 import type { CausalRelation, Entry, LogicalClocksTypes, Self } from '../state.ts'
 import { missingCause } from '../workload.ts'
-import {
-  comparisonPicture,
-  deliveryPicture,
-  drawClocks,
-  operationOn,
-  ownClockPicture,
-  pairOn,
-  withoutConclusions,
-} from './board.ts'
+import { comparisonPicture, deliveryPicture, drawClocks, operationOn, ownClockPicture, pairOn } from './board.ts'
 import type { ClockPicture } from './board.ts'
 import { pendingMessages } from './cards.ts'
 
@@ -42,8 +34,7 @@ type Decision = ReviewedDecision<LogicalClocksTypes, Mistake>
 type Panel = readonly [picture: ClockPicture, caption: string]
 
 /** An explanation whose pictures are not yet drawn. */
-interface Draft extends Pick<DecisionPictures, 'decision' | 'ifSound'> {
-  saw: Panel
+interface Draft extends Pick<DecisionPictures, 'decision' | 'ifSound' | 'saw'> {
   truth: Panel
   advice: Panel
 }
@@ -73,7 +64,7 @@ function withTruth({ gaps: _gaps, ...picture }: ClockPicture, decision: Decision
 }
 
 function explainComparison(decision: Decision, pair: [Entry, Entry], t: PlayText): Draft {
-  const { self, action, mistake } = decision
+  const { self, action } = decision
   const { debrief } = t
   function idsFor(relation: CausalRelation) {
     const [first, second] = earlierFirst(pair, relation)
@@ -91,17 +82,12 @@ function explainComparison(decision: Decision, pair: [Entry, Entry], t: PlayText
         ? debrief.unanswered({ first: first.id, second: second.id })
         : debrief.answered[answer === 'concurrent' ? 'concurrent' : 'ordered'](idsFor(answer)),
     ifSound: answer === null ? undefined : debrief.rightAnswer,
-    saw: [
-      answer === null
-        ? picture
-        : { ...picture, answer: { relation: answer, color: mistake === null ? 'ink' : 'fault', isClaim: true } },
-      debrief.sawClocks({
-        first: first.id,
-        firstClock: lamportClock(first.timestamp),
-        second: second.id,
-        secondClock: lamportClock(second.timestamp),
-      }),
-    ],
+    saw: debrief.sawClocks({
+      first: first.id,
+      firstClock: lamportClock(first.timestamp),
+      second: second.id,
+      secondClock: lamportClock(second.timestamp),
+    }),
     truth: [withTruth(picture, decision), debrief.paths[form](ids)],
     advice: [{ ...picture, answer: { relation: correct, color: 'ink' } }, formatText(debrief.compareAdvice[form], ids)],
   }
@@ -123,7 +109,7 @@ function explainDelivery(decision: Decision, entry: Entry, t: PlayText): Draft {
   const picture = deliveryPicture(self, entry, t)
   const delivered = afterDelivering(self, [...missing, entry])
   const headline = { decision: describeDelivery(decision, entry, cause, t), ifSound: debrief.keptOrder }
-  const saw: Panel = [picture, debrief.sawMissing({ count: missingCount(self, entry), id: entry.id })]
+  const saw = debrief.sawMissing({ count: missingCount(self, entry), id: entry.id })
   const truth = withTruth(picture, decision)
   if (cause !== undefined)
     return {
@@ -151,7 +137,7 @@ function explainOtherStep(decision: Decision, t: PlayText): Draft {
   const picture = ownClockPicture(self, t)
   return {
     decision: messageOrOther(debrief.otherStep, kind),
-    saw: [picture, debrief.sawOwnClock({ timestamp: formatLogicalTimestamp(self.disk.timestamp) })],
+    saw: debrief.sawOwnClock({ timestamp: formatLogicalTimestamp(self.disk.timestamp) }),
     truth: [withTruth(picture, decision), debrief.unapplied({ count: unappliedOperations(decision).length })],
     advice: [
       ownClockPicture({ ...self, disk: { ...self.disk, timestamp } }, t),
@@ -182,11 +168,10 @@ function draftOf(decision: Decision, t: PlayText): Draft {
 }
 
 export function explainDecision(decision: Decision, context: PictureContext, t: PlayText): DecisionPictures {
-  const { saw, truth, advice, ...sentences } = draftOf(decision, t)
+  const { truth, advice, ...sentences } = draftOf(decision, t)
   const draw = ([picture, caption]: Panel) => ({
     board: drawClocks(picture, context, t),
     caption,
   })
-  const seen: Panel = decision.isUnguided ? [withoutConclusions(saw[0]), saw[1]] : saw
-  return { ...sentences, saw: draw(seen), truth: draw(truth), advice: draw(advice) }
+  return { ...sentences, truth: draw(truth), advice: draw(advice) }
 }

@@ -113,7 +113,7 @@ function soundConsequence({ self, action }: Decision, { flight, request }: Subje
   }
 }
 
-// The three pictures
+// What the node knew, what was true, and what to do
 
 function describeKnowledge(self: Self, flight: number, { debrief: { saw: t }, gates }: PlayText): string {
   const { attempt, chosen } = instanceOf(self, flight)
@@ -133,13 +133,10 @@ function describeKnowledge(self: Self, flight: number, { debrief: { saw: t }, ga
     : t.promises({ count, value: gates[highest.value], ballot: highest.ballot })
 }
 
-function sawPanel(self: Self, { flight, request }: Subject, t: PlayText): Panel {
-  if (request === undefined) return { table: flightTable(self, flight, t), caption: describeKnowledge(self, flight, t) }
+function describeSeen(self: Self, { flight, request }: Subject, t: PlayText): string {
+  if (request === undefined) return describeKnowledge(self, flight, t)
   const { promisedBallot } = acceptorState(self.disk, flight)
-  return {
-    table: acceptorTable(self, flight, { body: request, isRejected: false }, t),
-    caption: t.debrief.saw.request({ from: proposerOf(request.ballot), ballot: request.ballot, promisedBallot }),
-  }
+  return t.debrief.saw.request({ from: proposerOf(request.ballot), ballot: request.ballot, promisedBallot })
 }
 
 /** Shows every acceptor's disk, in the order of the board. */
@@ -250,7 +247,7 @@ export function explainDecision(decision: Decision, context: PictureContext, t: 
   return {
     decision: describeDecision(decision, subject, t),
     ifSound: soundConsequence(decision, subject, t),
-    saw: draw(sawPanel(self, subject, t)),
+    saw: describeSeen(self, subject, t),
     truth: draw(truthPanel(decision, flight, t)),
     advice: draw(request === undefined ? proposerAdvice(decision, subject, t) : acceptorAdvice(self, request, t)),
   }

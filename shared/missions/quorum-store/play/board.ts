@@ -80,7 +80,7 @@ export function outlineAround(self: Self, members: readonly NodeId[]): Pick<Quor
 }
 
 /** Returns the outline around the replicas that count towards the request's next step. */
-export function gatheredQuorum(self: Self, active: ActiveRequest, t: PlayText, isUnguided = false): Quorum {
+function gatheredQuorum(self: Self, active: ActiveRequest, t: PlayText, isUnguided = false): Quorum {
   const { kind, members, size } = tallyOf(active)
   const values = { key: active.request.operation.key, count: members.length, size }
   const label = (isUnguided ? t.board.uncounted : t.board)[kind](values)

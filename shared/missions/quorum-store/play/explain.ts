@@ -24,15 +24,14 @@ import { comparisonOf, isNewerThanLocal, localValue } from '../replica.ts'
 import type { StoreMessage } from '../replica.ts'
 import { hasManualReplicas, isNewerVersion, quorumSizes, UNWRITTEN } from '../state.ts'
 import type { ActiveRequest, Key, QuorumSizes, QuorumStoreTypes, Self, VersionedValue } from '../state.ts'
-import { gatheredQuorum, keyInFocus, knownReplicas, outlineAround, requestInFocus, sizesInFocus } from './board.ts'
+import { keyInFocus, knownReplicas, outlineAround, requestInFocus, sizesInFocus } from './board.ts'
 import { columnIds, drawQuorums } from './quorum-picture.ts'
 import type { Quorum, QuorumPicture, Replica } from './quorum-picture.ts'
-import { drawStore } from './replica-picture.ts'
 
 type Decision = ReviewedDecision<QuorumStoreTypes, Mistake>
 type TrueReplicas = Pick<QuorumPicture, 'replicas'> & { cutOff: readonly NodeId[] }
 
-/** A decision, with what its three panels have in common. */
+/** A decision, with what its panels have in common. */
 interface Review extends Decision {
   /** The request that the decision is about, if any. */
   active: ActiveRequest | undefined
@@ -76,7 +75,7 @@ function reviewOf(decision: Decision): Review {
   return { ...decision, active, sizes, actual, newest, followed: isSettled ? resultOf(active.coordination) : newest }
 }
 
-/** Returns the `count` replicas with the oldest or unknown values. Of equal ones, it takes those that are drawn last. */
+/** Returns the `count` replicas with the oldest or unknown values. Of equal ones, it takes the last. */
 const oldestOf = (replicas: readonly Replica[], count: number): Replica[] =>
   replicas
     .toSorted((a, b) => compareVersions((b.copy ?? UNWRITTEN).version, (a.copy ?? UNWRITTEN).version))
@@ -99,26 +98,17 @@ const nextReadOf = (self: Self, reached: readonly Replica[], color: Quorum['colo
   label: t.pictures.possibleRead({ value: newestOf(reached).value }),
 })
 
-function sawPanel({ self, active, sizes }: Review, t: PlayText): Panel {
-  const replicas = knownReplicas(self, active)
-  if (active === undefined)
-    return {
-      replicas,
-      quorums: [writeQuorumOf(sizes.writeQuorum, t)],
-      caption: t.debrief.sizes({ sum: sizes.readQuorum + sizes.writeQuorum, total: replicas.length }),
-    }
+function describeKnowledge({ actual, active, sizes }: Review, t: PlayText['debrief']): string {
+  if (active === undefined) return t.sizes({ sum: sizes.readQuorum + sizes.writeQuorum, total: actual.replicas.length })
   const { coordination } = active
   const { value } = resultOf(coordination)
-  const caption =
-    coordination.phase === 'store'
-      ? t.debrief.sawStored({ count: knownHolders(coordination).length, value })
-      : t.debrief.saw({
-          responses: responseCount(coordination),
-          upToDate: upToDateCount(coordination),
-          value,
-          writeQuorum: sizes.writeQuorum,
-        })
-  return { replicas, quorums: [gatheredQuorum(self, active, t)], caption }
+  if (coordination.phase === 'store') return t.sawStored({ count: knownHolders(coordination).length, value })
+  return t.saw({
+    responses: responseCount(coordination),
+    upToDate: upToDateCount(coordination),
+    value,
+    writeQuorum: sizes.writeQuorum,
+  })
 }
 
 /** When R and W are chosen, the replicas may all agree. This shows what those sizes allow after the next write. */
@@ -218,7 +208,7 @@ function explainStore(decision: Decision, store: StoreMessage, context: PictureC
   return {
     decision: formatText(messageOrOther(t.debrief.replica.decision, kindOf(action)), comparison),
     ifSound: t.debrief.replica.sound,
-    saw: { board: drawStore(self, store, context, t), caption: t.debrief.replica.saw(comparison) },
+    saw: t.debrief.replica.saw(comparison),
     truth: draw(truthPanel(review, t)),
     advice: draw({ replicas, quorums: [], title: t.board.ownReplica({ key }), caption: t.debrief.replica.advice }),
   }
@@ -243,7 +233,7 @@ export function explainDecision(decision: Decision, context: PictureContext, t: 
   return {
     decision: formatText(messageOrOther(t.debrief.decision, kindOf(action)), { ...sizes, value: result.value }),
     ifSound: t.debrief.sound,
-    saw: draw(sawPanel(review, t)),
+    saw: describeKnowledge(review, t.debrief),
     truth: draw(truthPanel(review, t)),
     advice: draw(advicePanel(review, t)),
   }

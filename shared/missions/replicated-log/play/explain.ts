@@ -247,7 +247,7 @@ export function explainDecision(decision: Decision, context: PictureContext, t: 
   const known = knownLogs(self, message, t)
   const actual = trueLogs(decision, known, review.index ?? 0, t)
   const advised = knownLogs(review.after ?? self, message, t)
-  // The three pictures have the same columns, so that they can be compared.
+  // Both pictures have the same columns, among them those that the board points out, so that they can be compared.
   const grids = [known, actual, advised]
   const columns = {
     pinned: [...new Set(grids.flatMap(({ pinned }) => pinned))],
@@ -263,7 +263,7 @@ export function explainDecision(decision: Decision, context: PictureContext, t: 
   return {
     decision: review.decision ?? messageOrOther(t.debrief.actions, kindOf(decision.action)),
     ifSound: t.debrief.sound,
-    saw: { board: draw(known), caption: review.saw },
+    saw: review.saw,
     truth: { board: draw(actual), caption: review.truth ?? leadership },
     advice: {
       board: draw({ ...advised, title: decision.mistake?.code === 'notPersisted' ? t.pictures.persist : advice.title }),

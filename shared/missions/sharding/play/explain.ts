@@ -235,8 +235,11 @@ export function explainDecision(decision: Decision, context: PictureContext, t: 
   return {
     decision: account.decision,
     ifSound: account.ifSound,
-    saw: panel(knownPicture(self, subjectOfDecision(decision).message?.n), account.saw),
-    truth: panel({ ...highlighted(truePicture(self, truth), account.revealed), ...harm }, account.truth),
+    saw: account.saw,
+    truth: panel(
+      { ...highlighted(truePicture(self, truth, subjectOfDecision(decision).message?.n), account.revealed), ...harm },
+      account.truth,
+    ),
     advice: panel(account.advised, account.advice),
   }
 }

@@ -138,14 +138,14 @@ export function knownPicture(self: Self, shownMessage?: number): ShardPicture {
 }
 
 /** Returns the node's own state with the true shards and queues of its peers. */
-export function truePicture(self: Self, truth: GlobalState<ShardingTypes>): ShardPicture {
+export function truePicture(self: Self, truth: GlobalState<ShardingTypes>, shownMessage?: number): ShardPicture {
   const peers = nodesInOrder(truth, self.peers).map(({ self: peer, state }): PeerPicture => ({
     id: peer.id,
     shardIds: peer.disk.shards.map(({ shardId }) => shardId),
     status: state === 'crashed' || state === 'paused' ? state : null,
     queueLength: queueOf(peer).length,
   }))
-  const known = knownPicture(self)
+  const known = knownPicture(self, shownMessage)
   const hasArrived = ({ shardId, transfer }: Slot): boolean =>
     transfer?.direction === 'out' && peers.some(({ shardIds }) => shardIds.includes(shardId))
   const slots = known.slots.map(slot => (hasArrived(slot) ? { ...slot, transfer: null } : slot))

@@ -32,7 +32,7 @@ import type { Marker, Timeline } from './timeline.ts'
 
 type Decision = ReviewedDecision<TrueTimeTypes, Mistake>
 
-/** A decision, with what its three panels have in common. */
+/** A decision, with what its panels have in common. */
 interface Review extends Decision {
   /** Undefined for a routine step. */
   task: Task | undefined
@@ -95,17 +95,6 @@ const withWrite = (timeline: Timeline, write: KnownVersion): Timeline => ({
   versions: [...timeline.versions, write].toSorted(byTimestamp),
   commitAt: write.timestamp,
 })
-
-/** Returns the timeline that the student saw, with the timestamp or the answer that they chose. */
-function timelineWithChoice({ self, task, target, action, mistake, changedRead }: Review, t: PlayText): Timeline {
-  const timeline = timelineOf(self, task, t.board)
-  if (action === 'nothing' || target === undefined) return timeline
-  if (changedRead !== undefined)
-    return { ...timeline, marker: answerMarker(changedRead.timestamp, changedRead.value, true, t) }
-  if (action.kind === 'assign') return withWrite(timeline, target)
-  if (task?.step !== 'answer' || !('value' in action)) return timeline
-  return { ...timeline, marker: answerMarker(task.timestamp, action.value, mistake === null, t) }
-}
 
 function describeKnowledge({ self, task, target, changedRead }: Review, t: PlayText['debrief']['saw']): string {
   if (changedRead !== undefined) return t.answeredRead({ ...changedRead, lastUsed: self.disk.lastUsed })
@@ -187,7 +176,7 @@ export function explainDecision(decision: Decision, t: PlayText): DecisionPictur
   return {
     decision: describeDecision(review, t.debrief.decisions),
     ifSound: t.debrief.sound,
-    saw: panelOf(timelineWithChoice(review, t), describeKnowledge(review, t.debrief.saw), t),
+    saw: describeKnowledge(review, t.debrief.saw),
     truth: risk ?? truthPanel(review, t),
     advice: advicePanel(review, t),
   }
@@ -317,7 +306,7 @@ export function explainBadClock(moment: ViolationMoment, t: PlayText): DecisionP
   const missed =
     bad?.interval && (trueTime < bad.interval.earliest || trueTime > bad.interval.latest) ? bad.interval : null
   const interval = intervalNow(self)
-  const timeline = { ...timelineOf(self, undefined, t.board), commitAt: undefined }
+  const { key } = timelineOf(self, undefined, t.board)
   const shown = missed ?? interval
   const widened = shown && {
     earliest: Math.min(shown.earliest, trueTime - 1),
@@ -333,8 +322,8 @@ export function explainBadClock(moment: ViolationMoment, t: PlayText): DecisionP
         ? badClock.ownClock
         : badClock.leftOwnInterval
       : badClock.otherClock({ node: badNode }),
-    saw: panelOf(timeline, interval === null ? saw.noInterval : badClock.trusted(interval), t),
+    saw: interval === null ? saw.noInterval : badClock.trusted(interval),
     truth: intervalsPanel(moment, undefined, truthCaption, t),
-    advice: panelOf({ key: timeline.key, versions: [], interval: widened, marker }, badClock.advice, t),
+    advice: panelOf({ key, versions: [], interval: widened, marker }, badClock.advice, t),
   }
 }

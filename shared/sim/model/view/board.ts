@@ -10,7 +10,7 @@ export type Point = readonly [x: number, y: number]
 export interface BoardSize {
   width: number
   height: number
-  /** The compact size is for phones and for the three pictures of the debrief. */
+  /** The compact size is for phones and for the pictures of the debrief. */
   isCompact: boolean
   /** The smallest font size that stays legible when the page scales the board down. */
   fontPxMin: number

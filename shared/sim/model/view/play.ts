@@ -140,11 +140,9 @@ export interface ReviewedDecision<S extends MissionTypes = MissionTypes, M exten
   /** The key, flight or peer of the incident, which the pictures must show. Null or absent if there is none. */
   subject?: string | null
   truth: GlobalState<S>
-  /** Whether the student's board drew no conclusions. See `BoardContext.isUnguided`. */
-  isUnguided?: boolean
 }
 
-/** One of the three pictures of a debrief, in the compact size, with one or two short sentences below it. */
+/** A picture of a debrief, in the compact size, with one or two short sentences below it. */
 export interface DebriefPanel {
   board: Board
   caption: string
@@ -157,7 +155,9 @@ export interface DecisionExplanation {
   decision: string
   /** What the decision achieved or risked. The debrief shows the incident's harm instead, if there is one. */
   consequence: string
-  saw: DebriefPanel
+  /** What the node knew, in one or two short sentences. They stand below the board that the student had. */
+  saw: string
+  /** The replay shows it beside the node's board, without the other sentences. */
   truth: DebriefPanel
   advice: DebriefPanel
 }

@@ -239,7 +239,7 @@ export function partitionLine(height: number): Shape[] {
 }
 
 /** Returns the partition line on its side, narrowed to fit between two rows. */
-export const horizontalPartitionLine = (width: number): Shape[] =>
+const horizontalPartitionLine = (width: number): Shape[] =>
   partitionLine(width).map(shape =>
     shape.kind === 'path' ? { ...shape, points: shape.points.map(([x, y]): Point => [y, x / 2]) } : shape,
   )

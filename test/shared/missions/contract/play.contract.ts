@@ -57,8 +57,8 @@ function findCardErrors({ facts, rule, options }: Situation): string[] {
 }
 
 const findExplanationErrors = ({ decision, consequence, saw, truth, advice }: DecisionExplanation): string[] => [
-  ...[saw, truth, advice].flatMap(({ board }) => findBoardErrors(board, COMPACT_BOARD)),
-  ...[decision, consequence, saw.caption, truth.caption, advice.caption]
+  ...[truth, advice].flatMap(({ board }) => findBoardErrors(board, COMPACT_BOARD)),
+  ...[decision, consequence, saw, truth.caption, advice.caption]
     .filter(
       sentence => sentence.length > 130 || !/[.?](\*\*)?$/.test(sentence) || /undefined|null\b|NaN/.test(sentence),
     )
@@ -193,7 +193,7 @@ function declareScreenTests(mission: Mission, rounds: RoundSet): void {
     expect(rightPositions.filter(position => position === 0).length).toBeLessThan(0.9 * rightPositions.length)
   })
 
-  test('the debrief of every option has three pictures that fit', () => {
+  test('the debrief of every option has pictures that fit', () => {
     const errorsByOption = samples().flatMap(one =>
       explainOptions(mission, one).map(({ explanation }) => findExplanationErrors(explanation)),
     )
@@ -214,6 +214,7 @@ export function playContract(mission: Mission, rounds: RoundSet): void {
         const sample = showMoment(mission, moment)
         const context = { size: COMPACT_BOARD, situation: sample.situations[0] ?? null, explored: {}, names: {} }
         const seen = nodeOrderOf(mission.play.board(sample.self, context), sample.self.id)
+        if (seen.length === 0) return []
         return explainOptions(mission, sample)
           .flatMap(({ explanation }) => nodeOrderOf(explanation.truth.board, sample.self.id))
           .filter(pair => seen.includes(pair.replace(/^(\w+)(.+ )(\w+)$/, '$3$2$1')))

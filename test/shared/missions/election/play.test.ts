@@ -113,7 +113,7 @@ test('no seat goes without a decision for more than 40 s', () => {
   expect(Math.max(...gapsMs)).toBeLessThanOrEqual(40_000)
 })
 
-test('the debrief marks a mistake in the first two pictures, and a sound move in none', () => {
+test('the debrief marks a mistake in the picture of what was true, and a sound move in none', () => {
   const self = after(heartbeat('C', 1), { request: { kind: 'request', id: 1 } })
   const truth = { nodes: [{ self, state: 'ok' }], link: () => 'open' } as unknown as GlobalState<ElectionTypes>
   const picturesOf = (to: string) => {
@@ -121,12 +121,12 @@ test('the debrief marks a mistake in the first two pictures, and a sound move in
     const situation = play.situations(self, 'L2')[0]!
     const mistake = election.protocol.judge(self, situation.event, action)
     const explanation = play.explain({ self, situation, action, mistake, violation: null, truth }, {})
-    return [explanation.saw, explanation.truth, explanation.advice].map(({ board }) => board)
+    return [explanation.truth, explanation.advice].map(({ board }) => board)
   }
   const hasFaultColor = (board: Board): boolean => JSON.stringify(board.marks).includes('"fault"')
   expect(
     picturesOf('B').map(board => textsOf(board).includes(texts.play.pictures.move.redirected({ node: 'B' }))),
-  ).toEqual([true, true, false])
-  expect(picturesOf('B').map(hasFaultColor)).toEqual([true, true, false])
-  expect(picturesOf('C').map(hasFaultColor)).toEqual([false, false, false])
+  ).toEqual([true, false])
+  expect(picturesOf('B').map(hasFaultColor)).toEqual([true, false])
+  expect(picturesOf('C').map(hasFaultColor)).toEqual([false, false])
 })

@@ -77,10 +77,11 @@ describe('the debrief of truetime', () => {
     const action = { kind: 'assign', request: 1, source: 'latest' }
     const { mistake } = judgeUnprompted(mission, self, action)
     const truth = { nodes: [{ self }] } as unknown as GlobalState
-    const { saw, ...panels } = play.explain({ self, situation: null, action, mistake, violation: null, truth }, {})
-    expect([saw, panels.truth, panels.advice].map(({ board }) => textsOf(board).at(-1))).toEqual(
-      [40, 50, 40].map(value => `Read at 120 gets ${value}`),
+    const panels = play.explain({ self, situation: null, action, mistake, violation: null, truth }, {})
+    expect([panels.truth, panels.advice].map(({ board }) => textsOf(board).at(-1))).toEqual(
+      [50, 40].map(value => `Read at 120 gets ${value}`),
     )
+    expect(panels.truth.caption).toMatch(/^A read at 120 had returned 40\. .* returns 50/)
   })
 
   test.each([
@@ -116,8 +117,8 @@ describe('the debrief of truetime', () => {
     const { decision } = getMoment()
     expect(play.explain(decision, {}).decision).toBe(texts.play.debrief.badClock.leftOwnInterval)
     const panels = [mission, spanishMissions['truetime']!].flatMap(language => {
-      const { saw, truth, advice } = language.play.explain(decision, {})
-      return [saw, truth, advice]
+      const { truth, advice } = language.play.explain(decision, {})
+      return [truth, advice]
     })
     expect(panels.flatMap(({ board }) => findBoardErrors(board, COMPACT_BOARD))).toEqual([])
   })
