@@ -7,6 +7,7 @@ import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { displayedRound } from '#shared/recording/format.ts'
 import type { Story } from '#shared/review/story/story.ts'
 import { texts } from '#text/replay'
+import { texts as sequenceTexts } from '#text/sequence'
 import { LinkButton } from '../../components/controls.tsx'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import { lazyComponent, useLoaded } from '../../components/hooks/use-loaded.ts'
@@ -115,12 +116,12 @@ export function ReplayTopBar(props: ReplayTopBarProps) {
       )}
       <Menu label={texts.tools.menu}>
         <Button kind="quiet" onClick={() => props.onShowText(!showsText)}>
-          {showsText ? texts.figure.picture : texts.figure.text}
+          {showsText ? sequenceTexts.showPicture : sequenceTexts.showText}
         </Button>
         {(story !== null || (showsDiagram && step === null)) &&
           (['svg', 'png'] as const).map(format => (
             <Button kind="quiet" onClick={() => save(format)}>
-              {texts.figure.save({ format: format.toUpperCase() })}
+              {texts.tools.saveDiagram({ format: format.toUpperCase() })}
             </Button>
           ))}
         {DIALOGS.map(item => (

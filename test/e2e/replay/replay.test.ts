@@ -8,6 +8,7 @@ import { missions } from '#shared/missions/index.ts'
 import { encodeRecording } from '#shared/recording/format.ts'
 import type { Recording } from '#shared/recording/format.ts'
 import { texts } from '#text/replay'
+import { texts as sequenceText } from '#text/sequence'
 import { isMissing } from '../../helpers/needs.ts'
 import { replay } from '../../helpers/recordings.ts'
 import { netsplit } from '../../server/cli/run.ts'
@@ -103,7 +104,7 @@ describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
     await page.keyboard.press(' ')
     await expect.poll(sentence).not.toBe(first)
     const saving = page.waitForEvent('download')
-    await chooseFromMenu(page, texts.figure.save({ format: 'PNG' }))
+    await chooseFromMenu(page, texts.tools.saveDiagram({ format: 'PNG' }))
     expect((await saving).suggestedFilename()).toBe('round-2.png')
   })
 
@@ -150,7 +151,7 @@ describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
     const page = await open(careless, '#t=155000')
     await page.locator('.fault-label', { hasText: 'Partition' }).waitFor()
     expect(await page.locator('.fault-label button, [data-link]').count()).toBe(0)
-    await chooseFromMenu(page, texts.figure.text)
+    await chooseFromMenu(page, sequenceText.showText)
     await page.locator('.stage-twin:not(.sr-only)', { hasText: 'Partition' }).waitFor()
     expect(await page.locator('.stage canvas').isVisible()).toBe(false)
   })

@@ -9,6 +9,7 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { texts as momentText } from '#text/moment'
 import { texts as playText } from '#text/play'
 import { texts } from '#text/replay'
+import { texts as sequenceText } from '#text/sequence'
 import { texts as storyText } from '#text/story'
 import { playAnnotatedRound, QUESTION } from '../../e2e/replay/annotated-round.ts'
 import { startRound } from '../../server/harness/classroom.ts'
@@ -81,7 +82,7 @@ describe('a replay with violations', () => {
     const tab = await openReplay(site, recording)
     await showDiagram(tab)
     await tab.find('.seq-drawing', storyText.labels.mistake)
-    for (const name of [texts.tools.menu, texts.figure.text]) await tab.click('button', name)
+    for (const name of [texts.tools.menu, sequenceText.showText]) await tab.click('button', name)
     await tab.find('[data-side="truth"] .seq-sentences')
     await tab.find('[data-side="saw"] .moment-summary')
   })
