@@ -49,11 +49,13 @@ describe('the story of a round', tierOf(mission), () => {
 })
 
 describe('a balance that was confirmed too early', tierOf(mission), () => {
-  const round = memoize(() => playMessyRound(mission, 1))
-  const story = memoize(() => storiesToCheck(mission, round(), [round().results.incidents.find('1356')])[0]!.story)
+  const story = memoize(() => {
+    const round = playMessyRound(mission, 1)
+    return storiesToCheck(mission, round, [round.results.incidents.find('1356')])[0]!.story
+  })
 
   test('is exposed only by a message to or from the node whose update it missed', () => {
-    const { incidents, trace } = round().results
+    const { incidents, trace } = playMessyRound(mission, 31).results
     const isDirect = incidents.outlines().flatMap(outline => {
       const incident = contextOf(trace.facts, outline) as CapIncident
       return missedMessages(incident).map(({ node, to }) => [node, to].includes(updatesOf(incident)[0]!.node))

@@ -60,3 +60,11 @@ describe('the story of a messy round', tierOf(mission), () => {
     expect(new Set(early.map(({ blamed }) => blamed?.choice))).toEqual(new Set(['reply-ok']))
   })
 })
+
+test('the lane of a replica shows a store that waits in its inbox', tierOf(mission), () => {
+  const round = playMessyRound(mission, 2)
+  const [checked] = storiesToCheck(mission, round, [round.results.incidents.find('818')])
+  const labels = checked!.story.steps[0]!.diagram.lanes.flatMap(({ states }) => states.map(({ label }) => label))
+  expect(labels).toContainEqual(expect.stringMatching(/, 202 in inbox$/))
+  expect(findStoryErrors(checked!)).toEqual([])
+})
