@@ -27,7 +27,7 @@ describe('findSplit', () => {
     expect(splitOf('quorum-store', [partition, partitionBetween(50_000, 90_000, 'E')])?.minority).toEqual(['E']))
 
   test('prefers a partition that hid an election to a longer one', () => {
-    const plan = [partitionBetween(40_000, 110_000, 'leader'), partitionBetween(150_000, 230_000, 'follower')]
+    const plan = [partitionBetween(40_000, 110_000, 'leader'), partitionBetween(150_000, 230_000, 'A')]
     expect(splitOf('election', plan, 240_000)).toMatchObject({ atMs: 109_999, leader: expect.any(String) })
   })
 
@@ -60,7 +60,11 @@ test('a student compares with the other side, or with both if their node was on 
 })
 
 for (const id of SCREENS_MISSION_IDS)
-  test(`a class round of ${id} has a split although it lasts only two minutes`, tierOf(missions[id]!), () => {
-    for (const round of [1, 2])
-      expect(splitOf(id, stepsOfClassRound(missions[id]!, {}, round, 120_000), 120_000)).not.toBeNull()
-  })
+  test(
+    `a class round of ${id} that lasts two minutes has its split ten seconds before the end`,
+    tierOf(missions[id]!),
+    () => {
+      for (const round of [1, 2])
+        expect(splitOf(id, stepsOfClassRound(missions[id]!, {}, round, 120_000), 120_000)?.atMs).toBe(109_999)
+    },
+  )
