@@ -3,14 +3,15 @@
 // the catalogue `lesson-scripts.json`.
 
 import type { CuePosition, LessonPlan, ResolvedCue } from '../../classroom/lesson/plan.ts'
-import type { ResultPart, ScreensPart } from '../../classroom/lesson/slides.ts'
+import type { ResultPart } from '../../classroom/lesson/slides.ts'
 import { lacksMission } from '../topics.ts'
 import { cueAt, roundsBefore } from './cues.ts'
 
 export type ScriptId =
   | Exclude<ResolvedCue['kind'], 'result' | 'screens'>
   | ResultPart
-  | `screens-${ScreensPart}`
+  | 'screens-question'
+  | 'screens-answer'
   | 'code-without-rounds'
   | 'voted-card'
   | 'practice'
