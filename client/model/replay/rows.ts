@@ -105,7 +105,7 @@ export class ReplayLists {
   readonly #info: RecordingInfo | null
   readonly #answers = new Map<NodeId, AnswerList | null>()
 
-  /** `featured` is the story that the class discussed. Its incident is listed even if this version finds no such one. */
+  /** `featured` is the story that the class discussed. Its incident is listed even if this version lacks it. */
   constructor(round: ReplayRound, info: RecordingInfo | null, featured: Story | null) {
     this.#round = round
     this.#info = info

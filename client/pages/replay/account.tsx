@@ -116,7 +116,7 @@ function OtherFaults({ navigator: { round, position }, headline }: { navigator: 
   )
 }
 
-/** Says whom the node could not reach at the cursor, and what they did meanwhile. The adversary's splits have no row. */
+/** Says whom the node could not reach at the cursor, also if the adversary made the split, which has no row. */
 function IsolationNote({ navigator: { round, position } }: { navigator: ReplayNavigator }) {
   const { mission, evaluation } = round
   const { node, atMs } = position

@@ -86,6 +86,8 @@ export function App() {
     else startLoading((onState, signal) => loadRecordingText(handoffText, 'netsplit.jsonl', onState, signal))
   }, [])
   useFileDrop(openFile)
+  // A page without a round has no button that would take the previous one off the projector.
+  useEffect(() => void (loading.state === 'failed' && projection.stop()), [loading.state])
   useWindowEvent('pagehide', () => projection.state.value === 'here' || projection.stop())
 
   const isFinal = loading.state === 'ready' || (loading.state === 'failed' && !loading.canRetry)

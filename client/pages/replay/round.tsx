@@ -2,8 +2,6 @@
 
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import { formatClock } from '#shared/i18n/format.ts'
-import type { Story } from '#shared/review/story/story.ts'
-import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { texts } from '#text/replay'
 import { currentFragment } from '../../boot/query-copy.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
@@ -12,9 +10,8 @@ import { Button, InvariantStatusIcon, SegmentedControl } from '../../components/
 import { parseReplayFragment, replayFragment } from '../../model/replay/address.ts'
 import { isQuestionForClass } from '../../model/replay/moment.ts'
 import { ReplayNavigator } from '../../model/replay/navigator.ts'
-import type { ProjectedRecording, Projection } from '../../model/replay/projection.ts'
+import type { ProjectedRecording } from '../../model/replay/projection.ts'
 import { replayWarnings } from '../../model/replay/replay-text.ts'
-import type { ReplayRound } from '../../model/replay/replay.ts'
 import { ReplayLists } from '../../model/replay/rows.ts'
 import { leaveFullScreen } from '../../navigation/full-screen.ts'
 import { replaceUrl } from '../../storage/history-entry.ts'
@@ -25,28 +22,13 @@ import { PlayButtons, RoundTimeline, StepButtons, stepsOf } from './playback.tsx
 import { ProjectorLayout, useMoment } from './projected.tsx'
 import { StoryView, useStory } from './story.tsx'
 import { ReplayTopBar } from './top-bar.tsx'
+import type { OpenedRound } from './top-bar.tsx'
 
 /** Safari refuses more than 100 changes of the URL in 30 seconds. */
 const ADDRESS_INTERVAL_MS = 400
 
 /** What a narrow screen can show, one at a time. */
 type PhonePane = 'list' | 'saw' | 'truth'
-
-export interface RoundPageProps {
-  round: ReplayRound
-  /** The recording's id on the server; null for a local file. */
-  id: string | null
-  info?: RecordingInfo | null
-  /** The story that the class discussed. */
-  featured?: Story | null
-  /** The recording's text. `name` is its file name. */
-  text: string
-  name: string
-  projection: Projection
-  onFile: (file: File) => void
-  /** Opens the recording of another cluster. */
-  onCluster: (id: string) => void
-}
 
 /** Writes a fragment to the address bar: at once, or as soon as the browser allows the next change. */
 function useAddressBar(fragment: string): void {
@@ -64,10 +46,7 @@ function useAddressBar(fragment: string): void {
 }
 
 /** Sends the position to the projector views after every move. During playback they follow their own clock. */
-function usePublish(
-  { projection, text, id, info = null, featured = null }: RoundPageProps,
-  navigator: ReplayNavigator,
-) {
+function usePublish({ projection, text, id, info = null, featured = null }: OpenedRound, navigator: ReplayNavigator) {
   const recording = useMemo((): ProjectedRecording => ({ text, id, featured, info }), [navigator])
   const { clock, position } = navigator
   const projector = position.isRevealed ? 'answer' : 'question'
@@ -97,7 +76,7 @@ function Warnings({ navigator }: { navigator: ReplayNavigator }) {
   )
 }
 
-function useNavigator({ round, info = null, featured = null, projection }: RoundPageProps): ReplayNavigator {
+function useNavigator({ round, info = null, featured = null, projection }: OpenedRound): ReplayNavigator {
   const navigator = useMemo(() => {
     const address = parseReplayFragment(currentFragment())
     if (address.projector !== undefined) projection.state.value = 'here'
@@ -109,7 +88,7 @@ function useNavigator({ round, info = null, featured = null, projection }: Round
   return navigator
 }
 
-export function RoundPage(props: RoundPageProps) {
+export function RoundPage(props: OpenedRound) {
   const { info = null, projection } = props
   const navigator = useNavigator(props)
   const moment = useMoment(navigator)

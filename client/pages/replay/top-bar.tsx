@@ -6,6 +6,7 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { displayedRound } from '#shared/recording/format.ts'
 import type { Story } from '#shared/review/story/story.ts'
+import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { texts } from '#text/replay'
 import { texts as sequenceTexts } from '#text/sequence'
 import { LinkButton } from '../../components/controls.tsx'
@@ -16,17 +17,34 @@ import { Menu } from '../../components/menu.tsx'
 import { saveFigure } from '../../components/sequence/save.ts'
 import { replayFragment } from '../../model/replay/address.ts'
 import type { ReplayNavigator } from '../../model/replay/navigator.ts'
+import type { Projection } from '../../model/replay/projection.ts'
 import { describeDigest } from '../../model/replay/replay-text.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
 import { enterFullScreen } from '../../navigation/full-screen.ts'
 import { recordingStem } from '../../storage/document-name.ts'
-import type { RoundPageProps } from './round.tsx'
 
 const DIALOGS = ['share', 'export'] as const
 
 const LazyResults = lazyComponent(async () => (await import('./results-dialog.tsx')).ResultsDialog)
 
-interface ReplayTopBarProps extends RoundPageProps {
+/** A round on the replay page, and the ways to open another. */
+export interface OpenedRound {
+  round: ReplayRound
+  /** The recording's id on the server; null for a local file. */
+  id: string | null
+  info?: RecordingInfo | null
+  /** The story that the class discussed. */
+  featured?: Story | null
+  /** The recording's text. `name` is its file name. */
+  text: string
+  name: string
+  projection: Projection
+  onFile: (file: File) => void
+  /** Opens the recording of another cluster. */
+  onCluster: (id: string) => void
+}
+
+interface ReplayTopBarProps extends OpenedRound {
   navigator: ReplayNavigator
   /** The open story, if any. */
   story: Story | null
@@ -60,7 +78,7 @@ const isPlayedAlone = (replayed: ReplayRound['replayed']): boolean =>
   replayed.recording.header.settings.isSelfPaced === true || isChallenge(replayed)
 
 /** Names the cluster. An instructor can switch to the others. */
-function ClusterSwitch({ round: { replayed }, id, info, onCluster }: RoundPageProps) {
+function ClusterSwitch({ round: { replayed }, id, info, onCluster }: OpenedRound) {
   const { cluster } = replayed.recording.header
   const clusters = info?.viewer === 'instructor' ? info.clusters : []
   if (isPlayedAlone(replayed)) return null
