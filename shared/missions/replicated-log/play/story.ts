@@ -214,7 +214,7 @@ function describeContext(incident: LogIncident, t: Text): LogStatement[] {
   return [...describeFate(incident, subject, t), ...commits, ...elections]
 }
 
-/** Names the entry that the lanes show, where the invariant's sentence would name another, or says that it is another. */
+/** Names the entry that the lanes show, or says that the violation concerns another. */
 function findHarm(incident: LogIncident) {
   const { invariant, values: { first, second, committedBy, conflictingTerm, index } = {} } = incident.violation ?? {}
   const subject = subjectOf(incident)
