@@ -113,7 +113,7 @@ describe('a student in a round', () => {
     for (let peer = 0; peer < 2; peer++) await story.play(a, 'suspect')
     await a.reload()
     await a.find('.round-timer')
-    await story.end()
+    await story.end({ offersTry: true })
     await a.find('.debrief-offer [data-option="suspect"]')
     await story.command({ kind: 'ask', text: 'Could anybody have known?', options: ['Yes', 'No'] })
     await a.waitForText(playText.questionTitle)

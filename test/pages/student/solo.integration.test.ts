@@ -158,6 +158,7 @@ describe('the debrief', () => {
     await tab.user.click(tile)
     await tab.click('button', debriefText.replay)
     const replay = await until('the replay', () => tab.profile.tabs.find(({ url }) => url.hash.includes('node=A')))
+    await replay.find('.moment-options')
     expect(parseReplayFragment(replay.url.hash).decision).toBe(tile.value)
   })
 

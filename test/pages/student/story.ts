@@ -110,12 +110,12 @@ async function briefClass(site: Site, names: readonly string[], setUp: SetUp) {
     /** Runs the round until a page has a matching element. */
     runToElement: (tab: Tab, selector: string, text: string | RegExp = '') =>
       runUntil(`${selector} ${text}`, () => tab.all(selector, text)[0]),
-    /** Ends the round, and waits for each student's debrief. */
-    async end(): Promise<void> {
+    /** Ends the round, and waits for each student's debrief. A second try stays open only if `offersTry` is set. */
+    async end({ offersTry = false } = {}): Promise<void> {
       await command({ kind: 'end' })
       await advance(STEP_MS)
       for (const tab of tabs) tab.isClockHeld = false
-      for (const tab of tabs) await waitForDebrief(tab)
+      for (const tab of tabs) await (offersTry ? tab.find('.debrief-screen') : waitForDebrief(tab))
     },
   }
 }
