@@ -15,6 +15,12 @@ import { partitionPoint } from '../util/collections.ts'
 export type SeekableRound = Pick<ReplayResult, 'mission' | 'recording' | 'endMs'> &
   Partial<Pick<ReplayResult, 'checkpoints'>>
 
+/** Returns the checkpoint before a round's first event. */
+export function initialCheckpoint({ mission, recording }: Pick<SeekableRound, 'mission' | 'recording'>): Checkpoint {
+  const { seed, settings } = recording.header
+  return { atMs: 0, inputs: 0, world: JSON.stringify(createWorld(mission, seed, settings)) }
+}
+
 interface SeekPosition {
   sim: Simulation
   inputs: number
@@ -33,10 +39,7 @@ export class ReplaySeeker {
   #onFact: ((fact: Fact) => void) | null = null
 
   constructor(replayed: SeekableRound) {
-    const { seed, settings } = replayed.recording.header
-    this.#checkpoints = replayed.checkpoints ?? [
-      { atMs: 0, inputs: 0, world: JSON.stringify(createWorld(replayed.mission, seed, settings)) },
-    ]
+    this.#checkpoints = replayed.checkpoints ?? [initialCheckpoint(replayed)]
     this.#replayed = replayed
     this.#inputs = inputsOf(replayed.recording)
   }

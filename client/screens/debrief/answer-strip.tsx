@@ -9,7 +9,7 @@ const LARGE_TILES_MAX = 32
 const ICONS = { right: 'check', wrong: 'cross', harmful: 'power', delay: 'clock', assumption: 'flag' } as const
 
 /** Returns the mark of a review's tile. Only a press can be right or wrong. */
-export function markOf({ kind, source, isHarmful }: Review): keyof typeof ICONS {
+function markOf({ kind, source, isHarmful }: Review): keyof typeof ICONS {
   if (source === null) return 'assumption'
   if (source.kind === 'late') return 'delay'
   return kind === 'sound' ? 'right' : isHarmful ? 'harmful' : 'wrong'

@@ -35,8 +35,8 @@ import { inputsOf } from '#shared/recording/format.ts'
 import type { BoardSize } from '#shared/sim/model/view/board.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 
-// Remembers that a student has seen the first answer in their latest debrief. The debrief starts anew after a reload and
-// after each question of the instructor, and must not hide the answer again.
+// Remembers that a student has seen the first answer in their latest debrief. The debrief starts anew after a reload
+// and after each question of the instructor, and must not hide the answer again.
 
 /** Stands in for the tab's storage where that is blocked. */
 let seenInPage: string | undefined

@@ -4,8 +4,10 @@
 import { createMetricFolds, foldMissionMetrics, metricValues } from '../../analysis/mission-metrics.ts'
 import { isUnsafe } from '../../analysis/root-cause.ts'
 import { watchResult } from '../../analysis/round-result.ts'
-import { recordingEndMs } from '../../recording/format.ts'
+import { inputsOf, recordingEndMs } from '../../recording/format.ts'
 import type { Recording } from '../../recording/format.ts'
+import type { Checkpoint } from '../../recording/replay.ts'
+import { initialCheckpoint } from '../../recording/seek.ts'
 import { fail } from '../../sim/model/assert.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Incident, IncidentOutline } from '../../sim/model/incident.ts'
@@ -21,6 +23,9 @@ import { replayWithObservers } from './observed-replay.ts'
 import type { ReplayObserver } from './observed-replay.ts'
 import { findOwnMistakes, listReviewsInSteps } from './reviews.ts'
 import type { Reviews } from './reviews.ts'
+
+/** How many checkpoints an evaluation saves. Rebuilding a moment then replays only that fraction of the round. */
+const CHECKPOINT_COUNT = 8
 
 /** One student's debrief. Its text is in the language of the mission that produced it. */
 export interface Debrief extends Reviews {
@@ -56,20 +61,32 @@ export function watchRound(mission: Mission, round: RoundStart, getSim: () => Si
     },
   }
 }
-export type RoundEvaluation = ReturnType<typeof watchRound>
+export type RoundEvaluation = ReturnType<typeof watchRound> & { checkpoints?: readonly Checkpoint[] }
 
 /** Evaluates a recording incrementally. It must be from this version. */
 export function* evaluateInSteps(mission: Mission, recording: Recording): Generator<void, RoundEvaluation, void> {
   let replayed: Simulation | null = null
   const evaluation = watchRound(mission, recording.header, () => replayed ?? fail('the replay has not started'))
+  const endMs = recordingEndMs(recording)
+  const inputs = inputsOf(recording)
+  const checkpoints = [initialCheckpoint({ mission, recording })]
   const observer: ReplayObserver = {
     onFact(fact, sim) {
       replayed = sim
       evaluation.onFact(fact)
     },
+    onSample({ world }) {
+      const atMs = world.nowMs
+      if (world.ended || atMs * CHECKPOINT_COUNT <= checkpoints.length * endMs) return
+      checkpoints.push({
+        atMs,
+        inputs: inputs.filter(input => input.atMs <= atMs).length,
+        world: JSON.stringify(world),
+      })
+    },
   }
   yield* replayWithObservers(mission, recording, [observer])
-  return evaluation
+  return { ...evaluation, checkpoints }
 }
 
 const violatesSafety = ({ violation }: IncidentOutline): boolean => violation !== null && isUnsafe(violation)
@@ -90,13 +107,13 @@ export function* buildDebriefInSteps(
   const { header } = recording
   const node = header.nodes[seat] ?? fail(`a cluster of ${header.nodes.length} has no seat ${seat}`)
   const endMs = recordingEndMs(recording)
-  const { results, metrics, getSim } = liveEvaluation ?? (yield* evaluateInSteps(mission, recording))
+  const { results, metrics, getSim, checkpoints } = liveEvaluation ?? (yield* evaluateInSteps(mission, recording))
   const { incidents } = results
   const ownMistakes = findOwnMistakes(results, node)
   const isBlamed = incidents.outlines().some(outline => ownMistakes.has(outline.id) && violatesSafety(outline))
   const brokenAssumption = incidents.best(isExcused)
   const isolations = findIsolations(mission, results.trace, node)
-  const moments = new RoundMoments({ mission, recording, endMs }, results)
+  const moments = new RoundMoments({ mission, recording, endMs, ...(checkpoints && { checkpoints }) }, results)
   return {
     ...(yield* listReviewsInSteps({ mission, node, results, moments, ownMistakes, brokenAssumption, isolations })),
     node,

@@ -86,8 +86,12 @@ function* findSoundDecision(evaluation: SeatEvaluation): Generator<void, NodeDec
     const { mistake, isCounted, kind, judged, atMs } = source
     if (mistake !== null || !(isCounted || kind === 'wait') || !judged?.situation) continue
     const { self, situation, action } = judged
-    // A press that only the grace period made right is a bad example.
-    if (judged.atMs !== atMs || protocol.judge(self, situation.event, action) !== null) continue
+    if (protocol.judge(self, situation.event, action) !== null) continue
+    // A press that was judged on an earlier card is the last resort, because the truth may have changed meanwhile.
+    if (judged.atMs !== atMs) {
+      best ??= { source, merit: -1 }
+      continue
+    }
     const cost = play.costOf?.(moments.momentOf(source).decision) ?? 0
     if (play.costOf !== undefined) yield
     const isRestraint = action === 'nothing' || protocol.actions[action.kind]?.refuses === true

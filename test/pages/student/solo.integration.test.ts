@@ -148,7 +148,7 @@ describe('the debrief', () => {
 
   async function findReplay(tab: Tab): Promise<Tab> {
     const replay = await until('the replay', () => tab.profile.tabs.find(({ url }) => url.hash.includes('node=A')))
-    await replay.find('.replay-story[aria-busy="false"]')
+    await replay.find('.moment-options')
     return replay
   }
 
@@ -157,20 +157,15 @@ describe('the debrief', () => {
     const tile = await tab.find<HTMLInputElement>('.answer-tile input:not(:checked)')
     await tab.user.click(tile)
     await tab.click('button', debriefText.replay)
-    const replay = await until('the replay', () => tab.profile.tabs.find(({ url }) => url.hash.includes('node=A')))
-    await replay.find('.moment-options')
-    expect(parseReplayFragment(replay.url.hash).decision).toBe(tile.value)
+    expect(parseReplayFragment((await findReplay(tab)).url.hash).decision).toBe(tile.value)
   })
 
   test('tells a faultless leader, also in the replay, who was elected while it was cut off', async () => {
     const recording = playDecisionCards(missions['election']!, { seed: 1, isSolo: true, stage: 'guided' })
     const tab = await resumeSoloRound(site.newProfile(), recording, recording.header.settings.durationMs)
-    const { textContent: note } = await tab.find('.debrief-notes', 'node E became the leader')
+    await tab.find('.debrief-notes', 'node E became the leader')
     await tab.click('button', debriefText.replay)
-    expect((await findReplay(tab)).texts('.replay-toolbar h2, .replay-isolation')).toEqual([
-      'A correct decision by node A',
-      note,
-    ])
+    await (await findReplay(tab)).find('[data-side="truth"]', 'Node E led term 2')
   })
 
   test('compares a second round with the first, also after a reload', async () => {

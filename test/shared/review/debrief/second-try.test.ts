@@ -58,7 +58,7 @@ describeEachMission(mission => {
           tries.some(({ mistake }) => mistake === null),
           where,
         ).toBe(isAllowed)
-        if (pressed !== null) expect(tries, where).toContainEqual({ optionId: id, ...pressed })
+        expect(tries, where).toEqual(expect.arrayContaining(pressed === null ? [] : [{ optionId: id, ...pressed }]))
       }
     }
   })
