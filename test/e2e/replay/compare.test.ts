@@ -11,7 +11,7 @@ import { expectOk, openClassAt } from '../../server/harness/classroom.ts'
 import { TestClock } from '../../server/harness/clock.ts'
 import { startGuidedRound } from '../../server/harness/lesson.ts'
 import { joinMessyClass } from '../../server/harness/messy-class.ts'
-import { expectLayoutFits, LAPTOP_VIEWPORT, PHONE_VIEWPORT, setUpApp } from '../browser.ts'
+import { expectLayoutFits, LAPTOP_VIEWPORT, PHONE_VIEWPORT, setUpApp, SHORT_VIEWPORT } from '../browser.ts'
 import { pressSpaceFor } from '../instructor/steps.ts'
 import { storeSeat } from '../lesson/partitioned-class.ts'
 import { waitForRound } from '../student/steps.ts'
@@ -70,7 +70,7 @@ describe.skipIf(isMissing('headless'))('Compare screens', () => {
     for (const heading of headings) expect(heading).toContain(texts.questionAt(PARTITION))
     expect(headings.filter(heading => /You and . were cut off from/.test(heading))).toHaveLength(2)
     expect(headings.filter(heading => /\? . and . were cut off from you/.test(heading))).toHaveLength(3)
-    await expectLayoutFits(first, [PHONE_VIEWPORT], false)
+    await expectLayoutFits(first, [PHONE_VIEWPORT, SHORT_VIEWPORT], false)
     await expectLayoutFits(first, [LAPTOP_VIEWPORT])
 
     await first.reload()
