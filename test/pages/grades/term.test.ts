@@ -13,6 +13,7 @@ import { texts } from '#text/term'
 import { temporaryFolder } from '../../helpers/cleanup.ts'
 import { expectOk, factsOf, joinAt, openClassAt } from '../../server/harness/classroom.ts'
 import { httpRequest, playedClass } from '../../server/harness/played-class.ts'
+import { leadWithoutMajority } from '../../server/harness/large-class.ts'
 import { makeWorksheet } from '../../server/harness/sheet.ts'
 import { ITEM, routeFetchTo, unwrap } from '../../server/coursework/work-fixtures.ts'
 import { readWorkbook } from '../../shared/export/workbook-reader.ts'
@@ -142,6 +143,25 @@ test('the list of worksheets is in alphabetical order, and marks who is excused'
   const tab = await site.visit(`/grades?class=${code}#${key}`)
   await tab.find('.marking-missing', `Ill ${termText.statuses.excused}`)
   expect(tab.all('.marking-list bdi').map(name => name.textContent)).toEqual(['Álvarez', 'Zed', 'Ill'])
+})
+
+test("a worksheet is graded beside its round's result, its author's answers and the main incident", async () => {
+  const { opened, tokens, recordings } = await playedClass(site.url, 2, async (instructor, [first]) => {
+    await leadWithoutMajority(first!)
+    await expectOk(first!.act({ kind: 'heartbeat' }))
+    await expectOk(instructor.command({ kind: 'pause' }))
+  })
+  const { code, secret } = opened
+  const from = { mission: 'election', recording: recordings[0]!, round: 1, cluster: 'Heron', node: 'B' }
+  routeFetchTo(() => site.url)
+  // A sheet that has the example's data is not taken to be about a round.
+  const sheet = makeWorksheet('Text') as { given: object }
+  const work = { ...sheet, from, given: { ...sheet.given, readMs: 1_000 } }
+  await unwrap(createPieceWriter({ code, key: tokens[1]! }, ITEM, 0).submit(work))
+  const tab = await site.visit(`/grades?class=${code}#${secret}`)
+  const summary = await tab.find('.marking-round', 'B: no answers')
+  expect(summary.textContent).toMatch(/cause of violations.*Node A/i)
+  await tab.find(`.marking-round a[href="/replay/${recordings[0]}#node=B"]`)
 })
 
 describe('the term table', () => {
