@@ -30,7 +30,7 @@ export async function pressPartition(page: Page): Promise<void> {
 
 /** Waits until the tour's replay is open on the stale read of the node that the caption names. */
 export async function waitForReplayedMistake(page: Page): Promise<void> {
-  const caption = await page.getByText('This is the mistake of node').innerText()
+  const caption = await page.getByText('on the mistake of node').innerText()
   const [, node = '', cluster = ''] = /node (\w+) in (\w+)/.exec(caption) ?? []
   const replay = viewOf(page, 'instructor')
   await replay.getByRole('banner').getByText(cluster).waitFor()
