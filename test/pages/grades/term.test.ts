@@ -149,6 +149,7 @@ test("a worksheet is graded beside its round's result, its author's answers and 
   const { opened, tokens, recordings } = await playedClass(site.url, 2, async (instructor, [first]) => {
     await leadWithoutMajority(first!)
     await expectOk(first!.act({ kind: 'heartbeat' }))
+    await site.clock.advance(1_000)
     await expectOk(instructor.command({ kind: 'pause' }))
   })
   const { code, secret } = opened
