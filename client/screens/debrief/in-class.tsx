@@ -38,13 +38,18 @@ interface RecordedDebriefProps extends Omit<StudentDebriefProps, 'recording' | '
 /** Fetches and evaluates the recording `id`, and shows Compare screens or the debrief of one of its nodes. */
 export function RecordedDebrief({ placeholder, ...props }: RecordedDebriefProps) {
   const { mission, id } = props
+  const seat = NODE_IDS.indexOf(props.node)
   const [hasFailed, setFailed] = useState(false)
   const recordings = useRecordings(mission, [id])
   const recording = recordings?.find(({ header }) => isPlayable(header.settings))
-  const evaluation = useTimeSliced(() => (recording ? evaluateInSteps(mission, recording) : null), [recording], {
-    sliceMs: DEBRIEF_SLICE_MS,
-    onFailed: () => setFailed(true),
-  })
+  const evaluation = useTimeSliced(
+    () => (recording ? evaluateInSteps(mission, recording, seat) : null),
+    [recording, seat],
+    {
+      sliceMs: DEBRIEF_SLICE_MS,
+      onFailed: () => setFailed(true),
+    },
+  )
   if (recordings === null) return placeholder(null)
   if (recording === undefined || hasFailed) return placeholder(texts.unavailable)
   if (evaluation === null) return placeholder(null)

@@ -58,6 +58,8 @@ export interface DecisionQualityWatcher {
 export interface QualityOptions {
   /** Whether each decision gets a copy of its state and card, which a review shows. A running class needs none. */
   retainsCards?: boolean
+  /** Limits those copies to one seat's decisions. Default: all seats. */
+  reviewedSeat?: number | undefined
 }
 
 /** Returns the decision behind a wrong action of a misconception's rule. It has its state only with `takeSnapshot`. */
@@ -95,7 +97,7 @@ function findBotMistake(
 export function watchDecisionQuality(
   mission: Mission,
   getSim: () => Simulation,
-  { retainsCards = false }: QualityOptions = {},
+  { retainsCards = false, reviewedSeat }: QualityOptions = {},
 ): DecisionQualityWatcher {
   const seats: SeatDecisions[] = []
   const everyone: SeatDecisions[] = []
@@ -108,7 +110,13 @@ export function watchDecisionQuality(
         let seat = seats[index]
         // A latecomer is not accountable for the seat's previous student.
         if (seat === undefined || (isOwn && fact.kind === 'seat-changed' && fact.reason === 'latecomer')) {
-          seat = seats[index] = new SeatDecisions(mission, sim, index, node, retainsCards)
+          seat = seats[index] = new SeatDecisions(
+            mission,
+            sim,
+            index,
+            node,
+            retainsCards && index === (reviewedSeat ?? index),
+          )
           everyone.push(seat)
         }
         seat.onFact(fact, sim, node)

@@ -25,7 +25,7 @@ import { findOwnMistakes, listReviewsInSteps } from './reviews.ts'
 import type { Reviews } from './reviews.ts'
 
 /** How many checkpoints an evaluation saves. Rebuilding a moment then replays only that fraction of the round. */
-const CHECKPOINT_COUNT = 8
+const CHECKPOINT_COUNT = 3
 
 /** One student's debrief. Its text is in the language of the mission that produced it. */
 export interface Debrief extends Reviews {
@@ -48,8 +48,8 @@ export interface Debrief extends Reviews {
 }
 
 /** Evaluates a running simulation for a seat's debrief. Call `onFact` with every fact, in order from fact 0. */
-export function watchRound(mission: Mission, round: RoundStart, getSim: () => Simulation) {
-  const results = watchResult(mission, round, getSim, { retainsCards: true })
+export function watchRound(mission: Mission, round: RoundStart, getSim: () => Simulation, reviewedSeat?: number) {
+  const results = watchResult(mission, round, getSim, { retainsCards: true, reviewedSeat })
   const metrics = createMetricFolds(mission, round)
   return {
     results,
@@ -63,10 +63,14 @@ export function watchRound(mission: Mission, round: RoundStart, getSim: () => Si
 }
 export type RoundEvaluation = ReturnType<typeof watchRound> & { checkpoints?: readonly Checkpoint[] }
 
-/** Evaluates a recording incrementally. It must be from this version. */
-export function* evaluateInSteps(mission: Mission, recording: Recording): Generator<void, RoundEvaluation, void> {
+/** Evaluates a recording incrementally. It must be from this version. `seat` is the only one to be reviewed. */
+export function* evaluateInSteps(
+  mission: Mission,
+  recording: Recording,
+  seat?: number,
+): Generator<void, RoundEvaluation, void> {
   let replayed: Simulation | null = null
-  const evaluation = watchRound(mission, recording.header, () => replayed ?? fail('the replay has not started'))
+  const evaluation = watchRound(mission, recording.header, () => replayed ?? fail('the replay has not started'), seat)
   const endMs = recordingEndMs(recording)
   const inputs = inputsOf(recording)
   const checkpoints = [initialCheckpoint({ mission, recording })]
@@ -107,7 +111,7 @@ export function* buildDebriefInSteps(
   const { header } = recording
   const node = header.nodes[seat] ?? fail(`a cluster of ${header.nodes.length} has no seat ${seat}`)
   const endMs = recordingEndMs(recording)
-  const { results, metrics, getSim, checkpoints } = liveEvaluation ?? (yield* evaluateInSteps(mission, recording))
+  const { results, metrics, getSim, checkpoints } = liveEvaluation ?? (yield* evaluateInSteps(mission, recording, seat))
   const { incidents } = results
   const ownMistakes = findOwnMistakes(results, node)
   const isBlamed = incidents.outlines().some(outline => ownMistakes.has(outline.id) && violatesSafety(outline))
