@@ -48,6 +48,13 @@ const originOf = (
  */
 export function metadataFor({ stored, record, round }: RecordingContext, requester: Requester): RecordingInfo {
   const visible = requester.role === 'instructor' ? round : []
+  const names = new Map(visible.length === 0 ? [] : record?.students.map(({ id, name }) => [id, name]))
+  const studentsOf = (recording: NewRecording) =>
+    headerOf(recording).nodes.flatMap((node, seat) => {
+      const seats = record && seatingOf(record, recording.round)?.clusters[recording.cluster]
+      const name = names.get(seats?.[seat] ?? '')
+      return name === undefined ? [] : { node, name }
+    })
   return {
     viewer: requester.role,
     ...(requester.role === 'instructor' ? { classCode: stored.classId } : {}),
@@ -55,6 +62,7 @@ export function metadataFor({ stored, record, round }: RecordingContext, request
     clusters: visible.map(recording => ({
       id: recording.recordingId,
       name: headerOf(recording).cluster,
+      students: studentsOf(recording),
     })),
     seats: seatsOf(stored, record).map(({ node, student, name }) => {
       const isOwn = requester.role === 'student' && requester.id === student

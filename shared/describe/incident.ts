@@ -29,6 +29,10 @@ export interface IncidentAccount {
   invariant: string | null
 }
 
+/** Returns whether an incident's only mistake is that its student pressed Wait. */
+const isWaitPress = ({ mistake, decision }: IncidentOutline): boolean =>
+  mistake?.code === DELAY.code && decision.kind === 'acted' && isWait(decision.action)
+
 /** Returns the title of an incident. Unlike the rest of its account, that needs only the outline. */
 export function incidentTitle(outline: IncidentOutline, mission: Mission): string {
   const { node, mistake, violation, isOverdue, answeredAtMs } = outline
@@ -36,17 +40,18 @@ export function incidentTitle(outline: IncidentOutline, mission: Mission): strin
     return t.titles.violated({ name: invariantName(mission, violation?.invariant ?? '') })
   if (answeredAtMs !== undefined) return t.titles.late({ node })
   const { headline } = mission.view.describeMistake(node, mistake)
+  if (headline === undefined && isWaitPress(outline)) return t.titles.waited({ node })
   return headline ?? t.titles[isOverdue || mistake.code === DELAY.code ? 'unanswered' : 'wasteful']({ node })
 }
 
 function describeDecision(incident: Incident, mission: Mission): string | null {
-  const { node, decision, mistake, violation, answeredAtMs } = incident
+  const { node, mistake, violation, answeredAtMs } = incident
   if (node === null || mistake === null) {
     const code = violation === null ? undefined : brokenAssumptionOf(violation)
     return code === undefined ? null : t.assumption({ name: assumptionName(mission, code) })
   }
   if (answeredAtMs !== undefined) return t.answeredLate({ node, atMs: answeredAtMs })
-  if (mistake.code === DELAY.code && decision.kind === 'acted' && isWait(decision.action)) return t.waited({ node })
+  if (isWaitPress(incident)) return t.waited({ node })
   return mission.view.describeMistake(node, mistake).sentence
 }
 

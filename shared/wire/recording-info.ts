@@ -16,7 +16,7 @@ export interface RecordingInfo {
   /** Present if a seat has `answers`, which can be worded only by their mission, even if the round cannot be opened. */
   missionId?: string
   /** The recordings of all clusters in the same round, including this one. Empty except for instructors. */
-  clusters: readonly { id: string; name: string }[]
+  clusters: readonly { id: string; name: string; students: readonly { node: NodeId; name: string }[] }[]
   /**
    * The player of each seat. `name` is null for a bot, or if the requester may not know it. `isOwn` marks the
    * requester's seat. `score` is the one that was stored when the round ended, for those who may know the name.

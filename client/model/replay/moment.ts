@@ -132,6 +132,8 @@ export function momentAt(source: Source, { row, node, atMs }: Pick<Position, 'ro
       return atStoredAnswer(source, row, instant)
     case 'fault':
       return { ...instant(), headline: describeFault(row.fault.type, row.fault.params) }
+    case 'period':
+      return { ...instant(), headline: texts.periods[row.period.reason](row.period) }
     case 'question':
       return { ...instant(), headline: texts.question }
     case 'bookmark':

@@ -76,7 +76,7 @@ export class ReplayNavigator {
     if (answers?.scored === undefined || answers.scored === null) return this.lists.cluster
     const isListed = (other: Row): boolean =>
       this.listsUnscored.value || other === row || (other.kind === 'answer' && other.isHarmful)
-    return [...answers.scored, ...answers.unscored.filter(isListed)].toSorted(
+    return [...this.lists.periodsOf(node), ...answers.scored, ...answers.unscored.filter(isListed)].toSorted(
       (a, b) => a.atMs - b.atMs || (a.kind === 'answer' && b.kind === 'answer' ? a.decision.fact - b.decision.fact : 0),
     )
   }
@@ -97,7 +97,7 @@ export class ReplayNavigator {
   /** Shows a node's screen at the same time, and its answers. Null shows the cluster's list instead. */
   chooseNode(node: NodeId | null): void {
     const { row } = this.position
-    if (node === null) return this.#update({ listsCluster: true, row: row && (this.lists.find(row.id) ?? row) })
+    if (node === null) return this.#update({ listsCluster: true, row: (row && this.lists.find(row.id)) ?? null })
     const owner = row && nodeOf(row)
     const isSameMoment = row !== null && (owner === null || owner === node)
     const sameRow = isSameMoment ? (this.lists.find(row.id, node) ?? row) : null
@@ -117,6 +117,18 @@ export class ReplayNavigator {
   chooseAdjacent(direction: 1 | -1): void {
     const row = this.adjacentRow(direction)
     if (row !== undefined) this.choose(row)
+  }
+
+  /** Pauses in the second that begins at `atMs`: at a press of the list's node or at an incident, if it has one. */
+  goToSecond(atMs: SimMs): void {
+    const { node, listsCluster } = this.position
+    const unscored = listsCluster ? [] : (this.lists.answersOf(node)?.unscored ?? [])
+    const within = [...this.rows, ...unscored].filter(
+      row => !('endMs' in row) && row.atMs >= atMs && row.atMs < atMs + 1_000,
+    )
+    const row = within.find(isProblem) ?? within[0]
+    if (row === undefined) this.#moveTo({ atMs: Math.min(atMs, this.round.endMs), row: null, step: null })
+    else this.choose(row)
   }
 
   /** Moves the cursor. Playback goes on from there. */

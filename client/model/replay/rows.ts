@@ -10,10 +10,13 @@ import { isAnsweredLate } from '#shared/sim/model/incident.ts'
 import type { IncidentOutline } from '#shared/sim/model/incident.ts'
 import type { StudentScore } from '#shared/sim/model/results.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import { getOrInsert } from '#shared/util/collections.ts'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import type { ObservedFault } from '../cluster/fault-effects.ts'
 import { bookmarksOf, recordedQuestions } from './notes.ts'
 import type { RecordedQuestion } from './notes.ts'
+import { periodsOf } from './periods.ts'
+import type { Period } from './periods.ts'
 import type { ReplayRound } from './replay.ts'
 
 /** A fault's effect shows best just before it ends. */
@@ -22,6 +25,7 @@ const FAULT_END_MARGIN_MS = 1_000
 /** A row of a list. `id` names it in an address. */
 export type Row = { id: string; atMs: SimMs } & (
   | { kind: 'fault'; fault: ObservedFault; endMs: SimMs }
+  | { kind: 'period'; period: Period; endMs: SimMs }
   /** A mistake with its harm, or violations for which no node is to blame. */
   | { kind: 'incident'; outline: IncidentOutline }
   | { kind: 'question'; question: RecordedQuestion }
@@ -48,12 +52,13 @@ const byTime = (a: Row, b: Row): number => a.atMs - b.atMs
 
 /** Returns the time to which choosing a row moves the cursor. */
 export const cursorOf = (row: Row): SimMs =>
-  row.kind === 'fault' ? Math.max(row.atMs, row.endMs - FAULT_END_MARGIN_MS) : row.atMs
+  'endMs' in row ? Math.max(row.atMs, row.endMs - FAULT_END_MARGIN_MS) : row.atMs
 
 /** Returns the node that a row is about, or null if it concerns the cluster. */
 export function nodeOf(row: Row): NodeId | null {
   if (row.kind === 'incident') return row.outline.node
   if (row.kind === 'stored') return row.node
+  if (row.kind === 'period') return row.period.node
   return row.kind === 'answer' ? row.decision.node : null
 }
 
@@ -104,6 +109,7 @@ export class ReplayLists {
   readonly #round: ReplayRound
   readonly #info: RecordingInfo | null
   readonly #answers = new Map<NodeId, AnswerList | null>()
+  readonly #periods = new Map<NodeId, Extract<Row, { kind: 'period' }>[]>()
 
   /** `featured` is the story that the class discussed. Its incident is listed even if this version lacks it. */
   constructor(round: ReplayRound, info: RecordingInfo | null, featured: Story | null) {
@@ -151,6 +157,25 @@ export class ReplayLists {
     return this.#answers.get(node) ?? null
   }
 
+  /** Returns the rows of the times in which a node was down or cut off, or played by somebody else. */
+  periodsOf(node: NodeId): readonly Extract<Row, { kind: 'period' }>[] {
+    return getOrInsert(this.#periods, node, () =>
+      periodsOf(this.#round, node).map(period => {
+        const { reason, fromMs: atMs, toMs: endMs } = period
+        return { kind: 'period', id: `${reason}-${node}-${atMs}`, atMs, endMs, period }
+      }),
+    )
+  }
+
+  /** Returns who played a node at a time. Its `student` is the one whose name and answers the node has. */
+  playerAt(node: NodeId, atMs: SimMs): 'student' | 'bot' | 'earlier-student' {
+    const lastMs = Math.min(atMs, this.#round.endMs - 1)
+    const reasons = this.periodsOf(node).flatMap(({ period }) =>
+      period.fromMs <= lastMs && lastMs < period.toMs ? period.reason : [],
+    )
+    return (['bot', 'earlier-student'] as const).find(reason => reasons.includes(reason)) ?? 'student'
+  }
+
   /**
    * Returns the row with an id, also one that no list has, such as a harmless mistake of a bot. `node` says whose
    * answers to search first, because a harmful mistake is in two lists.
@@ -159,7 +184,7 @@ export class ReplayLists {
     const { evaluation, replayed } = this.#round
     const answersOf = (other: NodeId): Row[] => {
       const { scored, unscored = [] } = this.answersOf(other) ?? {}
-      return [...(scored ?? []), ...unscored]
+      return [...(scored ?? []), ...unscored, ...(other === node ? this.periodsOf(other) : [])]
     }
     const isNamed = (row: Row): boolean =>
       row.id === id || (row.kind === 'stored' && row.decision !== null && incidentIdOf(row.decision) === id)

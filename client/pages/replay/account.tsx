@@ -105,13 +105,13 @@ function Tally({ question, answers }: RecordedQuestion) {
 
 /** Lists the running faults that the headline leaves out. */
 function OtherFaults({ navigator: { round, position }, headline }: { navigator: ReplayNavigator; headline: string }) {
-  const running = round.observer.faultsAt(position.atMs)
-  const sentences = new Set(running.filter(isListedFault).map(({ type, params }) => describeFault(type, params)))
+  const running = round.observer.faultsAt(position.atMs).filter(isListedFault)
+  const sentences = new Set(running.map(({ type, params }) => describeFault(type, params)))
   const others = [...sentences].filter(sentence => sentence !== headline)
+  if (others.length === 0) return null
   return (
     <p class="quiet">
-      {others.length > 0 && <b>{texts.faults({ isFurther: others.length < sentences.size })}</b>} {others.join(' ')}{' '}
-      {!running.every(isListedFault) && texts.adversary}
+      <b>{texts.faults({ isFurther: others.length < sentences.size })}</b> {others.join(' ')}
     </p>
   )
 }

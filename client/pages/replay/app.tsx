@@ -17,6 +17,7 @@ import type { LoadState } from './load.ts'
 import type { ComponentChildren } from 'preact'
 import { RoundPage } from './round.tsx'
 import { hasStoredAccount, StoredRoundPage } from './stored-round.tsx'
+import { replayFragment } from '../../model/replay/address.ts'
 import { Projection } from '../../model/replay/projection.ts'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
 import { fetchRecordingInfo } from '../../api/recording-info.ts'
@@ -65,8 +66,8 @@ export function App() {
     startLoading((onState, signal) => loadRecordingById(id, onState, signal))
   }
   // The page stays, so that a projector goes on following it.
-  const openCluster = (id: string): void => {
-    replaceUrl(pathTo(`/replay/${id}`))
+  const openRecording = (id: string, node?: string): void => {
+    replaceUrl(pathTo(`/replay/${id}${replayFragment({ node })}`))
     openId()
   }
   const openFile = (file: File): void => {
@@ -122,7 +123,7 @@ export function App() {
           name={loading.name}
           projection={projection}
           onFile={openFile}
-          onCluster={openCluster}
+          onRecording={openRecording}
         />
       )
   }

@@ -18,7 +18,7 @@ function isHandledElsewhere(event: KeyboardEvent, keyboardFocus: EventTarget | n
   const { target, ctrlKey, metaKey, altKey } = event
   if (ctrlKey || metaKey || altKey || document.querySelector('dialog[open], .menu-items') !== null) return true
   if (!(target instanceof HTMLElement)) return false
-  if (target.matches('select')) return true
+  if (target.matches('input:not([type="file"])')) return true
   if (target !== keyboardFocus) return false
   const key = readKey(event)
   if (key === ' ') return target.matches('button:not([aria-checked="true"]), input')

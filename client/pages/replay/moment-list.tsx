@@ -30,7 +30,7 @@ const texts = all.list
 
 /** How a row reads. `tone` decides its icon, and `verdict` stands at its right end. */
 export interface RowText {
-  tone: 'fault' | 'harm' | 'wrong' | 'right' | 'neutral' | 'question' | 'bookmark'
+  tone: 'fault' | 'bot' | 'harm' | 'wrong' | 'right' | 'neutral' | 'question' | 'bookmark'
   title: string
   note?: string | null
   verdict?: string | undefined
@@ -38,6 +38,7 @@ export interface RowText {
 
 const ICONS = {
   fault: <i class="replay-fault-icon" />,
+  bot: <Icon name="bot" sizePx={16} />,
   harm: <ViolationGlyph />,
   wrong: <Icon name="cross" sizePx={16} />,
   right: <Icon name="check" sizePx={16} />,
@@ -83,6 +84,12 @@ export function describeRow(navigator: ReplayNavigator, row: Row): RowText {
       return {
         tone: 'fault',
         title: toStageFault(row.fault, replayed.recording.header.nodes).label,
+        note: texts.until(row),
+      }
+    case 'period':
+      return {
+        tone: row.period.reason === 'bot' || row.period.reason === 'earlier-student' ? 'bot' : 'fault',
+        title: texts.periods[row.period.reason],
         note: texts.until(row),
       }
     case 'incident':

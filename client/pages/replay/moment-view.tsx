@@ -35,15 +35,23 @@ export interface MomentViewProps {
   /** Shows the board and the card without marks, and nothing of the truth. */
   isCovered?: boolean
   showsText?: boolean
-  /** Stand beside the headings of the panes. */
-  seenTools?: ComponentChildren
+  /** The name of the node's student, if it may be shown. */
+  studentName?: string | null | undefined
+  /** Stand beside the heading of the truth. */
   truthTools?: ComponentChildren
 }
 
-const viewerOf = ({ navigator, ownNode }: MomentViewProps): Viewer => ({
-  isOwn: navigator.position.node === ownNode,
+const viewerOf = ({ navigator: { lists, position }, ownNode }: MomentViewProps): Viewer => ({
+  isOwn: position.node === ownNode && lists.playerAt(position.node, position.atMs) === 'student',
   names: {},
 })
+
+/** Names the node's student, or says that somebody else played it at this time. */
+function Player({ navigator: { lists, position }, studentName }: MomentViewProps) {
+  const player = lists.playerAt(position.node, position.atMs)
+  const name = player === 'student' ? studentName : texts.players[player]
+  return name ? <bdi class="replay-player">{name}</bdi> : null
+}
 
 function SeenPane(props: MomentViewProps) {
   const { navigator, moment, isCovered, showsText } = props
@@ -55,7 +63,7 @@ function SeenPane(props: MomentViewProps) {
   const heading = isEarlier ? texts.sawAt({ node, ...viewer, atMs: screen.atMs }) : texts.saw({ node, ...viewer })
   if (screen === null)
     return (
-      <Pane side="saw" heading={heading} tools={props.seenTools}>
+      <Pane side="saw" heading={heading} tools={<Player {...props} />}>
         <p class="moment-absence">{texts.noState}</p>
       </Pane>
     )
@@ -66,7 +74,7 @@ function SeenPane(props: MomentViewProps) {
     </>
   )
   return (
-    <Pane side="saw" heading={heading} tools={props.seenTools} footer={footer}>
+    <Pane side="saw" heading={heading} tools={<Player {...props} />} footer={footer}>
       <NodeBoard mission={mission} screen={screen} viewer={viewer} showsText={showsText} />
     </Pane>
   )

@@ -21,6 +21,9 @@ const TICK_MS = 100
 /** Most rows of faults above the timeline. Further ones overlap. */
 const BAND_ROWS_MAX = 3
 
+/** Minutes and seconds. A number pad has no colon. */
+const TIME_PATTERN = String.raw`(\d{0,3}?)[:.,]?([0-5]\d)`
+
 /** Advances a navigator while it plays. */
 export function usePlayback(navigator: ReplayNavigator): void {
   const isPlaying = navigator.clock.playing.value
@@ -74,6 +77,32 @@ export function StepButtons({ nextLabel, next, back }: Steps) {
   )
 }
 
+/** A field that goes to a time such as 2:36 or 236. */
+function GoToTime({ navigator }: { navigator: ReplayNavigator }) {
+  const go = (event: SubmitEvent & { currentTarget: HTMLFormElement }): void => {
+    event.preventDefault()
+    const field = event.currentTarget.querySelector('input')
+    const [, minutes = '', seconds] = new RegExp(`^${TIME_PATTERN}$`).exec(field?.value ?? '') ?? []
+    if (seconds !== undefined) navigator.goToSecond((60 * Number(minutes) + Number(seconds)) * 1_000)
+    event.currentTarget.reset()
+    // The arrow keys and Space belong to the replay again.
+    field?.blur()
+  }
+  return (
+    <form onSubmit={go}>
+      <input
+        class="field mono"
+        required
+        pattern={TIME_PATTERN}
+        inputMode="decimal"
+        placeholder={texts.timeFormat}
+        aria-label={texts.goTo}
+        title={texts.goTo}
+      />
+    </form>
+  )
+}
+
 export function PlayButtons({ navigator }: { navigator: ReplayNavigator }) {
   const { clock } = navigator
   const speed = clock.speed.value
@@ -91,6 +120,7 @@ export function PlayButtons({ navigator }: { navigator: ReplayNavigator }) {
         <span class="sr-only">{texts.speed} </span>
         {texts.times({ speed })}
       </Button>
+      <GoToTime navigator={navigator} />
     </div>
   )
 }

@@ -94,6 +94,8 @@ export function RoundPage(props: OpenedRound) {
   const moment = useMoment(navigator)
   const story = useStory(navigator, moment)
   const [showsText, setShowsText] = useState(false)
+  // A screen that has served as the projector is probably still in view of the class, so it names nobody unasked.
+  const [wasProjectedHere, setProjectedHere] = useState(false)
   const [phonePane, setPhonePane] = useState<PhonePane>('saw')
   const { atMs, node, step, showsDiagram, isRevealed } = navigator.position
   const { ownNode } = navigator.lists
@@ -103,6 +105,8 @@ export function RoundPage(props: OpenedRound) {
   const openStory = story.label === null ? null : () => navigator.showStep(0)
   const toggleStory = step === null ? openStory : () => navigator.showStep(null)
   const leaveProjector = (): void => {
+    navigator.chooseNode(null)
+    setProjectedHere(true)
     projection.stop()
     leaveFullScreen()
   }
@@ -132,6 +136,7 @@ export function RoundPage(props: OpenedRound) {
           <Button kind="quiet" icon="exit" onClick={leaveProjector}>
             {texts.projector.leave}
           </Button>
+          <NodeTabs navigator={navigator} />
           <PlayButtons navigator={navigator} />
           {storyButton}
           <StepButtons {...steps} />
@@ -139,7 +144,6 @@ export function RoundPage(props: OpenedRound) {
       </ProjectorLayout>
     )
 
-  const name = info?.seats.find(seat => seat.node === node)?.name
   const viewSwitch = (
     <SegmentedControl
       label={texts.panes.view}
@@ -183,7 +187,7 @@ export function RoundPage(props: OpenedRound) {
               ownNode={ownNode}
               theme="dark"
               showsText={showsText}
-              seenTools={name && <bdi class="replay-student">{name}</bdi>}
+              studentName={wasProjectedHere ? null : info?.seats.find(seat => seat.node === node)?.name}
               truthTools={viewSwitch}
             />
           ) : (

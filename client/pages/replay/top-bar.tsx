@@ -6,13 +6,15 @@ import { formatClock } from '#shared/i18n/format.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { displayedRound } from '#shared/recording/format.ts'
 import type { Story } from '#shared/review/story/story.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { texts } from '#text/replay'
 import { texts as sequenceTexts } from '#text/sequence'
+import { fetchRounds } from '../../api/rounds.ts'
 import { LinkButton } from '../../components/controls.tsx'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import { lazyComponent, useLoaded } from '../../components/hooks/use-loaded.ts'
-import { Button, FilePicker, TopBar } from '../../components/index.ts'
+import { Button, FilePicker, Icon, TopBar } from '../../components/index.ts'
 import { Menu } from '../../components/menu.tsx'
 import { saveFigure } from '../../components/sequence/save.ts'
 import { replayFragment } from '../../model/replay/address.ts'
@@ -22,6 +24,7 @@ import { describeDigest } from '../../model/replay/replay-text.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
 import { enterFullScreen } from '../../navigation/full-screen.ts'
 import { recordingStem } from '../../storage/document-name.ts'
+import { findSavedClass } from '../../storage/saved-classes.ts'
 
 const DIALOGS = ['share', 'export'] as const
 
@@ -40,8 +43,8 @@ export interface OpenedRound {
   name: string
   projection: Projection
   onFile: (file: File) => void
-  /** Opens the recording of another cluster. */
-  onCluster: (id: string) => void
+  /** Opens another recording of the class, on a node's answers if one is given. */
+  onRecording: (id: string, node?: NodeId) => void
 }
 
 interface ReplayTopBarProps extends OpenedRound {
@@ -77,18 +80,45 @@ const isChallenge = ({ recording }: ReplayRound['replayed']): boolean => recordi
 const isPlayedAlone = (replayed: ReplayRound['replayed']): boolean =>
   replayed.recording.header.settings.isSelfPaced === true || isChallenge(replayed)
 
-/** Names the cluster. An instructor can switch to the others. */
-function ClusterSwitch({ round: { replayed }, id, info, onCluster }: OpenedRound) {
+/** Lets an instructor open another round of the class. */
+function RoundSwitch({ info, onRecording }: OpenedRound) {
+  const saved = findSavedClass(info?.classCode ?? '')
+  const rounds = useLoaded(() => saved && fetchRounds(saved.code, saved.secret), [saved?.code])
+  if (rounds === null || typeof rounds === 'string' || rounds.length < 2) return null
+  return (
+    <Menu class="replay-rounds" name={texts.tools.rounds} label={<Icon name="down" sizePx={14} />}>
+      {rounds.map(
+        ({ round, mission, clusters: [first] }) =>
+          first && (
+            <Button kind="quiet" pressed={first.id === info?.clusters[0]?.id} onClick={() => onRecording(first.id)}>
+              {texts.which({ round, mission: topicHeading(mission).name })}
+            </Button>
+          ),
+      )}
+    </Menu>
+  )
+}
+
+/** Names the cluster. An instructor can go to any cluster or student of the round. */
+function ClusterSwitch({ round: { replayed }, id, info, navigator, onRecording }: ReplayTopBarProps) {
   const { cluster } = replayed.recording.header
-  const clusters = info?.viewer === 'instructor' ? info.clusters : []
   if (isPlayedAlone(replayed)) return null
-  if (clusters.length < 2) return <span>{cluster}</span>
+  if (info === null || info === undefined || info.clusters.length === 0) return <span>{cluster}</span>
+  const open = (otherId: string, node?: NodeId): void =>
+    otherId === id ? navigator.chooseNode(node ?? null) : onRecording(otherId, node)
   return (
     <Menu class="replay-clusters" buttonClass="button button-plain" label={cluster}>
-      {clusters.map(other => (
-        <Button kind="quiet" pressed={other.id === id} onClick={() => other.id !== id && onCluster(other.id)}>
-          {other.name}
-        </Button>
+      {info.clusters.map(other => (
+        <div class="replay-cluster" role="group" aria-label={other.name}>
+          <Button kind="quiet" pressed={other.id === id} onClick={() => open(other.id)}>
+            {other.name}
+          </Button>
+          {other.students.map(({ node, name }) => (
+            <Button kind="quiet" onClick={() => open(other.id, node)}>
+              {node}: <bdi>{name}</bdi>
+            </Button>
+          ))}
+        </div>
       ))}
     </Menu>
   )
@@ -116,6 +146,7 @@ export function ReplayTopBar(props: ReplayTopBarProps) {
   const left = (
     <>
       <RoundName round={round} />
+      <RoundSwitch {...props} />
       <ClusterSwitch {...props} />
       <p class="replay-result">
         {round.result !== null && !isChallenge(round.replayed) && formatClusterResult(round.result)}{' '}

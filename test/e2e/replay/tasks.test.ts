@@ -126,14 +126,16 @@ describe.skipIf(isMissing('chromium'))("the replay of last week's messy round", 
     await expectAnonymous()
     expect(user.clickCount).toBeLessThanOrEqual(5)
 
-    // A clicker works in the projector's window, and the projector follows to another cluster.
+    // A clicker works in the projector's window, and the projector follows to a student of another cluster.
     await projector.keyboard.press('PageDown')
     for (const page of [replay, projector]) await page.locator('.story-step .is-reached').nth(1).waitFor()
     await replay.locator('.replay-clusters > button').click()
-    await replay.locator('.replay-clusters [aria-pressed="false"]').click()
-    await projector.locator('.replay-projected .replay-panes').waitFor()
-    const moment = await replay.locator('.replay-panes').getAttribute('data-moment')
-    await projector.locator(`.replay-panes[data-moment="${moment}"]`).waitFor()
+    await replay.locator('.replay-cluster:has([aria-pressed="false"]) button').last().click()
+    await replay.locator('.replay-score', { hasText: /student/i }).waitFor()
+    await replay.getByLabel(texts.playback.goTo).fill('1:20')
+    await replay.keyboard.press('Enter')
+    await projector.locator('.replay-projected h1', { hasText: '1:20' }).waitFor()
+    await expectAnonymous()
 
     // The lesson moves on.
     const instructor = await joinAt(app.served.url, opened.code, {

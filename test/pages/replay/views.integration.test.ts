@@ -61,8 +61,9 @@ describe('a replay with violations', () => {
     const { moves } = analysis.results.studentScore(1)!
     await tab.click('radio', 'B')
     await tab.find('.replay-score', formatScoredMoves(moves))
-    expect(tab.all('.replay-row')).toHaveLength(moves.right + moves.wrong)
-    const row = tab.all('.replay-row').at(-1)!
+    const answers = tab.all('.replay-row:not([data-tone="fault"])')
+    expect(answers).toHaveLength(moves.right + moves.wrong)
+    const row = answers.at(-1)!
     const selector = `.replay-panes[data-moment="${row.dataset['row']}"]`
     await tab.user.click(row)
     await tab.find(selector, texts.panes.saw({ node: 'B', isOwn: false }))

@@ -75,6 +75,7 @@ describe('recording metadata', () => {
           clusters: mainClass.recordings.map((id, index) => ({
             id,
             name: ['Heron', 'Plover'][index],
+            students: expect.arrayContaining([{ node: 'A', name: `Student ${index + 1}` }]) as unknown,
           })),
         })
       }

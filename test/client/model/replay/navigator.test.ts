@@ -76,6 +76,37 @@ describe("a node's list", () => {
     expect({ right: scored!.length - wrong, wrong }).toEqual({ right: score!.moves.right, wrong: score!.moves.wrong })
   })
 
+  test('has the time in which its node was cut off', () => {
+    const { navigator } = open('#node=A')
+    expect(navigator.rows.flatMap(row => (row.kind === 'period' ? row.period : []))).toContainEqual({
+      node: 'A',
+      reason: 'cut-off',
+      fromMs: 20_000,
+      toMs: 32_000,
+    })
+  })
+
+  test('says when a bot stood in and when the node was down', () => {
+    const crash = {
+      do: 'fault',
+      id: 'x',
+      atMs: 5_000,
+      type: 'crash',
+      params: { nodes: ['B'] },
+      durationMs: 4_000,
+    } as const
+    const options = { seed: 1, durationMs: 60_000, stopsHalfway: 'absent', extraSteps: [crash] } as const
+    const left = runToCompletion(buildReplayRound(replay(playDecisionCards(missions['quorum-store']!, options))))
+    const { lists } = open('', null, left)
+    expect(lists.periodsOf('B').map(({ period }) => period)).toEqual(
+      expect.arrayContaining([
+        { node: 'B', reason: 'crashed', fromMs: 5_000, toMs: 9_000 },
+        expect.objectContaining({ reason: 'bot', toMs: 60_000 }),
+      ]),
+    )
+    expect([20_000, 60_000].map(atMs => lists.playerAt('B', atMs))).toEqual(['student', 'bot'])
+  })
+
   test('does not exist for a bot', () => {
     expect(open().lists.answersOf('E')).toBeNull()
   })
@@ -176,6 +207,14 @@ describe('ReplayNavigator', () => {
     const { navigator } = open()
     navigator.chooseNode(other.node)
     expect(navigator.position).toMatchObject({ atMs: best.decision.atMs, node: other.node, row: null })
+  })
+
+  test('goes to the press within a second, or else to its start', () => {
+    const { navigator } = open(`#t=0&node=${best.node}`)
+    navigator.goToSecond(1_000 * Math.floor(best.decision.atMs / 1_000))
+    expect(navigator.position.row?.id).toBe(best.id)
+    navigator.goToSecond(1_000)
+    expect(navigator.position).toMatchObject({ atMs: 1_000, row: null })
   })
 
   test('stops playing at each listed mistake in turn, and then at the end', () => {

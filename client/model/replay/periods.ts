@@ -1,0 +1,57 @@
+// The times in which a node's student could not play as usual: the node was down or cut off, or somebody else had the
+// seat. They explain the gaps in a list of answers.
+
+import { findIsolations } from '#shared/review/debrief/isolation.ts'
+import type { Fact } from '#shared/sim/model/facts.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import type { ReplayRound } from './replay.ts'
+
+export interface Period {
+  node: NodeId
+  /** `earlier-student` lasts until a latecomer took the seat, whoever played it until then. */
+  reason: 'crashed' | 'paused' | 'bot' | 'earlier-student' | 'cut-off'
+  fromMs: SimMs
+  toMs: SimMs
+}
+
+/** Returns whether a fact of a node begins or ends a period for this reason, or null if it does neither. */
+function switchOf(reason: 'crashed' | 'paused' | 'bot', fact: Fact): boolean | null {
+  if (reason === 'bot') return fact.kind === 'seat-changed' ? fact.playedBy === 'bot' : null
+  if (fact.kind === reason) return true
+  // A crash also ends a pause.
+  return fact.kind === (reason === 'crashed' ? 'restarted' : 'resumed') || fact.kind === 'crashed' ? false : null
+}
+
+function listIsolations({ mission, evaluation }: ReplayRound, node: NodeId): Period[] {
+  const periods: Period[] = []
+  const isolations = evaluation === null ? [] : findIsolations(mission, evaluation.trace, node)
+  for (const { fromMs, toMs } of isolations.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    const last = periods.at(-1)
+    if (last === undefined || last.toMs < fromMs) periods.push({ node, reason: 'cut-off', fromMs, toMs })
+    else last.toMs = Math.max(last.toMs, toMs)
+  }
+  return periods
+}
+
+/** Returns a node's periods, in no particular order. Those with different reasons may overlap. */
+export function periodsOf(round: ReplayRound, node: NodeId): Period[] {
+  const { facts, recording } = round.replayed
+  const { nodes, settings } = recording.header
+  const own = facts.filter(fact => fact.node === node)
+  const switched = (['crashed', 'paused', 'bot'] as const).flatMap(reason => {
+    const periods: Period[] = []
+    let fromMs = reason === 'bot' && settings.playedBy[nodes.indexOf(node)] === 'bot' ? 0 : null
+    for (const fact of own) {
+      const isOn = switchOf(reason, fact)
+      if (isOn === true) fromMs ??= fact.atMs
+      if (isOn !== false || fromMs === null) continue
+      periods.push({ node, reason, fromMs, toMs: fact.atMs })
+      fromMs = null
+    }
+    return fromMs === null ? periods : [...periods, { node, reason, fromMs, toMs: round.endMs }]
+  })
+  const seatedMs = own.findLast(fact => fact.kind === 'seat-changed' && fact.reason === 'latecomer')?.atMs
+  const before: Period[] =
+    seatedMs === undefined ? [] : [{ node, reason: 'earlier-student', fromMs: 0, toMs: seatedMs }]
+  return [...before, ...switched, ...listIsolations(round, node)].filter(({ fromMs, toMs }) => fromMs < toMs)
+}
