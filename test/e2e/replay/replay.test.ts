@@ -84,14 +84,19 @@ describe.skipIf(isMissing('chromium'))('the replay page in a browser', () => {
     for (const name of [links.withNames, links.days({ days: 30 })]) await page.getByRole('radio', { name }).click()
     await click(page, links.make)
     await page.getByText(links.created).waitFor()
-    const shareId = /\/replay\/([\w-]{24})#t=\d+&node=\w/.exec(await page.getByRole('textbox').inputValue())![1]!
+    const shareId = /\/replay\/([\w-]{24})#t=\d+&node=\w/.exec(
+      await page.getByRole('dialog').getByRole('textbox').inputValue(),
+    )![1]!
     expect(shareId).not.toBe(id)
     expect(namesIn(await fetchRecordingInfo(url, shareId))).toEqual(['Student 1', 'Student 2', null])
     await expectLayoutFits(page, EXTREME_VIEWPORTS, false)
     expect(await findAxeViolations(page)).toEqual([])
     await click(page, links.revokeThis({ link: links.withNames }))
     await page.locator(':focus', { hasText: links.revoked }).waitFor()
-    expect([(await fetchRecordingInfo(url, shareId)).status, await page.getByRole('textbox').count()]).toEqual([404, 0])
+    expect([
+      (await fetchRecordingInfo(url, shareId)).status,
+      await page.getByRole('dialog').getByRole('textbox').count(),
+    ]).toEqual([404, 0])
   })
 
   test('has a story that Space continues after a click, and that saves as PNG', async () => {

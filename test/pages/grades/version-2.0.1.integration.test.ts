@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { texts as termText } from '#text/lesson/term'
+import { texts as replayText } from '#text/replay'
 import { texts as resultText } from '#text/results'
 import { texts } from '#text/term'
 import { createGradedTermFolder } from '../../server/store/version-2.0.1/data-folder.ts'
@@ -20,6 +21,23 @@ async function readRows(tab: Tab, table: string, cells: string): Promise<string[
 }
 
 describe('a graded term of version 2.0.1', () => {
+  test.each([
+    ['a round in class', 'a[href*="/replay/"]', 50],
+    ['homework', '.term-attempt a', 87],
+  ])('opens %s from its cell under the stored score, and judges no answer again', async (_, cell, percent) => {
+    const term = await open('term')
+    term.profile.localStorage.setItem('netsplit-host-classes', JSON.stringify([{ code, secret: key, title: '' }]))
+    await term.reload()
+    const row = await term.find('.term tbody tr', 'Ben Okafor')
+    const link = row.querySelector<HTMLAnchorElement>(cell)!
+    const replay = await term.profile.visit(link.pathname + link.search + link.hash)
+    await replay.find('.replay-score', `Ben Okafor: ${replayText.list.score({ percent })}`)
+    await replay.waitForText(replayText.list.notStored)
+    expect(replay.all('[data-mark="right"], .replay-row[data-tone="right"], .replay-row[data-tone="wrong"]')).toEqual(
+      [],
+    )
+  })
+
   test('shows the same scores, grades and totals', async () => {
     const tab = await open('term')
     const rows = await readRows(tab, '.term', 'td:not(:has(.term-attempt)), .term-attempt a')

@@ -160,3 +160,11 @@ test("a challenge's run opens without a round's number, and shows every node's s
     expect(tab.all('.panel-error')).toEqual([])
   }
 })
+
+test("has Sharding's invariants and its comparison with replication under Results", async () => {
+  const mission = missions['sharding']!
+  const tab = await openReplay(site, playDecisionCards(mission, { seed: 1, stage: 'guided', untilMs: 20_000 }))
+  await tab.click('button', texts.tools.results)
+  for (const { name } of Object.values(mission.scoring.invariants)) await tab.find('.results-invariants', name)
+  await tab.find('dialog .counterfactual')
+})
