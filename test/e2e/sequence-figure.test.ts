@@ -69,7 +69,7 @@ describe.skipIf(isMissing('chromium'))('the sequence figure', () => {
   test('moves through its items by keyboard', async () => {
     await show(1)
     for (const key of ['Tab', 'End', 'ArrowUp']) await page.keyboard.press(key)
-    expect(await page.locator('.seq-caption').textContent()).toBe('0:50 Mistake by A: replied without a quorum.')
+    expect(await page.locator('.seq-caption').textContent()).toBe('0:50 Problem at A: replied without a quorum.')
     expect(await page.locator('.is-focus').textContent()).toBe('replied without a quorum')
     await page.getByRole('group').blur()
   })

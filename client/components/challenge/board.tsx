@@ -13,6 +13,7 @@ import { texts as common } from '#text/common'
 import { describePoint, formatValue, verdictOf } from '../../model/challenge/format.ts'
 import { runChallenge } from '../../model/challenge/runs.ts'
 import { formatObjective } from '../../model/cluster/format-metric.ts'
+import { replayFragment } from '../../model/replay/address.ts'
 import { openReplay } from '../../navigation/open-replay.ts'
 import { Button } from '../controls.tsx'
 import { useLoaded } from '../hooks/use-loaded.ts'
@@ -56,7 +57,9 @@ function ReplayButton({ run: { recording }, children }: { run: ChallengeRun; chi
   const [error, setError] = useState<Awaited<ReturnType<typeof openReplay>>>(null)
   return (
     <>
-      <Button onClick={() => void openReplay(encodeRecording(recording), '').then(setError)}>{children}</Button>
+      <Button onClick={() => void openReplay(encodeRecording(recording), replayFragment({ step: 1 })).then(setError)}>
+        {children}
+      </Button>
       {error !== null && <p role="alert">{texts[error]}</p>}
     </>
   )

@@ -7,6 +7,7 @@ import { assignBandRows, groupViolationMarkers } from '../../model/timeline-layo
 import { texts } from '#text/common'
 import { Icon } from '../icon.tsx'
 import type { IconName } from '../icon.tsx'
+import { ViolationGlyph } from '../stage/glyphs.tsx'
 import { useSize } from '../hooks/use-size.ts'
 import { readKey } from '../../model/read-key.ts'
 
@@ -28,20 +29,6 @@ export interface TimelineProps {
   label?: string
   /** The maximum number of rows of bands. Further overlapping bands share the last row. */
   rowsMax?: number
-}
-
-/** The cracked ring that marks a violation. */
-export function ViolationGlyph() {
-  return (
-    <svg width="16" height="16" viewBox="-8 -8 16 16" aria-hidden="true">
-      <path
-        d="M-1-7A7 7 0 0 0-3 6L-1 2L-4 0L0-3zM3-6.5A7 7 0 0 1 2 7L3 3L0 1L4-2z"
-        fill="none"
-        stroke="var(--fault)"
-        stroke-width="2"
-      />
-    </svg>
-  )
 }
 
 const tickWidthPx = 44

@@ -17,7 +17,7 @@ import { texts as all } from '#text/replay'
 import { texts as scoreTexts } from '#text/student-score'
 import { LinkButton, SegmentedControl } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
-import { ViolationGlyph } from '../../components/timeline/timeline.tsx'
+import { ViolationGlyph } from '../../components/stage/glyphs.tsx'
 import { toStageFault } from '../../model/cluster/stage-fault.ts'
 import { readKey } from '../../model/read-key.ts'
 import { titleOf } from '../../model/replay/moment.ts'
@@ -240,7 +240,9 @@ export function MomentList({ navigator, info, onChosen }: MomentListProps) {
       {missing !== null && <p class="replay-list-note">{missing}</p>}
       <Rows navigator={navigator} onChosen={onChosen} />
       {listsCluster && lists.otherMistakeCount > 0 && (
-        <p class="replay-list-note">{texts.otherMistakes({ count: lists.otherMistakeCount })}</p>
+        <p class="replay-list-note">
+          {texts.otherMistakes({ count: lists.otherMistakeCount })} {info?.viewer !== 'student' && texts.chooseNode}
+        </p>
       )}
       {answers !== null && answers.unscored.length > 0 && (
         <p class="replay-list-note">

@@ -149,7 +149,7 @@ export function ReplayTopBar(props: ReplayTopBarProps) {
       <RoundSwitch {...props} />
       <ClusterSwitch {...props} />
       <p class="replay-result">
-        {round.result !== null && !isChallenge(round.replayed) && formatClusterResult(round.result)}{' '}
+        {round.result !== null && !isChallenge(round.replayed) && <span>{formatClusterResult(round.result)}</span>}{' '}
         <LinkButton opensDialog onClick={() => setDialog('results')}>
           {texts.tools.results}
         </LinkButton>

@@ -2,14 +2,15 @@ import { useId, useLayoutEffect, useRef } from 'preact/hooks'
 import type { Review } from '#shared/review/debrief/reviews.ts'
 import { texts } from '#text/student-debrief'
 import { Icon } from '../../components/icon.tsx'
+import { ViolationGlyph } from '../../components/stage/glyphs.tsx'
 
 /** A strip with more answers has smaller tiles. */
 const LARGE_TILES_MAX = 32
 
-const ICONS = { right: 'check', wrong: 'cross', harmful: 'power', delay: 'clock', assumption: 'flag' } as const
+const ICONS = { right: 'check', wrong: 'cross', delay: 'clock', assumption: 'flag' } as const
 
 /** Returns the mark of a review's tile. Only a press can be right or wrong. */
-function markOf({ kind, source, isHarmful }: Review): keyof typeof ICONS {
+function markOf({ kind, source, isHarmful }: Review): keyof typeof ICONS | 'harmful' {
   if (source === null) return 'assumption'
   if (source.kind === 'late') return 'delay'
   return kind === 'sound' ? 'right' : isHarmful ? 'harmful' : 'wrong'
@@ -56,7 +57,7 @@ export function AnswerStrip({ reviews, selected, onSelect }: AnswerStripProps) {
                 checked={review === selected}
                 onChange={() => onSelect(review)}
               />
-              <Icon name={ICONS[mark]} />
+              {mark === 'harmful' ? <ViolationGlyph /> : <Icon name={ICONS[mark]} />}
             </label>
           )
         })}

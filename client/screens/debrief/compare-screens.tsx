@@ -3,8 +3,8 @@
 
 import { useMemo, useState } from 'preact/hooks'
 import type { ScreensPart } from '#shared/classroom/lesson/slides.ts'
-import type { RoundMoments } from '#shared/review/moments/moments.ts'
-import { nodesAcross, sideOf } from '#shared/review/moments/split.ts'
+import type { NodeScreen, RoundMoments } from '#shared/review/moments/moments.ts'
+import { arrivalBeforeSplit, nodesAcross, sideOf } from '#shared/review/moments/split.ts'
 import type { Split } from '#shared/review/moments/split.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
@@ -35,14 +35,27 @@ interface CompareScreensProps {
   onReplay(hash: string): void
 }
 
-function Question({ mission, moments, split: { atMs }, node, names }: CompareScreensProps) {
+/** A screen's card, with its age if it is older than the split. */
+function Card({ mission, split, part, screen }: CompareScreensProps & { screen: NodeScreen }) {
+  const sinceMs = arrivalBeforeSplit(split, screen)
+  return (
+    <div>
+      <CardText mission={mission} screen={screen} />
+      {sinceMs !== null && <p class="quiet">{texts.olderCard({ sinceMs, isRevealed: part === 'answer' })}</p>}
+    </div>
+  )
+}
+
+function Question(props: CompareScreensProps) {
+  const { mission, moments, split, node, names } = props
+  const { atMs } = split
   const screen = useMemo(() => moments.screenAt(node, atMs), [moments, node, atMs])
   const size = useMediaQuery(COMPACT_QUERY) ? COMPACT_BOARD : WIDE_BOARD
   return (
     <>
       <section class="compare-own" aria-label={texts.own}>
         <NodeBoard mission={mission} screen={screen} viewer={{ isOwn: true, names }} size={size} />
-        <CardText mission={mission} screen={screen} />
+        <Card {...props} screen={screen} />
       </section>
       <footer>
         <p>{texts.instruction}</p>
@@ -51,7 +64,8 @@ function Question({ mission, moments, split: { atMs }, node, names }: CompareScr
   )
 }
 
-function Answer({ mission, moments, split, node, names, onContinue, onReplay }: CompareScreensProps) {
+function Answer(props: CompareScreensProps) {
+  const { mission, moments, split, node, names, onContinue, onReplay } = props
   const { atMs, fromMs, leader } = split
   const across = nodesAcross(split, node)
   const [other = node, setOther] = useState(leader !== null && across.includes(leader) ? leader : across[0])
@@ -62,7 +76,7 @@ function Answer({ mission, moments, split, node, names, onContinue, onReplay }: 
   return (
     <>
       <div class="compare-panes" data-side={side}>
-        <Pane side="saw" heading={texts.own} footer={<CardText mission={mission} screen={ownScreen} />}>
+        <Pane side="saw" heading={texts.own} footer={<Card {...props} screen={ownScreen} />}>
           <NodeBoard mission={mission} screen={ownScreen} viewer={{ isOwn: true, names }} />
         </Pane>
         <div class="compare-divider" />
@@ -74,7 +88,7 @@ function Answer({ mission, moments, split, node, names, onContinue, onReplay }: 
               <SegmentedControl label={texts.otherNode} options={options} value={other} onChange={setOther} />
             )
           }
-          footer={<CardText mission={mission} screen={otherScreen} />}
+          footer={<Card {...props} screen={otherScreen} />}
         >
           <NodeBoard mission={mission} screen={otherScreen} viewer={{ isOwn: false, names }} />
         </Pane>

@@ -156,10 +156,14 @@ function ReviewNotes({ mission, debrief, review }: ReviewNotesProps) {
   const { incidentOfOthers: other, brokenAssumption } = debrief
   const incident = review?.getMoment().incident
   const excused = brokenAssumption && describeIncident(brokenAssumption, mission)
-  const asides = [
-    describeIsolation(mission, debrief.isolations, review?.atMs),
-    other?.violation && texts.otherViolation[other.node === null ? 'unknown' : 'blamed'](other.violation),
-  ].filter(Boolean)
+  // What concerns the whole round is said once, below the review on which the debrief opens.
+  const asides =
+    review !== debrief.firstReview
+      ? []
+      : [
+          describeIsolation(mission, debrief.isolations, review?.atMs),
+          other?.violation && texts.otherViolation[other.node === null ? 'unknown' : 'blamed'](other.violation),
+        ].filter(Boolean)
   return (
     <div class="debrief-note debrief-notes">
       {incident && <IncidentNote mission={mission} incident={incident} />}

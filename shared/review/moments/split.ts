@@ -9,6 +9,7 @@ import { majorityOf } from '../../sim/model/types.ts'
 import type { NodeId, SimMs } from '../../sim/model/types.ts'
 import { findIsolations } from '../debrief/isolation.ts'
 import type { Isolation } from '../debrief/isolation.ts'
+import type { NodeScreen } from './moments.ts'
 
 /** The last millisecond of a split. A node that could still reach some of the majority is on neither side. */
 export interface Split {
@@ -70,4 +71,14 @@ export const sideOf = ({ minority, majority }: Split, node: NodeId): 'minority' 
 export function nodesAcross(split: Split, node: NodeId): readonly NodeId[] {
   const side = sideOf(split, node)
   return [...(side === 'minority' ? [] : split.minority), ...(side === 'majority' ? [] : split.majority)]
+}
+
+/**
+ * Returns when the request on a screen's card arrived, if that was before the split. Its board can then have replies
+ * from both sides. Returns null for any other screen.
+ */
+export function arrivalBeforeSplit({ fromMs }: Split, { atMs, self, situation }: NodeScreen): SimMs | null {
+  if (situation?.event.on !== 'request') return null
+  const arrivalMs = Math.max(0, atMs - (self.clockMs - situation.event.request.atMs))
+  return arrivalMs < fromMs ? arrivalMs : null
 }

@@ -3,7 +3,8 @@ import { SCREENS_MISSION_IDS } from '#shared/classroom/lesson/plan.ts'
 import { stepsOfClassRound } from '#shared/classroom/stage-setup.ts'
 import { missions } from '#shared/missions/index.ts'
 import { faultBetween, partitionBetween } from '#shared/missions/kit/stages.ts'
-import { findSplit, nodesAcross } from '#shared/review/moments/split.ts'
+import type { NodeScreen } from '#shared/review/moments/moments.ts'
+import { arrivalBeforeSplit, findSplit, nodesAcross } from '#shared/review/moments/split.ts'
 import type { Split } from '#shared/review/moments/split.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
 import { tierOf } from '../../../helpers/missions.ts'
@@ -68,3 +69,14 @@ for (const id of SCREENS_MISSION_IDS)
         expect(splitOf(id, stepsOfClassRound(missions[id]!, {}, round, 120_000), 120_000)?.atMs).toBe(109_999)
     },
   )
+
+test.each([
+  [8_000, 8_000],
+  [10_000, null],
+])("arrivalBeforeSplit reads a request's arrival at %i ms from a clock that is ahead", (arrivalMs, expected) => {
+  const aheadMs = 5_000
+  const split = { atMs: 39_999, fromMs: 10_000, minority: ['A'], majority: ['B', 'C'], leader: null }
+  const event = { on: 'request', request: { atMs: arrivalMs + aheadMs } }
+  const screen = { atMs: split.atMs, self: { clockMs: split.atMs + aheadMs }, situation: { event } } as NodeScreen
+  expect(arrivalBeforeSplit(split, screen)).toBe(expected)
+})
