@@ -1,4 +1,5 @@
-// The debrief of one decision in `heartbeat`: the silence that the node saw, what caused it, and what to do.
+// The debrief of one decision in `heartbeat`: the silence that the node saw, the peer's true state, and what to do.
+// That state is of one instant, so the debrief never gives it as the cause of the whole silence.
 
 import type { DebriefText, PlayText } from '#text/missions/heartbeat'
 import { cloneJson } from '../../../util/json.ts'
@@ -10,7 +11,7 @@ import { findNode, messageOfAction } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { assignmentOf, runningAt } from '../jobs.ts'
 import type { Sender } from '../jobs.ts'
-import { refutationsFrom, silenceLimitMs, silenceMs, suspectPeer, suspects, trustPeer } from '../protocol.ts'
+import { peerState, refutationsFrom, silenceLimitMs, silenceMs, suspectPeer, suspects, trustPeer } from '../protocol.ts'
 import type { Mistake } from '../protocol.ts'
 import { hasQuorum, isUnconfirmed } from '../quorum.ts'
 import type { HeartbeatTypes, Self } from '../state.ts'
@@ -27,13 +28,13 @@ interface Account extends Pick<DecisionPictures, 'decision' | 'ifSound'> {
   advised: Self
   /** Replaces the sentence about the peer's silence. */
   saw?: string
-  /** Replaces the sentence about the cause of that silence. */
+  /** Replaces the sentence about the peer's true state. */
   truth?: string
   /** How much longer the advice is to wait. */
   waitS?: number
 }
 
-/** Returns what keeps a peer's heartbeats from reaching `observer`, or `open` if nothing does. */
+/** Returns what keeps a peer's heartbeats from reaching `observer` at this instant, or `open` if nothing does. */
 function silenceCause(
   global: GlobalState<HeartbeatTypes>,
   peer: NodeId,
@@ -41,6 +42,14 @@ function silenceCause(
 ): 'crashed' | 'paused' | 'cut' | 'held' | 'open' {
   const state = findNode(global, peer)?.state ?? 'crashed'
   return state === 'ok' ? global.link(peer, observer) : state
+}
+
+/** Returns a peer's true state. A restart since its last heartbeat says more about a silence than its link does. */
+function presentStateOf({ self, truth }: Decision, peer: NodeId): Cause | 'restarted' {
+  const cause = silenceCause(truth, peer, self.id)
+  const { newest } = peerState(self, peer)
+  const memory = isReachable(cause) ? findNode(truth, peer)?.self.memory : undefined
+  return memory?.hasRestarted && newest !== null && newest.generation !== memory.startedAtMs ? 'restarted' : cause
 }
 
 const NO_NETWORK: Sender = { send: () => undefined }
@@ -87,15 +96,15 @@ function adviceAbout(self: Self, peer: NodeId, { advice }: Text): Pick<Account, 
 
 const isIsolated = ({ self, truth }: Decision): boolean => self.peers.every(peer => truth.link(peer, self.id) === 'cut')
 
-/** Returns whether a peer's heartbeats were merely late. */
-const isSlow = (cause: Cause): boolean => cause === 'open' || cause === 'held'
+/** Returns whether a peer is running, and its heartbeats can arrive. */
+const isReachable = (cause: Cause): boolean => cause === 'open' || cause === 'held'
 
-/** Every suspicion of a live peer has a cost. It is higher if the peer was only slow, and rises with the work lost. */
+/** Every suspicion of a live peer has a cost. It is higher if the peer was reachable, and rises with the work lost. */
 export function costOf({ self, action, truth }: ReviewedDecision<HeartbeatTypes>): number {
   if (action === 'nothing' || action.kind !== 'suspect') return 0
   const cause = silenceCause(truth, action.peer, self.id)
   if (cause === 'crashed') return 0
-  return isSlow(cause) && hasQuorum(self, action.peer) ? 2 + runningAt(self, action.peer).length : 1
+  return isReachable(cause) && hasQuorum(self, action.peer) ? 2 + runningAt(self, action.peer).length : 1
 }
 
 function withTimeouts(self: Self, peers: readonly NodeId[], timeoutMs: number): Self {
@@ -107,7 +116,7 @@ function withTimeouts(self: Self, peers: readonly NodeId[], timeoutMs: number): 
 function consequenceOfSuspicion(decision: Decision, peer: NodeId, cause: Cause, t: Text): string {
   if (!hasQuorum(decision.self, peer)) return t.unconfirmed({ peer, hasCrashed: cause === 'crashed' })
   if (cause === 'crashed') return t.detectedCrash({ peer })
-  if (isSlow(cause)) return t.allowedButAlive({ peer, count: runningAt(decision.self, peer).length })
+  if (isReachable(cause)) return t.allowedButAlive({ peer, count: runningAt(decision.self, peer).length })
   return isIsolated(decision) ? t.wasIsolated({ peer }) : t.lookedCrashed({ peer })
 }
 
@@ -186,7 +195,7 @@ function describeKnowledge(self: Self, peer: NodeId, { saw }: Text): string {
   return saw.silence({ peer, seconds: wholeSeconds(silenceMs(self, peer)), count: runningAt(self, peer).length })
 }
 
-/** Explains a decision by the silence of the peer that it was about. `actual` describes the causes of a silence. */
+/** Explains a decision by the silence of the peer that it was about. `actual` describes that peer's true state. */
 export function explainDecision(
   reviewed: Decision,
   context: PictureContext,
@@ -196,11 +205,13 @@ export function explainDecision(
   const { self, truth } = reviewed
   const peer = subjectOf(reviewed)
   const cause = silenceCause(truth, peer, self.id)
+  const isSilent = (id: NodeId): boolean => silenceMs(self, id) >= self.timings.normalGapMs
   const causes = Object.fromEntries(
     self.peers
       .map(id => [id, silenceCause(truth, id, self.id)] as const)
-      .filter(([id, other]) => id === peer || other !== 'open'),
+      .filter(([id, other]) => id === peer || (other === 'held' ? isSilent(id) : other !== 'open')),
   )
+  const presentLabels = Object.fromEntries(self.peers.map(id => [id, t.present[presentStateOf(reviewed, id)]]))
   const options: StripOptions = { ...context, focus: peer }
   const { decision, ifSound, saw, advice, advised, waitS, ...account } = accountOf(reviewed, peer, cause, t.debrief)
   const focusLabel = waitS === undefined ? undefined : t.board.waitFor({ seconds: waitS })
@@ -208,7 +219,10 @@ export function explainDecision(
     decision,
     ifSound,
     saw: saw ?? describeKnowledge(self, peer, t.debrief),
-    truth: { board: drawStill(self, { ...options, causes }, t), caption: account.truth ?? actual[cause]({ peer }) },
+    truth: {
+      board: drawStill(self, { ...options, causes, presentLabels }, t),
+      caption: account.truth ?? actual[presentStateOf(reviewed, peer)]({ peer }),
+    },
     advice: { board: drawStill(advised, { ...options, focusLabel }, t), caption: advice },
   }
 }

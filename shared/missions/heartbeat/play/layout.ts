@@ -14,7 +14,9 @@ export interface StripOptions extends PictureContext {
   /** The peer that the picture is about. */
   focus: NodeId | null
   causes?: { readonly [peer: NodeId]: Cause }
-  /** Replaces the label on that peer's silence. */
+  /** Replaces the labels of causes that are known to hold only now. Their silences are then not drawn as faulty. */
+  presentLabels?: { readonly [peer: NodeId]: string }
+  /** Replaces the label on the silence of `focus`. */
   focusLabel?: string | undefined
 }
 

@@ -30,7 +30,7 @@ import { isConfirmed, isUnconfirmed, needsSecondOpinion, othersSuspecting } from
 import type { Self } from '../state.ts'
 import { heartbeatNumbersOf, wholeSeconds } from './cards.ts'
 import { layoutOf } from './layout.ts'
-import type { Cause, Layout, StripOptions } from './layout.ts'
+import type { Layout, StripOptions } from './layout.ts'
 
 /** The sign on a heartbeat. Letters would overlap when heartbeats arrive close together. */
 const PULSE: Point[] = [
@@ -92,13 +92,13 @@ function drawHeartbeats(
 }
 
 /** Draws a peer's strip: the part within the timeout is lighter, and the current silence is dotted. */
-function drawBackground(self: Self, peer: NodeId, layout: Layout, cause: Cause | undefined): BoardMark[] {
+function drawBackground(self: Self, peer: NodeId, layout: Layout, options: StripOptions): BoardMark[] {
   const { now, left, stripHeight, xOf } = layout
   const at: Point = [now, layout.yOf(peer)]
   const band = (ageMs: number, inset: number, paint: Parameters<typeof rect>[3]): Shape =>
     rect([xOf(ageMs) - now, inset - stripHeight / 2], now - xOf(ageMs), stripHeight - 2 * inset, paint)
   const silentMs = 1_000 * wholeSeconds(silenceMs(self, peer))
-  const isFaulty = cause !== undefined && cause !== 'open'
+  const isFaulty = (options.causes?.[peer] ?? 'open') !== 'open' && options.presentLabels === undefined
   const silence = band(silentMs, 2, { fill: isFaulty ? 'hatch' : 'dots' })
   return [
     mark(`strip ${peer}`, at, [
@@ -138,11 +138,14 @@ function drawSilenceLabel(self: Self, peer: NodeId, layout: Layout, options: Str
     // A cause can label a short silence, and then goes to the left of the last heartbeat instead of covering it.
     const lastX = layout.xOf(silenceMs(self, peer))
     const right = cause !== undefined && now - lastX < width / 2 + 1.5 * labelPx ? lastX - labelPx / 2 : now
-    return [mark(`silence label ${peer}`, [right - width / 2 - labelPx / 2, layout.yOf(peer)], shapes)]
+    return [
+      mark(`silence label ${peer}`, [Math.max(width / 2, right - width / 2 - labelPx / 2), layout.yOf(peer)], shapes),
+    ]
   }
   if (cause !== undefined) {
     const color = cause === 'open' ? 'ink' : 'fault'
-    return place(t.causes[cause], pill(t.causes[cause], labelPx, 'ground', color, color))
+    const label = options.presentLabels?.[peer] ?? t.causes[cause]
+    return place(label, pill(label, labelPx, 'ground', color, color))
   }
   const isFocus = peer === options.focus
   if (isFocus && options.focusLabel !== undefined)
@@ -248,7 +251,7 @@ export function drawStrips(
   timeoutMarks: readonly BoardMark[],
   t: PlayText,
 ): Board {
-  const { size, causes } = options
+  const { size, causes, presentLabels } = options
   const { now, top, bottom, labelPx } = layout
   const describe = (peer: NodeId): string =>
     t.board.describePeer({
@@ -256,7 +259,7 @@ export function drawStrips(
       peer,
       silenceS: wholeSeconds(silenceMs(self, peer)),
       timeoutS: wholeSeconds(timeoutMsFor(self, peer)),
-    }) + (causes?.[peer] === undefined ? '' : ` ${peer}: ${t.causes[causes[peer]]}.`)
+    }) + (causes?.[peer] === undefined ? '' : ` ${peer}: ${presentLabels?.[peer] ?? t.causes[causes[peer]]}.`)
   return {
     summary: [
       ...self.peers.map(describe),
@@ -264,7 +267,7 @@ export function drawStrips(
       ...self.peers.flatMap(peer => heartbeatNumbersOf(self, peer) ?? []).map(t.cards.heardAgain),
     ].join(' '),
     marks: [
-      ...self.peers.flatMap(peer => drawBackground(self, peer, layout, causes?.[peer])),
+      ...self.peers.flatMap(peer => drawBackground(self, peer, layout, options)),
       mark(
         'now',
         [now, top],

@@ -245,3 +245,32 @@ describe('the debrief of a suspicion', () => {
     expect(play.explain(decision, {}).consequence).toBe(debriefText[consequence]({ peer: 'B', count: 1 }))
   })
 })
+
+describe('the picture of what was true', () => {
+  /** Explains a suspicion of B, whose messages are being held. B last restarted at `startedAtMs`, if that is given. */
+  function truthOf(self: Self, startedAtMs?: number, translated = mission) {
+    const memory = { ...self.memory, hasRestarted: startedAtMs !== undefined, startedAtMs: startedAtMs ?? 0 }
+    const nodes = ['A', ...PEERS].map(id => ({
+      self: { ...self, id, ...(id === 'B' && { memory }) },
+      state: 'ok' as const,
+    }))
+    const truth = { nodes, link: () => 'held' as const }
+    const action = { kind: 'suspect', peer: 'B' }
+    return translated.play.explain({ self, situation: null, action, mistake: null, violation: null, truth }, {}).truth
+  }
+
+  test('gives the state of a link for that moment, and not as the cause of the whole silence', () => {
+    const self = after(...silenceOfB(33))
+    const { board, caption } = truthOf(self)
+    expect(board.marks.find(({ key }) => key === 'silence B')?.shapes).toMatchObject([{ fill: 'dots' }])
+    expect(textsOf(board)).toContain('delayed now')
+    expect(caption).toMatch(/^At that moment, node B was running/)
+    expect(truthOf(self, undefined, spanishMissions['heartbeat']).caption).toMatch(/^En ese momento/)
+  })
+
+  test('tells of a restart only if it followed the last heartbeat', () => {
+    const self = after({ afterMs: 5_000 }, from('B', 1, 4_000), { afterMs: 33_000 })
+    expect([4_000, 30_000].map(atMs => truthOf(self, atMs).caption.includes('restarted'))).toEqual([false, true])
+    expect(truthOf(self, 30_000, spanishMissions['heartbeat']).caption).toContain('reiniciado')
+  })
+})
