@@ -9,7 +9,7 @@ import type { Mission, MissionView } from '../../sim/model/mission.ts'
 import type { Mistake, MistakeDescription } from '../../sim/model/mistake.ts'
 import type { MissionTypes, NodeId } from '../../sim/model/types.ts'
 import { COMPACT_BOARD } from '../../sim/model/view/board.ts'
-import { cutOffFrom } from '../../sim/model/view/shapes.ts'
+import { cutOffFrom, cutOffLegend } from '../../sim/model/view/shapes.ts'
 import type { BoardContext, DebriefPanel, DecisionExplanation, ReviewedDecision } from '../../sim/model/view/play.ts'
 
 type Entry<Values> = { readonly [Part in keyof MistakeDescription]: TextMessage<Values & { node: NodeId }> }
@@ -56,7 +56,7 @@ export function createMistakeDescriber(table: object, kit: KitText): DescribeMis
 export function withMistakeText<S extends MissionTypes>(
   play: PlayDefinition<S, Mistake>,
   describeMistake: DescribeMistake,
-  { anyMistake, consequences, partition }: KitText,
+  { anyMistake, consequences, partition, cutOff }: KitText,
 ): Mission<S>['play'] {
   return {
     ...play,
@@ -66,11 +66,15 @@ export function withMistakeText<S extends MissionTypes>(
       const { ifSound = consequences.sound, advice, truth, ...pictures } = play.explain(decision, context)
       const text = mistake && describeMistake(self.id, mistake)
       const { summary, marks } = truth.board
-      const peers = marks.some(({ key }) => key === 'partition') ? cutOffFrom(decision.truth, self.id) : []
+      const has = (key: string): boolean => marks.some(other => other.key === key)
+      const peers = has('partition') || has('cut off') ? cutOffFrom(decision.truth, self.id) : []
+      const legend = has('cut off') ? [cutOffLegend(cutOff({ node: self.id }), marks, context.size)] : []
       return {
         ...pictures,
         truth:
-          peers.length === 0 ? truth : { ...truth, board: { summary: `${summary} ${partition({ peers })}`, marks } },
+          peers.length === 0
+            ? truth
+            : { ...truth, board: { summary: `${summary} ${partition({ peers })}`, marks: [...marks, ...legend] } },
         consequence: mistake === null ? ifSound : (text?.consequence ?? consequences[mistake.severity]),
         advice: { ...advice, caption: text?.advice ?? advice.caption ?? anyMistake.advice },
       }

@@ -116,7 +116,8 @@ export function drawQueues(picture: QueuesPicture, context: PictureContext, t: P
       kind: 'columns',
       nodes: queues,
       edgeOf: column => xOf(column - 0.5),
-      extent: [2.5 * size.fontPxMin, size.height - 4],
+      // A legend fits between the title and the lanes.
+      extent: [3.75 * size.fontPxMin, size.height - 4],
     }),
   ]
   if (rejected !== undefined) {

@@ -161,7 +161,7 @@ function cutOffPeerMarks(scene: Scene): BoardMark[] {
   const { cutOff, peers } = scene.picture
   const { left, statusY } = scene.layout.peers
   const edgeOf = (column: number): number => Math.max(10, left + column * columnWidth(scene))
-  return partitionMarks(cutOff, { kind: 'columns', nodes: peers, edgeOf, extent: [4, statusY + 4] })
+  return partitionMarks(cutOff, { kind: 'columns', nodes: peers, edgeOf, extent: [4, statusY + 10] })
 }
 
 // The key space

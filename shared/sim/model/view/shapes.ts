@@ -1,8 +1,9 @@
 // Constructors for the shapes and marks of a mission's board. Lengths are in px. Angles are in turns, clockwise from
 // the top.
 
+import { sumBy } from '../../../util/arithmetic.ts'
 import type { NodeId } from '../types.ts'
-import { estimateTextWidth } from './board.ts'
+import { boundsOf, estimateTextWidth } from './board.ts'
 import type { BoardColor, BoardMark, BoardSize, Font, Handle, Paint, Point, Shape } from './board.ts'
 import type { BoardContext } from './play.ts'
 import type { GlobalState } from './screen.ts'
@@ -248,6 +249,9 @@ const horizontalPartitionLine = (width: number): Shape[] =>
 export const cutOffFrom = ({ nodes, link }: GlobalState, id: NodeId): NodeId[] =>
   nodes.map(({ self }) => self.id).filter(peer => peer !== id && (link(id, peer) === 'cut' || link(peer, id) === 'cut'))
 
+const CUT_OFF_SHADE: Paint = { fill: 'fault', opacity: 0.12 }
+const CUT_OFF_OUTLINE: Paint = { stroke: 'fault', dash: 'dashed', strokeWidth: 2 }
+
 /** The nodes of a picture, each with a column or a row of its own. */
 interface Lanes {
   kind: 'columns' | 'rows'
@@ -259,8 +263,9 @@ interface Lanes {
 }
 
 /**
- * Shades the lanes of the nodes that are cut off, and draws a partition line wherever they border on another lane. No
- * node has to move, so the picture can be compared with the node's own board. The mark's key is `partition`.
+ * Shades the lanes of the nodes that are cut off. No node has to move, so the picture can be compared with the node's own
+ * board. If each side is contiguous, a partition line divides them, and the mark's key is `partition`. Otherwise several
+ * lines would suggest more than two sides, so the shaded lanes get an outline instead, and the key is `cut off`.
  */
 export function partitionMarks(cutOff: readonly NodeId[] | undefined, lanes: Lanes): BoardMark[] {
   const { kind, nodes, extent } = lanes
@@ -268,21 +273,45 @@ export function partitionMarks(cutOff: readonly NodeId[] | undefined, lanes: Lan
   if (!isCutOff.includes(true)) return []
   const [from, to] = extent
   const [length, middle] = [to - from, (from + to) / 2]
-  const shading: Paint = { fill: 'fault', opacity: 0.12 }
-  const shades = isCutOff.flatMap((isShaded, lane) => {
-    if (!isShaded || isCutOff[lane - 1]) return []
-    const start = lanes.edgeOf(lane)
-    const breadth = lanes.edgeOf([...isCutOff, false].indexOf(false, lane)) - start
-    return kind === 'columns'
-      ? rect([start, from], breadth, length, shading)
-      : rect([from, start], length, breadth, shading)
-  })
+  const boxes = (paint: Paint): Shape[] =>
+    isCutOff.flatMap((isShaded, lane) => {
+      if (!isShaded || isCutOff[lane - 1]) return []
+      const start = lanes.edgeOf(lane)
+      const breadth = lanes.edgeOf([...isCutOff, false].indexOf(false, lane)) - start
+      return kind === 'columns'
+        ? rect([start, from], breadth, length, paint)
+        : rect([from, start], length, breadth, paint)
+    })
   const borders = isCutOff.flatMap((isShaded, lane) => (lane > 0 && isShaded !== isCutOff[lane - 1] ? lane : []))
+  if (borders.length > 1) return [mark('cut off', ORIGIN, [...boxes(CUT_OFF_SHADE), ...boxes(CUT_OFF_OUTLINE)])]
   // If the picture has only nodes that are cut off, the line stands before the first.
-  const lines = (borders.length > 0 ? borders : [0]).flatMap(lane =>
+  const edge = lanes.edgeOf(borders[0] ?? 0)
+  const divider =
     kind === 'columns'
-      ? translate(partitionLine(length), [lanes.edgeOf(lane), middle])
-      : translate(horizontalPartitionLine(length), [middle, lanes.edgeOf(lane)]),
-  )
-  return [mark('partition', ORIGIN, [...shades, ...lines])]
+      ? translate(partitionLine(length), [edge, middle])
+      : translate(horizontalPartitionLine(length), [middle, edge])
+  return [mark('partition', ORIGIN, [...boxes(CUT_OFF_SHADE), ...divider])]
+}
+
+/** Returns the legend of a `cut off` mark, at the lowest of the places where it covers least of the board's `marks`. */
+export function cutOffLegend(label: string, marks: readonly BoardMark[], size: BoardSize): BoardMark {
+  const height = size.fontPxMin + 4
+  const width = height + 6 + estimateTextWidth(label, size.fontPxMin)
+  const taken = marks.flatMap(({ at, shapes }) => translate(shapes, at).map(boundsOf))
+  const coveredArea = ([x, y]: Point): number =>
+    sumBy(
+      taken,
+      ({ left, top, right, bottom }) =>
+        Math.max(0, Math.min(right, x + width) - Math.max(left, x)) *
+        Math.max(0, Math.min(bottom, y + height) - Math.max(top, y)),
+    )
+  const room = size.width - width
+  const places = Array.from({ length: Math.floor((size.height - height) / 2) }, (_, step) =>
+    [room / 2, room - 2, 2].map((x): Point => [x, size.height - height - 2 * (step + 1)]),
+  ).flat()
+  const areas = places.map(coveredArea)
+  return mark('cut off legend', places[areas.indexOf(Math.min(...areas))] ?? ORIGIN, [
+    ...[CUT_OFF_SHADE, CUT_OFF_OUTLINE].map(paint => rect([1, 1], height - 2, height - 2, paint)),
+    text([height + 6, height / 2], label, { ...strong(size.fontPxMin, 'fault'), anchor: 'start' }),
+  ])
 }

@@ -200,6 +200,28 @@ function declareScreenTests(mission: Mission, rounds: RoundSet): void {
     expect(errorsByOption).not.toEqual([])
     expect(unique(errorsByOption.flat())).toEqual([])
   })
+
+  test('a partition with interleaved sides has at most one line, or else a legend that fits', () => {
+    const boards = samples()
+      .filter((_, index) => index % 8 === 0)
+      .flatMap(sample => {
+        const { nodes } = sample.truth
+        const isEven = (id: NodeId): boolean => nodes.findIndex(({ self }) => self.id === id) % 2 === 0
+        const link = (from: NodeId, to: NodeId) => (isEven(from) === isEven(to) ? 'open' : 'cut')
+        return explainOptions(mission, { ...sample, truth: { nodes, link } }).map(one => one.explanation.truth.board)
+      })
+    const errors = boards.flatMap(board => {
+      const shapesOf = (key: string) => board.marks.find(mark => mark.key === key)?.shapes ?? []
+      const lines = shapesOf('partition').filter(shape => shape.kind === 'path' && shape.isClosed)
+      const isOutlined = shapesOf('cut off').length > 0
+      return [
+        ...(lines.length > 1 ? [`${lines.length} partition lines`] : []),
+        ...(isOutlined && shapesOf('cut off legend').length === 0 ? ['no legend'] : []),
+        ...findBoardErrors(board, COMPACT_BOARD),
+      ]
+    })
+    expect(unique(errors)).toEqual([])
+  })
 }
 
 /** Declares the tests of a mission's boards, cards and explanations, in every language. */
