@@ -8,7 +8,7 @@ import type { ReviewedDecision } from '../../../sim/model/view/play.ts'
 import { cutOffFrom } from '../../../sim/model/view/shapes.ts'
 import type { NodeStyle } from '../../../sim/model/view/shapes.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
-import { kindOf, nodesInOrder, nodesWhere, subjectOfDecision } from '../../kit/play.ts'
+import { kindOf, messageOnCard, nodesInOrder, nodesWhere, subjectOfDecision } from '../../kit/play.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { isMessage, majority } from '../../kit/protocol.ts'
 import { conflictingVote } from '../../kit/raft.ts'
@@ -37,7 +37,7 @@ import { electionDueAtMs } from '../timeouts.ts'
 import { knownLogs } from './board.ts'
 import { commitCandidates, electionTimerSeconds } from './cards.ts'
 import { entriesAfter } from './describe.ts'
-import { cellsOf, drawGrid } from './grid.ts'
+import { cellsOf, columnsOf, drawGrid } from './grid.ts'
 import type { LogGrid, Row } from './grid.ts'
 
 type Decision = ReviewedDecision<ReplicatedLogTypes, Mistake>
@@ -230,7 +230,7 @@ function trueLogs({ self, truth, violation }: Decision, known: LogGrid, index: n
     title: t.pictures.truth,
     rows,
     lastIndex: Math.max(...nodes.map(node => node.self.disk.log.length)),
-    pinned: [index, self.disk.log.length],
+    pinned: [index],
     commitIndex: committed.index,
     highlight:
       index === 0
@@ -247,13 +247,11 @@ export function explainDecision(decision: Decision, context: PictureContext, t: 
   const known = knownLogs(self, message, t)
   const actual = trueLogs(decision, known, review.index ?? 0, t)
   const advised = knownLogs(review.after ?? self, message, t)
-  // Both pictures have the same columns, among them those that the board points out, so that they can be compared.
-  const grids = [known, actual, advised]
-  const columns = {
-    pinned: [...new Set(grids.flatMap(({ pinned }) => pinned))],
-    lastIndex: Math.max(...grids.map(({ lastIndex }) => lastIndex)),
-  }
-  const draw = (grid: LogGrid) => drawGrid({ ...grid, ...columns }, context, t)
+  // The pictures are compared with the board, so they give up one of its columns only for an entry that they point out.
+  const board = knownLogs(self, messageOnCard(decision.situation), t)
+  const boardColumns = [...board.pinned, ...columnsOf(board, context.size).toReversed()]
+  const draw = (grid: LogGrid) =>
+    drawGrid({ ...grid, pinned: [...actual.pinned, ...grid.pinned, ...boardColumns] }, context, t)
   const leader = latestLeader(truth)
   const leadership =
     leader === undefined

@@ -61,7 +61,7 @@ export interface LogGrid {
   /** The first is the student's. */
   rows: readonly Row[]
   lastIndex: number
-  /** The indexes that need a column. The other columns show the end of the logs. */
+  /** The indexes that need a column, the most important first. The other columns show the end of the logs. */
   pinned: readonly number[]
   commitIndex: number
   /** The label goes below the student's row, at `index`. */
@@ -93,12 +93,19 @@ export const cellsOf =
     return entry === undefined ? null : { term: entry.term, command: entry.command, isCommitted: index <= commitIndex }
   }
 
-function layoutOf({ rows, pinned, lastIndex }: LogGrid, size: BoardSize) {
+/** Returns the indexes that get a column, in ascending order. */
+export function columnsOf({ pinned, lastIndex }: LogGrid, size: BoardSize): number[] {
+  const { columns } = size.isCompact ? COMPACT : WIDE
+  const chosen = new Set([...new Set(pinned)].filter(index => index > 0).slice(0, columns))
+  for (let index = Math.max(columns, lastIndex); chosen.size < columns; index--) chosen.add(index)
+  return [...chosen].toSorted((a, b) => a - b)
+}
+
+function layoutOf(grid: LogGrid, size: BoardSize) {
+  const { rows } = grid
   const metrics = size.isCompact ? COMPACT : WIDE
   const { columns, left, right, top, ownHeight, gap, pitchMax, pad } = metrics
-  const chosen = new Set(pinned.filter(index => index > 0).slice(0, columns))
-  for (let index = Math.max(columns, lastIndex); chosen.size < columns; index--) chosen.add(index)
-  const indexes = [...chosen].toSorted((a, b) => a - b)
+  const indexes = columnsOf(grid, size)
   const columnPitch = (right - left) / columns
   const peersTop = top + ownHeight + gap
   const footerHeight = size.fontPxMin * (size.isCompact ? 1.6 : 2.2)

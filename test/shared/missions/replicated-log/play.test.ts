@@ -3,6 +3,7 @@ import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { replicatedLog } from '#shared/missions/replicated-log/index.ts'
 import type { Self } from '#shared/missions/replicated-log/state.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import type { Board } from '#shared/sim/model/view/board.ts'
 import { texts } from '#text/missions/replicated-log'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
 import { findBoardErrors, textsOf } from '../board-errors.ts'
@@ -130,6 +131,29 @@ describe('the board', () => {
 })
 
 describe('the debrief of a decision', () => {
+  test('has the columns of the board, although another log is much longer', () => {
+    const a = createNode([1, 1, 1])
+    a.deliver('B', appendEntries(1, [3, 1], 1))
+    const { self } = a
+    const others = self.peers.map(id => ({ ...createNode(Array.from({ length: 12 }, () => 1)).self, id }))
+    const truth = {
+      nodes: [self, ...others].map(node => ({ self: node, state: 'ok' as const })),
+      link: () => 'open' as const,
+    }
+    const decision = {
+      self,
+      situation: cardsOf(self)[0]!,
+      action: 'nothing',
+      mistake: null,
+      violation: null,
+      truth,
+    } as const
+    const columnsOf = ({ marks }: Board) => marks.map(({ key }) => key).filter(key => key.startsWith('entry A '))
+    const columns = columnsOf(boardOf(self, COMPACT_BOARD))
+    expect(columns).toHaveLength(6)
+    expect(columnsOf(mission.play.explain(decision, {}).truth.board)).toEqual(columns)
+  })
+
   test('explains a commit in Figure 8 by the entry’s term, not by its replicas', () => {
     const { self } = createFigure8Leader()
     const others = [[1, 2], [1, 2], [1], [1, 3]].map((terms, n) => ({ ...createNode(terms).self, id: self.peers[n]! }))
