@@ -1,9 +1,9 @@
 // The steps that the stories of incidents and of correct decisions have in common, and how steps get their diagram.
 
 import { texts as t } from '#text/story'
-import { actsOnNodes, itemsOf } from '../../analysis/incidents/involvement.ts'
+import { actsOnNodes, isReply, itemsOf } from '../../analysis/incidents/involvement.ts'
 import type { Evidence } from '../../analysis/incidents/involvement.ts'
-import type { TracedFault } from '../../analysis/round-trace.ts'
+import type { TracedFault, TracedMessage } from '../../analysis/round-trace.ts'
 import { describeExposure, describeRelated } from '../../describe/incident.ts'
 import type { Fact } from '../../sim/model/facts.ts'
 import type { Self, SimMs } from '../../sim/model/types.ts'
@@ -24,19 +24,38 @@ export interface Draft extends Pick<StoryStep, 'kind' | 'heading' | 'sentence'> 
   mark?: Pick<LaneMark, 'kind' | 'node' | 'label'>
 }
 
+/** Returns the messages of other senders that had the same kind, exchange, receiver and fate as an exposure's. */
+function findAlike({ trace }: TracedRun, exposure: Exposure, { messages }: Evidence, untilMs: SimMs): TracedMessage[] {
+  if (!('message' in exposure) || exposure.effect === 'duplicated') return []
+  const { node, to, body } = exposure.message
+  const exchange = trace.exchangeOf(exposure.message)
+  return messages
+    .filter(message => exchange.includes(message) && message.disturbances.some(({ kind }) => kind === exposure.effect))
+    .filter(({ sent }) => sent.node !== node && sent.to === to && sent.body.kind === body.kind && sent.atMs <= untilMs)
+}
+
 /** Says what a fault did. The step uncovers its effect, but never the decision or the harm that follow it. */
-export function draftFault({ mission, trace }: TracedRun, incident: IncidentContext, exposure: Exposure): Draft {
+export function draftFault(run: TracedRun, incident: IncidentContext, exposure: Exposure, evidence: Evidence): Draft {
+  const { mission, trace } = run
   const { decision } = incident
   const facts = 'message' in exposure ? [exposure.message] : []
   const endMs = 'message' in exposure ? trace.messageOf(exposure.message)?.endings[0]?.atMs : exposure.endMs
   const isEarlier = exposure.atMs < decision.atMs
+  const limitMs = (isEarlier ? decision : (harmOf(incident) ?? decision)).atMs
+  const atMs = Math.min(endMs ?? Infinity, limitMs)
+  const alike = findAlike(run, exposure, evidence, atMs).map(({ sent }) => sent)
+  const nodes = [...new Set(alike.map(({ node }) => node))].toSorted()
+  const notes = [
+    ...(nodes.length > 0 ? [t.alike({ nodes, count: nodes.length, isLost: exposure.effect === 'lost' })] : []),
+    ...(exposure.start === null || exposure.start.type === 'adversary' ? [t.anyNetwork] : []),
+  ]
   return {
     kind: 'fault',
     heading: t.headings.fault,
     sentence: describeExposure(exposure, mission),
-    note: exposure.start === null || exposure.start.type === 'adversary' ? t.anyNetwork : null,
-    atMs: Math.min(endMs ?? Infinity, (isEarlier ? decision : (harmOf(incident) ?? decision)).atMs),
-    facts,
+    note: notes.join(' ') || null,
+    atMs,
+    facts: [...facts, ...alike],
     fault: trace.faultBehind(exposure.start?.n) ?? null,
   }
 }
@@ -104,7 +123,7 @@ const onsetOf = ({ atMs, fault }: Draft): SimMs => (fault && actsOnNodes(fault) 
 /** Puts steps in time order, except for the last, and lets them uncover one diagram. */
 export function* illustrateInSteps(
   run: TracedRun,
-  { node, decision }: IncidentContext,
+  { node, decision, request }: IncidentContext,
   drafts: readonly Draft[],
   scene: Scene,
 ): Steps<StoryStep[]> {
@@ -116,6 +135,12 @@ export function* illustrateInSteps(
   // What the node could see ends just before the decision, unless what prompted it came in the same millisecond.
   const prompts = [...received.map(({ endMs }) => endMs), ...diagram.requests.map(({ fromMs }) => fromMs)]
   const undecidedMs = prompts.includes(decision.atMs) ? decision.atMs : Math.max(diagram.fromMs, decision.atMs - 1)
+  // A reply counts only for the request that asked for it.
+  const repliesToOthers = scene.messages
+    .filter(message => request !== null && message.exchange !== request && isReply(run.mission, message))
+    .filter(({ exchange }) => typeof exchange === 'string' && run.trace.requests.get(exchange)?.node === node)
+    .flatMap(({ sent }) => arrowIdsOf(run.trace, sent))
+  const known = received.map(({ id }) => id).filter(id => !repliesToOthers.includes(id))
   const undecided = scene.requests.filter(({ end }) => end === null || end.n >= decision.n)
   return ordered.map(({ kind, heading, sentence, note = null, atMs, facts, fault, mark }, index) => {
     const { requests } = itemsOf(run.trace, facts)
@@ -127,7 +152,7 @@ export function* illustrateInSteps(
       ...(fault ? [faultIdOf(fault)] : []),
       ...(mark ? [mark.kind] : []),
       ...(kind === 'related' ? scene.marks.flatMap(other => (other.atMs === atMs ? other.id : [])) : []),
-      ...(kind === 'knowledge' ? received.map(({ id }) => id) : []),
+      ...(kind === 'knowledge' ? known : []),
     ]
     const covered = [
       ...later.flatMap(other => other.mark?.kind ?? []),

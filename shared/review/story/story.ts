@@ -132,7 +132,7 @@ function* incidentStory(run: TracedRun, { incidents }: ResultWatcher, incident: 
   const context = contextOf(trace.facts, incident)
   const evidence = incidents.evidenceOf(incident)
   const account = describeIncident(incident, mission)
-  const faults = fault === null ? [] : [draftFault(run, context, fault)]
+  const faults = fault === null ? [] : [draftFault(run, context, fault, evidence)]
   const isFaultEarlier = (fault?.atMs ?? 0) < decision.atMs
   const drafts = [
     ...draftRelated(run, related),
@@ -225,7 +225,7 @@ function* draftSafeguard(run: TracedRun, verdict: string | null, isEligible: (de
   const mark = { kind: 'correct', node, label: safeguard.label } as const
   const drafts: Draft[] = [
     ...draftContext(context, evidence),
-    ...(exposure === null ? [] : [draftFault(run, context, exposure)]),
+    ...(exposure === null ? [] : [draftFault(run, context, exposure, evidence)]),
     draftKnowledge(run, context, yield* stateAt(run, node, decision)),
     { ...moment, kind: 'rule', heading: t.headings.rule, sentence: safeguard.sentence, mark },
     { ...moment, kind: 'result', heading: t.headings.result, sentence: safeguard.result, note: verdict },

@@ -86,7 +86,7 @@ describe('the story of a stale read', () => {
       [
         "The partition dropped the “store” message from node C to node A.",
         "Client 1 wrote x = 507, and node C acknowledged it.",
-        "Node A had heard from no other replica. It knew only its own x = 100.",
+        "For this request, node A had heard from no other replica. It knew only its own x = 100.",
         "Node A read x from only 1 of the required 3 replicas.",
         "Client 1 complained: “Node C confirmed x = 507, then node A gave me 100.”",
         "Had node A waited for a quorum, client 1 would have read 507 instead of 100.",
@@ -143,6 +143,52 @@ test('a fork draws a write-back to every replica, also to one that it does not r
   const { steps } = play([PARTITION, fault('one-way', { from: ['A'], to: ['D'] }, END_MS)])
   const stores = steps.at(-1)!.diagram.messages.filter(({ from, label }) => from === 'A' && label === 'store 507')
   expect(stores.map(({ to }) => to)).toEqual(['B', 'C', 'D', 'E'])
+})
+
+describe('the story of a second read at one node, whose replies are all delayed', () => {
+  const read = { node: 'A', operation: { kind: 'read', ...QUORUMS } }
+  const requests = [REQUESTS[0]!, { ...read, atMs: 12_000 }, { ...read, atMs: 20_000 }]
+  const twice = {
+    ...mission,
+    workload: { ...mission.workload, script: ({ n }: { n: number }) => requests[n - 1] ?? null },
+  }
+  const slow = {
+    from: ['B', 'C', 'D', 'E'],
+    to: ['A'],
+    extraMs: 9_000,
+    spreadMs: 0,
+    share: 100,
+    shape: 'uniform',
+    correlation: 0,
+  }
+  const act = (atMs: number, kind: string, n: number): Input => ({
+    kind: 'act',
+    atMs,
+    seat: 0,
+    action: { kind, request: requestIdOf(0, n) },
+  })
+  const settings = createSettings(twice, 1, 5, END_MS, 'L2', ['student', 'bot', 'bot', 'bot', 'bot'])
+  const inputs: Input[] = [
+    fault('partition', { side: ['A'] }, 11_000),
+    act(19_000, 'reply-value', 2),
+    { ...fault('latency', slow), atMs: 19_500 },
+    act(27_000, 'reply-value', 3),
+    { kind: 'end', atMs: END_MS },
+  ]
+  const { steps } = analyse(twice, recordInputs(twice, 1, settings, inputs)).story
+
+  test('does not emphasize the replies to the first read as what the node knew', () => {
+    const { focus, diagram } = steps.find(({ kind }) => kind === 'knowledge')!
+    const earlier = diagram.messages.filter(
+      ({ to, fate, endMs }) => to === 'A' && fate === 'delivered' && endMs < 19_000,
+    )
+    expect(earlier).not.toEqual([])
+    expect(earlier.filter(({ id }) => focus.includes(id))).toEqual([])
+  })
+
+  test('says that the other replies were delayed too', () => {
+    expect(steps.find(({ kind }) => kind === 'fault')?.note).toMatch(/^Those from nodes ., . and . were delayed too/)
+  })
 })
 
 describe('the fault of a stale read', () => {
@@ -213,7 +259,7 @@ test('the story of a safe round has its worst fault and the rule that it provoke
   expect(steps.map(({ sentence }) => sentence)).toMatchInlineSnapshot(`
     [
       "The partition dropped the “query” message from node A to node B.",
-      "Node A had heard from no other replica. It knew only its own x = 100.",
+      "For this request, node A had heard from no other replica. It knew only its own x = 100.",
       "Node A did not serve its client, because it needed 3 responses and had 1.",
       "The client got no result instead of one that could be stale: without a quorum, a node gives up availability to stay safe.",
     ]
