@@ -293,15 +293,21 @@ export function partitionMarks(cutOff: readonly NodeId[] | undefined, lanes: Lan
   return [mark('partition', ORIGIN, [...boxes(CUT_OFF_SHADE), ...divider])]
 }
 
+/** How much worse it is for a legend to cover text than the same area of another shape. */
+const TEXT_WEIGHT = 100
+
 /** Returns the legend of a `cut off` mark, at the lowest of the places where it covers least of the board's `marks`. */
 export function cutOffLegend(label: string, marks: readonly BoardMark[], size: BoardSize): BoardMark {
   const height = size.fontPxMin + 4
   const width = height + 6 + estimateTextWidth(label, size.fontPxMin)
-  const taken = marks.flatMap(({ at, shapes }) => translate(shapes, at).map(boundsOf))
+  const taken = marks
+    .flatMap(({ at, shapes }) => translate(shapes, at))
+    .map(shape => ({ ...boundsOf(shape), weight: shape.kind === 'text' ? TEXT_WEIGHT : 1 }))
   const coveredArea = ([x, y]: Point): number =>
     sumBy(
       taken,
-      ({ left, top, right, bottom }) =>
+      ({ left, top, right, bottom, weight }) =>
+        weight *
         Math.max(0, Math.min(right, x + width) - Math.max(left, x)) *
         Math.max(0, Math.min(bottom, y + height) - Math.max(top, y)),
     )
