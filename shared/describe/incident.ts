@@ -61,6 +61,10 @@ export function describeRelated({ node, mistake }: RelatedMistake, mission: Miss
   return headline === undefined ? sentence : `${headline}.`
 }
 
+/** Points from a mistake without a harm to the harmful one on its request. Returns null if there is none. */
+export const describeHarmElsewhere = ({ harmfulMistakeAtMs: atMs }: IncidentOutline): string | null =>
+  atMs === undefined ? null : t.harmElsewhere({ atMs })
+
 /** Says what a fault did to a message or to a node. */
 export function describeExposure(fault: Exposure, mission: Mission): string {
   if ('message' in fault) {

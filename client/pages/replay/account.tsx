@@ -4,7 +4,7 @@ import { useMemo } from 'preact/hooks'
 import { describeIsolation, findIsolations } from '#shared/review/debrief/isolation.ts'
 import { describeViolation } from '#shared/describe/facts.ts'
 import { describeFault } from '#shared/describe/faults.ts'
-import { describeIncident } from '#shared/describe/incident.ts'
+import { describeHarmElsewhere, describeIncident } from '#shared/describe/incident.ts'
 import type { IncidentAccount } from '#shared/describe/incident.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { kindOfMistake } from '#shared/lesson/mistakes/kinds.ts'
@@ -58,7 +58,7 @@ function IncidentSentences({ navigator, incident }: { navigator: ReplayNavigator
           <Emphasis text={isImmediate ? (invariant ?? '') : harm.sentence} />
         </p>
       ) : (
-        <p class="quiet">{texts.noHarm}</p>
+        <p class="quiet">{describeHarmElsewhere(incident) ?? texts.noHarm}</p>
       )}
     </>
   )

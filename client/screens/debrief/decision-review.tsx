@@ -5,7 +5,7 @@ import type { Review } from '#shared/review/debrief/reviews.ts'
 import type { SecondTry } from '#shared/review/debrief/second-try.ts'
 import { drawScreen, explainDecision } from '#shared/review/moments/pictures.ts'
 import type { Viewer } from '#shared/review/moments/pictures.ts'
-import { describeIncident, describeRelated } from '#shared/describe/incident.ts'
+import { describeHarmElsewhere, describeIncident, describeRelated } from '#shared/describe/incident.ts'
 import { formatClock, uncapitalize } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
@@ -32,7 +32,7 @@ function describeDecision(mission: Mission, { source, getMoment }: Review, expla
   const atMs = source?.answeredAtMs
   return {
     decision: atMs === undefined ? uncapitalize(explanation.decision) : texts.answeredLate({ atMs }),
-    outcome: harm?.sentence ?? explanation.consequence,
+    outcome: harm?.sentence ?? (incident && describeHarmElsewhere(incident)) ?? explanation.consequence,
     isHarm: harm !== null,
   }
 }

@@ -50,6 +50,16 @@ export function decisionFactOf({ facts }: RoundTrace, { kind, fact: n, atMs, req
   return { ...fact, request: request ?? null, message: delivery?.kind === 'delivered' ? delivery.message : null }
 }
 
+/** Sets `harmfulMistakeAtMs`. A harm has only one incident, but other mistakes on its request are not harmless. */
+function linkToHarmfulMistakes(outlines: readonly IncidentOutline[]): void {
+  const unsafe = outlines.filter(({ request, mistake }) => request !== null && mistake?.severity === 'unsafe')
+  for (const group of groupBy(unsafe, ({ node, request }) => `${node} ${request}`).values()) {
+    const harmful = group.find(outline => harmOf(outline) !== null && !isAnsweredLate(outline))
+    if (harmful === undefined) continue
+    for (const outline of group) if (harmOf(outline) === null) outline.harmfulMistakeAtMs = harmful.decision.atMs
+  }
+}
+
 /** What the builder reads. */
 interface Round {
   mission: Mission
@@ -152,7 +162,7 @@ export class IncidentBuilder {
     const { id, decision, violation, complaint, violationCount } = outline
     const last = this.#round.trace.facts.at(-1) ?? decision
     const isSettled = last.kind === 'ended' || last.atMs > (harmOf(outline) ?? decision).atMs + SETTLED_AFTER_MS
-    const revision = [violation?.n, complaint?.n, outline.answeredAtMs, isSettled].join()
+    const revision = [violation?.n, complaint?.n, outline.answeredAtMs, outline.harmfulMistakeAtMs, isSettled].join()
     const cached = this.#completed.get(id)
     const found = cached?.revision === revision ? cached.incident : this.#examine(outline)
     const incident = found.violationCount === violationCount ? found : { ...found, violationCount }
@@ -226,6 +236,7 @@ export class IncidentBuilder {
       const source = violation && { fact: violation, mistake: null, operation: undefined, message: undefined }
       if (source !== null && mission.scoring.subjectOf?.(source) === null) outline.subject = null
     }
+    linkToHarmfulMistakes(listed)
     return rankIncidents(mission, listed)
   }
 

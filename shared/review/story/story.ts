@@ -11,7 +11,7 @@ import type { Evidence } from '../../analysis/incidents/involvement.ts'
 import { computeResultInSteps } from '../../analysis/round-result.ts'
 import type { ResultWatcher } from '../../analysis/round-result.ts'
 import { describeFact } from '../../describe/facts.ts'
-import { describeIncident, describeIncidentViolation } from '../../describe/incident.ts'
+import { describeHarmElsewhere, describeIncident, describeIncidentViolation } from '../../describe/incident.ts'
 import type { IncidentAccount } from '../../describe/incident.ts'
 import type { Recording } from '../../recording/format.ts'
 import { fail } from '../../sim/model/assert.ts'
@@ -87,7 +87,7 @@ function draftHarm({ mission }: TracedRun, incident: Incident, account: Incident
   const { decision, mistake, violation, complaint } = incident
   const { violationFacts, complaintFacts, harmed, harmedNode } = evidence
   if (account.harm === null) {
-    const sentence = t.harmless[mistake?.severity ?? 'unsafe']
+    const sentence = describeHarmElsewhere(incident) ?? t.harmless[mistake?.severity ?? 'unsafe']
     return [{ kind: 'result', heading: t.headings.result, sentence, atMs: decision.atMs, facts: [decision] }]
   }
   const invariant = mission.scoring.invariants[violation?.invariant ?? '']

@@ -40,6 +40,8 @@ export interface IncidentOutline extends DecisionWithHarm {
   id: IncidentId
   /** Set if the decision is no press, but a card that became overdue. */
   isOverdue?: true
+  /** For an unsafe mistake without a harm: when its node made another on the same request, which did harm. */
+  harmfulMistakeAtMs?: SimMs
   /** The number of violations that the decision caused. */
   violationCount: number
   /** The time from the decision, or from the first fact that proves the harm, to the harm. */

@@ -98,6 +98,20 @@ describe('the harm of an incident', () => {
   })
 })
 
+describe('an unsafe mistake without a harm of its own', () => {
+  test.each([
+    ['points to the harmful mistake on its request', 'own', true],
+    ['does not point to a harmful mistake on another request', 'other', false],
+  ])('%s', (_, request, isPointing) => {
+    for (const id of ['own', 'other']) ask(id)
+    const [cause, move] = [err('A', early(), { request }), err('A', early(), { request: 'own' })]
+    history.violate(cause)
+    expect(incidentOf(move).violation).toBeNull()
+    expect(incidentOf(move).harmfulMistakeAtMs).toBe(isPointing ? cause.atMs : undefined)
+    expect(incidentOf(cause).harmfulMistakeAtMs).toBeUndefined()
+  })
+})
+
 describe('a related mistake', () => {
   test.each([
     ['is an unsafe move on the same subject', early(), null, true],
