@@ -22,7 +22,7 @@ import { isWait } from '../../sim/model/wait.ts'
 export interface MarkedOption extends Pick<DecisionOption, 'id' | 'label' | 'note'> {
   /** Set on the option that was pressed. `mistake` is the score's verdict. */
   pressed: { detail: string; mistake: Pick<Mistake, 'severity'> | null } | null
-  /** Set on the option that a correct node takes. */
+  /** Set on the option that the card's rule calls for. */
   right: { detail: string } | null
   /** Whether the mission's `judge` accepts it or one of the options that it leads to, or the score accepted it. */
   isAllowed: boolean
@@ -67,12 +67,14 @@ export function markOptions(
 ): MarkedOption[] {
   const { self, situation, level, action } = card
   if (situation === null) return []
-  const correct = correctAnswerTo(mission, level, self, situation)
   const pressedOption = kind === 'late' ? undefined : optionFor(situation.options, action)
-  const correctOption = correct === null ? undefined : optionFor(situation.options, correct)
   const isAccepted = (answer: PartialAction): boolean =>
     !mission.protocol.actions[answer.kind]?.refusal?.(self, completeAction(mission, self, answer)) &&
     judgeAnswer(mission, self, situation, answer) === null
+  const correct =
+    actionsOf(situation.options.filter(({ isRightIfAllowed }) => isRightIfAllowed)).find(isAccepted) ??
+    correctAnswerTo(mission, level, self, situation)
+  const correctOption = correct === null ? undefined : optionFor(situation.options, correct)
   return situation.options.map(option => {
     const { id, label, note, choice } = option
     const answers = choice === 'wait' ? [waitActionFor(situation)] : actionsOf([option])

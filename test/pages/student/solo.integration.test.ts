@@ -40,7 +40,7 @@ describe('a self-paced round', () => {
     const tab = await start()
     expect(await chooseOption(tab, 'store')).toEqual({ wasWarned: false })
     await tab.find('.decision-head', playText.pacing.unsafe({ label: 'Store as v1' }))
-    await tab.find('.decision-card [role="status"]', 'Only then do you know')
+    await tab.find('.decision-card [role="status"]', 'A read quorum must overlap')
   })
 
   test('stays at the moment of a mistake until the student goes on', async () => {

@@ -36,7 +36,7 @@ function cardFor({ request, coordination }: ActiveRequest, { cards: t }: PlayTex
       rule: t.replyRule({ writeQuorum }),
       options: [
         operation.kind === 'read'
-          ? requestOption(t.returnValue({ value }), 'reply-value', request)
+          ? { ...requestOption(t.returnValue({ value }), 'reply-value', request), isRightIfAllowed: true }
           : requestOption(t.confirm, 'reply-ok', request),
         ...lastOptions,
       ],

@@ -43,6 +43,7 @@ interface Review extends Decision {
   followed: VersionedValue
 }
 
+type Step = keyof PlayText['debrief']['sound']
 type Panel = Omit<QuorumPicture, 'ownId'> & Omit<DebriefPanel, 'board'>
 
 /** Returns every replica's true content, in the order of the board. */
@@ -79,7 +80,7 @@ function reviewOf(decision: Decision): Review {
 const oldestOf = (replicas: readonly Replica[], count: number): Replica[] =>
   replicas
     .toSorted((a, b) => compareVersions((b.copy ?? UNWRITTEN).version, (a.copy ?? UNWRITTEN).version))
-    .slice(-count)
+    .slice(Math.max(0, replicas.length - count))
 
 const writeQuorumOf = (count: number, t: PlayText): Quorum => ({
   first: 0,
@@ -100,15 +101,11 @@ const nextReadOf = (self: Self, reached: readonly Replica[], color: Quorum['colo
 
 function describeKnowledge({ actual, active, sizes }: Review, t: PlayText['debrief']): string {
   if (active === undefined) return t.sizes({ sum: sizes.readQuorum + sizes.writeQuorum, total: actual.replicas.length })
-  const { coordination } = active
-  const { value } = resultOf(coordination)
-  if (coordination.phase === 'store') return t.sawStored({ count: knownHolders(coordination).length, value })
-  return t.saw({
-    responses: responseCount(coordination),
-    upToDate: upToDateCount(coordination),
-    value,
-    writeQuorum: sizes.writeQuorum,
-  })
+  const { request, coordination } = active
+  const values = { ...sizes, value: resultOf(coordination).value, responses: responseCount(coordination) }
+  if (coordination.phase === 'store') return t.sawStored({ ...values, count: knownHolders(coordination).length })
+  if (request.operation.kind === 'write' || values.responses < sizes.readQuorum) return t.sawReplies(values)
+  return t.saw({ ...values, upToDate: upToDateCount(coordination) })
 }
 
 /** When R and W are chosen, the replicas may all agree. This shows what those sizes allow after the next write. */
@@ -125,26 +122,18 @@ function missedWritePanel({ self, actual, sizes, newest }: Review, t: PlayText):
 
 function truthPanel(review: Review, t: PlayText): Panel {
   if (review.mistake?.code === 'noOverlap') return missedWritePanel(review, t)
-  const { self, mistake, actual, sizes, newest, followed } = review
+  const { self, mistake, actual, sizes, followed } = review
   const { replicas, cutOff } = actual
   const worstRead = oldestOf(replicas, sizes.readQuorum)
   // A read may miss a value that no client has been told about, so that is a harm only after an unsafe move.
   const isHarmful = mistake?.severity === 'unsafe' && isNewerVersion(followed.version, newestOf(worstRead).version)
-  const holders = replicas.filter(({ copy }) => copy !== null && !isNewerVersion(followed.version, copy.version))
-  const caption = isNewerVersion(newest.version, followed.version)
-    ? t.debrief.overwritten({
-        count: holders.length,
-        total: replicas.length,
-        value: followed.value,
-        newer: newest.value,
-      })
-    : t.debrief.truth({
-        count: holders.length,
-        total: replicas.length,
-        value: followed.value,
-        cutOff,
-        cutOffCount: cutOff.length,
-      })
+  const orders = replicas.map(({ copy }) => compareVersions((copy ?? UNWRITTEN).version, followed.version))
+  const values = { count: orders.filter(order => order === 0).length, total: replicas.length, value: followed.value }
+  const higherCount = orders.filter(order => order > 0).length
+  const caption =
+    higherCount > 0
+      ? t.debrief.overwritten({ ...values, higherCount })
+      : t.debrief.truth({ ...values, cutOff, cutOffCount: cutOff.length })
   return {
     ...actual,
     quorums: [nextReadOf(self, worstRead, isHarmful ? 'fault' : 'ink', t)],
@@ -152,10 +141,30 @@ function truthPanel(review: Review, t: PlayText): Panel {
   }
 }
 
-/** Returns the step that a correct coordinator takes next. */
-function nextStepOf(active: ActiveRequest): keyof PlayText['debrief']['advice'] {
+/** Returns the step that the card's rule calls for. */
+function nextStepOf(active: ActiveRequest): Step {
+  const { request, coordination } = active
+  const isWritingBack = request.operation.kind === 'read' && coordination.phase === 'store'
+  // The card also counts the replicas that reported the value, whereas a bot waits for W acknowledgements.
+  if (isWritingBack && knownHolders(coordination).length >= request.operation.writeQuorum) return 'reply-value'
   const ready = (['store', 'write-back', 'reply-value', 'reply-ok'] as const).find(kind => preconditions[kind](active))
-  return ready ?? (active.coordination.phase === 'query' ? 'await-responses' : 'await-acks')
+  return ready ?? (coordination.phase === 'query' ? 'await-responses' : 'await-acks')
+}
+
+/** Says what made an answer right. Returns undefined if the answer is not the step that was due. */
+function justify({ active, action }: Review, t: PlayText['debrief']): string | undefined {
+  if (active === undefined) return undefined
+  const step = nextStepOf(active)
+  const kind = kindOf(action)
+  const isHoldingBack = (kind === 'nothing' || kind === 'reply-fail') && step.startsWith('await')
+  return kind === step || isHoldingBack ? t.sound[step] : undefined
+}
+
+/** Returns the replicas that have replied, and as many of the oldest others as a read quorum of `size` still needs. */
+function completeReadQuorum(replicas: readonly Replica[], { coordination }: ActiveRequest, size: number): Replica[] {
+  const replied = replicas.filter(({ id }) => id in coordination.responses)
+  const others = replicas.filter(replica => !replied.includes(replica))
+  return [...replied, ...oldestOf(others, size - replied.length)]
 }
 
 /** Returns the value that a write quorum holds once a correct coordinator has completed the request. */
@@ -172,12 +181,12 @@ function advicePanel(review: Review, t: PlayText): Panel {
   const safe = safeQuorumSizes(self, sizes)
   const step = active === undefined ? 'overlap' : nextStepOf(active)
   const caption = formatText(t.debrief.advice[step], safe)
-  if (step === 'await-responses') {
+  if (active !== undefined && step === 'await-responses') {
     const { replicas } = review.actual
     const label = t.board.readQuorum({ size: safe.readQuorum })
     return {
       replicas,
-      quorums: [{ ...nextReadOf(self, oldestOf(replicas, safe.readQuorum), 'accent', t), label }],
+      quorums: [{ ...nextReadOf(self, completeReadQuorum(replicas, active, safe.readQuorum), 'accent', t), label }],
       caption,
     }
   }
@@ -232,7 +241,7 @@ export function explainDecision(decision: Decision, context: PictureContext, t: 
   const draw = panelDrawer(decision, context, t)
   return {
     decision: formatText(messageOrOther(t.debrief.decision, kindOf(action)), { ...sizes, value: result.value }),
-    ifSound: t.debrief.sound,
+    ifSound: justify(review, t.debrief),
     saw: describeKnowledge(review, t.debrief),
     truth: draw(truthPanel(review, t)),
     advice: draw(advicePanel(review, t)),

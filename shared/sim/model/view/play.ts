@@ -17,6 +17,11 @@ export interface DecisionOption<S extends MissionTypes = MissionTypes> {
   /** Asks for a second press before a move that is allowed but rarely meant. A mistake brings its own warning. */
   warning?: string
   /**
+   * Set if the card's rule calls for this option whenever `judge` accepts it, although a bot may take it only later.
+   * A review then marks it as the right one. It does not affect the score.
+   */
+  isRightIfAllowed?: true
+  /**
    * The action, a decision to wait, or further options that replace the card's, such as one per peer. If an action
    * lacks a field that is not filled in automatically, the page asks for it.
    */
