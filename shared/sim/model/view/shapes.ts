@@ -263,9 +263,9 @@ interface Lanes {
 }
 
 /**
- * Shades the lanes of the nodes that are cut off. No node has to move, so the picture can be compared with the node's own
- * board. If each side is contiguous, a partition line divides them, and the mark's key is `partition`. Otherwise several
- * lines would suggest more than two sides, so the shaded lanes get an outline instead, and the key is `cut off`.
+ * Shades the lanes of the nodes that are cut off. No node has to move, so the picture can be compared with the node's
+ * own board. If each side is contiguous, a partition line divides them, and the mark's key is `partition`. Otherwise
+ * several lines would suggest more than two sides, so the shaded lanes get an outline, and the key is `cut off`.
  */
 export function partitionMarks(cutOff: readonly NodeId[] | undefined, lanes: Lanes): BoardMark[] {
   const { kind, nodes, extent } = lanes
