@@ -1,7 +1,6 @@
 /** The components that pages share. */
 export { BlockedNotice } from './class/blocked.tsx'
 export { Icon } from './icon.tsx'
-export type { IconName } from './icon.tsx'
 export { Logo, Wordmark } from './stage/brand.tsx'
 export { MiniTopology, NodeGlyph, PacketGlyph } from './stage/glyphs.tsx'
 export type { NodeGlyphProps } from './stage/glyphs.tsx'

@@ -22,7 +22,7 @@ export interface LobbySeat {
 
 type WaitingStudent = Pick<LobbySeat, 'student' | 'name'>
 
-export interface LobbyCluster {
+interface LobbyCluster {
   name: string
   seats: LobbySeat[]
 }

@@ -26,7 +26,7 @@ export const MOMENTS = [
 ] as const
 export type Moment = (typeof MOMENTS)[number]
 
-export interface NodeLocation {
+interface NodeLocation {
   cluster: string
   node: NodeId
 }

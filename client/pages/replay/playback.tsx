@@ -95,7 +95,7 @@ function GoToTime({ navigator }: { navigator: ReplayNavigator }) {
         required
         pattern={TIME_PATTERN}
         inputMode="decimal"
-        placeholder={texts.timeFormat}
+        placeholder="0:00"
         aria-label={texts.goTo}
         title={texts.goTo}
       />

@@ -123,7 +123,7 @@ describe('the idle status', () => {
   const onlyB = [...silenceOfB(10), { afterMs: 10_000 }, ...PEERS.slice(1).map(peer => from(peer, 10))]
 
   test.each([
-    ['Node B answered after 20 s: it was only slow.', [setTimeouts(24), ...onlyB, from('B', 6)]],
+    ['Node B answered after 20 s, so it is alive.', [setTimeouts(24), ...onlyB, from('B', 6)]],
     ['Node B is back after 20 s: it had not crashed.', [setTimeouts(12), ...onlyB, from('B', 6)]],
     ['Node B is back after 20 s: it had crashed.', [...onlyB, from('B', 1, 50_000)]],
     ['You suspect B.', [...onlyB, suspect('B'), from('B', 4)]],

@@ -37,7 +37,7 @@ function isEntryIn(label: string, index: number): boolean {
 }
 
 /** The claims of each mission. No sentence of TrueTime says that a message is missing. */
-export const LACK_CLAIMS: { readonly [missionId: string]: readonly Claim[] } = {
+const LACK_CLAIMS: { readonly [missionId: string]: readonly Claim[] } = {
   'quorum-store': [
     [
       /had heard from (?:no other replica|\d replicas: ([^.]*))/,
