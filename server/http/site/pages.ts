@@ -20,7 +20,7 @@ const MISROUTED_PATHS = /^\/servers\/|^(?!\/api\/)\/.+\/(?:api|matchmake|servers
 const PAGE_PATHS =
   /^\/(?:(play|instructor|projector|course|lab|puzzles|challenge|solo|cards|sheet|grades|homework|preflight|privacy|styleguide|demo|demo-view)|(replay)(?:\/[^/]+)?)(?:\.html|\/)?$/i
 /** Up to version 2.0, a round also had a report page, at the same addresses as its replay. */
-const REPORT_PATHS = /^\/report(?:\/[^/]+)?(?:\.html|\/)?$/i
+const REPORT_PATHS = /^\/report(?:\/[\w-]+)?(?:\.html|\/)?$/i
 
 /** The pages that the public link serves. */
 const STUDENT_PAGES =
