@@ -196,7 +196,7 @@ describe('the debrief', () => {
   test('tells a necessary wait from a needless one', () => {
     const inbox = [operationMessage(1, 'C', effect)]
     expect([headline(node({ inbox }), 'nothing'), headline(node({ inbox, log: [cause] }), 'nothing')]).toEqual([
-      'You held back C1. That kept cause before effect.',
+      'You held back C1. That helps to keep cause before effect.',
       'You held back C1. That was safe, but it can cost time or service.',
     ])
   })
