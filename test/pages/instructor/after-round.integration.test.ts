@@ -65,9 +65,7 @@ describe('the instructor view after a round', () => {
     await view.user.click(await view.find('.cluster-row', /^Plover.*\d/))
     await view.user.click(await view.find('a[href*="#decision="]', betweenText.openReplay))
     const replay = view.profile.tabs[1]!
-    await replay.find('.seq-drawing')
-    await replay.press('{End}{ArrowLeft}')
-    await replay.find('.story-step-sentence', VIOLATION)
+    await replay.find('.replay-account [data-part="harm"]', VIOLATION)
   })
 
   test('has the results after a restart, briefs the class again, and closes it', async () => {
