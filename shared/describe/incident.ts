@@ -65,6 +65,15 @@ export function describeRelated({ node, mistake }: RelatedMistake, mission: Miss
 export const describeHarmElsewhere = ({ harmfulMistakeAtMs: atMs }: IncidentOutline): string | null =>
   atMs === undefined ? null : t.harmElsewhere({ atMs })
 
+/** Names the nearest other mistake that preceded an incident's harm. Null if it would only repeat the incident's own. */
+export function describeContributingMistake(incident: Incident, mission: Mission): TimedSentence | null {
+  const [nearest] = incident.related
+  const harm = incident.complaint ?? incident.violation
+  if (nearest === undefined || harm === null || nearest.atMs > harm.atMs) return null
+  const isRepetition = nearest.node === incident.node && nearest.mistake.code === incident.mistake?.code
+  return isRepetition ? null : { atMs: nearest.atMs, sentence: describeRelated(nearest, mission) }
+}
+
 /** Says what a fault did to a message or to a node. */
 export function describeExposure(fault: Exposure, mission: Mission): string {
   if ('message' in fault) {

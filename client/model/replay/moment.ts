@@ -11,9 +11,10 @@ import type { Incident, IncidentOutline } from '#shared/sim/model/incident.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { texts as all } from '#text/replay'
 import type { Position } from './navigator.ts'
+import type { Period } from './periods.ts'
 import type { ReplayRound } from './replay.ts'
 import { isListedFault } from './rows.ts'
-import type { Row } from './rows.ts'
+import type { ReplayLists, Row } from './rows.ts'
 
 const texts = all.headline
 
@@ -35,6 +36,7 @@ export interface ShownMoment {
 /** What a moment is computed from. */
 interface Source {
   round: ReplayRound
+  lists: ReplayLists
   featured: Story | null
 }
 
@@ -61,11 +63,14 @@ function subjectOfCard({ mission, evaluation, moments }: ReplayRound, screen: No
   return fact === undefined ? null : subjectOf(mission, evaluation.trace, fact, null, answer?.request)
 }
 
-function atInstant({ round }: Source, node: NodeId, atMs: SimMs): ShownMoment {
+function atInstant({ round, lists }: Source, node: NodeId, atMs: SimMs): ShownMoment {
   const screen = round.moments?.screenAt(node, atMs) ?? null
   const fault = round.observer.faultsAt(atMs).findLast(isListedFault)
+  const isStopped = ({ reason, fromMs, toMs }: Period): boolean =>
+    (reason === 'crashed' || reason === 'paused') && fromMs <= atMs && atMs < toMs
+  const stop = lists.periodsOf(node).find(({ period }) => isStopped(period))?.period
   return {
-    headline: fault === undefined ? '' : describeFault(fault.type, fault.params),
+    headline: stop ? texts.periods[stop.reason](stop) : fault ? describeFault(fault.type, fault.params) : '',
     screen,
     decision: null,
     options: null,

@@ -4,7 +4,7 @@ import { useMemo } from 'preact/hooks'
 import { describeIsolation, findIsolations } from '#shared/review/debrief/isolation.ts'
 import { describeViolation } from '#shared/describe/facts.ts'
 import { describeFault } from '#shared/describe/faults.ts'
-import { describeHarmElsewhere, describeIncident } from '#shared/describe/incident.ts'
+import { describeContributingMistake, describeHarmElsewhere, describeIncident } from '#shared/describe/incident.ts'
 import type { IncidentAccount } from '#shared/describe/incident.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { kindOfMistake } from '#shared/lesson/mistakes/kinds.ts'
@@ -13,6 +13,7 @@ import type { DecisionMoment } from '#shared/review/moments/moments.ts'
 import { isAnsweredLate } from '#shared/sim/model/incident.ts'
 import type { Incident } from '#shared/sim/model/incident.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { texts as incidentTexts } from '#text/incident'
 import { texts as mistakeNames } from '#text/lesson/mistakes'
 import { texts as all } from '#text/replay'
 import { Emphasis } from '../../components/emphasis.tsx'
@@ -45,6 +46,9 @@ function IncidentSentences({ navigator, incident }: { navigator: ReplayNavigator
   const { decision, harm, invariant } = accountOf(navigator, incident) ?? {}
   // The sentence of a violation that the decision itself commits would only repeat the decision's.
   const isImmediate = incident.node !== null && incident.complaint === null && harm?.atMs === decision?.atMs
+  const { mission, replayed } = navigator.round
+  const related = replayed.version === 'same' ? describeContributingMistake(incident, mission) : null
+  const noHarm = incident.mistake?.severity === 'wasteful' ? texts.onlyWasteful : texts.noHarm
   return (
     <>
       {decision && (
@@ -58,7 +62,12 @@ function IncidentSentences({ navigator, incident }: { navigator: ReplayNavigator
           <Emphasis text={isImmediate ? (invariant ?? '') : harm.sentence} />
         </p>
       ) : (
-        <p class="quiet">{describeHarmElsewhere(incident) ?? texts.noHarm}</p>
+        <p class="quiet">{describeHarmElsewhere(incident) ?? noHarm}</p>
+      )}
+      {related && (
+        <p class="quiet">
+          <b>{incidentTexts.related(related)}</b> {related.sentence}
+        </p>
       )}
     </>
   )
@@ -73,12 +82,17 @@ function describeScoring({ source, screen }: DecisionMoment, incident: Incident 
 }
 
 /** Returns what to do instead of a mistake, or else the card's rule if the student had to play without it. */
-function describeAdvice({ view }: Mission, { source, screen }: DecisionMoment): string | null {
+function describeAdvice({ view, protocol }: Mission, { source, screen }: DecisionMoment): string | null {
   const { node, mistake, kind } = source
   const { advice, warning } = mistake === null || isAnsweredLate(source) ? {} : view.describeMistake(node, mistake)
   const rule = screen.isUnguided ? screen.situation?.rule : undefined
   if (kind === 'warned' && warning !== undefined) return texts.warning({ warning })
   if (advice !== undefined) return advice
+  const { event } = screen.situation ?? {}
+  const leftMs = event?.on === 'request' ? event.request.deadlineAtMs - screen.self.clockMs : 0
+  // Giving up looks reasonable beside a picture of a partition, which the node cannot know to last.
+  if (mistake?.severity === 'wasteful' && protocol.actions[source.choice]?.refuses === true && leftMs >= 1_000)
+    return texts.timeLeft({ ms: leftMs })
   return rule === undefined ? null : texts.rule({ rule })
 }
 

@@ -22,6 +22,7 @@ import { toStageFault } from '../../model/cluster/stage-fault.ts'
 import { readKey } from '../../model/read-key.ts'
 import { titleOf } from '../../model/replay/moment.ts'
 import type { ReplayNavigator } from '../../model/replay/navigator.ts'
+import { isListedFault } from '../../model/replay/rows.ts'
 import type { Row } from '../../model/replay/rows.ts'
 import { nameStoredMistake } from './account.tsx'
 import './moment-list.css'
@@ -243,6 +244,9 @@ export function MomentList({ navigator, info, onChosen }: MomentListProps) {
         <p class="replay-list-note">
           {texts.otherMistakes({ count: lists.otherMistakeCount })} {info?.viewer !== 'student' && texts.chooseNode}
         </p>
+      )}
+      {listsCluster && !navigator.round.observer.faults.every(isListedFault) && (
+        <p class="replay-list-note">{texts.adversary}</p>
       )}
       {answers !== null && answers.unscored.length > 0 && (
         <p class="replay-list-note">

@@ -31,7 +31,8 @@ export interface MomentViewProps {
   moment: ShownMoment
   /** The node that the pictures call "you". */
   ownNode: NodeId | null
-  theme: 'dark' | 'light'
+  /** A projector has the light theme. Its stage does not mark bots, which would tell the class whose cluster it is. */
+  isProjected?: boolean
   /** Shows the board and the card without marks, and nothing of the truth. */
   isCovered?: boolean
   showsText?: boolean
@@ -81,7 +82,13 @@ function SeenPane(props: MomentViewProps) {
 }
 
 /** The cluster at the cursor. It loads ahead of its first use and then stays, so that no moment waits for Phaser. */
-function ClusterStage({ navigator, moment, theme, showsText, isShown }: MomentViewProps & { isShown: boolean }) {
+function ClusterStage({
+  navigator,
+  moment,
+  isProjected = false,
+  showsText,
+  isShown,
+}: MomentViewProps & { isShown: boolean }) {
   const { round, clock, position } = navigator
   const { nodes } = round.replayed.recording.header
   const shownMs = useRef(0)
@@ -97,7 +104,7 @@ function ClusterStage({ navigator, moment, theme, showsText, isShown }: MomentVi
     const truth = round.observer.sceneAt(atMs, badgesOfSubject(round.mission, badges, disks, moment.subject), {
       selected: position.node,
       isPaused: !clock.playing.peek(),
-      students: seat => students[seat] ?? false,
+      students: seat => isProjected || students[seat] === true,
     })
     return { ...truth, faults: truth.faults.filter(isListedFault) }
   }
@@ -105,7 +112,13 @@ function ClusterStage({ navigator, moment, theme, showsText, isShown }: MomentVi
   return (
     <div class="replay-stage" data-hidden={isShown ? undefined : true} data-text={showsText || undefined}>
       <ReplicaTable mission={round.mission} nodes={nodes} badges={badges} />
-      <Stage theme={theme} scene={scene} isCovered={!isShown} showsText={showsText} revision={isShown && moment} />
+      <Stage
+        theme={isProjected ? 'light' : 'dark'}
+        scene={scene}
+        isCovered={!isShown}
+        showsText={showsText}
+        revision={isShown && moment}
+      />
     </div>
   )
 }

@@ -91,11 +91,11 @@ function GoToTime({ navigator }: { navigator: ReplayNavigator }) {
   return (
     <form onSubmit={go}>
       <input
-        class="field mono"
+        class="field"
         required
         pattern={TIME_PATTERN}
         inputMode="decimal"
-        placeholder="0:00"
+        placeholder={texts.goToShort}
         aria-label={texts.goTo}
         title={texts.goTo}
       />

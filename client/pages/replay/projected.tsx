@@ -2,7 +2,7 @@
 // name, cluster, score, list or timeline.
 
 import type { ComponentChildren } from 'preact'
-import { useLayoutEffect, useMemo } from 'preact/hooks'
+import { useLayoutEffect, useMemo, useRef } from 'preact/hooks'
 import { formatClock } from '#shared/i18n/format.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { texts as all } from '#text/replay'
@@ -53,7 +53,7 @@ export function ProjectorLayout({ navigator, moment, story, children }: Projecto
           <p>{texts.origin({ mission: topicHeading(navigator.round.mission.id).name })}</p>
         </header>
         {step === null ? (
-          <MomentView navigator={navigator} moment={moment} ownNode={null} theme="light" isCovered={isCovered} />
+          <MomentView navigator={navigator} moment={moment} ownNode={null} isProjected isCovered={isCovered} />
         ) : (
           <StoryView state={story} step={step} ownNode={null} />
         )}
@@ -78,7 +78,7 @@ interface FollowedReplayProps {
   position: ProjectedPosition
   /** Called if the recording cannot be replayed here. */
   onFailed: () => void
-  /** Shown until the recording has been replayed. */
+  /** Shown until the first recording has been replayed. */
   children: ComponentChildren
 }
 
@@ -96,9 +96,10 @@ export function FollowedReplay({ recording, position, onFailed, children }: Foll
       performance.now(),
     )
   }, [loaded])
-  return navigator === null ? (
-    <>{children}</>
-  ) : (
-    <Follower key={loaded?.loadCount} navigator={navigator} position={position} />
-  )
+  // While the next recording loads, the previous one stays as it was, so that the class's own screen does not flash.
+  const shown = useRef<{ key: number; navigator: ReplayNavigator; position: ProjectedPosition } | null>(null)
+  if (loaded !== null && navigator !== null) shown.current = { key: loaded.loadCount, navigator, position }
+  if (shown.current === null) return <>{children}</>
+  const { key, ...follower } = shown.current
+  return <Follower key={key} {...follower} />
 }

@@ -185,7 +185,6 @@ export function RoundPage(props: OpenedRound) {
               navigator={navigator}
               moment={moment}
               ownNode={ownNode}
-              theme="dark"
               showsText={showsText}
               studentName={wasProjectedHere ? null : info?.seats.find(seat => seat.node === node)?.name}
               truthTools={viewSwitch}

@@ -5,7 +5,7 @@ import type { Review } from '#shared/review/debrief/reviews.ts'
 import type { SecondTry } from '#shared/review/debrief/second-try.ts'
 import { drawScreen, explainDecision } from '#shared/review/moments/pictures.ts'
 import type { Viewer } from '#shared/review/moments/pictures.ts'
-import { describeHarmElsewhere, describeIncident, describeRelated } from '#shared/describe/incident.ts'
+import { describeHarmElsewhere, describeIncident, describeContributingMistake } from '#shared/describe/incident.ts'
 import { formatClock, uncapitalize } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
@@ -126,9 +126,8 @@ export function MetricsReview({ mission, debrief, viewer }: { mission: Mission; 
 
 /** Says what else led up to a harm: the fault, and the nearest related mistake unless it repeats the student's own. */
 function IncidentNote({ mission, incident }: { mission: Mission; incident: Incident }) {
-  const { fault, harm } = describeIncident(incident, mission)
-  const [nearest] = incident.related
-  const isRepetition = nearest?.node === incident.node && nearest.mistake.code === incident.mistake?.code
+  const { fault } = describeIncident(incident, mission)
+  const related = describeContributingMistake(incident, mission)
   return (
     <p>
       {fault && (
@@ -136,9 +135,9 @@ function IncidentNote({ mission, incident }: { mission: Mission; incident: Incid
           <b>{texts.notes.fault(fault)}</b> {fault.sentence}{' '}
         </span>
       )}
-      {harm && nearest && nearest.atMs <= harm.atMs && !isRepetition && (
+      {related && (
         <span>
-          <b>{texts.notes.related(nearest)}</b> {describeRelated(nearest, mission)}
+          <b>{incidentText.related(related)}</b> {related.sentence}
         </span>
       )}
     </p>

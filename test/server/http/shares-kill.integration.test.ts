@@ -43,6 +43,7 @@ describe('share links after SIGKILL', () => {
     expect((await fetchRecordingInfo(second.url, id, `${opened.code}.${tokens[1]!}`)).body.seats[1]).toEqual({
       node: 'B',
       name: 'Student 2',
+      answers: { kinds: [], list: [] },
       isOwn: true,
       score: expect.objectContaining({ stars: 0 }),
     })
