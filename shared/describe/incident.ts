@@ -65,7 +65,7 @@ export function describeRelated({ node, mistake }: RelatedMistake, mission: Miss
 export const describeHarmElsewhere = ({ harmfulMistakeAtMs: atMs }: IncidentOutline): string | null =>
   atMs === undefined ? null : t.harmElsewhere({ atMs })
 
-/** Names the nearest other mistake that preceded an incident's harm. Null if it would only repeat the incident's own. */
+/** Names the nearest other mistake before an incident's harm. Null if it would only repeat the incident's own. */
 export function describeContributingMistake(incident: Incident, mission: Mission): TimedSentence | null {
   const [nearest] = incident.related
   const harm = incident.complaint ?? incident.violation
