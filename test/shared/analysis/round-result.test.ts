@@ -137,7 +137,7 @@ describe('the grace period', () => {
 
 test('a recording gives the same result and causes as the live round', { tags: 'slow' }, () => {
   const { watcher, recording } = playPacedClass(quorumStore, { seed: 1, paceMs: 1_000, strategyOf: () => 'no-overlap' })
-  const replayed = runToCompletion(computeResultInSteps(recording, quorumStore))
+  const replayed = runToCompletion(computeResultInSteps(recording, quorumStore, undefined, { retainsCards: false }))
   expect(watcher.causes()).not.toEqual([])
   expect([replayed.result(), replayed.causes()]).toEqual([watcher.result(), watcher.causes()])
 })
