@@ -45,11 +45,14 @@ function useAddressBar(fragment: string): void {
   }, [fragment])
 }
 
+/** Returns whether a projector shows a mistake's question or its answer. */
+const projectorPartOf = ({ position }: ReplayNavigator) => (position.isRevealed ? 'answer' : 'question')
+
 /** Sends the position to the projector views after every move. During playback they follow their own clock. */
 function usePublish({ projection, text, id, info = null, featured = null }: OpenedRound, navigator: ReplayNavigator) {
   const recording = useMemo((): ProjectedRecording => ({ text, id, featured, info }), [navigator])
-  const { clock, position } = navigator
-  const projector = position.isRevealed ? 'answer' : 'question'
+  const { clock } = navigator
+  const projector = projectorPartOf(navigator)
   const isPlaying = clock.playing.value
   const view = replayFragment({ ...navigator.address, atMs: undefined, projector })
   useLayoutEffect(() => {
@@ -111,8 +114,8 @@ export function RoundPage(props: OpenedRound) {
     leaveFullScreen()
   }
 
-  const projector = isRevealed ? 'answer' : 'question'
-  useAddressBar(replayFragment({ ...navigator.address, projector: isProjectedHere ? projector : undefined }))
+  const projector = isProjectedHere ? projectorPartOf(navigator) : undefined
+  useAddressBar(replayFragment({ ...navigator.address, projector }))
   usePublish(props, navigator)
   useReplayKeys({
     ...steps,
