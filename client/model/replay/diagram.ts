@@ -38,22 +38,22 @@ export interface PaneSize {
 /** Items that are drawn or left out together, such as the messages of a broadcast. */
 type Part = Partial<Involvement & Pick<Scene, 'marks'>>
 
-/** A stretch of a node's round, during which its diagram stays still. It excludes `toMs`, except at the round's end. */
-export interface Stretch {
+/** A part of a node's round with one diagram. It excludes `toMs`, except at the round's end. */
+export interface Interval {
   node: NodeId
   fromMs: SimMs
   toMs: SimMs
   /** What the node sent, received and was asked in it. */
   events: readonly Fact[]
-  /** The same for the stretch before. */
+  /** The same for the interval before. */
   earlier: readonly Fact[]
 }
 
-/** The width in CSS pixels that the events of a stretch take. A request's bar holds two labels. */
+/** The width in CSS pixels that the events of an interval take. A request's bar holds two labels. */
 const EVENT_WIDTHS = { margin: 110, message: 68, furtherReceiver: 14, request: 125 }
-/** A card that opens later than this after a stretch has nothing to do with it. */
+/** A diagram is drawn for the next card only if that card opens within this time after the interval ends. */
 const NEXT_CARD_MS_MAX = 15_000
-/** With more nodes, a stretch has lanes only for those that take part. */
+/** With more nodes, an interval has lanes only for those that take part. */
 const STEADY_LANES_MAX = 5
 const NO_STATE: LaneState = { label: '', tone: 'idle' }
 
@@ -131,11 +131,11 @@ function splitEvidence({ messages, requests }: Involvement, own: Involvement, { 
   }
 }
 
-/** Returns the stretch in which an instant lies. `stretches` is a result of `ReplayDiagrams.divide`. */
-export const stretchAt = (stretches: readonly Stretch[], atMs: SimMs): Stretch | undefined =>
-  stretches[Math.max(0, partitionPoint(stretches, ({ fromMs }) => fromMs <= atMs) - 1)]
+/** Returns the interval in which an instant lies. `intervals` is a result of `ReplayDiagrams.divide`. */
+export const intervalAt = (intervals: readonly Interval[], atMs: SimMs): Interval | undefined =>
+  intervals[Math.max(0, partitionPoint(intervals, ({ fromMs }) => fromMs <= atMs) - 1)]
 
-/** Draws the diagrams of one round. Each costs one seek from a checkpoint. */
+/** Draws the diagrams of one round. Each diagram replays the round once from the nearest checkpoint. */
 export class ReplayDiagrams {
   readonly #round: ReplayRound
   readonly #trace: RoundTrace
@@ -177,12 +177,12 @@ export class ReplayDiagrams {
     return this.#drawFitted(withPart(scene, nearest), [...rest, harm, ...far], size)
   }
 
-  /** Divides a node's round into stretches, whose events fit a pane. Events of one instant stay together. */
-  divide(node: NodeId, size: PaneSize): Stretch[] {
+  /** Divides a node's round into intervals, whose events fit a pane. Events of one instant stay together. */
+  divide(node: NodeId, size: PaneSize): Interval[] {
     const width = Math.min(size.width, COMPACT_WIDTH_MAX)
     const { endMs } = this.#round
     let current = { node, fromMs: 0, toMs: endMs, events: [] as Fact[], earlier: [] as Fact[] }
-    const stretches = [current]
+    const intervals = [current]
     let used = EVENT_WIDTHS.margin
     const events = this.#trace.facts.filter(fact => this.#isEventOf(node, fact))
     for (const [atMs, facts] of groupBy(events, fact => fact.atMs)) {
@@ -195,31 +195,31 @@ export class ReplayDiagrams {
       if (current.events.length > 0 && used + forMessages + added.length * EVENT_WIDTHS.request > width) {
         current.toMs = atMs
         current = { node, fromMs: atMs, toMs: endMs, events: [], earlier: current.events }
-        stretches.push(current)
+        intervals.push(current)
         used = EVENT_WIDTHS.margin + (requests.length - added.length) * EVENT_WIDTHS.request
       }
       used += forMessages + added.length * EVENT_WIDTHS.request
       current.events.push(...facts)
     }
-    return stretches
+    return intervals
   }
 
-  /** Returns the decision on the card that a node has at `atMs`, or gets soon after its stretch. A bot has none. */
-  nextDecision({ node, toMs }: Stretch, atMs: SimMs): NodeDecision | null {
+  /** Returns the decision on the card that a node has at `atMs`, or gets soon after its interval. A bot has none. */
+  nextDecision({ node, toMs }: Interval, atMs: SimMs): NodeDecision | null {
     const decisions = this.#round.evaluation?.quality.decisions() ?? []
     const next = decisions.find(other => other.node === node && other.atMs > atMs && other.card !== null)
     return next !== undefined && next.atMs - openMsOf(next) <= toMs + NEXT_CARD_MS_MAX ? next : null
   }
 
   /**
-   * Returns the diagram of a stretch, with as much of the one before as fits. Its lanes are about the card of `next`,
+   * Returns the diagram of an interval, with as much of the one before as fits. Its lanes are about the card of `next`,
    * or else about the first of its events that has a subject.
    */
-  drawStretch(stretch: Stretch, next: NodeDecision | null, size: PaneSize): SequenceDiagram {
+  drawInterval(interval: Interval, next: NodeDecision | null, size: PaneSize): SequenceDiagram {
     const trace = this.#trace
-    const { node, fromMs, toMs, events, earlier } = stretch
+    const { node, fromMs, toMs, events, earlier } = interval
     const { mission, evaluation } = this.#round
-    const about = next ? this.#contextOfCard(next) : evaluation && this.#contextOfEvents(stretch)
+    const about = next ? this.#contextOfCard(next) : evaluation && this.#contextOfEvents(interval)
     const scene: Scene = {
       ...itemsOf(trace, events),
       labels: about ? mission.story.labels(about, { clocks: 'lanes' }) : PLAIN_LABELS,
@@ -231,7 +231,7 @@ export class ReplayDiagrams {
       nodes: trace.nodes.length <= STEADY_LANES_MAX ? trace.nodes : [node],
     }
     const leadIn = [...groupBy(earlier, ({ atMs }) => atMs).values()].toReversed()
-    const [mark, ...marks] = this.#marksIn(stretch).map(one => ({ marks: [one] }))
+    const [mark, ...marks] = this.#marksIn(interval).map(one => ({ marks: [one] }))
     // Each part includes the later ones, so that no event is skipped.
     const parts = leadIn.map((_, index) => itemsOf(trace, leadIn.slice(0, index + 1).flat()))
     const diagram = this.#drawFitted(withPart(scene, mark ?? {}), [...marks, ...parts], size)
@@ -246,8 +246,8 @@ export class ReplayDiagrams {
     return (fact.kind === 'sent' || fact.kind === 'delivered') && fact.node === node
   }
 
-  /** Returns the node's wrong presses in a stretch, and the first violation at any node. */
-  #marksIn({ node, fromMs, toMs }: Stretch): LaneMark[] {
+  /** Returns the node's wrong presses in an interval, and the first violation at any node. */
+  #marksIn({ node, fromMs, toMs }: Interval): LaneMark[] {
     const { evaluation, replayed } = this.#round
     const isWithin = ({ atMs }: { atMs: SimMs }): boolean => atMs >= fromMs && atMs < toMs
     const presses = evaluation?.incidents.wrongPresses().filter(press => press.node === node && isWithin(press)) ?? []
@@ -301,8 +301,8 @@ export class ReplayDiagrams {
     return { ...contextAt(mission, trace, decision), node, request, subject, violation: null, witness: [] }
   }
 
-  /** Returns the context of a stretch without a card. Null if nothing at all happened in the round. */
-  #contextOfEvents({ node, events }: Stretch): IncidentContext | null {
+  /** Returns the context of an interval without a card. Null if nothing at all happened in the round. */
+  #contextOfEvents({ node, events }: Interval): IncidentContext | null {
     const { mission } = this.#round
     const trace = this.#trace
     const contexts = events

@@ -69,7 +69,7 @@ export class ReplayNavigator {
     return { atMs, node, listsCluster, decision: row?.id, step: step === null ? undefined : step + 1, showsDiagram }
   }
 
-  /** The rows of the list on show. A harmful mistake is listed even if the score does not count it. */
+  /** The rows of the current list. A harmful mistake is listed even if the score does not count it. */
   get rows(): readonly Row[] {
     const { node, listsCluster, row } = this.position
     const answers = listsCluster ? null : this.lists.answersOf(node)

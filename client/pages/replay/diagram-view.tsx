@@ -4,7 +4,7 @@ import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { wholeOf } from '#shared/sim/model/view/sequence.ts'
 import { useSize } from '../../components/hooks/use-size.ts'
 import { SequenceFigure } from '../../components/sequence/figure.tsx'
-import { ReplayDiagrams, stretchAt } from '../../model/replay/diagram.ts'
+import { ReplayDiagrams, intervalAt } from '../../model/replay/diagram.ts'
 import type { ReplayRound } from '../../model/replay/replay.ts'
 
 interface DiagramViewProps {
@@ -31,16 +31,16 @@ export function DiagramView({ round, atMs, isPlaying, node, decision, ownNode, s
   const diagrams = useMemo(() => new ReplayDiagrams(round), [round])
   const moment = isPlaying ? null : decision
   const followsCursor = moment === null && width > 0
-  const stretches = useMemo(
+  const intervals = useMemo(
     () => (followsCursor ? diagrams.divide(node, { width, height }) : []),
     [diagrams, followsCursor, node, width, height],
   )
-  const stretch = stretchAt(stretches, atMs)
-  const next = stretch ? diagrams.nextDecision(stretch, atMs) : null
+  const interval = intervalAt(intervals, atMs)
+  const next = interval ? diagrams.nextDecision(interval, atMs) : null
   const diagram = useMemo(() => {
-    if (stretch !== undefined) return diagrams.drawStretch(stretch, next, { width, height })
+    if (interval !== undefined) return diagrams.drawInterval(interval, next, { width, height })
     return moment !== null && width > 0 ? diagrams.drawDecision(moment, { width, height }) : null
-  }, [diagrams, moment, stretch, next, width, height])
+  }, [diagrams, moment, interval, next, width, height])
   return (
     <div class="sequence-figure" ref={frame}>
       {diagram && (

@@ -27,7 +27,7 @@ interface ShareRoundDialogProps {
   id: string | null
   /** The server's information about the recording, or null. */
   info: RecordingInfo | null
-  /** The fragment of a link, which names the moment on show. */
+  /** The fragment of a link, which names the current moment. */
   fragment: string
   /** The recording's text. `name` is its file name. */
   text: string

@@ -125,7 +125,7 @@ export function PlayButtons({ navigator }: { navigator: ReplayNavigator }) {
   )
 }
 
-/** The whole round. Its marks are the faults, and the problems of the list on show. */
+/** The whole round. Its marks are the faults, and the problems of the current list. */
 export function RoundTimeline({ navigator }: { navigator: ReplayNavigator }) {
   const { round, lists, position } = navigator
   const marks = useMemo(() => {

@@ -56,7 +56,7 @@ function* tryStory({ round, featured }: ReplayNavigator, { incident, press }: St
   }
 }
 
-/** The story of the moment on show. */
+/** The story of the current moment. */
 export interface StoryState {
   /** The label of the button that opens it. Null if the moment has no story. */
   label: string | null

@@ -30,7 +30,7 @@ export function findJudgedCard(
   states: readonly TimedState[],
 ): TimedCard | undefined {
   if (judged === null) return undefined
-  // A Wait names its revision, and only a grace period lets another one stand in for it.
+  // A wrong Wait is judged on the revision of the card that it names. A right one may be right on any revision.
   const isOffered = ({ self, situation }: TimedCard): boolean =>
     isWait(answer)
       ? mistake === null || isNoteAbout(answer, situation)

@@ -12,7 +12,7 @@ const SEED = 2
 const ROWS_MAX = 20
 
 /**
- * Runs in the page. Presses rows of the list on show, and returns the time from each press until the frame that shows
+ * Runs in the page. Presses rows of the current list, and returns the time from each press until the frame that shows
  * its moment has been painted. The stage draws in a frame of its own, so the wait is for the frame after that too.
  */
 async function timeRows({ isBackward, countMax }: { isBackward: boolean; countMax: number }): Promise<number[]> {

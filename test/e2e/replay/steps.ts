@@ -17,7 +17,7 @@ export async function openRecording(page: Page, recording: Recording): Promise<P
   return page
 }
 
-/** Opens the story of the moment on show, in any language. */
+/** Opens the story of the current moment, in any language. */
 export async function openStory(page: Page): Promise<Page> {
   await page.locator('.replay-headline > button').click()
   await page.locator('.story-step .seq-drawing').waitFor()

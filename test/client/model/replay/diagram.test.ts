@@ -1,5 +1,5 @@
 import { describe, expect, test } from 'vitest'
-import { ReplayDiagrams, stretchAt } from '#client/model/replay/diagram.ts'
+import { ReplayDiagrams, intervalAt } from '#client/model/replay/diagram.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { layoutSequence } from '#client/model/sequence/layout.ts'
 import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
@@ -30,11 +30,11 @@ const drawAnswers = memoize((id: string, size: typeof PANE) => {
     .map(moment => ({ ...moment, diagram: diagrams.drawDecision(moment, size) }))
 })
 
-const drawStretches = memoize((id: string, fromCache: boolean) => {
+const drawIntervals = memoize((id: string, fromCache: boolean) => {
   const diagrams = new ReplayDiagrams(roundOf(id, fromCache))
-  return diagrams.divide('B', PANE).map(stretch => {
-    const next = diagrams.nextDecision(stretch, stretch.fromMs)
-    return { next, diagram: diagrams.drawStretch(stretch, next, PANE) }
+  return diagrams.divide('B', PANE).map(interval => {
+    const next = diagrams.nextDecision(interval, interval.fromMs)
+    return { next, diagram: diagrams.drawInterval(interval, next, PANE) }
   })
 })
 
@@ -107,7 +107,7 @@ describe('the diagram at the cursor', { tags: 'slow' }, () => {
   test('shows each message that the node sent or received, and no other', () => {
     const { messages } = roundOf('election', false).evaluation!.trace
     const own = messages.filter(({ sent, endings }) => sent.node === 'B' || (sent.to === 'B' && endings.length > 0))
-    const drawn = drawStretches('election', false).flatMap(({ diagram }) => diagram.messages)
+    const drawn = drawIntervals('election', false).flatMap(({ diagram }) => diagram.messages)
     expect(new Set(drawn.map(({ id }) => id.replace(/ copy \d+$/, '')))).toEqual(
       new Set(own.map(({ sent }) => sent.message)),
     )
@@ -115,27 +115,27 @@ describe('the diagram at the cursor', { tags: 'slow' }, () => {
 
   test('includes the cursor, and stays the same for seconds', () => {
     const round = roundOf('election', false)
-    const stretches = new ReplayDiagrams(round).divide('B', PANE)
+    const intervals = new ReplayDiagrams(round).divide('B', PANE)
     for (let atMs = 0; atMs <= round.endMs; atMs += 500) {
-      const { diagram } = drawStretches('election', false)[stretches.indexOf(stretchAt(stretches, atMs)!)]!
+      const { diagram } = drawIntervals('election', false)[intervals.indexOf(intervalAt(intervals, atMs)!)]!
       expect([diagram.fromMs <= atMs, atMs <= diagram.toMs]).toEqual([true, true])
     }
-    expect(round.endMs / stretches.length).toBeGreaterThan(2_000)
+    expect(round.endMs / intervals.length).toBeGreaterThan(2_000)
   })
 
   test("shows the key on the node's next card", () => {
-    const withCard = drawStretches('quorum-store', false).filter(({ next }) => next !== null)
+    const withCard = drawIntervals('quorum-store', false).filter(({ next }) => next !== null)
     expect(withCard).not.toEqual([])
     expect(withCard.map(({ diagram }) => keysOf(diagram).join())).toEqual(withCard.map(({ next }) => keyOn(next!)))
   })
 
   test('has the vector clock in each lane of Logical clocks', () => {
-    const states = drawStretches('logical-clocks', false).flatMap(({ diagram }) => statesOf(diagram))
+    const states = drawIntervals('logical-clocks', false).flatMap(({ diagram }) => statesOf(diagram))
     expect(new Set(states.map(label => VECTOR.test(label)))).toEqual(new Set([true]))
   })
 
   test('has messages but no states if only the facts were stored', () => {
-    const { diagram } = drawStretches('election', true)[0]!
+    const { diagram } = drawIntervals('election', true)[0]!
     expect([diagram.messages.length > 0, statesOf(diagram)]).toEqual([true, []])
   })
 })

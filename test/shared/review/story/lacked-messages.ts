@@ -14,7 +14,7 @@ interface Arrival extends MessageArrow {
 }
 
 /** A way to say that a node lacks something, and the test for an arrow that brings it. The test gets the groups. */
-type Claim = readonly [pattern: RegExp, brings: (arrival: Arrival, ...groups: string[]) => boolean]
+type Statement = readonly [pattern: RegExp, brings: (arrival: Arrival, ...groups: string[]) => boolean]
 
 interface Lack {
   node: NodeId
@@ -26,7 +26,7 @@ const isAmong = (item: string, list = ''): boolean => list.split(/[\s,]+/).inclu
 
 const plain = (text: string): string => text.replaceAll(/\s/g, ' ')
 
-const VOTES: Claim = [
+const VOTES: Statement = [
   /in term (\d+), with \d of \d votes: (.*)\./,
   ({ label, from }, term, voters) => label === `vote T${term}` && !isAmong(from, voters),
 ]
@@ -36,8 +36,8 @@ function isEntryIn(label: string, index: number): boolean {
   return Number(first) <= index && index <= Number(last)
 }
 
-/** The claims of each mission. No sentence of TrueTime says that a message is missing. */
-const LACK_CLAIMS: { readonly [missionId: string]: readonly Claim[] } = {
+/** The statements of each mission. No sentence of TrueTime says that a message is missing. */
+const LACK_STATEMENTS: { readonly [missionId: string]: readonly Statement[] } = {
   'quorum-store': [
     [
       /had heard from (?:no other replica|\d replicas: ([^.]*))/,
@@ -100,7 +100,7 @@ const LACK_CLAIMS: { readonly [missionId: string]: readonly Claim[] } = {
 }
 
 /** The same for a step about another event. Each returns the node, the moment and the id of what it lacked then. */
-const EARLIER_CLAIMS: readonly (readonly [RegExp, (diagram: SequenceDiagram, ...groups: string[]) => Lack])[] = [
+const EARLIER_STATEMENTS: readonly (readonly [RegExp, (diagram: SequenceDiagram, ...groups: string[]) => Lack])[] = [
   [
     /node (\w) created (\w+) without having delivered (\w+)/,
     ({ messages }, node, own, id) => ({ node, id, atMs: messages.find(({ label }) => isAmong(own, label))?.sentMs }),
@@ -137,7 +137,7 @@ function arrivalsAt(node: NodeId, { messages }: SequenceDiagram, untilMs: SimMs)
 }
 
 function findEarlierArrivals(step: StoryStep): MessageArrow[] {
-  return EARLIER_CLAIMS.flatMap(([pattern, lackOf]) => {
+  return EARLIER_STATEMENTS.flatMap(([pattern, lackOf]) => {
     const groups = pattern.exec(plain(step.sentence))?.slice(1)
     if (groups === undefined) return []
     const { node, id, atMs = 0 } = lackOf(step.diagram, ...groups)
@@ -164,7 +164,7 @@ function findIgnoredArrivals({ decision }: Story, step: StoryStep): MessageArrow
 function findArrivalsBeforeDecision(missionId: string, { decision, incident }: Story, step: StoryStep): MessageArrow[] {
   const node = incident?.node ?? decision.node ?? ''
   const askedMs = step.diagram.requests.find(({ id }) => id === incident?.request)?.fromMs ?? 0
-  return (LACK_CLAIMS[missionId] ?? []).flatMap(([pattern, brings]) => {
+  return (LACK_STATEMENTS[missionId] ?? []).flatMap(([pattern, brings]) => {
     const groups = pattern.exec(plain(step.sentence))?.slice(1)
     if (groups === undefined) return []
     return arrivalsAt(node, step.diagram, step.untilMs)
