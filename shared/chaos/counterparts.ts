@@ -3,6 +3,7 @@
 // its counterpart, the node of the other cluster whose situation is most like its own.
 
 import { blocksLink, linkEffectOf, nodeEffectOf } from '../faults/effects.ts'
+import { partition } from '../faults/network/partition.ts'
 import type { Fault, FaultParams } from '../sim/model/fault.ts'
 import type { Json, NodeId, Seed } from '../sim/model/types.ts'
 import type { ActiveFault } from '../sim/model/world.ts'
@@ -13,6 +14,8 @@ import { createTargetContext, dependsOnLeader, resolveSelectors } from './select
 export interface ClusterSituation extends Pick<PlanContext, 'ids' | 'roles' | 'holder'> {
   /** Null in a mission without leaders. */
   leaders: readonly NodeId[] | null
+  /** The nodes that students play now, including those at which a bot stands in for an idle student. */
+  students: readonly NodeId[]
   faults: readonly Pick<ActiveFault, 'type' | 'params' | 'phase'>[]
 }
 
@@ -71,8 +74,23 @@ function findCounterparts(
 }
 
 /**
- * Resolves a fault's node selectors in `model`, and returns the parameters that hit `cluster` alike. Invalid values are
- * left for `validateFaultParams` to report.
+ * Swaps the only student of a cluster into a minority, where they notice the partition and have to decide something.
+ * The leader gives way only if it is the whole minority.
+ */
+function withOnlyStudent(minority: readonly Json[], { students, leaders }: ClusterSituation): readonly Json[] {
+  const [student, ...classmates] = students
+  if (student === undefined || classmates.length > 0 || minority.includes(student)) return minority
+  const replaced = minority.findLast(node => node !== leaders?.[0]) ?? minority[0]
+  return minority.map(node => (node === replaced ? student : node))
+}
+
+const isPartitionButton = (fault: Fault, { side }: FaultParams): boolean =>
+  fault === partition && Array.isArray(side) && side.length === 1 && side[0] === 'leaders-minority'
+
+/**
+ * Resolves a fault's node selectors in `model`, and returns the parameters that hit `cluster` alike. The minority of
+ * the Partition button also includes a student who is alone in `cluster`. Invalid values are left for
+ * `validateFaultParams` to report.
  */
 export function resolveAlike(
   fault: Fault,
@@ -89,6 +107,9 @@ export function resolveAlike(
     name,
     Array.isArray(value) ? value.map(counterpartOf) : counterpartOf(value),
   ])
+  const alike = Object.fromEntries(entries)
+  const { side } = alike
+  if (isPartitionButton(fault, params) && Array.isArray(side)) alike['side'] = withOnlyStudent(side, cluster)
   // No selector is left, so this only restores the seat order.
-  return resolveSelectors(fault, Object.fromEntries(entries), context)
+  return resolveSelectors(fault, alike, context)
 }

@@ -125,7 +125,7 @@ export class Cluster {
   /** The number of student actions, by seat. */
   readonly #actionCounts: number[]
   /** The inputs by which students and bots took over seats, in order. */
-  readonly #seatInputs: Input[] = []
+  readonly #seatInputs: Extract<Input, { kind: 'seat' }>[] = []
   readonly #delays = new ArrivalDelays()
   /** The messages sent since the last call of `markDisplayed`. */
   #undisplayedSends: Sent[] = []
@@ -237,7 +237,13 @@ export class Cluster {
   /** What decides how a new fault would affect the cluster. */
   get situation(): ClusterSituation {
     const leaders = this.mission.faults.leaderTracker === undefined ? null : this.#leaders.current()
-    return { ...planContextOf(this.sim, this.#leaders), leaders, faults: this.sim.world.faults }
+    const { ids, world } = this.sim
+    const students = ids.filter(
+      (_, seat) =>
+        world.nodes[seat]?.playedBy === 'student' ||
+        this.#seatInputs.findLast(input => input.seat === seat)?.reason === 'idle',
+    )
+    return { ...planContextOf(this.sim, this.#leaders), leaders, students, faults: world.faults }
   }
 
   /** Returns the result so far. It is computed at most once per fact, and keeps its identity until it changes. */

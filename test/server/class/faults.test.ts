@@ -64,6 +64,17 @@ describe('starting a fault', () => {
     expect(active().flatMap(([, fault]) => fault?.params['nodes'])).toEqual([...'ABC'])
   })
 
+  test.each([
+    ['plays', null],
+    ['is idle', 'idle'],
+  ] as const)("partitions a cluster's only student from the bots while the student %s", async (_, reason) => {
+    const { session, run, active } = await startPausedRound(1)
+    for (const seat of [0, 1]) await session.round!.setPlayer(0, seat, 'bot', 'absent')
+    if (reason !== null) await session.round!.setPlayer(0, 2, 'bot', reason)
+    await run({ ...CRASH, type: 'partition', params: { side: ['leaders-minority'] } })
+    expect(active()).toMatchObject([[{ params: { side: ['C'] } }]])
+  })
+
   test('refuses to follow a cluster that does not exist', async () => {
     const { instructor } = await startPausedRound(1)
     expect(await instructor.command({ ...CRASH, model: 1 })).toBe(textOf({ code: 'cluster-not-found' }))

@@ -6,7 +6,13 @@ import { exampleParamsOf } from '../faults/examples.ts'
 
 type Changes = Partial<ClusterSituation>
 
-const cluster = (changes: Changes): ClusterSituation => ({ ids: [...'ABCDE'], leaders: null, faults: [], ...changes })
+const cluster = (changes: Changes): ClusterSituation => ({
+  ids: [...'ABCDE'],
+  leaders: null,
+  students: [],
+  faults: [],
+  ...changes,
+})
 const partitioned = (side: string): Changes => ({
   faults: [{ type: 'partition', params: { side: [...side] }, phase: 0 }],
 })
@@ -38,6 +44,40 @@ describe('resolveAlike', () => {
       from: ['A'],
       to: ['C'],
       share: 100,
+    })
+  })
+
+  describe('for the Partition button', () => {
+    const seeds = Array.from({ length: 20 }, (_, seed) => seed)
+    const sidesOf = (changes: Changes, model = changes, side = ['leaders-minority']): string[] => {
+      const resolved = seeds.map(seed =>
+        resolveAlike(faults.partition, { side }, seed, cluster(model), cluster(changes)),
+      )
+      return [...new Set(resolved.map(params => [params['side']].flat().join('')))].toSorted()
+    }
+
+    test('puts the only student in the minority with the leader', () => {
+      expect(sidesOf({ leaders: ['D'], students: ['B'] })).toEqual(['BD'])
+    })
+
+    test('prefers the only student to the leader in a minority of one', () => {
+      expect(sidesOf({ ids: [...'ABC'], leaders: ['C'], students: ['B'] })).toEqual(['B'])
+    })
+
+    test.each([[null], [[]], [['C']]])('puts the only student in a minority of two if the leaders are %j', leaders => {
+      for (const side of sidesOf({ leaders, students: ['C'] })) expect(side).toMatch(/^(?:C.|.C)$/)
+    })
+
+    test("finds the only student of a cluster other than the instructor's", () => {
+      expect(sidesOf({ leaders: ['A'], students: ['E'] }, { leaders: ['B'], students: [...'ABC'] })).toEqual(['AE'])
+    })
+
+    test('prefers neither of two students', () => {
+      expect(sidesOf({ leaders: ['A'], students: ['B', 'C'] })).toEqual(['AB', 'AC', 'AD', 'AE'])
+    })
+
+    test('keeps the sides that the instructor has drawn', () => {
+      expect(sidesOf({ students: ['A'] }, undefined, ['D', 'E'])).toEqual(['DE'])
     })
   })
 
