@@ -1,4 +1,5 @@
 import { isUnsafe } from '#shared/analysis/root-cause.ts'
+import { blocksLink, linkEffectOf, nodeEffectOf } from '#shared/faults/effects.ts'
 import type { Incident } from '#shared/sim/model/incident.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -60,6 +61,20 @@ function findReportedTimes(clusters: readonly ObservedCluster[]): Map<number, Si
 }
 
 /**
+ * Returns whether some running node could exchange messages with a majority at a time. Otherwise the faults rule out a
+ * leader, and no student can change that.
+ */
+function hasConnectedMajority({ nodes: ids, observer }: ObservedCluster, atMs: SimMs): boolean {
+  const faults = observer.faults.filter(({ startedMs, endedMs }) => startedMs <= atMs && atMs < (endedMs ?? Infinity))
+  // An intermittent fault is off in its odd phases, which leaves time for an election.
+  const context = { ids, phase: 1 }
+  const running = ids.filter(node => faults.every(fault => nodeEffectOf(fault, node, context)?.power === undefined))
+  const isOpen = (from: NodeId, to: NodeId): boolean =>
+    from === to || !faults.some(fault => blocksLink(linkEffectOf(fault, from, to, context)))
+  return running.some(node => 2 * running.filter(peer => isOpen(node, peer) && isOpen(peer, node)).length > ids.length)
+}
+
+/**
  * Returns at most one item for each cluster that needs attention. A cluster's first violation leads for a minute,
  * followed by stalled clusters (no leader, idle students). `nowMs` returns a cluster's simulated time, `awayCounts` has
  * the number of absent students per cluster, and `position` is the round's start position.
@@ -98,10 +113,12 @@ export function findAttentionItems(
         return [{ ...base, kind: 'violation', incident, forMs: violatedForMs }]
       if (milestone !== null && base.idle.length > 0) return [{ ...base, kind: 'held-up', milestone }]
       if (milestone !== null) return [{ ...base, kind: 'awaits', milestone }]
+      const stuckAfterMs = base.idle.length > 0 ? SUSTAINED_MS : electionDeadlineMs
       if (
         cluster.hasLeaderRole &&
         leaders.length === 0 &&
-        forMs >= (base.idle.length > 0 ? SUSTAINED_MS : electionDeadlineMs)
+        forMs >= stuckAfterMs &&
+        [atMs - stuckAfterMs, atMs].every(timeMs => hasConnectedMajority(cluster, timeMs))
       )
         return [{ ...base, kind: 'stuck', forMs }]
       if (base.idle.length > 1 || longestIdleMs(base.idle) >= SINGLE_IDLE_MS)

@@ -20,6 +20,7 @@ function fakeCluster(
     nodes: ['A', 'B', 'C'],
     hasLeaderRole: true,
     ended: false,
+    observer: { faults: [] },
     leaders: () => leaders,
     leadersSinceMs: sinceMs,
     firstUnsafeMs: violationTimesMs.length === 0 ? null : Math.min(...violationTimesMs),
@@ -63,6 +64,36 @@ describe('findAttentionItems', () => {
     expect(kinds(clusters, [], 101_000)).toEqual(['0 stuck'])
     expect(kinds(clusters, [idleAt(0, 1, 10_000)], 69_000)).toEqual([])
     expect(kinds(clusters, [idleAt(0, 1, 10_000)], 70_000)).toEqual(['0 stuck'])
+  })
+
+  describe('without a leader, under a fault', () => {
+    const ALL = ['A', 'B', 'C']
+    const underFault = (type: string, params: object, endedMs: number | null = null) => [
+      {
+        ...fakeCluster(0, [], 0),
+        observer: { faults: [{ type, params, startedMs: 0, endedMs }] },
+      } as unknown as ObservedCluster,
+    ]
+
+    test.each([
+      ['partition', { side: ['A'] }],
+      ['loss', { from: ALL, to: ALL, share: 30 }],
+    ])('reports the cluster if the %s leaves a majority connected', (type, params) =>
+      expect(kinds(underFault(type, params), [], 100_000)).toEqual(['0 stuck']),
+    )
+
+    test.each([
+      ['loss', { from: ALL, to: ALL, share: 100 }],
+      ['one-way', { from: ['A', 'B'], to: ALL }],
+      ['pause', { nodes: ['A', 'B'] }],
+    ])('reports nothing if the %s leaves no majority', (type, params) =>
+      expect(kinds(underFault(type, params), [], 100_000)).toEqual([]),
+    )
+
+    test('allows time for an election once a majority is connected again', () => {
+      const clusters = underFault('loss', { from: ALL, to: ALL, share: 100 }, 60_000)
+      expect([99_000, 101_000].map(atMs => kinds(clusters, [], atMs))).toEqual([[], ['0 stuck']])
+    })
   })
 
   test('reports a single idle student only after 30 s', () => {
