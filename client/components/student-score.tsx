@@ -41,6 +41,15 @@ export function ScoreSummary({ score: { percent, moves, stars, shortfall }, grad
   const isEarlier = isOfEarlierRule(moves)
   // The earlier rule also took unanswered cards for absence.
   const reasons = isEarlier ? resultText.shortfall : texts.shortfall
+  // Empty stars would read as a failure.
+  if (shortfall === 'no-decisions')
+    return (
+      <div class="score-summary">
+        <p class="score-counts">
+          <b>{resultText.shortfall[shortfall]}</b> <span>{texts.noCost}</span>
+        </p>
+      </div>
+    )
   return (
     <div class="score-summary">
       <p class="score-number">

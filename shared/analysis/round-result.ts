@@ -157,7 +157,7 @@ export function watchResult(
       const own = quality.result().find(student => student.seat === seat)
       if (own === undefined) return null
       const isTooShort = endedUntested({ endedEarlyAtMs, isExercised: coverage.isSafetyExercised() })
-      return studentScoreOf(countMoves(own.decisions), own.attendance, isTooShort)
+      return studentScoreOf(countMoves(own.decisions), own.attendance, { isTooShort, isIdle: quality.wasIdle(seat) })
     },
   }
 }

@@ -21,12 +21,20 @@ export function scoreOfAnswers({ right, wrong, unsafe = 0 }: Omit<MoveCounts, 'l
 /** Returns whether bots stood in for so much of the students' time that the round says little about them. */
 export const wasAway = ({ awayMs, seatedMs }: Attendance): boolean => 100 * awayMs > AWAY_PERCENT_MAX * seatedMs
 
-/** Scores one student. `isTooShort` says that the round was ended before it had tested anything. */
-export function studentScoreOf(moves: MoveCounts, attendance: Attendance, isTooShort: boolean): StudentScore {
+/**
+ * Scores one student. `isTooShort` says that the round was ended before it had tested anything, and `isIdle` that the
+ * student pressed no card although answers were due.
+ */
+export function studentScoreOf(
+  moves: MoveCounts,
+  attendance: Attendance,
+  { isTooShort, isIdle }: { isTooShort: boolean; isIdle: boolean },
+): StudentScore {
   const percent = wasAway(attendance) ? 0 : scoreOfAnswers(moves)
   if (isTooShort) return { stars: 0, shortfall: 'too-short', moves, percent }
   if (wasAway(attendance)) return { stars: 0, shortfall: 'away', moves, percent }
-  if (percent === null) return { stars: 0, shortfall: 'no-answers', moves, percent }
+  if (percent === null)
+    return { stars: 0, shortfall: isIdle || moves.late > 0 ? 'no-answers' : 'no-decisions', moves, percent }
   const stars = percent >= STAR_SCORES.third ? 3 : percent >= STAR_SCORES.second ? 2 : moves.right > moves.wrong ? 1 : 0
   return { stars, shortfall: null, moves, percent }
 }

@@ -73,7 +73,7 @@ function playClass(mission: Mission, seed: number, behaviour: Behaviour): Studen
   const watcher = scoreDecisionCards(mission, { seed, stage: lessonStageOf(seed), paceMs: 3_000, ...behaviour })
   const scores = watcher.quality.result().flatMap(({ seat }) => watcher.studentScore(seat) ?? [])
   // A seat may get no card that can be answered wrongly.
-  return scores.filter(({ shortfall }) => shortfall !== 'no-answers')
+  return scores.filter(({ shortfall }) => shortfall !== 'no-answers' && shortfall !== 'no-decisions')
 }
 
 function measure(student: Student) {

@@ -109,11 +109,13 @@ export function MetricsReview({ mission, debrief, viewer }: { mission: Mission; 
   const missed = Object.entries(mission.scoring.metrics)
     .filter(([id, metric]) => meetsObjective(metric, metrics[id] ?? null) === false)
     .map(([, { title }]) => title)
+  // A student who had nothing to decide had no part in the outcome.
+  const isInvolved = debrief.score?.shortfall !== 'no-decisions'
   const outcome = missed.length === 0 ? t.noneMissed : t.missed({ titles: missed })
   return (
     <>
       <h2 class="debrief-headline">
-        {t.noDecision} <em>{outcome}</em>
+        {t.noDecision} {isInvolved && <em>{outcome}</em>}
       </h2>
       <div class="debrief-figure">
         {finalSelf !== null && <StillBoard board={mission.play.board(finalSelf, context)} />}

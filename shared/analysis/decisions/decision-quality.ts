@@ -18,7 +18,7 @@ import type { Attendance } from './attendance.ts'
 import type { NodeDecision } from './decision.ts'
 import { stateBefore } from './events.ts'
 import { judgeUnprompted } from './judge-move.ts'
-import { SeatDecisions } from './seat-decisions.ts'
+import { DECISION_TIMEOUT_MS, SeatDecisions } from './seat-decisions.ts'
 
 export interface SeatDecisionQuality {
   seat: number
@@ -47,7 +47,10 @@ export interface DecisionQualityWatcher {
   answerAt(seat: number, press: FactNo): NodeDecision | null
   /** Returns the total attendance of the same students, or null if the cluster never had one. */
   attendance(): Attendance | null
-  /** Returns whether a seat's last student answered no card, although one was offered or a bot had to stand in. */
+  /**
+   * Returns whether a seat's last student answered no card, although answers were due or a bot had to stand in. A
+   * student whom a fault leaves with nothing to do but wait is not idle.
+   */
   wasIdle(seat: number): boolean
   /** Returns the mistakes of each of the same students. */
   studentMistakes(): StudentMistakes[]
@@ -143,7 +146,7 @@ export function watchDecisionQuality(
       const own = seats[seat]
       if (own === undefined || own.participation.hasAnswered) return false
       // A student who leaves at once is offered no card, because the bot that stands in gets them.
-      return own.participation.wasOfferedCard || wasAway(own.attendance.result())
+      return own.participation.dueMs > DECISION_TIMEOUT_MS || wasAway(own.attendance.result())
     },
     studentMistakes: () =>
       everyone

@@ -99,8 +99,11 @@ export class SeatDecisions {
   readonly metCodes: string[][] = []
   readonly attendance = new AttendanceTracker()
   hadStudent = false
-  /** Whether the student has been shown a card, and whether they have pressed one. Neither need count for the score. */
-  readonly participation = { wasOfferedCard: false, hasAnswered: false }
+  /**
+   * Whether the student has pressed a card, which need not count for the score, and for how long until then some card
+   * needed an answer.
+   */
+  readonly participation = { hasAnswered: false, dueMs: 0 }
 
   readonly #mission: Mission
   readonly #seat: number
@@ -207,7 +210,6 @@ export class SeatDecisions {
 
   #show(situation: Situation | null, sinceMs: SimMs): void {
     this.#shown = situation
-    this.participation.wasOfferedCard ||= situation !== null
     this.#recentStates.onCardShown(situation && sinceMs)
   }
 
@@ -234,6 +236,8 @@ export class SeatDecisions {
     const open = situations.filter(situation => !this.#isWaitedOn(situation))
     if (this.#shown === null || open.length === 0) return
     if (!isAdversary(this.#mission, self)) for (const situation of open) this.#age(self, situation, atMs)
+    if (!this.participation.hasAnswered && open.some(situation => this.#needsAnswer(self, situation)))
+      this.participation.dueMs += SAMPLE_INTERVAL_MS
   }
 
   /** Adds one sample to a card's age, and records the delay if it is overdue. Time in the queue is excused. */
@@ -344,7 +348,10 @@ export class SeatDecisions {
       card.situation.key === situation.key &&
       (isWait(answer) ? !this.#isWaitedOn(card.situation) : canPerform(card.self, answer)) &&
       judge(card) === null
-    const mistake = judge(pressed) === null || recentCards().some(isExcuse) ? null : judge(pressed)
+    // A Wait names the revision that the student had read, which may be older than the one for which it is right.
+    const current = isWait(note) && asked === null ? cardsIn(self) : []
+    const isRightNow = current.some(card => card.situation.key === situation.key && judge(card) === null)
+    const mistake = judge(pressed) === null || isRightNow || recentCards().some(isExcuse) ? null : judge(pressed)
     const verdict = { ...pressed, event: situation.event, mistake }
     if (!isWait(note) && mistake === null) return
     if (!isWait(answer) && this.#findRightWhileShown(verdict, completeAction(this.#mission, self, answer), fact.atMs))

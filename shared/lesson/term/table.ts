@@ -73,12 +73,12 @@ export interface TermTableData {
 
 /**
  * Returns whether it is known that no student played a round: it was ended at 0:00, or so early that nobody had
- * answered the cards that were offered.
+ * given a scored answer. Results up to version 2.0 do not show the latter.
  */
 function isUnplayed({ clusters }: SeatedRound): boolean {
   const all = clusters.map(({ metrics }) => metrics)
   const wasAborted =
-    all.some(metrics => metrics?.seats.some(({ isIdle }) => isIdle)) &&
+    all.some(metrics => metrics?.seats.some(({ shortfall }) => shortfall === 'too-short')) &&
     all.every(
       metrics => metrics?.result?.safety.isTooShort && metrics.result.moves.right + metrics.result.moves.wrong === 0,
     )

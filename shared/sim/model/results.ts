@@ -43,8 +43,11 @@ export interface RoundResult {
 /** One student's own result, which the debrief, homework and the term's table all show. */
 export interface StudentScore {
   stars: 0 | 1 | 2 | 3
-  /** Why the round can earn no star whatever the answers, or null if the answers decide. */
-  shortfall: 'too-short' | 'away' | 'no-answers' | null
+  /**
+   * Why the round can earn no star whatever the answers, or null if the answers decide. With `no-answers` the student
+   * left cards unanswered. With `no-decisions` there was nothing to score, as at a node that is cut off throughout.
+   */
+  shortfall: 'too-short' | 'away' | 'no-answers' | 'no-decisions' | null
   moves: MoveCounts
   /**
    * The score from 0 to 100, which is 0 if the student was away, and null if they gave no answer. Without
@@ -58,6 +61,7 @@ export const SHORTFALLS = [
   'too-short',
   'away',
   'no-answers',
+  'no-decisions',
   // Only results that were stored up to version 2.0 have the following.
   'under-half',
   'under-four-fifths',

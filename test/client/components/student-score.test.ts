@@ -38,6 +38,13 @@ describe('ScoreSummary', () => {
     expect(textOf({ score: { ...score, stars: 0, shortfall, moves } })).toContain(texts.shortfall[shortfall])
   })
 
+  test('shows no empty stars to a student who had nothing to decide', () => {
+    const moves = { right: 0, wrong: 0, unsafe: 0, late: 0 }
+    expect(textOf({ score: { stars: 0, shortfall: 'no-decisions', percent: null, moves } })).toBe(
+      `${resultText.shortfall['no-decisions']} ${texts.noCost}`,
+    )
+  })
+
   test('does not explain a score of version 2.0 by the present rule', () => {
     const old: StudentScore = { stars: 0, shortfall: 'away', percent: 0, moves: { right: 6, wrong: 2, late: 0 } }
     expect(textOf({ score: old })).toBe(`Score 0 6 right, 2 wrong ${resultText.shortfall.away} ${texts.earlierRule}`)

@@ -131,6 +131,20 @@ describe('a Wait', () => {
     expect(round.moves).toEqual({ ...NONE, right: 1, wrong: 1 })
   })
 
+  test('is right if it is right on arrival, although it names a revision on which it was wrong', () => {
+    const round = withCard(false)
+    round.wait()
+    round.advance(3_000)
+    round.learn(true)
+    round.advance(1_000)
+    // The card returns to the revision that the student has waited on.
+    round.learn(false)
+    round.self.memory.revision = 0
+    round.advance(100)
+    round.press(waitActionFor({ key: 'request 1', revision: '1' }))
+    expect(round.moves).toMatchObject({ wrong: 0 })
+  })
+
   test.each([
     [{}, 1],
     [{ isSelfPaced: true, isHomework: true }, 2],

@@ -22,7 +22,7 @@ function violateByClassmate(round: TinyRound): void {
 
 describe("a student's score", () => {
   test.each([
-    [0, 0, null, 0, 'no-answers'],
+    [0, 0, null, 0, 'no-decisions'],
     [0, 1, 0, 0, null],
     [2, 2, 0, 0, null],
     [3, 2, 20, 1, null],

@@ -70,7 +70,7 @@ describe('computeRoundMetrics', () => {
         safety: { ...result!.safety, isTooShort: true as const },
         moves: { right, wrong: 0, late: 0 },
       },
-      seats: seats.map(seat => ({ ...seat, isIdle: true as const })),
+      seats: seats.map(seat => ({ ...seat, isIdle: true as const, shortfall: 'too-short' as const })),
     }
     const [round] = roundsWith(aborted)
     expect(buildTermTable(work, [round!]).rounds.length > 0).toBe(isListed)

@@ -7,6 +7,7 @@ import { boardContract } from './board.contract.ts'
 import { botsContract } from './bots.contract.ts'
 import { coverageContract } from './coverage.contract.ts'
 import { debriefContract } from './debrief.contract.ts'
+import { heldFaultsContract } from './held-faults.contract.ts'
 import { misconceptionsContract } from './misconceptions.contract.ts'
 import { mistakesContract } from './mistakes.contract.ts'
 import { namesContract } from './names.contract.ts'
@@ -29,6 +30,7 @@ const CONTRACTS = {
   board: boardContract,
   mistakes: mistakesContract,
   scoring: scoringContract,
+  'held faults': heldFaultsContract,
   debrief: debriefContract,
   story: storyContract,
 }
