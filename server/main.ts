@@ -14,8 +14,6 @@ import { readSettings, SettingsError } from './settings.ts'
 const EXIT_SETTINGS = 2
 /** Time limit for a graceful shutdown. */
 const SHUTDOWN_TIMEOUT_MS = 10_000
-const MISSING_CLASSES_HINT =
-  'If you expected classes here, stop the server. Name their "data" folder with --data or NETSPLIT_DATA, or check DATABASE_URL.'
 
 function fail(sentence: string): never {
   process.stderr.write(`${sentence}\n`)
@@ -30,7 +28,6 @@ function describeData({ stored, isStoreNew }: RunningServer): string[] {
     : `It holds ${stored === 0 ? 'no' : stored} ${stored === 1 ? 'class' : 'classes'}.`
   return [
     `The data is in ${describeLocation(location)}. ${contents}`,
-    stored === 0 ? MISSING_CLASSES_HINT : null,
     isDefaultFolder ? describeLocalFolder(location.folder) : null,
     findVolatileStorage(location),
   ].filter(line => line !== null)
