@@ -52,10 +52,12 @@ export function pastLessonsOf({ lessons, rounds, votes = [] }: ClassHistory): Pa
 /**
  * Returns the first mission after the latest taught one that the class has not been taught, or else the first that it
  * has skipped. A mission is taught by a lesson, or by several rounds on one day: earlier versions stored no lessons.
+ * Rounds that do not count, such as a rehearsal with the trial student, teach nothing.
  */
 export function nextInCourse(entries: readonly Topic[], past: readonly PastLesson[]): Topic | undefined {
   const taught = past.flatMap(({ lesson, rounds }) => {
-    const missions = rounds.map(({ mission }) => mission).toReversed()
+    const missions = rounds.flatMap(({ mission, isUncounted }) => (isUncounted ? [] : mission)).toReversed()
+    if (rounds.length > 0 && missions.length === 0) return []
     return lesson?.missionId ?? missions.filter((id, index) => missions.lastIndexOf(id) > index)
   })
   const latest = entries.findIndex(({ id }) => id === taught[0])

@@ -58,6 +58,12 @@ describe('nextInCourse', () => {
     ])
   })
 
+  test('repeats a lesson in which no round counts', () => {
+    const rounds = roundsOn(1, 1).map((round): PastRound => ({ ...round, isUncounted: true }))
+    const past = pastLessonsOf({ lessons: [lesson(0, 0, 2)], rounds })
+    expect(nextInCourse(missionTopics, past)?.id).toBe(missionId(0))
+  })
+
   test('counts two rounds on a day as a lesson, but not one', () => {
     expect([next([], roundsOn(1)), next([], roundsOn(1, 1))]).toEqual([0, 1].map(missionId))
   })
