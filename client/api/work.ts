@@ -241,3 +241,7 @@ export const confirmNames = (
 /** Merges pairs of records that each belong to one student, in the given order. */
 export const mergeStudents = (access: ClassAccess, merges: readonly StudentMerge[]): Promise<ApiResult<object>> =>
   fetchWorkJson(access, '/students/merge', { method: 'POST', body: { merges } })
+
+/** Returns the credentials of the class's trial student, who gets `name` if there is none yet. */
+export const requestTrialStudent = (access: ClassAccess, name: string): Promise<ApiResult<StudentCredentials>> =>
+  fetchWorkJson(access, '/students/trial', { method: 'POST', body: { name } })

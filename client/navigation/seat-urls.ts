@@ -11,6 +11,9 @@ export function playUrl(code: string, name: string, isSaved: boolean): string {
   return pathTo(`/play?code=${code}${isSaved ? '' : `#name=${encodeURIComponent(name)}`}`)
 }
 
+/** Returns the URL at which an instructor's browser plays the trial student. Any other browser gets the join page. */
+export const trialUrl = (code: string): string => pathTo(`/play?code=${code}&trial`)
+
 /**
  * Returns a URL that restores a seat in any browser. The token is in the fragment, which browsers do not send to the
  * server.

@@ -3,7 +3,7 @@
 // cannot be reached, so they compare the id when they come back.
 
 import { hasSignedOut, SIGN_OUT_KEY, storeItem, tryOr } from '../storage/safe-storage.ts'
-import { getHistoryState, updateHistoryState } from '../storage/history-entry.ts'
+import { getHistoryState, isTrialPage, updateHistoryState } from '../storage/history-entry.ts'
 import { pathTo } from './paths.ts'
 
 /** The query with which the start page confirms a sign-out. */
@@ -22,7 +22,7 @@ const unsavedChecks = new Set<() => boolean>()
 const broadcast = (message: TabMessage): void => channel?.postMessage(message)
 
 /** The views of the demo class have a storage of their own. */
-const isDemo = (): boolean => globalThis.dialDemoClass !== undefined
+export const isDemo = (): boolean => globalThis.dialDemoClass !== undefined
 
 const listPersonalKeys = (area: 'localStorage' | 'sessionStorage'): string[] =>
   tryOr(() => Object.keys(window[area]), []).filter(key => key.startsWith('netsplit-') && !RETAINED_KEY.test(key))
@@ -33,9 +33,10 @@ function deletePersonalKeys(area: 'localStorage' | 'sessionStorage'): void {
 
 const hasUnsavedWork = (): boolean => [...unsavedChecks].some(isUnsaved => isUnsaved())
 
-/** Tests whether the browser holds an identity, a key or work. */
+/** Tests whether the browser holds an identity, a key or work, and this page may remove them. */
 export const canSignOut = (): boolean =>
   !isDemo() &&
+  !isTrialPage() &&
   (listPersonalKeys('localStorage').length > 0 || Boolean(getHistoryState().credential) || hasUnsavedWork())
 
 /** Warns before the page is closed or signed out while `isUnsaved` says that it has work only in memory. */

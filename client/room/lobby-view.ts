@@ -39,6 +39,8 @@ export interface LobbyView {
   isPractice: boolean
   /** Whether an instructor has left the latest round out of the results. */
   isUncounted?: boolean
+  /** Whether the one student who is connected is the trial student. */
+  isInTrial?: boolean
   /** Whether the class has met before, and has nothing in progress. */
   isBetweenLessons?: boolean
   isProjectorBlank?: boolean

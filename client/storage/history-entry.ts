@@ -12,6 +12,8 @@ interface HistoryState {
   credential?: string
   /** The token of the seat that this page plays. */
   seat?: string
+  /** Present if the page is the trial student's. */
+  isTrial?: true
   /** Whether the user said that they are the absent student whose name they typed. Absent until they answer. */
   isNamesake?: boolean
   /** Unix time of the last automatic reload. */
@@ -25,6 +27,9 @@ export function getHistoryState(): HistoryState {
   const state = (history.state ?? {}) as HistoryState
   return (state.signOutId ?? '') === readSignOutId() ? state : {}
 }
+
+/** Tests whether the page is the trial student's, which must not change who is signed in to this browser. */
+export const isTrialPage = (): boolean => getHistoryState().isTrial === true
 
 /** Merges `changes` into the history state. Returns false if the browser refuses. */
 export const updateHistoryState = (changes: HistoryState): boolean =>

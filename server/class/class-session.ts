@@ -21,7 +21,7 @@ import { checkAdmission, JoinRefused } from './attendance/admission.ts'
 import type { Admission, Identity } from './attendance/admission.ts'
 import { UserRateLimits } from './attendance/user-rate-limits.ts'
 import { CommandDeduplicator, instructorAuthor, studentAuthor } from './commands/command-deduplicator.ts'
-import { deleteOrphanedWork } from './commands/roster.ts'
+import { deleteOrphanedWork, endTrial } from './commands/roster.ts'
 import type { CommandContext } from './commands/run-command.ts'
 import { Connections } from './attendance/connections.ts'
 import type { REMOVAL_REASONS } from './attendance/connections.ts'
@@ -371,6 +371,7 @@ export class ClassSession implements CommandContext {
     this.changed('soon')
     this.seats.handleConnect(id, isNewcomer || !hadSeat)
     this.autoResume.check()
+    this.failures.watchWrite(endTrial(this, id))
   }
 
   /** Seats a returning student. If there is no seat for them, they wait for one. */

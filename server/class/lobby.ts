@@ -4,6 +4,7 @@ import { roundMinutesOf } from '#shared/classroom/round-length.ts'
 import { formClusters } from '#shared/classroom/form-clusters.ts'
 import { findWaitingStudents, studentsToSeat } from '#shared/classroom/seats.ts'
 import { tablesOf } from '#shared/classroom/tables.ts'
+import { isInTrial } from '#shared/classroom/trial-student.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { nameInGame } from '#shared/classroom/students.ts'
 import type { ClassRecord, SeatedCluster } from '#shared/classroom/class-record.ts'
@@ -76,6 +77,7 @@ export function lobbyFields({
     elapsedMs: round === null ? 0 : Math.floor(round.elapsedMs / 1_000) * 1_000,
     durationMs: round?.durationMs ?? record.playing?.durationMs ?? 0,
     here: connectedIds.size,
+    isInTrial: connectedIds.size > 0 && isInTrial(record, connectedIds),
     sharedLaptops: record.sharedLaptops === true,
     realNames: record.realNames === true,
     admission: admissionOf(record),

@@ -1,4 +1,5 @@
 import { meanConfidence } from '#shared/classroom/questions/confidence.ts'
+import { isInTrial } from '#shared/classroom/trial-student.ts'
 import { pastVotesOf } from '#shared/classroom/questions/past-votes.ts'
 import {
   answerWithoutSeat,
@@ -182,7 +183,7 @@ export class Questions {
   withResult(changed: ClassRecord): ClassRecord {
     const { record, recordStore } = this.#context
     const asked = changed.question?.n === record.question?.n ? changed : record
-    if (asked.question === undefined) return changed
+    if (asked.question === undefined || isInTrial(changed, this.#context.connectedIds)) return changed
     const question = {
       ...asked.question,
       ...questionWithoutNotes(asked.question),

@@ -70,6 +70,8 @@ export const parseEnrolment = createBodyParser(
   'expected a "name", and optionally "namesake" (ask, claim)',
 )
 
+export const parseTrialStudent = createBodyParser(z.strictObject({ name }), 'expected a "name"')
+
 export const parseRemoval = createBodyParser<StudentRemoval>(
   z.strictObject({ students: z.array(identifier).max(ROSTER_SIZE_MAX), isProvisionalOnly: z.boolean().optional() }),
   `expected the ids of at most ${ROSTER_SIZE_MAX} "students", and optionally "isProvisionalOnly"`,

@@ -29,8 +29,10 @@ import {
   withCurrentLink,
   withRenewedLink,
 } from '#shared/classroom/tokens.ts'
+import { addTrialStudent, findTrialStudent, realStudentsOf } from '#shared/classroom/trial-student.ts'
 import { areTypedNamesFull, establishName, findEvictableNames, isProvisional } from '#shared/classroom/typed-names.ts'
 import type { LinkHasher } from '#shared/classroom/tokens.ts'
+import { fail } from '#shared/sim/model/assert.ts'
 import { CLOSE_CODES, JOIN_ERROR_CODES } from '#shared/wire/messages.ts'
 import type {
   StudentCredentials,
@@ -96,11 +98,11 @@ function requireStudent({ students }: ClassRecord, id: string): Student {
  * invalid, is on the class list or only resembles one on the roster: enrolling it would append a number, and every
  * retry would add another student.
  */
-export function findStudentByName({ students }: ClassRecord, rawName: string): Student | undefined {
+export function findStudentByName(record: ClassRecord, rawName: string): Student | undefined {
   const cleaned = cleanName(rawName)
   if (!cleaned.ok) throw refusalOf(cleaned.reason)
-  const same = students.find(student => student.name === cleaned.name && !isListed(student))
-  const [alike] = findLookAlikes(cleaned.name, students)
+  const same = realStudentsOf(record).find(student => student.name === cleaned.name && !isListed(student))
+  const [alike] = findLookAlikes(cleaned.name, record.students)
   if (same === undefined && alike !== undefined) throw refusalOf({ code: 'similar-name', name: alike.name })
   return same
 }
@@ -223,6 +225,15 @@ export class Roster {
     return { student: { id: added.id, name: requireStudent(session.record, added.id).name }, token: added.token }
   }
 
+  /** Returns the credentials of the class's trial student, whom it adds under `name` if there is none. */
+  async trialStudent(context: WorkContext, name: string, coInstructorKey: string): Promise<StudentCredentials> {
+    const record = await this.change(context, current => {
+      const connectedIds = this.#classes.find(context.code)?.connectedIds ?? NOBODY
+      return addTrialStudent(current, { id: newStudentId(), name }, linkHasherOf(coInstructorKey), connectedIds)
+    })
+    return toCredentials(findTrialStudent(record) ?? fail('the trial student was not added'), coInstructorKey)
+  }
+
   /** Protects a student from eviction, before work is stored that must not be lost. */
   async establish(context: WorkContext, id: string): Promise<void> {
     if (context.record.students.some(student => student.id === id && !isProvisional(student))) return
@@ -260,10 +271,12 @@ export class Roster {
   async personalLinks(context: WorkContext, coInstructorKey: string): Promise<StudentCredentials[]> {
     const withLink = (student: Student): Student =>
       hasPersonalLink(student) ? withCurrentLink(student, linkHasherOf(coInstructorKey)) : student
-    const { students } = context.record.students.every(student => withLink(student) === student)
+    const current = context.record.students.every(student => withLink(student) === student)
       ? context.record
       : await this.change(context, record => acceptChange({ ...record, students: record.students.map(withLink) }))
-    return students.filter(hasPersonalLink).map(student => toCredentials(student, coInstructorKey))
+    return realStudentsOf(current)
+      .filter(hasPersonalLink)
+      .map(student => toCredentials(student, coInstructorKey))
   }
 
   /** Issues a new personal link to any student. Invalidates all their tokens, and disconnects a page that uses one. */

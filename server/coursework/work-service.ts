@@ -236,6 +236,7 @@ export class WorkService {
     const attemptKey = `${code} ${student} ${itemKey(item)}`
     const writer = context.record.students.find(({ id }) => id === student)
     if (writer !== undefined && isBarredFromWork(writer)) throw unprocessableError({ code: 'link-required' })
+    if (writer?.isTrial && write.submit) throw unprocessableError({ code: 'trial-submission' })
     const isProvisionalWriter = writer !== undefined && isProvisional(writer)
     const text = serializeContent(item, content)
     requireAssigned(context.record, item)

@@ -12,6 +12,7 @@ import { nextSoloRoleSeat, recordSeating } from './seatings.ts'
 import { formClusters } from './form-clusters.ts'
 import { moveToPreferredSeats } from './seats.ts'
 import { tablesOf } from './tables.ts'
+import { isInTrial } from './trial-student.ts'
 import { isPlayable } from '../sim/model/stages.ts'
 import { findStartPosition } from '../sim/model/start-position.ts'
 import { clusterSizeRange, fitClusterSize } from './cluster-size.ts'
@@ -129,7 +130,7 @@ export const sharesSeed = (missions: MissionsById, { missionId }: RoundSetup): b
 
 /**
  * Moves from the briefing to the round. `clusters` gives each cluster's recording id and seed, in order. Students in
- * `connected` play their seats from the start, and bots play the others.
+ * `connected` play their seats from the start, and bots play the others. The trial student's round does not count.
  */
 export function startRound(
   missions: MissionsById,
@@ -168,7 +169,11 @@ export function startRound(
     }),
   }
   const { question: _question, shown: _slide, ...rest } = record
-  return acceptChange(recordSeating({ ...rest, phase: 'round', round, playing }, turns))
+  const uncounted = isInTrial(record, connected) &&
+    !isPracticeRound(record, round) && {
+      uncountedRounds: [...(record.uncountedRounds ?? []), roundNumberOf(record, round)],
+    }
+  return acceptChange(recordSeating({ ...rest, ...uncounted, phase: 'round', round, playing }, turns))
 }
 
 /**

@@ -26,7 +26,7 @@ export interface ClassRecord {
   round: number
   /** The rounds that were practice: see `practice.ts`. */
   practiceRounds?: readonly number[]
-  /** The rounds that an instructor has left out of the results: see `counted-rounds.ts`. */
+  /** The rounds that are left out of the results: see `counted-rounds.ts`. */
   uncountedRounds?: readonly number[]
   students: readonly Student[]
   setup: RoundSetup
@@ -174,6 +174,8 @@ export interface StoredToken {
 export interface Student extends Omit<RosterEntry, 'browserCount'>, StoredToken {
   /** Present if the student joined a game while version 1.1 had closed the list, until the class is opened. */
   isGuest?: true
+  /** Present if an instructor plays this student. See `trial-student.ts`. */
+  isTrial?: true
   /** Derived from `name` by `nameFields`, so that a join need not normalise the roster. Absent in older records. */
   skeletonHashes?: readonly number[]
   /** Earlier tokens, oldest first, and those of merged records. `validTokensOf` says which of them are valid. */

@@ -1,5 +1,6 @@
 // An instructor can leave a finished round out of the class's results. Nothing is deleted, so that this can be undone:
-// the round keeps its number, its recordings and its worksheets. Rounds are numbered as by `roundNumberOf` here.
+// the round keeps its number, its recordings and its worksheets. A trial student's round is left out from its start.
+// Rounds are numbered as by `roundNumberOf` here.
 
 import { acceptChange, rejectChange } from './class-record.ts'
 import type { ClassChange, ClassRecord } from './class-record.ts'

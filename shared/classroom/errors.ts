@@ -66,6 +66,8 @@ export type ServerError =
   | { code: 'class-code-required' }
   | { code: 'unknown-token' }
   | { code: 'already-seated' }
+  | { code: 'trial-unavailable' }
+  | { code: 'trial-submission' }
   | { code: 'name-of-absent-student' }
   | { code: 'name-empty' }
   | { code: 'name-too-long'; max: number }
@@ -76,6 +78,7 @@ export type ServerError =
   | { code: 'instructor-page-replaced' }
   | { code: 'removed' }
   | { code: 'evicted' }
+  | { code: 'trial-ended' }
   | { code: 'seat-link-replaced' }
   | { code: 'seat-merged' }
   | { code: 'message-flood' }

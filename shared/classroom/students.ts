@@ -15,6 +15,7 @@ import { splitCharacters } from './sanitize-text.ts'
 import { reassignSeatings, unseatFromSharedRounds } from './seatings.ts'
 import { isListed, seatOf, takeSeat, withoutEmptyClusters } from './seats.ts'
 import { hasPersonalLink, identityRankOf, validTokensOf, withMergedTokens } from './tokens.ts'
+import { realStudentsOf } from './trial-student.ts'
 import { areTypedNamesFull, isProvisional } from './typed-names.ts'
 
 /** How and when a student with a typed name joined, and who they say they are. */
@@ -78,7 +79,7 @@ export function findAbsentNamesakes(
   if (!cleaned.ok || mayShareName(record, cleaned.name)) return []
   const prefer = (students: Student[], isPreferred: (student: Student) => boolean): Student[] =>
     students.some(isPreferred) ? students.filter(isPreferred) : students
-  const absent = findLookAlikes(cleaned.name, record.students).filter(({ id }) => !connectedIds.has(id))
+  const absent = findLookAlikes(cleaned.name, realStudentsOf(record)).filter(({ id }) => !connectedIds.has(id))
   return prefer(prefer(absent, isListed), ({ name }) => name === cleaned.name)
 }
 
@@ -236,15 +237,15 @@ export function mergeStudents(record: ClassRecord, from: string, into: string): 
 }
 
 /**
- * Returns what instructors may see of the students. Where a record predates `isLinkUsed`, the link counts as used if
- * its student has had a seat or is in `authorIds`, those with a draft or a submission.
+ * Returns what instructors may see of the students, without the trial student. Where a record predates `isLinkUsed`,
+ * the link counts as used if its student has had a seat or is in `authorIds`, those with a draft or a submission.
  */
 export function toRoster(record: ClassRecord, authorIds: ReadonlySet<string>): RosterEntry[] {
   const seatedIds = new Set([
     ...record.clusters.flatMap(({ seats }) => seats),
     ...(record.seatings ?? []).flatMap(({ clusters }) => clusters.flat()),
   ])
-  return record.students.map(student => {
+  return realStudentsOf(record).map(student => {
     const { id, isLinkUsed = authorIds.has(id) || seatedIds.has(id) } = student
     if (hasPersonalLink(student)) return { ...toRosterEntry(student), isLinkUsed }
     const browserCount = validTokensOf(student).length

@@ -79,9 +79,9 @@ export const renewAllLinks = (record: ClassRecord, hashOf: LinkHasher): ClassRec
   ),
 })
 
-/** Tests whether the student has a personal link of which no use has been recorded. */
+/** Tests whether the student has a personal link of which no use has been recorded. A trial's use never is. */
 export const isFirstLinkUse = ({ students }: ClassRecord, id: string): boolean =>
-  students.some(student => student.id === id && hasPersonalLink(student) && student.isLinkUsed !== true)
+  students.some(student => student.id === id && hasPersonalLink(student) && !student.isLinkUsed && !student.isTrial)
 
 /** Records that a student has signed in with their personal link. Changes nothing after the first time. */
 export function recordLinkUse(record: ClassRecord, id: string): ClassChange {

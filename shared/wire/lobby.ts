@@ -91,6 +91,8 @@ export const Lobby = schema(
     isPractice: t.boolean(),
     /** Whether an instructor has left the latest round out of the results. */
     isUncounted: t.boolean(),
+    /** Whether the one student who is connected is the trial student. */
+    isInTrial: t.boolean(),
     isBetweenLessons: t.boolean(),
     isProjectorBlank: t.boolean(),
     missionId: t.string(),

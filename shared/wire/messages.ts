@@ -396,6 +396,8 @@ export const CLOSE_CODES = {
   removed: 4101,
   /** The token is no longer valid: it was replaced, or its student was removed to make room in a full roster. */
   evicted: 4104,
+  /** The trial student was removed, because a student has joined. */
+  trialEnded: 4104,
   /** The student was merged into another. This is Colyseus's code that tells the browser to reconnect. */
   merged: 4010,
   /** Another connection of the same page has joined. It may be one that the page gave up on, so the page reconnects. */

@@ -219,6 +219,8 @@ export interface OwnWork {
   student: { id: string; name: string }
   /** Whether the student is on the class list. */
   isListed: boolean
+  /** Present for the trial student, as whom no browser stays signed in. */
+  isTrial?: true
   /** The ids of the records that were merged into this student. A browser may hold drafts under them. */
   formerIds: readonly string[]
   /** Number of rounds that the class has started. */

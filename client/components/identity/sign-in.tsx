@@ -3,6 +3,7 @@
 import type { OwnWork } from '#shared/wire/work.ts'
 import { fetchOwnWork } from '../../api/own-work.ts'
 import { idOfToken, switchStudent } from '../../api/identities.ts'
+import { isTrialPage, updateHistoryState } from '../../storage/history-entry.ts'
 import { loadSeat, parseSeatHash } from '../../storage/seats.ts'
 import { texts } from '#text/identity'
 import { Button } from '../controls.tsx'
@@ -46,7 +47,7 @@ function ask(title: string, note: string, yes: string, no: string): Promise<bool
   })
 }
 
-/** Signs in with a token, asking first if that replaces another student. Returns false if it could not be stored. */
+/** Signs in with a token, asking first if that replaces another student. Returns false if it was not stored. */
 async function signIn(code: string, token: string): Promise<boolean> {
   const held = loadSeat(code)
   const heldToken = held?.token ?? null
@@ -59,6 +60,10 @@ async function signIn(code: string, token: string): Promise<boolean> {
   if (!own.ok) {
     const note = own.isTransient === true || own.isNotFound ? own.reason : t.invalid
     return (await ask(t.failedTitle, note, t.retry, t.skip)) ? signIn(code, token) : true
+  }
+  if (own.value.isTrial) {
+    updateHistoryState({ isTrial: true })
+    return false
   }
   // The name comes from the server, because the author of the URL chooses the one in it.
   const { id, name } = own.value.student
@@ -82,7 +87,7 @@ async function signIn(code: string, token: string): Promise<boolean> {
 
 /**
  * Signs in with the token in the URL's fragment, if there is one. Call it before rendering the page. The token stays in
- * the history entry only if the browser cannot store it.
+ * the history entry only if the browser cannot store it, or it is the trial student's.
  */
 export async function signInFromUrl(code: string | null | undefined): Promise<void> {
   const token = parseSeatHash(takeUrlCredential())?.token ?? null
@@ -93,4 +98,5 @@ export async function signInFromUrl(code: string | null | undefined): Promise<vo
 }
 
 /** Tells a student who has just opened their link that the browser's history keeps it. */
-export const SignInNotice = () => wasOpenedByLink && <Notice kind="info">{common.signOut.signInNote}</Notice>
+export const SignInNotice = () =>
+  wasOpenedByLink && !isTrialPage() && <Notice kind="info">{common.signOut.signInNote}</Notice>

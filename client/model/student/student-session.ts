@@ -29,7 +29,7 @@ import { createStudentModel } from './student.ts'
 import type { StudentModel } from './student.ts'
 import type { StudentRound } from './student-round.ts'
 import { texts } from '#text/play'
-import { getHistoryState, updateHistoryState, replaceUrl } from '../../storage/history-entry.ts'
+import { getHistoryState, isTrialPage, updateHistoryState, replaceUrl } from '../../storage/history-entry.ts'
 import { deleteStudentWork } from '../../storage/student-data.ts'
 import { setTabItem } from '../../storage/tab-storage.ts'
 import { setUrlCredential, takeUrlCredential } from '../../storage/url-credential.ts'
@@ -198,6 +198,7 @@ export function applyTheme({ theme }: Pick<StudentSession, 'theme'>): void {
  * and with two seats in one browser. It omits a saved personal link, to which the next user could go back.
  */
 async function rememberSeat(code: string, seat: { name: string; token: string }, isListed: boolean): Promise<void> {
+  if (isTrialPage()) return
   const heldToken = loadSeat(code)?.token ?? null
   const isFirstJoin = getHistoryState().seat !== seat.token
   const isFromUrl = parseSeatHash(takeUrlCredential())?.token === seat.token

@@ -24,6 +24,7 @@ import { CoachButton } from '../../screens/coach/use-coach.tsx'
 import type { CoachControl } from '../../screens/coach/use-coach.tsx'
 import { preload } from '../../loader/lazy-import.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
+import { isTrialPage } from '../../storage/history-entry.ts'
 import type { LobbyView } from '../../room/lobby-view.ts'
 import { GlossaryRegion, GlossaryText, GlossaryTooltip } from '../../screens/round/glossary-text.tsx'
 import { ScreenGuide, RuleList } from '../../screens/round/drawers.tsx'
@@ -122,7 +123,8 @@ export function Lobby({ game, lobby, coach, work }: LobbyProps) {
   const place = game.seating.value
   const mission = getMissionIfLoaded(lobby.missionId)
   // Between lessons, a student who is here alone has come for homework, and a table number would expire.
-  const isTableDue = place !== null && place.own.table === undefined && (!lobby.isBetweenLessons || lobby.here > 1)
+  const isTableDue =
+    !isTrialPage() && place !== null && place.own.table === undefined && (!lobby.isBetweenLessons || lobby.here > 1)
   return (
     <div class="play">
       <PlayTopBar game={game}>
@@ -140,7 +142,7 @@ export function Lobby({ game, lobby, coach, work }: LobbyProps) {
                 <span>{texts[lobby.isBetweenLessons ? 'betweenLessons' : 'meet']({ name: game.name.value })}</span>
                 {place === null ? texts.noSeat : texts.youAre({ node: place.node })}
               </h1>
-              <TableForm game={game} isDue={isTableDue} />
+              {!isTrialPage() && <TableForm game={game} isDue={isTableDue} />}
             </div>
             <div class="meet-node">
               <NodeGlyph
@@ -281,7 +283,7 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
         )}
       </main>
       <WaitingFooter game={game} note={texts.instructorStarts}>
-        {place !== null && <TableLink game={game} />}
+        {place !== null && !isTrialPage() && <TableLink game={game} />}
       </WaitingFooter>
       <DisconnectedBanner game={game} />
       <GlossaryTooltip />

@@ -8,6 +8,7 @@ import { describeRequestFailure } from '#shared/describe/refusals.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { LinkButton, DialogButton, Form } from '../../components/index.ts'
 import { Button } from '../../components/controls.tsx'
+import { isTrialPage } from '../../storage/history-entry.ts'
 import type { LobbySeat } from '../../room/lobby-view.ts'
 
 /** Lists seats with their nodes and the names of their students. */
@@ -53,16 +54,18 @@ export function WaitingFooter({ game, note, children }: WaitingFooterProps) {
     <footer class="mates">
       {children}
       <p class="mates-note" role="status">
-        <b>{note}</b>
-        <span>
-          {game.isListed.value ? (
-            texts.changeLaptopByLink
-          ) : (
-            <LinkButton opensDialog onClick={() => setLinkOpen(true)}>
-              {texts.seatLink.open}
-            </LinkButton>
-          )}
-        </span>
+        <b>{isTrialPage() ? texts.trial.next : note}</b>
+        {!isTrialPage() && (
+          <span>
+            {game.isListed.value ? (
+              texts.changeLaptopByLink
+            ) : (
+              <LinkButton opensDialog onClick={() => setLinkOpen(true)}>
+                {texts.seatLink.open}
+              </LinkButton>
+            )}
+          </span>
+        )}
       </p>
       {isLinkOpen && module !== null && <module.SeatLinkDialog game={game} onClose={() => setLinkOpen(false)} />}
     </footer>

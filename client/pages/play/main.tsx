@@ -23,6 +23,8 @@ function play(seat: SavedSeat | null): void {
 }
 
 if (!isClassCode(code)) play(null)
+else if (new URLSearchParams(location.search).has('trial'))
+  void import('./trial.tsx').then(({ startTrial }) => startTrial(code, play))
 // A name without a token requests a new seat only if this browser has none stored, or if the student chose "I am
 // somebody else" in this tab.
 else if (urlSeat === null || urlSeat.token === null)

@@ -26,6 +26,7 @@ import { DisconnectedBanner, PlayTopBar } from '../../screens/round/top-bar.tsx'
 import { usePreloadDebrief } from '../../screens/debrief/load.ts'
 import { pathTo } from '../../navigation/paths.ts'
 import { playUrl } from '../../navigation/seat-urls.ts'
+import { isTrialPage } from '../../storage/history-entry.ts'
 import { loadSeat } from '../../storage/seats.ts'
 import { SignOutButton } from '../../components/identity/sign-out.tsx'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
@@ -45,6 +46,12 @@ function JoinRefused({ game, work }: ScreenProps) {
   const joinAgainQuery = isSavedSeatRefused ? '&new' : ''
   // The page does not urge a student who was removed or signed out to join under a new name.
   const shouldJoinAgain = reason === 'malformed' || reason === 'full'
+  const needsReload =
+    isTrialPage() ||
+    reason === 'replaced' ||
+    reason === 'notAdmitted' ||
+    reason === 'linkClosed' ||
+    reason === 'storage'
   if (namesake !== null) return <namesake.NamesakeQuestion game={game} />
   return (
     <FogPanel>
@@ -53,7 +60,7 @@ function JoinRefused({ game, work }: ScreenProps) {
         <h1>{reason === 'storage' ? common.link.refused : game.link.refusal.value}</h1>
         {reason === 'storage' && <p>{game.link.refusal.value}</p>}
         {reason === 'full' && <JoinAfterRound code={game.code} />}
-        {reason === 'replaced' || reason === 'notAdmitted' || reason === 'linkClosed' || reason === 'storage' ? (
+        {needsReload ? (
           <Button kind="primary" onClick={() => location.reload()}>
             {reason === 'replaced' ? texts.playHere : texts.secondSeat.again}
           </Button>

@@ -12,6 +12,7 @@ export const REMOVAL_REASONS = {
   merged: { code: 'unavailable' },
   removed: { code: 'removed' },
   evicted: { code: 'evicted' },
+  trialEnded: { code: 'trial-ended' },
 } as const
 
 /**

@@ -2,6 +2,7 @@ import { backlogOf } from '#shared/analysis/decisions/pending-tasks.ts'
 import type { Backlog } from '#shared/analysis/decisions/pending-tasks.ts'
 import { awaitedMilestone } from '#shared/chaos/awaited-milestone.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
+import { isInTrial } from '#shared/classroom/trial-student.ts'
 import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
 import type { IdleSeat, MessagesToClient } from '#shared/wire/messages.ts'
 import type { Round } from '../../round/round.ts'
@@ -44,7 +45,7 @@ interface IdleState {
 }
 const NOTHING_PENDING: Backlog = { messages: 0, requests: 0, rule: null }
 
-type Dependencies = Pick<ClassContext, 'record' | 'round' | 'connections'> & { readonly seats: Seats }
+type Dependencies = Pick<ClassContext, 'record' | 'round' | 'connections' | 'connectedIds'> & { readonly seats: Seats }
 
 /**
  * Detects students who are connected and have a pending decision but do not act. Three of them stall a cluster of five,
@@ -67,7 +68,8 @@ export class IdleStudents {
     if (round?.running === true && elapsedMs < CHECK_GAP_MS_MIN) return
     this.#lastCheckMs = wallMs
     if (record.phase !== 'round' || round === null) return this.clear()
-    if (round.running) {
+    // Whoever plays the trial student also watches the instructor view, and holds up no classmate.
+    if (round.running && !isInTrial(record, this.#context.connectedIds)) {
       for (const id of this.#idle.keys()) if (!connections.students.has(id)) this.#idle.delete(id)
       for (const id of connections.students.keys()) round.share.run(() => this.#checkStudent(id, round, elapsedMs))
     }

@@ -2,12 +2,16 @@
 
 import { moveStudent, seatOf } from '#shared/classroom/seats.ts'
 import type { SeatLocation } from '#shared/classroom/seats.ts'
+import { removeStudents } from '#shared/classroom/students.ts'
+import { findTrialStudent } from '#shared/classroom/trial-student.ts'
+import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
 import type { ServerError } from '#shared/wire/errors.ts'
 import { withoutNotes } from '#shared/lesson/markup/notes.ts'
 import { StoreError } from '../../store/types.ts'
 import { applyChange } from './apply-change.ts'
 import type { ClassContext } from '../context.ts'
+import type { REMOVAL_REASONS } from '../attendance/connections.ts'
 import type { Newcomers } from '../attendance/newcomers.ts'
 import type { Seats } from '../attendance/seats.ts'
 
@@ -15,7 +19,7 @@ export interface RosterContext extends ClassContext {
   readonly seats: Seats
   readonly newcomers: Newcomers
   /** Disconnects students who have been removed from the roster. */
-  disconnectStudents(ids: readonly string[]): void
+  disconnectStudents(ids: readonly string[], why?: keyof typeof REMOVAL_REASONS): void
 }
 
 /**
@@ -26,11 +30,24 @@ export async function cleanUpRemoved(
   context: RosterContext,
   before: ClassRecord,
   ids: readonly string[],
+  why?: keyof typeof REMOVAL_REASONS,
 ): Promise<void> {
   // Disconnect all of them before the first `await`, so that a failed write cannot leave any connected.
-  context.disconnectStudents(ids)
+  context.disconnectStudents(ids, why)
   const vacated = ids.flatMap(id => seatOf(before, id) ?? [])
   await reassignSeats(context, vacated).finally(() => deleteOrphanedWork(context))
+}
+
+/** Removes the trial student, unless it is the student who has just connected. The next join retries a failed write. */
+export async function endTrial(context: RosterContext, connectedId: string): Promise<void> {
+  const id = findTrialStudent(context.record)?.id
+  if (id === undefined || id === connectedId) return
+  let before = context.record
+  const { ok } = await context.recordStore.change(record => {
+    before = record
+    return acceptChange(removeStudents(record, [id]))
+  })
+  if (ok) await cleanUpRemoved(context, before, [id], 'trialEnded')
 }
 
 async function reassignSeats(context: RosterContext, vacated: readonly SeatLocation[]): Promise<void> {

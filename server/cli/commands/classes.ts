@@ -78,7 +78,11 @@ export const defineClasses: CommandDefinition = (command, finish) => {
 /** A server checks the epochs of its classes every second. The rest is margin. */
 const SERVER_NOTICES_MS = scaleTimeout(2_000)
 
-const bodySchema = z.object({ title: z.string(), phase: z.string(), students: z.array(z.unknown()) })
+const bodySchema = z.object({
+  title: z.string(),
+  phase: z.string(),
+  students: z.array(z.object({ isTrial: z.boolean().optional() })),
+})
 
 /** Returns the listed fields of a class record, or null if it was erased or cannot be read. */
 function readBody({ bodyJson }: ClassListing): z.infer<typeof bodySchema> | null {
@@ -107,7 +111,7 @@ function formatClasses(listings: readonly ClassListing[]): string[] {
       body?.title ?? '-',
       formatDate(listing.createdAtMs),
       formatDate(listing.usedAtMs),
-      String(body?.students.length ?? 0),
+      String(body?.students.filter(({ isTrial }) => !isTrial).length ?? 0),
       String(listing.submissions),
       formatMb(listing.bytes),
       describeState(listing, body?.phase),

@@ -7,6 +7,7 @@ import { setRoundCounted } from '#shared/classroom/counted-rounds.ts'
 import { suggestedHomeworkOf } from '#shared/lesson/plans/ending.ts'
 import { roundNumberOf } from '#shared/classroom/practice.ts'
 import { toRoster } from '#shared/classroom/students.ts'
+import { realStudentsOf } from '#shared/classroom/trial-student.ts'
 import { refreshMistakesSlide } from '#shared/lesson/plans/transitions.ts'
 import {
   parseEnrolment,
@@ -23,6 +24,7 @@ import {
   parseExercise,
   parseExerciseChange,
   parseGradingScale,
+  parseTrialStudent,
 } from '../../coursework/parse.ts'
 import { gradedIdsOf } from '#shared/wire/work.ts'
 import type { ClassWork, OwnWork, SubmittedPieceWithContent, PersonalLinks } from '#shared/wire/work.ts'
@@ -65,6 +67,10 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
     return workService.roster.enrolSelf(context, name, namesake)
   })
 
+  routers.instructor.post('/students/trial', async ({ context, requester, body }) =>
+    workService.roster.trialStudent(context, (await body(parseTrialStudent)).name, requester.coInstructorKey),
+  )
+
   routers.instructor.post('/list', async ({ context, requester, body }) => {
     await workService.roster.addToList(context, (await body(parseClassList)).people, requester.coInstructorKey)
   })
@@ -105,6 +111,7 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
       open,
       student,
       isListed,
+      ...(entry?.isTrial && { isTrial: true }),
       formerIds: entry === undefined ? [] : mergedTokensOf(entry).map(token => token.id),
       round: roundNumberOf(record, record.round),
       exercises: record.exercises ?? [],
@@ -133,7 +140,7 @@ export function workRoutes(router: Express, ports: RouteDependencies, replays: R
   routers.instructor.get('', async ({ context: { code, open, record } }): Promise<ClassWork> => {
     const rosterIds = new Set(record.students.map(({ id }) => id))
     // Anybody can add drafts, and only a record that predates `isLinkUsed` needs to know of them.
-    const isSubmittedOnly = !record.students.some(
+    const isSubmittedOnly = !realStudentsOf(record).some(
       student => hasPersonalLink(student) && student.isLinkUsed === undefined,
     )
     const rows = (await store.listWork(code, null, isSubmittedOnly)).filter(({ student }) => rosterIds.has(student))
@@ -240,7 +247,7 @@ function homeworkRoutes(routers: WorkRouters, roster: Roster, ports: RouteDepend
   routers.instructor.get('/homework/:exercise/passes', ({ context: { record }, exercise: id }): HomeworkPasses => {
     const exercise = requireExercise(record, id)
     return Object.fromEntries(
-      record.students
+      realStudentsOf(record)
         .filter(student => isAdmitted(record, student))
         .map(student => [student.id, validTokensOf(student).map(token => derivePass(record, token, exercise))]),
     )

@@ -26,6 +26,34 @@ describe("the instructor's lobby", () => {
     return { ...created, view, startedPlan }
   }
 
+  test('offers Join as a student only while it is empty, also in a running lesson', async () => {
+    const { view, command, join } = await openLobby()
+    await command({ kind: 'session', plan: firstLesson })
+    await view.findByRole('button', { name: texts.activities.change })
+    await view.findByRole('link', { name: texts.lobby.joinAsStudent })
+    await join()
+    await view.waitForNone('.trial-offer')
+  })
+
+  test('proposes a single round to the trial student', async () => {
+    const { view, joinAsTrial } = await openLobby()
+    await joinAsTrial()
+    await view.find('.activity.is-chosen', texts.activities.single[0])
+  })
+
+  test("sends a browser without the instructor's key from the trial's address to the join page", async () => {
+    const { code } = await openClass(site)
+    const tab = await site.visit(`/play?code=${code}&trial`)
+    await tab.findByLabelText(/Your name/)
+  })
+
+  test("does not sign a browser in as the trial student on that student's worksheets", async () => {
+    const { code, joinAsTrial } = await openClass(site)
+    const tab = await site.visit(`/sheet?class=${code}#name=Trial&seat=${await joinAsTrial()}`)
+    await tab.findAllByText(/Trial student/)
+    expect(tab.window.localStorage.getItem(`netsplit-seat-${code}`)).toBeNull()
+  })
+
   test('renames a student after a click on the name', async () => {
     const { view } = await openLobby(2)
     await view.user.click(view.getByText('Student 2'))

@@ -26,6 +26,16 @@ const { attention, bar } = viewText
 describe('the instructor view during a round', () => {
   const site = setUpSite()
 
+  test.each([
+    ['election', attention.correctBots],
+    ['byzantine', attention.loyalBots],
+  ])('says in %s what to expect of the bots, until a second student joins', async (mission, sentence) => {
+    const { view, code } = await openPausedRound(site, 1, mission)
+    await view.find('.round-headline p', sentence)
+    await joinAt(site.url, code, { role: 'student', name: 'Late' })
+    await view.waitForNone('.round-headline p', sentence)
+  })
+
   test('names who is away and who waits for a seat', async () => {
     const { view, code, students } = await openPausedRound(site, 5)
     await students[0]!.leave()

@@ -1,13 +1,14 @@
 // Steps that the page tests of the instructor view share.
 
 import type { InstructorCommand } from '#shared/wire/messages.ts'
+import type { StudentCredentials } from '#shared/wire/work.ts'
 import { texts as betweenText } from '#text/between-rounds'
 import { texts as labelText } from '#text/fault-labels'
 import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as frameText } from '#text/instructor-frame'
 import { texts as viewText } from '#text/instructor-view'
 import { closeLater } from '../../helpers/cleanup.ts'
-import { createTestClass, expectOk, startRound, until } from '../../server/harness/classroom.ts'
+import { createTestClass, expectOk, joinAt, startRound, until } from '../../server/harness/classroom.ts'
 import type { Site } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
 
@@ -35,6 +36,18 @@ export function withPages(site: Site, created: TestClass) {
     openView: () => site.visit(`/instructor#${code}.${secret}`),
     openProjector: async () =>
       site.visit(`/projector#${code}.${(await instructor.first('instructorWelcome')).links?.projector}`),
+    /** Connects the trial student through the SDK, and returns its token. */
+    async joinAsTrial(): Promise<string> {
+      const name = 'Trial student'
+      const response = await fetch(`${site.url}/api/classes/${code}/work/students/trial`, {
+        method: 'POST',
+        headers: { authorization: `Bearer ${secret}`, 'content-type': 'application/json' },
+        body: JSON.stringify({ name }),
+      })
+      const { token } = (await response.json()) as StudentCredentials
+      await joinAt(site.url, code, { role: 'student', name, token })
+      return token
+    },
     /** Joins as a student, and waits for the lobby. */
     async join(name = 'Brisk Otter'): Promise<Tab> {
       const tab = await site.visit(`/play?code=${code}#name=${encodeURIComponent(name)}`)

@@ -130,6 +130,7 @@ function currentPrompt(
   const planned = running === null ? '' : currentGuidance(running).talkingPoints
   if (planned !== '') return say(planned)
   const part = currentResultPart(lobby)
+  if (part === 'chart' && lobby.isInTrial) return { kind: 'note', text: texts.trialReplay }
   if (part !== null) return say(texts.say[part])
   return say(lobby.shown === undefined ? texts.say.briefing : texts.say.slide)
 }

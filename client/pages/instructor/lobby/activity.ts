@@ -32,8 +32,9 @@ export function chooseActivity(activity: Activity): void {
   choice.value = activity
 }
 
-/** Returns the instructor's choice. The default is the first lesson, until the class has played. */
-export const chosenActivity = (lobby: LobbyView): Activity => choice.value ?? (lobby.round === 0 ? 'first' : 'single')
+/** Returns the instructor's choice. The default is the first lesson, unless the class has played or is a trial. */
+export const chosenActivity = (lobby: LobbyView): Activity =>
+  choice.value ?? (lobby.round === 0 && !lobby.isInTrial ? 'first' : 'single')
 
 /** Returns the lesson plan of an activity, or null for a single round. */
 export function planOf(activity: Activity, lobby: LobbyView): LessonPlan | null {

@@ -2,7 +2,7 @@ import { useId } from 'preact/hooks'
 import { AddressNotice } from '../../../components/class/address-notice.tsx'
 import { copyText } from '../../../components/copy-text.ts'
 import { StorageWarning } from '../../../components/class/saved-class-list.tsx'
-import { Button, formatClassCode, QrCode, LinkButton } from '../../../components/index.ts'
+import { Button, formatClassCode, QrCode, LinkButton, NewTabLink } from '../../../components/index.ts'
 import { getJoinBaseUrl, joinUrl, stripProtocol } from '../../../api/origins.ts'
 import { Emphasis } from '../../../components/emphasis.tsx'
 import { texts } from '#text/instructor'
@@ -15,6 +15,7 @@ import { BetweenRoundsDrawer } from '../between-rounds/drawer.tsx'
 import { ClassMenu, ProjectorLink } from '../class/class-actions.tsx'
 import { ClassLinkReminder } from '../class/share.tsx'
 import { InstructorFrame, IsolatedPanels } from '../frame/frame.tsx'
+import type { Prompt } from '../frame/frame.tsx'
 import { HomeButton, EndLessonButton } from '../home/home-switch.tsx'
 import { currentGuidance, planNameAndLength } from '../lesson/names.ts'
 import { useNavigation } from '../lesson/navigation.ts'
@@ -27,6 +28,9 @@ import type { Activity } from './activity.ts'
 import { useSavedLessons } from '../lesson/saved-lessons.ts'
 import { Seating } from './seating.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
+import { trialUrl } from '../../../navigation/seat-urls.ts'
+import { isDemo } from '../../../navigation/sign-out.ts'
+import { findSavedClass } from '../../../storage/saved-classes.ts'
 import './lobby.css'
 
 /** The page while students join: how to join, who is here, and what to run. */
@@ -41,13 +45,7 @@ export function LobbyPage({ session, lobby }: SessionProps) {
       topRight={lobby.round > 0 && <HomeButton />}
       advanced={<BetweenRoundsDrawer {...props} played={played} isInLobby />}
       previewedPlan={chosenPlan(lobby)}
-      prompt={{
-        kind: 'say',
-        text:
-          running && lobby.shortLessonTopic
-            ? currentGuidance(running).talkingPoints
-            : texts.lobby.say({ nodes: lobby.clusterSize }),
-      }}
+      prompt={promptOf(props)}
       action={next}
       back={back}
     >
@@ -66,6 +64,13 @@ export function LobbyPage({ session, lobby }: SessionProps) {
       {session.links.value !== null && <ClassLinkReminder session={session} when="has-work" />}
     </InstructorFrame>
   )
+}
+
+function promptOf({ session, lobby }: SessionProps): Prompt {
+  const running = session.runningPlan.value
+  if (running && lobby.shortLessonTopic) return { kind: 'say', text: currentGuidance(running).talkingPoints }
+  if (lobby.isInTrial && (running ?? chosenPlan(lobby)) === null) return { kind: 'note', text: texts.lobby.trialNext }
+  return { kind: 'say', text: texts.lobby.say({ nodes: lobby.clusterSize }) }
 }
 
 function JoinPanel({ session }: { session: InstructorSession }) {
@@ -100,16 +105,27 @@ function JoinPanel({ session }: { session: InstructorSession }) {
 
 function Roster({ session, lobby }: SessionProps) {
   const { admission = 'open' } = lobby
-  const hint = lobby.here === 0 ? texts.lobby.empty : texts.lobby.bots
+  const openHint = lobby.here === 0 ? texts.lobby.empty : texts.lobby.bots
+  const hint = admission === 'open' ? openHint : texts.roster.admission[admission]
+  // The new tab needs the key that this browser has saved.
+  const offersTrial = lobby.here === 0 && !isDemo() && findSavedClass(session.code) !== undefined
   return (
     <section class="roster" aria-label={texts.roster.label}>
       <header>
         <h2>{texts.roster.joined({ students: lobby.here })}</h2>
-        <p>{admission === 'open' ? hint : texts.roster.admission[admission]}</p>
+        <p>{lobby.isInTrial ? texts.lobby.trial : hint}</p>
         <LinkButton opensDialog onClick={() => (session.sheet.value = 'people')}>
           {texts.roster.manage}
         </LinkButton>
       </header>
+      {offersTrial && (
+        <p class="trial-offer">
+          <NewTabLink class="button button-plain" href={trialUrl(session.code)}>
+            {texts.lobby.joinAsStudent}
+          </NewTabLink>
+          <span class="quiet">{texts.lobby.joinNote}</span>
+        </p>
+      )}
       <Seating session={session} lobby={lobby} />
     </section>
   )

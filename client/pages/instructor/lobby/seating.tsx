@@ -17,7 +17,7 @@ export function Seating({ session, lobby }: SessionProps) {
             <p
               key={node}
               class={student === '' ? 'seating-bot' : 'seating-student'}
-              onClick={() => student !== '' && manageStudent(session, student)}
+              onClick={() => student !== '' && !lobby.isInTrial && manageStudent(session, student)}
             >
               <NodeGlyph
                 glyph={node}

@@ -63,6 +63,7 @@ export function Headline({ session, lobby }: SessionProps) {
   const isExplained = first?.kind === 'violation' && first.cluster === selectedCluster(session)?.cluster
   const inNeed = others.filter(({ kind }) => kind !== 'violation')
   const second = inNeed.find(({ cluster }) => cluster === selectedCluster(session)?.cluster) ?? inNeed[0]
+  const botsNote = obstacle === null && second === undefined ? describeBots({ session, lobby }, mission) : null
   const { title, details } =
     first === undefined
       ? (obstacle ?? describeClassStatus({ session, lobby }))
@@ -74,6 +75,7 @@ export function Headline({ session, lobby }: SessionProps) {
     <section class="round-headline" aria-label={texts.label}>
       <h2>{title}</h2>
       <p>{details}</p>
+      {botsNote !== null && <p>{botsNote}</p>}
       {second !== undefined && (
         <p>
           <b>{formatHeadline(second, mission)}.</b> {formatAdviceWithTables(second, mission, lobby)}
@@ -92,6 +94,18 @@ function describeObstacle({ session, lobby }: SessionProps) {
   if (session.classView.value?.isServerOverloaded !== true) return null
   const canSlowDown = SPEEDS.some(speed => speed < lobby.speed)
   return { title: texts.overloaded, details: canSlowDown ? texts.overloadedAdvice : texts.overloadedAtLowestSpeed }
+}
+
+/**
+ * Explains why a student who is alone in the selected cluster has seen no violation. A fault or a setting that breaks
+ * the protocol's assumptions can cause one too, so the text does not claim that it takes a mistake.
+ */
+function describeBots({ session, lobby }: SessionProps, mission: Mission): string | null {
+  const cluster = selectedCluster(session)
+  if (cluster === null || cluster.firstUnsafeMs !== null) return null
+  if (lobby.clusters[cluster.cluster]?.seats.filter(({ here }) => here).length !== 1) return null
+  const bots = mission.setup.secretRoles === undefined ? texts.correctBots : texts.loyalBots
+  return lobby.isInTrial ? `${bots} ${texts.ownMistake}` : bots
 }
 
 /** Sums up what is not urgent: earlier violations, and single students who are idle, away or waiting. */
