@@ -163,7 +163,7 @@ describe('IdleStudents', () => {
     const [startStandIn, sendToInstructors] = [vi.fn(), vi.fn()]
     const idle = new IdleStudents(
       partial({
-        record: { phase: 'round', clusters: [{ seats: ['ada'] }] },
+        record: { phase: 'round', students: [], clusters: [{ seats: ['ada'] }] },
         round: {
           running: true,
           share: { run: task => task() },

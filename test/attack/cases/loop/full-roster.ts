@@ -102,6 +102,8 @@ async function measureRequests(server: TargetServer, size: typeof FULL_ROSTER) {
     stalls.set(name, (await server.health()).stallCpuMs)
   }
   await until('the typed names to be gone', () => instructor.lobby.here === 0)
+  await work(secret, 'POST', '/students/trial', { name: COSTLY_NAME })
+  stalls.set('add the trial student', (await server.health()).stallCpuMs)
   return { costs, stalls }
 }
 
