@@ -9,7 +9,7 @@ type TabStorageKey =
   | 'seen-answer'
   | 'session-link'
   | 'one-screen'
-  | 'paused-vote'
+  | 'round-questions'
   | 'somebody-else'
   | 'typing-row'
 

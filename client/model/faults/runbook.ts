@@ -59,7 +59,7 @@ const selectsByLeader = ({ params }: PlannedFault): boolean =>
     .some(selector => typeof selector === 'string' && /leader|other/.test(selector))
 
 /** Returns the cues that have come up in a cluster, the earliest first. */
-function reachedCues(runbook: Runbook, played: PlayedFaults): ReachedCue[] {
+export function reachedCues(runbook: Runbook, played: PlayedFaults): ReachedCue[] {
   const reached: ReachedCue[] = []
   for (const { step, id, start, end } of cuedSteps(runbook)) {
     const fault = faultOfStep(played, id, step)

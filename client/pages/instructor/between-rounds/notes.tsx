@@ -29,7 +29,8 @@ import type { ProjectedChallenge } from '../lesson/challenge.ts'
 import { currentGuidance } from '../lesson/names.ts'
 import { currentResultPart, storyChoices } from '../lesson/navigation.ts'
 import type { Navigation } from '../lesson/navigation.ts'
-import { pausedVoteOf, wasPausedVoteAsked } from '../lesson/votes.ts'
+import { questionStatus } from '../lesson/round-questions.ts'
+import { hasPausedVote, pausedVoteOf } from '../lesson/votes.ts'
 import { useDescribedQuestion } from '../lesson/puzzle.ts'
 import { formatStepTimeLeft } from '../lesson/strip.tsx'
 import { OwnFaultsField, describeFaultPlan } from '../setup/setup.tsx'
@@ -89,7 +90,7 @@ export function Notes(props: SessionProps & Pick<Navigation, 'played' | 'challen
   const activity = running === null ? '' : currentGuidance(running).students
   const slideKind = lobby.shown?.slide.kind
   const cue = running && cueAt(running.plan, running.at)
-  const isAnswerDue = currentResultPart(lobby) === 'answer' && wasPausedVoteAsked(lobby)
+  const isAnswerDue = currentResultPart(lobby) === 'answer' && running !== null && hasPausedVote(running)
   const pausedVote = isAnswerDue && played && pausedVoteOf(played.mission)
   const skipButton = skip !== null && <LinkButton onClick={skip.run}>{skip.label}</LinkButton>
   return (
@@ -141,7 +142,7 @@ export function Notes(props: SessionProps & Pick<Navigation, 'played' | 'challen
         </div>
       )}
       {card !== null && <IfYouHear replies={card.commonResponses} />}
-      {pausedVote && (
+      {pausedVote && questionStatus(lobby, pausedVote.question) === 'asked' && (
         <Note title={lessonPlanText.notes.pausedVote} text={`${pausedVote.question} ${pausedVote.answer}`} />
       )}
       {voted?.vote && <IfYouHear replies={repliesTo(voted.vote)} />}

@@ -11,6 +11,7 @@ import { ClassLinkReminder } from '../class/share.tsx'
 import type { Prompt } from '../frame/frame.tsx'
 import { InstructorFrame, IsolatedPanels } from '../frame/frame.tsx'
 import { EndLessonButton, HomeButton } from '../home/home-switch.tsx'
+import { AskButton } from '../lesson/poll/ask-button.tsx'
 import { currentAdvice } from '../lesson/poll/vote-state.tsx'
 import { Seating } from '../lobby/seating.tsx'
 import type { ProjectedChallenge } from '../lesson/challenge.ts'
@@ -40,6 +41,7 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
       topRight={
         <>
           <LessonClock session={session} />
+          {isDebrief && <AskButton {...props} />}
           <EndLessonButton session={session} />
           <HomeButton />
         </>

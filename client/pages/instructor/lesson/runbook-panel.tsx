@@ -3,7 +3,7 @@ import { expandChosenPlan } from '#shared/chaos/repeat-plan.ts'
 import type { PlanStep } from '#shared/sim/model/plan.ts'
 import { minutesToSimulatedMs } from '#shared/classroom/round-length.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
-import { currentCue, plannedCues, questionTimeMs } from '../../../model/faults/runbook.ts'
+import { currentCue, plannedCues, questionTimeMs, reachedCues } from '../../../model/faults/runbook.ts'
 import type { PlayedFaults, Runbook } from '../../../model/faults/runbook.ts'
 import { texts } from '#text/lesson-controls'
 import { upcomingSteps } from '../faults/plan-draft.ts'
@@ -69,7 +69,12 @@ export function currentRunbookState(session: InstructorSession, lobby: LobbyView
   const current = currentCue(runbook, played)
   return {
     cue: current?.cue,
-    cueAgeMs: nowMs - (current?.atMs ?? nowMs),
+    /** All cues that have come up, the earliest first. */
+    cueAges: reachedCues(runbook, played).map(({ cue, atMs }) => ({
+      cue,
+      ageMs: nowMs - atMs,
+      isCurrent: cue === current?.cue && atMs === current.atMs,
+    })),
     /** Negative until a lesson's question comes up. If the round will not bring it up, it does so halfway through. */
     questionAgeMs: (question: string): number =>
       nowMs - (questionTimeMs(runbook, played, question) ?? lobby.durationMs / 2),

@@ -4,8 +4,6 @@ import { cueAt, roundCueAt } from '#shared/lesson/plans/cues.ts'
 import { missionQuestions } from '#shared/lesson/questions/mission-questions.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { SessionProps } from '../state/session.ts'
-import { getTabItem, setTabItem } from '../../../storage/tab-storage.ts'
-import type { LobbyView } from '../../../room/lobby-view.ts'
 
 /** Keys of the cues (items of the lesson plan) whose poll has already run on this page. */
 const votedCues = signal<readonly string[]>([])
@@ -41,13 +39,3 @@ export function pausedVoteOf(mission: Mission): { question: string; answer: stri
   const { text, options, correctAnswer } = prepared
   return { question: text, answer: correctAnswer ? `${options[correctAnswer.option]}. ${correctAnswer.why}` : '' }
 }
-
-const roundKey = ({ code, round }: LobbyView): string => `${code} ${round}`
-
-/** Records that the planned question has been asked in the current round. */
-export function markPausedVoteAsked(lobby: LobbyView): void {
-  setTabItem('paused-vote', roundKey(lobby))
-}
-
-/** Returns whether the planned question was asked in the round that is being played or was played last. */
-export const wasPausedVoteAsked = (lobby: LobbyView): boolean => getTabItem('paused-vote') === roundKey(lobby)

@@ -3,9 +3,9 @@ import { SPEEDS } from '#shared/wire/messages.ts'
 import { Button } from '../../../components/index.ts'
 import { formatNumber } from '../../../model/faults/form.ts'
 import { texts as all } from '#text/instructor-view'
-import { texts as voteTexts } from '#text/vote'
 import { Menu } from '../../../components/menu.tsx'
 import type { NavAction } from '../lesson/navigation.ts'
+import { AskButton } from '../lesson/poll/ask-button.tsx'
 import { selectedCluster, subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { formatTimeLeft } from '../../../room/lobby-view.ts'
@@ -36,9 +36,7 @@ export function TimeControls({ session, lobby }: SessionProps) {
   return (
     <>
       <TimeLeft session={session} lobby={lobby} />
-      <Button icon="speech" opensDialog onClick={() => (session.sheet.value = 'ask')}>
-        {session.question.value === null ? voteTexts.key : voteTexts.voteButton}
-      </Button>
+      <AskButton session={session} lobby={lobby} />
       <Menu label={texts.speed({ times: formatNumber(lobby.speed) })}>
         {SPEEDS.map(speed => (
           <Button

@@ -45,8 +45,6 @@ export class InstructorRound {
   readonly inspectedNode = signal<MessagesToClient['looked'] | null>(null)
   /** Students who are leaving messages or requests unhandled. */
   readonly idle = signal<readonly IdleSeat[]>([])
-  /** The texts of the questions that were asked or skipped, which are no longer due. */
-  readonly settledQuestions = new Set<string>()
   /** Index of the selected cluster. */
   readonly selected = signal(0)
   /** The settings last chosen in the fault form, by fault type. A null duration means until healed. */

@@ -15,6 +15,7 @@ import { selectedCluster } from '../../state/session.ts'
 import { useLoaded } from '../../../../components/hooks/use-loaded.ts'
 import { headlineOf } from '../names.ts'
 import { canBeAsked, EMPTY_QUESTION, withoutEmptyOptions } from '../material/parts.tsx'
+import { missedQuestions } from '../round-questions.ts'
 import { currentRunbookState } from '../runbook-panel.tsx'
 import { InstructorText } from '../../../../components/slides/instructor-text.tsx'
 import { CorrectAnswerField } from './correct-answer-field.tsx'
@@ -27,7 +28,7 @@ const t = texts.poll
 /** Text of the question that the poll form opens with, or '' for the first preset. */
 const initialQuestion = signal('')
 
-/** Opens the poll dialog outside a round, with `question` in its form. */
+/** Opens the poll dialog. Outside a round its form starts with `question`, and in one with a missed or due one. */
 export function openPoll(session: InstructorSession, question = ''): void {
   initialQuestion.value = question
   session.sheet.value = 'ask'
@@ -82,7 +83,10 @@ function preparedQuestions(session: InstructorSession): QuestionCue[] {
 /** Form for polling the class with a prepared question or a new one. `initialText` selects the one to start with. */
 function PollForm({ session, lobby }: SessionProps) {
   const inRound = lobby.phase === 'round'
-  const initialText = inRound ? (currentRunbookState(session, lobby).cue?.question ?? '') : initialQuestion.value
+  const missed = missedQuestions({ session, lobby })
+  const initialText = inRound
+    ? (missed.at(-1) ?? currentRunbookState(session, lobby).cue?.question ?? '')
+    : initialQuestion.value
   const presets = preparedQuestions(session)
   // Two questions of a lesson may have the same text, so the list goes by index.
   const [presetIndex, setPresetIndex] = useState(
@@ -91,6 +95,8 @@ function PollForm({ session, lobby }: SessionProps) {
   const [question, setQuestion] = useState(presets[presetIndex] ?? { ...EMPTY_QUESTION, text: initialText })
   // Loaded on demand, because its preview needs the Markdown libraries.
   const editor = useLoaded(() => import('../material/question-editor.tsx'), [])
+  const nameOf = (text: string | undefined): string =>
+    text === undefined ? t.own : missed.includes(text) ? t.missed({ question: headlineOf(text) }) : headlineOf(text)
   const refusal = canBeAsked(question) ? null : t.needs
   const submit = (): void => {
     const { text, options, right } = withoutEmptyOptions(question)
@@ -104,7 +110,7 @@ function PollForm({ session, lobby }: SessionProps) {
           label={t.ready}
           value={presets[presetIndex]?.text === question.text ? presetIndex : -1}
           options={[-1, ...presets.keys()]}
-          nameOf={index => (presets[index] === undefined ? t.own : headlineOf(presets[index].text))}
+          nameOf={index => nameOf(presets[index]?.text)}
           onChange={index => {
             setPresetIndex(index)
             setQuestion(presets[index] ?? EMPTY_QUESTION)
