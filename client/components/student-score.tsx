@@ -41,20 +41,25 @@ export function ScoreSummary({ score: { percent, moves, stars, shortfall }, grad
   const isEarlier = isOfEarlierRule(moves)
   // The earlier rule also took unanswered cards for absence.
   const reasons = isEarlier ? resultText.shortfall : texts.shortfall
+  const number = (
+    <p class="score-number">
+      {texts.label} <b>{percent ?? '–'}</b>
+    </p>
+  )
   // Empty stars would read as a failure.
   if (shortfall === 'no-decisions')
     return (
       <div class="score-summary">
+        {number}
         <p class="score-counts">
-          <b>{resultText.shortfall[shortfall]}</b> <span>{texts.noCost}</span>
+          <b>{resultText.shortfall[shortfall]}</b>
         </p>
+        <p class="score-rule">{texts.noCost}</p>
       </div>
     )
   return (
     <div class="score-summary">
-      <p class="score-number">
-        {texts.label} <b>{percent ?? '–'}</b>
-      </p>
+      {number}
       <p class="score-counts">
         <b>{moves.right + moves.wrong === 0 ? texts.shortfall['no-answers'] : formatScoredMoves(moves)}</b>{' '}
         <span>

@@ -41,7 +41,7 @@ describe('ScoreSummary', () => {
   test('shows no empty stars to a student who had nothing to decide', () => {
     const moves = { right: 0, wrong: 0, unsafe: 0, late: 0 }
     expect(textOf({ score: { stars: 0, shortfall: 'no-decisions', percent: null, moves } })).toBe(
-      `${resultText.shortfall['no-decisions']} ${texts.noCost}`,
+      `Score – ${resultText.shortfall['no-decisions']} ${texts.noCost}`,
     )
   })
 
