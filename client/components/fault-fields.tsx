@@ -37,18 +37,6 @@ export function FaultParameterField(props: FaultParameterFieldProps) {
           onInput={onChange}
         />
       )
-    case 'choice':
-      return (
-        <label class="palette-field">
-          <span>{field.label}</span>
-          <Select
-            value={String(value)}
-            options={field.options}
-            nameOf={option => field.names?.[option] ?? option}
-            onChange={onChange}
-          />
-        </label>
-      )
   }
 }
 

@@ -34,7 +34,7 @@ const STREAMED_CLUSTERS_MAX = 12
  * updates take less CPU time than many small ones, on the server and in the page.
  */
 export const BACKGROUND_BATCH_MS = 2_000
-const URGENT_KINDS: ReadonlySet<Fact['kind']> = new Set(['violated', 'fault-started', 'fault-ended'])
+const URGENT_KINDS: ReadonlySet<Fact['kind']> = new Set(['violated', 'fault-started', 'fault-extended', 'fault-ended'])
 /** The send buffer above which background clusters wait. The history of a large round would overflow it. */
 const BACKGROUND_UNREAD_BYTES_MAX = 512 * 1024
 const UNREAD_RETRY_MS = 50
@@ -180,7 +180,7 @@ export class InstructorFeed {
     const isReusable = cluster.pace.running && !cluster.ended
     const result = (isReusable ? this.#results.get(cluster) : undefined) ?? cluster.result()
     this.#results.set(cluster, result)
-    return { result, incidents: this.#incidents[cluster.index]?.current ?? [] }
+    return { result, incidents: [], exposed: {}, ...this.#incidents[cluster.index]?.current }
   }
 
   #isInBackground({ index }: Cluster): boolean {
@@ -224,7 +224,7 @@ export class InstructorFeed {
   }
 
   #isBatchDue({ index, facts, plans, nowMs }: Cluster, cursor: Cursor): boolean {
-    if (cursor.plans !== plans || cursor.summary.incidents !== this.#incidents[index]?.current) return true
+    if (cursor.plans !== plans || cursor.summary.incidents !== this.#incidents[index]?.current.incidents) return true
     return facts
       .slice(cursor.next, cursor.next + FACTS_PER_MESSAGE)
       .some(({ kind, atMs }) => nowMs - atMs >= BACKGROUND_BATCH_MS || URGENT_KINDS.has(kind))
@@ -264,7 +264,7 @@ export class InstructorFeed {
     this.#incidents[cluster.index]?.update(this.#isInBackground(cluster))
     const summary = this.#summaryOf(cluster)
     const { result, incidents } = summary
-    if (incidents !== cursor.summary.incidents) send('clusterResult', { cluster: cluster.index, result, incidents })
+    if (incidents !== cursor.summary.incidents) send('clusterResult', { cluster: cluster.index, ...summary })
     else if (result !== cursor.summary.result) send('clusterResult', { cluster: cluster.index, result })
     cursor.summary = summary
     const facts = cluster.facts.slice(cursor.next, cursor.next + FACTS_PER_MESSAGE)

@@ -2,8 +2,9 @@
 // in short tasks, and no more often than the clock allows, however many mistakes the students make.
 
 import { isDeepStrictEqual, logger } from '#platform'
-import { isHarmful } from '#shared/analysis/incidents/ranking.ts'
-import type { Highlight } from '#shared/sim/model/incident.ts'
+import { findNewest, isHarmful } from '#shared/analysis/incidents/ranking.ts'
+import type { IncidentOutline } from '#shared/sim/model/incident.ts'
+import type { ClusterIncidents } from '#shared/wire/messages.ts'
 import { runSteps } from '../infra/loop-share.ts'
 import type { LoopShare } from '../infra/loop-share.ts'
 import type { Cluster } from './cluster/cluster.ts'
@@ -14,8 +15,8 @@ export const SEARCH_INTERVAL_MS = 5_000
 const BACKGROUND_SEARCH_INTERVAL_MS = 60_000
 
 export class LiveIncidents {
-  /** As in `ClusterSummary`. The array is replaced only after a change. */
-  current: readonly Highlight[] = []
+  /** It is replaced, with a new array of incidents, only after a change. */
+  current: ClusterIncidents = { incidents: [], exposed: {} }
   isSearching = false
   readonly #cluster: Cluster
   readonly #share: LoopShare
@@ -52,8 +53,14 @@ export class LiveIncidents {
   *#search(): Generator<void, void, void> {
     const { mission, results } = this.#cluster
     try {
-      const highlights = yield* results.incidents.highlightsInSteps(1, outline => isHarmful(mission, outline))
-      const found = highlights.map(incident => ({ ...incident, related: incident.related.slice(0, 1) }))
+      const filter = (outline: IncidentOutline): boolean => isHarmful(mission, outline)
+      const highlights = yield* results.incidents.highlightsInSteps(1, filter)
+      const exposed = yield* results.incidents.countExposedInSteps(filter)
+      const newest = findNewest(mission, results.incidents.outlines().filter(filter))
+      if (newest !== undefined && highlights.every(({ id }) => id !== newest.id))
+        highlights.push(results.incidents.highlightOf(newest))
+      const incidents = highlights.map(incident => ({ ...incident, related: incident.related.slice(0, 1) }))
+      const found = { incidents, exposed }
       if (!isDeepStrictEqual(found, this.current)) this.current = found
     } catch (error) {
       // The round must go on without its explanation.

@@ -84,7 +84,8 @@ function withOnlyStudent(minority: readonly Json[], { students, leaders }: Clust
   return minority.map(node => (node === replaced ? student : node))
 }
 
-const isPartitionButton = (fault: Fault, { side }: FaultParams): boolean =>
+/** Returns whether a fault is that of the Partition button, which leaves the choice of sides to the server. */
+export const isPartitionButton = (fault: Fault, { side }: FaultParams): boolean =>
   fault === partition && Array.isArray(side) && side.length === 1 && side[0] === 'leaders-minority'
 
 /**

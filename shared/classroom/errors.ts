@@ -133,6 +133,8 @@ export type ServerError =
   | { code: 'cluster-failed' }
   | { code: 'fault-not-found' }
   | { code: 'fault-ended' }
+  | { code: 'fault-held' }
+  | { code: 'fault-at-limit'; maxMs: number }
   | { code: 'too-many-active-faults'; max: number }
   | { code: 'message-not-in-flight' }
   // Questions

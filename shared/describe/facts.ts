@@ -109,6 +109,10 @@ function describeGeneric(fact: Fact, mission: Mission): string {
       return describeFault(fact.type, fact.params as FaultParams)
     case 'fault-toggled':
       return t.faultTurns({ title: faultTitle(fact.type), isOn: fact.phase % 2 === 0 })
+    case 'fault-extended':
+      return fact.endsAtMs === null
+        ? t.faultHeld({ title: faultTitle(fact.type) })
+        : t.faultExtended({ title: faultTitle(fact.type), endsAtMs: fact.endsAtMs })
     case 'fault-ended':
       return t.faultEnds({ title: faultTitle(fact.type).toLowerCase(), healed: fact.healed })
     case 'fault-refused':

@@ -36,9 +36,8 @@ type FaultWithForm = Fault & Required<Pick<Fault, 'presets'>>
 
 /** What the entry of a fault with a form adds. */
 interface FormText<F extends FaultWithForm = FaultWithForm> {
-  fields: Labels<keyof F['fields']>
+  fields: Labels<Exclude<keyof F['fields'], F extends { fixedInForm: infer Fixed } ? keyof Fixed : never>>
   amounts?: { readonly [Name in keyof F['fields']]?: AmountMessage }
-  options?: Labels
   presets: Labels<F['presets'][number]['id']>
   leaderlessPresets?: Labels
   compositionHelp: string
@@ -90,10 +89,9 @@ export function describeFaultRefusal(refusal: FaultRefusal | ActionRefusal): str
   return lookUp(texts.invalid satisfies Labels<ValidationCode>, refusal.why) ?? describeUnknownRefusal(refusal.why)
 }
 
-/** A field of a fault's form. `names` has the display names of a choice's options. */
-export type LabelledField = Exclude<FaultField, { type: 'node' }> & {
+/** A field of a fault's form. */
+export type LabelledField = Extract<FaultField, { type: 'integer' | 'nodes' }> & {
   label: string
-  names?: Labels
   amount?: AmountMessage | undefined
 }
 /** A preset with its titles in missions with and without a leader. */
@@ -103,32 +101,31 @@ export type LabelledPreset = FaultPreset & { title: string; leaderlessTitle: str
 export interface LabelledFault extends Fault {
   type: string
   title: string
-  fields: { readonly [name: string]: LabelledField }
+  formFields: { readonly [name: string]: LabelledField }
   presets: readonly LabelledPreset[]
   /** Help text on how the fault combines with others. */
   compositionHelp: string
 }
 
-function labelField(field: FaultField, label: string, names: Labels = {}, amount?: AmountMessage): LabelledField {
-  if (field.type === 'node') return fail('a form has no control for a single node')
-  if (field.type === 'integer') return { ...field, label, amount, unit: lookUp(texts.units, field.unit) ?? field.unit }
-  return field.type === 'choice' ? { ...field, label, names } : { ...field, label }
+function labelField(field: FaultField, label: string, amount?: AmountMessage): LabelledField {
+  if (field.type === 'nodes') return { ...field, label }
+  if (field.type !== 'integer') return fail(`a form has no control for a ${field.type}`)
+  return { ...field, label, amount, unit: lookUp(texts.units, field.unit) ?? field.unit }
 }
 
 function labelFault(type: string, fault: FaultWithForm): LabelledFault {
   const text = textOf(type)
   if (text === undefined || !('fields' in text)) return fail(`the form of ${type} has no text`)
-  const fields = Object.fromEntries(
-    Object.entries(fault.fields).map(([name, field]) => [
-      name,
-      labelField(field, text.fields[name] ?? name, text.options, text.amounts?.[name]),
-    ]),
+  const formFields = Object.fromEntries(
+    Object.entries(fault.fields)
+      .filter(([name]) => fault.fixedInForm?.[name] === undefined)
+      .map(([name, field]) => [name, labelField(field, text.fields[name] ?? name, text.amounts?.[name])]),
   )
   const presets = fault.presets.map(preset => {
     const title = text.presets[preset.id] ?? preset.id
     return { ...preset, title, leaderlessTitle: text.leaderlessPresets?.[preset.id] ?? title }
   })
-  return { ...fault, type, title: text.title, fields, presets, compositionHelp: text.compositionHelp }
+  return { ...fault, type, title: text.title, formFields, presets, compositionHelp: text.compositionHelp }
 }
 
 const hasForm = (fault: Fault): fault is FaultWithForm => fault.presets !== undefined

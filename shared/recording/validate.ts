@@ -9,7 +9,7 @@ import { RECORDING_FORMAT, TEXT_LENGTH_MAX } from './format.ts'
 import type { RecordingHeader } from './format.ts'
 import { nodeIds, validateSettings, seatCountOf } from '../sim/create-world.ts'
 import { INTERCEPT_MODES } from '../sim/model/inputs.ts'
-import { NODES_MAX, TIME_MS_MAX, LATENCY_MS_MAX } from '../sim/model/limits.ts'
+import { FAULTS_MAX, NODES_MAX, TIME_MS_MAX, LATENCY_MS_MAX } from '../sim/model/limits.ts'
 import type { Settings } from '../sim/model/types.ts'
 import { SEAT_REASONS, STAGES } from '../sim/model/types.ts'
 import type { MissionModel } from '../sim/model/mission-model.ts'
@@ -103,7 +103,14 @@ const input = z.discriminatedUnion('kind', [
     params: values,
     durationMs: z.int().min(1).max(TIME_MS_MAX).nullable(),
   }),
+  z.strictObject({
+    kind: z.literal('extend-fault'),
+    atMs,
+    id: shortText,
+    byMs: z.int().min(1).max(TIME_MS_MAX).nullable(),
+  }),
   z.strictObject({ kind: z.literal('heal'), atMs, id: shortText }),
+  z.strictObject({ kind: z.literal('heal-all'), atMs, except: z.array(shortText).max(FAULTS_MAX) }),
   z.strictObject({ kind: z.literal('halt'), atMs, step: shortText.exactOptional() }),
   z.strictObject({ kind: z.literal('set-clocks'), atMs }),
   z.strictObject({

@@ -127,11 +127,37 @@ function scheduleToggle(run: Run, active: ActiveFault): void {
   if (atMs !== null) schedule(run, atMs, { kind: 'faults' })
 }
 
-/** Heals a fault: ends it and reverts any clock shift that it applied. Does nothing if the fault is not active. */
-export function healFault(run: Run, id: string): void {
+/**
+ * Returns the end of a fault that lasts `byMs` longer, or until healed if that is null. No fault lasts longer than its
+ * type allows, counted from its start, and none ends sooner than before.
+ */
+export function extendedEndMs(
+  { durationMsMax, canLastUntilHealed }: Fault,
+  { startedMs, endsAtMs }: Pick<ActiveFault, 'startedMs' | 'endsAtMs'>,
+  byMs: number | null,
+): SimMs | null {
+  if (endsAtMs === null || (byMs === null && canLastUntilHealed)) return null
+  return Math.min(endsAtMs + (byMs ?? Infinity), startedMs + durationMsMax)
+}
+
+/** Extends a fault as `extendedEndMs` says. Does nothing if the fault is not active, or if its end stays the same. */
+export function extendFault(run: Run, id: string, byMs: number | null): void {
+  const active = run.world.faults.find(activeFault => activeFault.id === id)
+  const fault = active && run.faults[active.type]
+  if (active === undefined || fault === undefined) return
+  const endsAtMs = extendedEndMs(fault, active, byMs)
+  if (endsAtMs === active.endsAtMs) return
+  // The event that was scheduled for the earlier end finds nothing due.
+  active.endsAtMs = endsAtMs
+  if (endsAtMs !== null) schedule(run, endsAtMs, { kind: 'faults' })
+  emitGlobal(run, { kind: 'fault-extended', fault: id, type: active.type, endsAtMs }, [active.fact])
+}
+
+/** Heals the active faults whose ids are chosen: ends them in one step, and reverts any clock shifts of theirs. */
+export function healFaults(run: Run, isChosen: (id: string) => boolean): void {
   endAndToggle(
     run,
-    run.world.faults.filter(activeFault => activeFault.id === id),
+    run.world.faults.filter(({ id }) => isChosen(id)),
     'undone',
   )
 }

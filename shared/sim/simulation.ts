@@ -17,7 +17,7 @@ import { TIMERS_PER_MS_MAX, TIME_MS_MAX } from './model/limits.ts'
 import { departNext } from './network/rate-limit.ts'
 import { emitRefusal, changeActiveRules, fireTimer } from './node/node.ts'
 import type { Refusal } from './model/refusals.ts'
-import { endAllFaults, healFault, processDueFaults, startFault } from './active-faults.ts'
+import { endAllFaults, extendFault, healFaults, processDueFaults, startFault } from './active-faults.ts'
 import { applyArrivalFaults, reconsiderHeld, releaseOverdue } from './network/held-messages.ts'
 import { resetClocks } from './node/clock-faults.ts'
 import { takeSnapshot } from './engine/snapshot.ts'
@@ -255,7 +255,11 @@ function submit(run: Run, input: Input): void {
     case 'fault':
       return startFault(run, input.id, input.type, input.params, input.durationMs)
     case 'heal':
-      return healFault(run, input.id)
+      return healFaults(run, id => id === input.id)
+    case 'heal-all':
+      return healFaults(run, id => !input.except.includes(id))
+    case 'extend-fault':
+      return extendFault(run, input.id, input.byMs)
     case 'set-clocks':
       return resetClocks(run)
     case 'halt':

@@ -3,6 +3,7 @@
 // from 1 for the lifetime of its token. The reply (`ack` or `nack`) echoes that number, and resending a request is
 // safe.
 
+import type { ExposedCounts } from '../analysis/fault-effects.ts'
 import type { AdmissionPolicy, RoundSetup } from '../classroom/class-record.ts'
 import type { RoundResult } from '../sim/model/results.ts'
 import type { Highlight } from '../sim/model/incident.ts'
@@ -108,7 +109,8 @@ export type InstructorCommand =
   /**
    * Injects a fault, with the same id in each cluster. A null `cluster` means all clusters. With `seed`, the parameters
    * may contain node selectors. They are resolved in the cluster `model`, by default the first that gets the fault,
-   * and the others get it on the counterparts of those nodes.
+   * and the others get it on the counterparts of those nodes. A cluster in which the same fault is running has that
+   * one extended by `durationMs`.
    */
   | {
       kind: 'fault'
@@ -121,6 +123,8 @@ export type InstructorCommand =
     }
   /** Ends one fault, and leaves the fault plans as they are. A null `cluster` means wherever it is active. */
   | { kind: 'heal'; cluster: number | null; id: string }
+  /** Ends the running faults except a plan's adversary, and leaves the fault plans as they are. */
+  | { kind: 'heal-all'; cluster: number | null }
   /** Drops one copy of a message in flight. */
   | { kind: 'drop-message'; cluster: number; message: MessageId; copy: number }
   /** Ends all faults and cancels all fault plans. */
@@ -208,7 +212,7 @@ export interface MessagesToClient extends SeatMessages {
    * To instructors, on change: a cluster's result so far, about twice a second while the round runs, and its
    * incidents, which are absent if they have not changed.
    */
-  clusterResult: { cluster: number; result: RoundResult; incidents?: readonly Highlight[] }
+  clusterResult: { cluster: number; result: RoundResult } & Partial<ClusterIncidents>
   /** To instructors, on change: the idle students. */
   idle: { seats: readonly IdleSeat[] }
   /**
@@ -263,14 +267,18 @@ export interface IdleSeat {
   hasStandIn: boolean
 }
 
-/** How a cluster has done so far. */
-export interface ClusterSummary {
-  result: RoundResult
+/** What has gone wrong in a cluster so far. */
+export interface ClusterIncidents {
   /**
-   * The best incident that did harm, and then the best for each violated invariant that it leaves out. Each has only
-   * the nearest of its related mistakes.
+   * The best incident that did harm, then the best for each violated invariant that it leaves out, and then the newest
+   * if it is none of those. Each has only the nearest of its related mistakes.
    */
   incidents: readonly Highlight[]
+  exposed: ExposedCounts
+}
+
+export interface ClusterSummary extends ClusterIncidents {
+  result: RoundResult
 }
 
 export interface InstructorCluster extends ClusterSummary {

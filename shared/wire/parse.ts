@@ -97,6 +97,7 @@ const commandSchema = (plan: z.ZodType<FaultPlan>) =>
       model: cluster.exactOptional(),
     }),
     z.strictObject({ kind: z.literal('heal'), cluster: cluster.nullable(), id }),
+    z.strictObject({ kind: z.literal('heal-all'), cluster: cluster.nullable() }),
     z.strictObject({
       kind: z.literal('drop-message'),
       cluster,

@@ -103,6 +103,7 @@ const COMMANDS: readonly object[] = [
   { kind: 'fault', cluster: null, type: 'clock-bump', params: { nodes: ['A'], byMs: 900 }, durationMs: null },
   { kind: 'heal', cluster: 0, id: 'h1-fuzz' },
   { kind: 'halt', cluster: null },
+  { kind: 'heal-all', cluster: null },
   { kind: 'run-plan', cluster: null, plan },
   { kind: 'plan', plan },
   { kind: 'set-clocks', cluster: null },

@@ -146,7 +146,7 @@ describe.skipIf(isMissing('chromium'))('keyboard-only use', () => {
     }
     await waitForStage(page)
     await tabTo(page, 'all 2 clusters')
-    await press('ArrowRight')
+    await press('ArrowDown')
     await pressUntilAt(page, 'Shift+Tab', '[data-node]')
     await pressUntilAt(page, 'ArrowDown', '[data-message]')
     await press('Enter')

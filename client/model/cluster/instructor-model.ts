@@ -4,6 +4,8 @@ import { awaitedMilestone } from '#shared/chaos/awaited-milestone.ts'
 import { watchLeaders } from '#shared/chaos/leaders.ts'
 import { createMetricFolds, foldMissionMetrics } from '#shared/analysis/mission-metrics.ts'
 import { foldMetrics, metricsOf, createMetricsState } from '#shared/analysis/metrics.ts'
+import { FaultEffects } from '#shared/analysis/fault-effects.ts'
+import type { ExposedCounts } from '#shared/analysis/fault-effects.ts'
 import type { LoadTimeSeries } from '#shared/analysis/metrics.ts'
 import { FactPacker } from '#shared/recording/packed-facts.ts'
 import type { PackedFact } from '#shared/recording/packed-facts.ts'
@@ -70,8 +72,6 @@ export function createClusterClock(simMs: SimMs, wallMs: number): ClusterClock {
 
 /** How long packets are retained. The instructor view shows only the present. */
 const PACKET_RETENTION_MS = 60_000
-/** How long an incident is shown before a better one replaces it, in simulated ms. A pause therefore holds it. */
-export const INCIDENT_HOLD_MS = 30_000
 /** Facts retained per cluster, so that the instructor can drop a message that was sent long ago. */
 const RECENT_FACTS_MAX = 4_096
 /** Minimum interval between two increments of `version`. */
@@ -116,10 +116,12 @@ export interface ObservedCluster {
   awaitedMilestone(position: StartPosition, nowMs: SimMs): string | null
   /** The result so far. The server computes it, because that needs the state of every node. */
   readonly result: RoundResult
-  /** The best incident that did harm, and then the best for each violated invariant that it leaves out. */
+  /** As in `ClusterIncidents`. */
   readonly incidents: readonly Highlight[]
-  /** The incident that the instructor is reading. It follows the best one after `INCIDENT_HOLD_MS`. */
+  readonly exposed: ExposedCounts
+  /** The incident that the instructor is reading. It stays until they choose another, unless it is mere slowness. */
   readonly shownIncident: Highlight | null
+  readonly faultEffects: FaultEffects
   /** The time of the first violation of safety, if any. */
   readonly firstUnsafeMs: SimMs | null
   /** Returns the 99th percentile of the served requests' latency, or null if none was served. */
@@ -166,8 +168,6 @@ export interface InstructorModel {
 type Mutable<T> = { -readonly [Key in keyof T]: T[Key] }
 
 interface MutableCluster extends Mutable<ObservedCluster> {
-  /** The latest simulated time that the server has reported. */
-  reportedMs: SimMs
   /** Updates `shownIncident`, or sets it to the one that the instructor has chosen. */
   updateShownIncident(chosen?: Highlight): void
   applyBadges(changed: MessagesToClient['facts']['badges']): void
@@ -207,8 +207,7 @@ export function createInstructorModel(
       if (cluster === undefined || !cluster.applyFacts(message.facts)) return 'gap'
       if (Object.keys(message.badges).length > 0) cluster.applyBadges(message.badges)
       cluster.clock.sync(message.nowMs, wallMs)
-      if (speed === 0 || message.facts.some(({ kind }) => kind === 'fault-started' || kind === 'fault-ended'))
-        scheduleRefresh()
+      if (speed === 0 || message.facts.some(({ kind }) => kind.startsWith('fault-'))) scheduleRefresh()
       return 'taken'
     },
     plans(message) {
@@ -221,17 +220,14 @@ export function createInstructorModel(
       if (cluster === undefined) return
       cluster.result = message.result
       cluster.incidents = message.incidents ?? cluster.incidents
+      cluster.exposed = message.exposed ?? cluster.exposed
       cluster.updateShownIncident()
       if (speed === 0) scheduleRefresh()
     },
     applyTimes(message, wallMs) {
       isServerOverloaded = message.isOverloaded === true
       if (speed === 0) scheduleRefresh()
-      for (const cluster of clusters) {
-        cluster.reportedMs = message.nowMs[cluster.cluster] ?? cluster.reportedMs
-        cluster.clock.sync(cluster.reportedMs, wallMs)
-        cluster.updateShownIncident()
-      }
+      for (const [index, nowMs] of message.nowMs.entries()) clusters[index]?.clock.sync(nowMs, wallMs)
     },
     setSpeed(next, wallMs) {
       speed = next
@@ -271,7 +267,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
   const packer = new FactPacker()
   let nextFactNo = start.facts[0]?.n ?? 0
   let sentBadges = start.badges
-  let heldUntilMs = 0
+  let wasChosen = false
   const observed: MutableCluster = {
     cluster: start.cluster,
     name: start.name,
@@ -282,16 +278,18 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
       awaitedMilestone(observed.plans, nowMs, name => milestones?.[name]?.isReached(disks) ?? true),
     result: start.result,
     incidents: start.incidents,
+    exposed: start.exposed,
     shownIncident: null,
+    faultEffects: new FaultEffects(mission, nodes, seed),
     firstUnsafeMs: null,
-    reportedMs: start.nowMs,
     updateShownIncident(chosen) {
-      const { incidents, shownIncident: shown, reportedMs } = observed
-      const held = reportedMs < heldUntilMs ? (incidents.find(({ id }) => id === shown?.id) ?? shown) : null
-      const next = chosen ?? held ?? incidents[0] ?? null
-      // Mere slowness gives way to real harm at once.
-      if (chosen !== undefined || (next !== null && next.id !== shown?.id && isNotable(mission, next)))
-        heldUntilMs = reportedMs + INCIDENT_HOLD_MS
+      const { incidents, shownIncident: shown } = observed
+      const [best = null] = incidents
+      // Mere slowness gives way to real harm, unless the instructor has chosen it.
+      const isOutranked =
+        !wasChosen && shown !== null && best !== null && !isNotable(mission, shown) && isNotable(mission, best)
+      const next = chosen ?? (isOutranked ? best : (incidents.find(({ id }) => id === shown?.id) ?? shown ?? best))
+      wasChosen ||= chosen !== undefined
       observed.shownIncident = next
       if (next?.subject !== shown?.subject) observed.applyBadges({})
     },
@@ -327,6 +325,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
         if (fact.kind === 'stored') disks[nodes.indexOf(fact.node)] = fact.disk
         if (fact.kind === 'replied' && isServed(mission, fact)) recordDuration(latencies, fact.tookMs)
         coverage.onFact(fact)
+        observed.faultEffects.onFact(fact)
         foldMetrics(metrics, fact, mission)
         recentFacts[fact.n % RECENT_FACTS_MAX] = fact
         foldMissionMetrics(missionMetrics, fact)

@@ -1,12 +1,22 @@
 import { isNodeDownBy, linkEffectOf, nodeEffectOf } from '#shared/faults/effects.ts'
+import type { FaultRef } from '#shared/faults/effects.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import type { ActiveFault } from '#shared/sim/model/world.ts'
 import type { StageFault, StagePartition } from '../../phaser/scene.ts'
-import type { ObservedFault } from './fault-effects.ts'
 import { toStageFault } from './stage-fault.ts'
 
 /** Duration of a partition's opening and closing animation, in simulated ms. */
 const PARTITION_ANIMATION_MS = 360
+
+/** A fault with the nodes and links that it affects, and its end time once it has ended. */
+export interface ObservedFault extends Omit<ActiveFault, 'phase' | 'clockShiftsMs'> {
+  endedMs: SimMs | null
+  nodes: readonly NodeId[]
+  links: readonly (readonly [NodeId, NodeId])[]
+  /** One entry for the start and one for each phase change. The fault is off in odd phases. */
+  phaseChanges: readonly { atMs: SimMs; phase: number }[]
+}
 
 /** Tracks all faults of a cluster, for any point in time. There are few, so lookups scan them. */
 export interface FaultTracker {
@@ -58,6 +68,10 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
     for (const partition of partitions)
       if (partition.fault === fault && partition.span.toMs === null) partition.span.toMs = atMs
   }
+  const setEnd = (fault: ObservedFault, endsAtMs: SimMs | null): void => {
+    fault.endsAtMs = endsAtMs
+    stageFaults.set(fault, toStageFault(fault, nodes))
+  }
   return {
     all,
     add(fact) {
@@ -77,15 +91,21 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
         all.push(fault)
         stageFaults.set(fault, toStageFault(fault, nodes))
         open(fault, 0, fact.atMs)
-      } else if (fact.kind === 'fault-toggled' || fact.kind === 'fault-ended') {
-        const fault = all.findLast(item => item.id === fact.fault && item.endedMs === null)
-        if (fault === undefined) return
+        return
+      }
+      const fault = 'fault' in fact ? all.findLast(item => item.id === fact.fault && item.endedMs === null) : undefined
+      if (fault === undefined) return
+      if (fact.kind === 'fault-extended') setEnd(fault, fact.endsAtMs)
+      if (fact.kind === 'fault-ended') {
         close(fault, fact.atMs)
-        if (fact.kind === 'fault-ended') fault.endedMs = fact.atMs
-        else {
-          fault.phaseChanges = [...fault.phaseChanges, { atMs: fact.atMs, phase: fact.phase }]
-          open(fault, fact.phase, fact.atMs)
-        }
+        fault.endedMs = fact.atMs
+        // A replay counts down to the real end.
+        setEnd(fault, fact.atMs)
+      }
+      if (fact.kind === 'fault-toggled') {
+        close(fault, fact.atMs)
+        fault.phaseChanges = [...fault.phaseChanges, { atMs: fact.atMs, phase: fact.phase }]
+        open(fault, fact.phase, fact.atMs)
       }
     },
     at,
@@ -117,8 +137,8 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
 }
 
 /** Groups the links that the fault blocks into partitions between two groups of nodes. Most faults yield one. */
-function findPartitions(
-  fault: ObservedFault,
+export function findPartitions(
+  fault: FaultRef & Pick<ObservedFault, 'links'>,
   nodes: readonly NodeId[],
   phase: number,
 ): Pick<Partition, 'sides' | 'oneWay'>[] {

@@ -6,9 +6,7 @@ import type { StageNode, StageScene } from '../../phaser/scene.ts'
 import { texts } from '#text/instructor-view'
 import { trackClocks } from '#shared/analysis/clock-skew.ts'
 import { createFaultTracker } from './observed-faults.ts'
-import type { PartitionSpan } from './observed-faults.ts'
-import type { ObservedFault, FaultStats } from './fault-effects.ts'
-import { createFaultStatsTracker } from './fault-effects.ts'
+import type { ObservedFault, PartitionSpan } from './observed-faults.ts'
 import { createPacketTracker } from './messages-in-flight.ts'
 
 /** Display options for a scene: what the page knows beyond the facts. */
@@ -56,8 +54,6 @@ export interface ClusterObserver {
   offsetMs(node: NodeId, nowMs: SimMs): number
   /** Returns the part of `offsetMs` that faults caused. */
   skewMs(node: NodeId, nowMs: SimMs): number
-  /** Returns a fault's effects as of the latest fact (not the replay cursor), or null for an unknown fault. */
-  statsOf(fault: ObservedFault): FaultStats | null
 }
 
 type Power = Extract<StageNode['state'], 'ok' | 'crashed' | 'paused'>
@@ -88,7 +84,6 @@ export function createClusterObserver(
 ): ClusterObserver {
   const inFlight = createPacketTracker(mission)
   const faultTracker = createFaultTracker(nodes)
-  const faultStats = createFaultStatsTracker()
   const clocks = trackClocks(nodes, clockOffsetsMs)
   const power = new Map<NodeId, PowerChange[]>(nodes.map(id => [id, [{ atMs: 0, power: 'ok', lostWrite: false }]]))
   const violations: FactOf<'violated'>[] = []
@@ -104,7 +99,6 @@ export function createClusterObserver(
 
   const applyFact = (fact: Fact): void => {
     faultTracker.add(fact)
-    faultStats.add(fact)
     switch (fact.kind) {
       case 'sent':
         inFlight.sent(fact)
@@ -223,7 +217,6 @@ export function createClusterObserver(
     nodesAt,
     isRunning: node => powerAt(power.get(node) ?? [], Infinity).power === 'ok',
     faultsAt: nowMs => faultTracker.at(nowMs),
-    statsOf: fault => faultStats.get(fault),
   }
 }
 

@@ -5,7 +5,6 @@ import type { Json, NodeId } from '#shared/sim/model/types.ts'
 import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
 import { texts } from '#text/instructor-view'
 import { language } from '#language'
-import { formatDuration } from '#shared/i18n/format.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import { describeFault, describeFaultRefusal } from '#shared/describe/faults.ts'
 import { partition } from '#shared/faults/network/partition.ts'
@@ -31,20 +30,12 @@ export function allowedDurations(fault: Fault): (number | null)[] {
 /** Returns the form's initial values: the nodes of the fault's first preset and its default numbers. */
 export function defaultFormValues(fault: LabelledFault): FormValues {
   const preset = fault.presets[0]?.params ?? {}
-  return Object.fromEntries(
-    Object.entries(fault.fields).map(([name, field]): [string, FormValue] => {
-      switch (field.type) {
-        case 'nodes': {
-          const nodes = preset[name]
-          return [name, Array.isArray(nodes) ? nodes.filter(item => typeof item === 'string') : ['leader']]
-        }
-        case 'integer':
-          return [name, field.defaultValue]
-        case 'choice':
-          return [name, field.options[0] ?? '']
-      }
-    }),
-  )
+  const values = Object.entries(fault.formFields).map(([name, field]): [string, FormValue] => {
+    if (field.type === 'integer') return [name, field.defaultValue]
+    const nodes = preset[name]
+    return [name, Array.isArray(nodes) ? nodes.filter(item => typeof item === 'string') : ['leader']]
+  })
+  return { ...fault.fixedInForm, ...Object.fromEntries(values) }
 }
 
 /**
@@ -88,10 +79,14 @@ export function formatFieldValue(field: Extract<LabelledField, { type: 'integer'
   return field.unit === '%' ? `${number}%` : `${number} ${field.unit}`
 }
 
-/** Formats a fault's duration, e.g. `1:30` or `until healed`. */
+/** Formats a fault's duration, e.g. `90 s` or `until healed`. */
 export function formatFaultDuration(ms: number | null): string {
-  return ms === null ? texts.faults.untilHealed : formatDuration(ms)
+  return ms === null ? texts.faults.untilHealed : texts.faults.seconds({ ms })
 }
+
+/** Says how long a new fault will last, e.g. `for 60 s` or `until healed`. */
+export const describeDuration = (ms: number | null): string =>
+  ms === null ? texts.faults.untilHealed : texts.faults.forSeconds({ ms })
 
 /** A category of faults in the palette. */
 type FaultGroup = keyof typeof texts.groups
@@ -161,7 +156,7 @@ export function faultRefusalText(
 ): string | null {
   const forbidden = checkFaultAllowed(fault, params, mission)
   if (forbidden !== null) return describeFaultRefusal(forbidden)
-  const emptyField = Object.entries(fault.fields).find(
+  const emptyField = Object.entries(fault.formFields).find(
     ([name, field]) => field.type === 'nodes' && isEmpty(params[name]),
   )
   if (emptyField !== undefined) return texts.faults.chooseOne({ field: emptyField[1].label })

@@ -7,7 +7,7 @@ import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
-import type { ObservedFault } from '../cluster/fault-effects.ts'
+import type { ObservedFault } from '../cluster/observed-faults.ts'
 
 // Lists the upcoming steps of a cluster's fault plans, and exports its past and upcoming faults as a plan.
 

@@ -7,7 +7,7 @@ import type { SimMs } from '#shared/sim/model/types.ts'
 import type { Cue, Lesson } from '#shared/sim/model/view/screen.ts'
 import { sameJson } from '#shared/util/json.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
-import type { ObservedFault } from '../cluster/fault-effects.ts'
+import type { ObservedFault } from '../cluster/observed-faults.ts'
 
 export interface Runbook {
   cues: Lesson['cues']

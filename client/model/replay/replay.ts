@@ -1,8 +1,12 @@
 import type { RoundResult } from '#shared/sim/model/results.ts'
+import { FaultEffects } from '#shared/analysis/fault-effects.ts'
+import type { ExposedCounts } from '#shared/analysis/fault-effects.ts'
+import { isHarmful } from '#shared/analysis/incidents/ranking.ts'
 import { computeResultInSteps } from '#shared/analysis/round-result.ts'
 import type { ResultWatcher } from '#shared/analysis/round-result.ts'
 import { incidentTitle } from '#shared/describe/incident.ts'
 import { harmOf } from '#shared/sim/model/incident.ts'
+import type { IncidentOutline } from '#shared/sim/model/incident.ts'
 import { RoundMoments } from '#shared/review/moments/moments.ts'
 import { createReplayCursor } from '#shared/recording/cursor.ts'
 import type { ReplayCursor } from '#shared/recording/cursor.ts'
@@ -34,8 +38,18 @@ export interface ReplayRound {
   /** Both are null for a round from stored facts, which has no state of its nodes. */
   evaluation: ResultWatcher | null
   moments: RoundMoments | null
+  faultEffects: FaultEffects
+  /** Null for a round from stored facts. */
+  exposed: ExposedCounts | null
   endMs: SimMs
 }
+
+/**
+ * Returns whether the cluster's list has an incident. In a round of another version, only a recorded violation makes
+ * one, because the answers were given under other rules.
+ */
+export const isListedIncident = ({ version, mission }: ReplayResult, outline: IncidentOutline): boolean =>
+  version === 'same' ? isHarmful(mission, outline) : outline.violation !== null
 
 /** Facts processed between two yields, so that the page stays responsive. */
 const FACTS_PER_SLICE = 2_000
@@ -45,13 +59,20 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
   const { header } = replayed.recording
   const { mission } = replayed
   const observer = createClusterObserver(header.nodes, mission, Infinity, header.settings.clockOffsetsMs)
+  const faultEffects = new FaultEffects(mission, header.nodes, header.seed)
   for (let offset = 0; offset < replayed.facts.length; offset += FACTS_PER_SLICE) {
-    observer.add(replayed.facts.slice(offset, offset + FACTS_PER_SLICE))
+    const facts = replayed.facts.slice(offset, offset + FACTS_PER_SLICE)
+    observer.add(facts)
+    for (const fact of facts) faultEffects.onFact(fact)
     yield
   }
   const results = replayed.fromCache ? null : yield* computeResultInSteps(replayed.recording, mission, replayed.endMs)
+  const exposed =
+    results && (yield* results.incidents.countExposedInSteps(outline => isListedIncident(replayed, outline)))
   return {
     replayed,
+    faultEffects,
+    exposed,
     result: replayed.version === 'same' ? (results?.result() ?? null) : null,
     evaluation: results,
     mission,

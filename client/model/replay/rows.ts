@@ -2,9 +2,9 @@
 
 import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
 import { incidentIdOf } from '#shared/analysis/incidents/builder.ts'
-import { isHarmful } from '#shared/analysis/incidents/ranking.ts'
 import { untracedIncidents } from '#shared/analysis/incidents/untraced.ts'
 import type { StoredAnswer, StoredAnswers } from '#shared/analysis/stored-answers.ts'
+import { isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
 import type { Story } from '#shared/review/story/story.ts'
 import { isAnsweredLate } from '#shared/sim/model/incident.ts'
 import type { IncidentOutline } from '#shared/sim/model/incident.ts'
@@ -12,11 +12,12 @@ import type { StudentScore } from '#shared/sim/model/results.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
 import { getOrInsert } from '#shared/util/collections.ts'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
-import type { ObservedFault } from '../cluster/fault-effects.ts'
+import type { ObservedFault } from '../cluster/observed-faults.ts'
 import { bookmarksOf, recordedQuestions } from './notes.ts'
 import type { RecordedQuestion } from './notes.ts'
 import { periodsOf } from './periods.ts'
 import type { Period } from './periods.ts'
+import { isListedIncident } from './replay.ts'
 import type { ReplayRound } from './replay.ts'
 
 /** A fault's effect shows best just before it ends. */
@@ -45,8 +46,8 @@ export interface AnswerList {
   unscored: readonly Row[]
 }
 
-/** Returns false for the adversary, which is part of a mission and runs for the whole round. */
-export const isListedFault = ({ type }: { type: string }): boolean => type !== 'adversary'
+/** Returns whether a replay lists a fault. */
+export const isListedFault = (fault: { id: string; type: string }): boolean => !isPlannedAdversary(fault)
 
 const byTime = (a: Row, b: Row): number => a.atMs - b.atMs
 
@@ -76,16 +77,13 @@ const incidentRow = (outline: IncidentOutline): Row => ({
   outline,
 })
 
-/**
- * Returns the incidents that the cluster's list has, and the number of the other mistakes. In a round of another
- * version, only a recorded violation makes an incident, because the answers were given under other rules.
- */
-function listIncidents({ evaluation, mission, replayed }: ReplayRound) {
+/** Returns the incidents that the cluster's list has, and the number of the other mistakes. */
+function listIncidents({ evaluation, replayed }: ReplayRound) {
   if (evaluation === null) return { listed: untracedIncidents(replayed.violations), otherCount: 0 }
   const all = evaluation.incidents.outlines()
-  if (replayed.version !== 'same') return { listed: all.filter(({ violation }) => violation !== null), otherCount: 0 }
-  const isOther = (outline: IncidentOutline): boolean => !isHarmful(mission, outline) && outline.isOverdue !== true
-  return { listed: all.filter(outline => isHarmful(mission, outline)), otherCount: all.filter(isOther).length }
+  const listed = all.filter(outline => isListedIncident(replayed, outline))
+  const others = all.filter(outline => !isListedIncident(replayed, outline) && outline.isOverdue !== true)
+  return { listed, otherCount: replayed.version === 'same' ? others.length : 0 }
 }
 
 /** Returns the rows of stored answers, without their presses. */

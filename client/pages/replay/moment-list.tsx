@@ -3,6 +3,8 @@
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
+import { describeFaultEffect } from '#shared/describe/fault-effects.ts'
+import type { FaultEffectText } from '#shared/describe/fault-effects.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { formatCalculation, formatScoredMoves } from '#shared/describe/results.ts'
 import { formatClock } from '#shared/i18n/format.ts'
@@ -35,6 +37,8 @@ export interface RowText {
   title: string
   note?: string | null
   verdict?: string | undefined
+  /** What a fault did. */
+  effect?: FaultEffectText
 }
 
 const ICONS = {
@@ -79,13 +83,18 @@ export function describeStored(missionId: string, { answer, decision }: Extract<
 
 /** Returns the words of a row. */
 export function describeRow(navigator: ReplayNavigator, row: Row): RowText {
-  const { mission, replayed } = navigator.round
+  const { mission, replayed, faultEffects, exposed } = navigator.round
   switch (row.kind) {
     case 'fault':
       return {
         tone: 'fault',
         title: toStageFault(row.fault, replayed.recording.header.nodes).label,
         note: texts.until(row),
+        effect: describeFaultEffect(faultEffects.countsOf(row.fault.fact), {
+          exposed: exposed && (exposed[row.fault.fact] ?? 0),
+          isOpen: false,
+          actsOnNodes: row.fault.nodes.length > 0,
+        }),
       }
     case 'period':
       return {
@@ -107,12 +116,17 @@ export function describeRow(navigator: ReplayNavigator, row: Row): RowText {
 }
 
 /** The contents of a row. */
-export function RowContent({ atMs, text: { tone, title, note, verdict } }: { atMs: number; text: RowText }) {
+export function RowContent({ atMs, text: { tone, title, note, verdict, effect } }: { atMs: number; text: RowText }) {
   return (
     <>
       <time class="mono">{formatClock(atMs, 'm:ss')}</time> <span class="replay-row-icon">{ICONS[tone]}</span>{' '}
       <span class="replay-row-words">
-        <b>{title}</b> {note && <small>{note}</small>}
+        <b>{title}</b> {note && <small>{note}</small>}{' '}
+        {effect && (
+          <small>
+            {effect.counts} {effect.outcome && <strong>{effect.outcome.text}</strong>}
+          </small>
+        )}
       </span>{' '}
       {verdict !== undefined && <span class="replay-row-verdict">{verdict}</span>}
       {(tone === 'right' || (tone === 'harm' && verdict !== undefined)) && (

@@ -1,6 +1,10 @@
 import type { CommandOrigin } from '#shared/classroom/class-record.ts'
 import { resolveAlike } from '#shared/chaos/counterparts.ts'
-import type { Json } from '#shared/sim/model/types.ts'
+import { findRepeated, isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
+import { extendedEndMs } from '#shared/sim/active-faults.ts'
+import { fail } from '#shared/sim/model/assert.ts'
+import type { Input } from '#shared/sim/model/inputs.ts'
+import type { SimMs } from '#shared/sim/model/types.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
 import { validateFaultStart, isFaultParams } from '#shared/sim/validate-fault.ts'
 import { findInFlight } from '#shared/sim/network/intercept.ts'
@@ -44,7 +48,7 @@ export async function extendRound(round: Round, commandId: IdempotencyKey): Prom
 type RoundCommandContext = Pick<ClassContext, 'record' | 'round' | 'changed'> & { readonly questions: Questions }
 
 /** Commands that must not be observable from a student's page. */
-const HIDDEN_COMMANDS = ['fault', 'heal', 'halt', 'run-plan', 'set-clocks', 'drop-message'] as const
+const HIDDEN_COMMANDS = ['fault', 'heal', 'heal-all', 'halt', 'run-plan', 'set-clocks', 'drop-message'] as const
 
 /** The commands that control a round's time. */
 type TimeCommandKind = 'pause' | 'resume' | 'speed' | 'step' | 'extend' | 'end'
@@ -111,6 +115,15 @@ async function dispatchRoundCommand(
       await round.submit(affected, atMs => ({ kind: 'heal', atMs, id: command.id }), commandId)
       return null
     }
+    case 'heal-all': {
+      const plannedIds = ({ pendingFaults }: Cluster) => pendingFaults.filter(isPlannedAdversary).map(({ id }) => id)
+      await round.submit(
+        targets,
+        (atMs, cluster) => ({ kind: 'heal-all', atMs, except: plannedIds(cluster) }),
+        commandId,
+      )
+      return null
+    }
     case 'drop-message': {
       const { message, copy } = command
       if (targets.some(({ sim }) => findInFlight(sim.world, message, copy) === undefined))
@@ -129,7 +142,10 @@ function targetsOf(round: Round, cluster: number | null): readonly Cluster[] | n
   return target === undefined ? null : [target]
 }
 
-/** Starts a fault in all the given clusters, or in none. Resolves to null, or to the first reason for refusal. */
+/**
+ * Starts a fault in all the given clusters, or in none. Where it is already running, it is extended instead. Resolves
+ * to null, or to the first reason for refusal.
+ */
 async function startFault(
   round: Round,
   clusters: readonly Cluster[],
@@ -140,23 +156,29 @@ async function startFault(
   if (fault === undefined) return { code: 'fault-not-found' }
   const modelSituation = round.clusters[model]?.situation
   if (modelSituation === undefined) return { code: 'cluster-not-found' }
-  const paramsByCluster = new Map<Cluster, Json>()
+  const id = `h${faultIdSuffix(commandId)}`
+  const inputs = new Map<Cluster, (atMs: SimMs) => Input>()
+  let unchanged: ServerError | null = null
   for (const cluster of clusters) {
     if (cluster.ended) return { code: 'cluster-ended', cluster: cluster.header.cluster }
-    if (cluster.sim.world.faults.length >= FAULTS_MAX) return { code: 'too-many-active-faults', max: FAULTS_MAX }
+    const { pendingFaults, sim } = cluster
     const resolved =
       seed !== undefined && isFaultParams(params)
         ? resolveAlike(fault, params, seed, modelSituation, cluster.situation)
         : params
-    const refusal = validateFaultStart(fault, resolved, durationMs, cluster.sim.ids, cluster.mission)
+    const refusal = validateFaultStart(fault, resolved, durationMs, sim.ids, cluster.mission)
     if (refusal !== null) return refusal
-    paramsByCluster.set(cluster, resolved)
+    const repeated = findRepeated(pendingFaults, { type, params }, { type, params: resolved }, sim.ids)
+    if (repeated === undefined) {
+      if (pendingFaults.length >= FAULTS_MAX) return { code: 'too-many-active-faults', max: FAULTS_MAX }
+      inputs.set(cluster, atMs => ({ kind: 'fault', atMs, id, type, params: resolved, durationMs }))
+    } else if (extendedEndMs(fault, repeated, durationMs) !== repeated.endsAtMs)
+      inputs.set(cluster, atMs => ({ kind: 'extend-fault', atMs, id: repeated.id, byMs: durationMs }))
+    else
+      unchanged =
+        repeated.endsAtMs === null ? { code: 'fault-held' } : { code: 'fault-at-limit', maxMs: fault.durationMsMax }
   }
-  const id = `h${faultIdSuffix(commandId)}`
-  await round.submit(
-    clusters,
-    (atMs, cluster) => ({ kind: 'fault', atMs, id, type, params: paramsByCluster.get(cluster) ?? null, durationMs }),
-    commandId,
-  )
+  if (inputs.size === 0) return unchanged
+  await round.submit([...inputs.keys()], (atMs, cluster) => inputs.get(cluster)?.(atMs) ?? fail('no input'), commandId)
   return null
 }

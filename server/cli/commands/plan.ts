@@ -98,7 +98,7 @@ export function formatFaultCatalogue(): string[] {
     ...indented(
       formatTable([
         ...Object.entries(fault.fields).map(([name, field]) => {
-          const label = labelledFaults[type]?.fields[name]?.label
+          const label = labelledFaults[type]?.formFields[name]?.label
           return [name, label === undefined ? describeField(field) : `${label}: ${describeField(field)}`]
         }),
         [

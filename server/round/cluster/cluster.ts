@@ -13,6 +13,8 @@ import { inputsOf, plannedDurationMs, DigestVerifier } from '#shared/recording/f
 import type { RecordingEntry, RecordingHeader } from '#shared/recording/format.ts'
 import { assert, fail } from '#shared/sim/model/assert.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
+import type { FaultRef } from '#shared/faults/effects.ts'
+import type { ActiveFault } from '#shared/sim/model/world.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import { GRACE_MS } from '#shared/sim/model/limits.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -40,6 +42,8 @@ const REPLAY_STEP_MS = 1_000
  * See docs/decisions/47-the-server-catches-up.md.
  */
 const CATCH_UP_WALL_MS_MAX = 1_000
+
+type PendingFault = FaultRef & Pick<ActiveFault, 'id' | 'startedMs' | 'endsAtMs'>
 
 interface QueuedInput {
   readonly input: Input
@@ -232,6 +236,23 @@ export class Cluster {
   /** The fault plans that have not been cancelled. The array is replaced on each change. */
   get plans(): readonly ActivePlan[] {
     return this.#planned.started
+  }
+
+  /**
+   * The faults that will be running once the queued inputs have started and healed theirs. The second press of a double
+   * click arrives before the first has been applied.
+   */
+  get pendingFaults(): readonly PendingFault[] {
+    return this.#queued.reduce<readonly PendingFault[]>((running, { input }) => {
+      if (input.kind === 'heal') return running.filter(({ id }) => id !== input.id)
+      if (input.kind === 'heal-all') return running.filter(({ id }) => input.except.includes(id))
+      if (input.kind !== 'fault') return running
+      const { id, type, params, atMs, durationMs } = input
+      return [
+        ...running,
+        { id, type, params, startedMs: atMs, endsAtMs: durationMs === null ? null : atMs + durationMs },
+      ]
+    }, this.sim.world.faults)
   }
 
   /** What decides how a new fault would affect the cluster. */

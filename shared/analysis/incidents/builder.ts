@@ -16,6 +16,7 @@ import type { World } from '../../sim/model/world.ts'
 import { groupBy } from '../../util/group-by.ts'
 import type { DecisionQualityWatcher } from '../decisions/decision-quality.ts'
 import type { NodeDecision } from '../decisions/decision.ts'
+import type { ExposedCounts } from '../fault-effects.ts'
 import type { TracedViolation } from '../root-cause.ts'
 import type { RoundTrace } from '../round-trace.ts'
 import { ComplaintTracer } from './complaints.ts'
@@ -121,24 +122,49 @@ export class IncidentBuilder {
    * for each violated invariant that those leave out. Each step searches the round at most once.
    */
   *highlightsInSteps(count: number, filter: Filter = () => true): Generator<void, Highlight[], void> {
-    const invariantsOf = ({ id }: IncidentOutline): readonly string[] => this.#invariantsById.get(id) ?? []
-    const unexplained = new Set(this.outlines().filter(filter).flatMap(invariantsOf))
+    const unexplained = new Set(
+      this.outlines()
+        .filter(filter)
+        .flatMap(outline => this.#invariantsOf(outline)),
+    )
     const highlights: Highlight[] = []
     let stepCount = 0
     for (const outline of this.#order(filter)) {
       if (stepCount++ < EXAMINED_MAX) yield
       if (outline === null) continue
-      const invariants = invariantsOf(outline)
+      const invariants = this.#invariantsOf(outline)
       const isRepeat = highlights.some(
         ({ node, mistake }) => node === outline.node && mistake?.code === outline.mistake?.code,
       )
       if ((isRepeat || highlights.length >= count) && !invariants.some(id => unexplained.has(id))) continue
-      highlights.push({ ...this.complete(outline), invariants })
+      highlights.push(this.highlightOf(outline))
       for (const id of invariants) unexplained.delete(id)
       if (highlights.length >= count && unexplained.size === 0) break
       yield
     }
     return highlights
+  }
+
+  #invariantsOf({ id }: IncidentOutline): readonly string[] {
+    return this.#invariantsById.get(id) ?? []
+  }
+
+  /** Returns an incident as a list shows it. */
+  highlightOf(outline: IncidentOutline): Highlight {
+    return { ...this.complete(outline), invariants: this.#invariantsOf(outline) }
+  }
+
+  /** Counts the incidents that pass a filter by the fault that exposed them. Each step searches the round at most once. */
+  *countExposedInSteps(filter: Filter): Generator<void, ExposedCounts, void> {
+    const counts: { [start: FactNo]: number } = {}
+    for (const outline of this.outlines().filter(filter)) {
+      const before = this.#completed.get(outline.id)?.incident
+      const incident = this.complete(outline)
+      const start = incident.fault?.start?.n
+      if (start !== undefined) counts[start] = (counts[start] ?? 0) + 1
+      if (incident !== before) yield
+    }
+    return counts
   }
 
   /** Returns the first of `ranked`. Default: among the incidents that `isNotable` accepts. */

@@ -30,6 +30,13 @@ export function isNotable(mission: Mission, incident: IncidentOutline): boolean 
 export const isHarmful = (mission: Mission, incident: IncidentOutline): boolean =>
   incident.violation !== null || isNotable(mission, incident)
 
+/** Returns the incident whose harm began last. A mere delay counts only if no incident is notable. */
+export function findNewest<I extends IncidentOutline>(mission: Mission, incidents: readonly I[]): I | undefined {
+  const notable = incidents.filter(incident => isNotable(mission, incident))
+  const beganAt = ({ violation, complaint }: I): number => Math.min(violation?.n ?? Infinity, complaint?.n ?? Infinity)
+  return (notable.length > 0 ? notable : incidents).toSorted((a, b) => beganAt(a) - beganAt(b)).at(-1)
+}
+
 /** Returns a rank in which each criterion that holds outweighs all later ones together. */
 export const rankByCriteria = (criteria: readonly boolean[]): number =>
   criteria.reduce((rank, holds) => 2 * rank + Number(holds), 0)

@@ -46,6 +46,7 @@ export const latency = {
     { id: 'heavyTail', params: { ...ALL_LINKS, ...defaults, extraMs: 500, spreadMs: 1_500, shape: 'pareto' } },
     { id: 'bursts', params: { ...ALL_LINKS, ...defaults, shape: 'exponential', correlation: 90 } },
   ],
+  fixedInForm: { shape: defaults.shape, correlation: defaults.correlation },
   ...standardDuration,
   link: (params, from, to) =>
     selectsLink(params, from, to)

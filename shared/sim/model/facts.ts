@@ -153,6 +153,8 @@ export type Fact<S extends MissionTypes = MissionTypes> =
   /** The node's clock jumped by `byMs` or changed its drift. `offsetMs` is its new offset from true time. */
   | (FactBase & { kind: 'clock-changed'; node: NodeId; byMs: number; offsetMs: number; driftPpm: number })
   | (FaultScopeFact & { kind: 'fault-started'; endsAtMs: SimMs | null })
+  /** A running fault has a later end, or none. */
+  | (FactBase & { kind: 'fault-extended'; node: null; fault: string; type: string; endsAtMs: SimMs | null })
   | (FactBase & { kind: 'fault-ended'; node: null; fault: string; type: string; healed: boolean })
   /** An intermittent fault toggled for the `phase`-th time. The fault is off in odd phases. */
   | (FaultScopeFact & { kind: 'fault-toggled'; phase: number })
@@ -200,6 +202,7 @@ export const FACT_KINDS: readonly FactKind[] = Object.keys({
   paused: 0,
   resumed: 0,
   'fault-started': 0,
+  'fault-extended': 0,
   'fault-ended': 0,
   'fault-refused': 0,
   'seat-changed': 0,

@@ -108,6 +108,8 @@ export interface Fault {
   sentenceValues?(params: FaultParams): { readonly [name: string]: number | boolean }
   /** The presets of its form. A fault without them has no form, and "More faults" does not offer it. */
   presets?: readonly FaultPreset[]
+  /** The parameters that its form does not offer, with the values that it uses. Presets and plans may set others. */
+  fixedInForm?: { readonly [name: string]: number | string }
   defaultDurationMs: number
   /** The maximum duration. If `canLastUntilHealed` is set, the fault may instead have no end time. */
   durationMsMax: number

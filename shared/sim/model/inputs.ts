@@ -12,7 +12,11 @@ export type Input =
   | { kind: 'act'; atMs: SimMs; seat: number; action: RecordedAction; isAutomatic?: true }
   /** Starts a fault. `id` is unique in the cluster and keys its random draws. A null duration means until healed. */
   | { kind: 'fault'; atMs: SimMs; id: string; type: string; params: Json; durationMs: number | null }
+  /** Makes a running fault last `byMs` longer, as far as its type allows, or until healed if that is null. */
+  | { kind: 'extend-fault'; atMs: SimMs; id: string; byMs: number | null }
   | { kind: 'heal'; atMs: SimMs; id: string }
+  /** Heals all faults but those with the ids in `except`, in one step. Unlike a manual `halt`, it cancels no plan. */
+  | { kind: 'heal-all'; atMs: SimMs; except: readonly string[] }
   /**
    * Ends all faults. `step` is the fault plan step that requested it. It is absent for a manual halt, which also
    * cancels all plans.

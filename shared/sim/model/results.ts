@@ -134,3 +134,18 @@ export const isSafe = (result: JudgedResult): boolean => ['safe', 'lucky'].inclu
  */
 export const brokenAssumptionOf = ({ values }: Pick<FactOf<'violated'>, 'values'>): string | undefined =>
   typeof values['assumption'] === 'string' ? values['assumption'] : undefined
+
+/** What happened from a fault's start to its end, or to the latest fact. */
+export interface FaultCounts {
+  /** The messages that it dropped, including those that reached a node that it had crashed. */
+  dropped: number
+  /** The messages that it slowed or held back, including those that had to wait at a node that it paused or slowed. */
+  delayed: number
+  duplicated: number
+  /** The requests that ended, or whose clients had waited too long. */
+  requests: Availability
+  violations: number
+  complaints: number
+  /** Whether a violation or a client's complaint came meanwhile, or soon after the end. */
+  isFollowedByHarm: boolean
+}

@@ -8,7 +8,7 @@ import type { BurstLoss, FaultRegistry, LinkEffect } from '../model/fault.ts'
 import { hashOneOffText, hashText } from '../engine/hash.ts'
 import { COPIES_MAX } from '../model/limits.ts'
 import { sampleLatencyMs } from './latency.ts'
-import type { FactNo, NodeId, SimMs } from '../model/types.ts'
+import type { FactNo, NodeId, Seed, SimMs } from '../model/types.ts'
 import type { Channel, LinkFaultEffects, LinkTable } from '../model/run.ts'
 import type { ActiveFault, Reordering, World } from '../model/world.ts'
 
@@ -70,6 +70,8 @@ function lastRedrawSecond(channel: Channel, correlationPpm: number, atMs: SimMs)
   return second
 }
 
+const selectionPurposeOf = (id: string): number => hashText(`gate ${id}`)
+
 function addEffect(
   link: LinkFaultEffects,
   effect: LinkEffect,
@@ -102,7 +104,7 @@ function addEffect(
       shape: effect.latency,
       ppm: effect.latencyPpm ?? PPM_SCALE,
       purpose: purpose('late'),
-      selectionPurpose: purpose('gate'),
+      selectionPurpose: selectionPurposeOf(id),
       correlationPpm: effect.correlationPpm ?? 0,
       channel: channel('weather'),
     })
@@ -188,6 +190,10 @@ function drawLoss(world: LinkContext, link: LinkFaultEffects, key: number): Send
   }
   return null
 }
+
+/** Returns whether the fault with this id and effect adds its latency to a message, as `drawSendOutcome` decides. */
+export const isSelectedForLatency = (seed: Seed, id: string, effect: LinkEffect, message: string): boolean =>
+  isBelowPpm(drawHashed(seed, selectionPurposeOf(id), hashOneOffText(message), 0), effect.latencyPpm ?? PPM_SCALE)
 
 function drawExtraLatencyMs(world: LinkContext, link: LinkFaultEffects, key: number, copy: number): number {
   let ms = 0

@@ -44,6 +44,7 @@ function messagesOf(round: number, missionId: string) {
     plans: [],
     result: INITIAL_RESULT,
     incidents: [],
+    exposed: {},
   }
   return {
     self: new SeatView({ header: { round, missionId }, mission, sim }, 0).snapshot(),

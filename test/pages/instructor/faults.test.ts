@@ -45,6 +45,34 @@ describe('injecting faults', () => {
     }
   })
 
+  test('gives the visible duration to the faults of the network, and not to a crash', async () => {
+    const { view, instructor } = await openPausedRound(site)
+    await view.select(viewText.faults.networkLasts, '120000')
+    for (const { title } of [partition, loss, latency, crash])
+      await view.user.click(await view.find('.quick-fault', title))
+    await expect
+      .poll(() => startedFaults(instructor).map(({ atMs, endsAtMs }) => endsAtMs! - atMs))
+      .toEqual([120_000, 120_000, 120_000, 30_000])
+  })
+
+  test('says that a button will extend its running fault, and counts down to the new end', async () => {
+    const { view } = await openPausedRound(site)
+    await view.user.click(await view.find('.quick-fault', partition.title))
+    await view.user.click(await view.find('.quick-fault', viewText.faults.quick.extend({ ms: 60_000 })))
+    await view.find('.fault-label', '2:00')
+    expect(view.all('.fault-label')).toHaveLength(1)
+  })
+
+  test("starts a delay with the form's jitter, without asking for a distribution", async () => {
+    const { view, instructor } = await openFaults()
+    await openFault(view, 'latency')
+    expect(view.all('.palette-form .slider')).toHaveLength(3)
+    await view.click('button', viewText.faults.start)
+    await expect
+      .poll(() => startedFaults(instructor))
+      .toMatchObject([{ params: { shape: 'log-normal', correlation: 0 } }])
+  })
+
   test('crashes a node that is still running with each click', async () => {
     const { view, instructor } = await openPausedRound(site)
     await showSection(view, 'faults')
@@ -59,13 +87,13 @@ describe('injecting faults', () => {
 
   test("starts a fault from its form and one from a node's menu, and heals each alone", async () => {
     const { view } = await openFaults()
+    await view.select(viewText.faults.networkLasts, viewText.faults.untilHealed)
     await openFault(view, 'loss')
-    await view.select(viewText.faults.lasts, viewText.faults.untilHealed)
     await view.click('button', viewText.faults.start)
     await view.find('.fault-chip', viewText.faults.untilHealed)
     await view.find('.fault-label', loss.title)
     await view.user.click(await view.find('[data-node="C"]'))
-    await view.click('menuitem', viewText.menu.crash)
+    await view.click('menuitem', new RegExp(`^${viewText.menu.crash}`))
     await view.find('.stage-twin li', new RegExp(`^C, .*${commonText.stage.states.crashed}`))
     await view.waitForText(activeIn('Heron', 2))
     await heal(view, loss.title)
@@ -95,7 +123,7 @@ describe('injecting faults', () => {
       await command({ kind: 'fault', cluster, type: 'partition', params: { side: [node] }, durationMs: null })
     await view.user.click(await view.find('.cluster-row', 'Plover'))
     await view.user.click(await view.find('[data-node="E"]'))
-    await view.click('menuitem', viewText.menu.crash)
+    await view.click('menuitem', new RegExp(`^${viewText.menu.crash}`))
     await expect.poll(() => [0, 1].map(cluster => startedFaults(instructor, cluster)[1]?.nodes)).toEqual([['A'], ['E']])
   })
 
@@ -120,13 +148,13 @@ describe('injecting faults', () => {
   test('applies a fault to the selected cluster or to all, as its form says', async () => {
     const { view, instructor } = await openFaults(6)
     const all = viewText.faults.allOf({ count: 2 })
-    await view.click('radio', viewText.faults.only({ cluster: 'Heron' }))
+    await view.select(viewText.faults.addTo, 'selected')
     await openFault(view, 'duplicate')
     await view.waitForText(viewText.faults.appliesTo({ where: 'Heron' }))
     await view.click('button', duplicate.presets.everywhere)
     await view.waitForText(activeIn('Heron', 1))
     await openFault(view, 'crash')
-    await view.click('radio', all)
+    await view.select(viewText.faults.addTo, 'all')
     await view.waitForText(viewText.faults.appliesTo({ where: all }))
     await view.click('button', crash.presets.minority)
     await expect

@@ -202,6 +202,19 @@ describe('the instructor view during a round', () => {
     await view.findControl('button', new RegExp(`^Plover.*${resultText.causes({ causes: 1 })}`))
   })
 
+  test('offers a newer incident, and shows it only when asked', async () => {
+    const { view, students, command } = await openPausedRound(site, 2)
+    await command({ kind: 'resume' })
+    await leadWithoutMajority(students[0]!)
+    await advanceUntilShown(site, view, '.live-incident', 'Node A')
+    await leadWithoutMajority(students[1]!)
+    await advanceUntilShown(site, view, '.newest-incident', 'Node B')
+    expect((await view.find('.live-incident [data-part=decision]')).textContent).toContain('Node A')
+    await view.user.click(await view.find('.newest-incident'))
+    await view.find('.live-incident [data-part=decision]', 'Node B')
+    await view.waitForNone('.newest-incident')
+  })
+
   test('offers Ask, and leaves the vote to the bottom bar', async () => {
     const { view } = await openPausedRound(site, 1)
     await view.findControl('button', new RegExp(bar.resume))

@@ -62,6 +62,7 @@ describe('a resent command', () => {
     { kind: 'speed', speed: 2 },
     { kind: 'extend' },
     { kind: 'halt', cluster: null },
+    { kind: 'heal-all', cluster: null },
     { kind: 'set-clocks', cluster: null },
     { kind: 'run-plan', cluster: null, plan: planFor('A') },
     { kind: 'end' },
@@ -117,7 +118,14 @@ describe('a command in a running round', () => {
 
   test('is refused beyond the limit of active faults', async () => {
     const { command, run } = await openSmallClass('round')
-    await run({ kind: 'pause' }, ...Array<InstructorCommand>(FAULTS_MAX).fill(FAULT))
+    await run(
+      { kind: 'pause' },
+      ...Array.from({ length: FAULTS_MAX }, (_, n) => ({
+        ...FAULT,
+        type: 'loss',
+        params: { from: ['A'], to: ['B'], share: n + 1 },
+      })),
+    )
     expect(await command(FAULT)).toBe('too-many-active-faults')
   })
 

@@ -3,9 +3,10 @@ import { createTargetContext, resolveSelectors } from '#shared/chaos/selectors.t
 import { CLUSTERS_MAX } from '#shared/classroom/limits.ts'
 import { crash } from '#shared/faults/node/crash.ts'
 import { FAULTS_MAX } from '#shared/sim/model/limits.ts'
+import type { ActiveFault } from '#shared/sim/model/world.ts'
 import type { InstructorCommand } from '#shared/wire/messages.ts'
 import { endedFaultIds, makePlan, partitionStep, startedFaults } from '../harness/chaos.ts'
-import { createTestClass, expectOk, joinAt, startRound, textOf, until } from '../harness/classroom.ts'
+import { createTestClass, expectOk, factsOf, joinAt, startRound, textOf, until } from '../harness/classroom.ts'
 import { createTestSession, FakeConnection } from '../harness/session.ts'
 import { startHeldServer } from '../harness/held-server.ts'
 
@@ -17,6 +18,9 @@ const CRASH = {
   durationMs: 30_000,
   seed: 7,
 } as const
+
+const DROP = { ...CRASH, type: 'loss', params: { from: ['all'], to: ['all'], share: 30 } } as const
+const PARTITION = { ...CRASH, type: 'partition', params: { side: ['leaders-minority'] } } as const
 
 /** Starts a round with clusters of three, and pauses it. */
 async function startPausedRound(clusterCount: number, missionId = 'quorum-store') {
@@ -82,7 +86,7 @@ describe('starting a fault', () => {
 
   test('changes no cluster if one of them refuses', async () => {
     const { instructor, run, active } = await startPausedRound(2)
-    for (let n = 0; n < FAULTS_MAX; n++) await run({ ...CRASH, cluster: 1 })
+    for (let n = 0; n < FAULTS_MAX; n++) await run({ ...DROP, cluster: 1, params: { ...DROP.params, share: n + 1 } })
     expect(await instructor.command(CRASH)).toBe(textOf({ code: 'too-many-active-faults', max: FAULTS_MAX }))
     expect(active()[0]).toEqual([])
   })
@@ -95,7 +99,80 @@ describe('starting a fault', () => {
   })
 })
 
+describe('repeating a fault', () => {
+  const durationsOf = (faults: readonly ActiveFault[]) =>
+    faults.map(({ startedMs, endsAtMs }) => endsAtMs && endsAtMs - startedMs)
+
+  test('adds its duration to the running one, and starts it where none runs', async () => {
+    const { run, active } = await startPausedRound(2)
+    await run({ ...DROP, cluster: 0 })
+    await run(DROP)
+    expect(active().map(durationsOf)).toEqual([[60_000], [30_000]])
+  })
+
+  test('starts another fault if the settings differ', async () => {
+    const { run, active } = await startPausedRound(1)
+    await run(DROP)
+    await run({ ...DROP, params: { ...DROP.params, share: 50 } })
+    expect(active().map(durationsOf)).toEqual([[30_000, 30_000]])
+  })
+
+  test('recognises a partition by either side, and the Partition button extends any', async () => {
+    const { run, active } = await startPausedRound(1)
+    for (const side of [['A'], ['B', 'C']]) await run({ ...PARTITION, params: { side } })
+    for (const seed of [1, 2, 3, 4]) await run({ ...PARTITION, seed })
+    expect(active().map(durationsOf)).toEqual([[180_000]])
+  })
+
+  test('extends it on the second press of a double click', async () => {
+    const { instructor, active } = await startPausedRound(1)
+    await Promise.all([instructor.command(DROP), instructor.command(DROP)])
+    expect(active().map(durationsOf)).toEqual([[60_000]])
+  })
+
+  test('holds it until healed, which a later press does not undo', async () => {
+    const { instructor, run, active } = await startPausedRound(1)
+    await run(PARTITION)
+    await run({ ...PARTITION, durationMs: null })
+    expect(await instructor.command(PARTITION)).toBe(textOf({ code: 'fault-held' }))
+    expect(active().map(durationsOf)).toEqual([[null]])
+  })
+
+  test('keeps a node down for no longer than the limit', async () => {
+    const { instructor, run, active } = await startPausedRound(1)
+    for (const durationMs of [20_000, 20_000]) await run({ ...CRASH, durationMs })
+    expect(await instructor.command(CRASH)).toBe(textOf({ code: 'fault-at-limit', maxMs: crash.durationMsMax }))
+    expect(active().map(durationsOf)).toEqual([[crash.durationMsMax]])
+  })
+
+  test('makes a clock jump again', async () => {
+    const { run, active } = await startPausedRound(1)
+    for (const seed of [1, 2]) await run({ ...CRASH, seed, type: 'clock-bump', params: { nodes: ['B'], byMs: 10_000 } })
+    expect(active().map(durationsOf)).toEqual([[30_000, 30_000]])
+  })
+})
+
 describe('healing', () => {
+  test("all faults keeps the plan's adversary and its later faults", async () => {
+    const server = await startHeldServer()
+    const { instructor } = await createTestClass(server.url, 3)
+    const adversary = { type: 'adversary', params: { from: ['all'], to: ['all'] } }
+    const plan = makePlan([
+      partitionStep(0, { id: 'adversary', ...adversary, durationMs: null }),
+      partitionStep(0, { id: 'first', durationMs: null }),
+      partitionStep(40_000, { id: 'later' }),
+    ])
+    await expectOk(instructor.command({ kind: 'plan', plan }))
+    await startRound(instructor, 3, true)
+    await server.clock.advanceUntil('the first faults', () => startedFaults(instructor)[1])
+    for (const fault of [CRASH, { ...CRASH, ...adversary }]) await server.apply(instructor.command(fault))
+    await server.apply(instructor.command({ kind: 'heal-all', cluster: null }))
+    await server.clock.advanceUntil('the later fault', () => startedFaults(instructor)[4])
+    const healed = factsOf(instructor, 0).flatMap(fact => (fact.kind === 'fault-ended' && fact.healed ? fact.type : []))
+    expect(healed).toEqual(['partition', 'crash', 'adversary'])
+    expect(endedFaultIds(instructor)).not.toContain('own.adversary')
+  })
+
   test.each([
     ['crash', {}],
     ['pause', {}],

@@ -63,8 +63,9 @@ test('fault commands do not update the lobby, which would reveal them to student
       await fault(0),
       await countLobbyUpdates({ kind: 'run-plan', cluster: null, plan }),
       await countLobbyUpdates({ kind: 'set-clocks', cluster: null }),
+      await countLobbyUpdates({ kind: 'heal-all', cluster: null }),
       await countLobbyUpdates({ kind: 'halt', cluster: null }),
-    ]).toEqual([0, 0, 0, 0, 0, 0])
+    ]).toEqual([0, 0, 0, 0, 0, 0, 0])
     expect(await countLobbyUpdates({ kind: 'speed', speed: 4 })).toBeGreaterThan(0)
   } finally {
     await session.dispose()

@@ -1,6 +1,7 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
 import type { LoopShare } from '#server/infra/loop-share.ts'
 import { LiveIncidents, SEARCH_INTERVAL_MS } from '#server/round/live-incidents.ts'
+import { isNotable } from '#shared/analysis/incidents/ranking.ts'
 import { missions } from '#shared/missions/index.ts'
 import { answerCarelessly, playDecisionCards } from '../../shared/missions/card-students.ts'
 import { restoreCluster } from '../harness/restore.ts'
@@ -34,9 +35,16 @@ describe('the live incidents of a restored cluster', () => {
   test('start with the best, and explain every violated invariant', () => {
     const { cluster, live } = restore()
     const violated = new Set(cluster.facts.flatMap(fact => (fact.kind === 'violated' ? fact.invariant : [])))
-    expect(live.current[0]?.id).toBe(cluster.results.incidents.best()?.id)
-    expect(live.current.length).toBeGreaterThan(1)
-    expect(new Set(live.current.flatMap(({ invariants }) => invariants))).toEqual(violated)
+    expect(live.current.incidents[0]?.id).toBe(cluster.results.incidents.best()?.id)
+    expect(live.current.incidents.length).toBeGreaterThan(1)
+    expect(new Set(live.current.incidents.flatMap(({ invariants }) => invariants))).toEqual(violated)
+  })
+
+  test('include the newest', () => {
+    const { cluster, live } = restore()
+    const notable = cluster.results.incidents.outlines().filter(outline => isNotable(cluster.mission, outline))
+    const lastMs = Math.max(...notable.map(({ violation }) => violation?.atMs ?? 0))
+    expect(live.current.incidents.at(-1)?.violation?.atMs).toBe(lastMs)
   })
 
   test('are searched once per interval while it runs', () => {

@@ -89,6 +89,7 @@ const samples = {
     { fault: 'f', type: 'loss', healed: true },
     { fault: 'f', type: 'loss', healed: false },
   ],
+  'fault-extended': [90_000, null].map(endsAtMs => ({ fault: 'f', type: 'loss', endsAtMs })),
   'fault-toggled': [
     { ...lossy, phase: 1 },
     { ...lossy, phase: 2 },

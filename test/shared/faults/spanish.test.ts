@@ -11,15 +11,15 @@ import { exampleParamsOf } from './examples.ts'
 
 const spanishFaults = inLanguage('es', labelFaults)
 
-/** Text that is the same in both languages: a distribution and a preposition. */
-const SAME = new Set(['normal', 'A'])
+/** Text that is the same in both languages: a preposition. */
+const SAME = new Set(['A'])
 /** Node names that are not words in either language. */
 const selectorContext = { ids: ['B', 'C', 'D', 'F', 'G'], leader: 'D', pick: (_what: string, min: number) => min }
 
 /** Returns a field without its display text. */
 function withoutLabels(field: LabelledField): object {
   const { label: _label, ...rest } = field
-  return Object.fromEntries(Object.entries(rest).filter(([name]) => !['names', 'unit', 'amount'].includes(name)))
+  return Object.fromEntries(Object.entries(rest).filter(([name]) => !['unit', 'amount'].includes(name)))
 }
 
 /** Returns a preset without its display text. */
@@ -39,8 +39,10 @@ describe.each(Object.entries(labelledFaults))('%s in Spanish', (type, fault) => 
       fault.durationMsMax,
       fault.canLastUntilHealed,
     ])
-    expect(Object.keys(spanish.fields)).toEqual(Object.keys(fault.fields))
-    expect(Object.values(spanish.fields).map(withoutLabels)).toEqual(Object.values(fault.fields).map(withoutLabels))
+    expect(Object.keys(spanish.formFields)).toEqual(Object.keys(fault.formFields))
+    expect(Object.values(spanish.formFields).map(withoutLabels)).toEqual(
+      Object.values(fault.formFields).map(withoutLabels),
+    )
     expect(spanish.presets.map(presetBehaviour)).toEqual(fault.presets.map(presetBehaviour))
   })
 
@@ -50,10 +52,9 @@ describe.each(Object.entries(labelledFaults))('%s in Spanish', (type, fault) => 
       variant.compositionHelp,
       describeFault(type, params),
       ...variant.presets.map(({ title }) => title),
-      ...Object.values(variant.fields).flatMap(field => [
+      ...Object.values(variant.formFields).flatMap(field => [
         field.label,
         ...(field.type === 'integer' && /[a-z]{3}/.test(field.unit) ? [field.unit] : []),
-        ...(field.type === 'choice' ? field.options.map(option => field.names?.[option] ?? option) : []),
       ]),
     ]
     const englishTexts = textsOf(fault)

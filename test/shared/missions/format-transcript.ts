@@ -66,6 +66,8 @@ function formatFact(mission: Mission, fact: Fact): string {
       return `goes on from ${fact.from} to ${fact.to}: ${fact.message}`
     case 'clock-changed':
       return `its clock is bent by ${fact.byMs} ms, drift ${fact.driftPpm}`
+    case 'fault-extended':
+      return `FAULT ${fact.fault} is extended until ${fact.endsAtMs ?? 'healed'}`
     case 'fault-toggled':
       return `FAULT ${fact.fault} turns: ${fact.type}, phase ${fact.phase}`
     case 'lost':

@@ -43,6 +43,7 @@ const allowed: { readonly [K in FactKind]: readonly string[] | null } = {
   released: null,
   caught: null,
   'fault-toggled': null,
+  'fault-extended': null,
   'clock-changed': null,
   paused: null,
   'fault-started': null,

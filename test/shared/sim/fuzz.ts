@@ -196,12 +196,12 @@ function nextInput(
     return options.faults
       ? { ...arbitraryFault(faults, sim.ids, `f${randomInt(0, 9) === 0 ? n - 1 : n}`, randomInt), atMs }
       : null
-  if (roll < 82)
-    return {
-      kind: 'heal',
-      atMs,
-      id: sim.world.faults.length > 0 && randomInt(0, 3) > 0 ? pickOne(randomInt, sim.world.faults).id : 'nothing',
-    }
+  if (roll < 82) {
+    const id = sim.world.faults.length > 0 && randomInt(0, 3) > 0 ? pickOne(randomInt, sim.world.faults).id : 'nothing'
+    if (roll < 80) return { kind: 'heal', atMs, id }
+    if (n % 3 === 0) return { kind: 'heal-all', atMs, except: [id] }
+    return { kind: 'extend-fault', atMs, id, byMs: n % 3 === 1 ? null : 1 + (atMs % 20_000) }
+  }
   if (roll < 83) return { kind: 'halt', atMs }
   if (roll < 84) return { kind: 'set-clocks', atMs }
   if (roll < 90) return { kind: 'seat', atMs, seat, playedBy: pickOne(randomInt, ['student', 'bot'] as const) }

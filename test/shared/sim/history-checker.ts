@@ -515,6 +515,11 @@ export function createHistoryChecker(initialWorld: World, settings: Settings, re
         )
         item.phase = fact.phase
         updatePartitions()
+      } else if (fact.kind === 'fault-extended') {
+        const item = active.get(fact.fault)
+        ensure(item !== undefined, fact, 'the fault was not active')
+        ensure((fact.endsAtMs ?? Infinity) > (item.endsAtMs ?? Infinity), fact, 'the new end is not later')
+        item.endsAtMs = fact.endsAtMs
       } else if (fact.kind === 'fault-ended') {
         const item = active.get(fact.fault)
         ensure(item !== undefined, fact, 'the fault was not active')

@@ -1,9 +1,10 @@
 import { useRef } from 'preact/hooks'
+import { findRepeated, isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
 import { faultTitle } from '#shared/describe/faults.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
 import { ALL_LINKS } from '#shared/faults/common.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
-import { Icon, SegmentedControl } from '../../../components/index.ts'
+import { Button, Icon, SelectField } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -15,17 +16,22 @@ import {
   delayOn,
   dropOn,
   nodeFault,
-  PARTITION_MS,
+  NETWORK_DURATIONS_MS,
+  networkDurationMs,
+  healAll,
   partitionOf,
   pickRunningNode,
-  QUICK_FAULT_MS,
+  resolveParams,
+  runningFaultsOf,
+  runningFaultsOfTarget,
   startFault,
   targetsAllClusters,
   faults,
 } from './fault-commands.ts'
+import type { FaultRequest } from './fault-commands.ts'
 import { upcomingSteps } from './plan-draft.ts'
 import { describeCondition } from './timeline.tsx'
-import { groupByFaultGroup, disallowedReason } from '../../../model/faults/form.ts'
+import { groupByFaultGroup, disallowedReason, formatFaultDuration } from '../../../model/faults/form.ts'
 import { useKeyboardFocus } from '../round/keyboard-focus.ts'
 import { classTimeMs } from '../../../room/class-time.ts'
 
@@ -33,14 +39,33 @@ const texts = all.faults
 
 const DROP_PERCENT = 30
 
+/** Says what a press does to the same fault if it is already running in the cluster. Returns null if it is not. */
+function describeRepeat(cluster: ObservedCluster, { type, params, durationMs }: FaultRequest): string | null {
+  const fault = faults[type]
+  const resolved = fault === undefined ? params : resolveParams(cluster, fault, params)
+  const running = findRepeated(runningFaultsOf(cluster), { type, params }, { type, params: resolved }, cluster.nodes)
+  if (running === undefined) return null
+  if (running.endsAtMs === null) return texts.quick.held
+  return durationMs === null ? texts.quick.hold : texts.quick.extend({ ms: durationMs })
+}
+
 /** The faults that take one click. In a mission without a leader, a random node takes the leader's place. */
-const quickFaultsFor = (cluster: ObservedCluster) => [
-  { ...partitionOf(['leaders-minority']), description: texts.quick.partition({ ms: PARTITION_MS }) },
-  { ...dropOn(ALL_LINKS, DROP_PERCENT), description: texts.quick.drop({ percent: DROP_PERCENT }) },
-  { ...delayOn(ALL_LINKS), description: texts.quick.delay({ ms: DELAY_MS }) },
+function quickFaultsFor(cluster: ObservedCluster) {
+  const network = [
+    { request: partitionOf(['leaders-minority']), description: texts.quick.partition },
+    { request: dropOn(ALL_LINKS, DROP_PERCENT), description: texts.quick.drop({ percent: DROP_PERCENT }) },
+    { request: delayOn(ALL_LINKS), description: texts.quick.delay({ ms: DELAY_MS }) },
+  ]
   // Named by its letter, so that every cluster loses a node on this side of a partition, wherever its leader is.
-  { ...nodeFault('crash', pickRunningNode(cluster)), description: texts.quick.crash({ ms: QUICK_FAULT_MS }) },
-]
+  const crash = nodeFault('crash', pickRunningNode(cluster))
+  return [
+    ...network.map(({ request, description }) => ({
+      request,
+      description: describeRepeat(cluster, request) ?? description,
+    })),
+    { request: crash, description: texts.quick.crash({ ms: crash.durationMs }) },
+  ]
+}
 
 interface FaultBarProps extends ClusterProps {
   /** Whether More faults is open. */
@@ -48,29 +73,37 @@ interface FaultBarProps extends ClusterProps {
   onToggle: () => void
 }
 
-/** Offers Partition, Drop, Delay and Crash, chooses where faults apply, and announces the next planned one. */
+/**
+ * Offers Partition, Drop, Delay, Crash and Heal all, chooses where faults apply and how long those of the network last,
+ * and announces the next planned one.
+ */
 export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: FaultBarProps) {
   subscribeToClusters(session)
-  const hasChoice = lobby.clusters.length > 1
+  const count = lobby.clusters.length
+  const isHealthy = runningFaultsOfTarget(session, cluster).every(isPlannedAdversary)
   return (
     <section class="fault-bar" aria-label={texts.head}>
       <div class="fault-bar-head">
-        <h2 class="frame-label">{hasChoice ? texts.addTo : texts.add}</h2>
-        {hasChoice && (
-          <SegmentedControl
+        {count > 1 && (
+          <SelectField
             label={texts.addTo}
             value={targetsAllClusters.value ? 'all' : 'selected'}
+            options={['all', 'selected']}
+            nameOf={value => (value === 'all' ? texts.allOf({ count }) : texts.only({ cluster: cluster.name }))}
             onChange={value => (targetsAllClusters.value = value === 'all')}
-            options={[
-              { value: 'all', label: texts.allOf({ count: lobby.clusters.length }) },
-              { value: 'selected', label: texts.only({ cluster: cluster.name }) },
-            ]}
           />
         )}
+        <SelectField
+          label={texts.networkLasts}
+          value={networkDurationMs.value}
+          options={NETWORK_DURATIONS_MS}
+          nameOf={formatFaultDuration}
+          onChange={ms => (networkDurationMs.value = ms)}
+        />
         <NextPresetFault session={session} lobby={lobby} cluster={cluster} />
       </div>
       <div class="fault-bar-buttons">
-        {quickFaultsFor(cluster).map(({ description, ...request }) => (
+        {quickFaultsFor(cluster).map(({ description, request }) => (
           <button
             type="button"
             key={request.type}
@@ -81,15 +114,23 @@ export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: Faul
             <b>{faultTitle(request.type)}</b> <small>{description}</small>
           </button>
         ))}
-        <button
-          type="button"
-          class="button button-quiet more-faults-toggle"
-          aria-expanded={isExpanded}
-          onClick={onToggle}
-        >
-          <span>{texts.more}</span>
-          <Icon name="down" sizePx={14} />
-        </button>
+        <div class="fault-bar-side">
+          <Button
+            disabledReason={isHealthy ? texts.nothingToHeal : null}
+            onClick={() => void healAll(session, cluster)}
+          >
+            {texts.healAll}
+          </Button>
+          <button
+            type="button"
+            class="button button-quiet more-faults-toggle"
+            aria-expanded={isExpanded}
+            onClick={onToggle}
+          >
+            <span>{texts.more}</span>
+            <Icon name="down" sizePx={14} />
+          </button>
+        </div>
       </div>
     </section>
   )
@@ -120,7 +161,8 @@ export function MoreFaults({ session, lobby, mission, onChoose }: MoreFaultsProp
   const { suggested } = mission.faults
   const others = Object.values(faults).filter(({ type }) => !suggested.includes(type))
   const renderButton = (type: string) => {
-    const refusal = faults[type] && disallowedReason(faults[type], mission)
+    const fault = faults[type]
+    const refusal = fault && disallowedReason(fault, mission)
     return (
       <button
         type="button"
@@ -131,7 +173,10 @@ export function MoreFaults({ session, lobby, mission, onChoose }: MoreFaultsProp
         onClick={() => onChoose(type)}
       >
         <Icon name={faultIcon(type)} sizePx={16} />
-        <span>{faultTitle(type)}</span>
+        <span>
+          {faultTitle(type)}
+          {fault?.canLastUntilHealed === false && <small> {texts.atMost({ ms: fault.durationMsMax })}</small>}
+        </span>
       </button>
     )
   }

@@ -2,11 +2,14 @@
 
 import { signal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
+import { isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
 import { createTargetContext } from '#shared/chaos/selectors.ts'
 import { labelledFaults as faults } from '#shared/describe/faults.ts'
+import { faults as faultDefinitions } from '#shared/faults/index.ts'
 import type { Fault, FaultParams } from '#shared/sim/model/fault.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
+import type { ObservedFault } from '../../../model/cluster/observed-faults.ts'
 import { resolveFormValues } from '../../../model/faults/form.ts'
 import type { FaultPreview } from '../../../phaser/scene.ts'
 import { texts } from '#text/instructor-view'
@@ -15,6 +18,10 @@ import type { InstructorSession } from '../state/session.ts'
 export { faults }
 /** Whether new faults and changes to the fault plan apply to all clusters or only to the selected one. */
 export const targetsAllClusters = signal(true)
+/** The durations that the fault bar offers for a network fault, in simulated ms. Null means until healed. */
+export const NETWORK_DURATIONS_MS = [15_000, 30_000, 60_000, 120_000, null] as const
+/** How long every network fault lasts that the instructor starts, from a button, the stage or a form. */
+export const networkDurationMs = signal<SimMs | null>(60_000)
 /** The nodes and links to highlight on the stage, such as the targets of a previewed fault. */
 export const stageHighlight = signal<FaultPreview | null>(null)
 
@@ -83,12 +90,29 @@ export function startFault(
 
 /** Heals a fault in every cluster in which the same command or planned step has started it. */
 export async function healFault(session: InstructorSession, id: string): Promise<void> {
-  const { length: count } = (session.classView.value?.clusters ?? []).filter(({ observer }) =>
-    observer.faults.some(fault => fault.id === id && fault.endedMs === null),
+  const { length: count } = (session.classView.value?.clusters ?? []).filter(cluster =>
+    runningFaultsOf(cluster).some(fault => fault.id === id),
   )
   const isHealed = await session.command({ kind: 'heal', cluster: null, id })
   // The stage shows only one of them.
   if (isHealed && count > 1) session.showNotice(texts.stage.healed({ count }))
+}
+
+/** Returns the faults that have not ended. */
+export const runningFaultsOf = ({ observer }: ObservedCluster): ObservedFault[] =>
+  observer.faults.filter(({ endedMs }) => endedMs === null)
+
+/** Returns the faults that are running in the clusters to which a new fault would apply. */
+export function runningFaultsOfTarget(session: InstructorSession, selected: ObservedCluster): ObservedFault[] {
+  return (targetsAllClusters.value ? (session.classView.value?.clusters ?? []) : [selected]).flatMap(runningFaultsOf)
+}
+
+/** Ends the running faults in the clusters to which a new fault would apply, and says what continues. */
+export async function healAll(session: InstructorSession, selected: ObservedCluster): Promise<void> {
+  const hasAdversary = runningFaultsOfTarget(session, selected).some(isPlannedAdversary)
+  const where = describeTarget(session, selected)
+  if (await session.command({ kind: 'heal-all', cluster: targetOf(selected) }))
+    session.showNotice(texts.faults.healedAll({ where, hasAdversary }))
 }
 
 /** Drops the message that a packet on the stage represents, and confirms it. */
@@ -103,9 +127,6 @@ export async function dropMessage(session: InstructorSession, cluster: ObservedC
 
 // The faults of the four buttons and of the stage, which have no settings. Nodes are ids or selectors.
 
-export const PARTITION_MS = 60_000
-/** The duration of all of them but a partition. */
-export const QUICK_FAULT_MS = 30_000
 export const DELAY_MS = 5_000
 
 type Nodes = readonly string[]
@@ -114,20 +135,21 @@ type Links = { from: Nodes; to: Nodes }
 export const partitionOf = (side: Nodes): FaultRequest => ({
   type: 'partition',
   params: { side },
-  durationMs: PARTITION_MS,
+  durationMs: networkDurationMs.value,
 })
 export const dropOn = (links: Links, percent: number): FaultRequest => ({
   type: 'loss',
   params: { ...links, share: percent },
-  durationMs: QUICK_FAULT_MS,
+  durationMs: networkDurationMs.value,
 })
 export const delayOn = (links: Links): FaultRequest => ({
   type: 'latency',
   params: { ...links, extraMs: DELAY_MS, spreadMs: 0, share: 100, shape: 'constant', correlation: 0 },
-  durationMs: QUICK_FAULT_MS,
+  durationMs: networkDurationMs.value,
 })
-export const nodeFault = (type: 'crash' | 'pause', node: string): FaultRequest => ({
+/** Stops a node for as long as the fault allows. */
+export const nodeFault = (type: 'crash' | 'pause', node: string): FaultRequest & { durationMs: SimMs } => ({
   type,
   params: { nodes: [node] },
-  durationMs: QUICK_FAULT_MS,
+  durationMs: faultDefinitions[type].durationMsMax,
 })

@@ -16,7 +16,14 @@ import {
 } from '../../../model/faults/form.ts'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { texts } from '#text/instructor-view'
-import { describeTarget, faults, resolveParams, startFault, useStageHighlight } from './fault-commands.ts'
+import {
+  describeTarget,
+  faults,
+  networkDurationMs,
+  resolveParams,
+  startFault,
+  useStageHighlight,
+} from './fault-commands.ts'
 import { FaultParameterField } from '../../../components/fault-fields.tsx'
 import { requireRound, subscribeToClusters } from '../state/session.ts'
 import type { ClusterProps } from '../state/session.ts'
@@ -47,7 +54,9 @@ export function FaultForm({ session, lobby, type, mission, cluster, onBack, onDo
   const [hoveredPreset, setHoveredPreset] = useState<number | null>(null)
   const settings = requireRound(session).faultSettings
   const current = settings.value[type] ?? { values: defaultFormValues(fault), durationMs: fault.defaultDurationMs }
-  const { values, durationMs } = current
+  const { values } = current
+  const isNetworkFault = fault.link !== undefined
+  const durationMs = isNetworkFault ? networkDurationMs.value : current.durationMs
   const change = (changes: Partial<typeof current>): void => {
     settings.value = { ...settings.value, [type]: { ...current, ...changes } }
   }
@@ -117,14 +126,14 @@ export function FaultForm({ session, lobby, type, mission, cluster, onBack, onDo
               >
                 <b>{item.title}</b>
                 {item.durationMs !== undefined && item.durationMs !== null && (
-                  <small>{formatDuration(item.durationMs)}</small>
+                  <small>{formatFaultDuration(item.durationMs)}</small>
                 )}
               </button>
             )
           })}
         </div>
         <h3>{texts.faults.dials}</h3>
-        {Object.entries(fault.fields).map(([name, field]) => (
+        {Object.entries(fault.formFields).map(([name, field]) => (
           <FaultParameterField
             key={name}
             field={field}
@@ -139,15 +148,21 @@ export function FaultForm({ session, lobby, type, mission, cluster, onBack, onDo
         ))}
       </div>
       <div class="palette-start">
-        <label class="palette-field">
-          <span>{texts.faults.lasts}</span>
-          <Select
-            value={durationMs}
-            options={[...new Set([...allowedDurations(fault), durationMs])]}
-            nameOf={formatFaultDuration}
-            onChange={ms => change({ durationMs: ms })}
-          />
-        </label>
+        {isNetworkFault ? (
+          <p>
+            {texts.faults.lasts} {formatFaultDuration(durationMs)}
+          </p>
+        ) : (
+          <label class="palette-field">
+            <span>{texts.faults.lasts}</span>
+            <Select
+              value={durationMs}
+              options={[...new Set([...allowedDurations(fault), durationMs])]}
+              nameOf={formatFaultDuration}
+              onChange={ms => change({ durationMs: ms })}
+            />
+          </label>
+        )}
         <Select
           class="palette-when"
           label={texts.faults.when}

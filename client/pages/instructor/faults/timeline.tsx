@@ -22,7 +22,8 @@ import { texts as common } from '#text/common'
 import { texts as instructorViewTexts } from '#text/instructor-view'
 import { readPlan } from '../../../model/faults/read-plan.ts'
 import { timelineTicks } from '../../../model/timeline-layout.ts'
-import { describeFaultStats, describeFaultState } from '../../../model/cluster/fault-effects.ts'
+import { describeFaultState } from '../../../model/cluster/fault-state.ts'
+import { describeLiveEffect } from '../round/fault-effects.tsx'
 import { formatOffset } from '../../../model/cluster/format-metric.ts'
 import { classTimeMs } from '../../../room/class-time.ts'
 
@@ -241,7 +242,7 @@ export function ActiveFaults({ session, cluster }: { session: InstructorSession;
           key={fault.id}
           icon={faultIcon(fault.type)}
           title={toStageFault(fault, nodes).label}
-          detail={[describeFaultState(fault, atMs, observer.skewMs), describeFaultStats(fault, observer.statsOf(fault))]
+          detail={[describeFaultState(fault, atMs, observer.skewMs), describeLiveEffect(cluster, fault, atMs).counts]
             .filter(part => part !== null && part !== '')
             .join('; ')}
           secondsLeft={fault.endsAtMs === null ? null : (fault.endsAtMs - atMs) / 1_000}

@@ -1,5 +1,7 @@
+import { useRef } from 'preact/hooks'
+import { findNewest } from '#shared/analysis/incidents/ranking.ts'
 import { isUnsafe } from '#shared/analysis/root-cause.ts'
-import { describeIncident } from '#shared/describe/incident.ts'
+import { describeIncident, incidentTitle } from '#shared/describe/incident.ts'
 import { formatVerdict } from '#shared/describe/results.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { percentServed, requestCountOf } from '#shared/sim/model/availability.ts'
@@ -13,6 +15,7 @@ import type { InvariantStatusView } from '../../../model/cluster/instructor-mode
 import { texts as all } from '#text/instructor-view'
 import { subscribeToClusters } from '../state/session.ts'
 import type { ClusterProps } from '../state/session.ts'
+import { FaultEffectList } from './fault-effects.tsx'
 import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = all.safety
@@ -29,18 +32,20 @@ interface SafetyPanelProps extends ClusterProps {
   isCovered: boolean
 }
 
-/** Shows the selected cluster's incident, its invariants, its liveness and its availability. */
+/** Shows the selected cluster's incident, the effects of its faults, its invariants, its liveness and its availability. */
 export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPanelProps) {
   subscribeToClusters(session)
   const nowMs = cluster.clock.at(classTimeMs())
   const { shownIncident, incidents } = cluster
+  const newest = findNewest(mission, incidents)
+  const panel = useRef<HTMLElement>(null)
   const statuses = cluster.invariantStatuses(nowMs)
   const isLiveness = ({ invariant }: InvariantStatusView): boolean =>
     mission.scoring.invariants[invariant]?.severity === 'liveness'
   /** Returns an invariant's status or, if its best incident is not the one on show, the way there. */
   const noteOf = (item: InvariantStatusView) => {
     const incident = incidents.find(other => other.invariants.includes(item.invariant))
-    const isShown = incident === shownIncident
+    const isShown = incident?.id === shownIncident?.id
     // Among several incidents, the button of the one on show stays, so that it keeps the focus.
     if (incident === undefined || (isShown && incidents.length === 1)) return describeStatus(item, nowMs)
     return (
@@ -70,6 +75,7 @@ export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPane
     <section
       class="frame-panel safety-panel"
       aria-label={texts.title({ cluster: cluster.name })}
+      ref={panel}
       tabIndex={0}
       inert={isCovered}
     >
@@ -81,6 +87,20 @@ export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPane
           <IncidentSummary account={describeIncident(shownIncident, mission)} />
         </div>
       )}
+      {newest !== undefined && newest.id !== shownIncident?.id && (
+        <button
+          type="button"
+          class="newest-incident"
+          onClick={() => {
+            // The button is about to disappear.
+            panel.current?.focus({ preventScroll: true })
+            session.classView.value?.showIncident(cluster.cluster, newest)
+          }}
+        >
+          <span class="link">{texts.newest({ atMs: newest.decision.atMs })}</span> {incidentTitle(newest, mission)}
+        </button>
+      )}
+      <FaultEffectList cluster={cluster} nowMs={nowMs} />
       {list(
         texts.invariants,
         statuses.filter(item => !isLiveness(item)),

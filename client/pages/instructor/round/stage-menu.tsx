@@ -8,7 +8,15 @@ import { arrowDirectionOf } from '../../../model/read-key.ts'
 import type { Point, StageTarget } from '../../../phaser/scene.ts'
 import { texts as all } from '#text/instructor-view'
 import { manageStudent } from '../students/students-dialog.tsx'
-import { DELAY_MS, delayOn, describeTargetOfNodes, dropOn, nodeFault } from '../faults/fault-commands.ts'
+import {
+  DELAY_MS,
+  delayOn,
+  describeTargetOfNodes,
+  dropOn,
+  networkDurationMs,
+  nodeFault,
+} from '../faults/fault-commands.ts'
+import { describeDuration } from '../../../model/faults/form.ts'
 import type { FaultRequest } from '../faults/fault-commands.ts'
 import type { ClusterProps } from '../state/session.ts'
 import { useWindowEvent } from '../../../components/hooks/use-window-event.ts'
@@ -95,7 +103,9 @@ function NodeItems({ node, onStart, onViewNode }: StageMenuProps & { node: strin
         {choices.map(({ label, request }) => (
           <FaultChoice key={label} onClick={() => onStart(request)}>
             <Icon name={faultIcon(request.type)} sizePx={16} />
-            {label}
+            <span>
+              {label} <small>{describeDuration(request.durationMs)}</small>
+            </span>
           </FaultChoice>
         ))}
       </div>
@@ -122,7 +132,7 @@ function LinkItems({ nodes, onStart }: Pick<StageMenuProps, 'onStart'> & { nodes
     <div role="group" aria-label={title}>
       <p class="stage-menu-label">
         <Icon name={faultIcon(type)} sizePx={16} />
-        {title}
+        {title}, {describeDuration(networkDurationMs.value)}
       </p>
       <div class="fault-choices">
         {directions.map(({ label, links }) => (

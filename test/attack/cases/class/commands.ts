@@ -21,6 +21,7 @@ const commandBuilders: {
   'run-plan': () => ({ kind: 'run-plan', cluster: null, plan }),
   plan: () => ({ kind: 'plan', plan }),
   heal: () => ({ kind: 'heal', cluster: 0, id: 'h1' }),
+  'heal-all': () => ({ kind: 'heal-all', cluster: null }),
   halt: () => ({ kind: 'halt', cluster: null }),
   'set-clocks': () => ({ kind: 'set-clocks', cluster: null }),
   pause: () => ({ kind: 'pause' }),

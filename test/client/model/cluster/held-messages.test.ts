@@ -2,7 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { createClusterObserver } from '#client/model/cluster/observer.ts'
-import { describeFaultStats, describeFaultState } from '#client/model/cluster/fault-effects.ts'
+import { describeFaultState } from '#client/model/cluster/fault-state.ts'
 import { packetPoseAt, offsetInQueue } from '#client/phaser/packet-motion.ts'
 import { computePartitionLines } from '#client/phaser/groups.ts'
 import { layoutNodes } from '#client/phaser/layout.ts'
@@ -220,92 +220,7 @@ describe('held message', () => {
   })
 })
 
-describe('fault statistics on a chip', () => {
-  const link: [string, string][] = [['A', 'B']]
-  const between = { from: ['A'], to: ['B'] }
-  const statsText = (...facts: Fact[]): string | null => {
-    const observer = observe(...facts)
-    const fault = observer.faults[0]
-    return fault === undefined ? null : describeFaultStats(fault, observer.statsOf(fault))
-  }
-  test('shows how many messages a hold currently has', () => {
-    const hold = started(0, 'hold', between, link)
-    expect(statsText(hold)).toBe('0 kept back')
-    expect(
-      statsText(hold, sent(1, 0, [500]), sent(2, 0, [600]), held(3, 500, 1, 'hold', [0]), held(4, 600, 2, 'hold', [0])),
-    ).toBe('2 kept back')
-    expect(
-      statsText(
-        hold,
-        sent(1, 0, [500]),
-        sent(2, 0, [600]),
-        held(3, 500, 1, 'hold', [0]),
-        held(4, 600, 2, 'hold', [0]),
-        released(5, 700, 1, 0),
-      ),
-    ).toBe('1 kept back')
-  })
-  test('shows the waiting and dropped messages of a rate limit', () => {
-    expect(
-      statsText(
-        started(0, 'rate', { ...between, perMinute: 6, queue: 1, drop: 'oldest' }, link),
-        sent(1, 0, [500]),
-        sent(2, 0, [500]),
-        held(3, 0, 2, 'rate', [0]),
-        sent(4, 0, [500]),
-        lost(5, 0, 2, 'rate', [0]),
-        held(6, 0, 4, 'rate', [0]),
-      ),
-    ).toBe('1 waits, 1 dropped')
-  })
-  test('shows counts for reordering, corruption and burst loss', () => {
-    expect(
-      statsText(
-        started(0, 'reorder', { ...between, share: 25, gap: 1 }, link),
-        sent(1, 0, [500]),
-        sent(2, 0, [500]),
-        held(3, 500, 1, 'overtaken', [0]),
-        released(4, 500, 1, 0),
-      ),
-    ).toBe('1 of 2 overtaken')
-    expect(
-      statsText(
-        started(0, 'corrupt', { ...between, share: 10, damage: 'caught by a checksum' }, link),
-        sent(1, 0, [500]),
-        lost(2, 500, 1, 'corrupted', [0]),
-      ),
-    ).toBe('1 of 1 damaged')
-    expect(
-      statsText(
-        started(0, 'burst-loss', { ...between, p: 5, r: 20, lossBad: 100, lossGood: 0 }, link),
-        sent(1, 0, [500]),
-        sent(2, 0, [500]),
-      ),
-    ).toBe('0 of 2 lost')
-  })
-  test("shows a slow node's mean handling delay", () => {
-    const delivered = (n: number, atMs: number, sentFact: number): Fact => ({
-      ...base,
-      n,
-      atMs,
-      kind: 'delivered',
-      node: 'B',
-      message: `m${sentFact}`,
-      from: 'A',
-      body,
-      inboxNumber: 0,
-      copy: 0,
-    })
-    expect(
-      statsText(
-        started(0, 'slow-node', { nodes: ['B'], workMs: 2_000 }, [], ['B']),
-        sent(1, 0, [500]),
-        sent(2, 0, [600]),
-        delivered(3, 2_500, 1),
-        delivered(4, 4_500, 2),
-      ),
-    ).toBe('2 handled, each after 3.0 s')
-  })
+describe('the state of a fault', () => {
   test("shows an intermittent fault's state at any time", () => {
     const phaseChange: Fact = {
       ...base,

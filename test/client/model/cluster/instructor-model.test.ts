@@ -2,7 +2,6 @@ import { afterEach, describe, expect, test, vi } from 'vitest'
 import { createTargetContext, dependsOnLeader } from '#shared/chaos/selectors.ts'
 import {
   createInstructorModel,
-  INCIDENT_HOLD_MS,
   PANEL_REFRESH_MS,
   EXTRAPOLATION_MS_MAX,
   createClusterClock,
@@ -56,6 +55,7 @@ const snapshot = (facts: Fact[], clusters = 1) => ({
     plans: [],
     result: INITIAL_RESULT,
     incidents: [],
+    exposed: {},
   })),
 })
 const open: InstructorModel[] = []
@@ -223,14 +223,12 @@ describe('InstructorModel', () => {
     ])
   })
 
-  test('holds an incident while it is being read, and then shows the best', () => {
+  test('stays with an incident when a better one comes, however much later', () => {
     const model = openModel([])
-    for (const atMs of [1, 2]) model.applyResult({ cluster: 0, result: INITIAL_RESULT, incidents: [incidentAt(atMs)] })
-    const shown = [INCIDENT_HOLD_MS - 1, INCIDENT_HOLD_MS].map(nowMs => {
-      model.applyTimes({ nowMs: [nowMs] }, 0)
-      return model.clusters[0]!.shownIncident?.id
-    })
-    expect(shown).toEqual(['1', '2'])
+    model.applyResult({ cluster: 0, result: INITIAL_RESULT, incidents: [incidentAt(1)] })
+    model.applyTimes({ nowMs: [300_000] }, 0)
+    model.applyResult({ cluster: 0, result: INITIAL_RESULT, incidents: [incidentAt(2)] })
+    expect(model.clusters[0]!.shownIncident?.id).toBe('1')
   })
 
   test.each([

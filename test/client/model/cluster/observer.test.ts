@@ -1,7 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { createClusterObserver } from '#client/model/cluster/observer.ts'
 import type { SceneOptions } from '#client/model/cluster/observer.ts'
-import { describeFaultStats } from '#client/model/cluster/fault-effects.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { NodeBadge } from '#shared/sim/model/view/screen.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -205,121 +204,6 @@ describe('ClusterObserver', () => {
       .nodes.map(node => node.labelLines)
     expect(short.slice(0, 3)).toEqual([['Student 0'], ['crashed, back in 6 s'], ['bot']])
   })
-})
-
-describe('link fault statistics', () => {
-  const body = { kind: 'heartbeat', term: 1, seq: 1 }
-  const start = (n: number, type: string, params: object, links: [string, string][]): Fact => ({
-    n,
-    atMs: n,
-    before: [],
-    because: [],
-    kind: 'fault-started',
-    node: null,
-    fault: `f${n}`,
-    type,
-    params: params as never,
-    endsAtMs: null,
-    nodes: [],
-    links,
-  })
-  const sent = (n: number, arrivals: number[], because: number[] = []): Fact => ({
-    n,
-    atMs: n,
-    before: [],
-    because,
-    kind: 'sent',
-    node: 'A',
-    message: `m${n}`,
-    to: 'B',
-    body,
-    arrivals,
-  })
-  const lost = (n: number, causeFact: number, because: number[], reason: 'loss' | 'cut'): Fact => ({
-    n,
-    atMs: n,
-    before: [causeFact],
-    because,
-    kind: 'lost',
-    node: null,
-    message: `m${causeFact}`,
-    from: 'A',
-    to: 'B',
-    copy: 0,
-    reason,
-  })
-  const ended = (n: number, causeFact: number, type: string): Fact => ({
-    n,
-    atMs: n,
-    before: [],
-    because: [causeFact],
-    kind: 'fault-ended',
-    node: null,
-    fault: `f${causeFact}`,
-    type,
-    healed: true,
-  })
-  const statsText = (...facts: Fact[]) => {
-    const observer = createClusterObserver(ids, election)
-    observer.add(facts)
-    const fault = observer.faults[0]
-    return fault === undefined ? null : describeFaultStats(fault, observer.statsOf(fault))
-  }
-  const between = { from: ['A'], to: ['B'] }
-  test("counts the fault's own losses against the messages sent over its links", () => {
-    expect(statsText(start(0, 'loss', { ...between, share: 20 }, [['A', 'B']]))).toBeNull()
-    expect(
-      statsText(
-        start(0, 'loss', { ...between, share: 20 }, [['A', 'B']]),
-        sent(1, []),
-        lost(2, 1, [0], 'loss'),
-        sent(3, [900]),
-        sent(4, []),
-        lost(5, 4, [99], 'loss'),
-      ),
-    ).toBe('1 of 3 lost')
-    expect(statsText(start(0, 'loss', { from: ['B'], to: ['A'], share: 20 }, [['B', 'A']]), sent(1, [900]))).toBeNull()
-  })
-  test('ignores messages sent after the fault ends', () =>
-    expect(
-      statsText(
-        start(0, 'loss', { ...between, share: 20 }, [['A', 'B']]),
-        sent(1, [900]),
-        ended(2, 0, 'loss'),
-        sent(3, [900]),
-      ),
-    ).toBe('0 of 1 lost'))
-  test("counts a partition's losses, including messages in flight", () =>
-    expect(
-      statsText(
-        sent(0, [900]),
-        start(1, 'partition', { side: ['A'] }, [
-          ['A', 'B'],
-          ['B', 'A'],
-        ]),
-        sent(2, []),
-        lost(3, 2, [1], 'cut'),
-        lost(4, 0, [1], 'cut'),
-      ),
-    ).toBe('2 lost'))
-  test('reports duplicates and mean latency', () => {
-    expect(
-      statsText(
-        start(0, 'duplicate', { ...between, share: 30 }, [['A', 'B']]),
-        sent(1, [900, 800], [0]),
-        sent(2, [900]),
-      ),
-    ).toBe('1 of 2 doubled')
-    expect(
-      statsText(
-        start(0, 'latency', { ...between, extraMs: 2_500, share: 100, shape: 'constant' }, [['A', 'B']]),
-        sent(1, [5_000]),
-        sent(2, [4_200]),
-      ),
-    ).toBe('got 4.6 s one way')
-  })
-  test('reports nothing for a crash', () =>
-    expect(statsText({ ...start(0, 'crash', { nodes: ['A'] }, []) }, sent(1, [900]))).toBeNull())
 })
 
 describe('one-way partitions', () => {

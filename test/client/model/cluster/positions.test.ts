@@ -22,6 +22,7 @@ test('reports a plan that waits for a milestone, ranking clusters with idle stud
       cluster,
       leaders: () => ['A'],
       incidents: [],
+      exposed: {},
       awaitedMilestone: ({ faultPlan }: StartPosition, nowMs: number) =>
         awaitedMilestone([{ fromMs: 0, steps: faultPlan }], nowMs, () => isReached),
     }) as unknown as ObservedCluster

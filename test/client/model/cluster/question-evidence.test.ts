@@ -40,6 +40,7 @@ function clustersOf(rules: readonly string[]): InstructorModel['clusters'] {
           plans: [],
           result: INITIAL_RESULT,
           incidents: [],
+          exposed: {},
         }
       }),
     },

@@ -65,6 +65,7 @@ function createSkewedCluster(): InstructorModel['clusters'][number] {
           plans: [],
           result: INITIAL_RESULT,
           incidents: [],
+          exposed: {},
         },
       ],
     },

@@ -20,7 +20,7 @@ import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
-import type { ObservedFault } from '#client/model/cluster/fault-effects.ts'
+import type { ObservedFault } from '#client/model/cluster/observed-faults.ts'
 import { testPlanOf } from '../../../shared/missions/test-plans.ts'
 
 /** Ten minutes at ten times normal speed. */

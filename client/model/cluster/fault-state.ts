@@ -1,0 +1,32 @@
+import { clockEffectOf } from '#shared/faults/effects.ts'
+import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import { texts } from '#text/instructor-view'
+import { formatOffset } from './format-metric.ts'
+import type { ObservedFault } from './observed-faults.ts'
+
+/**
+ * Describes whether an intermittent fault is currently on, and how far the fault has skewed each clock. Returns null if
+ * neither applies.
+ */
+export function describeFaultState(
+  fault: ObservedFault,
+  nowMs: SimMs,
+  skewMs: (node: NodeId, nowMs: SimMs) => number,
+): string | null {
+  const phase = fault.phaseChanges.findLast(change => change.atMs <= nowMs)?.phase ?? 0
+  const isIntermittent = fault.phaseChanges.length > 1
+  const skewedNodes = fault.nodes.filter(node => clockEffectOf(fault, node, { ids: fault.nodes, phase: 0 }) !== null)
+  const state = !isIntermittent
+    ? null
+    : skewedNodes.length > 0
+      ? phase % 2 === 0
+        ? texts.done.ahead
+        : texts.done.back
+      : phase % 2 === 0
+        ? texts.done.cut
+        : texts.done.open
+  const skewText = skewedNodes
+    .map(node => texts.done.bentBy({ node, offset: formatOffset(skewMs(node, nowMs)) }))
+    .join(', ')
+  return [state, skewText === '' ? null : skewText].filter(part => part !== null).join('; ') || null
+}

@@ -1,0 +1,46 @@
+// Puts the counted effect of a fault into words, for the instructor view and the replay.
+
+import { texts } from '#text/fault-effects'
+import { requestCountOf } from '../sim/model/availability.ts'
+import type { FaultCounts } from '../sim/model/results.ts'
+
+export interface FaultEffectText {
+  /** The messages and the requests. */
+  counts: string
+  /** Null if the facts support no conclusion. */
+  outcome: { kind: 'exposed' | 'meanwhile' | 'withstood'; text: string } | null
+}
+
+interface Circumstances {
+  /** The number of incidents that the fault exposed, or null if they cannot be traced. */
+  exposed: number | null
+  /** Whether a harm could still count for it, because it is running or has only just ended. */
+  isOpen: boolean
+  /** Whether it acts on nodes or their clocks, and so tests the protocol even if it touches no message. */
+  actsOnNodes: boolean
+}
+
+function describeOutcome(counts: FaultCounts, circumstances: Circumstances): FaultEffectText['outcome'] {
+  const { dropped, delayed, duplicated, violations, complaints, isFollowedByHarm, requests } = counts
+  const { exposed, isOpen, actsOnNodes } = circumstances
+  if (exposed !== null && exposed > 0) return { kind: 'exposed', text: texts.exposed({ count: exposed }) }
+  if (violations > 0)
+    return { kind: 'meanwhile', text: texts.violations({ count: violations, isTraced: exposed !== null }) }
+  const isTested = actsOnNodes || dropped + delayed + duplicated > 0
+  if (!isTested) return null
+  // A protocol that has served nobody is safe, but it has not shown that it still works.
+  if (isFollowedByHarm || requests.served === 0) return { kind: 'meanwhile', text: texts.noViolation({ complaints }) }
+  return { kind: 'withstood', text: texts.withstood({ isOpen }) }
+}
+
+/** Describes what a fault did, and whether the protocol withstood it. */
+export function describeFaultEffect(counts: FaultCounts, circumstances: Circumstances): FaultEffectText {
+  const messages = (['dropped', 'delayed', 'duplicated'] as const).flatMap(kind =>
+    counts[kind] > 0 ? texts[kind]({ count: counts[kind] }) : [],
+  )
+  // A paused node's messages count only once it has handled them.
+  if (messages.length === 0 && !circumstances.actsOnNodes) messages.push(texts.noMessages)
+  const all = requestCountOf(counts.requests)
+  const requests = all === 0 ? [] : [texts.requests({ unserved: all - counts.requests.served, all })]
+  return { counts: [...messages, ...requests].join(' '), outcome: describeOutcome(counts, circumstances) }
+}
