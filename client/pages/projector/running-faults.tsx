@@ -10,7 +10,10 @@ import { faultIcon } from '../../components/fault-icons.ts'
 import { Icon } from '../../components/icon.tsx'
 import { toStageFault } from '../../model/cluster/stage-fault.ts'
 import { NodeGlyph } from '../../components/index.ts'
-import type { Point } from '../../phaser/scene.ts'
+import { findPartitions } from '../../model/cluster/observed-faults.ts'
+import { computePartitionLines, isLinkPartitioned } from '../../phaser/groups.ts'
+import { layoutNodes } from '../../phaser/layout.ts'
+import type { Point, StagePartition } from '../../phaser/scene.ts'
 import { ServedShares } from './served-shares.tsx'
 import './running-faults.css'
 
@@ -22,7 +25,7 @@ const t = texts.faults
 
 const PICTURES_MAX = 3
 
-type DrawnFault = ReturnType<typeof toStageFault>
+type DrawnFault = ReturnType<typeof toStageFault> & { partitions: readonly StagePartition[] }
 
 /** A cluster's nodes and its running faults. */
 interface FaultyCluster {
@@ -41,7 +44,9 @@ interface FaultGroup extends Omit<FaultyCluster, 'name'> {
 export function locateFault(fault: PublicFault, ids: readonly NodeId[]): DrawnFault {
   const drawn = toStageFault({ ...fault, id: '', endsAtMs: null }, ids)
   const context = { ids, phase: fault.phase }
-  return { ...drawn, links: drawn.links.filter(([from, to]) => linkEffectOf(fault, from, to, context) !== null) }
+  const links = drawn.links.filter(([from, to]) => linkEffectOf(fault, from, to, context) !== null)
+  const sides = findPartitions({ ...fault, links }, ids, fault.phase)
+  return { ...drawn, links, partitions: sides.map(partition => ({ ...partition, key: '', faultId: '', progress: 1 })) }
 }
 
 /** Returns a string that is equal for two clusters only if their pictures are, with the nodes in the order of `ids`. */
@@ -164,9 +169,10 @@ export function RunningFaults({ mission, clusters }: { mission: Mission; cluster
 // Lengths are in the units of the view box, whose origin is its centre.
 
 const BOX = { width: 560, height: 460 }
-const RING = { x: 210, y: 170 }
-/** How far each side of a partition moves away from the line between them. */
-const SIDE_SHIFT = 45
+/** How far the outermost nodes are from the centre. */
+const REACH = { x: 220, y: 170 }
+/** The size of the instructor's stage on a laptop, in CSS pixels. */
+const STAGE = { width: 780, height: 370 }
 /** The size of a `NodeGlyph`, where its centre is, and the distance from there at which a link begins. */
 const GLYPH = { size: 153, centreY: 81, clearance: 50 }
 const BADGE_RADIUS = 20
@@ -181,40 +187,37 @@ const isEverywhere = ({ labelWithoutNodes }: DrawnFault): boolean => labelWithou
 const actsOn = ({ links }: DrawnFault, from: NodeId, to: NodeId): boolean =>
   links.some(link => link[0] === from && link[1] === to)
 
-/** Returns the smaller side of a fault that separates two sides completely, in both directions. Otherwise none. */
-export function smallerSideOf(fault: DrawnFault, ids: readonly NodeId[]): NodeId[] {
-  const far = ids.filter(id => actsOn(fault, ids[0] ?? '', id))
-  const near = ids.filter(id => !far.includes(id))
-  const isComplete = near.every(a => far.every(b => actsOn(fault, a, b) && actsOn(fault, b, a)))
-  if (fault.mark !== 'partition' || !isComplete) return []
-  return near.length <= far.length ? near : far
-}
-
 interface PlacedNode extends Point {
   id: NodeId
-  isLeft: boolean
 }
 
-/** Places the nodes on an ellipse, so that no link crosses a node. Those in `left` stand apart. */
-function placeNodes(ids: readonly NodeId[], left: readonly NodeId[]): PlacedNode[] {
-  const step = (2 * Math.PI) / ids.length
-  const start = left.length === 0 ? -Math.PI / 2 : Math.PI - (step * (left.length - 1)) / 2
-  const shift = left.length === 0 ? 0 : SIDE_SHIFT
-  return [...left.toReversed(), ...ids.filter(id => !left.includes(id))].map((id, index) => {
-    const angle = start + step * index
-    const isLeft = index < left.length
-    return {
-      id,
-      isLeft,
-      x: (RING.x - shift) * Math.cos(angle) + (isLeft ? -shift : shift),
-      y: RING.y * Math.sin(angle),
-    }
-  })
+/** Places the nodes and the lines between their groups as the instructor's stage does, stretched to fill the picture. */
+export function placeNodes(ids: readonly NodeId[], partitions: readonly StagePartition[]) {
+  const positions = layoutNodes({ nodes: ids.map(id => ({ id })), partitions }, STAGE.width, STAGE.height)
+  const stretch = (axis: keyof Point, value: number): number => {
+    const values = Object.values(positions).map(position => position[axis])
+    const min = Math.min(...values)
+    const span = Math.max(...values) - min
+    return span < 1 ? 0 : REACH[axis] * ((2 * (value - min)) / span - 1)
+  }
+  const nodes = Object.entries(positions).map(([id, { x, y }]): PlacedNode => ({
+    id,
+    x: stretch('x', x),
+    y: stretch('y', y),
+  }))
+  const lines = computePartitionLines(partitions, positions, STAGE.width, STAGE.height).filter(
+    // With a bridge or a one-way partition some messages cross, so their links are marked one by one.
+    ({ isBetweenGroups, oneWay, sides }) => isBetweenGroups && !oneWay && sides.flat().length === ids.length,
+  )
+  const xsOf = (side: readonly NodeId[]): number[] => nodes.filter(({ id }) => side.includes(id)).map(({ x }) => x)
+  return {
+    nodes,
+    lineXs: lines.map(({ sides: [left, right] }) => (Math.max(...xsOf(left)) + Math.min(...xsOf(right))) / 2),
+    isAcross: (a: NodeId, b: NodeId): boolean => isLinkPartitioned(lines, a, b),
+  }
 }
 
-function PartitionLine({ nodes }: { nodes: readonly PlacedNode[] }) {
-  const xsOf = (isLeft: boolean): number[] => nodes.filter(node => node.isLeft === isLeft).map(({ x }) => x)
-  const x = (Math.max(...xsOf(true)) + Math.min(...xsOf(false))) / 2
+function PartitionLine({ x }: { x: number }) {
   const teeth = `l14 ${TOOTH_HEIGHT}l-14 ${TOOTH_HEIGHT}`.repeat(BOX.height / TOOTH_HEIGHT / 2)
   const path = `M${x - 7} ${-BOX.height / 2}${teeth}`
   return (
@@ -291,9 +294,10 @@ function Node({ x, y, glyph, faults }: Point & { glyph: string; faults: readonly
 
 /** Draws the picture of a group of clusters. The labels beside it say the same in words. */
 function FaultPicture({ ids, faults, areNodesNamed }: FaultGroup) {
-  const left = faults.map(fault => smallerSideOf(fault, ids)).find(side => side.length > 0) ?? []
-  const nodes = placeNodes(ids, left)
-  const isAcross = (a: NodeId, b: NodeId): boolean => left.includes(a) !== left.includes(b)
+  const { nodes, lineXs, isAcross } = placeNodes(
+    ids,
+    faults.flatMap(({ partitions }) => partitions),
+  )
   // No message crosses the partition, so a fault is marked across it only if it would otherwise have no mark.
   const isMarkedAcross = ({ mark, links }: DrawnFault): boolean =>
     mark !== 'partition' && links.every(link => isAcross(...link))
@@ -313,7 +317,9 @@ function FaultPicture({ ids, faults, areNodesNamed }: FaultGroup) {
       {links.map(link => (
         <Link key={link.a.id + link.b.id} {...link} />
       ))}
-      {left.length > 0 && <PartitionLine nodes={nodes} />}
+      {lineXs.map(x => (
+        <PartitionLine key={x} x={x} />
+      ))}
       {nodes.map(({ id, x, y }) => (
         <Node
           key={id}

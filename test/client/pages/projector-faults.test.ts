@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
-import { groupByFaults, locateFault, smallerSideOf } from '#client/pages/projector/running-faults.tsx'
+import { groupByFaults, locateFault, placeNodes } from '#client/pages/projector/running-faults.tsx'
+import { layoutNodes } from '#client/phaser/layout.ts'
 import type { PublicFault } from '#shared/seat/visibility.ts'
 
 const ids = ['A', 'B', 'C', 'D', 'E']
@@ -57,5 +58,20 @@ test.each([
   ['a one-way partition', fault('one-way', { from: ['A'], to: ids.slice(1) }), []],
   ['a bridge', fault('bridge', { bridge: 'C', side: ['A'] }), []],
 ])('the picture splits the cluster only if no message can cross: %s', (_, drawn, side) => {
-  expect(smallerSideOf(drawn, ids)).toEqual(side)
+  const { nodes, lineXs } = placeNodes(ids, drawn.partitions)
+  expect(nodes.filter(({ x }) => lineXs.some(lineX => x < lineX)).map(({ id }) => id)).toEqual(side)
+})
+
+test.each([
+  ['no partition', []],
+  ['one partition', [partition('B', 'D')]],
+  ['two partitions', [partition('B', 'D'), partition('E')]],
+])("the picture has the order of the instructor's stage in both directions, with %s", (_, drawn) => {
+  const partitions = drawn.flatMap(other => other.partitions)
+  const onStage = layoutNodes({ nodes: ids.map(id => ({ id })), partitions }, 790, 380)
+  const { nodes } = placeNodes(ids, partitions)
+  for (const axis of ['x', 'y'] as const)
+    for (const a of nodes)
+      for (const b of nodes.filter(({ id }) => onStage[id]![axis] > onStage[a.id]![axis] + 20))
+        expect(b[axis], `${a.id} and ${b.id}`).toBeGreaterThan(a[axis])
 })
