@@ -15,6 +15,8 @@ export interface ReplayAddress {
   step?: number | undefined
   /** Whether the truth is drawn as a sequence diagram. */
   showsDiagram?: boolean | undefined
+  /** Whether playback starts at once. */
+  isPlaying?: boolean | undefined
   /** Gives the page the projector's layout. A mistake's answer is covered in `question`. */
   projector?: 'question' | 'answer' | undefined
 }
@@ -36,6 +38,7 @@ export function replayFragment({ atMs, node, listsCluster, decision, step, ...vi
     decision,
     step,
     view: view.showsDiagram === true ? 'diagram' : undefined,
+    play: view.isPlaying === true ? 1 : undefined,
     projector: view.projector,
   }).flatMap(([name, value]) => (value === undefined ? [] : [[name, String(value)]]))
   return entries.length === 0 ? '' : `#${new URLSearchParams(entries).toString()}`
@@ -59,6 +62,7 @@ export function parseReplayFragment(fragment: string): ParsedAddress {
     decision: textOf('decision', 'incident', 'correct'),
     step: numberOf('step'),
     showsDiagram: params.get('view') === 'diagram',
+    isPlaying: params.has('play'),
     projector: projector === 'question' || projector === 'answer' ? projector : undefined,
     violation: numberOf('violation', 'cause'),
     isOwnNode: params.has('own'),

@@ -86,6 +86,7 @@ export class ReplayNavigator {
     const position = this.#resolve(address)
     const isNamed = address.decision !== undefined || address.violation !== undefined
     this.#moveTo(position)
+    if (address.isPlaying === true) this.togglePlayback()
     this.isLinkUnknown.value = isNamed && this.#findNamed(address) === undefined
   }
 

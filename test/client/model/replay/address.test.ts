@@ -10,6 +10,7 @@ describe("a replay's address", () => {
       decision: '12-8000-request3',
       step: 2,
       showsDiagram: true,
+      isPlaying: true,
       projector: 'answer',
     } as const
     expect(parseReplayFragment(replayFragment(address))).toMatchObject(address)
