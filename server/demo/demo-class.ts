@@ -96,7 +96,7 @@ export class DemoClass {
   async addStudent(): Promise<DemoKeys['student']> {
     const { seed } = this.#options
     const index = this.students.length
-    const name = suggestName(draw(seed, 'name', index, 0))
+    const name = suggestName(draw(seed, 'nickname', index, 0))
     let token = ''
     const send: Connection['send'] = (type, body) => {
       if ('token' in body) token = body.token

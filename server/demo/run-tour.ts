@@ -2,9 +2,9 @@
 
 import { loadMission } from '#platform'
 import { DEMO_MISSION_ID } from '#shared/wire/demo.ts'
-import type { MessageFromDemo, MessageToDemo } from '#shared/wire/demo.ts'
+import type { MessageFromDemo, MessageToDemo, Moment, VisitorInputs } from '#shared/wire/demo.ts'
 import { ManualClock, TICK_MS } from './clock.ts'
-import { Tour, TOUR_SEED } from './tour.ts'
+import { Tour } from './tour.ts'
 
 /** After a longer delay, as in a hidden tab, the class continues where it was instead of catching up. */
 const LAG_MS_MAX = 2_000
@@ -18,8 +18,8 @@ const post = (message: MessageFromDemo): void => postMessage(message)
 let tour: Tour | null = null
 
 /** Advances the class at the speed of the real clock. */
-async function runInRealTime(running: Tour): Promise<never> {
-  post({ kind: 'opened', keys: await running.open() })
+async function runInRealTime(running: Tour, moment: Moment, inputs: VisitorInputs): Promise<never> {
+  post({ kind: 'opened', keys: await running.open(moment, inputs) })
   for (let dueMs = performance.now(); ; dueMs += TICK_MS) {
     const hasJumped = await running.advance()
     const nowMs = performance.now()
@@ -32,17 +32,17 @@ export async function receive({ data, ports: [port] }: MessageEvent<MessageToDem
   await ready
   switch (data.kind) {
     case 'open':
-      tour = new Tour({ ...data, clock, seed: TOUR_SEED, onStatus: status => post({ kind: 'status', status }) })
-      return void runInRealTime(tour).catch(reportError)
+      tour = new Tour({ title: data.title, clock, onStatus: status => post({ kind: 'status', status }) })
+      return void runInRealTime(tour, data.moment, data.inputs).catch(reportError)
     case 'go':
       return tour?.goTo(data.to)
-    case 'continue-story':
-      return tour?.continueStory()
+    case 'show-frame':
+      return tour?.showFrame(data.frame)
     case 'visitor-plays':
       return tour?.setVisitorPlaying(data.on)
     case 'join':
       return port && tour?.views.connect(data.options, port)
     case 'fetch':
-      return void tour?.respond(data.path).then(response => port?.postMessage(response), reportError)
+      return void tour?.demo.respond(data.path).then(response => port?.postMessage(response), reportError)
   }
 }

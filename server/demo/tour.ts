@@ -1,112 +1,98 @@
-// The script of the demo class: the first lesson, from its lobby to the chart after round 2. Between two moments the
-// class runs in real time, and a jump runs the same ticks as fast as possible. The simulated students and the rounds
-// draw from one seed, so every cluster but the visitor's takes the same course on every visit.
+// The script of the demo class: one round without planned faults. The visitor partitions it, and then answers a read on
+// the small side. If that does no harm, a classmate makes the mistake instead. The story and the replay follow.
+//
+// The class's clock stands still whenever the tour waits for the visitor. The round and its simulated students draw
+// from one seed, so the visitor's choices alone decide what happens, and not the time that they take.
 
 import { isDeepStrictEqual, nextTurn } from '#platform'
 import { seatOf } from '#shared/classroom/seats.ts'
-import type { CuePosition } from '#shared/classroom/lesson/plan.ts'
-import { isSafe } from '#shared/sim/model/results.ts'
-import type { ResultPart } from '#shared/classroom/lesson/slides.ts'
-import { questionOn } from '#shared/review/story/class-stories.ts'
-import { formatStoredStory, STORY_BATCHES } from '#shared/review/story/stored-story.ts'
-import { cueAt, cuePositionsOf } from '#shared/lesson/plans/cues.ts'
-import { firstLesson } from '#shared/lesson/plans/presets.ts'
-import { missionRegistry } from '#shared/missions/registry.ts'
 import { fail } from '#shared/sim/model/assert.ts'
-import type { SimMs } from '#shared/sim/model/types.ts'
-import { DEMO_MISSION_ID, DEMO_STUDENT_COUNT, MOMENTS } from '#shared/wire/demo.ts'
-import type { Culprit, DemoKeys, DemoResponse, Moment, TourStatus } from '#shared/wire/demo.ts'
-import type { InstructorCommand } from '#shared/wire/messages.ts'
+import type { Seed, SimMs } from '#shared/sim/model/types.ts'
+import { WAIT_KIND, WARNED_KIND } from '#shared/sim/model/wait.ts'
+import { DEMO_PARTITION_MS, DEMO_STUDENT_COUNT, MOMENTS } from '#shared/wire/demo.ts'
+import type { Answer, DemoKeys, Moment, TourStatus, VisitorInputs } from '#shared/wire/demo.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
-import type { Cluster } from '../round/cluster/cluster.ts'
-import { TICK_MS } from './clock.ts'
 import { DemoClass } from './demo-class.ts'
 import type { DemoClassOptions } from './demo-class.ts'
+import { findIncident, findPartition, findStaleRead, pendingRequestsAt } from './observations.ts'
+import type { Place } from './observations.ts'
+import type { SimulatedStudent } from './students.ts'
 import { Views } from './views.ts'
-import { activeRequests, preconditions } from '#shared/missions/quorum-store/protocol.ts'
-import type { Self as QuorumStoreSelf } from '#shared/missions/quorum-store/state.ts'
 
-/** Chosen so that the tour's sentences are true: see test/server/demo/tour.test.ts. */
-export const TOUR_SEED = 2
-
-/** In the lobby a student joins at every tick, and the full class stays on screen for this many more. */
-const FULL_LOBBY_TICKS = 30
-/** How long before the lesson's partition the second step begins, and the round waits for the visitor's press. */
-const BEFORE_PARTITION_MS = { healthy: 20_000, waiting: 500 }
 /**
- * The shortest pause before the partition. It exceeds every interval that the class measures in wall time, so that the
- * round continues in the same way however long the visitor has waited.
+ * The seed of the class, the time in its round at which the tour begins, and the seed that draws the partition's
+ * sides. They put the visitor in the minority, with a stale read soon afterwards: see test/server/demo/tour.test.ts.
  */
-const PAUSE_MS_MIN = 6_000
-/** The time in which all simulated students have voted. */
-const VOTING_MS = 13_000
-/** No jump takes longer, in the class's time. */
-const JUMP_MS_MAX = 20 * 60_000
-/** Moments that are so close to the previous one that the views can follow a jump. */
-const NEAR_MOMENTS: readonly Moment[] = ['split', 'answer', 'story', 'whatIf', 'replay']
+const TOUR: { seed: Seed; startMs: SimMs; sidesSeed: Seed } = { seed: 615, startMs: 14_000, sidesSeed: 0 }
 
-/** Tells the Partition button from a partition whose sides the visitor chose. */
-const PARTITION_BUTTON_PARAMS = { side: ['leaders-minority'] }
+/** The time in which an answer reaches its client, and the views show the effect. */
+const ANSWERED_MS = 3_000
 
-/** The commands of a debrief, after which the tour can continue. */
-const DISCUSSION_COMMANDS: readonly InstructorCommand['kind'][] = [
-  'ask',
-  'vote-again',
-  'close-question',
-  'dismiss',
-  'session-go',
-  'show',
-  'blank',
-]
-
-export interface TourOptions extends DemoClassOptions {
-  onStatus(status: TourStatus): void
+/** What the instructor view's Partition button sends. */
+const PARTITION: NonNullable<VisitorInputs['partition']> = {
+  kind: 'fault',
+  cluster: null,
+  type: 'partition',
+  params: { side: ['leaders-minority'] },
+  durationMs: DEMO_PARTITION_MS,
 }
 
-const [FIRST_ROUND, SECOND_ROUND] = cuePositionsOf(firstLesson).filter(position => {
-  const cue = cueAt(firstLesson, position)
-  return cue?.kind === 'round' && cue.isPractice !== true
-})
+/** By the kind of their action. */
+const ANSWERS: { readonly [kind: string]: Answer } = {
+  'reply-value': 'return',
+  'write-back': 'writeBack',
+  'reply-fail': 'fail',
+  [WAIT_KIND]: 'wait',
+}
 
-const resultCue = (part: ResultPart): CuePosition | undefined =>
-  cuePositionsOf(firstLesson).find(position => {
-    const cue = cueAt(firstLesson, position)
-    return cue?.kind === 'result' && cue.part === part
-  })
+export interface TourOptions extends Omit<DemoClassOptions, 'seed'> {
+  onStatus(status: TourStatus): void
+}
 
 export class Tour {
   readonly demo: DemoClass
   readonly views: Views
   readonly #options: TourOptions
   #status: TourStatus = {
-    moment: 'lobby',
-    isJumping: false,
+    moment: 'healthy',
+    time: 'held',
     isOnScript: true,
-    visitor: null,
-    hasVisitorReplied: false,
-    culprit: null,
-    safeCounts: [],
+    inputs: {},
+    visitor: { cluster: '', node: '' },
+    partition: null,
+    read: null,
+    wasWarned: false,
+    answer: null,
+    incident: null,
+    story: null,
   }
-  #target: Moment = 'lobby'
-  #isVisitorPlaying = true
-  #fullLobbyTicks = 0
-  #lastFrame = 0
-  #isNextFrameDue = false
+  #target: Moment = 'healthy'
+  #isVisitorPlaying = false
+  #answeredAtMs = 0
+  #dueFrame: number | null = null
 
   constructor(options: TourOptions) {
     this.#options = options
-    this.demo = new DemoClass(options)
-    this.views = new Views(this.demo.session, (message, deliver) => this.#intercept(message, deliver))
+    this.demo = new DemoClass({ ...options, seed: TOUR.seed })
+    this.views = new Views(this.demo.session, message => this.#intercept(message))
   }
 
   get status(): TourStatus {
     return this.#status
   }
 
-  async open(): Promise<DemoKeys> {
-    const keys = await this.demo.open()
-    await this.demo.command({ kind: 'session', plan: firstLesson })
-    this.#update({})
+  /** Starts the round, and takes it to a moment with those of `inputs` that precede it. Returns the views' keys. */
+  async open(moment: Moment = 'healthy', inputs: VisitorInputs = {}): Promise<DemoKeys> {
+    const { demo } = this
+    const keys = await demo.open()
+    while (demo.students.length < DEMO_STUDENT_COUNT) await demo.addStudent()
+    await demo.command({ kind: 'stand-in', afterS: 0 })
+    await demo.command({ kind: 'brief' })
+    await demo.command({ kind: 'start', chaos: false })
+    await this.#runFor(TOUR.startMs)
+    const { cluster, seat } = this.#visitorPlace
+    this.#status = { ...this.#status, visitor: { cluster: cluster.header.cluster, node: cluster.sim.ids[seat] ?? '' } }
+    await this.#jumpTo(moment, inputs)
     return keys
   }
 
@@ -115,31 +101,30 @@ export class Tour {
     if (MOMENTS.indexOf(moment) > MOMENTS.indexOf(this.#target)) this.#target = moment
   }
 
-  /** Makes the next `advance` show the next frame, if the tour is at the story. */
-  continueStory(): void {
-    this.#isNextFrameDue = this.#status.moment === 'story'
+  /** Makes the next `advance` show a frame of the story, if there is one. */
+  showFrame(frame: number): void {
+    this.#dueFrame = frame
   }
 
   setVisitorPlaying(isOn: boolean): void {
     this.#isVisitorPlaying = isOn
   }
 
-  async respond(path: string): Promise<DemoResponse> {
-    // The projector view would otherwise flicker through the skipped time.
-    await this.views.resumed
-    return this.demo.respond(path)
-  }
-
-  /** Performs the requested jump and resolves to true, or else advances by one tick. Calls must not overlap. */
+  /**
+   * Performs the requested jump and resolves to true. Otherwise it advances by one tick, unless the tour waits for the
+   * visitor. Calls must not overlap.
+   */
   async advance(): Promise<boolean> {
-    if (this.#target !== this.#status.moment && this.#status.isOnScript) {
-      await this.#jumpTo(this.#target)
+    if (this.#status.isOnScript && this.#isBefore(this.#target)) {
+      await this.#jumpTo(this.#target, {})
       return true
     }
-    if (this.#isNextFrameDue && this.#status.moment === 'story') await this.#showNextFrame()
-    await this.#tick(this.#isVisitorPlaying)
-    if (this.#status.moment === 'lobby' && this.views.areConnected) await this.#fillLobby()
-    if (this.#status.isOnScript) this.#followClass()
+    if (this.#dueFrame !== null) await this.#projectFrame(this.#dueFrame)
+    if (this.#isHeld) await this.#options.clock.settle()
+    else await this.#tick()
+    const { moment, time } = this.#status
+    if (moment === 'answered' && this.#options.clock.nowMs >= this.#answeredAtMs + ANSWERED_MS) this.goTo('violation')
+    if (this.#isHeld !== (time === 'held')) this.#publishTime()
     return false
   }
 
@@ -148,163 +133,98 @@ export class Tour {
     this.#options.onStatus(this.#status)
   }
 
+  #publishTime(): void {
+    this.views.sendTime()
+    this.#update({ time: this.#isHeld ? 'held' : 'running' })
+  }
+
   #isBefore(moment: Moment): boolean {
     return MOMENTS.indexOf(this.#status.moment) < MOMENTS.indexOf(moment)
   }
 
-  // Real time.
-
-  async #fillLobby(): Promise<void> {
-    if (this.demo.students.length < DEMO_STUDENT_COUNT) await this.demo.addStudent()
-    else if (++this.#fullLobbyTicks === FULL_LOBBY_TICKS) this.goTo('request')
+  get #isHeld(): boolean {
+    const { isOnScript, moment, read } = this.#status
+    return (
+      isOnScript && (moment === 'healthy' || moment === 'violation' || (read !== null && this.#isBefore('answered')))
+    )
   }
 
-  async #showNextFrame(): Promise<void> {
-    this.#isNextFrameDue = false
-    // The visitor can also step through the story in the instructor view.
-    const slide = this.demo.session.record.shown?.slide
-    const frame = slide?.kind === 'result' && slide.part === 'story' ? (slide.frame ?? 0) + 1 : 0
-    if (frame < this.#lastFrame) await this.#showFrame(frame)
-    else this.goTo('whatIf')
+  #placeOf(student: SimulatedStudent | undefined): Place {
+    const { record, round } = this.demo.session
+    const { cluster, seat } = seatOf(record, student?.id ?? '') ?? fail('the student has no seat')
+    return { cluster: round?.clusters[cluster] ?? fail('no round is running'), seat }
   }
 
-  #showFrame(frame: number): Promise<void> {
-    return this.demo.command({ kind: 'show', slide: { kind: 'result', part: 'story', frame } })
+  get #visitorPlace(): Place {
+    return this.#placeOf(this.demo.students[0])
   }
 
-  /** Moves the tour on when the class reaches the next moment by itself. */
-  #followClass(): void {
-    const { moment } = this.#status
-    if (moment === 'request' && this.#isWaitingForPartition) this.goTo('healthy')
-    if (moment === 'split' && this.#findCulprit() !== null) this.goTo('violation')
-    if (moment === 'violation' && this.demo.session.record.phase === 'debrief') this.goTo('vote')
-  }
+  // The visitor's inputs.
 
   /**
-   * Notes what the visitor does. The Partition button releases the lesson's partition, so that the round stays the
-   * same. Other commands take effect as usual, and most of them make the class leave the script.
+   * Notes what the visitor does, and returns the message that the class gets. Whatever the tour did not ask for takes
+   * effect as usual, and makes the class leave the script.
    */
-  async #intercept(message: BrowserMessage, deliver: () => Promise<void>): Promise<'delivered' | 'taken'> {
-    const { session } = this.demo
-    if (message.type === 'act' && message.body.action.kind.startsWith('reply-'))
-      this.#update({ hasVisitorReplied: true })
-    const command = message.type === 'command' ? message.body.command : null
-    const isPartition =
-      command?.kind === 'fault' &&
-      command.cluster === null &&
-      isDeepStrictEqual(command.params, PARTITION_BUTTON_PARAMS)
-    if (isPartition && this.#status.isOnScript && this.#isBefore('split')) {
-      this.goTo('split')
-      return 'taken'
+  #intercept(message: BrowserMessage): BrowserMessage {
+    const { isOnScript, read, answer } = this.#status
+    if (!isOnScript || (message.type !== 'command' && message.type !== 'act')) return message
+    if (message.type === 'command') {
+      const { command } = message.body
+      const isPartitionButton =
+        command.kind === 'fault' &&
+        isDeepStrictEqual(command.params, PARTITION.params) &&
+        (command.cluster ?? this.#visitorPlace.cluster.index) === this.#visitorPlace.cluster.index
+      if (isPartitionButton && this.#isBefore('card'))
+        return { ...message, body: { ...message.body, command: this.#acceptPartition(command) } }
+    } else if (message.body.action.kind === WARNED_KIND) {
+      this.#update({ wasWarned: true })
+      return message
+    } else if (read !== null && answer === null && Object.hasOwn(ANSWERS, message.body.action.kind)) {
+      this.#acceptAnswer(message.body.action)
+      return message
     }
-    await deliver()
-    if (command !== null && !(session.record.phase === 'debrief' && DISCUSSION_COMMANDS.includes(command.kind)))
-      this.#update({ isOnScript: false })
-    return 'delivered'
+    this.#update({ isOnScript: false })
+    return message
   }
 
-  async #tick(isVisitorPlaying: boolean): Promise<void> {
-    await this.demo.tick(isVisitorPlaying)
-    const mustWait = this.#status.isOnScript && this.#isBefore('split') && this.#isWaitingForPartition
-    if (mustWait && this.demo.session.round?.running === true) await this.demo.command({ kind: 'pause' })
+  /** Notes the visitor's partition. Returns it with the seed that puts their node in the minority. */
+  #acceptPartition(command: typeof PARTITION): typeof PARTITION {
+    const partition = { ...command, seed: TOUR.sidesSeed, model: this.#visitorPlace.cluster.index }
+    if (this.#isBefore('split')) this.#update({ moment: 'split', inputs: { partition } })
+    return partition
   }
 
-  // The state of the class.
-
-  get #clusters(): readonly Cluster[] {
-    return this.demo.session.round?.clusters ?? []
+  #acceptAnswer(action: VisitorInputs['action']): void {
+    this.#answeredAtMs = this.#options.clock.nowMs
+    this.#update({
+      moment: 'answered',
+      answer: ANSWERS[action?.kind ?? ''] ?? 'skip',
+      inputs: { ...this.#status.inputs, ...(action && { action }) },
+    })
   }
 
-  /** The time left until the round's first partition. Infinity outside a round. */
-  get #untilPartitionMs(): SimMs {
-    const steps = this.#clusters[0]?.plans.flatMap(plan => plan.steps) ?? []
-    const atMs = steps.find(step => step.do === 'fault' && step.type === 'partition')?.atMs ?? Infinity
-    return atMs - (this.demo.session.round?.elapsedMs ?? 0)
+  // Time.
+
+  async #tick(): Promise<void> {
+    await this.demo.tick(this.#isVisitorPlaying && !this.#status.isOnScript)
+    if (this.#status.isOnScript && this.#status.moment === 'split') this.#watchPartition()
   }
 
-  get #isWaitingForPartition(): boolean {
-    return this.#untilPartitionMs <= BEFORE_PARTITION_MS.waiting
+  /** Notes the start of the partition, and then the visitor's read. It must be their only card. */
+  #watchPartition(): void {
+    const place = this.#visitorPlace
+    const partition = findPartition(place.cluster)
+    if (this.#status.partition === null) return partition === null ? undefined : this.#update({ partition })
+    if (partition === null) return this.#update({ isOnScript: false })
+    const read = pendingRequestsAt(place).length === 1 ? findStaleRead(place) : null
+    if (read !== null) this.#update({ read })
   }
 
-  get #visitorSeat(): { cluster: Cluster; seat: number } {
-    const { session, students } = this.demo
-    const place = seatOf(session.record, students[0]?.id ?? '') ?? fail('the visitor has no seat')
-    return { cluster: this.#clusters[place.cluster] ?? fail('no round is running'), seat: place.seat }
-  }
-
-  /** Returns the first node outside the visitor's cluster whose stale read is the incident in the live panel. */
-  #findCulprit(): Culprit | null {
-    const ownCluster = this.#visitorSeat.cluster
-    for (const cluster of this.#clusters) {
-      if (cluster === ownCluster) continue
-      const incident = cluster.results.incidents.best()
-      if (!incident?.node || !incident.complaint || incident.mistake?.code !== 'earlyRead') continue
-      const { recordingId } = this.demo.session.record.playing?.clusters[cluster.index] ?? fail('no round is running')
-      return { cluster: cluster.header.cluster, node: incident.node, recordingId, incidentId: incident.id }
-    }
-    return null
-  }
-
-  // Jumps.
-
-  async #jumpTo(target: Moment): Promise<void> {
-    const moments = MOMENTS.slice(MOMENTS.indexOf(this.#status.moment) + 1, MOMENTS.indexOf(target) + 1)
-    const hasArrived = target === 'violation' && moments.length === 1 && this.#findCulprit() !== null
-    const isFar = !hasArrived && !moments.every(moment => NEAR_MOMENTS.includes(moment))
-    if (isFar) this.views.suspend()
-    this.#update({ isJumping: true })
-    for (const moment of moments) {
-      await this.#reach(moment, target)
-      // The page learns only of the last moment.
-      this.#status = { ...this.#status, moment }
-    }
-    this.views.resume()
-    this.#update({ isJumping: false })
-  }
-
-  /** Takes the class from the previous moment to this one. A jump past the debrief leaves out vote and story. */
-  async #reach(moment: Moment, target: Moment): Promise<void> {
-    const skipsDebrief = MOMENTS.indexOf(target) >= MOMENTS.indexOf('comparison')
-    switch (moment) {
-      case 'lobby':
-        return
-      case 'request':
-        return this.#reachRequest()
-      case 'healthy':
-        return this.#runUntil(() => this.#untilPartitionMs <= BEFORE_PARTITION_MS.healthy)
-      case 'split':
-        await this.#runUntil(() => this.#isWaitingForPartition)
-        await this.#runFor(PAUSE_MS_MIN)
-        return this.demo.command({ kind: 'resume' })
-      case 'violation':
-        await this.#runUntil(() => this.#findCulprit() !== null)
-        this.#status = { ...this.#status, culprit: this.#findCulprit() }
-        return
-      case 'vote':
-        await this.#finishRound()
-        return skipsDebrief ? undefined : this.#startVote()
-      case 'answer':
-        return skipsDebrief ? undefined : this.#discloseAnswer()
-      case 'story':
-        return skipsDebrief ? undefined : this.#startStory()
-      case 'whatIf':
-        return skipsDebrief ? undefined : this.#showFrame(this.#lastFrame)
-      case 'comparison':
-        await this.#startRound(SECOND_ROUND)
-        return this.#finishRound()
-      case 'replay':
-        // The class stays on its chart, and the page opens the replay.
-        return
-    }
-  }
-
+  /** Fast-forwards until a condition holds. If the round ends first, the class has left the script. */
   async #runUntil(isReached: () => boolean): Promise<void> {
-    const { session, students } = this.demo
-    // A bot stands in for a visitor who was idle.
-    session.seats.returnToStudent(students[0]?.id ?? '')
-    for (let ms = 0; !isReached(); ms += TICK_MS) {
-      if (ms > JUMP_MS_MAX) fail('the demo class did not reach its next moment')
-      await this.#tick(false)
+    while (this.#status.isOnScript && !isReached()) {
+      if (this.demo.session.record.phase === 'round') await this.#tick()
+      else this.#update({ isOnScript: false })
     }
   }
 
@@ -314,75 +234,88 @@ export class Tour {
     return this.#runUntil(() => clock.nowMs >= endMs)
   }
 
-  #goToCue(position: CuePosition | undefined): Promise<void> {
-    return this.demo.command({ kind: 'session-go', ...(position ?? fail('the first lesson lacks a cue of the tour')) })
+  // Jumps.
+
+  async #jumpTo(target: Moment, inputs: VisitorInputs): Promise<void> {
+    this.#update({ time: 'jumping' })
+    while (this.#status.isOnScript && this.#isBefore(target)) await this.#reachNextMoment(inputs)
+    this.#publishTime()
   }
 
-  async #startRound(position: CuePosition | undefined): Promise<void> {
-    await this.#goToCue(position)
-    await this.demo.command({ kind: 'start', chaos: true })
+  async #reachNextMoment({ partition = PARTITION, action }: VisitorInputs): Promise<void> {
+    switch (this.#status.moment) {
+      case 'healthy':
+        return this.demo.command(this.#acceptPartition(partition))
+      case 'split':
+        await this.#runUntil(() => this.#status.read !== null)
+        // The visitor can also answer without being asked to.
+        return this.#isBefore('card') ? this.#update({ moment: 'card' }) : undefined
+      case 'card':
+        this.#acceptAnswer(action)
+        if (action !== undefined) this.demo.students[0]?.act(action)
+        return
+      case 'answered':
+        await this.#runUntilViolation()
+        return this.#update({ moment: 'violation' })
+      case 'violation':
+        await this.#startStory()
+        return this.#update({ moment: 'story' })
+      case 'story':
+      case 'replay':
+        return this.#update({ moment: 'replay' })
+    }
   }
 
-  /** Starts round 1, and runs it until the visitor has a read to answer. */
-  async #reachRequest(): Promise<void> {
-    while (this.demo.students.length < DEMO_STUDENT_COUNT) await this.demo.addStudent()
-    await this.#startRound(FIRST_ROUND)
-    const { cluster, seat } = this.#visitorSeat
-    const { sim, header } = cluster
-    await this.#runUntil(() => {
-      // The cast is safe because the lesson is that mission's.
-      const requests = activeRequests(sim.self(seat) as QuorumStoreSelf)
-      return requests.length === 1 && requests.every(preconditions['reply-value'])
-    })
-    this.#status = { ...this.#status, visitor: { cluster: header.cluster, node: header.nodes[seat] ?? '' } }
+  /** Runs until the visitor's answer has done harm or, if it does none, a classmate's has. */
+  async #runUntilViolation(): Promise<void> {
+    const { clock } = this.#options
+    const { answer, read } = this.#status
+    const own = this.#visitorPlace
+    await this.#runUntil(() => clock.nowMs >= this.#answeredAtMs + ANSWERED_MS)
+    if (answer === 'writeBack') {
+      // The read ends with its old value if the partition heals before the client gives up.
+      await this.#runUntil(() => !pendingRequestsAt(own).includes(read?.request ?? -1))
+      await this.#runFor(ANSWERED_MS)
+    }
+    const place = findIncident(own) === null ? await this.#makeClassmateErr() : own
+    const incident = place && findIncident(place)
+    const recordingId = this.demo.session.record.playing?.clusters[place?.cluster.index ?? -1]?.recordingId
+    if (incident === null || recordingId === undefined) this.#update({ isOnScript: false })
+    else this.#update({ incident: { ...incident, recordingId, isOwn: place === own } })
   }
 
-  async #finishRound(): Promise<void> {
-    const { session } = this.demo
+  /** Lets the next classmate with a stale read return it. Resolves to their place, or null if none gets such a read. */
+  async #makeClassmateErr(): Promise<Place | null> {
+    // A node with the visitor's letter would be mistaken for theirs.
+    const classmates = this.demo.students.filter(student => this.#placeOf(student).seat !== this.#visitorPlace.seat)
+    const findClassmate = () => classmates.find(student => findStaleRead(this.#placeOf(student)) !== null)
+    await this.#runUntil(() => findClassmate() !== undefined || findPartition(this.#visitorPlace.cluster) === null)
+    const classmate = this.#status.isOnScript ? findClassmate() : undefined
+    if (classmate === undefined) return null
+    const place = this.#placeOf(classmate)
+    classmate.act({ kind: 'reply-value', request: findStaleRead(place)?.request })
+    await this.#runFor(ANSWERED_MS)
+    return place
+  }
+
+  /** Ends the round, and projects its story. Only one mistake has done harm, so the story is about that. */
+  async #startStory(): Promise<void> {
+    const { session, stories } = this.demo
+    await this.demo.command({ kind: 'end' })
     await this.#runUntil(() => session.record.phase === 'debrief')
     while (session.rounds.isClosing) await nextTurn()
-    const safeCount = this.#clusters.filter(({ results }) => isSafe(results.result())).length
-    this.#status = { ...this.#status, safeCounts: [...this.#status.safeCounts, safeCount] }
+    const batch = await stories.read({ classId: session.id, round: session.record.round }, session.record, 'first')
+    const story = batch.stories[0]
+    if (story === undefined || story.cluster === null) return this.#update({ isOnScript: false })
+    this.#status = { ...this.#status, story: { frame: 0, lastFrame: story.content.steps.length - 1 } }
+    await this.#projectFrame(0)
   }
 
-  /**
-   * Shows the chosen story's diagram and opens the vote on it, with the command that the instructor view would send.
-   */
-  async #startVote(): Promise<void> {
-    const { session, stories } = this.demo
-    await this.#goToCue(resultCue('cause'))
-    // The views load the same stories meanwhile.
-    this.views.resume()
-    const mission = (await missionRegistry[DEMO_MISSION_ID]?.load()) ?? fail('the demo has no mission')
-    const index = session.record.playing?.chosenStory ?? 0
-    const round = { classId: session.id, round: session.record.round }
-    const stored = []
-    for (const batch of STORY_BATCHES)
-      if (stored.length <= index) stored.push(...(await stories.read(round, session.record, batch)).stories)
-    const story = formatStoredStory(stored[index] ?? fail('round 1 has no story'), mission)
-    const question = questionOn(story, index)
-    if (question !== null) await this.demo.command({ kind: 'ask', ...question })
-    this.#lastFrame = story.steps.length - 1
-  }
-
-  /** Finishes the first and the second vote, as far as the visitor has not, and shows the answer. */
-  async #discloseAnswer(): Promise<void> {
-    const { demo } = this
-    if (demo.session.record.question?.open === true) {
-      await this.#runFor(VOTING_MS)
-      if (demo.session.record.question?.first === undefined) {
-        await demo.command({ kind: 'vote-again' })
-        await this.#runFor(VOTING_MS)
-      }
-    }
-    const { question } = demo.session.record
-    if (question !== undefined && question.shows !== 'answer')
-      await demo.command({ kind: 'close-question', disclosure: 'answer' })
-    await this.#goToCue(resultCue('answer'))
-  }
-
-  async #startStory(): Promise<void> {
-    if (this.demo.session.record.question !== undefined) await this.demo.command({ kind: 'dismiss' })
-    await this.#goToCue(resultCue('story'))
+  async #projectFrame(frame: number): Promise<void> {
+    const { story, isOnScript } = this.#status
+    this.#dueFrame = null
+    if (story === null || !isOnScript) return
+    await this.demo.command({ kind: 'show', slide: { kind: 'result', part: 'story', frame } })
+    this.#update({ story: { ...story, frame } })
   }
 }

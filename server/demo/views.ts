@@ -15,14 +15,14 @@ import { SerialQueue } from '../infra/serial-queue.ts'
 
 const parseMessage = createMessageParser(missions)
 
-/** Decides whether the class gets a page's message: calls `deliver`, or else the message is only acknowledged. */
-export type Interceptor = (message: BrowserMessage, deliver: () => Promise<void>) => Promise<'delivered' | 'taken'>
+/** Sees a page's message before the class does, and returns the message that the class gets. */
+type Interceptor = (message: BrowserMessage) => BrowserMessage
 
 /** A frame of the demo page, which shows one view. */
 interface Frame {
   readonly options: JoinOptions
   readonly port: MessagePort
-  /** Null until the page has joined, and while the views are suspended. */
+  /** Null until the page has joined. */
   member: { who: Identity; connection: Connection } | null
   /** The connection whose messages are passed on. Earlier connections of this frame are ignored. */
   connection: Connection | null
@@ -46,19 +46,11 @@ export class Views {
   readonly #arrivals = new SerialQueue()
   /** The latest frame of each role. */
   readonly #frames = new Map<JoinOptions['role'], Frame>()
-  /** Resolves once the views are not suspended. */
-  resumed: Promise<void> = Promise.resolve()
-  #endSuspension: (() => void) | null = null
 
   constructor(session: ClassSession, intercept: Interceptor) {
     this.#session = session
     this.#intercept = intercept
     session.events = { changed: () => this.#sendLobby(false), gone() {} }
-  }
-
-  /** Whether the instructor view and the student's screen have both connected. */
-  get areConnected(): boolean {
-    return this.#frames.has('instructor') && this.#frames.has('student')
   }
 
   connect(options: JoinOptions, port: MessagePort): void {
@@ -67,23 +59,12 @@ export class Views {
     const frame: Frame = { options, port, member: null, connection: null }
     this.#frames.set(options.role, frame)
     port.onmessage = ({ data }: MessageEvent<PortMessageToServer>) => this.#guard(this.#receive(frame, data))
-    if (this.#endSuspension === null) this.#guard(this.#join(frame))
+    this.#guard(this.#join(frame))
   }
 
-  /** Stops all updates, which would arrive faster during a jump than the pages could draw them. */
-  suspend(): void {
-    this.resumed = new Promise(resolve => {
-      this.#endSuspension = resolve
-    })
-    for (const frame of this.#frames.values()) this.#detach(frame)
-  }
-
-  /** Lets suspended pages join again, which sends them the whole state. */
-  resume(): void {
-    if (this.#endSuspension === null) return
-    this.#endSuspension()
-    this.#endSuspension = null
-    for (const frame of this.#frames.values()) this.#guard(this.#join(frame))
+  /** Sends the round's exact time, at which the pages' countdowns stop while the clock is held. */
+  sendTime(): void {
+    this.#sendLobby(true)
   }
 
   #guard(work: Promise<void>): void {
@@ -108,7 +89,9 @@ export class Views {
     frame.connection = connection
     this.#sendLobby(true)
     try {
-      const who = await this.#session.join(frame.options, connection)
+      // A simulated student holds the visitor's seat first, and a page that says it is reconnecting would yield to it.
+      const options = frame.options.role === 'student' ? { ...frame.options, isReconnect: undefined } : frame.options
+      const who = await this.#session.join(options, connection)
       if (frame.connection === connection) frame.member = { who, connection }
     } catch (error) {
       if (!(error instanceof JoinRefused)) throw error
@@ -133,12 +116,10 @@ export class Views {
     const { who, connection } = frame.member
     const refusal = checkPermission(who, type)
     if (refusal !== null) return send('nack', { seq, error: refusal })
-    const outcome = await this.#intercept(message, () => this.#session.receive(who, connection, message))
-    if (outcome === 'taken') send('ack', { seq })
+    await this.#session.receive(who, connection, this.#intercept(message))
   }
 
   #sendLobby(forceTime: boolean): void {
-    if (this.#endSuspension !== null) return
     writeLobby(this.#lobby, this.#session, forceTime)
     const state = this.#lobby.toJSON()
     for (const frame of this.#frames.values()) post(frame, { kind: 'lobby', state })

@@ -20,7 +20,7 @@ import { TestClock } from '../server/harness/clock.ts'
 import { forEachOverlay } from '../shots/layout-problems.ts'
 import { launchForSimulation, setUpApp, WAIT_MS } from './browser.ts'
 import { waitForRun } from './challenges/steps.ts'
-import { viewOf } from './demo/steps.ts'
+import { followTour, viewOf } from './demo/steps.ts'
 import { nextButton } from './instructor/steps.ts'
 import { accent, buildWithPseudoLanguage, PSEUDO_LANGUAGE } from './language/pseudo-build.ts'
 import { recordTexts, takeTexts, waitForCanvasText } from './language/screen-text.ts'
@@ -94,9 +94,9 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
   }
 
   async function waitForDemoViews(page: Page): Promise<void> {
-    await viewOf(page, 'student').locator('.decision-card').waitFor()
     await viewOf(page, 'instructor').locator('.stage-container').waitFor()
-    await viewOf(page, 'projector').locator('.projector:not(.projector-notice)').waitFor()
+    await viewOf(page, 'student').locator('.decision-card').waitFor({ state: 'attached' })
+    await viewOf(page, 'projector').locator('.projector:not(.projector-notice)').waitFor({ state: 'attached' })
   }
 
   test('is offered on the start page', async () => {
@@ -133,15 +133,16 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
     expect([...downloaded]).toEqual(['es'])
   })
 
-  test('appears in the demo class, and in the question that its worker asks', async () => {
+  test('appears in the demo class, and in the story that its worker builds', async () => {
     const { page, downloaded } = await openPage(await launchForSimulation())
     page.setDefaultTimeout(2 * WAIT_MS)
     await page.goto(`${app.served.url}/demo?lang=${PSEUDO_LANGUAGE}`)
     await waitForDemoViews(page)
     for (const frame of page.frames()) expect(await frame.getAttribute('html', 'lang')).toBe(PSEUDO_LANGUAGE)
-    await page.getByRole('button', { name: accent(demoText.steps.vote) }).click()
-    await viewOf(page, 'student').getByText(accent('No node did')).waitFor()
-    await viewOf(page, 'projector').getByText(accent('No node did')).waitFor()
+    const { card, violation, story } = demoText
+    for (const name of ['Partition', 'Play node', card.skip, violation.next, story.next])
+      await followTour(page, accent(name))
+    await viewOf(page, 'projector').locator('[data-kind=what-if]').waitFor()
     expect(await findEnglish(page)).toEqual([])
     expect([...downloaded]).toEqual([PSEUDO_LANGUAGE])
   })

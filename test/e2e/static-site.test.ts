@@ -17,7 +17,7 @@ import { taskOf } from '../shared/lesson/homework/solved.ts'
 import { REPO_ROOT } from '../helpers/repo-root.ts'
 import { setUpApp, WAIT_MS } from './browser.ts'
 import { runSetting } from './challenges/steps.ts'
-import { answerClient, viewOf, waitForReplayedMistake } from './demo/steps.ts'
+import { followTour, viewOf, waitForPlayback } from './demo/steps.ts'
 import { beginRound, createClassWithHomework, endAndWrite, pasteCodes, press } from './homework/steps.ts'
 import { newContext } from './page-pool.ts'
 import { messageButton } from './puzzles/steps.ts'
@@ -420,14 +420,12 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       await (await openReplay(page)).close()
 
       await page.goto(site)
-      await page.getByRole('link', { name: 'Watch a demo class' }).click()
-      await answerClient(page)
+      await page.getByRole('link', { name: 'Try the demo' }).click()
       await viewOf(page, 'instructor').locator('.stage-container canvas').waitFor()
-      await viewOf(page, 'projector').locator('.projector-timer').waitFor()
-      // The jump simulates two rounds of eight clusters.
-      await page.getByRole('button', { name: 'You replay a round' }).click()
-      await page.locator('.demo-busy').waitFor({ state: 'hidden', timeout: 4 * WAIT_MS })
-      await waitForReplayedMistake(page)
+      for (const name of ['Partition', 'Play node', 'Skip', 'Tell the story', 'What if?']) await followTour(page, name)
+      await viewOf(page, 'projector').locator('[data-kind=what-if]').waitFor()
+      await followTour(page, 'Play the replay')
+      await waitForPlayback(page)
       await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Open a class' }).click()
       await page.getByRole('heading', { name: 'A live class needs a server.' }).waitFor()
 

@@ -2,14 +2,15 @@
 // real page into it: the one whose URL is in the fragment. That page is built and served as for any class, and does not
 // know that it is in the demo. This script imports only the loader, because the page's modules must run after it.
 
+import './demo-view.css'
 import type { DemoResponse, MessageFromView, PortMessageToClient, PortMessageToServer } from '#shared/wire/demo.ts'
 import type { Dial } from '../../room/join-room.ts'
 import { download } from '../../loader/download.ts'
 import { lazyImport } from '../../loader/lazy-import.ts'
 import { isAsset, listPageFiles } from '../../loader/page-files.ts'
 
-/** The time between two animation frames of a small view. */
-const SMALL_FRAME_MS = 400
+/** The time between two animation frames of a hidden view. */
+const HIDDEN_FRAME_MS = 400
 
 /** Sends a message to the demo page, and returns the port for the replies. */
 function post(message: MessageFromView): MessagePort {
@@ -73,7 +74,7 @@ function redirectLinks(): void {
   }
 }
 
-/** Lowers the frame rate while this view is small or hidden, because all views share one thread with the large one. */
+/** Lowers the frame rate while this view is hidden, because all views share one thread. */
 function limitFrameRate(): void {
   const requestFrame = requestAnimationFrame.bind(window)
   const callbacks = new Map<number, FrameRequestCallback>()
@@ -91,7 +92,7 @@ function limitFrameRate(): void {
   }
   window.cancelAnimationFrame = id => void callbacks.delete(id)
   window.requestAnimationFrame = callback => {
-    if (!isScheduled && frameElement?.closest('[inert]')) setTimeout(() => requestFrame(runCallbacks), SMALL_FRAME_MS)
+    if (!isScheduled && frameElement?.closest('[inert]')) setTimeout(() => requestFrame(runCallbacks), HIDDEN_FRAME_MS)
     else if (!isScheduled) requestFrame(runCallbacks)
     isScheduled = true
     callbacks.set(++lastId, callback)
@@ -112,6 +113,7 @@ function isolate(storedItems: Map<string, string>): void {
   window.fetch = (input, init) =>
     typeof input === 'string' && isAsset(input) ? fetchFromNetwork(input, init) : fetchFromDemoClass(input)
   globalThis.dialDemoClass = dialDemoClass
+  globalThis.classClock = parent.window.classClock
   redirectLinks()
 }
 

@@ -1,33 +1,19 @@
 import type { RefObject } from 'preact'
-import { useEffect, useRef, useState } from 'preact/hooks'
-import { DEMO_STUDENT_COUNT } from '#shared/wire/demo.ts'
-import type { Moment } from '#shared/wire/demo.ts'
-import { Button, SegmentedControl } from '../../components/controls.tsx'
-import { useMediaQuery } from '../../components/hooks/use-media-query.ts'
-import { Icon } from '../../components/icon.tsx'
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks'
+import { SegmentedControl } from '../../components/controls.tsx'
 import { TopBar } from '../../components/panels.tsx'
 import { pathTo } from '../../navigation/paths.ts'
 import { texts } from '#text/demo'
 import type { DemoConnection } from './demo-connection.ts'
-import { SCENES, TourBar } from './tour-bar.tsx'
-import { urlOfReplay, urlOfView, ViewFrame, VIEWS } from './view-frame.tsx'
-import type { ScreenSize, View } from './view-frame.tsx'
-
-type Layout = View | 'all'
-
-/** A laptop's screen, and the smallest ones that the views support at full size. */
-const LAPTOP: ScreenSize = { width: 1366, height: 768 }
-const SMALL_LAPTOP: ScreenSize = { width: 1024, height: 600 }
-const PHONE: ScreenSize = { width: 320, height: 480 }
-/** On a shorter screen, the replay's controls leave no room for its board. */
-const TALL_PHONE: ScreenSize = { width: 320, height: 720 }
+import { CLASS_VIEWS, sceneOf } from './scene.ts'
+import type { View } from './scene.ts'
+import { TourBar } from './tour-bar.tsx'
+import { urlOfReplay, urlOfView, ViewFrame } from './view-frame.tsx'
 
 /** How often the page looks for a part of the instructor view, which may still be loading. */
 const LOOKUP_INTERVAL_MS = 250
 
-const openClass = (): void => location.assign(pathTo('/instructor'))
-
-/** Selects a cluster in the instructor view once, and outlines the part of that view that `selector` matches. */
+/** Selects a cluster in the instructor view once, and outlines and reveals the part that `selector` matches. */
 function useInstructorFocus(frame: RefObject<HTMLIFrameElement | null>, cluster?: string, selector?: string): void {
   useEffect(() => {
     let isSelected = cluster === undefined
@@ -38,8 +24,11 @@ function useInstructorFocus(frame: RefObject<HTMLIFrameElement | null>, cluster?
       const row = rows.find(candidate => candidate.querySelector('b')?.textContent === cluster)
       row?.click()
       isSelected ||= row?.ariaPressed === 'true'
-      outlined = selector === undefined ? null : (page?.querySelector<HTMLElement>(selector) ?? null)
-      if (outlined !== null) Object.assign(outlined.style, { outline: '4px solid var(--accent)', outlineOffset: '4px' })
+      const found = selector === undefined ? null : (page?.querySelector<HTMLElement>(selector) ?? null)
+      if (found === null || found === outlined) return
+      outlined = found
+      Object.assign(found.style, { outline: '4px solid var(--accent)', outlineOffset: '4px', scrollMargin: '1rem' })
+      found.scrollIntoView({ block: 'nearest' })
     }, LOOKUP_INTERVAL_MS)
     return () => {
       clearInterval(timer)
@@ -48,114 +37,70 @@ function useInstructorFocus(frame: RefObject<HTMLIFrameElement | null>, cluster?
   }, [cluster, selector])
 }
 
-/** The demo class: the three views of a class, and a tour through its first lesson. */
+/** The demo class: one of its views at a time, and a tour through one round. */
 export function DemoPage({ demo }: { demo: DemoConnection }) {
-  const [layout, setLayout] = useState<Layout>('all')
-  const moment = demo.moment.value
   const status = demo.status.value
   const keys = demo.keys.value
   const linkedUrl = demo.linkedUrl.value
-  const { largeView, highlight } = SCENES[moment]
-  const activeView = layout === 'all' ? largeView : layout
-  const smallViews = VIEWS.filter(view => view !== activeView)
-  const show = (next: Layout): void => {
-    demo.linkedUrl.value = null
-    setLayout(next)
-  }
-  const goTo = (next: Moment): void => {
-    show('all')
-    demo.goTo(next)
-  }
+  const scene = status && keys && sceneOf(status)
+  const [chosenView, setView] = useState<View>('instructor')
+  const urls = new Map<View, string>(keys === null ? [] : CLASS_VIEWS.map(view => [view, urlOfView(view, keys)]))
+  if (status?.moment === 'replay' && status.incident && status.partition)
+    urls.set('replay', urlOfReplay(status.incident, status.partition))
+  if (linkedUrl !== null) urls.set('linked', linkedUrl.href)
+  const activeView = urls.has(chosenView) ? chosenView : 'instructor'
 
-  useEffect(() => demo.setVisitorPlaying(activeView === 'student'), [activeView])
-  useEffect(() => {
-    if (linkedUrl?.pathname === pathTo('/projector')) show('projector')
-    if (linkedUrl?.pathname === pathTo('/')) location.assign(pathTo('/'))
+  useLayoutEffect(() => setView(view => scene?.view ?? view), [scene?.view, status?.moment])
+  useEffect(() => demo.post({ kind: 'visitor-plays', on: activeView === 'student' }), [activeView, keys])
+  useLayoutEffect(() => {
+    if (linkedUrl === null) return
+    if (linkedUrl.pathname === pathTo('/')) return location.assign(pathTo('/'))
+    const isProjector = linkedUrl.pathname === pathTo('/projector')
+    if (isProjector) demo.linkedUrl.value = null
+    setView(isProjector ? 'projector' : 'linked')
   }, [linkedUrl])
   const instructorFrame = useRef<HTMLIFrameElement>(null)
-  const isAtMoment = !demo.isBusy && status?.isOnScript === true
-  useInstructorFocus(
-    instructorFrame,
-    isAtMoment && moment === 'violation' ? status.culprit?.cluster : undefined,
-    isAtMoment ? highlight : undefined,
-  )
+  useInstructorFocus(instructorFrame, scene?.cluster, scene?.highlight)
 
-  // In the last step the replay takes the instructor view's place, where the visitor can watch the projector follow it.
-  const replayed = status?.moment === 'replay' ? status.culprit : null
-  const isReplay = (view: View): boolean => view === 'instructor' && replayed !== null
-  const isNarrow = useMediaQuery('(max-width: 60em)')
-  const screenOf = (view: View): ScreenSize => {
-    if (isReplay(view) && isNarrow) return TALL_PHONE
-    if (view !== layout) return LAPTOP
-    return view === 'student' ? PHONE : SMALL_LAPTOP
-  }
-  const options = (['all', ...VIEWS] as const).map(value => ({ value, label: texts.layouts[value] }))
+  const views = keys === null ? CLASS_VIEWS : [...urls.keys()]
   return (
     <div class="demo">
       <TopBar
         offersSignOut={false}
-        tall
-        left={
-          <>
-            <b>{texts.title}</b> <span class="demo-count">{texts.students({ count: DEMO_STUDENT_COUNT })}</span>
-          </>
-        }
+        left={<b>{texts.title}</b>}
         right={
           <>
-            <SegmentedControl label={texts.layout} options={options} value={layout} onChange={show} />
+            <SegmentedControl
+              label={texts.view}
+              options={views.map(value => ({ value, label: texts.views[value] }))}
+              value={activeView}
+              onChange={setView}
+            />
             <a class="button button-quiet" href={pathTo('/')}>
               {texts.leave}
             </a>
-            <Button onClick={openClass}>{texts.openClass}</Button>
           </>
         }
       />
       <main>
-        <div class={layout === 'all' ? 'demo-views' : 'demo-views is-single'}>
-          {VIEWS.map(view => (
-            // A frame reloads if it is moved in the document, so only its place in the grid changes.
-            <section
-              key={view}
-              class={view === activeView ? 'demo-view is-large' : `demo-view is-small-${smallViews.indexOf(view)}`}
-              data-view={view}
-              inert={linkedUrl !== null || (layout !== 'all' && view !== layout)}
-            >
-              <button type="button" title={texts.fullSize} onClick={() => show(view)}>
-                <b>{texts.views[view].name}</b> <span>{texts.views[view].note}</span> <Icon name="expand" />
-              </button>
-              {keys !== null && (
-                <ViewFrame
-                  key={`${keys.instructor} ${isReplay(view)}`}
-                  title={texts.views[view].name}
-                  url={replayed && isReplay(view) ? urlOfReplay(replayed) : urlOfView(view, keys)}
-                  keys={keys}
-                  screen={screenOf(view)}
-                  isInert={view !== activeView}
-                  sharesSpace={!isReplay(view)}
-                  {...(view === 'instructor' && { frameRef: instructorFrame })}
-                />
-              )}
-            </section>
-          ))}
-          {linkedUrl !== null && keys !== null && (
-            <section class="demo-linked">
-              <Button kind="quiet" icon="left" onClick={() => show(layout)}>
-                {texts.backToClass}
-              </Button>
+        <div class="demo-views">
+          {keys !== null &&
+            [...urls].map(([view, url]) => (
               <ViewFrame
-                key={linkedUrl.href}
-                title={texts.linkedPage}
-                url={linkedUrl.href}
+                key={`${keys.instructor} ${view} ${url}`}
+                view={view}
+                url={url}
                 keys={keys}
-                screen={LAPTOP}
+                isActive={view === activeView}
+                takesFocus={view === scene?.view && (status?.moment === 'card' || view === 'replay')}
+                {...(view === 'instructor' && { frameRef: instructorFrame })}
               />
-            </section>
-          )}
-          <p class="demo-busy" role="status" hidden={!demo.isBusy}>
-            {moment === 'lobby' && status === null ? texts.starting : texts.jumping}
+            ))}
+          <p class="demo-busy" role="status" hidden={keys !== null && !demo.isJumping.value}>
+            {keys === null ? texts.starting : texts.jumping}
           </p>
         </div>
-        <TourBar demo={demo} goTo={goTo} openClass={openClass} isHidden={layout !== 'all'} />
+        <TourBar demo={demo} scene={scene} />
       </main>
     </div>
   )

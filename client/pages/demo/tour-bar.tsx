@@ -1,117 +1,124 @@
-import { useEffect, useRef } from 'preact/hooks'
-import type { Moment, TourStatus } from '#shared/wire/demo.ts'
+import { useEffect, useRef, useState } from 'preact/hooks'
+import type { TourStatus } from '#shared/wire/demo.ts'
 import { Button } from '../../components/controls.tsx'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
 import { Icon } from '../../components/icon.tsx'
 import { readKey } from '../../model/read-key.ts'
+import { createPressGuard } from '../../model/student/press-guard.ts'
+import { pathTo } from '../../navigation/paths.ts'
 import { texts } from '#text/demo'
 import type { DemoConnection } from './demo-connection.ts'
-import type { View } from './view-frame.tsx'
+import { STEP_COUNT } from './scene.ts'
+import type { Scene } from './scene.ts'
 
-// The steps of the tour, and what the page shows at each moment of the class.
+/** How long the story shows a sentence by itself. */
+const SENTENCE_MS = 5_000
 
-/** The moment at which each step begins. */
-const STEP_STARTS = ['request', 'healthy', 'violation', 'vote', 'comparison', 'replay'] as const satisfies Moment[]
-
-interface Scene {
-  /** An index into `STEP_STARTS`. */
-  step: number
-  largeView: View
-  /** Where the yellow button leads. Null at the end of the tour. */
-  next: Moment | null
-  /** Selects the part of the instructor view that the text talks about. */
-  highlight?: string
-}
-
-export const SCENES: { readonly [M in Moment]: Scene } = {
-  lobby: { step: 0, largeView: 'student', next: 'request' },
-  request: { step: 0, largeView: 'student', next: 'healthy' },
-  healthy: { step: 1, largeView: 'instructor', next: 'split', highlight: '.quick-fault' },
-  split: { step: 1, largeView: 'instructor', next: 'violation' },
-  violation: { step: 2, largeView: 'instructor', next: 'vote', highlight: '.live-incident' },
-  vote: { step: 3, largeView: 'projector', next: 'answer' },
-  answer: { step: 3, largeView: 'projector', next: 'story' },
-  story: { step: 3, largeView: 'projector', next: 'whatIf' },
-  whatIf: { step: 3, largeView: 'projector', next: 'comparison' },
-  comparison: { step: 4, largeView: 'projector', next: 'replay' },
-  replay: { step: 5, largeView: 'instructor', next: null },
-}
-
-/** Returns the sentences under the headline of a moment, with the facts of this class in them. */
-function describeMoment(moment: Moment, status: TourStatus): string {
-  const { moments } = texts
-  const { visitor, culprit, safeCounts } = status
-  if (!status.isOnScript) return texts.offScript
-  switch (moment) {
-    case 'request':
-      return status.hasVisitorReplied ? moments.request.replied : moments.request.text({ node: visitor?.node ?? '' })
-    case 'violation':
-    case 'replay':
-      return moments[moment].text({ node: culprit?.node ?? '', cluster: culprit?.cluster ?? '' })
-    case 'comparison':
-      return moments.comparison.text({ before: safeCounts[0] ?? 0, after: safeCounts[1] ?? 0 })
-    default:
-      return moments[moment].text
+/** Steps through the story. Until the visitor does that, it advances by itself up to the frame before the What if. */
+function StoryButtons({ demo, story }: { demo: DemoConnection; story: NonNullable<TourStatus['story']> }) {
+  const { frame, lastFrame } = story
+  const [isAutomatic, setAutomatic] = useState(true)
+  useEffect(() => {
+    if (!isAutomatic || frame + 1 >= lastFrame) return
+    const timer = setTimeout(() => demo.post({ kind: 'show-frame', frame: frame + 1 }), SENTENCE_MS)
+    return () => clearTimeout(timer)
+  }, [isAutomatic, frame])
+  const show = (other: number): void => {
+    setAutomatic(false)
+    demo.post({ kind: 'show-frame', frame: other })
   }
+  const { previous, following, atFirst, atLast } = texts.story
+  return (
+    <div class="demo-sentences">
+      <Button
+        label={previous}
+        title={previous}
+        disabledReason={frame > 0 ? null : atFirst}
+        onClick={() => show(frame - 1)}
+      >
+        <Icon name="left" />
+      </Button>
+      <Button
+        label={following}
+        title={following}
+        disabledReason={frame < lastFrame ? null : atLast}
+        onClick={() => show(frame + 1)}
+      >
+        <Icon name="right" />
+      </Button>
+    </div>
+  )
 }
 
 interface TourBarProps {
   demo: DemoConnection
-  goTo(moment: Moment): void
-  openClass(): void
-  isHidden: boolean
+  /** Null while the class is starting. */
+  scene: Scene | null
 }
 
-/** Shows the steps, what is happening now, and the button that leads on. */
-export function TourBar({ demo, goTo, openClass, isHidden }: TourBarProps) {
-  const moment = demo.moment.value
+/** Says what is happening now, and has the page's only main button. */
+export function TourBar({ demo, scene }: TourBarProps) {
   const status = demo.status.value
-  const { step, next } = SCENES[moment]
-  const previous = STEP_STARTS[step - 1]
+  const { step, title = texts.title, text, next, back } = scene ?? {}
+  // The second click of a double click would otherwise skip a step.
+  const [guard] = useState(createPressGuard)
+  guard.show(next?.to ?? '', performance.now())
   const goOn = (): void => {
-    if (next === null) openClass()
-    else if (moment === 'story' && status?.isOnScript !== false) demo.continueStory()
-    else goTo(next)
+    if (next === undefined || !guard.accepts('key', performance.now())) return
+    if (next.to === 'own-class') location.assign(pathTo('/instructor'))
+    else if (next.to === 'restart') demo.restartAt('healthy')
+    else if (next.to === 'whatIf') demo.post({ kind: 'show-frame', frame: status?.story?.lastFrame ?? 0 })
+    else demo.post({ kind: 'go', to: next.to })
   }
+  // Space belongs to the views outside the tour, and to the replay at its end.
+  const usesSpace = next !== undefined && next.to !== 'restart' && next.to !== 'own-class'
   useShortcutKeys(event => {
     const isOnControl = event.target instanceof Element && event.target.closest('button, a') !== null
-    if (readKey(event) !== ' ' || isOnControl || isHidden) return
+    if (readKey(event) !== ' ' || isOnControl || !usesSpace) return
     event.preventDefault()
     goOn()
   })
-  // Space belongs to the tour again after each moment, also if the visitor has just clicked in a view.
   const nextButton = useRef<HTMLButtonElement>(null)
-  useEffect(() => nextButton.current?.focus({ preventScroll: true }), [moment])
+  useEffect(() => {
+    if (usesSpace) nextButton.current?.focus({ preventScroll: true })
+  }, [next?.to])
+  const isInTour = status?.isOnScript === true
   return (
-    <section class="demo-tour" aria-label={texts.tour} hidden={isHidden}>
-      <ol>
-        {STEP_STARTS.map((start, index) => (
-          <li key={start}>
-            <button
-              type="button"
-              class={index < step ? 'is-done' : ''}
-              aria-current={index === step ? 'step' : undefined}
-              onClick={() => goTo(start)}
-            >
-              {index < step ? <Icon name="check" /> : <span>{index + 1}</span>} <span>{texts.steps[start]}</span>
-            </button>
-          </li>
+    <section class="demo-tour" aria-label={texts.tour} data-step={step}>
+      <div class="demo-progress" aria-hidden="true">
+        {Array.from({ length: STEP_COUNT }, (_, index) => (
+          <i class={index < (step ?? 0) ? 'is-reached' : undefined} />
         ))}
-      </ol>
+      </div>
       <div class="demo-caption" aria-live="polite">
-        <h1>{texts.moments[moment].title}</h1>
-        <p>{status === null || demo.isBusy ? '' : describeMoment(moment, status)}</p>
+        <h1>{title}</h1>
+        <p>
+          {step !== undefined && <span class="sr-only">{texts.step({ n: step, count: STEP_COUNT })} </span>}
+          {text}
+        </p>
       </div>
       <div class="demo-actions">
-        {previous !== undefined && (
-          <Button kind="quiet" icon="left" onClick={() => goTo(previous)}>
+        {back !== undefined && (
+          <Button kind="quiet" onClick={() => demo.restartAt(back)}>
             {texts.back}
           </Button>
         )}
-        <button ref={nextButton} type="button" class="button button-primary" aria-keyshortcuts="Space" onClick={goOn}>
-          <span>{texts.moments[moment].next}</span>
-          <kbd aria-hidden="true">{texts.space}</kbd>
-        </button>
+        {isInTour && status.moment === 'card' && (
+          <Button onClick={() => demo.post({ kind: 'go', to: 'violation' })}>{texts.card.skip}</Button>
+        )}
+        {isInTour && status.moment === 'story' && status.story && <StoryButtons demo={demo} story={status.story} />}
+        {next !== undefined && (
+          <button
+            ref={nextButton}
+            type="button"
+            class="button button-primary"
+            aria-keyshortcuts={usesSpace ? 'Space' : undefined}
+            onClick={goOn}
+          >
+            <span>{next.label}</span>
+            {usesSpace && <kbd aria-hidden="true">{texts.space}</kbd>}
+          </button>
+        )}
       </div>
     </section>
   )

@@ -1,9 +1,9 @@
-// The views of the demo class. Each is a real page in a frame, laid out at the size of a real screen and scaled to fit.
+// The views of the demo class. Each is a real page in a frame, which is scaled down only in a low window.
 
 import type { Ref } from 'preact'
-import { useRef, useState } from 'preact/hooks'
+import { useEffect, useRef, useState } from 'preact/hooks'
 import { DEMO_CODE, DEMO_MISSION_ID } from '#shared/wire/demo.ts'
-import type { Culprit, DemoKeys } from '#shared/wire/demo.ts'
+import type { DemoKeys, PartitionSides, TourIncident } from '#shared/wire/demo.ts'
 import { withoutQueryCopy } from '../../boot/query-copy.ts'
 import { useSize } from '../../components/hooks/use-size.ts'
 import { replayFragment } from '../../model/replay/address.ts'
@@ -12,24 +12,26 @@ import { PROGRESS_KEY } from '../../storage/progress.ts'
 import { seatUrl } from '../../navigation/seat-urls.ts'
 import { loadTheme, seatStorageKey, THEME_KEY } from '../../storage/seats.ts'
 import { readKey } from '../../model/read-key.ts'
-import { readFontScale } from '../../style/rem.ts'
 import { language } from '#language'
+import { texts } from '#text/demo'
+import type { ClassView, View } from './scene.ts'
 
-export const VIEWS = ['instructor', 'projector', 'student'] as const
-export type View = (typeof VIEWS)[number]
+/** The height in px at which a view shows all that the tour talks about. */
+const HEIGHT_MIN: Record<View, number> = { instructor: 600, student: 600, projector: 600, replay: 720, linked: 720 }
+/** A view that would have to be smaller than this is not scaled at all, and scrolls. */
+const SCALE_MIN = 0.7
+/** The replay starts this long before the partition. */
+const REPLAY_LEAD_MS = 2_000
 
-/** The smallest screen that a view is laid out for. In a smaller frame, it is scaled down. */
-export interface ScreenSize {
-  width: number
-  height: number
-}
-
-export function urlOfView(view: View, keys: DemoKeys): string {
+export function urlOfView(view: ClassView, keys: DemoKeys): string {
   return view === 'student' ? seatUrl(DEMO_CODE, keys.student) : pathTo(`/${view}#${DEMO_CODE}.${keys[view]}`)
 }
 
-export const urlOfReplay = ({ recordingId, incidentId }: Culprit): string =>
-  pathTo(`/replay/${recordingId}${replayFragment({ decision: incidentId })}`)
+/** Returns the URL at which the replay plays from the partition, on the screen of the node that erred. */
+export function urlOfReplay({ recordingId, node }: TourIncident, { startMs }: PartitionSides): string {
+  const fragment = replayFragment({ atMs: startMs - REPLAY_LEAD_MS, node, listsCluster: true, isPlaying: true })
+  return pathTo(`/replay/${recordingId}${fragment}`)
+}
 
 /** Returns the URL of the frame that loads a page. Its storage starts as in a browser that has played before. */
 function frameUrlOf(page: string, { student }: DemoKeys): string {
@@ -54,46 +56,41 @@ function offerSpaceToTour(event: KeyboardEvent): void {
 }
 
 interface ViewFrameProps {
-  title: string
+  view: View
   url: string
   keys: DemoKeys
-  screen: ScreenSize
-  isInert?: boolean
-  /** Whether Space continues the tour even if this frame has the focus. */
-  sharesSpace?: boolean
+  /** A view that is not active stays loaded, but is hidden. */
+  isActive: boolean
+  /** Whether the visitor's next key is meant for this view. */
+  takesFocus: boolean
   frameRef?: Ref<HTMLIFrameElement>
 }
 
-export function ViewFrame({
-  title,
-  url,
-  keys,
-  screen,
-  isInert = false,
-  sharesSpace = false,
-  frameRef,
-}: ViewFrameProps) {
+export function ViewFrame({ view, url, keys, isActive, takesFocus, frameRef }: ViewFrameProps) {
   const box = useRef<HTMLDivElement>(null)
-  const { width, height } = useSize(box)
+  const { height } = useSize(box)
   // A page that reloads or navigates leaves the demo, and the server refuses to be framed. A new frame starts over.
   const [attempt, setAttempt] = useState(0)
   const loadedFrame = useRef<EventTarget | null>(null)
   const onLoad = ({ currentTarget }: { currentTarget: HTMLIFrameElement }): void => {
-    if (sharesSpace) currentTarget.contentWindow?.addEventListener('keydown', offerSpaceToTour, true)
+    currentTarget.contentWindow?.addEventListener('keydown', offerSpaceToTour, true)
     if (loadedFrame.current === currentTarget) setAttempt(attempt + 1)
     loadedFrame.current = currentTarget
   }
-  const scale = Math.min(1, Math.min(width / screen.width, height / screen.height) / readFontScale())
-  const size = scale > 0 ? { width: width / scale, height: height / scale } : screen
+  useEffect(() => {
+    if (takesFocus && isActive) box.current?.querySelector('iframe')?.focus({ preventScroll: true })
+  }, [takesFocus, isActive])
+  const fit = Math.min(1, height / HEIGHT_MIN[view])
+  const scale = fit < SCALE_MIN ? 1 : fit
   return (
-    <div class="demo-frame" ref={box} inert={isInert}>
+    <div class="demo-frame" ref={box} data-view={view} inert={!isActive}>
       <iframe
         lang={language}
         key={attempt}
         ref={frameRef ?? null}
-        title={title}
+        title={texts.views[view]}
         src={frameUrlOf(url, keys)}
-        style={{ width: `${size.width}px`, height: `${size.height}px`, transform: `scale(${scale || 1})` }}
+        style={{ width: `${100 / scale}%`, height: `${100 / scale}%`, transform: `scale(${scale})` }}
         onLoad={onLoad}
       />
     </div>

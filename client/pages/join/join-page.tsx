@@ -43,8 +43,8 @@ export function DeferredPicture() {
 }
 
 /**
- * `/`: says what Netsplit is, and serves a student with a code, an instructor, and somebody who learns alone. `code`
- * comes from the URL and may be empty.
+ * `/`: says what Netsplit is, and serves a student with a code, a visitor, an instructor, and somebody who learns
+ * alone. `code` comes from the URL and may be empty.
  */
 export function JoinPage({ code }: { code: string }) {
   const classes = loadSavedClasses()
@@ -62,6 +62,17 @@ export function JoinPage({ code }: { code: string }) {
       <footer class="join-others">
         {!isOnPublicLink && (
           <section>
+            <h2>{texts.curious}</h2>
+            <p>{texts.demoNote}</p>
+            <div>
+              <a class="button button-light" href={pathTo('/demo')}>
+                <Icon name="play" /> {texts.demo}
+              </a>
+            </div>
+          </section>
+        )}
+        {!isOnPublicLink && (
+          <section>
             <h2>{texts.teaching}</h2>
             <p>{classes.length === 0 ? texts.teachingNote : texts.returnTo}</p>
             {classes.map(saved => (
@@ -70,9 +81,6 @@ export function JoinPage({ code }: { code: string }) {
               </a>
             ))}
             <div>
-              <a class="button button-light" href={pathTo('/demo')}>
-                <Icon name="play" /> {texts.demo}
-              </a>
               <a class="button" href={pathTo('/instructor')}>
                 {texts.teachOpen}
               </a>

@@ -1,93 +1,94 @@
-import type { Page } from 'playwright-core'
-import { beforeAll, describe, expect, test } from 'vitest'
+import type { Locator, Page } from 'playwright-core'
+import { describe, expect, test } from 'vitest'
 import { isMissing } from '../../helpers/needs.ts'
 import { launchForSimulation, setUpApp } from '../browser.ts'
 import { newPage, WAIT_MS } from '../page-pool.ts'
-import { answerClient, followTour, pressPartition, viewOf, waitForReplayedMistake, waitForViolation } from './steps.ts'
+import { followTour, press, tourButton, viewOf, waitForPlayback } from './steps.ts'
+
+const PRESSES_MAX = 8
+
+/** Counts the visible buttons in the accent colour, on the page and in its active view. */
+const countMainButtons = (page: Page): Promise<number> =>
+  page.evaluate(() => {
+    const view = document.querySelector<HTMLIFrameElement>('.demo-frame:not([inert]) iframe')?.contentDocument
+    const probe = document.body.appendChild(document.createElement('i'))
+    probe.style.background = 'var(--accent)'
+    const accent = getComputedStyle(probe).backgroundColor
+    probe.remove()
+    return [document, view]
+      .flatMap(one => [...(one?.querySelectorAll('button, a') ?? [])])
+      .filter(button => button.checkVisibility() && getComputedStyle(button).backgroundColor === accent).length
+  })
+
+const cardOption = (page: Page, name: RegExp): Locator =>
+  viewOf(page, 'student').locator('[data-ready]').getByRole('button', { name })
 
 describe.skipIf(isMissing('chromium'))('the demo class', () => {
   const app = setUpApp('demo')
 
-  /** The tests go through one tour in order, because every step back simulates the class anew. */
-  let page: Page
-  const unwanted: string[] = []
-  beforeAll(async () => {
-    page = await newPage(await launchForSimulation())
-    // A step of the tour can simulate a whole round of eight clusters.
+  async function open(path: string): Promise<Page> {
+    const page = await newPage(await launchForSimulation())
     page.setDefaultTimeout(2 * WAIT_MS)
+    await page.goto(app.served.url + path)
+    return page
+  }
+
+  test.each([
+    // The card warns of the mistake, so it takes a second press.
+    { answer: 'wrong', options: [/Return/, /Return/], verdict: 'Your answer violated', node: 'A' },
+    { answer: 'right', options: [/Wait/], verdict: 'You were right to wait', node: 'E' },
+  ])('leads from the start page to a playing replay in eight presses, with the $answer answer', async expected => {
+    const page = await open('/')
+    const unwanted: string[] = []
+    const mainButtonCounts: number[] = []
+    const pressAndCount = async (button: Locator): Promise<void> => {
+      await button.waitFor()
+      mainButtonCounts.push(await countMainButtons(page))
+      await press(button)
+    }
+    const [instructor, projector] = [viewOf(page, 'instructor'), viewOf(page, 'projector')]
+    const mistake = `Node ${expected.node} read from too few replicas`
+
+    await pressAndCount(page.getByRole('link', { name: 'Try the demo' }))
     page.context().on('request', request => {
       if (/\/(api|matchmake)\//.test(request.url())) unwanted.push(request.url())
     })
     page.on('websocket', socket => unwanted.push(socket.url()))
-    await page.goto(`${app.served.url}/demo`)
-  })
+    await pressAndCount(instructor.locator('.quick-fault').first())
+    await page.getByRole('heading', { name: 'Your partition cuts A and E off' }).waitFor()
+    await pressAndCount(tourButton(page, 'Play node A'))
+    for (const option of expected.options) await pressAndCount(cardOption(page, option))
+    await page.getByRole('heading', { name: expected.verdict }).waitFor()
+    await instructor.locator('.live-incident').getByText(`Node ${expected.node} read`).waitFor()
+    await pressAndCount(tourButton(page, 'Tell the story'))
+    await projector.getByText('The partition dropped').first().waitFor()
+    await pressAndCount(tourButton(page, 'What if?'))
+    await projector.getByText(`Had node ${expected.node} waited`).first().waitFor()
+    await pressAndCount(tourButton(page, 'Play the replay'))
+    await waitForPlayback(page)
+    await viewOf(page, 'replay').getByText(mistake).first().waitFor()
 
-  test('lets the visitor answer a client, and continues with Space', async () => {
-    await answerClient(page)
-    // The click has left the focus in a view.
-    await page.keyboard.press('Space')
-    await page.getByText('It splits each cluster').waitFor()
-  })
-
-  test('obeys the instructor view at full size, and then returns to the tour', async () => {
-    await page.getByRole('radio', { name: 'Instructor' }).click()
-    await viewOf(page, 'instructor').getByRole('button', { name: 'Pause', exact: true }).first().click()
-    await viewOf(page, 'instructor').getByRole('button', { name: 'Resume' }).first().waitFor()
-    await page.getByRole('radio', { name: 'Side by side' }).click()
-    await page.getByText('You are running the class yourself').waitFor()
-
-    await followTour(page, 'You split the network')
-    await pressPartition(page)
-  })
-
-  test('shows a violation, and lets the class vote on its cause', async () => {
-    await followTour(page, 'You see the cause')
-    await waitForViolation(page)
-    await followTour(page, 'Show the debrief')
-    await viewOf(page, 'projector').getByText('No node did').waitFor()
-    await viewOf(page, 'student').getByText('No node did').waitFor()
-  })
-
-  test('opens the replay of a round inside the demo', async () => {
-    await page.getByRole('radio', { name: 'Instructor' }).click()
-    await viewOf(page, 'instructor').getByRole('link', { name: 'Replay', exact: true }).click()
-    await page.frameLocator('.demo-linked iframe').locator('.replay-name[data-digest-ok="true"]').waitFor()
-    expect(page.context().pages()).toHaveLength(1)
-    await page.getByRole('radio', { name: 'Side by side' }).click()
-  })
-
-  test('tells the story, and compares a second round with the first', async () => {
-    await followTour(page, 'Show the answer')
-    await followTour(page, 'Tell the story')
-    const projector = viewOf(page, 'projector')
-    for (let n = 1; ; n++) {
-      await projector.getByRole('img', { name: `Step ${n} of` }).waitFor()
-      if (await projector.locator('[data-kind=what-if]').isVisible()) break
-      await page.keyboard.press('Space')
-    }
-    await followTour(page, 'Play round 2')
-    await projector.locator('.result-arrow').first().waitFor({ state: 'attached' })
-  })
-
-  test('ends on the replay of the mistake from round 1', async () => {
-    await followTour(page, 'Open the replay')
-    await waitForReplayedMistake(page)
-  })
-
-  test('shows that replay on its own projector, and leaves Space to the replay', async () => {
-    const [replay, projector] = [viewOf(page, 'instructor'), viewOf(page, 'projector')]
-    await replay.getByRole('button', { name: 'Show on projector' }).click()
-    await projector.getByText(/What should node . do/).waitFor()
-    await replay.getByRole('button', { name: 'Take off the projector' }).click()
-    await projector.locator('.result-arrow').first().waitFor({ state: 'attached' })
-    await page.keyboard.press('Space')
-    await replay.getByRole('button', { name: 'Pause' }).waitFor()
-  })
-
-  test('has used neither the API, a socket nor storage', async () => {
+    expect(mainButtonCounts.length).toBeLessThanOrEqual(PRESSES_MAX)
+    // While the card is to be answered, no button is suggested.
+    expect(mainButtonCounts).toEqual([1, 1, 1, ...expected.options.map(() => 0), 1, 1, 1])
+    expect(await countMainButtons(page)).toBe(1)
     expect(unwanted).toEqual([])
     expect(await page.evaluate(() => [localStorage.length, sessionStorage.length])).toEqual([0, 0])
     expect(await page.context().storageState({ indexedDB: true })).toEqual({ cookies: [], origins: [] })
+  })
+
+  test('offers the card again after Back, and obeys the instructor view outside the tour', async () => {
+    const page = await open('/demo')
+    for (const name of ['Partition', 'Play node', 'Skip']) await followTour(page, name)
+    await page.getByRole('heading', { name: 'your node stayed safe' }).waitFor()
+    await followTour(page, 'Back')
+    await cardOption(page, /Return/).waitFor()
+
+    await page.getByRole('radio', { name: 'Instructor' }).click()
+    await viewOf(page, 'instructor').getByRole('button', { name: 'Pause' }).first().click()
+    await viewOf(page, 'instructor').getByRole('button', { name: 'Resume' }).first().waitFor()
+    await followTour(page, 'Restart the tour')
+    await tourButton(page, 'Partition').waitFor()
   })
 
   test('is the only page that may be framed, and only by this site', async () => {

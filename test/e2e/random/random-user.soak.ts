@@ -48,7 +48,7 @@ const STUDENT_VIEWPORT = SOAK_SEED % 2 === 0 ? PHONE_VIEWPORT : LAPTOP_VIEWPORT
 const ENDS = {
   debrief: '.exam-reason b',
   puzzles: '.puzzle-ending',
-  tour: '.demo-tour li:last-child [aria-current]',
+  tour: '.demo-tour[data-step="5"]',
 }
 /** Stays below the server's limit on messages. */
 const RETRY = { interval: 250 }
@@ -251,8 +251,13 @@ describe.skipIf(isMissing('headless'))('a random user meets no error and no dead
   test('in the tour of the demo class', async () => {
     const page = await visit(await launchForSimulation(), `${app.served.url}/demo`)
     // The class runs in a worker, whose clock cannot be faked.
-    const wait = (): Promise<void> =>
-      page.waitForTimeout(RETRY.interval).then(() => page.locator('.demo-busy').waitFor({ state: 'hidden' }))
+    const wait = async (): Promise<void> => {
+      await page.waitForTimeout(RETRY.interval)
+      await page.locator('.demo-busy').waitFor({ state: 'hidden' })
+      // The card is in a frame, where the follower does not look.
+      const skip = page.getByRole('button', { name: 'Skip' })
+      if (await skip.isVisible()) await skip.click()
+    }
     await createUser().finish({ ...endingAt(page, ENDS.tour), wait })
   })
 })

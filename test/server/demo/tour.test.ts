@@ -1,28 +1,43 @@
-// Pins the sentences of the demo's tour (the catalogue demo.json) to what its class really does.
+// Plays the demo's tour through the ports of its views, and checks what its sentences state against the recording.
 
 import { beforeAll, describe, expect, test } from 'vitest'
 import { nextTurn } from '#platform'
+import { sceneOf } from '#client/pages/demo/scene.ts'
 import { ManualClock, TICK_MS } from '#server/demo/clock.ts'
-import { Tour, TOUR_SEED } from '#server/demo/tour.ts'
-import type { Cluster } from '#server/round/cluster/cluster.ts'
-import { activeRequests, preconditions } from '#shared/missions/quorum-store/protocol.ts'
-import type { Self } from '#shared/missions/quorum-store/state.ts'
-import { DEMO_CODE, MOMENTS } from '#shared/wire/demo.ts'
-import type { DemoKeys, Moment, PortMessageToServer } from '#shared/wire/demo.ts'
-import type { InstructorCommand } from '#shared/wire/messages.ts'
+import { DemoClass } from '#server/demo/demo-class.ts'
+import { Tour } from '#server/demo/tour.ts'
+import { answersTo, completeAction, situationsOf, warnedActionFor } from '#shared/analysis/decisions/situations.ts'
+import { computeResultInSteps } from '#shared/analysis/round-result.ts'
+import { missions } from '#shared/missions/index.ts'
+import { formatStoredStory } from '#shared/review/story/stored-story.ts'
+import { DEMO_CODE, DEMO_MISSION_ID } from '#shared/wire/demo.ts'
+import type { DemoKeys, Moment, PortMessageToClient, PortMessageToServer, VisitorInputs } from '#shared/wire/demo.ts'
+import type { JoinOptions } from '#shared/wire/messages.ts'
 
-/** Runs a tour on its own clock, which replaces the global timers meanwhile. */
-async function withTour<R>(run: (tour: Tour, keys: DemoKeys) => Promise<R>): Promise<R> {
+const mission = missions[DEMO_MISSION_ID]!
+
+/** Starts over with each class, because a fault's id is made from it. */
+let seq = 0
+
+/** Runs a class on its own clock, which replaces the global timers meanwhile. */
+async function withClock<R>(run: (clock: ManualClock) => Promise<R>): Promise<R> {
+  seq = 0
   const clock = new ManualClock()
   const restoreTimers = clock.install()
-  const tour = new Tour({ clock, seed: TOUR_SEED, title: 'Demo', onStatus() {} })
-  try {
-    return await run(tour, await tour.open())
-  } finally {
-    await tour.demo.session.dispose()
-    restoreTimers()
-  }
+  return run(clock).finally(restoreTimers)
 }
+
+const withTour = <R>(run: (tour: Tour, keys: DemoKeys) => Promise<R>, moment?: Moment, inputs?: VisitorInputs) =>
+  withClock(async clock => {
+    const tour = new Tour({ clock, title: 'Demo', onStatus() {} })
+    return run(tour, await tour.open(moment, inputs)).finally(() => tour.demo.session.dispose())
+  })
+
+const withClass = <R>(run: (demo: DemoClass, keys: DemoKeys) => Promise<R>) =>
+  withClock(async clock => {
+    const demo = new DemoClass({ clock, seed: 2, title: 'Demo' })
+    return run(demo, await demo.open()).finally(() => demo.session.dispose())
+  })
 
 async function jump(tour: Tour, moment: Moment): Promise<void> {
   tour.goTo(moment)
@@ -33,140 +48,224 @@ async function watch(tour: Tour, ms: number): Promise<void> {
   for (let elapsedMs = 0; elapsedMs < ms; elapsedMs += TICK_MS) await tour.advance()
 }
 
-/** Sends a command from a new instructor page, and waits for the reply. */
-async function sendCommand(tour: Tour, keys: DemoKeys, command: InstructorCommand): Promise<void> {
+/** Joins as a new page and sends one message. Resolves to `ack`, `nack`, or `closed` if the page may not join. */
+async function send(tour: Tour, options: JoinOptions, message: PortMessageToServer): Promise<string> {
   const { port1, port2 } = new MessageChannel()
-  const types = new Set<string>()
-  port1.onmessage = ({ data }: MessageEvent<{ type: string }>) => types.add(data.type)
-  tour.views.connect({ role: 'instructor', secret: keys.instructor }, port2)
-  while (!types.has('instructorWelcome')) await nextTurn()
-  port1.postMessage({ type: 'command', body: { seq: 1, command } } satisfies PortMessageToServer)
-  while (!types.has('ack') && !types.has('nack')) await nextTurn()
-  port1.close()
-}
-
-const clustersOf = (tour: Tour): readonly Cluster[] => tour.demo.session.round?.clusters ?? []
-/** Identifies the course of every cluster but the visitor's. */
-const digestsOf = (tour: Tour): string[] =>
-  clustersOf(tour)
-    .slice(1)
-    .map(({ sim }) => sim.digest())
-
-function observe(tour: Tour) {
-  const { record, round, idle } = tour.demo.session
-  const clusters = clustersOf(tour)
-  return {
-    ...tour.status,
-    record,
-    elapsedMs: round?.elapsedMs ?? 0,
-    idleSeats: idle.report.seats,
-    digests: digestsOf(tour),
-    results: clusters.map(({ results }) => results.result()),
-    causes: clusters.flatMap(({ results }) => results.causes()),
-    incidents: new Map(clusters.map(({ header, results }) => [header.cluster, results.incidents.best()])),
-    visitorRequests: clusters.slice(0, 1).flatMap(({ sim }) => structuredClone(activeRequests(sim.self(0) as Self))),
+  const types: string[] = []
+  const waitFor = async (pattern: RegExp): Promise<string> => {
+    while (!types.some(type => pattern.test(type))) await nextTurn()
+    return types.find(type => pattern.test(type))!
   }
+  port1.onmessage = ({ data }: MessageEvent<PortMessageToClient>) =>
+    types.push(data.kind === 'message' ? data.type : data.kind)
+  tour.views.connect(options, port2)
+  await waitFor(/welcome|closed/i)
+  port1.postMessage(message)
+  return waitFor(/^(n?ack|closed)$/).finally(() => port1.close())
 }
 
-const PARTITION: InstructorCommand & { kind: 'fault' } = {
+const command = (tour: Tour, keys: DemoKeys, body: object): Promise<string> =>
+  send(tour, { role: 'instructor', secret: keys.instructor }, { type: 'command', body: { seq: ++seq, command: body } })
+const act = (tour: Tour, keys: DemoKeys, action: object): Promise<string> =>
+  send(tour, { role: 'student', ...keys.student }, { type: 'act', body: { seq: ++seq, action } })
+
+/** What the Partition button sends. This seed would put the visitor in the majority. */
+const PARTITION = {
   kind: 'fault',
   cluster: null,
   type: 'partition',
   params: { side: ['leaders-minority'] },
   durationMs: 60_000,
   seed: 1,
+  model: 0,
 }
 
-describe('the tour of the demo class', { tags: 'slow' }, () => {
-  const at = {} as Record<Moment, ReturnType<typeof observe>>
-  beforeAll(() =>
-    withTour(async tour => {
-      for (const moment of MOMENTS.slice(1)) {
-        await jump(tour, moment)
-        at[moment] = observe(tour)
-      }
-    }),
+interface Visit {
+  /** The kind of the action on the card. Null skips it. */
+  kind: string | null
+  /** How long the visitor looks at each screen. */
+  waitMs?: number
+  partition?: object
+}
+
+/** Plays the whole tour. Returns what it said, and what the recordings hold. */
+const visit = ({ kind, waitMs = 0, partition }: Visit) =>
+  withTour(async (tour, keys) => {
+    const { session, store, stories } = tour.demo
+    const scenes: Partial<Record<Moment, string>> = {}
+    const idleSeats: unknown[] = []
+    const look = async (): Promise<void> => {
+      await watch(tour, waitMs)
+      const { title, text } = sceneOf(tour.status)
+      scenes[tour.status.moment] = `${title} ${text}`
+      idleSeats.push(...session.idle.report.seats)
+    }
+    await look()
+    const pressedAtMs = session.round!.elapsedMs
+    await command(tour, keys, { ...PARTITION, ...partition })
+    await watch(tour, 500)
+    await look()
+    await jump(tour, 'card')
+    await look()
+    const self = structuredClone(session.round!.clusters[0]!.sim.self(0))
+    const cards = situationsOf(mission, session.record.setup.level, self)
+    const answers = answersTo(cards[0]!)
+    const index = answers.findIndex(answer => answer.kind === kind)
+    if (kind === 'reply-value' || kind === 'write-back') await act(tour, keys, warnedActionFor(cards[0]!, index))
+    await watch(tour, waitMs)
+    if (kind !== null) await act(tour, keys, completeAction(mission, self, answers[index]!))
+    if (kind === null || waitMs === 0) await jump(tour, 'violation')
+    await look()
+    await jump(tour, 'story')
+    await look()
+    await jump(tour, 'replay')
+    await look()
+
+    const rounds = session.record.playing!.clusters.map(({ recordingId }) => {
+      const recording = store.recordingOf(recordingId)!
+      const steps = computeResultInSteps(recording, mission)
+      let step = steps.next()
+      while (step.done !== true) step = steps.next()
+      return { recordingId, recording, results: step.value }
+    })
+    const harms = rounds.flatMap(({ recordingId, results: { incidents } }) =>
+      incidents
+        .outlines()
+        .flatMap(outline => (outline.violation ? { recordingId, ...incidents.complete(outline) } : [])),
+    )
+    const inputs = rounds[0]!.recording.entries.flatMap(entry => (entry.t === 'input' ? entry.input : []))
+    const batch = await stories.read({ classId: session.id, round: 1 }, session.record, 'first')
+    const story = formatStoredStory(batch.stories[0]!, mission)
+    const digests = rounds.map(({ recording }) => recording.entries.find(entry => entry.t === 'closed')!.digest)
+    return { status: tour.status, scenes, idleSeats, pressedAtMs, cards, harms, inputs, story, digests }
+  })
+
+const RETURNED = /^Your answer violated “Read your writes”\. .* you returned the old/
+const WROTE_BACK = /^Your answer violated “Read your writes”\. .* wrote back the old/
+const RIGHT_TO_WAIT = /^You were right to wait\. A classmate violated “Read your writes”/
+
+const VISITS: (Visit & { node: string; verdict: RegExp })[] = [
+  { kind: 'reply-value', node: 'A', verdict: RETURNED },
+  { kind: 'write-back', node: 'A', verdict: WROTE_BACK },
+  { kind: 'reply-fail', node: 'E', verdict: /^You were right not to answer.* A classmate/ },
+  { kind: 'wait', node: 'E', verdict: RIGHT_TO_WAIT },
+  { kind: null, node: 'E', verdict: /^Without an answer.* A classmate/ },
+  { kind: 'write-back', partition: { durationMs: 30_000 }, node: 'A', verdict: WROTE_BACK },
+  { kind: 'write-back', partition: { durationMs: null }, node: 'E', verdict: /no client saw its value\. A classmate/ },
+  { kind: 'wait', partition: { durationMs: 30_000, cluster: 0 }, node: 'E', verdict: RIGHT_TO_WAIT },
+]
+
+describe.each(VISITS)('the tour with the answer $kind and the partition $partition', { tags: 'slow' }, expected => {
+  let seen: Awaited<ReturnType<typeof visit>>
+  beforeAll(async () => void (seen = await visit(expected)))
+
+  test("has the visitor's partition as its only fault, from the moment of the press", () => {
+    const faults = seen.inputs.filter(input => input.kind === 'fault')
+    expect(faults).toMatchObject([{ type: 'partition', params: { side: ['A', 'E'] } }])
+    expect(faults[0]!.atMs - seen.pressedAtMs).toBeLessThan(TICK_MS)
+    expect(seen.scenes.split).toMatch(/cuts A and E off from B, C and D\. .* node A in Heron/)
+  })
+
+  test('describes the only card of the visitor', () => {
+    const [, key, count] = /reads (\w+)\. You have (\d) replies/.exec(seen.cards[0]!.facts) ?? []
+    expect(seen.cards).toHaveLength(1)
+    expect(seen.scenes.card).toContain(`wants to read ${key}. You have ${count} replies, and a quorum is 3.`)
+  })
+
+  test('judges the answer, and states the only violation with its values', () => {
+    expect(seen.harms).toMatchObject([
+      { node: expected.node, mistake: { code: 'earlyRead' }, violation: { invariant: 'read-your-writes' } },
+    ])
+    const { key, value, newer } = seen.harms[0]!.harmDetail!.values as Record<string, string>
+    const own = `${key} = ${newer}.* the old ${value}\\.`
+    const other = `node E in Heron returned ${key} = ${value} after ${newer} was stored`
+    expect(seen.scenes.violation).toMatch(expected.verdict)
+    expect(seen.scenes.violation).toMatch(new RegExp(expected.node === 'A' ? own : other))
+  })
+
+  test('projects the story of that mistake, from the partition to a What if', () => {
+    const { incident, steps } = seen.story
+    expect(incident).toMatchObject({ id: seen.harms[0]!.id, node: expected.node, fault: { isPartition: true } })
+    expect(steps.find(({ kind }) => kind === 'fault')?.sentence).toMatch(/^The partition/)
+    expect(steps[seen.status.story!.lastFrame]?.sentence).toMatch(`Had node ${expected.node} waited`)
+    expect(seen.scenes.story).toContain(expected.node === 'A' ? 'of your mistake' : 'of your classmate’s mistake')
+  })
+
+  test('replays the cluster of that mistake', () => {
+    expect(seen.status.incident?.recordingId).toBe(seen.harms[0]!.recordingId)
+    expect(seen.scenes.replay).toContain(`what node ${expected.node} saw`)
+  })
+
+  test('has no idle student and no bot', () => {
+    expect(seen.idleSeats).toEqual([])
+    expect(seen.inputs.filter(({ kind }) => kind === 'seat')).toEqual([])
+  })
+
+  // Five minutes are longer than the round, the partition and a client's timeout.
+  test.each(expected.partition === undefined ? [7_350, 300_000] : [])(
+    'is the same after %i ms on each screen',
+    async waitMs => {
+      const slow = await visit({ ...expected, waitMs })
+      expect([slow.digests, slow.idleSeats]).toEqual([seen.digests, []])
+      expect(slow.scenes).toEqual({ ...seen.scenes, split: expect.stringContaining(seen.scenes.split!) })
+    },
   )
 
-  test('seats 40 students in eight clusters', () =>
-    expect(at.request.record.clusters.map(({ seats }) => seats.filter(Boolean).length)).toEqual(Array(8).fill(5)))
+  test('reaches the same story again when the visitor goes back', () =>
+    withTour(
+      async ({ status }) =>
+        expect(status.incident).toEqual({
+          ...seen.status.incident,
+          id: expect.any(String),
+          recordingId: expect.any(String),
+        }),
+      'story',
+      seen.status.inputs,
+    ))
+})
 
-  test('begins with a read that the visitor can answer at once', () =>
-    expect(at.request.visitorRequests.map(preconditions['reply-value'])).toEqual([true]))
-
-  test('has no violation before the partition', () => expect(at.split.causes).toEqual([]))
-
-  test('has an idle student for the instructor to notice', () => expect(at.split.idleSeats).not.toEqual([]))
-
-  test('shows a stale read within 30 s of the partition, caused by the node that it names', () => {
-    const { culprit, incidents, elapsedMs } = at.violation
-    expect(incidents.get(culprit?.cluster ?? '')).toMatchObject({
-      node: culprit?.node,
-      mistake: { code: 'earlyRead' },
-      violation: { invariant: 'read-your-writes' },
+describe('the tour', () => {
+  test('goes on after a double click on Partition', async () => {
+    const status = await withTour(async (tour, keys) => {
+      await command(tour, keys, PARTITION)
+      await watch(tour, 150)
+      await command(tour, keys, { ...PARTITION, seed: 3 })
+      await jump(tour, 'story')
+      return tour.status
     })
-    expect(elapsedMs - at.split.elapsedMs).toBeLessThan(30_000)
+    expect(status).toMatchObject({ isOnScript: true, moment: 'story', partition: { minority: ['A', 'E'] } })
   })
 
-  test('votes on a story from the round that the class played', () =>
-    expect(at.vote.record.question?.story?.source).toBeTruthy())
-
-  test('has more right answers in the second vote', () => {
-    const { first = {}, answers = {}, right } = at.answer.record.question ?? {}
-    const countRight = (votes: typeof answers): number =>
-      Object.values(votes).filter(({ option }) => option === right?.option).length
-    expect(Object.keys(first)).toHaveLength(40)
-    expect(countRight(answers)).toBeGreaterThan(countRight(first))
-  })
-
-  test('shows the chart, with more safe clusters whatever the visitor did', () => {
-    const [before = 0, after = 0] = at.comparison.safeCounts
-    expect(at.comparison.record.shown?.slide).toEqual({ kind: 'result', part: 'chart' })
-    expect(after - before).toBeGreaterThanOrEqual(2)
-  })
-
-  test('has no safe cluster in round 2 that served every client', () =>
-    expect(
-      at.comparison.results.filter(
-        ({ safety, availability }) => safety.causes === 0 && availability.served === availability.ended,
-      ),
-    ).toEqual([]))
-
-  test('reaches the same violation if the visitor idles, keeps the class waiting and then presses Partition', () =>
+  test('is left if the partition heals before the visitor has a card', () =>
     withTour(async (tour, keys) => {
-      await jump(tour, 'request')
-      await watch(tour, at.split.elapsedMs + 12_345)
-      expect([tour.status.moment, tour.demo.session.round?.running]).toEqual(['healthy', false])
-      await sendCommand(tour, keys, PARTITION)
-      await tour.advance()
-      await jump(tour, 'violation')
-      expect(digestsOf(tour)).toEqual(at.violation.digests)
+      await command(tour, keys, { ...PARTITION, durationMs: 5_000 })
+      await jump(tour, 'card')
+      expect(tour.status).toMatchObject({ isOnScript: false, time: 'running' })
     }))
 
-  test('partitions where the visitor draws a line', () =>
+  test('is left by any other command, which takes effect', () =>
     withTour(async (tour, keys) => {
-      await jump(tour, 'request')
-      await sendCommand(tour, keys, { ...PARTITION, params: { side: ['E'] } })
-      await tour.advance()
+      await command(tour, keys, { ...PARTITION, params: { side: ['E'] } })
+      await watch(tour, 500)
       expect(tour.demo.session.round?.clusters[0]?.sim.world.faults.at(-1)?.params).toEqual({ side: ['E'] })
+      expect(tour.status.isOnScript).toBe(false)
     }))
 
-  test('carries out any other command, and leaves the script', () =>
-    withTour(async (tour, keys) => {
-      await jump(tour, 'request')
-      await sendCommand(tour, keys, { kind: 'pause' })
-      expect([tour.demo.session.round?.running, tour.status.isOnScript]).toEqual([false, false])
+  test("gives the visitor's seat to their page even if its first attempt to join was lost", () =>
+    withTour(async (tour, { student }) => {
+      const options = { role: 'student', ...student, pageLoadId: 'page', isReconnect: true } as const
+      expect(await send(tour, options, { type: 'play', body: { seq: 1 } })).toBe('ack')
     }))
 })
 
 test('the demo class serves its roster to the student list', () =>
-  withTour(async ({ demo }, { student }) => {
+  withClass(async (demo, { student }) => {
     const { body } = await demo.respond(`/api/classes/${DEMO_CODE}/work`)
     expect(JSON.parse(body)).toHaveProperty('students.0.name', student.name)
   }))
 
 test("in a challenge, the simulated students agree on settings, but leave the visitor's cluster to the visitor", () =>
-  withTour(async ({ demo }) => {
+  withClass(async demo => {
     while (demo.students.length < 10) await demo.addStudent()
     await demo.command({ kind: 'show', slide: { kind: 'challenge', missionId: 'quorum-store' } })
     const overview = () => demo.session.challenges.overview()
