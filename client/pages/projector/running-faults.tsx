@@ -191,10 +191,10 @@ interface PlacedNode extends Point {
   id: NodeId
 }
 
-/** Places the nodes and the lines between their groups as the instructor's stage does, stretched to fill the picture. */
+/** Places the nodes and the lines between their groups as the instructor's stage does, scaled to fill the picture. */
 export function placeNodes(ids: readonly NodeId[], partitions: readonly StagePartition[]) {
   const positions = layoutNodes({ nodes: ids.map(id => ({ id })), partitions }, STAGE.width, STAGE.height)
-  const stretch = (axis: keyof Point, value: number): number => {
+  const scale = (axis: keyof Point, value: number): number => {
     const values = Object.values(positions).map(position => position[axis])
     const min = Math.min(...values)
     const span = Math.max(...values) - min
@@ -202,8 +202,8 @@ export function placeNodes(ids: readonly NodeId[], partitions: readonly StagePar
   }
   const nodes = Object.entries(positions).map(([id, { x, y }]): PlacedNode => ({
     id,
-    x: stretch('x', x),
-    y: stretch('y', y),
+    x: scale('x', x),
+    y: scale('y', y),
   }))
   const lines = computePartitionLines(partitions, positions, STAGE.width, STAGE.height).filter(
     // With a bridge or a one-way partition some messages cross, so their links are marked one by one.

@@ -154,7 +154,7 @@ export class IncidentBuilder {
     return { ...this.complete(outline), invariants: this.#invariantsOf(outline) }
   }
 
-  /** Counts the incidents that pass a filter by the fault that exposed them. Each step searches the round at most once. */
+  /** Counts the incidents that pass a filter by their exposing fault. Each step searches the round at most once. */
   *countExposedInSteps(filter: Filter): Generator<void, ExposedCounts, void> {
     const counts: { [start: FactNo]: number } = {}
     for (const outline of this.outlines().filter(filter)) {

@@ -2,6 +2,7 @@ import type { Locator } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
 import { isHarmful } from '#shared/analysis/incidents/ranking.ts'
 import { computeResultInSteps } from '#shared/analysis/round-result.ts'
+import { isServed } from '#shared/analysis/served.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Recording } from '#shared/recording/format.ts'
@@ -28,18 +29,17 @@ function countInRecording(recording: Recording) {
   const disturbances = trace.messages.flatMap(message => message.disturbances)
   return trace.faults.map(fault => {
     const end = trace.facts.find(({ kind, because }) => kind === 'fault-ended' && because[0] === fault.start.n)!
-    const requests = [...trace.requests.values()].filter(request =>
-      request.end !== null && request.end.n < end.n
-        ? request.end.n > fault.start.n
-        : end.atMs - request.start.atMs > OVERDUE_AFTER_MS,
+    const meanwhile = trace.facts.slice(fault.start.n, end.n)
+    const overdue = [...trace.requests.values()].filter(
+      request => (request.end?.n ?? Infinity) > end.n && end.atMs - request.start.atMs > OVERDUE_AFTER_MS,
     )
-    const complaints = trace.facts.slice(0, end.n).flatMap(fact => (fact.kind === 'complained' ? fact.request : []))
-    const served = requests.filter(
-      ({ end: reply }) =>
-        reply?.kind === 'replied' &&
-        reply.n < end.n &&
-        mission.workload.outcome?.(reply.reply) === 'served' &&
-        !complaints.includes(reply.request),
+    const requests = [
+      ...overdue,
+      ...meanwhile.filter(({ kind }) => ['replied', 'expired', 'unreachable'].includes(kind)),
+    ]
+    const complaints = meanwhile.flatMap(fact => (fact.kind === 'complained' ? fact.request : []))
+    const served = meanwhile.filter(
+      fact => fact.kind === 'replied' && isServed(mission, fact) && !complaints.includes(fact.request),
     )
     const hit = (kind: string) => disturbances.filter(other => other.fault === fault && other.kind === kind).length
     return {

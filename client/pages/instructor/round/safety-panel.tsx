@@ -32,7 +32,7 @@ interface SafetyPanelProps extends ClusterProps {
   isCovered: boolean
 }
 
-/** Shows the selected cluster's incident, the effects of its faults, its invariants, its liveness and its availability. */
+/** Shows the selected cluster's incident, the effects of its faults, its invariants and its availability. */
 export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPanelProps) {
   subscribeToClusters(session)
   const nowMs = cluster.clock.at(classTimeMs())
