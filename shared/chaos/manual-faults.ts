@@ -9,7 +9,7 @@ import { isFaultParams } from '../sim/validate-fault.ts'
 import { isPartitionButton } from './counterparts.ts'
 
 /** Returns whether the instructor started a fault, rather than a fault plan. */
-const isManualFault = (id: string): boolean => /^h\d/.test(id)
+export const isManualFault = (id: string): boolean => /^h\d/.test(id)
 
 /**
  * Returns whether a fault is a plan's adversary. It fills most of a round, and a mission relies on it to turn mistakes

@@ -15,7 +15,7 @@ import { resolveSelectors } from './selectors.ts'
 export const POLL_INTERVAL_MS = 500
 
 type FaultInput = Extract<Input, { kind: 'fault' }>
-/** An input that a plan submits. A `halt` ends all faults. */
+/** An input that a plan submits. A `halt` ends all faults, except an instructor's (see `PlannedInputs`). */
 export type PlanInput = FaultInput | Extract<Input, { kind: 'halt' }>
 
 /** The cluster state that a plan needs to evaluate its conditions and choose its targets. */

@@ -111,7 +111,12 @@ const input = z.discriminatedUnion('kind', [
   }),
   z.strictObject({ kind: z.literal('heal'), atMs, id: shortText }),
   z.strictObject({ kind: z.literal('heal-all'), atMs, except: z.array(shortText).max(FAULTS_MAX) }),
-  z.strictObject({ kind: z.literal('halt'), atMs, step: shortText.exactOptional() }),
+  z.strictObject({
+    kind: z.literal('halt'),
+    atMs,
+    step: shortText.exactOptional(),
+    except: z.array(shortText).max(FAULTS_MAX).exactOptional(),
+  }),
   z.strictObject({ kind: z.literal('set-clocks'), atMs }),
   z.strictObject({
     kind: z.literal('seat'),

@@ -177,10 +177,12 @@ export function processDueFaults(run: Run): void {
 }
 
 /**
- * Ends all faults in one step. Clock shifts remain unless their effect sets `revertsOnEnd`; `resetClocks` clears them.
+ * Ends all faults but those with the ids in `except`, in one step. Clock shifts remain unless their effect sets
+ * `revertsOnEnd`; `resetClocks` clears them.
  */
-export function endAllFaults(run: Run): void {
-  endAndToggle(run, [...run.world.faults], 'halted')
+export function endAllFaults(run: Run, except: readonly string[] = []): void {
+  const ending = run.world.faults.filter(({ id }) => !except.includes(id))
+  endAndToggle(run, ending, 'halted')
 }
 
 function endAndToggle(

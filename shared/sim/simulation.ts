@@ -263,7 +263,7 @@ function submit(run: Run, input: Input): void {
     case 'set-clocks':
       return resetClocks(run)
     case 'halt':
-      return endAllFaults(run)
+      return endAllFaults(run, input.except)
     case 'seat':
       return submitSeat(run, input)
     case 'catch':

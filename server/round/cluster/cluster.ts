@@ -379,7 +379,8 @@ export class Cluster {
         if (limit >= this.nowMs) this.sim.runUntil(limit)
         if (this.#queued.length > 0 || !this.#planned.hasDue(this.nowMs)) break
         // `due` queues each input synchronously, so the loop ends on its next iteration.
-        for (const input of this.#planned.take(this.nowMs)) this.#events.due({ ...input, atMs: this.nowMs })
+        for (const input of this.#planned.take(this.nowMs, this.sim.world.faults))
+          this.#events.due({ ...input, atMs: this.nowMs })
       }
     }
     if (this.ended) this.#queued = []

@@ -1,6 +1,7 @@
 import type { PlanInput, PlanContext } from '#shared/chaos/plan-runner.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
 import type { SimMs, Seed } from '#shared/sim/model/types.ts'
+import { isManualFault } from '#shared/chaos/manual-faults.ts'
 import { RunningPlan } from '#shared/chaos/plan-runner.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
@@ -34,6 +35,8 @@ export class PlannedInputs {
   #due: Input[] = []
   /** Whether the `end` input has yet to be submitted. */
   #isEndPending = true
+  /** The ids of the faults that the instructor started or extended. No plan ends them. */
+  readonly #manualIds = new Set<string>()
 
   constructor({ steps, name, seed }: InitialFaultPlan, durationMs: SimMs) {
     if (steps.length > 0) this.#start({ name, fromMs: 0, steps, seed })
@@ -91,9 +94,13 @@ export class PlannedInputs {
     return plansMs < this.#durationMs ? plansMs : this.#isEndPending ? this.#durationMs : null
   }
 
-  /** Removes and returns the inputs that are due. */
-  take(nowMs: SimMs): readonly Input[] {
-    if (this.#due.length > 0) return this.#due.splice(0)
+  /** Removes and returns the inputs that are due. `running` are the cluster's faults. */
+  take(nowMs: SimMs, running: readonly { id: string }[] = []): readonly Input[] {
+    const except = running.map(({ id }) => id).filter(id => this.#manualIds.has(id))
+    if (this.#due.length > 0)
+      return this.#due
+        .splice(0)
+        .map(input => (input.kind === 'halt' && except.length > 0 ? { ...input, except } : input))
     if (!this.hasDue(nowMs)) return []
     this.#isEndPending = false
     return [{ kind: 'end', atMs: nowMs }]
@@ -110,6 +117,8 @@ export class PlannedInputs {
     for (const plan of this.#plans) plan.markApplied(input)
     if (input.kind === 'end') this.#isEndPending = false
     if (input.kind === 'extend') this.#durationMs = Math.max(this.#durationMs, input.toMs)
+    if (input.kind === 'extend-fault' || (input.kind === 'fault' && isManualFault(input.id)))
+      this.#manualIds.add(input.id)
     const step = stepOf(input)
     if (step !== undefined) this.#due = this.#due.filter(dueInput => stepOf(dueInput) !== step)
     // A halt or a replacing plan also drops the faults that fell due while it was being persisted.

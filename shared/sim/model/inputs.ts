@@ -19,9 +19,9 @@ export type Input =
   | { kind: 'heal-all'; atMs: SimMs; except: readonly string[] }
   /**
    * Ends all faults. `step` is the fault plan step that requested it. It is absent for a manual halt, which also
-   * cancels all plans.
+   * cancels all plans. A plan's halt leaves the instructor's faults running, whose ids are in `except`.
    */
-  | { kind: 'halt'; atMs: SimMs; step?: string }
+  | { kind: 'halt'; atMs: SimMs; step?: string; except?: readonly string[] }
   /** Resets all clocks, undoing the effects of faults that have ended. Active faults still apply. */
   | { kind: 'set-clocks'; atMs: SimMs }
   /**

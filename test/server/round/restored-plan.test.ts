@@ -1,11 +1,11 @@
-import { expect, test } from 'vitest'
+import { describe, expect, test } from 'vitest'
 import type { Cluster } from '#server/round/cluster/cluster.ts'
 import { NO_FAULT_PLAN } from '#server/round/cluster/planned-inputs.ts'
 import type { RecordingEntry } from '#shared/recording/format.ts'
 import { createHeader, createSettings } from '#shared/recording/header.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Input } from '#shared/sim/model/inputs.ts'
-import type { PlannedFault } from '#shared/sim/model/plan.ts'
+import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { restoreCluster } from '../harness/restore.ts'
 
@@ -24,7 +24,7 @@ const partitionStep = (step: Partial<PlannedFault>): PlannedFault => ({
   durationMs: null,
   ...step,
 })
-const planEntry = (...steps: PlannedFault[]): RecordingEntry => ({
+const planEntry = (...steps: PlanStep[]): RecordingEntry => ({
   t: 'input',
   input: { kind: 'plan', atMs: PLAN_START_MS, id: 'p1', steps, seed: 1 },
 })
@@ -67,4 +67,28 @@ test('a restore resubmits neither a logged step nor one that a halt cancelled', 
     expect(cluster.nowMs).toBe(WATERMARK.t === 'watermark' ? WATERMARK.toMs : 0)
     expect(due).toEqual([])
   }
+})
+
+describe("a plan's halt", () => {
+  const entryOf = (input: Input): RecordingEntry => ({ t: 'input', input })
+  const partitionEntry = (id: string, node: string, durationMs: number | null) =>
+    entryOf({ kind: 'fault', atMs: 1_000, id, type: 'partition', params: { side: [node] }, durationMs })
+  const entries = [
+    planEntry({ do: 'halt', atMs: 7_000 }),
+    partitionEntry('plan0', 'A', null),
+    partitionEntry('plan1', 'B', 20_000),
+    partitionEntry('h1', 'C', null),
+    entryOf({ kind: 'extend-fault', atMs: 2_000, id: 'plan1', byMs: null }),
+  ]
+
+  test('leaves the faults that the instructor started or extended, and is not submitted again', () => {
+    const halts = restoreFrom(...entries, WATERMARK).due.map(entryOf)
+    const { cluster, due } = restoreFrom(...entries, ...halts, WATERMARK)
+    expect([cluster.sim.world.faults.map(({ id }) => id), due]).toEqual([['plan1', 'h1'], []])
+  })
+
+  test('still ends every fault if an earlier version recorded it', () => {
+    const { cluster } = restoreFrom(...entries, entryOf({ kind: 'halt', atMs: 7_500, step: 'p1.plan0' }), WATERMARK)
+    expect(cluster.sim.world.faults).toEqual([])
+  })
 })
