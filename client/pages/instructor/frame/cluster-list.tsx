@@ -29,7 +29,7 @@ interface ClusterListProps extends Pick<SessionProps, 'lobby'> {
   children: ComponentChildren
 }
 
-/** Lists clusters as buttons that select them. */
+/** Lists clusters as buttons that select them, unless there is nothing to choose. */
 export function ClusterList(props: ClusterListProps) {
   const { lobby, title, clusters, selected, needsHelp } = props
   const rows = useRef<HTMLDivElement>(null)
@@ -58,19 +58,26 @@ export function ClusterList(props: ClusterListProps) {
 
   function renderRow(cluster: ObservedCluster) {
     const tables = formatTables(lobby.clusters[cluster.cluster]?.seats ?? [])
-    return (
-      <button
-        key={cluster.cluster}
-        type="button"
-        class="cluster-row"
-        aria-pressed={cluster.cluster === selected}
-        onClick={() => props.onSelect(cluster.cluster)}
-      >
+    const isSelected = cluster.cluster === selected
+    const content = (
+      <>
         <span>
           <b>{cluster.name}</b> {props.renderStatus(cluster)}
         </span>
         <span>{props.renderDetails(cluster)}</span>
         {tables !== '' && <small>{tables}</small>}
+      </>
+    )
+    if (clusters.length === 1 && isSelected) return <div class="cluster-row is-only">{content}</div>
+    return (
+      <button
+        key={cluster.cluster}
+        type="button"
+        class="cluster-row"
+        aria-pressed={isSelected}
+        onClick={() => props.onSelect(cluster.cluster)}
+      >
+        {content}
       </button>
     )
   }
