@@ -57,6 +57,7 @@ export class Tour {
     moment: 'healthy',
     time: 'held',
     isOnScript: true,
+    hasHealedEarly: false,
     inputs: {},
     visitor: { cluster: '', node: '' },
     partition: null,
@@ -215,7 +216,7 @@ export class Tour {
     const place = this.#visitorPlace
     const partition = findPartition(place.cluster)
     if (this.#status.partition === null) return partition === null ? undefined : this.#update({ partition })
-    if (partition === null) return this.#update({ isOnScript: false })
+    if (partition === null) return this.#update({ isOnScript: false, hasHealedEarly: true })
     const read = pendingRequestsAt(place).length === 1 ? findStaleRead(place) : null
     if (read !== null) this.#update({ read })
   }
@@ -290,8 +291,12 @@ export class Tour {
     const classmates = this.demo.students.filter(student => this.#placeOf(student).seat !== this.#visitorPlace.seat)
     const findClassmate = () => classmates.find(student => findStaleRead(this.#placeOf(student)) !== null)
     await this.#runUntil(() => findClassmate() !== undefined || findPartition(this.#visitorPlace.cluster) === null)
-    const classmate = this.#status.isOnScript ? findClassmate() : undefined
-    if (classmate === undefined) return null
+    if (!this.#status.isOnScript) return null
+    const classmate = findClassmate()
+    if (classmate === undefined) {
+      this.#update({ hasHealedEarly: true })
+      return null
+    }
     const place = this.#placeOf(classmate)
     classmate.act({ kind: 'reply-value', request: findStaleRead(place)?.request })
     await this.#runFor(ANSWERED_MS)

@@ -64,6 +64,8 @@ export interface TourStatus {
   time: 'running' | 'held' | 'jumping'
   /** False once the visitor has changed the course of the class, so that only a new class can continue the tour. */
   isOnScript: boolean
+  /** Whether the class left the script because the partition ended before it had exposed a mistake. */
+  hasHealedEarly: boolean
   inputs: VisitorInputs
   visitor: { cluster: string; node: NodeId }
   partition: PartitionSides | null

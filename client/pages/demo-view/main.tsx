@@ -92,7 +92,8 @@ function limitFrameRate(): void {
   }
   window.cancelAnimationFrame = id => void callbacks.delete(id)
   window.requestAnimationFrame = callback => {
-    if (!isScheduled && frameElement?.closest('[inert]')) setTimeout(() => requestFrame(runCallbacks), HIDDEN_FRAME_MS)
+    if (!isScheduled && frameElement?.closest('.demo-frame[inert]'))
+      setTimeout(() => requestFrame(runCallbacks), HIDDEN_FRAME_MS)
     else if (!isScheduled) requestFrame(runCallbacks)
     isScheduled = true
     callbacks.set(++lastId, callback)

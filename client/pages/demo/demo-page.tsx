@@ -93,6 +93,8 @@ export function DemoPage({ demo }: { demo: DemoConnection }) {
                 keys={keys}
                 isActive={view === activeView}
                 takesFocus={view === scene?.view && (status?.moment === 'card' || view === 'replay')}
+                // A second answer would end the tour before the first has had its effect.
+                isLocked={status?.isOnScript === true && status.moment === 'answered'}
                 {...(view === 'instructor' && { frameRef: instructorFrame })}
               />
             ))}

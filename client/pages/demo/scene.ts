@@ -59,7 +59,10 @@ function sceneBeforeAnswer({ moment, visitor, partition, read, wasWarned }: Tour
 export function sceneOf(status: TourStatus): Scene {
   const { isOnScript, moment, read, answer, incident, story } = status
   const { offScript, answered, violation, whatIf, replay } = texts
-  if (!isOnScript) return { ...offScript, next: { label: offScript.next, to: 'restart' } }
+  if (!isOnScript) {
+    const title = status.hasHealedEarly ? offScript.healed : offScript.title
+    return { title, text: offScript.text, next: { label: offScript.next, to: 'restart' } }
+  }
   if (read === null || answer === null) return sceneBeforeAnswer(status)
   if (incident === null) {
     const title = answer === 'return' || answer === 'writeBack' ? answered[answer](read) : answered[answer]

@@ -63,10 +63,12 @@ interface ViewFrameProps {
   isActive: boolean
   /** Whether the visitor's next key is meant for this view. */
   takesFocus: boolean
+  /** Whether the view can be seen but not pressed. */
+  isLocked: boolean
   frameRef?: Ref<HTMLIFrameElement>
 }
 
-export function ViewFrame({ view, url, keys, isActive, takesFocus, frameRef }: ViewFrameProps) {
+export function ViewFrame({ view, url, keys, isActive, takesFocus, isLocked, frameRef }: ViewFrameProps) {
   const box = useRef<HTMLDivElement>(null)
   const { height } = useSize(box)
   // A page that reloads or navigates leaves the demo, and the server refuses to be framed. A new frame starts over.
@@ -86,6 +88,7 @@ export function ViewFrame({ view, url, keys, isActive, takesFocus, frameRef }: V
     <div class="demo-frame" ref={box} data-view={view} inert={!isActive}>
       <iframe
         lang={language}
+        inert={isLocked}
         key={attempt}
         ref={frameRef ?? null}
         title={texts.views[view]}

@@ -1,5 +1,6 @@
 import type { Locator, Page } from 'playwright-core'
 import { describe, expect, test } from 'vitest'
+import { LINGER_MS } from '#client/model/student/card-state.ts'
 import { isMissing } from '../../helpers/needs.ts'
 import { launchForSimulation, setUpApp } from '../browser.ts'
 import { newPage, WAIT_MS } from '../page-pool.ts'
@@ -77,14 +78,18 @@ describe.skipIf(isMissing('chromium'))('the demo class', () => {
     expect(await page.context().storageState({ indexedDB: true })).toEqual({ cookies: [], origins: [] })
   })
 
-  test('offers the card again after Back, and obeys the instructor view outside the tour', async () => {
+  test('takes one new answer after Back, and obeys the instructor view outside the tour', async () => {
     const page = await open('/demo')
     for (const name of ['Partition', 'Play node', 'Skip']) await followTour(page, name)
     await page.getByRole('heading', { name: 'your node stayed safe' }).waitFor()
     await followTour(page, 'Back')
-    await cardOption(page, /Return/).waitFor()
+    await press(cardOption(page, /Wait/))
+    await page.getByRole('heading', { name: 'You chose to wait' }).waitFor()
+    // The key of Report failure, once the card would accept it.
+    await page.waitForTimeout(2 * LINGER_MS)
+    await page.keyboard.press('3')
+    await page.getByRole('heading', { name: 'You were right to wait' }).waitFor()
 
-    await page.getByRole('radio', { name: 'Instructor' }).click()
     await viewOf(page, 'instructor').getByRole('button', { name: 'Pause' }).first().click()
     await viewOf(page, 'instructor').getByRole('button', { name: 'Resume' }).first().waitFor()
     await followTour(page, 'Restart the tour')

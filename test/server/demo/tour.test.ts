@@ -142,6 +142,7 @@ const visit = ({ kind, waitMs = 0, partition }: Visit) =>
 
 const RETURNED = /^Your answer violated “Read your writes”\. .* you returned the old/
 const WROTE_BACK = /^Your answer violated “Read your writes”\. .* wrote back the old/
+const HARMLESS = /no client saw its value\. A classmate/
 const RIGHT_TO_WAIT = /^You were right to wait\. A classmate violated “Read your writes”/
 
 const VISITS: (Visit & { node: string; verdict: RegExp })[] = [
@@ -151,7 +152,9 @@ const VISITS: (Visit & { node: string; verdict: RegExp })[] = [
   { kind: 'wait', node: 'E', verdict: RIGHT_TO_WAIT },
   { kind: null, node: 'E', verdict: /^Without an answer.* A classmate/ },
   { kind: 'write-back', partition: { durationMs: 30_000 }, node: 'A', verdict: WROTE_BACK },
-  { kind: 'write-back', partition: { durationMs: null }, node: 'E', verdict: /no client saw its value\. A classmate/ },
+  // It outlasts the client: 60 s, extended by 30 s.
+  { kind: 'write-back', partition: { durationMs: 90_000 }, node: 'E', verdict: HARMLESS },
+  { kind: 'write-back', partition: { durationMs: null }, node: 'E', verdict: HARMLESS },
   { kind: 'wait', partition: { durationMs: 30_000, cluster: 0 }, node: 'E', verdict: RIGHT_TO_WAIT },
 ]
 
@@ -236,11 +239,11 @@ describe('the tour', () => {
     expect(status).toMatchObject({ isOnScript: true, moment: 'story', partition: { minority: ['A', 'E'] } })
   })
 
-  test('is left if the partition heals before the visitor has a card', () =>
+  test('says so if the partition heals before the visitor has a card', () =>
     withTour(async (tour, keys) => {
-      await command(tour, keys, { ...PARTITION, durationMs: 5_000 })
+      await command(tour, keys, { ...PARTITION, durationMs: 15_000 })
       await jump(tour, 'card')
-      expect(tour.status).toMatchObject({ isOnScript: false, time: 'running' })
+      expect(sceneOf(tour.status)).toMatchObject({ title: expect.stringContaining('healed'), next: { to: 'restart' } })
     }))
 
   test('is left by any other command, which takes effect', () =>
