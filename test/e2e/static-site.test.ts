@@ -426,7 +426,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       await viewOf(page, 'projector').locator('[data-kind=what-if]').waitFor()
       await followTour(page, 'Play the replay')
       await waitForPlayback(page)
-      await page.getByRole('region', { name: 'Tour' }).getByRole('button', { name: 'Open a class' }).click()
+      await followTour(page, 'Open a class')
       await page.getByRole('heading', { name: 'A live class needs a server.' }).waitFor()
 
       for (const name of ['Laboratorio', 'Tarjetas de conceptos', 'Hojas de trabajo', 'Abrir una grabación']) {

@@ -76,7 +76,7 @@ const PARTITION = {
   type: 'partition',
   params: { side: ['leaders-minority'] },
   durationMs: 60_000,
-  seed: 1,
+  seed: 4,
   model: 0,
 }
 
