@@ -5,7 +5,7 @@ import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as viewText } from '#text/instructor-view'
 import { texts as missionText } from '#text/missions/quorum-store'
 import { texts as voteText } from '#text/vote'
-import { factsOf, until } from '../../server/harness/classroom.ts'
+import { factsOf, startRound, until } from '../../server/harness/classroom.ts'
 import { startGuidedRound } from '../../server/harness/lesson.ts'
 import { setUpSite } from '../harness/site.ts'
 import { advanceUntilShown, openClass, openPausedRound, pressSpaceFor } from './steps.ts'
@@ -26,7 +26,7 @@ describe('a question that the instructor missed', { tags: 'slow' }, () => {
   }
 
   /** Plays a lesson's first round until its partition is over. */
-  async function missLessonVote() {
+  async function missLessonVote({ isOneScreen = false } = {}) {
     const created = await openClass(site, 1)
     const { instructor, command } = created
     await command({ kind: 'session', plan: firstLesson })
@@ -34,6 +34,7 @@ describe('a question that the instructor missed', { tags: 'slow' }, () => {
     await command({ kind: 'speed', speed: 4 })
     const view = await created.openView()
     await view.find('.stage-label')
+    if (isOneScreen) await view.press('w')
     await site.clock.advanceUntil('the end of the partition', () =>
       factsOf(instructor, 0).some(fact => fact.kind === 'fault-ended' && fact.type === 'partition'),
     )
@@ -60,6 +61,16 @@ describe('a question that the instructor missed', { tags: 'slow' }, () => {
     expect(view.all('.topbar button', ONE_MISSED)).toEqual([])
   })
 
+  test('is due again in the next round if it was skipped', async () => {
+    const { view, instructor, endRound } = await openDueQuestion()
+    await view.click('button', lessonPlanText.next.skipVote)
+    await endRound()
+    await view.find('.between-rounds')
+    await startRound(instructor, 5, true, { mission: 'quorum-store', level: 'L2' })
+    await advanceUntilShown(site, view, '.frame-next', poll.button)
+    await view.find('.frame-prompt', opening.question)
+  })
+
   test('is not claimed by a tab that was opened after its moment', async () => {
     const { view, openView } = await openDueQuestion()
     await advanceUntilShown(site, view, '.topbar button', ONE_MISSED)
@@ -72,6 +83,16 @@ describe('a question that the instructor missed', { tags: 'slow' }, () => {
   test("is offered while a lesson's round is paused", async () => {
     const { view, command } = await missLessonVote()
     await command({ kind: 'pause' })
+    await view.click('button', ONE_MISSED)
+    await view.find('option', poll.missed({ question: partition.question }))
+  })
+
+  test('is offered after a round in one-screen mode, which has no top bar', async () => {
+    const { view, endRound } = await missLessonVote({ isOneScreen: true })
+    await advanceUntilShown(site, view, '.one-screen > footer', poll.button)
+    await endRound()
+    await view.waitForNone('.one-screen > footer', poll.button)
+    await view.press('w')
     await view.click('button', ONE_MISSED)
     await view.find('option', poll.missed({ question: partition.question }))
   })
