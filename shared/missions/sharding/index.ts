@@ -27,7 +27,7 @@ import { workload } from './workload.ts'
 export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTypes> {
   const mission: Mission<ShardingTypes> = defineMission<ShardingTypes, Mistake>(t, kit, {
     id: 'sharding',
-    version: 8,
+    version: 9,
     setup: { timings },
     protocol,
     workload,

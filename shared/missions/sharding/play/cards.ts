@@ -12,6 +12,7 @@ import {
   hasSingleShard,
   isOverloaded,
   isSuspected,
+  mustMoveShard,
   newerMapEntries,
   pendingRequestCount,
   queueOf,
@@ -144,10 +145,11 @@ function rebalanceCards(self: Self, t: CardText): Card[] {
       : [moveOption(self, 'move-hottest', hottest, t), moveOption(self, 'move-coldest', cold, t)]
   // The hottest shard is on the same side of the card as of the board.
   if (2 * disk.shards.findIndex(({ shardId }) => shardId === hottest) >= disk.shards.length) moves.reverse()
+  const reviewCount = Math.floor(clockMs / REVIEW_INTERVAL_MS)
   return [
     {
       key: 'rebalance',
-      revision: `${memory.overloadedAtMs !== null} ${disk.shards.length} ${Math.floor(clockMs / REVIEW_INTERVAL_MS)}`,
+      revision: `${memory.overloadedAtMs !== null} ${mustMoveShard(self)} ${disk.shards.length} ${reviewCount}`,
       ...aboutTimer('rebalance', memory.rebalanceTriggeredAtMs),
       ...describeImbalance(self, t),
       subject: t.rebalanceSubject,

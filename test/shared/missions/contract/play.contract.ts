@@ -11,6 +11,7 @@ import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { Board } from '#shared/sim/model/view/board.ts'
 import type { DecisionExplanation, Situation } from '#shared/sim/model/view/play.ts'
 import { memoize } from '../../../helpers/memoize.ts'
+import { classRound, runDecisionCards } from '../card-students.ts'
 import { countWords, findBoardErrors, textsOf } from '../board-errors.ts'
 import { explainOptions, PLAYER_NAMES, showMoment } from '../play-samples.ts'
 import type { PlaySample } from '../play-samples.ts'
@@ -228,6 +229,21 @@ function declareScreenTests(mission: Mission, rounds: RoundSet): void {
 export function playContract(mission: Mission, rounds: RoundSet): void {
   describe.each(Object.entries(missionsIn))('in %s', (_language, missions) => {
     declareScreenTests(missions[mission.id]!, rounds)
+  })
+
+  // Otherwise the student is reported as idle, and a bot stands in, while their page shows nothing to do.
+  test('a card returns as soon as waiting on it becomes wrong', () => {
+    const hidden: string[] = []
+    runDecisionCards(mission, {
+      ...classRound(mission, 'unguided', 14),
+      onLook({ self, situations, queue }) {
+        for (const waited of situations.filter(situation => !queue.includes(situation))) {
+          const mistake = self && mission.protocol.judge(self, waited.event, 'nothing')
+          if (mistake) hidden.push(`${waited.key} at revision "${waited.revision}": ${mistake.code}`)
+        }
+      },
+    })
+    expect(unique(hidden)).toEqual([])
   })
 
   test('the picture of what was true keeps the order of the nodes on the board beside it', () => {
