@@ -28,8 +28,9 @@ function describeOutcome(counts: FaultCounts, circumstances: Circumstances): Fau
     return { kind: 'meanwhile', text: texts.violations({ count: violations, isTraced: exposed !== null }) }
   const isTested = actsOnNodes || dropped + delayed + duplicated > 0
   if (!isTested) return null
-  // A protocol that has served nobody is safe, but it has not shown that it still works.
-  if (isFollowedByHarm || requests.served === 0) return { kind: 'meanwhile', text: texts.noViolation({ complaints }) }
+  // A protocol that served few of its clients has stayed safe, but has not kept working.
+  const hasKeptServing = 2 * requests.served > requestCountOf(requests)
+  if (isFollowedByHarm || !hasKeptServing) return { kind: 'meanwhile', text: texts.noViolation({ complaints }) }
   return { kind: 'withstood', text: texts.withstood({ isOpen }) }
 }
 
@@ -41,6 +42,7 @@ export function describeFaultEffect(counts: FaultCounts, circumstances: Circumst
   // A paused node's messages count only once it has handled them.
   if (messages.length === 0 && !circumstances.actsOnNodes) messages.push(texts.noMessages)
   const all = requestCountOf(counts.requests)
-  const requests = all === 0 ? [] : [texts.requests({ unserved: all - counts.requests.served, all })]
+  const unserved = all - counts.requests.served
+  const requests = all === 0 ? [] : [unserved === 0 ? texts.served({ all }) : texts.unserved({ unserved, all })]
   return { counts: [...messages, ...requests].join(' '), outcome: describeOutcome(counts, circumstances) }
 }

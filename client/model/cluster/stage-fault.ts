@@ -1,6 +1,7 @@
 // Describes a running fault for a picture of its cluster. The mark and the label follow from the effects that the
 // fault's definition returns, so a new type of fault needs no code here.
 
+import { isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
 import { faultTitle } from '#shared/describe/faults.ts'
 import { clockEffectOf, linkEffectOf, nodeEffectOf } from '#shared/faults/effects.ts'
 import { faultRegistry } from '#shared/faults/index.ts'
@@ -54,7 +55,9 @@ function formatLinks(links: StageFault['links'], ids: readonly NodeId[]): string
  * version does not have acts nowhere. `labelWithoutNodes` also holds for the same fault on other nodes.
  */
 export function toStageFault(fault: RunningFault, ids: readonly NodeId[]): StageFault & { labelWithoutNodes?: string } {
-  const { id, type, params, endsAtMs } = fault
+  const { id, type, params } = fault
+  // A plan's adversary only pauses for the next planned fault, so its end means nothing to the instructor.
+  const endsAtMs = isPlannedAdversary(fault) ? null : fault.endsAtMs
   const definition = Object.hasOwn(faultRegistry, type) ? faultRegistry[type] : undefined
   const { nodes, links } = definition ? computeFaultScope(definition, params, ids) : { nodes: [], links: [] }
   const common = { id, type, endsAtMs, nodes, links }

@@ -90,9 +90,12 @@ export class ReplayNavigator {
     this.isLinkUnknown.value = isNamed && this.#findNamed(address) === undefined
   }
 
-  /** Goes to a row, and to its node if it has one. */
+  /** Goes to a row, and to its node if it has one. A fault leads to a node that it affects. */
   choose(row: Row): void {
-    this.#moveTo({ atMs: cursorOf(row), node: nodeOf(row) ?? this.position.node, row, step: null, isRevealed: false })
+    const { node } = this.position
+    const affected = row.kind === 'fault' ? [...row.fault.nodes, ...row.fault.links.map(([, to]) => to)] : []
+    const shown = nodeOf(row) ?? (affected.includes(node) ? node : (affected[0] ?? node))
+    this.#moveTo({ atMs: cursorOf(row), node: shown, row, step: null, isRevealed: false })
   }
 
   /** Shows a node's screen at the same time, and its answers. Null shows the cluster's list instead. */

@@ -100,10 +100,15 @@ export function groupByFaults(clusters: readonly FaultyCluster[]): FaultGroup[] 
 const CAPTION_NAMES_MAX = 3
 const LABELS_MAX = 4
 
+/** Of too many labels, that of a fault without a mark is left out first, and that of a partition last. */
+const prominenceOf = ({ mark }: DrawnFault): number => (mark === 'partition' ? 2 : Number(mark !== 'none'))
+
 function GroupFigure({ group, total }: { group: FaultGroup; total: number }) {
   const { names, faults, areNodesNamed } = group
   const typeByLabel = new Map(
-    faults.map(({ type, label, labelWithoutNodes = label }) => [areNodesNamed ? label : labelWithoutNodes, type]),
+    faults
+      .toSorted((a, b) => prominenceOf(a) - prominenceOf(b))
+      .map(({ type, label, labelWithoutNodes = label }) => [areNodesNamed ? label : labelWithoutNodes, type]),
   )
   const count = names.length
   return (

@@ -3,7 +3,6 @@
 import type { ComponentChildren } from 'preact'
 import { useLayoutEffect, useRef } from 'preact/hooks'
 import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
-import { describeFaultEffect } from '#shared/describe/fault-effects.ts'
 import type { FaultEffectText } from '#shared/describe/fault-effects.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
 import { formatCalculation, formatScoredMoves } from '#shared/describe/results.ts'
@@ -26,7 +25,7 @@ import { titleOf } from '../../model/replay/moment.ts'
 import type { ReplayNavigator } from '../../model/replay/navigator.ts'
 import { isListedFault } from '../../model/replay/rows.ts'
 import type { Row } from '../../model/replay/rows.ts'
-import { nameStoredMistake } from './account.tsx'
+import { describeEffectOf, nameStoredMistake } from './account.tsx'
 import './moment-list.css'
 
 const texts = all.list
@@ -83,18 +82,14 @@ export function describeStored(missionId: string, { answer, decision }: Extract<
 
 /** Returns the words of a row. */
 export function describeRow(navigator: ReplayNavigator, row: Row): RowText {
-  const { mission, replayed, faultEffects, exposed } = navigator.round
+  const { mission, replayed } = navigator.round
   switch (row.kind) {
     case 'fault':
       return {
         tone: 'fault',
         title: toStageFault(row.fault, replayed.recording.header.nodes).label,
         note: texts.until(row),
-        effect: describeFaultEffect(faultEffects.countsOf(row.fault.fact), {
-          exposed: exposed && (exposed[row.fault.fact] ?? 0),
-          isOpen: false,
-          actsOnNodes: row.fault.nodes.length > 0,
-        }),
+        effect: describeEffectOf(navigator.round, row.fault),
       }
     case 'period':
       return {

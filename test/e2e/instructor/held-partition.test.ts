@@ -64,7 +64,7 @@ async function readCounts(items: Locator) {
       dropped: read(/(\d+) messages? dropped/),
       delayed: read(/(\d+) messages? delayed/),
       unserved: read(/(\d+) of \d+ requests? unserved/),
-      requests: read(/\d+ of (\d+) requests? unserved/),
+      requests: read(/(\d+) requests? (?:un)?served/),
       exposed: read(/exposed (\d+) incident/),
     }
   })

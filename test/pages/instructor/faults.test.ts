@@ -3,6 +3,7 @@ import { parsePlan } from '#shared/chaos/validate-plan.ts'
 import { formatClock } from '#shared/i18n/format.ts'
 import { missions } from '#shared/missions/index.ts'
 import { texts as commonText } from '#text/common'
+import { texts as effectText } from '#text/fault-effects'
 import { texts as faultText } from '#text/faults'
 import { texts } from '#text/instructor'
 import { texts as viewText } from '#text/instructor-view'
@@ -12,7 +13,7 @@ import { planFragmentOf } from '../../client/model/faults/plan-link.ts'
 import { endedFaultIds, makePlan, partitionStep, startedFaults } from '../../server/harness/chaos.ts'
 import { setUpSite } from '../harness/site.ts'
 import type { Tab } from '../harness/tab.ts'
-import { heal, openClass, openFault, openPausedRound, setAdvanced, showSection } from './steps.ts'
+import { advanceUntilShown, heal, openClass, openFault, openPausedRound, setAdvanced, showSection } from './steps.ts'
 
 const { partition, loss, latency, crash, duplicate } = faultText.types
 const ALL = [...'ABCDE']
@@ -53,6 +54,16 @@ describe('injecting faults', () => {
     await expect
       .poll(() => startedFaults(instructor).map(({ atMs, endsAtMs }) => endsAtMs! - atMs))
       .toEqual([120_000, 120_000, 120_000, 30_000])
+  })
+
+  test('lists what a fault did, and still does long after Heal all', async () => {
+    const { view, command } = await openPausedRound(site)
+    await view.user.click(await view.find('.quick-fault', partition.title))
+    await view.find('.fault-effects', effectText.noMessages)
+    await command({ kind: 'resume' })
+    await advanceUntilShown(site, view, '.fault-effects', ' dropped.')
+    await view.click('button', viewText.faults.healAll)
+    await advanceUntilShown(site, view, `[aria-label="${viewText.safety.earlierFaults}"]`, ' dropped.')
   })
 
   test('says that a button will extend its running fault, and counts down to the new end', async () => {

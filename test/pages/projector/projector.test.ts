@@ -1,8 +1,8 @@
 import { describe, expect, test } from 'vitest'
 import { missions } from '#shared/missions/index.ts'
 import { formatDuration } from '#shared/i18n/format.ts'
-import { texts as viewText } from '#text/instructor-view'
 import { texts as controlText } from '#text/lesson-controls'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as playText } from '#text/play'
 import { texts as projectorText } from '#text/projector'
 import { texts as sequenceText } from '#text/sequence'
@@ -21,12 +21,12 @@ describe('the projector view', () => {
     await command({ kind: 'fault', cluster: 1, type: 'loss', params, durationMs: null })
     const projector = await openProjector()
     const mark = 'figure [data-mark=loss][data-link="B C"]'
-    await view.click('button', viewText.faults.more)
-    await view.user.click(await view.findByRole('switch', { name: controlText.projectorFaults, checked: false }))
+    const { menu, showFaults, hideFaults } = lessonPlanText.presenter
+    for (const name of [menu, showFaults]) await view.click('button', name)
     await projector.find('figure', projectorText.faults.inNamed({ names: ['Plover'] }))
     await projector.find('figure', 'B → C')
     await projector.find(mark)
-    await view.user.click(await view.findByRole('switch', { name: controlText.projectorFaults, checked: true }))
+    for (const name of [menu, hideFaults]) await view.click('button', name)
     await projector.waitForNone(mark)
   })
 

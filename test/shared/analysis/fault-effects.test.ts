@@ -158,7 +158,7 @@ describe('describeFaultEffect', () => {
   test('gives the counts, and says that the protocol withstood a fault that no harm followed', () => {
     expect(describeWith({})).toEqual({
       counts: '7 messages dropped. 1 of 4 requests unserved meanwhile.',
-      outcome: { kind: 'withstood', text: 'The protocol withstood it.' },
+      outcome: { kind: 'withstood', text: 'The protocol withstood it: no violation.' },
     })
   })
 
@@ -180,7 +180,7 @@ describe('describeFaultEffect', () => {
     expect(outcome?.text).toBe('No violation meanwhile, but 2 complaints.')
   })
 
-  test('does not say that a protocol withstood a fault if it served nobody', () => {
-    expect(describeWith({ requests: { served: 0, ended: 4 } }).outcome?.text).toBe('No violation meanwhile.')
+  test('does not say that a protocol withstood a fault if it served no more than half', () => {
+    expect(describeWith({ requests: { served: 2, ended: 4 } }).outcome?.text).toBe('No violation meanwhile.')
   })
 })

@@ -8,9 +8,8 @@ import { Button, Icon, SelectField } from '../../../components/index.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
 import type { Mission } from '#shared/sim/model/mission.ts'
-import { texts as lessonControlsTexts } from '#text/lesson-controls'
 import { subscribeToClusters } from '../state/session.ts'
-import type { ClusterProps, SessionProps } from '../state/session.ts'
+import type { ClusterProps } from '../state/session.ts'
 import {
   DELAY_MS,
   delayOn,
@@ -57,13 +56,17 @@ function quickFaultsFor(cluster: ObservedCluster) {
     { request: delayOn(ALL_LINKS), description: texts.quick.delay({ ms: DELAY_MS }) },
   ]
   // Named by its letter, so that every cluster loses a node on this side of a partition, wherever its leader is.
-  const crash = nodeFault('crash', pickRunningNode(cluster))
+  const node = pickRunningNode(cluster)
+  const crash = nodeFault('crash', node)
   return [
     ...network.map(({ request, description }) => ({
       request,
       description: describeRepeat(cluster, request) ?? description,
     })),
-    { request: crash, description: texts.quick.crash({ ms: crash.durationMs }) },
+    {
+      request: crash,
+      description: texts.quick.crash({ ms: crash.durationMs, isLeader: cluster.leaders().includes(node) }),
+    },
   ]
 }
 
@@ -146,16 +149,21 @@ function NextPresetFault({ session, lobby, cluster }: ClusterProps) {
     when !== undefined && remainingMs <= 0
       ? describeCondition(when)
       : texts.inTime({ clock: formatDuration(remainingMs / lobby.speed) })
-  return <p class="next-fault">{texts.nextPreset({ fault: faultTitle(type).toLowerCase(), timing })}</p>
+  // Two partitions can leave no side with a quorum.
+  const isSecondPartition =
+    type === 'partition' &&
+    runningFaultsOf(cluster).some(other => other.type === type && (other.endsAtMs ?? Infinity) > next.atMs)
+  const fault = isSecondPartition ? texts.secondPartition : faultTitle(type).toLowerCase()
+  return <p class="next-fault">{texts.nextPreset({ fault, timing })}</p>
 }
 
-interface MoreFaultsProps extends SessionProps {
+interface MoreFaultsProps {
   mission: Mission
   onChoose: (type: string) => void
 }
 
 /** Offers the faults that suit the mission, and folds the others away. Choosing one opens its settings. */
-export function MoreFaults({ session, lobby, mission, onChoose }: MoreFaultsProps) {
+export function MoreFaults({ mission, onChoose }: MoreFaultsProps) {
   const panel = useRef<HTMLElement>(null)
   useKeyboardFocus(panel, '.fault-key')
   const { suggested } = mission.faults
@@ -195,18 +203,6 @@ export function MoreFaults({ session, lobby, mission, onChoose }: MoreFaultsProp
           ))}
         </div>
       </details>
-      <ProjectorFaultsSwitch session={session} lobby={lobby} />
     </section>
-  )
-}
-
-/** Sets whether the projector view draws the running faults, which no node could know. */
-function ProjectorFaultsSwitch({ session, lobby: { projectorHidesFaults } }: SessionProps) {
-  const toggle = (): void => void session.command({ kind: 'projector-faults', hidden: !projectorHidesFaults })
-  return (
-    <button type="button" class="frame-switch" role="switch" aria-checked={!projectorHidesFaults} onClick={toggle}>
-      {lessonControlsTexts.projectorFaults}
-      <i aria-hidden="true" />
-    </button>
   )
 }

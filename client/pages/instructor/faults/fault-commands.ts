@@ -2,7 +2,7 @@
 
 import { signal } from '@preact/signals'
 import { useEffect } from 'preact/hooks'
-import { isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
+import { isManualFault, isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
 import { createTargetContext } from '#shared/chaos/selectors.ts'
 import { labelledFaults as faults } from '#shared/describe/faults.ts'
 import { faults as faultDefinitions } from '#shared/faults/index.ts'
@@ -109,10 +109,13 @@ export function runningFaultsOfTarget(session: InstructorSession, selected: Obse
 
 /** Ends the running faults in the clusters to which a new fault would apply, and says what continues. */
 export async function healAll(session: InstructorSession, selected: ObservedCluster): Promise<void> {
-  const hasAdversary = runningFaultsOfTarget(session, selected).some(isPlannedAdversary)
-  const where = describeTarget(session, selected)
-  if (await session.command({ kind: 'heal-all', cluster: targetOf(selected) }))
-    session.showNotice(texts.faults.healedAll({ where, hasAdversary }))
+  const running = runningFaultsOfTarget(session, selected)
+  const notice = texts.faults.healedAll({
+    where: describeTarget(session, selected),
+    hadPlanned: running.some(fault => !isManualFault(fault.id) && !isPlannedAdversary(fault)),
+    rest: running.some(isPlannedAdversary) ? 'adversary' : selected.plans.length > 0 ? 'plan' : 'none',
+  })
+  if (await session.command({ kind: 'heal-all', cluster: targetOf(selected) })) session.showNotice(notice)
 }
 
 /** Drops the message that a packet on the stage represents, and confirms it. */

@@ -1,5 +1,5 @@
 import { AFTERMATH_MS } from '#shared/analysis/fault-effects.ts'
-import { isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
+import { isManualFault, isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
 import { describeFaultEffect } from '#shared/describe/fault-effects.ts'
 import type { FaultEffectText } from '#shared/describe/fault-effects.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
@@ -25,31 +25,43 @@ export function describeLiveEffect(cluster: ObservedCluster, fault: ObservedFaul
 }
 
 /**
- * Lists what the faults have done, the newest first: the running ones, then those that have just ended, and at least
- * the last, so that its result can be discussed. A plan's adversary is listed only while it explains an incident.
+ * Divides a cluster's faults into the current ones, which are running or have just ended, and the earlier ones. Each
+ * list has the running ones first, then the newest. A plan's adversary is listed only while it explains an incident.
  */
-export function FaultEffectList({ cluster, nowMs }: { cluster: ObservedCluster; nowMs: SimMs }) {
-  const faults = cluster.observer.faults.filter(
-    fault => !isPlannedAdversary(fault) || (fault.endedMs === null && fault.fact in cluster.exposed),
-  )
-  const lastEndMs = Math.max(...faults.map(({ endedMs }) => endedMs ?? -1))
-  const running = faults.filter(({ endedMs }) => endedMs === null)
-  const isLast = ({ endedMs }: ObservedFault): boolean => endedMs === lastEndMs && running.every(isPlannedAdversary)
-  const ended = faults.filter(fault => fault.endedMs !== null && (isRecent(fault, nowMs) || isLast(fault)))
-  const listed = [...ended, ...running]
-  if (listed.length === 0) return null
+export function listFaults(cluster: ObservedCluster, nowMs: SimMs): Record<'current' | 'earlier', ObservedFault[]> {
+  const faults = cluster.observer.faults
+    .filter(fault => !isPlannedAdversary(fault) || (fault.endedMs === null && fault.fact in cluster.exposed))
+    .toReversed()
+    .toSorted((a, b) => Number(a.endedMs !== null) - Number(b.endedMs !== null))
+  return {
+    current: faults.filter(fault => isRecent(fault, nowMs)),
+    earlier: faults.filter(fault => !isRecent(fault, nowMs)),
+  }
+}
+
+interface FaultEffectListProps {
+  title: string
+  faults: readonly ObservedFault[]
+  cluster: ObservedCluster
+  nowMs: SimMs
+}
+
+/** Lists faults with what each has done. */
+export function FaultEffectList({ title, faults, cluster, nowMs }: FaultEffectListProps) {
+  if (faults.length === 0) return null
   return (
-    <div role="group" aria-label={texts.faults}>
-      <h3 class="frame-label">{texts.faults}</h3>
+    <div role="group" aria-label={title}>
+      <h3 class="frame-label">{title}</h3>
       <ul class="fault-effects">
-        {listed.toReversed().map(fault => {
+        {faults.map(fault => {
           const { counts, outcome } = describeLiveEffect(cluster, fault, nowMs)
+          const { id, endedMs } = fault
+          const notes = [!isManualFault(id) && texts.planned, endedMs !== null && texts.ended({ atMs: endedMs })]
           return (
             <li key={fault.fact} data-fault={fault.type} class={fault.endedMs === null ? undefined : 'is-over'}>
               <Icon name={faultIcon(fault.type)} sizePx={16} />
               <p>
-                <b>{toStageFault(fault, cluster.nodes).label}</b>
-                {fault.endedMs !== null && <span> {texts.ended({ atMs: fault.endedMs })}</span>}
+                <b>{toStageFault(fault, cluster.nodes).label}</b> {notes.filter(Boolean).join(', ')}
               </p>{' '}
               <p>
                 {counts} {outcome && <strong data-outcome={outcome.kind}>{outcome.text}</strong>}

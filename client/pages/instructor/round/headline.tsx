@@ -17,6 +17,9 @@ import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = all.attention
 
+/** The number of characters of a rule that fit beside a second alert. */
+const RULE_LENGTH_MAX = 70
+
 /** Returns whether a seat belongs to a student who is not connected. */
 export const isAway = ({ student, here }: { student: string; here: boolean }): boolean => student !== '' && !here
 
@@ -194,11 +197,10 @@ function formatAdvice(alert: AttentionItem, mission: Mission, { level, clusters 
     return texts.suggestion({ text: texts.messagesWait({ cluster: name, count: sum('messages') }) })
   if (sum('requests') > 0)
     return texts.suggestion({ text: texts.clientsWait({ cluster: name, count: sum('requests') }) })
-  // The rule's first sentence is enough to read aloud.
+  if (sentence === null) return texts.suggestion({ text: texts.askForLeader({ cluster: name }) })
+  // The rule's first sentence is enough to read aloud, if the headline has room for all of it.
+  const first = /^.*?[.!?](?=\s|$)/.exec(sentence)?.[0] ?? sentence
   return texts.suggestion({
-    text:
-      sentence === null
-        ? texts.askForLeader({ cluster: name })
-        : `${name}: ${/^.*?[.!?](?=\s|$)/.exec(sentence)?.[0] ?? sentence}`,
+    text: first.length > RULE_LENGTH_MAX ? texts.askForCard({ cluster: name }) : `${name}: ${first}`,
   })
 }

@@ -17,6 +17,9 @@ import type { SessionProps } from '../state/session.ts'
 import { pauseAction } from './time-controls.tsx'
 import { tryOrReport } from '../../../boot/report-errors.ts'
 
+/** The bottom bar stops showing a cue as news after this long, in simulated ms. */
+const CUE_AGE_MS_MAX = 60_000
+
 const firstSentence = (text: string): string => /^.*?[.?!](?= |$)/.exec(text)?.[0] ?? text
 
 type RoundPrompt = Pick<BottomBarProps, 'prompt' | 'action' | 'skipVote'>
@@ -50,7 +53,8 @@ function choosePrompt({ session, lobby }: SessionProps): RoundPrompt {
       skipVote: { label: lessonPlanText.next.skipVote, run: () => setQuestionStatus(lobby, due.text, 'skipped') },
     }
   const running = session.runningPlan.value
-  const { cue } = currentRunbookState(session, lobby)
+  const { cueAges } = currentRunbookState(session, lobby)
+  const cue = cueAges.find(({ isCurrent, ageMs }) => isCurrent && ageMs <= CUE_AGE_MS_MAX)?.cue
   const planned = running === null ? '' : currentGuidance(running).talkingPoints
   if (planned !== '' || cue === undefined)
     return { prompt: { kind: 'say', text: firstSentence(planned) }, action: pause }

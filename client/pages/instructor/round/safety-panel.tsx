@@ -15,7 +15,7 @@ import type { InvariantStatusView } from '../../../model/cluster/instructor-mode
 import { texts as all } from '#text/instructor-view'
 import { subscribeToClusters } from '../state/session.ts'
 import type { ClusterProps } from '../state/session.ts'
-import { FaultEffectList } from './fault-effects.tsx'
+import { FaultEffectList, listFaults } from './fault-effects.tsx'
 import { classTimeMs } from '../../../room/class-time.ts'
 
 const texts = all.safety
@@ -38,6 +38,7 @@ export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPane
   const nowMs = cluster.clock.at(classTimeMs())
   const { shownIncident, incidents } = cluster
   const newest = findNewest(mission, incidents)
+  const faults = listFaults(cluster, nowMs)
   const panel = useRef<HTMLElement>(null)
   const statuses = cluster.invariantStatuses(nowMs)
   const isLiveness = ({ invariant }: InvariantStatusView): boolean =>
@@ -100,12 +101,13 @@ export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPane
           <span class="link">{texts.newest({ atMs: newest.decision.atMs })}</span> {incidentTitle(newest, mission)}
         </button>
       )}
-      <FaultEffectList cluster={cluster} nowMs={nowMs} />
+      <FaultEffectList title={texts.faults} faults={faults.current} cluster={cluster} nowMs={nowMs} />
       {list(
         texts.invariants,
         statuses.filter(item => !isLiveness(item)),
       )}
       {list(texts.liveness, statuses.filter(isLiveness))}
+      <FaultEffectList title={texts.earlierFaults} faults={faults.earlier} cluster={cluster} nowMs={nowMs} />
       <div class="safety-footer">
         <h3 class="frame-label">{texts.availability({ cluster: cluster.name })}</h3>
         <Availability result={cluster.result} />

@@ -203,6 +203,14 @@ describe('ReplayNavigator', () => {
     expect(navigator.position).toMatchObject({ atMs: 31_000, node: 'D', row: { kind: 'fault' } })
   })
 
+  test('goes from an unaffected node to one that a fault affects', () => {
+    const { navigator, lists } = open()
+    const row = lists.cluster.find(other => other.kind === 'fault')!
+    navigator.chooseNode('E')
+    navigator.choose({ ...row, fault: { ...row.fault, links: [['A', 'B']] } })
+    expect(navigator.position.node).toBe('B')
+  })
+
   test("shows another node's screen at the time of a mistake", () => {
     const { navigator } = open()
     navigator.chooseNode(other.node)
