@@ -29,7 +29,7 @@ export function packetPoseAt(
   to: NodePosition,
   reducedMotion: boolean,
   out: PacketPose,
-  endFraction = packet.endFraction ?? FADE_FRACTION,
+  endFraction = endFractionOf(packet),
 ): PacketPose | null {
   const fraction = fractionAt(packet, nowMs, reducedMotion, endFraction)
   if (fraction === null) return null
@@ -77,6 +77,10 @@ export function offsetInQueue(packet: StagePacket, queueIndex: number, pose: Pac
   pose.x += Math.cos(pose.angle) * offsetPx
   pose.y += Math.sin(pose.angle) * offsetPx
 }
+
+/** Returns where on its path a lost packet ends. `atPartition` is where it meets the partition that drops it. */
+export const endFractionOf = (packet: StagePacket, atPartition?: number): number =>
+  Math.max(atPartition ?? packet.endFraction ?? FADE_FRACTION, packet.endFractionMin ?? 0)
 
 /** Returns how much of its path a packet has covered, or null if it is invisible. */
 export function fractionAt(

@@ -50,6 +50,8 @@ export interface StagePacket {
   pathRange?: readonly [from: number, to: number]
   /** The fraction of the path at which a lost packet ends, if known. */
   endFraction?: number
+  /** The fraction of the path that a lost packet had covered when the fault that drops it began. */
+  endFractionMin?: number
 }
 
 export type PartitionSides = [string[], string[]]

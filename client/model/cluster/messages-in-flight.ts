@@ -9,8 +9,8 @@ import { packetAppearance } from '../packet-appearance.ts'
 const BUCKET_MS = 1_000
 /** How long a packet is shown when it is dropped while waiting or on departure. */
 const DROP_ANIMATION_MS = 900
-/** Share of the link that a corrupted packet travels. Corruption is detected at the receiver. */
-const CORRUPTED_END_SHARE = 0.97
+/** The most of its link that a lost packet travels. A corrupted one does, because the receiver detects that. */
+const END_SHARE_MAX = 0.97
 
 /**
  * Tracks a cluster's messages in flight, for any point in time. A copy that is held back has several legs, each a
@@ -32,6 +32,8 @@ export interface PacketTracker {
    * sending.
    */
   lost(fact: FactOf<'lost'>): void
+  /** Records when a fault took effect, so that no packet is shown as its loss before then. */
+  faultBegan(fact: FactOf<'fault-started' | 'fault-toggled'>): void
   /** Returns the packets in flight, and possibly a few that have arrived. The array is reused until they change. */
   at(nowMs: SimMs): StagePacket[]
   /** Counts the arrivals at `node` in (`sinceMs`, `nowMs`], which is the backlog of a paused node. */
@@ -58,6 +60,11 @@ export function typicalLatencyMs(latency: LatencyDistribution): number {
 
 const bucketOf = (ms: SimMs): number => Math.floor(ms / BUCKET_MS)
 
+/** Returns the share of its link that a packet has covered at a time. */
+function positionAt({ pathRange: [from, to] = WHOLE_LINK, departMs, arriveMs }: StagePacket, atMs: SimMs): number {
+  return from + (to - from) * Math.min(1, (atMs - departMs) / Math.max(1, arriveMs - departMs))
+}
+
 export function createPacketTracker(mission: Mission): PacketTracker {
   const buckets = new Map<number, StagePacket[]>()
   /** Buckets that were returned to a caller and must no longer be mutated. */
@@ -68,6 +75,7 @@ export function createPacketTracker(mission: Mission): PacketTracker {
   const waiting = new Set<StagePacket>()
   /** The stationary leg of an intercepted copy, keyed by the leg that follows it. */
   const holdLegs = new WeakMap<StagePacket, StagePacket>()
+  const faultTimes = new Map<FactNo, SimMs>()
   let cachedResult: { bucket: StagePacket[]; waiting: number; packets: StagePacket[] } | null = null
   let waitingVersion = 0
   const lostMs = typicalLatencyMs(mission.setup.latency)
@@ -168,9 +176,8 @@ export function createPacketTracker(mission: Mission): PacketTracker {
         if (fact.how === 'lose') leg.arriveMs = fact.atMs + DROP_ANIMATION_MS
         addToBuckets(leg)
       }
-      const [from, to] = leg.pathRange ?? WHOLE_LINK
-      const share = (fact.atMs - leg.departMs) / Math.max(1, leg.arriveMs - leg.departMs)
-      const position = from + (to - from) * Math.min(1, share)
+      const [from] = leg.pathRange ?? WHOLE_LINK
+      const position = positionAt(leg, fact.atMs)
       const endMs = fact.atMs + fact.inMs
       if (fact.how === 'double') {
         const duplicate = nextLeg(leg, fact.atMs, endMs, 'delivered')
@@ -222,8 +229,13 @@ export function createPacketTracker(mission: Mission): PacketTracker {
         dropAt('near')
       } else {
         leg.fate = 'lost'
-        if (fact.reason === 'corrupted') leg.endFraction = CORRUPTED_END_SHARE
+        if (fact.reason === 'corrupted') leg.endFraction = END_SHARE_MAX
+        const faultMs = Math.max(...fact.because.map(cause => faultTimes.get(cause) ?? 0))
+        if (faultMs > leg.departMs) leg.endFractionMin = Math.min(positionAt(leg, faultMs), END_SHARE_MAX)
       }
+    },
+    faultBegan({ n, atMs }) {
+      faultTimes.set(n, atMs)
     },
     at(nowMs) {
       const bucket = buckets.get(bucketOf(nowMs)) ?? NO_PACKETS

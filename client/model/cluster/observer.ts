@@ -115,6 +115,10 @@ export function createClusterObserver(
       case 'caught':
         inFlight.caught(fact)
         return
+      case 'fault-started':
+      case 'fault-toggled':
+        inFlight.faultBegan(fact)
+        return
       case 'clock-changed':
         clocks.add(fact)
         return

@@ -2,7 +2,7 @@ import type Phaser from 'phaser'
 import type { PartitionLine } from '../groups.ts'
 import { boxesOfNode, labelSpritePx, placePacketLabels } from '../packet-labels.ts'
 import type { PacketLabel } from '../packet-labels.ts'
-import { FADE_FRACTION, packetPoseAt, offsetInQueue, fractionAt, fractionAtLine } from '../packet-motion.ts'
+import { endFractionOf, packetPoseAt, offsetInQueue, fractionAt, fractionAtLine } from '../packet-motion.ts'
 import type { PacketPose } from '../packet-motion.ts'
 import { paintPacket, paintPacketLabel } from '../paint-packet.ts'
 import { colourNumber } from '../palette.ts'
@@ -53,10 +53,10 @@ export function drawPackets(
     const from = positions[packet.from]
     const to = positions[packet.to]
     if (!from || !to) continue
-    const endFraction =
-      (packet.fate === 'lost' ? endAtPartitionLine(packet, from, to, partitionLines, packetPx) : undefined) ??
-      packet.endFraction ??
-      FADE_FRACTION
+    const endFraction = endFractionOf(
+      packet,
+      packet.fate === 'lost' ? endAtPartitionLine(packet, from, to, partitionLines, packetPx) : undefined,
+    )
     if (!packetPoseAt(packet, scene.nowMs, from, to, isReducedMotion, pose, endFraction)) continue
     const queueIndex = packet.heldAt === undefined ? null : nextQueueIndex(queueLengths, packet)
     if (queueIndex !== null) offsetInQueue(packet, queueIndex, pose)

@@ -3,7 +3,7 @@
 import { describe, expect, test } from 'vitest'
 import { createClusterObserver } from '#client/model/cluster/observer.ts'
 import { describeFaultState } from '#client/model/cluster/fault-state.ts'
-import { packetPoseAt, offsetInQueue } from '#client/phaser/packet-motion.ts'
+import { endFractionOf, packetPoseAt, offsetInQueue } from '#client/phaser/packet-motion.ts'
 import { computePartitionLines } from '#client/phaser/groups.ts'
 import { layoutNodes } from '#client/phaser/layout.ts'
 import { linkEffectOf } from '#shared/faults/effects.ts'
@@ -111,6 +111,12 @@ const packetPlaces = (facts: Fact[], ...times: number[]): string[] => {
     return all[0] === undefined ? 'gone' : (all[0].heldAt ?? 'fly')
   })
 }
+
+test('a message is not shown as lost before the fault that drops it has begun', () => {
+  const partition = { ...started(1, 'partition', { side: ['A'] }, [['A', 'B']]), atMs: 1_800 }
+  const observer = observe(sent(0, 1_000, [1_000]), partition, lost(2, 2_000, 0, 'cut', [1]))
+  expect(observer.sceneAt(1_500, [], {}).packets.map(packet => endFractionOf(packet, 0.4))).toEqual([0.8])
+})
 
 describe('held message', () => {
   test('waits at the receiver during a hold and arrives on release', () => {
