@@ -226,8 +226,9 @@ export function describeQuestion(
   hasClients: boolean,
   discussesLiveness = false,
 ): string {
-  if (isRoundTooShort(clusters)) return t.questions['not-tested']
   const question = chooseChartQuestion(clusters, isCompared)
+  if (isRoundTooShort(clusters) && question !== 'broken-assumption')
+    return t.questions[clusters.some(({ safety }) => safety.causes > 0) ? 'violated-early' : 'not-tested']
   if (question === 'lucky') return t.luckyQuestion({ name: clusters.find(({ safety }) => safety.isLucky)?.name ?? '' })
   const isAboutClients = question !== 'broken-assumption' && question !== 'none-safe'
   if (isAboutClients && discussesLiveness && clusters.every(isSafe)) return t.questions.liveness

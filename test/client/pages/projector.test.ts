@@ -53,6 +53,12 @@ test('calls a cluster that was not tested neither safe nor unsafe', () => {
   expect(describeResults({ round: 2, clusters: [safe] }, { round: 1, clusters: [result] })).toBe('')
 })
 
+test('asks what caused a violation in a round that ended early, and else calls that round no test', () => {
+  const short = (causes: number) => ({ ...result, safety: { ...safe.safety, causes, isTooShort: true } }) as const
+  expect(describeQuestion([short(2), short(0)], false, true)).toMatch(/^What caused a violation/)
+  expect(describeQuestion([short(0)], false, true)).toMatch(/a round that tests/)
+})
+
 test('names the lucky cluster in the question about it', () => {
   const violated = { ...result, safety: { causes: 1, violations: 2, isExercised: true } }
   const lucky = { ...result, name: 'Avocet', safety: { ...result.safety, isLucky: true } } as const
