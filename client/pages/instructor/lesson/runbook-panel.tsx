@@ -95,6 +95,7 @@ export function RunbookPanel({ session, lobby, cluster }: SessionProps & { clust
       {cue?.question !== undefined && <p class="runbook-ask">{cue.question}</p>}
       {cue?.table !== undefined && (
         <table class="runbook-table">
+          {cue.table.caption !== undefined && <caption>{cue.table.caption}</caption>}
           <TableHead titles={cue.table.head} />
           <TableBody rows={cue.table.rows} />
         </table>

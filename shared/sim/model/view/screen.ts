@@ -49,7 +49,8 @@ export interface Cue {
   /** Two to five options, for putting the question to the whole class. */
   answers?: readonly string[]
   /** A few numbers that support the text. */
-  table?: SmallTable
+  /** `text` is also shown without the table, so whatever explains the table belongs in its caption. */
+  table?: SmallTable & { caption?: string }
 }
 
 export interface Lesson<Timings = never> {
