@@ -24,7 +24,6 @@ export function findPartition({ sim }: Cluster): PartitionSides | null {
   const side = fault?.params['side']
   if (fault === undefined || !Array.isArray(side)) return null
   return {
-    startMs: fault.startedMs,
     minority: sim.ids.filter(id => side.includes(id)),
     majority: sim.ids.filter(id => !side.includes(id)),
   }
@@ -74,5 +73,6 @@ export function findIncident({ cluster, seat }: Place): Omit<TourIncident, 'isOw
   const { key, value, newer } = incident.harmDetail.values
   if (typeof key !== 'string' || typeof value !== 'string' || typeof newer !== 'string') return null
   const invariant = invariantName(mission, incident.violation.invariant)
-  return { id: incident.id, cluster: header.cluster, node: incident.node, invariant, key, value, newer }
+  const { id, node, decision } = incident
+  return { id, cluster: header.cluster, node, atMs: decision.atMs, invariant, key, value, newer }
 }

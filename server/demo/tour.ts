@@ -11,6 +11,7 @@ import type { Seed, SimMs } from '#shared/sim/model/types.ts'
 import { WAIT_KIND, WARNED_KIND } from '#shared/sim/model/wait.ts'
 import { DEMO_PARTITION_MS, DEMO_STUDENT_COUNT, MOMENTS } from '#shared/wire/demo.ts'
 import type { Answer, DemoKeys, Moment, TourStatus, VisitorInputs } from '#shared/wire/demo.ts'
+import type { InstructorCommand } from '#shared/wire/messages.ts'
 import type { BrowserMessage } from '#shared/wire/parse.ts'
 import { DemoClass } from './demo-class.ts'
 import type { DemoClassOptions } from './demo-class.ts'
@@ -36,6 +37,21 @@ const PARTITION: NonNullable<VisitorInputs['partition']> = {
   params: { side: ['leaders-minority'] },
   durationMs: DEMO_PARTITION_MS,
 }
+
+/** The commands that leave the round's course as it is. The tour undoes a pause and a change of speed to go on. */
+const HARMLESS_COMMANDS: readonly InstructorCommand['kind'][] = [
+  'pause',
+  'resume',
+  'speed',
+  'extend',
+  'scores',
+  'projector-faults',
+  'blank',
+  'message',
+  'rename',
+  'real-names',
+  'shared-laptops',
+]
 
 /** By the kind of their action. */
 const ANSWERS: { readonly [kind: string]: Answer } = {
@@ -121,6 +137,7 @@ export class Tour {
       return true
     }
     if (this.#dueFrame !== null) await this.#projectFrame(this.#dueFrame)
+    if (this.#needsNormalPace) await this.#restorePace()
     if (this.#isHeld) await this.#options.clock.settle()
     else await this.#tick()
     const { moment, time } = this.#status
@@ -145,9 +162,23 @@ export class Tour {
 
   get #isHeld(): boolean {
     const { isOnScript, moment, read } = this.#status
-    return (
-      isOnScript && (moment === 'healthy' || moment === 'violation' || (read !== null && this.#isBefore('answered')))
-    )
+    const isWaiting = moment === 'healthy' || moment === 'violation' || (read !== null && this.#isBefore('answered'))
+    return isOnScript && (isWaiting || this.#isPaused)
+  }
+
+  get #isPaused(): boolean {
+    const { record, round } = this.demo.session
+    return record.phase === 'round' && round?.running === false
+  }
+
+  /**
+   * Whether the script is about to run, which has another course at another speed. A pause lasts until the visitor
+   * takes a step: presses Partition, or turns to their card.
+   */
+  get #needsNormalPace(): boolean {
+    const { isOnScript, moment, partition } = this.#status
+    const hasTakenStep = this.#isVisitorPlaying || moment === 'answered' || (moment === 'split' && partition === null)
+    return isOnScript && (hasTakenStep || !this.#isHeld)
   }
 
   #placeOf(student: SimulatedStudent | undefined): Place {
@@ -164,13 +195,14 @@ export class Tour {
 
   /**
    * Notes what the visitor does, and returns the message that the class gets. Whatever the tour did not ask for takes
-   * effect as usual, and makes the class leave the script.
+   * effect as usual, and makes the class leave the script unless it is harmless.
    */
   #intercept(message: BrowserMessage): BrowserMessage {
     const { isOnScript, read, answer } = this.#status
     if (!isOnScript || (message.type !== 'command' && message.type !== 'act')) return message
     if (message.type === 'command') {
       const { command } = message.body
+      if (HARMLESS_COMMANDS.includes(command.kind)) return message
       const isPartitionButton =
         command.kind === 'fault' &&
         isDeepStrictEqual(command.params, PARTITION.params) &&
@@ -211,6 +243,13 @@ export class Tour {
     if (this.#status.isOnScript && this.#status.moment === 'split') this.#watchPartition()
   }
 
+  /** Undoes the visitor's pause and change of speed. */
+  async #restorePace(): Promise<void> {
+    const { record, round } = this.demo.session
+    if (record.phase === 'round' && round?.speed !== 1) await this.demo.command({ kind: 'speed', speed: 1 })
+    if (this.#isPaused) await this.demo.command({ kind: 'resume' })
+  }
+
   /** Notes the start of the partition, and then the visitor's read. It must be their only card. */
   #watchPartition(): void {
     const place = this.#visitorPlace
@@ -239,6 +278,7 @@ export class Tour {
 
   async #jumpTo(target: Moment, inputs: VisitorInputs): Promise<void> {
     this.#update({ time: 'jumping' })
+    await this.#restorePace()
     while (this.#status.isOnScript && this.#isBefore(target)) await this.#reachNextMoment(inputs)
     this.#publishTime()
   }
@@ -303,7 +343,7 @@ export class Tour {
     return place
   }
 
-  /** Ends the round, and projects its story. Only one mistake has done harm, so the story is about that. */
+  /** Ends the round, and projects the harm in its story. Only one mistake has done harm, so the story is about that. */
   async #startStory(): Promise<void> {
     const { session, stories } = this.demo
     await this.demo.command({ kind: 'end' })
@@ -312,8 +352,10 @@ export class Tour {
     const batch = await stories.read({ classId: session.id, round: session.record.round }, session.record, 'first')
     const story = batch.stories[0]
     if (story === undefined || story.cluster === null) return this.#update({ isOnScript: false })
-    this.#status = { ...this.#status, story: { frame: 0, lastFrame: story.content.steps.length - 1 } }
-    await this.#projectFrame(0)
+    const { steps } = story.content
+    this.#status = { ...this.#status, story: { frame: 0, lastFrame: steps.length - 1 } }
+    if (session.record.isProjectorBlank === true) await this.demo.command({ kind: 'blank', on: false })
+    await this.#projectFrame(steps.findLastIndex(({ kind }) => kind === 'harm'))
   }
 
   async #projectFrame(frame: number): Promise<void> {

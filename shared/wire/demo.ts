@@ -28,7 +28,6 @@ export interface VisitorInputs {
 
 /** The two sides of the partition in the visitor's cluster. */
 export interface PartitionSides {
-  startMs: SimMs
   minority: readonly NodeId[]
   majority: readonly NodeId[]
 }
@@ -49,6 +48,8 @@ export interface TourIncident extends Pick<StaleRead, 'key' | 'value' | 'newer'>
   id: IncidentId
   cluster: string
   node: NodeId
+  /** The time of the mistake. */
+  atMs: SimMs
   /** Whether it is the visitor's. */
   isOwn: boolean
   /** The name of the violated invariant, in the page's language. */

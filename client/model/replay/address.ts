@@ -44,6 +44,13 @@ export function replayFragment({ atMs, node, listsCluster, decision, step, ...vi
   return entries.length === 0 ? '' : `#${new URLSearchParams(entries).toString()}`
 }
 
+/** How long before a mistake a replay starts to play. */
+const LEAD_MS = 8_000
+
+/** Returns the fragment that plays up to a mistake, on the screen of the node that made it. */
+export const fragmentLeadingTo = ({ atMs, node }: { atMs: SimMs; node: NodeId | null }): string =>
+  replayFragment({ atMs: Math.max(0, atMs - LEAD_MS), node: node ?? undefined, listsCluster: true, isPlaying: true })
+
 /**
  * Parses a fragment, and ignores what is malformed. Up to version 2.0, links had `incident=ID` for `decision`,
  * `incident=none&correct=FACT` for a right answer, `violation=FACT` or `cause=FACT`, `move=MS` for `t`, and `own`.

@@ -45,8 +45,9 @@ export function DemoPage({ demo }: { demo: DemoConnection }) {
   const scene = status && keys && sceneOf(status)
   const [chosenView, setView] = useState<View>('instructor')
   const urls = new Map<View, string>(keys === null ? [] : CLASS_VIEWS.map(view => [view, urlOfView(view, keys)]))
-  if (status?.moment === 'replay' && status.incident && status.partition)
-    urls.set('replay', urlOfReplay(status.incident, status.partition))
+  if (status?.moment === 'replay' && status.incident) urls.set('replay', urlOfReplay(status.incident))
+  // The student's debrief would score a simulated student's answers as the visitor's.
+  if (status?.isOnScript === true && status.story !== null) urls.delete('student')
   if (linkedUrl !== null) urls.set('linked', linkedUrl.href)
   const activeView = urls.has(chosenView) ? chosenView : 'instructor'
 

@@ -19,7 +19,7 @@ export interface Scene {
   title: string
   text?: string
   /** The main button. Absent while the card is to be answered, and while the class moves on by itself. */
-  next?: { label: string; to: Moment | 'whatIf' | 'restart' | 'own-class' }
+  next?: { label: string; to: Moment | 'whatIf' | 'restart' | 'return' | 'own-class' }
   /** Where Back leads. */
   back?: Moment
   /** The cluster that the instructor view shows. */
@@ -61,7 +61,8 @@ export function sceneOf(status: TourStatus): Scene {
   const { offScript, answered, violation, whatIf, replay } = texts
   if (!isOnScript) {
     const title = status.hasHealedEarly ? offScript.healed : offScript.title
-    return { title, text: offScript.text, next: { label: offScript.next, to: 'restart' } }
+    const to = incident === null ? 'restart' : 'return'
+    return { title, text: offScript.text, next: { label: offScript[to], to } }
   }
   if (read === null || answer === null) return sceneBeforeAnswer(status)
   if (incident === null) {
@@ -90,11 +91,16 @@ export function sceneOf(status: TourStatus): Scene {
     }
   const scene = { step: 4, view: 'projector', back: 'violation' } as const
   if (story.frame === story.lastFrame)
-    return { ...scene, title: whatIf.title(incident), text: whatIf.text, next: { label: whatIf.next, to: 'replay' } }
+    return {
+      ...scene,
+      title: whatIf.title(incident),
+      text: whatIf.text(incident),
+      next: { label: whatIf.next, to: 'replay' },
+    }
   return {
     ...scene,
     title: texts.story.title(incident),
-    text: texts.story.text(incident),
+    text: texts.story.text,
     next: { label: texts.story.next, to: 'whatIf' },
   }
 }

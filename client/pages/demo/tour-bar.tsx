@@ -11,22 +11,10 @@ import type { DemoConnection } from './demo-connection.ts'
 import { STEP_COUNT } from './scene.ts'
 import type { Scene } from './scene.ts'
 
-/** How long the story shows a sentence by itself. */
-const SENTENCE_MS = 5_000
-
-/** Steps through the story. Until the visitor does that, it advances by itself up to the frame before the What if. */
+/** Steps through the story. */
 function StoryButtons({ demo, story }: { demo: DemoConnection; story: NonNullable<TourStatus['story']> }) {
   const { frame, lastFrame } = story
-  const [isAutomatic, setAutomatic] = useState(true)
-  useEffect(() => {
-    if (!isAutomatic || frame + 1 >= lastFrame) return
-    const timer = setTimeout(() => demo.post({ kind: 'show-frame', frame: frame + 1 }), SENTENCE_MS)
-    return () => clearTimeout(timer)
-  }, [isAutomatic, frame])
-  const show = (other: number): void => {
-    setAutomatic(false)
-    demo.post({ kind: 'show-frame', frame: other })
-  }
+  const show = (other: number): void => demo.post({ kind: 'show-frame', frame: other })
   const { previous, following, atFirst, atLast } = texts.story
   return (
     <div class="demo-sentences">
@@ -67,11 +55,13 @@ export function TourBar({ demo, scene }: TourBarProps) {
     if (next === undefined || !guard.accepts('key', performance.now())) return
     if (next.to === 'own-class') location.assign(pathTo('/instructor'))
     else if (next.to === 'restart') demo.restartAt('healthy')
+    else if (next.to === 'return') demo.restartAt(status?.moment ?? 'healthy')
     else if (next.to === 'whatIf') demo.post({ kind: 'show-frame', frame: status?.story?.lastFrame ?? 0 })
     else demo.post({ kind: 'go', to: next.to })
   }
+  const isInTour = status?.isOnScript === true
   // Space belongs to the views outside the tour, and to the replay at its end.
-  const usesSpace = next !== undefined && next.to !== 'restart' && next.to !== 'own-class'
+  const usesSpace = isInTour && next !== undefined && next.to !== 'own-class'
   useShortcutKeys(event => {
     const isOnControl = event.target instanceof Element && event.target.closest('button, a') !== null
     if (readKey(event) !== ' ' || isOnControl || !usesSpace) return
@@ -82,7 +72,6 @@ export function TourBar({ demo, scene }: TourBarProps) {
   useEffect(() => {
     if (usesSpace) nextButton.current?.focus({ preventScroll: true })
   }, [next?.to])
-  const isInTour = status?.isOnScript === true
   return (
     <section class="demo-tour" aria-label={texts.tour} data-step={step}>
       <div class="demo-progress" aria-hidden="true">

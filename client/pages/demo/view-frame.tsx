@@ -3,10 +3,10 @@
 import type { Ref } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { DEMO_CODE, DEMO_MISSION_ID } from '#shared/wire/demo.ts'
-import type { DemoKeys, PartitionSides, TourIncident } from '#shared/wire/demo.ts'
+import type { DemoKeys, TourIncident } from '#shared/wire/demo.ts'
 import { withoutQueryCopy } from '../../boot/query-copy.ts'
 import { useSize } from '../../components/hooks/use-size.ts'
-import { replayFragment } from '../../model/replay/address.ts'
+import { fragmentLeadingTo } from '../../model/replay/address.ts'
 import { pathTo } from '../../navigation/paths.ts'
 import { PROGRESS_KEY } from '../../storage/progress.ts'
 import { seatUrl } from '../../navigation/seat-urls.ts'
@@ -20,18 +20,14 @@ import type { ClassView, View } from './scene.ts'
 const HEIGHT_MIN: Record<View, number> = { instructor: 600, student: 600, projector: 600, replay: 720, linked: 720 }
 /** A view that would have to be smaller than this is not scaled at all, and scrolls. */
 const SCALE_MIN = 0.7
-/** The replay starts this long before the partition. */
-const REPLAY_LEAD_MS = 2_000
 
 export function urlOfView(view: ClassView, keys: DemoKeys): string {
   return view === 'student' ? seatUrl(DEMO_CODE, keys.student) : pathTo(`/${view}#${DEMO_CODE}.${keys[view]}`)
 }
 
-/** Returns the URL at which the replay plays from the partition, on the screen of the node that erred. */
-export function urlOfReplay({ recordingId, node }: TourIncident, { startMs }: PartitionSides): string {
-  const fragment = replayFragment({ atMs: startMs - REPLAY_LEAD_MS, node, listsCluster: true, isPlaying: true })
-  return pathTo(`/replay/${recordingId}${fragment}`)
-}
+/** Returns the URL at which the replay plays up to the mistake. */
+export const urlOfReplay = (incident: TourIncident): string =>
+  pathTo(`/replay/${incident.recordingId}${fragmentLeadingTo(incident)}`)
 
 /** Returns the URL of the frame that loads a page. Its storage starts as in a browser that has played before. */
 function frameUrlOf(page: string, { student }: DemoKeys): string {

@@ -27,6 +27,7 @@ import { usePreloadDebrief } from '../../screens/debrief/load.ts'
 import { pathTo } from '../../navigation/paths.ts'
 import { playUrl } from '../../navigation/seat-urls.ts'
 import { isTrialPage } from '../../storage/history-entry.ts'
+import { loadProgress } from '../../storage/progress.ts'
 import { loadSeat } from '../../storage/seats.ts'
 import { SignOutButton } from '../../components/identity/sign-out.tsx'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
@@ -150,12 +151,13 @@ function useClassCoach(game: StudentSession): CoachControl {
 function PhaseScreen({ game, work }: ScreenProps) {
   const lobby = game.link.lobby.value
   const seat = game.student.round.seat.value
-  // A student who joins mid-round has not seen the briefing.
+  // A student who joins mid-round has not seen the briefing, and needs it unless they know the mission.
   const sawBriefing = useRef(false)
   const isPlaying = lobby?.phase === 'round' && seat?.round === lobby.round
   if (lobby?.phase === 'briefing') sawBriefing.current = true
   useEffect(() => {
-    if (isPlaying && !sawBriefing.current) game.student.notify(texts.joinedLate, 'info')
+    if (!isPlaying || sawBriefing.current || isTrialPage()) return
+    if (!loadProgress().coached.includes(lobby.missionId)) game.student.notify(texts.joinedLate, 'info')
   }, [isPlaying])
   usePreloadDebrief(isPlaying ? seat.mission : null)
   const coach = useClassCoach(game)

@@ -62,13 +62,14 @@ describe.skipIf(isMissing('chromium'))('the demo class', () => {
     await page.getByRole('heading', { name: expected.verdict }).waitFor()
     await instructor.locator('.live-incident').getByText(`Node ${expected.node} read`).waitFor()
     await pressAndCount(tourButton(page, 'Tell the story'))
-    await projector.getByText('The partition dropped').first().waitFor()
+    await projector.getByText('complained').first().waitFor()
     await pressAndCount(tourButton(page, 'What if?'))
     await projector.getByText(`Had node ${expected.node} waited`).first().waitFor()
     await pressAndCount(tourButton(page, 'Play the replay'))
     await waitForPlayback(page)
     await viewOf(page, 'replay').getByText(mistake).first().waitFor()
 
+    expect(await page.locator('[data-view="student"]').count()).toBe(0)
     expect(mainButtonCounts.length).toBeLessThanOrEqual(PRESSES_MAX)
     // While the card is to be answered, no button is suggested.
     expect(mainButtonCounts).toEqual([1, 1, 1, ...expected.options.map(() => 0), 1, 1, 1])
@@ -92,8 +93,10 @@ describe.skipIf(isMissing('chromium'))('the demo class', () => {
 
     await viewOf(page, 'instructor').getByRole('button', { name: 'Pause' }).first().click()
     await viewOf(page, 'instructor').getByRole('button', { name: 'Resume' }).first().waitFor()
-    await followTour(page, 'Restart the tour')
-    await tourButton(page, 'Partition').waitFor()
+    await tourButton(page, 'Tell the story').waitFor()
+    await viewOf(page, 'instructor').getByRole('button', { name: 'Heal all' }).click()
+    await followTour(page, 'Return to the tour')
+    await page.getByRole('heading', { name: 'You were right to wait' }).waitFor()
   })
 
   test('is the only page that may be framed, and only by this site', async () => {

@@ -86,15 +86,18 @@ interface Visit {
   /** How long the visitor looks at each screen. */
   waitMs?: number
   partition?: object
+  /** Commands that the visitor sends on each screen of the round. */
+  commands?: readonly object[]
 }
 
 /** Plays the whole tour. Returns what it said, and what the recordings hold. */
-const visit = ({ kind, waitMs = 0, partition }: Visit) =>
+const visit = ({ kind, waitMs = 0, partition, commands = [] }: Visit) =>
   withTour(async (tour, keys) => {
     const { session, store, stories } = tour.demo
     const scenes: Partial<Record<Moment, string>> = {}
     const idleSeats: unknown[] = []
     const look = async (): Promise<void> => {
+      if (session.record.phase === 'round') for (const body of commands) await command(tour, keys, body)
       await watch(tour, waitMs)
       const { title, text } = sceneOf(tour.status)
       scenes[tour.status.moment] = `${title} ${text}`
@@ -107,6 +110,8 @@ const visit = ({ kind, waitMs = 0, partition }: Visit) =>
     await look()
     await jump(tour, 'card')
     await look()
+    tour.setVisitorPlaying(true)
+    await tour.advance()
     const self = structuredClone(session.round!.clusters[0]!.sim.self(0))
     const cards = situationsOf(mission, session.record.setup.level, self)
     const answers = answersTo(cards[0]!)
@@ -117,6 +122,7 @@ const visit = ({ kind, waitMs = 0, partition }: Visit) =>
     if (kind === null || waitMs === 0) await jump(tour, 'violation')
     await look()
     await jump(tour, 'story')
+    const openingFrame = tour.status.story?.frame
     await look()
     await jump(tour, 'replay')
     await look()
@@ -137,7 +143,7 @@ const visit = ({ kind, waitMs = 0, partition }: Visit) =>
     const batch = await stories.read({ classId: session.id, round: 1 }, session.record, 'first')
     const story = formatStoredStory(batch.stories[0]!, mission)
     const digests = rounds.map(({ recording }) => recording.entries.find(entry => entry.t === 'closed')!.digest)
-    return { status: tour.status, scenes, idleSeats, pressedAtMs, cards, harms, inputs, story, digests }
+    return { status: tour.status, scenes, idleSeats, pressedAtMs, cards, harms, inputs, story, openingFrame, digests }
   })
 
 const RETURNED = /^Your answer violated “Read your writes”\. .* you returned the old/
@@ -172,7 +178,8 @@ describe.each(VISITS)('the tour with the answer $kind and the partition $partiti
   test('describes the only card of the visitor', () => {
     const [, key, count] = /reads (\w+)\. You have (\d) replies/.exec(seen.cards[0]!.facts) ?? []
     expect(seen.cards).toHaveLength(1)
-    expect(seen.scenes.card).toContain(`wants to read ${key}. You have ${count} replies, and a quorum is 3.`)
+    expect(seen.scenes.card).toContain(`wants to read ${key}. A simulated student plays this node’s other cards.`)
+    expect(seen.scenes.card).toContain(`You have ${count} replies, and a quorum is 3.`)
   })
 
   test('judges the answer, and states the only violation with its values', () => {
@@ -190,12 +197,14 @@ describe.each(VISITS)('the tour with the answer $kind and the partition $partiti
     const { incident, steps } = seen.story
     expect(incident).toMatchObject({ id: seen.harms[0]!.id, node: expected.node, fault: { isPartition: true } })
     expect(steps.find(({ kind }) => kind === 'fault')?.sentence).toMatch(/^The partition/)
+    expect(steps[seen.openingFrame!]?.kind).toBe('harm')
     expect(steps[seen.status.story!.lastFrame]?.sentence).toMatch(`Had node ${expected.node} waited`)
     expect(seen.scenes.story).toContain(expected.node === 'A' ? 'of your mistake' : 'of your classmate’s mistake')
   })
 
   test('replays the cluster of that mistake', () => {
-    expect(seen.status.incident?.recordingId).toBe(seen.harms[0]!.recordingId)
+    const { recordingId, decision } = seen.harms[0]!
+    expect(seen.status.incident).toMatchObject({ recordingId, atMs: decision.atMs })
     expect(seen.scenes.replay).toContain(`what node ${expected.node} saw`)
   })
 
@@ -246,7 +255,23 @@ describe('the tour', () => {
       expect(sceneOf(tour.status)).toMatchObject({ title: expect.stringContaining('healed'), next: { to: 'restart' } })
     }))
 
-  test('is left by any other command, which takes effect', () =>
+  test.each([
+    { commands: [{ kind: 'pause' }], waitMs: 4_000 },
+    { commands: [{ kind: 'pause' }, { kind: 'resume' }, { kind: 'extend' }, { kind: 'blank', on: true }] },
+    { commands: [{ kind: 'speed', speed: 4 }], waitMs: 7_000 },
+  ])("reaches the visitor's mistake and its replay after $commands on each screen", { tags: 'slow' }, async sent => {
+    const { status, scenes } = await visit({ kind: 'reply-value', ...sent })
+    expect(status).toMatchObject({ isOnScript: true, moment: 'replay', incident: { isOwn: true } })
+    expect(scenes.violation).toMatch(RETURNED)
+  })
+
+  test('offers to return to a violation after a command that changes the round', () =>
+    withTour(async (tour, keys) => {
+      await command(tour, keys, { kind: 'heal-all', cluster: null })
+      expect([tour.status.moment, sceneOf(tour.status).next?.to]).toEqual(['violation', 'return'])
+    }, 'violation'))
+
+  test('is left by a command that changes the round, which takes effect', () =>
     withTour(async (tour, keys) => {
       await command(tour, keys, { ...PARTITION, params: { side: ['E'] } })
       await watch(tour, 500)
