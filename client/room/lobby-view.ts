@@ -41,6 +41,7 @@ export interface LobbyView {
   isUncounted?: boolean
   /** Whether the one student who is connected is the trial student. */
   isInTrial?: boolean
+  isTrialRound?: boolean
   /** Whether the class has met before, and has nothing in progress. */
   isBetweenLessons?: boolean
   isProjectorBlank?: boolean

@@ -9,7 +9,7 @@ import { groupBy } from '#shared/util/group-by.ts'
 import { nameInGame } from '#shared/classroom/students.ts'
 import type { ClassRecord, SeatedCluster } from '#shared/classroom/class-record.ts'
 import { STAND_IN_S_DEFAULT } from '#shared/classroom/limits.ts'
-import { isCounted } from '#shared/classroom/counted-rounds.ts'
+import { isCounted, isTrialRound } from '#shared/classroom/counted-rounds.ts'
 import { isPracticeRound, roundNumberOf } from '#shared/classroom/practice.ts'
 import { isPracticeNext } from '#shared/lesson/plans/cues.ts'
 import { isBetweenLessons } from '#shared/lesson/plans/ending.ts'
@@ -59,6 +59,7 @@ export function lobbyFields({
         ? isPracticeRound(record, record.round)
         : record.session !== undefined && isPracticeNext(record.session),
     isUncounted: !isCounted(record, roundNumberOf(record, record.round)),
+    isTrialRound: isTrialRound(record, roundNumberOf(record, record.round)),
     isBetweenLessons: isBetweenLessons(record),
     isProjectorBlank: record.isProjectorBlank === true,
     missionId: record.setup.missionId,

@@ -2,7 +2,7 @@ import { missions } from '#platform'
 import { withoutAnswers } from '#shared/analysis/stored-metrics.ts'
 import type { RoundMetrics } from '#shared/analysis/stored-metrics.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
-import { isCounted } from '#shared/classroom/counted-rounds.ts'
+import { isCounted, isTrialRound } from '#shared/classroom/counted-rounds.ts'
 import { isPracticeRound, roundNumberOf } from '#shared/classroom/practice.ts'
 import { countedSummariesOf } from '#shared/classroom/round-results.ts'
 import { lessonsOf } from '#shared/lesson/plans/ending.ts'
@@ -52,6 +52,7 @@ export function roundsFor(
       ...(simVersions === null ? {} : { simVersions }),
       ...(isOutdated && { isOutdated }),
       ...(record !== null && !isCounted(record, round) && { isUncounted: true }),
+      ...(record !== null && isTrialRound(record, round) && { isTrial: true }),
       clusters: [...clusters, { id: item.recordingId, name: header.cluster }],
     })
   }

@@ -172,6 +172,7 @@ export function startRound(
   const uncounted = isInTrial(record, connected) &&
     !isPracticeRound(record, round) && {
       uncountedRounds: [...(record.uncountedRounds ?? []), roundNumberOf(record, round)],
+      trialRounds: [...(record.trialRounds ?? []), roundNumberOf(record, round)],
     }
   return acceptChange(recordSeating({ ...rest, ...uncounted, phase: 'round', round, playing }, turns))
 }

@@ -118,6 +118,7 @@ export type ServerError =
   | { code: 'round-in-progress' }
   | { code: 'round-over' }
   | { code: 'round-not-finished'; round: number }
+  | { code: 'trial-round'; round: number }
   | { code: 'round-paused' }
   | { code: 'already-paused' }
   | { code: 'already-running' }

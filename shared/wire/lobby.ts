@@ -93,6 +93,8 @@ export const Lobby = schema(
     isUncounted: t.boolean(),
     /** Whether the one student who is connected is the trial student. */
     isInTrial: t.boolean(),
+    /** Whether only the trial student plays, or has played, in the round `roundNumber`. */
+    isTrialRound: t.boolean(),
     isBetweenLessons: t.boolean(),
     isProjectorBlank: t.boolean(),
     missionId: t.string(),

@@ -19,6 +19,8 @@ export interface PlayedRound {
   isOutdated?: true
   /** Set if an instructor has left the round out of the results. It then has no summary. */
   isUncounted?: true
+  /** Set if only the trial student played, so that the round can never count. */
+  isTrial?: true
   /** In Unix ms. Absent if an earlier version recorded the round. */
   startedAtMs?: number | undefined
   clusters: readonly { id: string; name: string }[]

@@ -3,6 +3,7 @@
 import { moveStudent, seatOf } from '#shared/classroom/seats.ts'
 import type { SeatLocation } from '#shared/classroom/seats.ts'
 import { removeStudents } from '#shared/classroom/students.ts'
+import { endTrialRound } from '#shared/classroom/counted-rounds.ts'
 import { findTrialStudent } from '#shared/classroom/trial-student.ts'
 import { acceptChange } from '#shared/classroom/class-record.ts'
 import type { ClassRecord, CommandOrigin } from '#shared/classroom/class-record.ts'
@@ -45,7 +46,7 @@ export async function endTrial(context: RosterContext, connectedId: string): Pro
   let before = context.record
   const { ok } = await context.recordStore.change(record => {
     before = record
-    return acceptChange(removeStudents(record, [id]))
+    return acceptChange(endTrialRound(removeStudents(record, [id])))
   })
   if (ok) await cleanUpRemoved(context, before, [id], 'trialEnded')
 }

@@ -1,5 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { firstLesson } from '#shared/lesson/plans/presets.ts'
+import { texts as betweenText } from '#text/between-rounds'
 import { texts as controlText } from '#text/lesson-controls'
 import { texts as lessonPlanText } from '#text/lesson-plans'
 import { texts as viewText } from '#text/instructor-view'
@@ -51,6 +52,22 @@ describe('a question that the instructor missed', { tags: 'slow' }, () => {
     await until('the round to resume', () => !instructor.lobby.paused)
     await view.waitForNone('.round-vote')
     expect(view.texts('.topbar button')).toContain(voteText.key)
+  })
+
+  test('does not exist for the trial student, whose round leads to the replay or the next round', async () => {
+    const { instructor, joinAsTrial, openView, endRound } = await openClass(site)
+    await joinAsTrial()
+    await startRound(instructor, 5, true, { mission: 'quorum-store', level: 'L2' })
+    const view = await openView()
+    await view.find('.stage-label')
+    await advanceUntilShown(site, view, '.fault-label', 'Partition')
+    expect(view.texts('.frame-prompt').join('')).toBe('')
+    expect(view.texts('.topbar button')).toContain(voteText.key)
+    await endRound()
+    await view.find('.frame-next', betweenText.playReplay)
+    expect(view.all('.count-round')).toEqual([])
+    await view.click('button', lessonPlanText.next.round)
+    await view.find('.frame-next', lessonPlanText.next.start)
   })
 
   test('is not offered again if it was skipped', async () => {

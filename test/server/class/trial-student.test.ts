@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest'
 import { fetchOwnWork } from '#client/api/own-work.ts'
-import { fetchHistory, fetchSeatings } from '#client/api/rounds.ts'
+import { fetchHistory, fetchSeatings, saveRoundCounted } from '#client/api/rounds.ts'
 import * as api from '#client/api/work.ts'
 import { ADMISSION_POLICIES } from '#shared/classroom/class-record.ts'
 import { ITEM, routeFetchTo, unwrap } from '../coursework/work-fixtures.ts'
@@ -80,6 +80,27 @@ describe('the trial student', () => {
     await server.restart()
     expect((await unwrap(fetchSeatings(access))).rounds).toEqual([])
     expect((await unwrap(fetchHistory(access))).rounds.map(({ summary }) => summary)).toEqual([undefined])
+  })
+
+  test('plays a round that cannot be counted, also after a student has joined the class', async () => {
+    const { instructor, access, join, joinAsTrial, endRound } = await openClass()
+    await joinAsTrial()
+    await startRound(instructor)
+    await endRound()
+    await join('Ana')
+    expect(await saveRoundCounted(access, 1, true)).toMatchObject({ reason: textOf({ code: 'trial-round', round: 1 }) })
+    expect((await unwrap(fetchHistory(access))).rounds).toMatchObject([{ isTrial: true }])
+  })
+
+  test('starts a round that can be counted if a student joins it', async () => {
+    const { instructor, access, join, joinAsTrial, endRound, seatedNames } = await openClass()
+    await joinAsTrial()
+    await startRound(instructor)
+    await join('Ana')
+    await expect.poll(seatedNames).toEqual(['Ana'])
+    await endRound()
+    await unwrap(saveRoundCounted(access, 1, true))
+    expect((await unwrap(fetchSeatings(access))).rounds).toHaveLength(1)
   })
 
   test("leaves no vote in the class's history", async () => {

@@ -7,6 +7,7 @@ import { shownAttackOf } from '#shared/lesson/plans/puzzle-step.ts'
 import { useLoaded } from '../../../components/hooks/use-loaded.ts'
 import type { StoryFrame } from '../../../model/result-slides.ts'
 import { texts } from '#text/between-rounds'
+import { texts as lessonPlanText } from '#text/lesson-plans'
 import { ClassLinkReminder } from '../class/share.tsx'
 import type { Prompt } from '../frame/frame.tsx'
 import { InstructorFrame, IsolatedPanels } from '../frame/frame.tsx'
@@ -20,7 +21,7 @@ import { currentResultPart, useNavigation } from '../lesson/navigation.ts'
 import { subscribeToTicks } from '../state/session.ts'
 import type { InstructorSession, SessionProps } from '../state/session.ts'
 import { BetweenRoundsDrawer } from './drawer.tsx'
-import { ClusterSummary, PageLink, ResultList } from './results.tsx'
+import { ClusterSummary, PageLink, playReplay, ResultList } from './results.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 import { tryOrReport } from '../../../boot/report-errors.ts'
 import './between-rounds.css'
@@ -35,6 +36,17 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
   // Loaded on demand, to keep the projector view, the cards and all missions out of the initial bundle.
   const preview = useLoaded(() => import('./preview.tsx'), [])
   const notes = useLoaded(() => import('./notes.tsx'), [])
+  // One person has nobody to vote with, so a single trial round leads to its replay.
+  const leadsToReplay =
+    lobby.isTrialRound === true &&
+    session.runningPlan.value === null &&
+    session.question.value === null &&
+    currentResultPart(lobby) === 'chart'
+  const replay = {
+    label: played === null ? lessonPlanText.next.wait : texts.playReplay,
+    run: () => playReplay(session),
+  }
+  const nextRound = { label: lessonPlanText.next.round, run: () => void session.command({ kind: 'brief' }) }
   return (
     <InstructorFrame
       {...props}
@@ -48,7 +60,8 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
       }
       advanced={<BetweenRoundsDrawer {...props} played={played} />}
       prompt={tryOrReport(() => currentPrompt(props, played?.frame, challenge)) ?? null}
-      action={next}
+      action={leadsToReplay ? replay : next}
+      otherAction={leadsToReplay ? nextRound : null}
       back={back}
       skipStep={skipStep}
     >
@@ -72,7 +85,7 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
               {lobby.isProjectorBlank === true ? texts.isBlanked : texts.onProjector}
             </p>
             <ErrorBoundary>
-              <PageLink {...props} played={played} selected={selected} />
+              {!leadsToReplay && <PageLink {...props} played={played} selected={selected} />}
             </ErrorBoundary>
           </header>
           <IsolatedPanels>
@@ -132,7 +145,7 @@ function currentPrompt(
   const planned = running === null ? '' : currentGuidance(running).talkingPoints
   if (planned !== '') return say(planned)
   const part = currentResultPart(lobby)
-  if (part === 'chart' && lobby.isInTrial) return { kind: 'note', text: texts.trialReplay }
+  if (part === 'chart' && lobby.isTrialRound) return { kind: 'note', text: texts.trialReplay }
   if (part !== null) return say(texts.say[part])
   return say(lobby.shown === undefined ? texts.say.briefing : texts.say.slide)
 }

@@ -9,7 +9,7 @@ import { InvariantStatusIcon, NewTabLink } from '../../../components/index.ts'
 import { pathTo } from '../../../navigation/paths.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import { texts } from '#text/between-rounds'
-import { replayFragment } from '../../../model/replay/address.ts'
+import { fragmentLeadingTo, replayFragment } from '../../../model/replay/address.ts'
 import { describeLoadState } from '../../../model/load-state.ts'
 import { CountRoundButton } from '../class/count-round.tsx'
 import { ClusterList } from '../frame/cluster-list.tsx'
@@ -44,7 +44,9 @@ export function ResultList(props: ResultListProps) {
       renderDetails={renderResult}
     >
       {!isLoaded && <p role="status">{describeLoadState(lobby.loadState || 'reading', lobby.simVersions)}</p>}
-      <CountRoundButton access={session.access} round={lobby.roundNumber} isCounted={!lobby.isUncounted} />
+      {!lobby.isTrialRound && (
+        <CountRoundButton access={session.access} round={lobby.roundNumber} isCounted={!lobby.isUncounted} />
+      )}
     </ClusterList>
   )
 }
@@ -113,4 +115,17 @@ function replayPath(session: InstructorSession, played: PlayedRound, selected: n
       ? story.incident
       : session.classView.value?.clusters[cluster]?.incidents[0]
   return `/replay/${id}${replayFragment({ decision: incident?.id })}`
+}
+
+/** Opens the replay in a new tab. It plays from shortly before the first violation, or else from the start. */
+export function playReplay(session: InstructorSession): void {
+  const classView = session.classView.peek()
+  const cluster = classView?.bestCluster() ?? 0
+  const id = recordingIdOf(session, cluster)
+  if (id === undefined) return
+  const { incidents = [], firstUnsafeMs = null } = classView?.clusters[cluster] ?? {}
+  // Only the best incidents are known here, and the first violation may belong to none of them.
+  const first = incidents.find(({ violation, decision }) => violation !== null && decision.atMs <= (firstUnsafeMs ?? 0))
+  const fragment = fragmentLeadingTo({ atMs: first?.decision.atMs ?? firstUnsafeMs ?? 0, node: first?.node ?? null })
+  window.open(pathTo(`/replay/${id}${fragment}`), '_blank', 'noreferrer')
 }

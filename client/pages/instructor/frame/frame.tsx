@@ -102,6 +102,8 @@ export interface BottomBarProps extends SessionProps {
   prompt: Prompt | null
   /** The page's only yellow button, which takes the step that is due. */
   action: NavAction
+  /** Another way to go on, beside the yellow button. */
+  otherAction?: NavAction | null
   back?: NavAction | null
   /** Leaves the current step of the lesson. */
   skipStep?: NavAction | null
@@ -117,6 +119,7 @@ function BottomBar({
   lobby,
   prompt,
   action,
+  otherAction,
   back = null,
   skipStep,
   skipVote,
@@ -150,6 +153,7 @@ function BottomBar({
           {skipVote.label}
         </Button>
       )}
+      {otherAction && <Button onClick={otherAction.run}>{otherAction.label}</Button>}
       <NextButton action={action} />
     </footer>
   )

@@ -71,7 +71,7 @@ export function PastLessons({ lessons, ...props }: ClassProps & { lessons: reado
 
 function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound }) {
   const [isOpen, setIsOpen] = useState(false)
-  const { round, stage, summary, isUncounted } = played
+  const { round, stage, summary, isUncounted, isTrial } = played
   const firstViolation = summary?.firstViolation
   const hasStories = summary !== undefined && firstViolation === undefined
   const [story] = useStoredStories(access, hasStories ? played.clusters[0]?.id : undefined, 'featured') ?? []
@@ -86,7 +86,7 @@ function RoundRow({ played, access, onChange }: ClassProps & { played: PastRound
         <b>{common.rounds.round({ n: round })}</b> <small>{stage && stageTexts.names[stage]}</small>
       </p>
       <Result {...played} />
-      <CountRoundButton access={access} round={round} isCounted={!isUncounted} onSaved={onChange} />
+      {!isTrial && <CountRoundButton access={access} round={round} isCounted={!isUncounted} onSaved={onChange} />}
       <NewTabLink
         class="button"
         href={pathTo(`/replay/${ranked[0]?.id}${fragment}`)}

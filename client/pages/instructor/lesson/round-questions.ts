@@ -1,5 +1,6 @@
 // Which of a mission's questions is due in a round, and which the instructor has missed. In a lesson only the question
-// that its plan calls for comes up. In a single round the question of every cue does.
+// that its plan calls for comes up. In a single round the question of every cue does, unless the trial student
+// plays it alone.
 //
 // The tab stores what became of each question, because the debrief needs that after a reload too. It cannot know what
 // was asked before it was opened, so it calls no earlier question missed.
@@ -66,6 +67,7 @@ function reachedQuestions({ session, lobby }: SessionProps): ReachedQuestion[] {
   const { cue, cueAges, questionAgeMs } = currentRunbookState(session, lobby)
   const running = session.runningPlan.value
   const mission = session.round.value?.mission
+  if (running === null && lobby.isTrialRound === true) return []
   if (running === null)
     return cueAges.flatMap(({ cue: { question: text }, ageMs, isCurrent }) => (text ? { text, ageMs, isCurrent } : []))
   const text = mission && hasPausedVote(running) ? pausedVoteOf(mission)?.question : undefined

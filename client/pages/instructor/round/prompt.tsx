@@ -56,7 +56,8 @@ function choosePrompt({ session, lobby }: SessionProps): RoundPrompt {
   const { cueAges } = currentRunbookState(session, lobby)
   const cue = cueAges.find(({ isCurrent, ageMs }) => isCurrent && ageMs <= CUE_AGE_MS_MAX)?.cue
   const planned = running === null ? '' : currentGuidance(running).talkingPoints
-  if (planned !== '' || cue === undefined)
+  // A mission's cues address a class.
+  if (planned !== '' || cue === undefined || lobby.isTrialRound === true)
     return { prompt: { kind: 'say', text: firstSentence(planned) }, action: pause }
   return { prompt: { kind: 'note', text: firstSentence(cue.text) }, action: pause }
 }
