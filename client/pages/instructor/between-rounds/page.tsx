@@ -36,7 +36,7 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
   // Loaded on demand, to keep the projector view, the cards and all missions out of the initial bundle.
   const preview = useLoaded(() => import('./preview.tsx'), [])
   const notes = useLoaded(() => import('./notes.tsx'), [])
-  // One person has nobody to vote with, so a single trial round leads to its replay.
+  // One person has nobody to vote with, so a single trial round leads to its replay instead of a story.
   const leadsToReplay =
     lobby.isTrialRound === true &&
     session.runningPlan.value === null &&
@@ -91,7 +91,7 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
           <IsolatedPanels>
             {preview === null ? <div class="preview" /> : <preview.ProjectorPreview session={session} />}
             {notes && <notes.ReadAloud lobby={lobby} played={played} challenge={challenge} />}
-            {preview && played && <preview.StoryPreview {...props} played={played} />}
+            {preview && played && !leadsToReplay && <preview.StoryPreview {...props} played={played} />}
           </IsolatedPanels>
         </section>
         <section class="frame-panel notes" key={lobby.shown?.sinceMs} aria-label={texts.notes} tabIndex={0}>
@@ -102,7 +102,12 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
           )}
           {notes && (
             <ErrorBoundary>
-              <notes.Notes {...props} played={played} challenge={challenge} skip={skip} />
+              <notes.Notes
+                {...props}
+                played={played && leadsToReplay ? { ...played, previewed: undefined } : played}
+                challenge={challenge}
+                skip={skip}
+              />
             </ErrorBoundary>
           )}
         </section>
