@@ -124,7 +124,7 @@ describe('class questions', () => {
       tally: [{ count: 0 }, { count: 1, confidence: 50 }],
     })
     await joinAt(server.url, opened.code, { role: 'student', name: 'Cyd' })
-    await server.clock.advanceUntil('one more to be waited for', () => lastQuestion(instructor)?.participantCount === 3)
+    await until('one more to be waited for', () => lastQuestion(instructor)?.participantCount === 3)
     await expectOk(instructor.command({ kind: 'close-question' }))
     await until('the tally everywhere', () => students.every(page => lastQuestion(page)?.tally?.[1]?.count === 1))
     await expectOk(instructor.command({ kind: 'brief' }))
