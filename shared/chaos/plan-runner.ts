@@ -34,6 +34,8 @@ export interface PlanContext {
   botOnlyNodes?: number | undefined
   /** Returns whether the cluster has reached a milestone of its start position. If absent, none is reached. */
   hasReached?: (milestone: string) => boolean
+  /** The ids of the faults that the instructor has started or extended. */
+  manualIds?: ReadonlySet<string>
 }
 
 /** Returns a step's explicit id, or one derived from its index in the plan. */
@@ -96,6 +98,28 @@ interface PendingStep {
   step: PlanStep
   id: string
   dueMs: SimMs
+  /** Set once the step has had to wait for the instructor's partition. From then on it is polled. */
+  deferredToMs?: SimMs
+}
+
+/** The time for which a cluster stays connected before a partition that had to wait. */
+export const DEFERRAL_MS = 20_000
+
+const isPolled = ({ step, deferredToMs }: PendingStep): boolean => step.when !== undefined || deferredToMs !== undefined
+
+/**
+ * Returns whether a due step has to wait, and notes until when. A planned partition waits for the instructor's, because
+ * both together would split the cluster in a way that neither intends. After that it waits for any, such as one in
+ * `starting`, so that those that have piled up come one at a time.
+ */
+function defer(pending: PendingStep, { world, manualIds }: PlanContext, starting: readonly PlanInput[]): boolean {
+  const { step } = pending
+  if (step.do !== 'fault' || step.type !== 'partition') return false
+  const isObstacle = ({ id, type }: { id: string; type: string }): boolean =>
+    type === 'partition' && (pending.deferredToMs !== undefined || manualIds?.has(id) === true)
+  if (world.faults.some(isObstacle) || starting.some(input => input.kind === 'fault' && isObstacle(input)))
+    pending.deferredToMs = world.nowMs + DEFERRAL_MS
+  return world.nowMs < (pending.deferredToMs ?? 0)
 }
 
 /** The name, start time and seed of a running plan. */
@@ -154,12 +178,12 @@ export class RunningPlan {
 
   /** Returns the time of the next unconditional step, or null if there is none. */
   nextStepMs(): SimMs | null {
-    return this.#pending.find(({ step }) => step.when === undefined)?.dueMs ?? null
+    return this.#pending.find(pending => !isPolled(pending))?.dueMs ?? null
   }
 
-  /** Returns the time of the next poll, or null if no pending step has a condition. */
+  /** Returns the time of the next poll, or null if no pending step waits for anything but its time. */
   #nextPollMs(): SimMs | null {
-    return this.#pending.some(({ step }) => step.when !== undefined) ? this.#pollAtMs : null
+    return this.#pending.some(isPolled) ? this.#pollAtMs : null
   }
 
   /** Removes the steps that are due and whose conditions hold, and returns their inputs. */
@@ -172,6 +196,7 @@ export class RunningPlan {
       const { step, id, dueMs } = pending
       const { when = null } = step
       if (dueMs > nowMs) break
+      if (defer(pending, context, inputs)) continue
       if (when !== null && (!isPollDue || !this.#holds(when, context) || this.#awaitsTurn(pending, context))) continue
       this.#markStarted(pending, nowMs)
       inputs.push(

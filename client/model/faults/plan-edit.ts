@@ -37,7 +37,15 @@ const qualifyId = ({ name }: PendingStep['plan'], id: string): string => (name =
 const startedByStep = (fault: ObservedFault, id: string, plan: PendingStep['plan']): boolean =>
   fault.startedMs >= plan.fromMs && fault.id === qualifyId(plan, id)
 
-/** Returns the next steps that have not started, in time order. A step with a condition remains until it starts. */
+const wasPartitionedAt = (faults: readonly ObservedFault[], atMs: SimMs): boolean =>
+  faults.some(
+    ({ type, startedMs, endedMs }) => type === 'partition' && startedMs <= atMs && atMs < (endedMs ?? Infinity),
+  )
+
+/**
+ * Returns the next steps that have not started, in time order. A step with a condition remains until it starts, and so
+ * does a partition that had to wait for the instructor's.
+ */
 export function pendingSteps(
   startedPlans: readonly ActivePlan[],
   faults: readonly ObservedFault[],
@@ -49,14 +57,16 @@ export function pendingSteps(
       plan.steps.flatMap((step, index): PendingStep[] => {
         const id = stepId(step, index)
         const atMs = plan.fromMs + step.atMs
-        const hasCondition = step.when !== undefined
+        const mayWait =
+          step.when !== undefined ||
+          (step.do === 'fault' && step.type === 'partition' && wasPartitionedAt(faults, atMs))
         // A halt creates no fault. It has run once no fault that started before it is still active.
         const hasRun =
           step.do === 'fault'
             ? faults.some(fault => startedByStep(fault, id, plan))
             : atMs <= nowMs && faults.every(fault => fault.endedMs !== null || fault.startedMs > atMs)
         const key = `${plan.name} ${plan.fromMs} ${id} ${atMs}`
-        return hasRun || atMs >= endMs || (atMs <= nowMs && !hasCondition) ? [] : [{ key, step, id, atMs, plan }]
+        return hasRun || atMs >= endMs || (atMs <= nowMs && !mayWait) ? [] : [{ key, step, id, atMs, plan }]
       }),
     )
     .toSorted((a, b) => a.atMs - b.atMs)

@@ -71,7 +71,7 @@ export class PlannedInputs {
 
   /** Evaluates the plans and marks the resulting inputs as due. */
   evaluate(context: PlanContext): void {
-    this.#due.push(...this.#plans.flatMap(plan => plan.poll(context)))
+    this.#due.push(...this.#plans.flatMap(plan => plan.poll({ ...context, manualIds: this.#manualIds })))
   }
 
   /** Returns whether an input is due. */

@@ -66,6 +66,16 @@ describe('injecting faults', () => {
     await advanceUntilShown(site, view, `[aria-label="${viewText.safety.earlierFaults}"]`, ' dropped.')
   })
 
+  test('says that a planned partition waits for the held one, also once it is overdue', async () => {
+    const { view, command } = await openPausedRound(site)
+    await view.select(viewText.faults.networkLasts, viewText.faults.untilHealed)
+    await view.user.click(await view.find('.quick-fault', partition.title))
+    await view.find('.fault-label')
+    await command({ kind: 'run-plan', cluster: 0, plan: makePlan([partitionStep(2_000)]) }, { kind: 'resume' })
+    await advanceUntilShown(site, view, '.stage-clock', '0:10')
+    await view.find('.next-fault', viewText.faults.afterThisOne)
+  })
+
   test('says that a button will extend its running fault, and counts down to the new end', async () => {
     const { view } = await openPausedRound(site)
     await view.user.click(await view.find('.quick-fault', partition.title))

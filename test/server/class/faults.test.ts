@@ -1,4 +1,5 @@
 import { describe, expect, onTestFinished, test } from 'vitest'
+import { DEFERRAL_MS, POLL_INTERVAL_MS } from '#shared/chaos/plan-runner.ts'
 import { createTargetContext, resolveSelectors } from '#shared/chaos/selectors.ts'
 import { CLUSTERS_MAX } from '#shared/classroom/limits.ts'
 import { crash } from '#shared/faults/node/crash.ts'
@@ -151,6 +152,28 @@ describe('repeating a fault', () => {
     expect(active().map(durationsOf)).toEqual([[30_000, 30_000]])
   })
 })
+
+test.each([false, true])(
+  "planned partitions wait for the instructor's, and for each other (restart: %s)",
+  async restarts => {
+    const server = await startHeldServer()
+    const { opened, instructor } = await createTestClass(server.url, 3)
+    const plan = makePlan([20_000, 30_000].map(atMs => partitionStep(atMs, { durationMs: 5_000 })))
+    await expectOk(instructor.command({ kind: 'plan', plan }))
+    await startRound(instructor, 3, true)
+    await server.apply(instructor.command({ ...PARTITION, durationMs: 50_000 }))
+    await server.clock.advance(10_000)
+    await expectOk(instructor.command({ kind: 'pause' }))
+    if (restarts) await server.restart()
+    const page = await joinAt(server.url, opened.code, { role: 'instructor', secret: opened.secret })
+    await page.first('instructorView')
+    await expectOk(page.command({ kind: 'resume' }))
+    await server.clock.advanceUntil('both planned partitions', () => startedFaults(page)[2])
+    const started = startedFaults(page)
+    const gapsMs = started.slice(1).map(({ atMs }, index) => atMs - started[index]!.endsAtMs!)
+    for (const gapMs of gapsMs) expect(Math.abs(gapMs - DEFERRAL_MS)).toBeLessThanOrEqual(POLL_INTERVAL_MS)
+  },
+)
 
 describe('healing', () => {
   test("all faults keeps the plan's adversary and its later faults", async () => {

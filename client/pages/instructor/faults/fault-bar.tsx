@@ -83,7 +83,8 @@ interface FaultBarProps extends ClusterProps {
 export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: FaultBarProps) {
   subscribeToClusters(session)
   const count = lobby.clusters.length
-  const isHealthy = runningFaultsOfTarget(session, cluster).every(isPlannedAdversary)
+  const running = runningFaultsOfTarget(session, cluster)
+  const idleReason = running.length === 0 ? texts.nothingToHeal : texts.onlyAdversary
   return (
     <section class="fault-bar" aria-label={texts.head}>
       <div class="fault-bar-head">
@@ -119,7 +120,7 @@ export function FaultBar({ session, lobby, cluster, isExpanded, onToggle }: Faul
         ))}
         <div class="fault-bar-side">
           <Button
-            disabledReason={isHealthy ? texts.nothingToHeal : null}
+            disabledReason={running.every(isPlannedAdversary) ? idleReason : null}
             onClick={() => void healAll(session, cluster)}
           >
             {texts.healAll}
@@ -145,16 +146,13 @@ function NextPresetFault({ session, lobby, cluster }: ClusterProps) {
   if (next?.step.do !== 'fault') return null
   const remainingMs = next.atMs - cluster.clock.at(classTimeMs())
   const { type, when } = next.step
-  const timing =
-    when !== undefined && remainingMs <= 0
-      ? describeCondition(when)
-      : texts.inTime({ clock: formatDuration(remainingMs / lobby.speed) })
-  // Two partitions can leave no side with a quorum.
-  const isSecondPartition =
+  const awaitsPartition =
     type === 'partition' &&
     runningFaultsOf(cluster).some(other => other.type === type && (other.endsAtMs ?? Infinity) > next.atMs)
-  const fault = isSecondPartition ? texts.secondPartition : faultTitle(type).toLowerCase()
-  return <p class="next-fault">{texts.nextPreset({ fault, timing })}</p>
+  const whenDue = when === undefined ? texts.shortly : describeCondition(when)
+  const countdown = remainingMs > 0 ? texts.inTime({ clock: formatDuration(remainingMs / lobby.speed) }) : whenDue
+  const timing = awaitsPartition ? texts.afterThisOne : countdown
+  return <p class="next-fault">{texts.nextPreset({ fault: faultTitle(type).toLowerCase(), timing })}</p>
 }
 
 interface MoreFaultsProps {
