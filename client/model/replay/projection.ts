@@ -2,7 +2,8 @@
 // recording once, and then its address and playback state. Nothing passes through the server, so a round of an earlier
 // lesson or a file works too, and no student receives the recording's id.
 
-import { signal } from '@preact/signals'
+import { computed, signal } from '@preact/signals'
+import type { ReadonlySignal } from '@preact/signals'
 import type { Story } from '#shared/review/story/story.ts'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { openTabChannel } from '../../navigation/tab-channel.ts'
@@ -119,4 +120,14 @@ export class ProjectionFollower {
     else if (message.kind === 'move') this.followed.value = { ...followed, position: message.position }
     else if (message.kind === 'stop') this.followed.value = null
   }
+}
+
+/** Returns whether a projector view follows a replay, as far as this tab has heard since the call. */
+export function watchProjection(): ReadonlySignal<boolean> {
+  const followedId = signal<number | null>(null)
+  openTabChannel<ProjectionMessage>(CHANNEL, ({ kind, replayId }) => {
+    if (kind === 'following') followedId.value = replayId
+    if (kind === 'stop' && replayId === followedId.peek()) followedId.value = null
+  })
+  return computed(() => followedId.value !== null)
 }

@@ -24,7 +24,10 @@ import { BetweenRoundsDrawer } from './drawer.tsx'
 import { ClusterSummary, PageLink, playReplay, ResultList } from './results.tsx'
 import { ErrorBoundary } from '../../../components/error-boundary.tsx'
 import { tryOrReport } from '../../../boot/report-errors.ts'
+import { watchProjection } from '../../../model/replay/projection.ts'
 import './between-rounds.css'
+
+const isReplayProjected = watchProjection()
 
 export function BetweenRoundsPage({ session, lobby }: SessionProps) {
   const props = { session, lobby }
@@ -82,7 +85,11 @@ export function BetweenRoundsPage({ session, lobby }: SessionProps) {
         <section class="on-projector" aria-label={texts.onProjector}>
           <header>
             <p class="frame-label" role="status">
-              {lobby.isProjectorBlank === true ? texts.isBlanked : texts.onProjector}
+              {lobby.isProjectorBlank === true
+                ? texts.isBlanked
+                : isReplayProjected.value
+                  ? texts.afterReplay
+                  : texts.onProjector}
             </p>
             <ErrorBoundary>
               {!leadsToReplay && <PageLink {...props} played={played} selected={selected} />}

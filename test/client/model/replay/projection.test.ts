@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, describe, expect, test, vi } from 'vitest'
-import { Projection, ProjectionFollower } from '#client/model/replay/projection.ts'
+import { Projection, ProjectionFollower, watchProjection } from '#client/model/replay/projection.ts'
 
 const recording = { text: 'a recording', id: null, info: null, featured: null }
 const at = (fragment: string) => ({ fragment, isPlaying: false, speed: 1 })
@@ -57,6 +57,16 @@ describe('a projection', () => {
       vi.runAllTimers()
       expect([projection.state.value, follower.followed.value]).toEqual(['off', null])
     }
+  })
+
+  test('is known to a third tab for as long as a projector view follows it', () => {
+    const isProjected = watchProjection()
+    const follower = new ProjectionFollower()
+    project()
+    expect(isProjected.value).toBe(true)
+    follower.leave()
+    vi.runAllTimers()
+    expect(isProjected.value).toBe(false)
   })
 
   test('ends when another replay takes the projector', () => {
