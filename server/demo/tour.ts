@@ -5,6 +5,7 @@
 // from one seed, so the visitor's choices alone decide what happens, and not the time that they take.
 
 import { isDeepStrictEqual, nextTurn } from '#platform'
+import { TESTED_MS_MIN } from '#shared/analysis/round-result.ts'
 import { seatOf } from '#shared/classroom/seats.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Seed, SimMs } from '#shared/sim/model/types.ts'
@@ -346,6 +347,8 @@ export class Tour {
   /** Ends the round, and projects the harm in its story. Only one mistake has done harm, so the story is about that. */
   async #startStory(): Promise<void> {
     const { session, stories } = this.demo
+    // A shorter round would count as untested.
+    await this.#runUntil(() => this.#visitorPlace.cluster.nowMs >= TESTED_MS_MIN)
     await this.demo.command({ kind: 'end' })
     await this.#runUntil(() => session.record.phase === 'debrief')
     while (session.rounds.isClosing) await nextTurn()

@@ -28,7 +28,7 @@ import { studentScoreOf, wasAway } from './student-score.ts'
 import { watchReplayInSteps } from './watch-replay.ts'
 
 /** In most missions the first request already exercises an invariant, long before a fault makes a decision hard. */
-const TESTED_MS_MIN = 60_000
+export const TESTED_MS_MIN = 60_000
 
 /** What a result is computed from. */
 interface ResultInputs {

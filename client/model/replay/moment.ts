@@ -63,6 +63,21 @@ function subjectOfCard({ mission, evaluation, moments }: ReplayRound, screen: No
   return fact === undefined ? null : subjectOf(mission, evaluation.trace, fact, null, answer?.request)
 }
 
+/** Returns the subject of the newest message in the inbox of a screen without a card, which is what its board shows. */
+function subjectOfInbox({ mission, evaluation }: ReplayRound, screen: NodeScreen | null): string | null {
+  const message = screen?.situation === null ? screen.self.inbox.at(-1) : undefined
+  if (screen === null || message === undefined || evaluation === null) return null
+  const { trace } = evaluation
+  const delivery = trace.facts.findLast(
+    fact =>
+      fact.kind === 'delivered' &&
+      fact.atMs <= screen.atMs &&
+      fact.node === screen.self.id &&
+      fact.inboxNumber === message.n,
+  )
+  return delivery === undefined ? null : subjectOf(mission, trace, delivery)
+}
+
 function atInstant({ round, lists }: Source, node: NodeId, atMs: SimMs): ShownMoment {
   const screen = round.moments?.screenAt(node, atMs) ?? null
   const fault = round.observer.faultsAt(atMs).findLast(isListedFault)
@@ -75,7 +90,7 @@ function atInstant({ round, lists }: Source, node: NodeId, atMs: SimMs): ShownMo
     decision: null,
     options: null,
     incident: null,
-    subject: subjectOfCard(round, screen),
+    subject: subjectOfCard(round, screen) ?? subjectOfInbox(round, screen),
   }
 }
 

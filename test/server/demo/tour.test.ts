@@ -178,8 +178,8 @@ describe.each(VISITS)('the tour with the answer $kind and the partition $partiti
   test('describes the only card of the visitor', () => {
     const [, key, count] = /reads (\w+)\. You have (\d) replies/.exec(seen.cards[0]!.facts) ?? []
     expect(seen.cards).toHaveLength(1)
-    expect(seen.scenes.card).toContain(`wants to read ${key}. A simulated student plays this node’s other cards.`)
-    expect(seen.scenes.card).toContain(`You have ${count} replies, and a quorum is 3.`)
+    expect(seen.scenes.card).toContain(`wants to read ${key}.`)
+    expect(seen.scenes.card).toContain(`You have ${count} replies, counting your own, and a quorum is 3.`)
   })
 
   test('judges the answer, and states the only violation with its values', () => {
