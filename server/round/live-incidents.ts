@@ -11,6 +11,8 @@ import type { Cluster } from './cluster/cluster.ts'
 
 /** The simulated time between two searches of a running cluster, unless a new kind of harm appears. */
 export const SEARCH_INTERVAL_MS = 5_000
+/** The same after a further violation or complaint, which the instructor view already counts. */
+const SEARCH_INTERVAL_AFTER_HARM_MS = 1_000
 /** The same for a cluster of a large class whose incidents no instructor view is showing. */
 const BACKGROUND_SEARCH_INTERVAL_MS = 60_000
 
@@ -24,6 +26,7 @@ export class LiveIncidents {
   /** The violated invariants and the codes of the complaints among the first `#factCount` facts. */
   readonly #harms = new Set<string>()
   #factCount = 0
+  #hasUnsearchedHarm = false
   #searched = { atMs: 0, harmCount: 0, ended: false }
 
   constructor(cluster: Cluster, share: LoopShare, onSearched: () => void) {
@@ -38,14 +41,17 @@ export class LiveIncidents {
     for (const fact of facts.slice(this.#factCount)) {
       if (fact.kind === 'violated') this.#harms.add(fact.invariant)
       if (fact.kind === 'complained') this.#harms.add(fact.complaint.code)
+      this.#hasUnsearchedHarm ||= fact.kind === 'violated' || fact.kind === 'complained'
     }
     this.#factCount = facts.length
     const harmCount = this.#harms.size
     const last = this.#searched
-    const intervalMs = isInBackground ? BACKGROUND_SEARCH_INTERVAL_MS : SEARCH_INTERVAL_MS
+    const shownIntervalMs = this.#hasUnsearchedHarm ? SEARCH_INTERVAL_AFTER_HARM_MS : SEARCH_INTERVAL_MS
+    const intervalMs = isInBackground ? BACKGROUND_SEARCH_INTERVAL_MS : shownIntervalMs
     const isStale = nowMs > last.atMs + (pace.running ? intervalMs : 0) || ended !== last.ended
     if (this.isSearching || harmCount === 0 || (harmCount === last.harmCount && !isStale)) return
     this.#searched = { atMs: nowMs, harmCount, ended }
+    this.#hasUnsearchedHarm = false
     this.isSearching = true
     runSteps(this.#share, this.#search())
   }

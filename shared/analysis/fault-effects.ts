@@ -20,7 +20,7 @@ export type ExposedCounts = { readonly [start: FactNo]: number }
 /** Much harm shows only after a fault has ended, such as the conflicting writes of a partition's two sides. */
 export const AFTERMATH_MS = 30_000
 
-interface Tally extends Omit<FaultCounts, 'requests'> {
+interface Tally extends Omit<FaultCounts, 'requests' | 'waiting'> {
   start: FactOf<'fault-started'>
   endedMs: SimMs | null
   availability: AvailabilityState
@@ -89,20 +89,16 @@ export class FaultEffects {
   /** Returns the counts of the fault that began with fact number `start`, and throws if none did. */
   countsOf(start: FactNo): FaultCounts {
     const tally = this.#tallies.get(start) ?? fail(`fact ${start} starts no fault`)
-    const { dropped, delayed, duplicated, violations, complaints, isFollowedByHarm, availability } = tally
-    return {
-      dropped,
-      delayed,
-      duplicated,
-      violations,
-      complaints,
-      isFollowedByHarm,
-      requests: availabilityOf(availability),
-    }
+    const { dropped, delayed, duplicated, violations, complaints, later, availability } = tally
+    const requests = availabilityOf(availability)
+    const waiting = Object.keys(availability.waitingSinceMs).length - (requests.overdue ?? 0)
+    return { dropped, delayed, duplicated, requests, waiting, violations, complaints, later: { ...later } }
   }
 
   #onStarted(start: FactOf<'fault-started'>): void {
-    const waitingSinceMs = { ...this.#availability.waitingSinceMs }
+    // The time that a client has already waited did not pass during this fault.
+    const open = Object.keys(this.#availability.waitingSinceMs)
+    const waitingSinceMs = Object.fromEntries(open.map(request => [request, start.atMs]))
     const tally: Tally = {
       start,
       endedMs: null,
@@ -111,7 +107,7 @@ export class FaultEffects {
       duplicated: 0,
       violations: 0,
       complaints: 0,
-      isFollowedByHarm: false,
+      later: { violations: 0, complaints: 0 },
       availability: { served: 0, ended: 0, waitingSinceMs, nowMs: start.atMs },
       answered: new Set(),
     }
@@ -164,8 +160,10 @@ export class FaultEffects {
   }
 
   #onHarm({ kind, atMs }: Fact): void {
-    for (const tally of this.#running) tally[kind === 'violated' ? 'violations' : 'complaints']++
-    for (const tally of this.#tallies.values())
-      if (atMs <= (tally.endedMs ?? Infinity) + AFTERMATH_MS) tally.isFollowedByHarm = true
+    const field = kind === 'violated' ? 'violations' : 'complaints'
+    for (const tally of new Set(this.#tallies.values())) {
+      if (tally.endedMs === null) tally[field]++
+      else if (atMs <= tally.endedMs + AFTERMATH_MS) tally.later[field]++
+    }
   }
 }

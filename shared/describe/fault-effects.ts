@@ -12,26 +12,27 @@ export interface FaultEffectText {
 }
 
 interface Circumstances {
-  /** The number of incidents that the fault exposed, or null if they cannot be traced. */
-  exposed: number | null
-  /** Whether a harm could still count for it, because it is running or has only just ended. */
-  isOpen: boolean
+  /** The number of incidents that the fault exposed. */
+  exposed: number
+  /** In its `aftermath`, a fault has ended so recently that a harm could still count for it. */
+  phase: 'running' | 'aftermath' | 'over'
   /** Whether it acts on nodes or their clocks, and so tests the protocol even if it touches no message. */
   actsOnNodes: boolean
 }
 
 function describeOutcome(counts: FaultCounts, circumstances: Circumstances): FaultEffectText['outcome'] {
-  const { dropped, delayed, duplicated, violations, complaints, isFollowedByHarm, requests } = counts
-  const { exposed, isOpen, actsOnNodes } = circumstances
-  if (exposed !== null && exposed > 0) return { kind: 'exposed', text: texts.exposed({ count: exposed }) }
-  if (violations > 0)
-    return { kind: 'meanwhile', text: texts.violations({ count: violations, isTraced: exposed !== null }) }
+  const { dropped, delayed, duplicated, violations, complaints, later, requests } = counts
+  const { exposed, phase, actsOnNodes } = circumstances
+  if (exposed > 0) return { kind: 'exposed', text: texts.exposed({ count: exposed }) }
+  if (violations > 0) return { kind: 'meanwhile', text: texts.violations({ count: violations }) }
   const isTested = actsOnNodes || dropped + delayed + duplicated > 0
   if (!isTested) return null
+  if (later.violations > 0) return { kind: 'meanwhile', text: texts.violationsLater({ count: later.violations }) }
   // A protocol that served few of its clients has stayed safe, but has not kept working.
   const hasKeptServing = 2 * requests.served > requestCountOf(requests)
-  if (isFollowedByHarm || !hasKeptServing) return { kind: 'meanwhile', text: texts.noViolation({ complaints }) }
-  return { kind: 'withstood', text: texts.withstood({ isOpen }) }
+  if (complaints + later.complaints > 0 || !hasKeptServing)
+    return { kind: 'meanwhile', text: texts.noViolation({ complaints }) }
+  return { kind: 'withstood', text: texts.withstood({ isOpen: phase !== 'over' }) }
 }
 
 /** Describes what a fault did, and whether the protocol withstood it. */
@@ -44,5 +45,7 @@ export function describeFaultEffect(counts: FaultCounts, circumstances: Circumst
   const all = requestCountOf(counts.requests)
   const unserved = all - counts.requests.served
   const requests = all === 0 ? [] : [unserved === 0 ? texts.served({ all }) : texts.unserved({ unserved, all })]
+  if (counts.waiting > 0)
+    requests.push(texts.waiting({ count: counts.waiting, isRunning: circumstances.phase === 'running' }))
   return { counts: [...messages, ...requests].join(' '), outcome: describeOutcome(counts, circumstances) }
 }

@@ -39,8 +39,8 @@ export interface ReplayRound {
   evaluation: ResultWatcher | null
   moments: RoundMoments | null
   faultEffects: FaultEffects
-  /** Null for a round from stored facts. */
-  exposed: ExposedCounts | null
+  /** Empty for a round from stored facts. */
+  exposed: ExposedCounts
   endMs: SimMs
 }
 
@@ -68,7 +68,7 @@ export function* buildReplayRound(replayed: ReplayResult): Generator<void, Repla
   }
   const results = replayed.fromCache ? null : yield* computeResultInSteps(replayed.recording, mission, replayed.endMs)
   const exposed =
-    results && (yield* results.incidents.countExposedInSteps(outline => isListedIncident(replayed, outline)))
+    results === null ? {} : yield* results.incidents.countExposedInSteps(outline => isListedIncident(replayed, outline))
   return {
     replayed,
     faultEffects,

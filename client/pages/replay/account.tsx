@@ -42,8 +42,8 @@ export const describeEffectOf = (
   { fact, nodes }: ObservedFault,
 ): FaultEffectText =>
   describeFaultEffect(faultEffects.countsOf(fact), {
-    exposed: exposed && (exposed[fact] ?? 0),
-    isOpen: false,
+    exposed: exposed[fact] ?? 0,
+    phase: 'over',
     actsOnNodes: nodes.length > 0,
   })
 

@@ -88,7 +88,7 @@ export function describeRow(navigator: ReplayNavigator, row: Row): RowText {
       return {
         tone: 'fault',
         title: toStageFault(row.fault, replayed.recording.header.nodes).label,
-        note: texts.until(row),
+        note: row.fault.endedMs === null ? texts.untilEnd : texts.until(row),
         effect: describeEffectOf(navigator.round, row.fault),
       }
     case 'period':

@@ -144,8 +144,10 @@ export interface FaultCounts {
   duplicated: number
   /** The requests that ended, or whose clients had waited too long. */
   requests: Availability
+  /** The other requests that were open at the end. */
+  waiting: number
   violations: number
   complaints: number
-  /** Whether a violation or a client's complaint came meanwhile, or soon after the end. */
-  isFollowedByHarm: boolean
+  /** The same soon after the end. */
+  later: { violations: number; complaints: number }
 }

@@ -30,9 +30,10 @@ function countInRecording(recording: Recording) {
   return trace.faults.map(fault => {
     const end = trace.facts.find(({ kind, because }) => kind === 'fault-ended' && because[0] === fault.start.n)!
     const meanwhile = trace.facts.slice(fault.start.n, end.n)
-    const overdue = [...trace.requests.values()].filter(
-      request => (request.end?.n ?? Infinity) > end.n && end.atMs - request.start.atMs > OVERDUE_AFTER_MS,
+    const open = [...trace.requests.values()].filter(
+      ({ start, end: last }) => start.n < end.n && (last?.n ?? Infinity) > end.n,
     )
+    const overdue = open.filter(({ start }) => end.atMs - Math.max(start.atMs, fault.start.atMs) > OVERDUE_AFTER_MS)
     const requests = [
       ...overdue,
       ...meanwhile.filter(({ kind }) => ['replied', 'expired', 'unreachable'].includes(kind)),
@@ -50,6 +51,7 @@ function countInRecording(recording: Recording) {
         delayed: hit('delayed'),
         unserved: requests.length - served.length,
         requests: requests.length,
+        waiting: open.length - overdue.length,
         exposed: harmful.filter(incident => incident.fault?.start?.n === fault.start.n).length,
       },
     }
@@ -65,6 +67,7 @@ async function readCounts(items: Locator) {
       delayed: read(/(\d+) messages? delayed/),
       unserved: read(/(\d+) of \d+ requests? unserved/),
       requests: read(/(\d+) requests? (?:un)?served/),
+      waiting: read(/(\d+) clients? left waiting/),
       exposed: read(/exposed (\d+) incident/),
     }
   })

@@ -119,10 +119,16 @@ describe('a fault among hand-written facts', () => {
     return effects.countsOf(start)
   }
 
-  test('counts a client that is still waiting after a minute as unserved', () => {
+  test('counts a client that is still waiting after a minute as unserved, and a later one as waiting', () => {
     expect(ended.atMs).toBeGreaterThan(OVERDUE_AFTER_MS)
-    const { requests } = countsAfter({ kind: 'requested', atMs: 0, request: 'r' }, started, ended)
-    expect(requests).toEqual({ served: 0, ended: 0, overdue: 1 })
+    const requested = (atMs: number) => ({ kind: 'requested', atMs, request: String(atMs) })
+    const counts = countsAfter(requested(0), started, requested(90_000), ended)
+    expect(counts).toMatchObject({ requests: { served: 0, ended: 0, overdue: 1 }, waiting: 1 })
+  })
+
+  test('does not count the time that a client had waited before it began', () => {
+    const { requests } = countsAfter({ kind: 'requested', atMs: -90_000, request: 'r' }, started)
+    expect(requests).toEqual({ served: 0, ended: 0 })
   })
 
   test('ignores a complaint about a request that was served before it began', () => {
@@ -133,11 +139,11 @@ describe('a fault among hand-written facts', () => {
   })
 
   test.each([
-    [AFTERMATH_MS, true],
-    [AFTERMATH_MS + 1, false],
-  ])('notes a violation %i ms after its end: %s', (afterMs, isFollowedByHarm) => {
+    [AFTERMATH_MS, 1],
+    [AFTERMATH_MS + 1, 0],
+  ])('notes a violation %i ms after its end %i times', (afterMs, violations) => {
     const counts = countsAfter(started, ended, { kind: 'violated', atMs: ended.atMs + afterMs })
-    expect(counts).toMatchObject({ violations: 0, isFollowedByHarm })
+    expect(counts).toMatchObject({ violations: 0, later: { violations } })
   })
 })
 
@@ -148,27 +154,33 @@ describe('describeFaultEffect', () => {
     delayed: 0,
     duplicated: 0,
     requests,
+    waiting: 2,
     violations: 0,
     complaints: 0,
-    isFollowedByHarm: false,
+    later: { violations: 0, complaints: 0 },
   }
-  const describeWith = (changes: Partial<FaultCounts>, exposed = 0, isOpen = false) =>
-    describeFaultEffect({ ...counts, ...changes }, { exposed, isOpen, actsOnNodes: false })
+  const describeWith = (changes: Partial<FaultCounts>, exposed = 0, phase: 'aftermath' | 'over' = 'over') =>
+    describeFaultEffect({ ...counts, ...changes }, { exposed, phase, actsOnNodes: false })
 
   test('gives the counts, and says that the protocol withstood a fault that no harm followed', () => {
     expect(describeWith({})).toEqual({
-      counts: '7 messages dropped. 1 of 4 requests unserved meanwhile.',
+      counts: '7 messages dropped. 1 of 4 requests unserved meanwhile. 2 clients left waiting.',
       outcome: { kind: 'withstood', text: 'The protocol withstood it: no violation.' },
     })
   })
 
   test('draws no final conclusion while a harm can still come', () => {
-    expect(describeWith({}, 0, true).outcome?.text).toMatch(/^So far/)
+    expect(describeWith({}, 0, 'aftermath').outcome?.text).toMatch(/^So far/)
   })
 
   test('does not blame a fault for violations that merely happened meanwhile', () => {
-    expect(describeWith({ violations: 2, isFollowedByHarm: true }).outcome?.kind).toBe('meanwhile')
-    expect(describeWith({ violations: 2, isFollowedByHarm: true }, 1).outcome?.text).toBe('It exposed 1 incident.')
+    expect(describeWith({ violations: 2 }).outcome?.kind).toBe('meanwhile')
+    expect(describeWith({ violations: 2 }, 1).outcome?.text).toBe('It exposed 1 incident.')
+  })
+
+  test('does not clear a fault that a violation soon followed', () => {
+    const { outcome } = describeWith({ later: { violations: 1, complaints: 0 } })
+    expect(outcome?.text).toBe('1 violation soon after it ended.')
   })
 
   test('draws no conclusion from a fault that hit nothing', () => {
@@ -176,7 +188,7 @@ describe('describeFaultEffect', () => {
   })
 
   test('does not say that the protocol withstood a fault if clients complained', () => {
-    const { outcome } = describeWith({ complaints: 2, isFollowedByHarm: true })
+    const { outcome } = describeWith({ complaints: 2 })
     expect(outcome?.text).toBe('No violation meanwhile, but 2 complaints.')
   })
 

@@ -19,18 +19,18 @@ const isRecent = ({ endedMs }: ObservedFault, nowMs: SimMs): boolean =>
 export function describeLiveEffect(cluster: ObservedCluster, fault: ObservedFault, nowMs: SimMs): FaultEffectText {
   return describeFaultEffect(cluster.faultEffects.countsOf(fault.fact), {
     exposed: cluster.exposed[fault.fact] ?? 0,
-    isOpen: isRecent(fault, nowMs),
+    phase: fault.endedMs === null ? 'running' : isRecent(fault, nowMs) ? 'aftermath' : 'over',
     actsOnNodes: fault.nodes.length > 0,
   })
 }
 
 /**
  * Divides a cluster's faults into the current ones, which are running or have just ended, and the earlier ones. Each
- * list has the running ones first, then the newest. A plan's adversary is listed only while it explains an incident.
+ * list has the running ones first, then the newest. A plan's adversary is listed only if it has exposed an incident.
  */
 export function listFaults(cluster: ObservedCluster, nowMs: SimMs): Record<'current' | 'earlier', ObservedFault[]> {
   const faults = cluster.observer.faults
-    .filter(fault => !isPlannedAdversary(fault) || (fault.endedMs === null && fault.fact in cluster.exposed))
+    .filter(fault => !isPlannedAdversary(fault) || fault.fact in cluster.exposed)
     .toReversed()
     .toSorted((a, b) => Number(a.endedMs !== null) - Number(b.endedMs !== null))
   return {
