@@ -94,8 +94,8 @@ export class ReplayNavigator {
   choose(row: Row): void {
     const { node } = this.position
     const affected = row.kind === 'fault' ? [...row.fault.nodes, ...row.fault.links.map(([, to]) => to)] : []
-    const shown = nodeOf(row) ?? (affected.includes(node) ? node : (affected[0] ?? node))
-    this.#moveTo({ atMs: cursorOf(row), node: shown, row, step: null, isRevealed: false })
+    const target = nodeOf(row) ?? (affected.includes(node) ? node : (affected[0] ?? node))
+    this.#moveTo({ atMs: cursorOf(row), node: target, row, step: null, isRevealed: false })
   }
 
   /** Shows a node's screen at the same time, and its answers. Null shows the cluster's list instead. */

@@ -101,7 +101,7 @@ function describeObstacle({ session, lobby }: SessionProps) {
 
 /**
  * Explains why a student who is alone in the selected cluster has seen no violation. A fault or a setting that breaks
- * the protocol's assumptions can cause one too, so the text does not claim that it takes a mistake.
+ * the protocol's assumptions can cause one too, so the text does not say that it takes a mistake.
  */
 function describeBots({ session, lobby }: SessionProps, mission: Mission): string | null {
   const cluster = selectedCluster(session)
