@@ -3,7 +3,7 @@
 // Only two of the counts state a cause: a message counts for the fault that the simulation names as the reason, and an
 // incident for the fault that `findExposingFault` is sure of. Requests and violations merely happened meanwhile.
 
-import { linkEffectOf, nodeEffectOf } from '../faults/effects.ts'
+import { linkEffectOf, stallsNode } from '../faults/effects.ts'
 import { fail } from '../sim/model/assert.ts'
 import { availabilityOf, createAvailabilityState, foldAvailability } from '../sim/model/availability.ts'
 import type { AvailabilityState } from '../sim/model/availability.ts'
@@ -153,10 +153,9 @@ export class FaultEffects {
 
   /** Returns the latest fault that paused or slowed a node at any time since `sinceMs`. */
   #findStall(node: NodeId, sinceMs: SimMs): Tally | undefined {
-    return [...this.#tallies.values()].findLast(({ start, endedMs }) => {
-      const effect = (endedMs ?? Infinity) >= sinceMs ? nodeEffectOf(start, node, { ids: this.#ids, phase: 0 }) : null
-      return effect?.power === 'pause' || effect?.workMs !== undefined
-    })
+    return [...this.#tallies.values()].findLast(
+      ({ start, endedMs }) => (endedMs ?? Infinity) >= sinceMs && stallsNode(start, node, this.#ids),
+    )
   }
 
   #onHarm({ kind, atMs }: Fact): void {

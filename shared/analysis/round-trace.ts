@@ -4,7 +4,7 @@
 // with a client's request or with an action that responds to nothing. It includes every message that was sent for the
 // request, in response to one of its messages, or as a retransmission for the request.
 
-import { linkEffectOf, nodeEffectOf } from '../faults/effects.ts'
+import { linkEffectOf, stallsNode } from '../faults/effects.ts'
 import type { Fact, FactOf } from '../sim/model/facts.ts'
 import type { FactNo, MessageId, NodeId, RequestId, SimMs } from '../sim/model/types.ts'
 import type { World } from '../sim/model/world.ts'
@@ -198,9 +198,6 @@ export class RoundTrace {
   /** Returns the pause or slowness of the receiver because of which a message waited, or found the backlog full. */
   #findStall({ sent }: TracedMessage, { kind, atMs, copy }: FactOf<'delivered' | 'lost'>): TracedFault | undefined {
     if (kind === 'delivered' && atMs <= sent.atMs + (sent.arrivals[copy] ?? Infinity)) return undefined
-    return this.faults.findLast(({ start, endMs }) => {
-      const effect = endMs >= atMs ? nodeEffectOf(start, sent.to, { ids: this.nodes, phase: 0 }) : null
-      return effect?.power === 'pause' || effect?.workMs !== undefined
-    })
+    return this.faults.findLast(({ start, endMs }) => endMs >= atMs && stallsNode(start, sent.to, this.nodes))
   }
 }

@@ -2,7 +2,7 @@
 // may lead in one cluster and follow in the next, or be on the other side of a partition. So each node is paired with
 // its counterpart, the node of the other cluster whose situation is most like its own.
 
-import { blocksLink, linkEffectOf, nodeEffectOf } from '../faults/effects.ts'
+import { countReachable } from '../faults/effects.ts'
 import { partition } from '../faults/network/partition.ts'
 import type { Fault, FaultParams } from '../sim/model/fault.ts'
 import type { Json, NodeId, Seed } from '../sim/model/types.ts'
@@ -19,15 +19,6 @@ export interface ClusterSituation extends Pick<PlanContext, 'ids' | 'roles' | 'h
   faults: readonly Pick<ActiveFault, 'type' | 'params' | 'phase'>[]
 }
 
-/** Counts the running nodes with which a node can exchange messages, including itself. 0 if it does not run. */
-function countReachable({ ids, faults }: ClusterSituation, node: NodeId): number {
-  const isRunning = (id: NodeId): boolean =>
-    faults.every(fault => nodeEffectOf(fault, id, { ids, phase: fault.phase })?.power === undefined)
-  const isOpen = (from: NodeId, to: NodeId): boolean =>
-    from === to || !faults.some(fault => blocksLink(linkEffectOf(fault, from, to, { ids, phase: fault.phase })))
-  return isRunning(node) ? ids.filter(id => isRunning(id) && isOpen(node, id) && isOpen(id, node)).length : 0
-}
-
 /** Lists the parameters of running faults that name a node. This also tells two sides of equal size apart. */
 const mentionsOf = ({ faults }: ClusterSituation, node: NodeId): string[] =>
   faults.flatMap(({ type, params }) =>
@@ -42,7 +33,7 @@ function traitsOf(cluster: ClusterSituation, node: NodeId, isAimedAtLeader: bool
   return [
     isAimedAtLeader && node === (leaders?.[0] ?? ids[0]),
     roles?.[node],
-    countReachable(cluster, node),
+    countReachable(ids, cluster.faults, node),
     mentionsOf(cluster, node).toSorted().join(),
     leaders?.indexOf(node),
     node === holder?.node,

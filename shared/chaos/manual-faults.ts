@@ -11,6 +11,9 @@ import { isPartitionButton } from './counterparts.ts'
 /** Returns whether the instructor started a fault, rather than a fault plan. */
 export const isManualFault = (id: string): boolean => /^h\d/.test(id)
 
+/** Returns whether a fault's id is that of a command during the round: `h` for one fault, or `p` for a plan. */
+export const isAddedFault = (id: string): boolean => /^[hp]\d/.test(id)
+
 /**
  * Returns whether a fault is a plan's adversary. It fills most of a round, and a mission relies on it to turn mistakes
  * into violations. So it counts as part of the plan: Heal all leaves it running, and lists of faults leave it out.

@@ -11,11 +11,13 @@ export interface FaultEffectText {
   outcome: { kind: 'exposed' | 'meanwhile' | 'withstood'; text: string } | null
 }
 
+/** In its `aftermath`, a fault has ended so recently that a harm could still count for it. */
+export type FaultProgress = 'running' | 'aftermath' | 'over'
+
 interface Circumstances {
   /** The number of incidents that the fault exposed. */
   exposed: number
-  /** In its `aftermath`, a fault has ended so recently that a harm could still count for it. */
-  phase: 'running' | 'aftermath' | 'over'
+  phase: FaultProgress
   /** Whether it acts on nodes or their clocks, and so tests the protocol even if it touches no message. */
   actsOnNodes: boolean
 }

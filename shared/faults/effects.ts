@@ -47,3 +47,22 @@ export function isNodeDownBy(fault: FaultRef, node: NodeId, context: FaultContex
 /** Returns whether the effect blocks all delivery over a link while it lasts. */
 export const blocksLink = (effect: LinkEffect | null): boolean =>
   effect !== null && (effect.partitioned === true || effect.hold === true || (effect.lossPpm ?? 0) >= 1_000_000)
+
+/** Returns whether the fault makes a node's messages wait, by pausing or slowing the node. */
+export function stallsNode(fault: FaultRef, node: NodeId, ids: readonly NodeId[]): boolean {
+  const effect = nodeEffectOf(fault, node, { ids, phase: 0 })
+  return effect?.power === 'pause' || effect?.workMs !== undefined
+}
+
+/** Counts the running nodes with which a node can exchange messages, including itself. 0 if it does not run. */
+export function countReachable(
+  ids: readonly NodeId[],
+  faults: readonly (FaultRef & { phase: number })[],
+  node: NodeId,
+): number {
+  const isRunning = (id: NodeId): boolean =>
+    faults.every(fault => nodeEffectOf(fault, id, { ids, phase: fault.phase })?.power === undefined)
+  const isOpen = (from: NodeId, to: NodeId): boolean =>
+    from === to || !faults.some(fault => blocksLink(linkEffectOf(fault, from, to, { ids, phase: fault.phase })))
+  return isRunning(node) ? ids.filter(id => isRunning(id) && isOpen(node, id) && isOpen(id, node)).length : 0
+}

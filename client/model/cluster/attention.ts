@@ -1,5 +1,5 @@
 import { isUnsafe } from '#shared/analysis/root-cause.ts'
-import { blocksLink, linkEffectOf, nodeEffectOf } from '#shared/faults/effects.ts'
+import { countReachable } from '#shared/faults/effects.ts'
 import type { Incident } from '#shared/sim/model/incident.ts'
 import { groupBy } from '#shared/util/group-by.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
@@ -7,6 +7,7 @@ import type { StartPosition } from '#shared/sim/model/start-position.ts'
 import type { Level, NodeId, SimMs } from '#shared/sim/model/types.ts'
 import type { IdleSeat } from '#shared/wire/messages.ts'
 import type { ObservedCluster } from './instructor-model.ts'
+import { isActiveAt } from './observed-faults.ts'
 
 /** How long a condition must last before it is reported, in simulated ms. */
 const SUSTAINED_MS = 10_000
@@ -65,13 +66,9 @@ function findReportedTimes(clusters: readonly ObservedCluster[]): Map<number, Si
  * leader, and no student can change that.
  */
 function hasConnectedMajority({ nodes: ids, observer }: ObservedCluster, atMs: SimMs): boolean {
-  const faults = observer.faults.filter(({ startedMs, endedMs }) => startedMs <= atMs && atMs < (endedMs ?? Infinity))
   // An intermittent fault is off in its odd phases, which leaves time for an election.
-  const context = { ids, phase: 1 }
-  const running = ids.filter(node => faults.every(fault => nodeEffectOf(fault, node, context)?.power === undefined))
-  const isOpen = (from: NodeId, to: NodeId): boolean =>
-    from === to || !faults.some(fault => blocksLink(linkEffectOf(fault, from, to, context)))
-  return running.some(node => 2 * running.filter(peer => isOpen(node, peer) && isOpen(peer, node)).length > ids.length)
+  const faults = observer.faults.filter(fault => isActiveAt(fault, atMs)).map(fault => ({ ...fault, phase: 1 }))
+  return ids.some(node => 2 * countReachable(ids, faults, node) > ids.length)
 }
 
 /**

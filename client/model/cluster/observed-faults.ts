@@ -18,6 +18,10 @@ export interface ObservedFault extends Omit<ActiveFault, 'phase' | 'clockShiftsM
   phaseChanges: readonly { atMs: SimMs; phase: number }[]
 }
 
+/** Returns whether a fault had started, and not yet ended, at a time. */
+export const isActiveAt = ({ startedMs, endedMs }: ObservedFault, atMs: SimMs): boolean =>
+  startedMs <= atMs && atMs < (endedMs ?? Infinity)
+
 /** Tracks all faults of a cluster, for any point in time. There are few, so lookups scan them. */
 export interface FaultTracker {
   readonly all: readonly ObservedFault[]
@@ -55,8 +59,7 @@ export function createFaultTracker(nodes: readonly NodeId[]): FaultTracker {
   const partitions: Partition[] = []
   const partitionSpans: PartitionSpan[] = []
   const stageFaults = new Map<ObservedFault, StageFault>()
-  const at = (nowMs: SimMs): ObservedFault[] =>
-    all.filter(({ startedMs, endedMs }) => startedMs <= nowMs && (endedMs === null || endedMs > nowMs))
+  const at = (nowMs: SimMs): ObservedFault[] => all.filter(fault => isActiveAt(fault, nowMs))
   const open = (fault: ObservedFault, phase: number, atMs: SimMs): void => {
     const parts = findPartitions(fault, nodes, phase)
     const span = { fromMs: atMs, toMs: null }

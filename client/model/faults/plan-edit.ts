@@ -7,6 +7,7 @@ import type { FaultPlan } from '#shared/chaos/plan.ts'
 import type { PlannedFault, PlanStep } from '#shared/sim/model/plan.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import type { ActivePlan } from '#shared/wire/messages.ts'
+import { isActiveAt } from '../cluster/observed-faults.ts'
 import type { ObservedFault } from '../cluster/observed-faults.ts'
 
 // Lists the upcoming steps of a cluster's fault plans, and exports its past and upcoming faults as a plan.
@@ -38,9 +39,7 @@ const startedByStep = (fault: ObservedFault, id: string, plan: PendingStep['plan
   fault.startedMs >= plan.fromMs && fault.id === qualifyId(plan, id)
 
 const wasPartitionedAt = (faults: readonly ObservedFault[], atMs: SimMs): boolean =>
-  faults.some(
-    ({ type, startedMs, endedMs }) => type === 'partition' && startedMs <= atMs && atMs < (endedMs ?? Infinity),
-  )
+  faults.some(fault => fault.type === 'partition' && isActiveAt(fault, atMs))
 
 /**
  * Returns the next steps that have not started, in time order. A step with a condition remains until it starts, and so

@@ -3,8 +3,6 @@
 import { useMemo } from 'preact/hooks'
 import { describeIsolation, findIsolations } from '#shared/review/debrief/isolation.ts'
 import { describeViolation } from '#shared/describe/facts.ts'
-import { describeFaultEffect } from '#shared/describe/fault-effects.ts'
-import type { FaultEffectText } from '#shared/describe/fault-effects.ts'
 import { describeFault } from '#shared/describe/faults.ts'
 import { describeContributingMistake, describeHarmElsewhere, describeIncident } from '#shared/describe/incident.ts'
 import type { IncidentAccount } from '#shared/describe/incident.ts'
@@ -24,8 +22,7 @@ import { TallyChart } from '../../components/tally.tsx'
 import type { ShownMoment } from '../../model/replay/moment.ts'
 import type { ReplayNavigator } from '../../model/replay/navigator.ts'
 import type { RecordedQuestion } from '../../model/replay/notes.ts'
-import type { ReplayRound } from '../../model/replay/replay.ts'
-import type { ObservedFault } from '../../model/cluster/observed-faults.ts'
+import { describeEffectOf } from '../../model/cluster/fault-state.ts'
 import { isListedFault } from '../../model/replay/rows.ts'
 
 const texts = all.account
@@ -35,17 +32,6 @@ export function nameStoredMistake(missionId: string, { mistake }: StoredAnswer):
   const kind = mistake && kindOfMistake(missionId, mistake.code)
   return kind === undefined ? null : mistakeNames[kind]
 }
-
-/** Describes what a fault did from its start to its end. */
-export const describeEffectOf = (
-  { faultEffects, exposed }: ReplayRound,
-  { fact, nodes }: ObservedFault,
-): FaultEffectText =>
-  describeFaultEffect(faultEffects.countsOf(fact), {
-    exposed: exposed[fact] ?? 0,
-    phase: 'over',
-    actsOnNodes: nodes.length > 0,
-  })
 
 /** Returns the sentences of an incident. Stored facts have only their violation, or the story that was stored. */
 function accountOf({ round, featured }: ReplayNavigator, incident: Incident): Omit<IncidentAccount, 'title'> | null {
@@ -163,7 +149,7 @@ export function MomentAccount({ navigator, moment }: { navigator: ReplayNavigato
   const isJudged = decision !== null && replayed.version === 'same'
   const advice = isJudged ? describeAdvice(mission, decision) : null
   const scoring = isJudged ? describeScoring(decision, incident) : null
-  const effect = row?.kind === 'fault' ? describeEffectOf(navigator.round, row.fault) : null
+  const effect = row?.kind === 'fault' ? describeEffectOf(navigator.round, row.fault, 'over') : null
   return (
     <div class="replay-account">
       {effect !== null && (

@@ -19,13 +19,14 @@ import { texts as scoreTexts } from '#text/student-score'
 import { LinkButton, SegmentedControl } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { ViolationGlyph } from '../../components/stage/glyphs.tsx'
+import { describeEffectOf } from '../../model/cluster/fault-state.ts'
 import { toStageFault } from '../../model/cluster/stage-fault.ts'
 import { readKey } from '../../model/read-key.ts'
 import { titleOf } from '../../model/replay/moment.ts'
 import type { ReplayNavigator } from '../../model/replay/navigator.ts'
 import { isListedFault } from '../../model/replay/rows.ts'
 import type { Row } from '../../model/replay/rows.ts'
-import { describeEffectOf, nameStoredMistake } from './account.tsx'
+import { nameStoredMistake } from './account.tsx'
 import './moment-list.css'
 
 const texts = all.list
@@ -89,7 +90,7 @@ export function describeRow(navigator: ReplayNavigator, row: Row): RowText {
         tone: 'fault',
         title: toStageFault(row.fault, replayed.recording.header.nodes).label,
         note: row.fault.endedMs === null ? texts.untilEnd : texts.until(row),
-        effect: describeEffectOf(navigator.round, row.fault),
+        effect: describeEffectOf(navigator.round, row.fault, 'over'),
       }
     case 'period':
       return {

@@ -21,9 +21,6 @@ export function instructorAuthor(device: string): string {
 export const faultIdSuffix = ({ author, seq }: CommandOrigin): string =>
   author === DEFAULT_AUTHOR ? String(seq) : `${seq}-${author.slice(DEFAULT_AUTHOR.length + 1)}`
 
-/** Returns whether a fault's id is that of a command during the round: `h` for one fault, or `p` for a plan. */
-export const isAddedFault = (id: string): boolean => /^[hp]\d/.test(id)
-
 /**
  * Deduplicates instructor commands, which a page resends after a reconnect if they were not acknowledged. A command's
  * sequence number is persisted in the log if the command is an input of a round, and otherwise in the class record.

@@ -96,11 +96,12 @@ export class PlannedInputs {
 
   /** Removes and returns the inputs that are due. `running` are the cluster's faults. */
   take(nowMs: SimMs, running: readonly { id: string }[] = []): readonly Input[] {
-    const except = running.map(({ id }) => id).filter(id => this.#manualIds.has(id))
-    if (this.#due.length > 0)
+    if (this.#due.length > 0) {
+      const except = running.map(({ id }) => id).filter(id => this.#manualIds.has(id))
       return this.#due
         .splice(0)
         .map(input => (input.kind === 'halt' && except.length > 0 ? { ...input, except } : input))
+    }
     if (!this.hasDue(nowMs)) return []
     this.#isEndPending = false
     return [{ kind: 'end', atMs: nowMs }]

@@ -1,6 +1,7 @@
 import { describe, expect, test, vi } from 'vitest'
 import { applyChange } from '#server/class/commands/apply-change.ts'
-import { CommandDeduplicator, faultIdSuffix, isAddedFault } from '#server/class/commands/command-deduplicator.ts'
+import { CommandDeduplicator, faultIdSuffix } from '#server/class/commands/command-deduplicator.ts'
+import { isAddedFault } from '#shared/chaos/manual-faults.ts'
 import { initialPlanOf } from '#server/class/commands/plan-commands.ts'
 import { PLAN_FORMAT } from '#shared/chaos/plan.ts'
 import type { FaultPlan } from '#shared/chaos/plan.ts'

@@ -153,3 +153,6 @@ export function describeLateChanges(plan: LessonPlan, positions: readonly CuePos
   })
   return changes.join('; ')
 }
+
+/** Returns the first sentence of a text, or all of it if no sentence ends in it. */
+export const firstSentence = (text: string): string => /^.*?[.?!](?= |$)/.exec(text)?.[0] ?? text

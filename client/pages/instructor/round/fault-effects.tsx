@@ -1,11 +1,11 @@
 import { AFTERMATH_MS } from '#shared/analysis/fault-effects.ts'
 import { isManualFault, isPlannedAdversary } from '#shared/chaos/manual-faults.ts'
-import { describeFaultEffect } from '#shared/describe/fault-effects.ts'
 import type { FaultEffectText } from '#shared/describe/fault-effects.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { texts as all } from '#text/instructor-view'
 import { faultIcon } from '../../../components/fault-icons.ts'
 import { Icon } from '../../../components/index.ts'
+import { describeEffectOf } from '../../../model/cluster/fault-state.ts'
 import type { ObservedCluster } from '../../../model/cluster/instructor-model.ts'
 import type { ObservedFault } from '../../../model/cluster/observed-faults.ts'
 import { toStageFault } from '../../../model/cluster/stage-fault.ts'
@@ -17,11 +17,8 @@ const isRecent = ({ endedMs }: ObservedFault, nowMs: SimMs): boolean =>
 
 /** Describes what a fault has done so far in a cluster. */
 export function describeLiveEffect(cluster: ObservedCluster, fault: ObservedFault, nowMs: SimMs): FaultEffectText {
-  return describeFaultEffect(cluster.faultEffects.countsOf(fault.fact), {
-    exposed: cluster.exposed[fault.fact] ?? 0,
-    phase: fault.endedMs === null ? 'running' : isRecent(fault, nowMs) ? 'aftermath' : 'over',
-    actsOnNodes: fault.nodes.length > 0,
-  })
+  if (fault.endedMs === null) return describeEffectOf(cluster, fault, 'running')
+  return describeEffectOf(cluster, fault, isRecent(fault, nowMs) ? 'aftermath' : 'over')
 }
 
 /**

@@ -11,6 +11,7 @@ import { findAttentionItems } from '../../../model/cluster/attention.ts'
 import type { AttentionItem } from '../../../model/cluster/attention.ts'
 import { texts as all } from '#text/instructor-view'
 import { formatNames, formatTables } from '../class/seat-text.ts'
+import { firstSentence } from '../lesson/names.ts'
 import { selectedCluster, subscribeToClusters } from '../state/session.ts'
 import type { SessionProps } from '../state/session.ts'
 import { classTimeMs } from '../../../room/class-time.ts'
@@ -199,7 +200,7 @@ function formatAdvice(alert: AttentionItem, mission: Mission, { level, clusters 
     return texts.suggestion({ text: texts.clientsWait({ cluster: name, count: sum('requests') }) })
   if (sentence === null) return texts.suggestion({ text: texts.askForLeader({ cluster: name }) })
   // The rule's first sentence is enough to read aloud, if the headline has room for all of it.
-  const first = /^.*?[.!?](?=\s|$)/.exec(sentence)?.[0] ?? sentence
+  const first = firstSentence(sentence)
   return texts.suggestion({
     text: first.length > RULE_LENGTH_MAX ? texts.askForCard({ cluster: name }) : `${name}: ${first}`,
   })

@@ -9,7 +9,7 @@ import type { BottomBarProps } from '../frame/frame.tsx'
 import { askQuestion } from '../lesson/poll/poll-sheet.tsx'
 import { VoteStatus } from '../lesson/poll/vote-state.tsx'
 import { currentRunbookState } from '../lesson/runbook-panel.tsx'
-import { currentGuidance, headlineOf } from '../lesson/names.ts'
+import { currentGuidance, firstSentence, headlineOf } from '../lesson/names.ts'
 import { nextPollAction, withProjectorRestored } from '../lesson/navigation.ts'
 import { dueQuestion, setQuestionStatus, trackQuestions } from '../lesson/round-questions.ts'
 import { subscribeToTicks } from '../state/session.ts'
@@ -19,8 +19,6 @@ import { tryOrReport } from '../../../boot/report-errors.ts'
 
 /** The bottom bar stops showing a cue as news after this long, in simulated ms. */
 const CUE_AGE_MS_MAX = 60_000
-
-const firstSentence = (text: string): string => /^.*?[.?!](?= |$)/.exec(text)?.[0] ?? text
 
 type RoundPrompt = Pick<BottomBarProps, 'prompt' | 'action' | 'skipVote'>
 
