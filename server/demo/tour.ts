@@ -328,7 +328,7 @@ export class Tour {
 
   /** Lets the next classmate with a stale read return it. Resolves to their place, or null if none gets such a read. */
   async #makeClassmateErr(): Promise<Place | null> {
-    // A node with the visitor's letter would be mistaken for theirs.
+    // A node with the same id as the visitor's would be mistaken for theirs.
     const classmates = this.demo.students.filter(student => this.#placeOf(student).seat !== this.#visitorPlace.seat)
     const findClassmate = () => classmates.find(student => findStaleRead(this.#placeOf(student)) !== null)
     await this.#runUntil(() => findClassmate() !== undefined || findPartition(this.#visitorPlace.cluster) === null)

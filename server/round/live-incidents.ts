@@ -11,13 +11,13 @@ import type { Cluster } from './cluster/cluster.ts'
 
 /** The simulated time between two searches of a running cluster, unless a new kind of harm appears. */
 export const SEARCH_INTERVAL_MS = 5_000
-/** The same after a further violation or complaint, which the instructor view already counts. */
+/** The shorter interval after a new violation or complaint, so that its explanation soon follows its count. */
 const SEARCH_INTERVAL_AFTER_HARM_MS = 1_000
-/** The same for a cluster of a large class whose incidents no instructor view is showing. */
+/** The longer interval for a cluster of a large class whose incidents no instructor view is showing. */
 const BACKGROUND_SEARCH_INTERVAL_MS = 60_000
 
 export class LiveIncidents {
-  /** It is replaced, with a new array of incidents, only after a change. */
+  /** The object and its array of incidents are both replaced after a change, and only then. */
   current: ClusterIncidents = { incidents: [], exposed: {} }
   isSearching = false
   readonly #cluster: Cluster

@@ -21,7 +21,7 @@ interface SeatMetrics {
   node: NodeId
   /** The percentage of the round that the student played, for attendance. Rounded up, so 0 means never. */
   played: number
-  /** Set if the student answered no card although answers were due, which is not attendance. Not up to version 2.0. */
+  /** Set if the student answered no card although answers were due. Versions up to 2.0 never set it. */
   isIdle?: true
   /** Null if the seat had no student, or the round is unscored. Only version 1.0 counted `missed`. */
   moves: (MoveCounts & { missed?: number }) | null

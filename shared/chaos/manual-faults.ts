@@ -16,7 +16,7 @@ export const isAddedFault = (id: string): boolean => /^[hp]\d/.test(id)
 
 /**
  * Returns whether a fault is a plan's adversary. It fills most of a round, and a mission relies on it to turn mistakes
- * into violations. So it counts as part of the plan: Heal all leaves it running, and lists of faults leave it out.
+ * into violations. So it counts as part of the plan: Heal all leaves it running, and the replay gives it no row.
  */
 export const isPlannedAdversary = ({ id, type }: { id: string; type: string }): boolean =>
   type === 'adversary' && !isManualFault(id)

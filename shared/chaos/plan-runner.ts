@@ -102,7 +102,7 @@ interface PendingStep {
   deferredToMs?: SimMs
 }
 
-/** The time for which a cluster stays connected before a partition that had to wait. */
+/** The time from the end of one partition to the start of a planned one that has waited for it. */
 export const DEFERRAL_MS = 20_000
 
 const isPolled = ({ step, deferredToMs }: PendingStep): boolean => step.when !== undefined || deferredToMs !== undefined

@@ -28,7 +28,7 @@ export interface ClassRecord {
   practiceRounds?: readonly number[]
   /** The rounds that are left out of the results: see `counted-rounds.ts`. */
   uncountedRounds?: readonly number[]
-  /** Those of them in which only the trial student played. They can never count. */
+  /** The uncounted rounds in which only the trial student played. They can never count. */
   trialRounds?: readonly number[]
   students: readonly Student[]
   setup: RoundSetup

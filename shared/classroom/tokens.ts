@@ -79,7 +79,7 @@ export const renewAllLinks = (record: ClassRecord, hashOf: LinkHasher): ClassRec
   ),
 })
 
-/** Tests whether the student has a personal link of which no use has been recorded. A trial's use never is. */
+/** Tests whether the student has a personal link of which no use has been recorded. False for the trial student. */
 export const isFirstLinkUse = ({ students }: ClassRecord, id: string): boolean =>
   students.some(student => student.id === id && hasPersonalLink(student) && !student.isLinkUsed && !student.isTrial)
 

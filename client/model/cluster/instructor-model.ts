@@ -119,7 +119,7 @@ export interface ObservedCluster {
   /** As in `ClusterIncidents`. */
   readonly incidents: readonly Highlight[]
   readonly exposed: ExposedCounts
-  /** The incident that the instructor is reading. It stays until they choose another, unless it is mere slowness. */
+  /** The incident that the instructor is reading. A notable one stays until they choose another. */
   readonly shownIncident: Highlight | null
   readonly faultEffects: FaultEffects
   /** The time of the first violation of safety, if any. */
@@ -285,7 +285,7 @@ function observeCluster(start: InstructorCluster, mission: Mission, level: Level
     updateShownIncident(chosen) {
       const { incidents, shownIncident: shown } = observed
       const [best = null] = incidents
-      // Mere slowness gives way to real harm, unless the instructor has chosen it.
+      // An incident about a slow answer is replaced by a notable one, unless the instructor has chosen it.
       const isOutranked =
         !wasChosen && shown !== null && best !== null && !isNotable(mission, shown) && isNotable(mission, best)
       const next = chosen ?? (isOutranked ? best : (incidents.find(({ id }) => id === shown?.id) ?? shown ?? best))

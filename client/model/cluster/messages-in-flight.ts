@@ -9,7 +9,7 @@ import { packetAppearance } from '../packet-appearance.ts'
 const BUCKET_MS = 1_000
 /** How long a packet is shown when it is dropped while waiting or on departure. */
 const DROP_ANIMATION_MS = 900
-/** The most of its link that a lost packet travels. A corrupted one does, because the receiver detects that. */
+/** The largest share of its link that a lost packet covers. A corrupted one is only discarded by its receiver. */
 const END_SHARE_MAX = 0.97
 
 /**
@@ -32,7 +32,7 @@ export interface PacketTracker {
    * sending.
    */
   lost(fact: FactOf<'lost'>): void
-  /** Records when a fault took effect, so that no packet is shown as its loss before then. */
+  /** Records when a fault took effect, so that the packets that it drops are not crossed out earlier. */
   faultBegan(fact: FactOf<'fault-started' | 'fault-toggled'>): void
   /** Returns the packets in flight, and possibly a few that have arrived. The array is reused until they change. */
   at(nowMs: SimMs): StagePacket[]

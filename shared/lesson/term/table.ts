@@ -73,7 +73,7 @@ export interface TermTableData {
 
 /**
  * Returns whether it is known that no student played a round: it was ended at 0:00, or so early that nobody had
- * given a scored answer. Results up to version 2.0 do not show the latter.
+ * given a scored answer. Results stored up to version 2.0 show only the first case.
  */
 function isUnplayed({ clusters }: SeatedRound): boolean {
   const all = clusters.map(({ metrics }) => metrics)

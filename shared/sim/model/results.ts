@@ -148,6 +148,6 @@ export interface FaultCounts {
   waiting: number
   violations: number
   complaints: number
-  /** The same soon after the end. */
+  /** The violations and complaints soon after the fault's end. */
   later: { violations: number; complaints: number }
 }

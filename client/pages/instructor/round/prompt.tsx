@@ -17,7 +17,7 @@ import type { SessionProps } from '../state/session.ts'
 import { pauseAction } from './time-controls.tsx'
 import { tryOrReport } from '../../../boot/report-errors.ts'
 
-/** The bottom bar stops showing a cue as news after this long, in simulated ms. */
+/** The bottom bar stops showing a cue after this long, in simulated ms. */
 const CUE_AGE_MS_MAX = 60_000
 
 type RoundPrompt = Pick<BottomBarProps, 'prompt' | 'action' | 'skipVote'>
