@@ -364,9 +364,7 @@ export function createDecisionCardController({
       prompt: detour?.prompt ?? null,
       options: viewOptions(moment, situation),
       form: detour !== null && 'form' in detour ? detour.form : null,
-      isRuleFolded: pacing
-        ? !pacing.question?.showsRule
-        : (ruleStreaks.get(situation?.rule ?? '') ?? 0) >= RULE_STREAK_MIN && lingering === null,
+      isRuleFolded: !pacing && (ruleStreaks.get(situation?.rule ?? '') ?? 0) >= RULE_STREAK_MIN && lingering === null,
       feedback: feedbackOf(moment),
       queue: situations.filter(({ key }) => key !== situation?.key),
       isQuiet: situations.every(one => isWaitedOn(state, one)),

@@ -73,7 +73,7 @@ export function SituationCard({ game, seat, names, card, showsRule, pacing, onCo
       glyph={situation && <EventGlyph mission={seat.mission} event={situation.event} />}
       facts={subject ?? situation?.facts ?? prompt ?? ''}
       revision={situation?.revision}
-      rule={showsRule || pacing?.isHomework === false ? situation?.rule : undefined}
+      rule={showsRule ? situation?.rule : undefined}
       isRuleFolded={card.isRuleFolded}
       feedback={feedback ?? (isPromptBelowFacts ? { kind: 'remark', text: `**${prompt}**` } : null)}
       missingAnswers={missingAnswers}
@@ -202,7 +202,7 @@ interface Moment {
 }
 
 function describeVerdict({ mission, self }: SeatState, verdict: AnswerVerdict): Content {
-  const { mistake, isJudged, isNewlyMastered } = verdict
+  const { mistake, isJudged, isNewlyAutomated } = verdict
   const explanation = mistake && mission.view.describeMistake(self.id, mistake)
   if (explanation !== null)
     return {
@@ -216,7 +216,7 @@ function describeVerdict({ mission, self }: SeatState, verdict: AnswerVerdict): 
     cardKey: 'verdict',
     glyph: <Icon name={isJudged ? 'check' : 'chosen'} sizePx={24} />,
     facts: isJudged ? texts.pacing.right(verdict) : texts.card.youChose(verdict),
-    feedback: isNewlyMastered ? { kind: 'remark', text: texts.pacing.mastered } : null,
+    feedback: isNewlyAutomated ? { kind: 'remark', text: texts.pacing[isJudged ? 'mastered' : 'automated'] } : null,
   }
 }
 

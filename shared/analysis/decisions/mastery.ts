@@ -1,5 +1,6 @@
 // What a student has mastered in a self-paced round. Help fades separately for each kind of decision: the first card
 // prints its rule, the second does not, and then the node answers that kind itself. A mistake starts the kind over.
+// A card without a wrong option has nothing to master, so the node takes it over after one answer.
 
 import { possibleMistakesOnCard } from './possible-mistakes.ts'
 import type { Mission } from '../../sim/model/mission.ts'
@@ -13,14 +14,14 @@ export interface DecisionKind {
   id: string
   /** `serious`: the card offers a serious mistake. `minor`: only others. `none`: every option is right. */
   risk: 'serious' | 'minor' | 'none'
-  /** Set for a guess, or a move against the protocol such as a traitor's. It is never mastered. */
+  /** Set for a guess, or a move against the protocol such as a traitor's. The node never takes it over. */
   isFreeChoice?: true
 }
 
 const FREE_CHOICE: DecisionKind = { id: 'free choice', risk: 'none', isFreeChoice: true }
 
-/** How many right answers in a row master a kind. */
-const STREAK_MIN = { serious: 2, minor: 1, none: 1 } as const
+/** How many right answers in a row master a kind. Only the first card prints its rule. */
+const MASTERY_STREAK_MIN = 2
 
 /** Returns the kind of a card whose right answer is `answer`. */
 export function kindOfDecision(
@@ -59,7 +60,8 @@ export class Mastery {
     return this.#streakOf(kind) === 0
   }
 
-  isMastered(kind: DecisionKind): boolean {
-    return this.#streakOf(kind) >= STREAK_MIN[kind.risk]
+  /** Returns whether the node answers this kind itself, apart from spot checks. */
+  isAutomated(kind: DecisionKind): boolean {
+    return this.#streakOf(kind) >= (kind.risk === 'none' ? 1 : MASTERY_STREAK_MIN)
   }
 }

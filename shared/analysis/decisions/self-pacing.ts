@@ -55,7 +55,7 @@ export interface AnswerVerdict {
   /** False if every option was right. */
   isJudged: boolean
   /** Whether this answer has handed its kind of decision to the node. */
-  isNewlyMastered: boolean
+  isNewlyAutomated: boolean
 }
 
 type Answer = Pick<AnswerVerdict, 'situation' | 'self' | 'label' | 'mistake'>
@@ -104,7 +104,7 @@ export class SelfPacing {
   #automatic: { count: number; atMs: SimMs; latest: Answer | null } = { count: 0, atMs: 0, latest: null }
   readonly #seenStatuses = new Set<string>()
   #newStatus: { status: IdleStatus | null; untilMs: SimMs } = { status: null, untilMs: 0 }
-  #masteredCount = 0
+  #automatedCount = 0
   #lastRunningMs: SimMs = 0
 
   constructor(mission: Mission, sim: Simulation, seat: number) {
@@ -138,7 +138,7 @@ export class SelfPacing {
       question: kind && {
         clockMs: this.#sim.self(this.#seat).clockMs,
         showsRule: !this.#isHomework && this.#mastery.needsRule(kind),
-        isSpotCheck: this.#mastery.isMastered(kind),
+        isSpotCheck: this.#mastery.isAutomated(kind),
       },
       verdict: nowMs - lastAtMs < DECISION_MS ? verdict : null,
       newStatus: nowMs < this.#newStatus.untilMs ? this.#newStatus.status : null,
@@ -151,8 +151,8 @@ export class SelfPacing {
     const { question, verdict, newStatus } = this.view
     if (question !== null || verdict?.mistake) return 0
     const downMs = this.#sim.world.nowMs - this.#lastRunningMs
-    const isMasteryNew = verdict?.isNewlyMastered === true && this.#masteredCount === 1
-    if (isMasteryNew || newStatus !== null || (downMs >= PACING_POLL_MS && downMs < NEWS_MS)) return SPEEDS.reading
+    const isFirstTakeover = verdict?.isNewlyAutomated === true && this.#automatedCount === 1
+    if (isFirstTakeover || newStatus !== null || (downMs >= PACING_POLL_MS && downMs < NEWS_MS)) return SPEEDS.reading
     return verdict === null ? SPEEDS.quiet : SPEEDS.afterAnswer
   }
 
@@ -178,7 +178,7 @@ export class SelfPacing {
     if (answer === null) return null
     const kind = kindOfDecision(...card, answer)
     const parsed = parseAction({ mission: this.#mission, sim: this.#sim }, this.#seat, answer)
-    if (parsed.ok && this.#mastery.isMastered(kind) && !this.#isSpotCheckDue(kind))
+    if (parsed.ok && this.#mastery.isAutomated(kind) && !this.#isSpotCheckDue(kind))
       return { kind: 'act', atMs: nowMs, seat: this.#seat, action: parsed.action, isAutomatic: true }
     this.#asked = kind
     return null
@@ -255,11 +255,11 @@ export class SelfPacing {
 
   #recordAnswer(kind: DecisionKind, answer: Answer): void {
     this.#wasInterrupted = false
-    const wasMastered = this.#mastery.isMastered(kind)
+    const wasAutomated = this.#mastery.isAutomated(kind)
     if (!this.#isHomework) this.#mastery.record(kind, answer.mistake === null)
-    const isNewlyMastered = !wasMastered && this.#mastery.isMastered(kind)
-    if (isNewlyMastered) this.#masteredCount++
-    const verdict = { ...answer, isJudged: kind.risk !== 'none', isNewlyMastered }
+    const isNewlyAutomated = !wasAutomated && this.#mastery.isAutomated(kind)
+    const verdict = { ...answer, isJudged: kind.risk !== 'none', isNewlyAutomated }
+    if (isNewlyAutomated) this.#automatedCount++
     this.#answers = { count: this.#answers.count + 1, lastAtMs: this.#sim.world.nowMs, verdict }
     this.#automatic = { ...this.#automatic, latest: null }
   }

@@ -53,11 +53,17 @@ describe('a self-paced round', () => {
     await waitForBoard(tab, 'A holds 101')
   })
 
-  test('says when the node takes over a decision', async () => {
-    const tab = await start()
-    await chooseOption(tab, 'wait')
-    await chooseOption(tab, 'store')
-    await tab.find('.decision-rule', playText.pacing.mastered.replaceAll('**', ''))
+  test('calls a decision mastered only after a right answer without its rule', async () => {
+    const tab = await startSoloRound(site, 'mission=heartbeat&seed=3')
+    const mastered = playText.pacing.mastered.replaceAll('**', '')
+    const ruleOfEachCard: string[] = []
+    while (!tab.text().includes(mastered)) {
+      while (tab.all('.decision-option').length === 0) await tab.advance(500)
+      ruleOfEachCard.push(tab.texts('.decision-rule').join(''))
+      await chooseOption(tab, tab.all('.decision-option').at(-1)!.dataset['option']!)
+    }
+    expect(ruleOfEachCard[0]).not.toBe('')
+    expect(ruleOfEachCard.at(-1)).toBe('')
   })
 })
 
