@@ -3,18 +3,38 @@
 import { actionsOf, completeAction, agreesWith, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { COACH_LEVEL, createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import type { ScriptedNode } from '#shared/analysis/scripted-node.ts'
+import { renameBoard, renameNodes } from '#shared/describe/rename-nodes.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 import type { Board, BoardMark, Handle, PartialAction } from '#shared/sim/model/view/board.ts'
-import type { BoardContext, DecisionOption, CoachLesson, ScriptStep, Situation } from '#shared/sim/model/view/play.ts'
+import type {
+  BoardContext,
+  DecisionOption,
+  CoachLesson,
+  Explanation,
+  ScriptStep,
+  Situation,
+} from '#shared/sim/model/view/play.ts'
+import { mapValues } from '#shared/util/map-values.ts'
 
 /** How long the board shows a step that sends or delivers something, and any other step. */
 const MESSAGE_STEP_MS = 800
 const QUIET_STEP_MS = 250
 
-/** A lesson whose script has run up to its situation. */
+/** The student's place in the coming round. */
+export interface CoachedSeat {
+  ownNode: NodeId
+  role: string | undefined
+}
+
+/**
+ * A lesson whose script has run up to its situation. The text of `lesson` and `situation` calls the student's node
+ * `ownNode`, but in states and actions it is A.
+ */
 export interface PreparedLesson {
   mission: Mission
+  ownNode: NodeId
   lesson: CoachLesson
   node: ScriptedNode
   situation: Situation
@@ -40,10 +60,35 @@ function stepsOf(mission: Mission, { self }: ScriptedNode, { event, options }: S
   return act === undefined ? [] : [{ act }]
 }
 
+function renameLesson(lesson: CoachLesson, ownNode: NodeId): CoachLesson {
+  const rename = <T extends Explanation>(explanation: T): T => ({
+    ...explanation,
+    title: renameNodes(explanation.title, ownNode),
+    text: renameNodes(explanation.text, ownNode),
+  })
+  return {
+    ...lesson,
+    ...(lesson.introduction && { introduction: rename(lesson.introduction) }),
+    success: rename(lesson.success),
+    otherOptions: mapValues(lesson.otherOptions, rename),
+  }
+}
+
+const renameSituation = (situation: Situation, ownNode: NodeId): Situation => ({
+  ...situation,
+  facts: renameNodes(situation.facts, ownNode),
+  rule: renameNodes(situation.rule, ownNode),
+  options: situation.options.map(option => ({
+    ...option,
+    label: renameNodes(option.label, ownNode),
+    ...(option.note !== undefined && { note: renameNodes(option.note, ownNode) }),
+  })),
+})
+
 /** Runs a lesson's script and the student's `drafts`, and computes what follows the right option. */
 export function prepareCoachLesson(
   mission: Mission,
-  role: string | undefined,
+  { ownNode, role }: CoachedSeat,
   lesson: CoachLesson,
   drafts: readonly PartialAction[] = [],
 ): PreparedLesson {
@@ -59,7 +104,14 @@ export function prepareCoachLesson(
       return { node: latest, durationMs: latest.events.length > 0 ? MESSAGE_STEP_MS : QUIET_STEP_MS }
     },
   )
-  return { mission, lesson, node, situation, frames }
+  return {
+    mission,
+    ownNode,
+    lesson: renameLesson(lesson, ownNode),
+    node,
+    situation: renameSituation(situation, ownNode),
+    frames,
+  }
 }
 
 /** Returns the progress after the student has picked an option. */
@@ -117,7 +169,7 @@ export function drawLesson(
   progress: LessonProgress,
   view: Pick<BoardContext, 'size' | 'explored'>,
 ): Board {
-  const board = drawUnrestricted(prepared, progress, view)
+  const board = renameBoard(drawUnrestricted(prepared, progress, view), prepared.ownNode)
   const isOffered = (action: PartialAction): boolean => {
     if (action.kind === prepared.lesson.draftKind) return progress.frameIndex === null
     const option = optionOf(prepared.situation, action)

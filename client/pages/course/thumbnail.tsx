@@ -4,6 +4,8 @@ import { useMemo } from 'preact/hooks'
 import type { Challenge } from '#shared/challenges/challenge.ts'
 import { drawAttack } from '#shared/puzzles/picture.ts'
 import type { Puzzle } from '#shared/puzzles/puzzle.ts'
+import { soloOptionsOfStage } from '#shared/recording/solo-round.ts'
+import { NODE_IDS } from '#shared/sim/model/types.ts'
 import { wholeOf } from '#shared/sim/model/view/sequence.ts'
 import { SampleBoard } from '../../components/mission-stage/sample-board.tsx'
 import { useGame } from '../../components/puzzle/use-game.ts'
@@ -47,5 +49,6 @@ export function Thumbnail({ item, challenge }: { item: CourseItem; challenge: Ch
   const mission = getMissionIfLoaded(item.topicId)
   if (mission === null) return null
   if (item.kind === 'challenge') return challenge && <GoalScales challenge={challenge} />
-  return <SampleBoard mission={mission} role={mission.stages[item.stage].role} />
+  const { seat, role } = soloOptionsOfStage(mission, item.stage, item.position)
+  return <SampleBoard mission={mission} ownNode={NODE_IDS[seat] ?? 'A'} role={role} />
 }

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact'
 import { useEffect } from 'preact/hooks'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { getMissionIfLoaded } from '../../loader/missions.ts'
@@ -11,6 +12,7 @@ import { texts } from '#text/play'
 import { missionForRole } from '#shared/describe/resolve-text.ts'
 import { initialTimings, nodeCountOf } from '#shared/sim/create-world.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { PlayedBy } from '#shared/sim/model/types.ts'
 import { texts as scoreText } from '#text/student-score'
 import { texts as stageTexts } from '#text/stages'
@@ -60,34 +62,36 @@ const timeoutClearings = [{ x: 0.5, y: 0.45, radius: 0.75 }]
 const partitionClearings = [{ x: 0.5, y: 0.5, radius: 2.4 }]
 const ownNodeClearings = [{ x: 0.5, y: 0.54, radius: 0.98 }]
 
-const pictures = [
-  () => (
+/** Each takes the student's node and two others. */
+const pictures: ((nodes: readonly string[]) => VNode)[] = [
+  ([own = '']) => (
     <FogPanel clearings={lostMessageClearings}>
       <div class="three-row">
-        <NodeGlyph glyph="C" isOwn sizePx={76} />
+        <NodeGlyph glyph={own} isOwn sizePx={76} />
         <PacketGlyph family="ask" sizePx={24} />
       </div>
     </FogPanel>
   ),
-  () => (
+  ([, peer = '']) => (
     <FogPanel clearings={timeoutClearings}>
       <div class="three-row">
-        <NodeGlyph glyph="A" ring={{ fraction: 0.3 }} sizePx={92} />
+        <NodeGlyph glyph={peer} ring={{ fraction: 0.3 }} sizePx={92} />
       </div>
     </FogPanel>
   ),
-  () => (
+  ([, left = '', right = '']) => (
     <FogPanel clearings={partitionClearings}>
       <div class="three-row">
-        <NodeGlyph glyph="A" fill="full" isLeader sizePx={76} />
+        <NodeGlyph glyph={left} fill="full" isLeader sizePx={76} />
         <PartitionGlyph heightPx={110} />
-        <NodeGlyph glyph="D" fill="full" isLeader sizePx={76} />
+        <NodeGlyph glyph={right} fill="full" isLeader sizePx={76} />
       </div>
     </FogPanel>
   ),
 ]
 
-function KeyIdeas() {
+function KeyIdeas({ ownNode = '?' }: { ownNode: string | undefined }) {
+  const nodes = [ownNode, ...NODE_IDS.filter(node => node !== ownNode)]
   return (
     <>
       <h2>{texts.threeTitle}</h2>
@@ -95,7 +99,7 @@ function KeyIdeas() {
       {texts.three.map(([title, note], index) => (
         <div class="three-frame">
           <div class="three-picture" aria-hidden="true">
-            {pictures[index]?.()}
+            {pictures[index]?.(nodes)}
           </div>
           <div>
             <h3>{title}</h3>
@@ -164,10 +168,10 @@ export function Lobby({ game, lobby, coach, work }: LobbyProps) {
           <CoachButton coach={coach} isSecondary={isTableDue} />
           <ErrorBoundary>
             {lobby.roundNumber === 0 ? (
-              <KeyIdeas />
+              <KeyIdeas ownNode={place?.node} />
             ) : (
               <OwnRounds game={game}>
-                <KeyIdeas />
+                <KeyIdeas ownNode={place?.node} />
               </OwnRounds>
             )}
           </ErrorBoundary>

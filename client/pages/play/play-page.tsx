@@ -144,7 +144,12 @@ function useClassCoach(game: StudentSession): CoachControl {
   const playedBy = playersAtStart(place?.seats ?? [])
   const isCooperative =
     lobby?.phase === 'briefing' && mission !== null && startsCooperatively(mission, { ...lobby, playedBy })
-  return useCoach(mission, place?.own.role, isWaitingToPlay(game) ? 'on-request' : 'never', isCooperative)
+  return useCoach(
+    mission,
+    { node: place?.node, role: place?.own.role },
+    isWaitingToPlay(game) ? 'on-request' : 'never',
+    isCooperative,
+  )
 }
 
 /** Selects the student's screen for the current phase. */

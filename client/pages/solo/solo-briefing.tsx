@@ -46,7 +46,7 @@ export function SoloBriefing({ choice, onGo, back }: SoloBriefingProps) {
   const { title, brief } = briefingOf(mission, choice)
   const goButton = useRef<HTMLButtonElement>(null)
   const [isReady, setReady] = useState(false)
-  const coach = useCoach(mission, role, isReady ? 'first-time' : 'on-request')
+  const coach = useCoach(mission, { node, role }, isReady ? 'first-time' : 'on-request')
   const isCoaching = coach.screen !== null
   useEffect(() => {
     if (isCoaching) return
@@ -70,7 +70,7 @@ export function SoloBriefing({ choice, onGo, back }: SoloBriefingProps) {
           {/* The sample would contradict a start position, which has other logs, lists or generals. */}
           {position === undefined && (
             <div class="solo-briefing-board" aria-hidden="true">
-              <SampleBoard mission={mission} role={role} />
+              <SampleBoard mission={mission} ownNode={node} role={role} />
             </div>
           )}
           <div class="solo-briefing-role">

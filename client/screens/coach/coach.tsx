@@ -14,7 +14,7 @@ import type { IconName } from '../../components/icon.tsx'
 import { LiveBoard } from '../../components/stage/live-board.tsx'
 import { loadTheme } from '../../storage/seats.ts'
 import { drawLesson, NO_PROGRESS, optionOf, pickOption, prepareCoachLesson } from '../../model/student/coach-lesson.ts'
-import type { LessonProgress, PreparedLesson } from '../../model/student/coach-lesson.ts'
+import type { CoachedSeat, LessonProgress, PreparedLesson } from '../../model/student/coach-lesson.ts'
 import { createPacketAnimations } from '../../model/student/packet-animations.ts'
 import { assignKeys } from '../../model/student/option-keys.ts'
 import { texts } from '#text/coach'
@@ -32,13 +32,13 @@ interface Remark extends Explanation {
 }
 
 function remarkOf(prepared: PreparedLesson, { wrongPickIds, frameIndex }: LessonProgress, isFirst: boolean): Remark {
-  const { mission, lesson, node, frames } = prepared
+  const { mission, lesson, ownNode, frames } = prepared
   if (frameIndex === frames.length) return { ...lesson.success, icon: 'check', prompt: texts.right }
   if (frameIndex !== null) return { title: texts.right, text: '', icon: 'play', prompt: texts.watch }
   const wrongPick = lesson.otherOptions[wrongPickIds.at(-1) ?? '']
   if (wrongPick !== undefined) return { ...wrongPick, icon: 'undo', prompt: texts.undone, isRisk: !wrongPick.isDetour }
   const introduction = isFirst
-    ? { title: texts.youAre({ node: node.self.id }), text: texts.firstSituation }
+    ? { title: texts.youAre({ node: ownNode }), text: texts.firstSituation }
     : { title: mission.play.goal, text: texts.newSituation }
   return { ...(lesson.introduction ?? introduction), icon: 'down', prompt: texts.choose }
 }
@@ -111,9 +111,8 @@ function useLessonProgress(prepared: PreparedLesson) {
   return { progress, packets, pick }
 }
 
-export interface CoachProps {
+export interface CoachProps extends CoachedSeat {
   mission: Mission
-  role: string | undefined
   hasBasicLessons: boolean
   /** Adds the lessons of `MissionPlay.cooperativeCoach`. */
   hasCooperativeLessons: boolean
@@ -122,7 +121,7 @@ export interface CoachProps {
 }
 
 /** Shows the lessons of a mission and role, one after another. */
-export function Coach({ mission, role, hasBasicLessons, hasCooperativeLessons, onDone }: CoachProps) {
+export function Coach({ mission, ownNode, role, hasBasicLessons, hasCooperativeLessons, onDone }: CoachProps) {
   const lessons = useMemo(
     () => [
       ...(hasBasicLessons ? mission.play.coach(role) : []),
@@ -133,8 +132,8 @@ export function Coach({ mission, role, hasBasicLessons, hasCooperativeLessons, o
   const [index, setIndex] = useState(0)
   const [drafts, setDrafts] = useState<readonly PartialAction[]>([])
   const prepared = useMemo(
-    () => prepareCoachLesson(mission, role, lessons[index] ?? fail('the coach has a lesson'), drafts),
-    [lessons, index, drafts],
+    () => prepareCoachLesson(mission, { ownNode, role }, lessons[index] ?? fail('the coach has a lesson'), drafts),
+    [lessons, ownNode, index, drafts],
   )
   const { progress, packets, pick } = useLessonProgress(prepared)
   const { situation, lesson, frames } = prepared

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 import { Button } from '../../components/controls.tsx'
 import { addProgress, coachId, loadProgress } from '../../storage/progress.ts'
 import { texts } from '#text/coach'
@@ -24,16 +25,16 @@ export interface CoachControl {
 }
 
 /**
- * Loads the coach of a mission when it is needed. Without a role, a mission with roles is coached in its first one.
+ * Loads the coach of a mission when it is needed. A student without a seat is coached as A, in the first role.
  * Before a cooperative round with cards of its own, the coach is due again, without the lessons that the student knows.
  */
 export function useCoach(
   mission: Mission | null,
-  seatRole: string | undefined,
+  seat: { node: NodeId | undefined; role: string | undefined },
   mode: CoachMode,
   isCooperative = false,
 ): CoachControl {
-  const role = seatRole ?? Object.keys(mission?.lesson.roles ?? {})[0]
+  const role = seat.role ?? Object.keys(mission?.lesson.roles ?? {})[0]
   const basicId = mission === null ? null : coachId(mission.id, role)
   const hasCooperativeLessons = isCooperative && mission?.play.cooperativeCoach !== undefined
   const id = hasCooperativeLessons ? coachId(mission.id, 'cooperative') : basicId
@@ -70,7 +71,7 @@ export function useCoach(
         </div>
       )
     const parts = { hasBasicLessons: isRepeat || !wasClosed(basicId), hasCooperativeLessons }
-    return <module.Coach key={id} mission={mission} role={role} {...parts} onDone={close} />
+    return <module.Coach key={id} mission={mission} ownNode={seat.node ?? 'A'} role={role} {...parts} onDone={close} />
   }
   return {
     screen: renderScreen(),

@@ -87,7 +87,7 @@ export function createCoachLessons(t: PlayText): Lesson[] {
         drawCluster(
           option === 'start-election'
             ? discardedVotes(t)
-            : twoLeaders(1, pictures.leadsWith({ node: 'A', votes: 2 }), pictures.leadsWith({ node: 'D', votes: 3 })),
+            : twoLeaders(1, pictures.youLeadWith({ votes: 2 }), pictures.leadsWith({ node: 'D', votes: 3 })),
           context,
           t,
         ),
@@ -105,7 +105,7 @@ export function createCoachLessons(t: PlayText): Lesson[] {
       drawRisk: (_self, context, option) =>
         drawCluster(
           option === 'serve'
-            ? twoLeaders(2, pictures.serves({ node: 'A' }), pictures.serves({ node: 'D' }))
+            ? twoLeaders(2, pictures.youServe, pictures.serves({ node: 'D' }))
             : slowFollowers(
                 option === 'redirect' ? pictures.sendsBack({ node: 'B' }) : pictures.follows({ node: 'B' }),
                 t,

@@ -280,7 +280,7 @@ export function drawBoard(self: Self, context: Context, t: BoardText): Board {
   const sentences = [
     ring === null
       ? emptyLabel
-      : `${holder ?? ''} ${t.token({ token: ring.token })}: ${countdownOf(ring, t).join(' ')}`.trim(),
+      : `${holder === null ? '' : `${holder}, `}${t.token({ token: ring.token })}: ${countdownOf(ring, t).join(' ')}`,
     ...(queue.length === 0 ? [] : [`${t.queue}: ${queue.map(id => id ?? '?').join(', ')}`]),
     ...(isLockService ? [] : [t.workerSummary({ clients: self.requests.length, count: self.memory.lastSeenCount })]),
     ...(ring?.marginMs === undefined ? [] : [t.settings.marginMs({ ms: ring.marginMs })]),

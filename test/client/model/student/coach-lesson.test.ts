@@ -6,7 +6,7 @@ import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 
 describe('a lesson of the coach', () => {
   const mission = missions['quorum-store']!
-  const prepared = prepareCoachLesson(mission, undefined, mission.play.coach(undefined)[1]!)
+  const prepared = prepareCoachLesson(mission, { ownNode: 'A', role: undefined }, mission.play.coach(undefined)[1]!)
   const after = (...ids: string[]) => ids.reduce((progress, id) => pickOption(prepared, progress, id), NO_PROGRESS)
   const draw = (progress: LessonProgress, lesson = prepared) =>
     drawLesson(lesson, progress, { size: WIDE_BOARD, explored: {} })

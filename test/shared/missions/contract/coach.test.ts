@@ -1,12 +1,18 @@
 // What every mission must provide to the student's screens before and after a round.
 
 import { describe, expect, test } from 'vitest'
+import { drawLesson, NO_PROGRESS, pickOption, prepareCoachLesson } from '#client/model/student/coach-lesson.ts'
+import type { PreparedLesson } from '#client/model/student/coach-lesson.ts'
 import { actionsOf, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { COACH_LEVEL, createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
+import { renameNodes } from '#shared/describe/rename-nodes.ts'
 import { missions } from '#shared/missions/index.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { isAdversary } from '#shared/sim/model/secret-roles.ts'
+import { NODE_IDS } from '#shared/sim/model/types.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
+import type { Board, Shape } from '#shared/sim/model/view/board.ts'
 import type { MissionPlay } from '#shared/sim/model/view/play.ts'
 import { mark, rect, text } from '#shared/sim/model/view/shapes.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
@@ -15,13 +21,46 @@ import { spanishMissions } from '../spanish-missions.ts'
 
 const SIZES = [WIDE_BOARD, COMPACT_BOARD]
 
+/** A sentence that begins with the bare letter A. In English, only a verb tells it from the article. */
+const BARE_SUBJECT = { English: /(^|\. )A \w+(s|ed)\b/, Spanish: /(^|\. )A \p{L}/u }
+
+const textOf = (shape: Shape): string[] => (shape.kind === 'text' ? [shape.text] : [])
+
+/** Returns the boards of a lesson's situation, of its wrong options and of its end. */
+const boardsOf = (prepared: PreparedLesson): Board[] =>
+  [
+    NO_PROGRESS,
+    ...Object.keys(prepared.lesson.otherOptions).map(id => pickOption(prepared, NO_PROGRESS, id)),
+    { ...NO_PROGRESS, frameIndex: prepared.frames.length },
+  ].flatMap(progress => SIZES.map(size => drawLesson(prepared, progress, { size, explored: {} })))
+
+function textsOf(prepared: PreparedLesson): string[] {
+  const { lesson, situation } = prepared
+  const explanations = [lesson.introduction ?? [], lesson.success, Object.values(lesson.otherOptions)].flat()
+  return [
+    situation.facts,
+    situation.rule,
+    ...situation.options.flatMap(({ label, note = '' }) => [label, note]),
+    ...explanations.flatMap(explanation => [explanation.title, explanation.text]),
+    ...boardsOf(prepared).flatMap(({ summary, marks }) => [
+      summary,
+      ...marks.flatMap(({ shapes, handle }) => [
+        handle?.label ?? '',
+        handle?.valueText ?? '',
+        ...shapes.flatMap(textOf),
+      ]),
+    ]),
+  ]
+}
+
 const cases = Object.keys(missions).flatMap(id =>
   Object.entries({ English: missions[id]!, Spanish: spanishMissions[id]! }).map(
-    ([language, mission]) => [id, language, mission, mission.play] as [string, string, Mission, MissionPlay],
+    ([language, mission]) =>
+      [id, language, mission, mission.play] as [string, keyof typeof BARE_SUBJECT, Mission, MissionPlay],
   ),
 )
 
-describe.each(cases)('%s in %s', (_id, _language, mission, play) => {
+describe.each(cases)('%s in %s', (_id, language, mission, play) => {
   test('the closing card has five terms and three exam questions', () => {
     const { terms, exams } = play.closing
     expect(terms).toHaveLength(5)
@@ -59,6 +98,23 @@ describe.each(cases)('%s in %s', (_id, _language, mission, play) => {
             explained.map(({ id }) => id).toSorted(),
           )
         }
+      })
+
+      test('calls the student by their own letter at every seat, and no other node by it', () => {
+        const prepared = prepareCoachLesson(mission, { ownNode: 'A', role }, lessons[0]!.lesson)
+        for (const ownNode of NODE_IDS) {
+          const { marks } = drawLesson({ ...prepared, ownNode }, NO_PROGRESS, { size: WIDE_BOARD, explored: {} })
+          const lettered = marks.filter(({ node, shapes }) => node && shapes.flatMap(textOf).includes(ownNode))
+          expect(new Set(lettered.map(({ node }) => node))).toEqual(new Set(['A']))
+        }
+      })
+
+      test('renames node A in every text', () => {
+        const textsAt = (ownNode: NodeId) =>
+          lessons.flatMap(({ lesson }) => textsOf(prepareCoachLesson(mission, { ownNode, role }, lesson)))
+        const original = textsAt('A')
+        expect(original.filter(one => BARE_SUBJECT[language].test(one))).toEqual([])
+        expect(textsAt('E')).toEqual(original.map(one => renameNodes(one, 'E')))
       })
 
       test('draws each risk, and shows an effect of the right option', () => {
