@@ -71,14 +71,20 @@ function listElections(mission: Mission, { facts }: RoundTrace): { node: NodeId;
 }
 
 /** Returns the times in which a node was cut off in a finished round. They may overlap. */
-export function findIsolations(mission: Mission, trace: RoundTrace, node: NodeId): Isolation[] {
+export function findIsolations(
+  mission: Mission,
+  trace: RoundTrace,
+  node: NodeId,
+  { ignoresAdversary = false } = {},
+): Isolation[] {
   const endMs = trace.facts.at(-1)?.atMs ?? 0
   const outages = trace.nodes
     .filter(peer => peer !== node)
     .flatMap(peer =>
-      mergeOverlapping([...findBlockages(trace, node, peer), ...findSilences(trace, node, peer)]).map(
-        ({ fromMs, toMs }) => ({ peer, fromMs, toMs: Math.min(toMs, endMs) }),
-      ),
+      mergeOverlapping([
+        ...findBlockages(trace, node, peer),
+        ...(ignoresAdversary ? [] : findSilences(trace, node, peer)),
+      ]).map(({ fromMs, toMs }) => ({ peer, fromMs, toMs: Math.min(toMs, endMs) })),
     )
   const elections = listElections(mission, trace)
   const served = [...trace.requests.values()].flatMap(({ end }) =>

@@ -46,20 +46,30 @@ function splitAtEnd(isolation: Isolation, isolations: readonly Isolation[], node
   return { atMs, fromMs, minority, majority, leader: majority.find(id => id === leader) ?? null }
 }
 
-/**
- * Returns the end of an isolation from a majority, at which every node ran and none of that majority was isolated. It
- * prefers one that hid an election, then one that puts every node on a side, and then the longest. Null if the finished
- * round has none.
- */
-export function findSplit(mission: Mission, trace: RoundTrace): Split | null {
+/** Returns the end of each isolation from a majority, at which none of that majority was isolated. */
+function listSplits(mission: Mission, trace: RoundTrace, options: { ignoresAdversary: boolean }): Split[] {
   const { nodes } = trace
-  const isolations = nodes.flatMap(node => findIsolations(mission, trace, node))
-  const rankOf = ({ leader, minority, majority }: Split): number =>
-    rankByCriteria([leader !== null, minority.length + majority.length === nodes.length])
-  const splits = isolations
+  const isolations = nodes.flatMap(node => findIsolations(mission, trace, node, options))
+  return isolations
     .filter(({ peers }) => peers.length >= majorityOf(nodes.length))
     .flatMap(isolation => splitAtEnd(isolation, isolations, nodes) ?? [])
-    .toSorted((a, b) => rankOf(b) - rankOf(a) || b.atMs - b.fromMs - (a.atMs - a.fromMs))
+}
+
+/**
+ * Returns a split at which every node ran. It prefers one that hid an election, then a partition, which the class has
+ * discussed, then one that puts every node on a side, and then the longest. Null if the finished round has none.
+ */
+export function findSplit(mission: Mission, trace: RoundTrace): Split | null {
+  const partitions = listSplits(mission, trace, { ignoresAdversary: true })
+  const rankOf = (split: Split): number =>
+    rankByCriteria([
+      split.leader !== null,
+      partitions.includes(split),
+      split.minority.length + split.majority.length === trace.nodes.length,
+    ])
+  const splits = [...partitions, ...listSplits(mission, trace, { ignoresAdversary: false })].toSorted(
+    (a, b) => rankOf(b) - rankOf(a) || b.atMs - b.fromMs - (a.atMs - a.fromMs),
+  )
   return splits.find(({ atMs }) => isEveryNodeRunning(trace, atMs)) ?? null
 }
 

@@ -8,6 +8,7 @@ import { arrivalBeforeSplit, findSplit, nodesAcross } from '#shared/review/momen
 import type { Split } from '#shared/review/moments/split.ts'
 import type { MissionStep } from '#shared/sim/model/plan.ts'
 import { tierOf } from '../../../helpers/missions.ts'
+import { classRound } from '../../missions/card-students.ts'
 import { playCardClass } from '../../missions/cause-samples.ts'
 import { withPlan } from '../../missions/test-rounds.ts'
 
@@ -30,6 +31,13 @@ describe('findSplit', () => {
   test('prefers a partition that hid an election to a longer one', () => {
     const plan = [partitionBetween(40_000, 110_000, 'leader'), partitionBetween(150_000, 230_000, 'A')]
     expect(splitOf('election', plan, 240_000)).toMatchObject({ atMs: 109_999, leader: expect.any(String) })
+  })
+
+  test('prefers a partition to a longer split that the adversary made', () => {
+    const mission = missions['election']!
+    const { trace } = playCardClass(mission, classRound(mission, 'guided', 3)).watcher
+    const partitionEndsMs = trace.faults.flatMap(({ start, endMs }) => (start.type === 'partition' ? endMs - 1 : []))
+    expect(partitionEndsMs).toContain(findSplit(mission, trace)?.atMs)
   })
 
   test.each(['crash', 'pause'])('passes over a partition that ends during a %s', type => {
