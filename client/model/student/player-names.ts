@@ -16,7 +16,8 @@ const NAME_LENGTH_MAX = nameLengthMax({ isCompact: false })
 
 /**
  * Returns the short name of each student in a cluster, by node. That is the first word of their name. If a classmate
- * shares it, the initial of the last word follows, after a no-break space so that the board keeps it too.
+ * shares it, the initial of the last word follows, after a no-break space so that the board keeps it too. A number
+ * follows whole, because its first digit may name somebody else.
  */
 export function playerNames(seats: readonly Pick<LobbySeat, 'node' | 'name'>[]): PlayerNames {
   const players = seats.flatMap(({ node, name }) => {
@@ -24,11 +25,12 @@ export function playerNames(seats: readonly Pick<LobbySeat, 'node' | 'name'>[]):
     return first === undefined ? [] : { node, first: shortenName(first, NAME_LENGTH_MAX), last: others.at(-1) }
   })
   return Object.fromEntries(
-    players.map(({ node, first, last }) =>
-      last !== undefined && players.some(other => other.node !== node && other.first === first)
-        ? [node, `${shortenName(first, NAME_LENGTH_MAX - 2)}\u00A0${shortenName(last, 1)}`]
-        : [node, first],
-    ),
+    players.map(({ node, first, last }) => {
+      if (last === undefined || !players.some(other => other.node !== node && other.first === first))
+        return [node, first]
+      const suffix = /^\d{1,4}$/.test(last) ? last : shortenName(last, 1)
+      return [node, `${shortenName(first, NAME_LENGTH_MAX - 1 - Array.from(suffix).length)}\u00A0${suffix}`]
+    }),
   )
 }
 

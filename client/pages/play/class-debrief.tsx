@@ -7,6 +7,7 @@ import { OpenHomeworkList, WorkLinks } from '../../components/homework/open-home
 import { ClassSheetLinks } from '../../components/sheets/class-sheet-links.tsx'
 import { formatClusterResult } from '#shared/describe/results.ts'
 import { getMissionIfLoaded } from '../../loader/missions.ts'
+import { playerNames } from '../../model/student/player-names.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import { describeLoadState } from '../../model/load-state.ts'
 import { texts as playTexts } from '#text/play'
@@ -111,7 +112,7 @@ export function ClassDebrief({ game, lobby, work }: { game: StudentSession; lobb
         node={node}
         // A lone student has nobody to compare with.
         screensPart={screensPart !== null && students.length < 2 ? 'answer' : screensPart}
-        names={Object.fromEntries(students.map(student => [student.node, student.name]))}
+        names={playerNames(students)}
         topBar={topBar}
         nextSteps={nextSteps}
         extras={extras}

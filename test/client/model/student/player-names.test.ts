@@ -21,6 +21,10 @@ describe('playerNames', () => {
       E: 'Calm',
     })
   })
+
+  test('keeps the whole number that tells two classmates apart', () => {
+    expect(namesOf('Student 1', 'Student 12')).toEqual({ A: 'Student\u00A01', B: 'Student\u00A012' })
+  })
 })
 
 describe('formatPlayer', () => {
