@@ -291,6 +291,7 @@ export class StudentRound {
     frozen: message => this.#setPaused(message.frozen),
     crashed: message => {
       this.crash.value = { backInMs: message.restartInMs, receivedAtMs: this.#page.now() }
+      this.notice.value = null
       this.#packets.clear()
       this.#page.onActionOutcome('nothing left')
       this.#setPaused(false)

@@ -122,6 +122,13 @@ describe('StudentModel', () => {
     expect(outcomes.at(-1)).toBe('nothing left')
   })
 
+  test('no longer says that the node has resumed once it has crashed', () => {
+    student.handlers.self(snapshot())
+    step(50_500, [{ kind: 'resumed', atMs: 50_500, pausedMs: 30_000, heldCount: 2 }])
+    student.handlers.crashed({ restartInMs: 5_000 })
+    expect(student.round.notice.value).toBeNull()
+  })
+
   test('freezes the screen while the node is paused and continues on resume', () => {
     student.handlers.self(snapshot())
     nowMs += 500
