@@ -12,6 +12,16 @@ const ARRIVE_START_FRACTION = 0.8
 
 const FULL_PATH = [0, 1] as const
 
+/** The space that the largest packet and a node's ring need beside the node. Small nodes have smaller packets. */
+const NODE_GAP_PX_MAX = 26
+
+/**
+ * Returns the distance from a node's centre at which the path of a link begins or ends, so that a packet there covers
+ * no node. At least half of the space between the nodes is left for the packet to move in.
+ */
+const pathInsetOf = ({ r }: NodePosition, linkPx: number): number =>
+  r + Math.max(0, Math.min(r, NODE_GAP_PX_MAX, (linkPx - 2 * r) / 4))
+
 export interface PacketPose extends Point {
   alpha: number
   angle: number
@@ -36,9 +46,8 @@ export function packetPoseAt(
   const dx = to.x - from.x
   const dy = to.y - from.y
   const length = Math.hypot(dx, dy) || 1
-  // The path runs from edge to edge, so that packets are not hidden under nodes.
-  const start = from.r + 10
-  const travel = Math.max(0, length - from.r - to.r - 20)
+  const start = pathInsetOf(from, length)
+  const travel = Math.max(0, length - start - pathInsetOf(to, length))
   const along = start + travel * fraction
   out.x = from.x + (dx / length) * along
   out.y = from.y + (dy / length) * along
@@ -63,8 +72,9 @@ export function fractionAtLine(
   const toSide = side(to)
   if (fromSide * toSide >= 0) return null
   const length = Math.hypot(to.x - from.x, to.y - from.y)
-  const travel = Math.max(1, length - from.r - to.r - 20)
-  return Math.max(0, Math.min(1, ((length * fromSide) / (fromSide - toSide) - halfPx - from.r - 10) / travel))
+  const start = pathInsetOf(from, length)
+  const travel = Math.max(1, length - start - pathInsetOf(to, length))
+  return Math.max(0, Math.min(1, ((length * fromSide) / (fromSide - toSide) - halfPx - start) / travel))
 }
 
 /** Spacing of packets that are queued on one link. Packets beyond the last slot share it. */

@@ -139,6 +139,14 @@ test('a delivered packet moves at constant speed from edge to edge', () => {
   expect(poseAt('delivered', 2001)).toBeNull()
 })
 
+test('a packet that is held at a large node stays clear of it and of its ring', () => {
+  const receiver = { x: 400, y: 0, r: 30 }
+  const held = { ...packet('delivered'), heldAt: 'far' } as const
+  const pose = packetPoseAt(held, 1500, from, receiver, false, { x: 0, y: 0, alpha: 0, angle: 0 })
+  const [ringPx, halfPacketPx] = [8, 17]
+  expect(receiver.x - pose!.x).toBeGreaterThan(receiver.r + ringPx + halfPacketPx)
+})
+
 test('an outgoing packet looks the same whatever its fate', () => {
   for (const nowMs of [1000, 1300, 1000 + DEPART_ANIMATION_MS])
     expect(poseAt('fades', nowMs, 1100)).toEqual(poseAt('fades', nowMs, 60_000))
