@@ -35,7 +35,8 @@ const THIN_LANE = 0.5
 const ROW_PADDING = 0.15
 /** An arrow that would be shorter is left out, because its head would not fit. */
 const ARROW_LENGTH_MIN = 18
-const ARROW_SAMPLES = 40
+/** The points along an arrow at which it is tested against a label, as shares of its length. */
+const ARROW_SHARES = Array.from({ length: 41 }, (_, index) => index / 40)
 /** A histogram's height relative to a lane, the width of its bins, and the space for the count above a bar. */
 const HISTOGRAM = { lanes: 1.4, binPercent: TICK_PERCENT, countHeight: 34 }
 const BAR_HEIGHT_MIN = 4
@@ -230,10 +231,28 @@ function arrowBetween(from: Point, to: Point, radius: number): ChartMark['arrow'
 }
 
 function isCrossed([left, right]: Span, y: number, height: number, arrows: readonly ChartMark['arrow'][]): boolean {
-  const shares = Array.from({ length: ARROW_SAMPLES + 1 }, (_, index) => index / ARROW_SAMPLES)
-  return arrows
-    .flatMap(arrow => (arrow === null ? [] : shares.map(share => between(arrow.from, arrow.to, share))))
-    .some(point => point.x > left && point.x < right && Math.abs(point.y - y) < height / 2)
+  const isInside = (point: Point): boolean => point.x > left && point.x < right && Math.abs(point.y - y) < height / 2
+  return arrows.some(arrow => arrow && ARROW_SHARES.some(share => isInside(between(arrow.from, arrow.to, share))))
+}
+
+function swapLanes(lanes: Lane[], upper: number, lower: number): void {
+  const [a, b] = [lanes[upper], lanes[lower]]
+  if (a !== undefined && b !== undefined) [lanes[upper], lanes[lower]] = [b, a]
+}
+
+/** Swaps two lanes of a row wherever that lowers the number of crossed labels. A histogram stays at the bottom. */
+function reorderLanes(rows: readonly Lane[][], countCrossedLabels: () => number): void {
+  let countMin = countCrossedLabels()
+  for (const lanes of rows) {
+    const markLaneCount = lanes.filter(({ spans }) => spans.length > 0).length
+    for (let lower = 1; lower < markLaneCount; lower++)
+      for (let upper = 0; upper < lower && countMin > 0; upper++) {
+        swapLanes(lanes, upper, lower)
+        const count = countCrossedLabels()
+        if (count < countMin) countMin = count
+        else swapLanes(lanes, upper, lower)
+      }
+  }
 }
 
 /** Lays out each row's histogram on its bottom line, all to one scale. The last bin includes 100%. */
@@ -299,15 +318,21 @@ export function layOutChart(current: readonly ClusterResult[], previous: readonl
   while (laneHeightOf(packLanes(entries, radius, fontSizeAt(radius), isLarge).rows) < 2 * radius + 2) radius--
   const fontSize = fontSizeAt(radius)
   const { rows: lanes, placed } = packLanes(entries, radius, fontSize, isLarge)
-  const rows = stackRows(lanes)
-
-  const points = placed.map(({ entry, lane, previousLane }) => {
-    const point = { x: entry.x, y: lane.y }
-    const earlier = entry.previous === null ? null : { x: entry.previous.x, y: previousLane.y }
-    return { ...point, previous: earlier, arrow: earlier === null ? null : arrowBetween(earlier, point, radius) }
-  })
-  const arrows = points.map(({ arrow }) => arrow)
   const labelHeight = fontSize * (hasNotes ? 1 + NOTE_SIZE : 1)
+  const placePoints = () => {
+    const rows = stackRows(lanes)
+    const points = placed.map(({ entry, lane, previousLane }) => {
+      const point = { x: entry.x, y: lane.y }
+      const earlier = entry.previous === null ? null : { x: entry.previous.x, y: previousLane.y }
+      return { ...point, previous: earlier, arrow: earlier === null ? null : arrowBetween(earlier, point, radius) }
+    })
+    return { rows, points, arrows: points.map(({ arrow }) => arrow) }
+  }
+  reorderLanes(lanes, () => {
+    const { arrows } = placePoints()
+    return placed.filter(({ lane, label }) => isCrossed(label.span, lane.y, labelHeight, arrows)).length
+  })
+  const { rows, points, arrows } = placePoints()
   const marks = placed.flatMap(({ entry, lane, label }, index): ChartMark[] => {
     const point = points[index]
     if (point === undefined) return []

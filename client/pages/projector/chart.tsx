@@ -30,7 +30,7 @@ import './chart.css'
 const t = texts.chart
 const ARROW_HEAD = 20
 const ICON_PX = 36
-const NOTE_X = 290
+const NOTE_X = 560
 
 function Arrow({ from, to }: { from: Point; to: Point }) {
   const degrees = (Math.atan2(to.y - from.y, to.x - from.x) * 180) / Math.PI
@@ -97,8 +97,8 @@ function Axes({ rows, ticks, caption, clusters, previous }: AxesProps) {
         )
       })}
       <line class="result-axis" x2={CHART.width} y1={CHART.bottom} y2={CHART.bottom} />
-      <text class="result-title" y={CHART.top - 28}>
-        {resultText.safetyLabel}
+      <text y={CHART.top - 28}>
+        <tspan class="result-title">{resultText.safetyLabel}:</tspan> {t.safetyAxis}
       </text>
       <text x={(CHART.width + (ticks[0]?.x ?? 0)) / 2} y={CHART.bottom + 72} text-anchor="middle">
         <tspan class="result-title">{resultText.availabilityLabel}:</tspan> {caption}

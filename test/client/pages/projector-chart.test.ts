@@ -86,6 +86,12 @@ describe('layOutChart', () => {
     expect(added).toMatchObject({ previous: null, arrow: null })
   })
 
+  test("orders the lanes of a row so that an arrow from above passes no other cluster's label", () => {
+    const { marks } = layOutChart([result(0, 69, 5), result(1, 69, 5)], [result(0, 73, 3), result(1, 64, 2)])
+    const [withinRow, fromAbove] = marks
+    expect(fromAbove?.y).toBeLessThan(withinRow!.y)
+  })
+
   test('draws no arrow to a result that was not tested', () => {
     expect(layOutChart([{ ...result(0, 90), shortfall: 'away' }], [result(0, 50, 1)]).marks[0]?.previous).toBeNull()
   })
