@@ -73,12 +73,12 @@ export function Headline({ session, lobby }: SessionProps) {
       ? (obstacle ?? describeClassStatus({ session, lobby }))
       : {
           title: formatHeadline(first, mission),
-          details: isExplained ? texts.saved : formatAdviceWithTables(first, mission, lobby),
+          details: isExplained ? '' : formatAdviceWithTables(first, mission, lobby),
         }
   return (
     <section class="round-headline" aria-label={texts.label}>
       <h2>{title}</h2>
-      <p>{details}</p>
+      {details !== '' && <p>{details}</p>}
       {botsNote !== null && <p>{botsNote}</p>}
       {second !== undefined && (
         <p>
@@ -122,7 +122,7 @@ function describeClassStatus({ session, lobby }: SessionProps) {
     .filter(({ here }) => here)
   const missingCount = away.length + idle.length + (lobby.waiting?.length ?? 0)
   const isAssumptionBroken = clusters.some(({ result }) => result.safety.brokenAssumption !== undefined)
-  const safetyNote = violatedCount > 0 || isAssumptionBroken ? texts.saved : texts.noViolation
+  const safetyNote = violatedCount > 0 || isAssumptionBroken ? '' : texts.noViolation
   const studentStatus = missingCount > 0 ? texts.notPlaying({ count: missingCount }) : texts.nobody
   return {
     title: violatedCount > 0 ? texts.violatedCount({ count: violatedCount, all: clusters.length }) : studentStatus,
