@@ -24,6 +24,11 @@ export type MistakeTable<M extends Mistake> = {
 export interface DecisionPictures extends Omit<DecisionExplanation, 'consequence' | 'advice'> {
   /** What followed from the decision, supposing that it was sound. It is ignored after a mistake. */
   ifSound?: string | undefined
+  /**
+   * Set if the truth seems to speak against the verdict or the advice, which follow from what the node knew. The
+   * caption of `truth` then adds that the node could not know it.
+   */
+  isTruthMisleading?: boolean
   /** A mistake's own advice replaces the caption. */
   advice: Omit<DebriefPanel, 'caption'> & { caption: string | undefined }
 }
@@ -56,14 +61,17 @@ export function createMistakeDescriber(table: object, kit: KitText): DescribeMis
 export function withMistakeText<S extends MissionTypes>(
   play: PlayDefinition<S, Mistake>,
   describeMistake: DescribeMistake,
-  { anyMistake, consequences, partition, cutOff }: KitText,
+  kit: KitText,
 ): Mission<S>['play'] {
+  const { anyMistake, consequences, partition, cutOff } = kit
   return {
     ...play,
     explain(decision, names) {
       const { self, mistake } = decision
       const context = { size: COMPACT_BOARD, names, situation: null, explored: {} }
-      const { ifSound = consequences.sound, advice, truth, ...pictures } = play.explain(decision, context)
+      const { ifSound = consequences.sound, advice, isTruthMisleading, ...pictures } = play.explain(decision, context)
+      const { caption } = pictures.truth
+      const truth = { ...pictures.truth, caption: isTruthMisleading ? `${caption} ${kit.unknowable}` : caption }
       const text = mistake && describeMistake(self.id, mistake)
       const { summary, marks } = truth.board
       const has = (key: string): boolean => marks.some(other => other.key === key)
