@@ -1,7 +1,7 @@
 // The sentences below the truth: why an answer was wrong, what harm followed, and how the score counts it.
 
 import { useMemo } from 'preact/hooks'
-import { describeIsolation, findIsolations } from '#shared/review/debrief/isolation.ts'
+import { describeIsolation, findIsolations, isolationsAt } from '#shared/review/debrief/isolation.ts'
 import { describeViolation } from '#shared/describe/facts.ts'
 import { describeFault } from '#shared/describe/faults.ts'
 import { describeContributingMistake, describeHarmElsewhere, describeIncident } from '#shared/describe/incident.ts'
@@ -136,8 +136,7 @@ function IsolationNote({ navigator: { round, position } }: { navigator: ReplayNa
   const { mission, evaluation } = round
   const { node, atMs } = position
   const isolations = useMemo(() => (evaluation ? findIsolations(mission, evaluation.trace, node) : []), [round, node])
-  const current = isolations.filter(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs)
-  const text = describeIsolation(mission, current)
+  const text = describeIsolation(mission, isolationsAt(isolations, atMs))
   return text === null ? null : <p data-part="isolation">{text}</p>
 }
 

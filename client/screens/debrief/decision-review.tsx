@@ -15,7 +15,7 @@ import { Icon } from '../../components/icon.tsx'
 import { StillBoard } from '../../components/moment/panes.tsx'
 import { CardText, PastOptions } from '../../components/moment/past-card.tsx'
 import { texts } from '#text/student-debrief'
-import { describeIsolation } from '#shared/review/debrief/isolation.ts'
+import { describeIsolation, isolationsAt } from '#shared/review/debrief/isolation.ts'
 import type { Incident } from '#shared/sim/model/incident.ts'
 import { texts as incidentText } from '#text/incident'
 import { MissionMetrics } from './mission-metrics.tsx'
@@ -162,7 +162,7 @@ function ReviewNotes({ mission, debrief, review }: ReviewNotesProps) {
     review !== debrief.firstReview
       ? []
       : [
-          describeIsolation(mission, debrief.isolations, review?.atMs),
+          describeIsolation(mission, isolationsAt(debrief.isolations, review?.atMs)),
           other?.violation && texts.otherViolation[other.node === null ? 'unknown' : 'blamed'](other.violation),
         ].filter(Boolean)
   return (

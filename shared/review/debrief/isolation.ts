@@ -2,7 +2,6 @@
 // states which links it blocks. A split that the adversary made shows only in what became of the messages.
 
 import { texts as t } from '#text/incident'
-import { rankByCriteria } from '../../analysis/incidents/ranking.ts'
 import type { RoundTrace, TracedMessage } from '../../analysis/round-trace.ts'
 import { isServed } from '../../analysis/served.ts'
 import { watchLeaders } from '../../chaos/leaders.ts'
@@ -102,13 +101,13 @@ export function findIsolations(
   })
 }
 
-/**
- * Describes one isolation: if possible one that hid an election, then one around a decision, then the widest and the
- * longest. Returns null if there is none.
- */
-export function describeIsolation(mission: Mission, isolations: readonly Isolation[], decisionMs = -1): string | null {
-  const rankOf = ({ leader, fromMs, toMs }: Isolation): number =>
-    rankByCriteria([leader !== null, fromMs <= decisionMs && decisionMs <= toMs])
+/** Returns the isolations that were going on at a time, or all of them if there is no time. */
+export const isolationsAt = (isolations: readonly Isolation[], atMs: SimMs | undefined): readonly Isolation[] =>
+  atMs === undefined ? isolations : isolations.filter(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs)
+
+/** Describes one isolation: if possible one that hid an election, then the widest and the longest. Null if there is none. */
+export function describeIsolation(mission: Mission, isolations: readonly Isolation[]): string | null {
+  const rankOf = ({ leader }: Isolation): number => Number(leader !== null)
   const [isolation] = isolations.toSorted(
     (a, b) => rankOf(b) - rankOf(a) || b.peers.length - a.peers.length || b.toMs - b.fromMs - (a.toMs - a.fromMs),
   )

@@ -10,7 +10,7 @@ import { encodeRecording, inputsOf } from '#shared/recording/format.ts'
 import { playWithStudents } from './students.ts'
 import { recordInputs } from '#shared/recording/play-headless.ts'
 import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
-import { describeIsolation } from '#shared/review/debrief/isolation.ts'
+import { describeIsolation, isolationsAt } from '#shared/review/debrief/isolation.ts'
 import { playDecisionCards } from '../../missions/card-students.ts'
 import { buildStoryInSteps } from '#shared/review/story/story.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
@@ -64,6 +64,11 @@ describe('a node that was cut off', () => {
     expect(describeIsolation(heartbeat, isolationsOf(split))).toBe(
       `From 0:10 to 0:40, node A was cut off from C, D and E. Meanwhile, the other side served ${served.length} requests.`,
     )
+  })
+
+  test('hears of it only beside a decision that it made meanwhile', () => {
+    const isolations = isolationsOf(fault(10_000, 'partition', { side: ['A'] }))
+    expect([5_000, 20_000, 50_000].map(atMs => isolationsAt(isolations, atMs).length)).toEqual([0, 1, 0])
   })
 
   test.each([
