@@ -227,7 +227,7 @@ export class StudentRound {
       case 'resumed':
         if (!isLive) return
         this.lastResume.value = { atMs: this.#page.now(), pausedMs: item.pausedMs }
-        return this.notify(texts.asleep.woke({ node: current.self.id, pausedMs: item.pausedMs }), 'info')
+        return this.notify(texts.asleep.woke({ pausedMs: item.pausedMs }), 'info')
       case 'restarted':
         return isLive ? this.notify(texts.restarted, 'info') : undefined
       case 'stored':

@@ -57,11 +57,11 @@ export function PausedOverlay({
       if (resume === null || resume === previousResume || guessed === undefined) return
       const notice = student.round.notice.peek()
       student.notify(
-        `${t.woke({ node: id, pausedMs: resume.pausedMs })} ${t.verdicts[guessed]} ${notice?.kind === 'warning' ? notice.text : ''}`.trim(),
+        `${t.woke({ pausedMs: resume.pausedMs })} ${t.verdicts[guessed]} ${notice?.kind === 'warning' ? notice.text : ''}`.trim(),
         'info',
       )
     }
-  }, [student, id])
+  }, [student])
   const choose = (option: Guess): void => {
     setTabItem('guess', option)
     setGuess(option)

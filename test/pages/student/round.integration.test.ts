@@ -203,7 +203,7 @@ describe('a paused node', () => {
     await a.find('.asleep', 'You pressed: Start an election')
     await pressElection(a)
     const { atMs } = await story.runToFact('resumed')
-    await a.find('.toast', /Only its clock tells: 15\ss are gone\. You were right\./)
+    await a.find('.toast', /paused for 15\ss\. Only your clock shows it\. You were right\./)
     await a.waitForNone('.asleep')
     expect(story.moves()).toMatchObject([{ action: { kind: 'start-election' }, atMs }])
   })

@@ -41,7 +41,8 @@ const LAYOUTS = {
     bench: { y: 462, xs: [392, 974, 261, 1105, 130] },
     batch: { before: [985, 200], after: [1095, 200], sizePx: 76 },
     clients: { at: [1020, 310], sizePx: 30, iconsMax: 4 },
-    setting: [683, 486],
+    // The page shows its notices at the bottom of the board, in the middle.
+    setting: [1050, 396],
     note: [1070, 36],
   },
   compact: {
@@ -107,10 +108,6 @@ function lockServiceView(self: Self): LockView {
   return { ...common, holder: common.queue.includes(node) ? null : node, ring }
 }
 
-/** Returns the view without its verdicts on whether the lease is still valid. */
-const withoutVerdicts = (view: LockView): LockView =>
-  view.ring === null ? view : { ...view, ring: { ...view.ring, showsAge: true }, padlock: 'unknown' }
-
 function styleOf(self: Self, id: NodeId, t: BoardText): NodeStyle {
   if (id === self.id) return { state: 'own', label: t.you }
   return { state: self.memory.lastHeard[id] === undefined ? 'unknown' : 'known' }
@@ -129,7 +126,7 @@ function drawServers(self: Self, view: LockView, context: Context, t: BoardText)
     : undefined
   const isCurrent = view.padlock === 'held' && (lease?.cachedCount ?? null) !== null
   // Without verdicts, a question mark would say that a valid cache is in doubt.
-  const isUndecided = view.ring?.showsAge === true && !isInPhase(self, 'reading')
+  const isUndecided = context.isUnguided === true && view.ring !== null && !isInPhase(self, 'reading')
   const count = self.role === 'lock' ? '?' : `${lastSeenCount}${isCurrent || isUndecided ? '' : '?'}`
   return [
     ...column('lock', lockServiceId(self.roles), server.insetX),
@@ -270,7 +267,8 @@ export function drawBoard(self: Self, context: Context, t: BoardText): Board {
     return drawFence({ ...fencePictureOf(self, context.situation), isLog: context.isUnguided === true }, context, t)
   const isLockService = self.role === 'lock'
   const known = isLockService ? lockServiceView(self) : workerView(self, context)
-  const view = context.isUnguided === true ? withoutVerdicts(known) : known
+  // The padlock would say whether the lease is still valid.
+  const view: LockView = context.isUnguided === true && known.ring !== null ? { ...known, padlock: 'unknown' } : known
   const { ring, holder, queue } = view
   const { fontPx, note } = layoutOf(context)
   const emptyLabel = describeEmptyRing(self, t)

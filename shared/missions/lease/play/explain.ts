@@ -329,6 +329,7 @@ function describeTruth(decision: Decision, t: DebriefText): string {
   const grant = activeGrant(serverOf(decision.truth, 'lock'))
   const { count, fence } = serverOf(decision.truth, 'file').disk
   const file = t.trueFile({ count, fence })
+  if (decision.mistake?.code === 'grantInDriftMargin') return t.inDriftMargin({ node: decision.mistake.values.holder })
   if (grant === null) return `${t.noValidLease} ${file}`
   const holder = grant.node === decision.self.id ? null : grant.node
   return `${t.trueHolder({ node: holder, token: grant.token })} ${file}`
@@ -349,11 +350,14 @@ export function explainDecision(decision: Decision, frame: Context, t: PlayText)
   const { headline, saw, advice, adviceBoard } = REVIEWERS[parseRole(self.role)](decision, context, t)
   return {
     ...(headline ?? t.debrief.routine),
-    saw: saw,
+    saw,
     truth: {
       board: drawTimeline(trueTimeline(decision, t), context, t.board),
       caption: describeTruth(decision, t.debrief),
     },
+    isTruthMisleading:
+      decision.mistake?.code === 'cacheWithoutLease' &&
+      serverOf(decision.truth, 'file').disk.count === self.memory.lastSeenCount,
     advice: { board: adviceBoard, caption: advice },
   }
 }

@@ -26,8 +26,6 @@ export interface Ring {
   driftMarginMs: number
   /** A worker begins no batch with less than this left. */
   marginMs?: number
-  /** Set if the ring states the lease's age, and leaves it to the student whether it has expired. */
-  showsAge?: boolean
   /** When the holder must have been paused. */
   pause?: readonly [fromMs: number, toMs: number]
 }
@@ -81,16 +79,13 @@ function drawOuterTrack({ durationMs, elapsedMs, driftMarginMs, marginMs }: Ring
   return [line(pointAt(turn, inner - gap / 2), pointAt(turn, outer + gap), paint), arc(turn, 1, paint)]
 }
 
-/** Returns the number in the centre of the ring, and its caption. */
-export function countdownOf({ durationMs, elapsedMs, driftMarginMs, showsAge }: Ring, t: BoardText): [string, string] {
-  if (showsAge === true) {
-    const limit = driftMarginMs > 0 ? t.ofLeaseAndMargin({ durationMs, driftMarginMs }) : t.ofLease({ durationMs })
-    return [t.duration({ ms: elapsedMs - (elapsedMs % 1_000) }), limit]
-  }
-  const remainingMs = durationMs - elapsedMs
-  if (remainingMs > 0) return [t.countdown({ ms: remainingMs }), t.leaseLeft]
-  if (remainingMs + driftMarginMs > 0) return [t.countdown({ ms: remainingMs + driftMarginMs }), t.driftMargin]
-  return [t.duration({ ms: -remainingMs }), t.pastExpiry]
+/** Returns the time left on the lease, which is negative after its expiry, and its caption. */
+export function countdownOf({ durationMs, elapsedMs, driftMarginMs }: Ring, t: BoardText): [string, string] {
+  const remainingS = (durationMs - elapsedMs) / 1_000
+  // A worker's number is negative as soon as its lease has expired. The lock service's reaches the margin only at its end.
+  const seconds = remainingS < 0 && driftMarginMs === 0 ? Math.floor(remainingS) : Math.ceil(remainingS)
+  const time = t.countdown({ isNegative: seconds < 0, seconds: Math.abs(seconds) })
+  return [time, driftMarginMs > 0 ? t.leftWithMargin({ driftMarginMs }) : t.leaseLeft]
 }
 
 /** Draws how long a worker has waited for the lock. The ring gains one outlined segment a second. */

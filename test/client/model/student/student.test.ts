@@ -142,7 +142,7 @@ describe('StudentModel', () => {
     ])
     step(50_500, [{ kind: 'resumed', atMs: 50_500, pausedMs: 30_000, heldCount: 2 }])
     expect(student.round.isPaused.value).toBe(false)
-    expect(student.round.notice.value?.text).toBe('Node A moves again. Only its clock tells: 30\u00a0s are gone.')
+    expect(student.round.notice.value?.text).toBe('You were paused for 30\u00a0s. Only your clock shows it.')
     nowMs += 100
     expect(student.round.clockMs()).toBe(50_600)
   })

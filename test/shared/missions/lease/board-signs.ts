@@ -15,9 +15,8 @@ const numbersIn = (text: string): number[] => (text.match(/\d+/g) ?? []).map(Num
 
 /** Reads the seconds for which the ring says that the lease, and any drift margin, still runs. NaN without a lease. */
 function secondsLeft(text: string): number {
-  const [, used, lease, drift = 0] = /(\d+)\ss (?:used )?of (\d+)\ss(?: \+ (\d+))?/.exec(text) ?? []
-  if (used !== undefined) return Number(lease) + Number(drift) - Number(used)
-  return text.includes('past expiry') ? 0 : Number(/(\d+)\ss (?:lease left|drift margin)/.exec(text)?.[1])
+  const [, minus, seconds, drift = 0] = /(−?)(\d+)\ss (?:lease left|left, \+ (\d+))/.exec(text) ?? []
+  return (minus ? -1 : 1) * Number(seconds) + Number(drift)
 }
 
 const timesLeft = (board: Board): number[] => [textOf(board, 'countdown'), board.summary].map(secondsLeft)

@@ -88,19 +88,26 @@ describe('the idle status', () => {
 })
 
 describe('the unguided board', () => {
-  function boardOf(role: string, inLanguage = mission, size = WIDE_BOARD) {
+  function boardOf(role: string, inLanguage = mission, size = WIDE_BOARD, isUnguided = true) {
     const { self } = runScript(inLanguage, createScriptedNode(inLanguage, role), inLanguage.play.coach(role)[1]!.script)
     const situation = situationsOf(inLanguage, 'L2', self)[0]!
-    return inLanguage.play.board(self, { size, situation, isUnguided: true, explored: {}, names: {} })
+    return inLanguage.play.board(self, { size, situation, isUnguided, explored: {}, names: {} })
   }
 
   test.each([
-    ['worker', /49\ss used of 36\ss/],
-    ['lock', /37\ss of 36\ss \+ 4\ss/],
+    ['worker', /−13\ss lease left/],
+    ['lock', /−1\ss left, \+ 4\ss/],
     ['file', /C writes 144 with token 8\. B writes 142 with token 7/],
   ])('gives the %s the facts without a verdict', (role, facts) => {
     expect(boardOf(role).summary).toMatch(facts)
     expect(boardOf(role).summary).not.toMatch(/expiry|Highest|stale/)
+  })
+
+  test.each(['worker', 'lock'])('shows the %s the same number in the ring as the guided board', role => {
+    const [guided, unguided] = [false, true].map(isUnguided =>
+      boardOf(role, mission, WIDE_BOARD, isUnguided).marks.find(({ key }) => key === 'countdown'),
+    )
+    expect(unguided).toEqual(guided)
   })
 
   test.each(['worker', 'lock', 'file'])('of the %s fits both sizes in both languages', role => {
