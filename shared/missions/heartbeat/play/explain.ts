@@ -223,6 +223,11 @@ export function explainDecision(
       board: drawStill(self, { ...options, causes, presentLabels }, t),
       caption: account.truth ?? actual[presentStateOf(reviewed, peer)]({ peer }),
     },
+    // The advice is to suspect a peer that is running, or to trust one that has crashed.
+    isTruthMisleading:
+      account.truth === undefined &&
+      (suspects(advised, peer) ? isReachable(cause) : cause === 'crashed') &&
+      reviewed.mistake !== null,
     advice: { board: drawStill(advised, { ...options, focusLabel }, t), caption: advice },
   }
 }

@@ -20,7 +20,7 @@ export interface StripOptions extends PictureContext {
   focusLabel?: string | undefined
 }
 
-const WIDE = { left: 72, now: 1_040, top: 100, pitchMax: 72, ownY: 46, clientPx: 32, labelPx: 18, nameWidth: 124 }
+const WIDE = { left: 72, now: 1_040, top: 100, pitchMax: 88, ownY: 46, clientPx: 32, labelPx: 18, nameWidth: 124 }
 const COMPACT = { left: 6, now: 250, top: 62, pitchMax: 52, ownY: 20, clientPx: 19, labelPx: 13, nameWidth: 44 }
 /** The width of the column that says who suspects each peer. */
 const OPINIONS_WIDTH = { wide: 190, compact: 58 }

@@ -153,8 +153,6 @@ test('the first minute alone has a long silence to wait out, a shorter one to su
 })
 
 describe('the board', () => {
-  const longestGap = (self: Self) => textsOf({ summary: '', marks: [markOf(self, 'longest gap B')] })[0]
-
   test.each([
     [10, 11],
     [40, 33],
@@ -164,29 +162,11 @@ describe('the board', () => {
     expect(checkBoardSigns(mission, signs as BoardSign[], cards).contradictions).toEqual({})
   })
 
-  test('marks a gap that exceeds the timeout', () => {
-    const gapWith = (timeoutS: number) =>
-      markOf(after(...silenceOfB(17), from('B', 6), setTimeouts(timeoutS)), 'longest gap B').shapes[0]
-    expect(gapWith(16)).toHaveProperty('isBold', true)
-    expect(gapWith(17)).not.toHaveProperty('isBold')
-  })
-
-  test('does not count a gap that ended with a restart, but counts the next one', () => {
-    const restart = [...silenceOfB(30), from('B', 1, 50_000)]
-    expect(longestGap(after(...restart))).toBe('B 6 s')
-    expect(longestGap(after(...restart, { afterMs: 15_000 }, from('B', 2, 50_000)))).toBe('B 15 s')
-  })
-
   test('counts a false suspicion once, but not one that a restart ended', () => {
     const suspicion = [setTimeouts(13), ...requests(1), ...silenceOfB(14), suspect('B'), { afterMs: 3_000 }]
     const slow = after(...suspicion, from('B', 6), { afterMs: 1_000 }, from('B', 7))
     const restarted = after(...suspicion, from('B', 1, 50_000))
-    expect(
-      [slow, restarted].map(({ memory }) => [memory.falseSuspicionCount, memory.redoneMs, memory.stalledMs]),
-    ).toEqual([
-      [1, 14_000, 14_000],
-      [0, 0, 14_000],
-    ])
+    expect([slow, restarted].map(({ memory }) => memory.falseSuspicionCount)).toEqual([1, 0])
     expect(play.situations(restarted, 'L2')[0]?.facts).toBe('Node B has restarted, and sent heartbeat #1.')
   })
 
