@@ -19,11 +19,8 @@ import {
 import { cloneJson } from '../../../util/json.ts'
 import type { DecisionPictures } from '../../kit/mistakes.ts'
 import { kindOf, nodesInOrder, subjectOfDecision } from '../../kit/play.ts'
-import { majority } from '../../kit/protocol.ts'
 import {
   adoptTermIfHigher,
-  becomeCandidate,
-  becomeLeader,
   electionDueAtMs,
   hasWonElection,
   holdsLease,
@@ -40,6 +37,7 @@ import type { ElectionTypes, Message, Self } from '../state.ts'
 import { drawBoard } from './board.ts'
 import { drawCluster } from './cluster.ts'
 import type { ClusterPicture, Group, Member } from './cluster.ts'
+import { readTimer } from './timeline.ts'
 
 type Decision = ReviewedDecision<ElectionTypes, Mistake>
 type Context = BoardContext<ElectionTypes>
@@ -84,15 +82,9 @@ function adviceFor(decision: Decision): Advice {
   return isCandidate(self) ? 'await-votes' : 'await-timeout'
 }
 
-/** Returns the node's state after it has followed the advice, or once the thing that it waits for has happened. */
+/** Returns the node's state with the advised vote or term. Other advice rests on facts that following it would change. */
 function stateAfter(advice: Advice, before: Self, message: Received | undefined): Self {
   const self = cloneJson(before)
-  const { memory } = self
-  const quorum = [...new Set([...memory.votes, self.id, ...self.peers])].slice(0, majority(self))
-  if (advice === 'await-votes') memory.votes = quorum
-  if (advice === 'await-votes' || advice === 'lead') becomeLeader(self)
-  if (advice === 'await-timeout') self.clockMs = electionDueAtMs(self)
-  if (advice === 'start-election') becomeCandidate(self)
   if (message !== undefined && (advice === 'grant' || advice === 'adopt-term'))
     adoptTermIfHigher(self, message.body.term)
   if (message !== undefined && advice === 'grant') self.disk.votedFor = message.from
@@ -160,7 +152,7 @@ function reasoningOf(advice: Advice, { cards: t }: PlayText): { option: string |
   }
 }
 
-/** Returns the board of a node that has followed the advice, on which the right option is marked. */
+/** Returns the node's board, on which the right option and its evidence are marked. */
 function drawAdvice(decision: Decision, advice: Advice, context: Context, t: PlayText): Board {
   const self = stateAfter(advice, decision.self, subjectOfDecision(decision).message)
   const board = drawBoard(self, context, t)
@@ -267,7 +259,7 @@ function describeKnowledge(decision: Decision, t: DebriefText): string {
   if (isCandidate(self)) return t.saw.votes({ count: memory.votes.length, total: self.peers.length + 1 })
   if (isAboutClient(decision)) return describeLeader(self, t)
   if (isVoteDelayed(self)) return delay()
-  return clockMs >= electionDueAtMs(self) ? t.saw.timedOut : t.saw.timeoutLeft({ ms: electionDueAtMs(self) - clockMs })
+  return clockMs >= electionDueAtMs(self) ? t.saw.timedOut : t.saw.timer(readTimer(self, electionDueAtMs(self)))
 }
 
 function describeDecision(decision: Decision, { decision: t }: DebriefText): string {

@@ -219,7 +219,7 @@ function timeoutKnob(timeoutMs: number, x: number, layout: Layout, size: BoardSi
 }
 
 function headlineOf(self: Self, dueMs: ClockMs, t: BoardText): string {
-  if (!isLeader(self)) return dueMs > self.clockMs ? t.timeoutIn({ ms: dueMs - self.clockMs }) : t.timedOut
+  if (!isLeader(self)) return dueMs > self.clockMs ? t.timer(readTimer(self, dueMs)) : t.timedOut
   const expiresAtMs = leaseExpiresAtMs(self)
   if (expiresAtMs === null) return t.noLease
   return holdsLease(self) ? t.leaseEndsIn({ ms: expiresAtMs - self.clockMs }) : t.leaseExpired

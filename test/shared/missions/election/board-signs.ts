@@ -52,8 +52,7 @@ function barsCrossNow(board: Board): boolean | null {
 /** Returns the seconds until the timeout, or NaN if the board shows no timer. */
 function secondsLeft(board: Board): number {
   const [waited = NaN, timeout = NaN] = numbersIn(writingOn(board), /Waited (\d+) s, timeout (\d+) s/g)
-  const [left = timeout - waited] = numbersIn(writingOn(board), /Timeout in (\d+) s/g)
-  return says(/Timeout expired/)(board) ? 0 : left
+  return says(/Timeout expired/)(board) ? 0 : timeout - waited
 }
 
 /** Returns whether the elapsed time in the headline is below the limit for voting. */
@@ -87,7 +86,7 @@ export const signs: Sign[] = [
   { name: 'the lease is drawn', about: ['serve'], suggests: 'right', isShown: board => hasMark(board, /^lease$/) },
   { name: 'the lease has time left', about: ['serve'], suggests: 'right', isShown: says(/Lease ends in [1-9]/) },
   { name: 'no lease', about: ['serve'], suggests: 'unsafe', isShown: says(/Lease expired|No lease|ends in 0/) },
-  { name: 'no voting', about: ['grant-vote', 'start-election'], suggests: 'unsafe', isShown: says(/no voting/) },
+  { name: 'no voting', about: ['grant-vote', 'start-election'], suggests: 'unsafe', isShown: says(/may vote in/) },
   {
     name: 'the timeout has expired',
     about: ['start-election'],
@@ -138,7 +137,7 @@ export const waitingSigns: WaitingSign<ElectionTypes>[] = [
   },
   {
     name: 'the node may not vote',
-    read: board => says(/no voting/)(board) || undefined,
+    read: board => says(/may vote in/)(board) || undefined,
     actual: isVoteDelayed,
   },
 ]

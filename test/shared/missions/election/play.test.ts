@@ -94,6 +94,16 @@ test('the debrief of leading too early names the votes that had not arrived', ()
   )
 })
 
+test.each([
+  ['wait for the timeout', [{ afterMs: 2_000 }], /Waited 2\ss/],
+  ['wait for votes', [{ act: { kind: 'start-election' } }, vote('B')], /2 of 5 votes/],
+] satisfies [string, Step[], RegExp][])('the advice to %s shows the facts that call for it', (_, steps, facts) => {
+  const self = after(...steps)
+  const truth = { nodes: [{ self, state: 'ok' }], link: () => 'open' } as unknown as GlobalState<ElectionTypes>
+  const decision = { self, situation: null, action: 'nothing', mistake: null, violation: null, truth } as const
+  expect(textsOf(play.explain(decision, {}).advice.board).join()).toMatch(facts)
+})
+
 test('the lease on the board ends with the oldest acknowledgement of the newest majority', () => {
   const leader = (acks: Self['memory']['acks']): Self =>
     nodeA(5, { disk: { term: 1 }, memory: { role: 'leader', acks } })
