@@ -13,6 +13,7 @@ import {
   line,
   mark,
   nodeMark,
+  outlineOfSpans,
   packet,
   polygon,
   rect,
@@ -203,23 +204,25 @@ interface SetStyle {
   name: string
   top: number
   bottom: number
-  labelY: number
+  /** The edge that has the label. */
+  side: 'top' | 'bottom'
   paint: Paint & { stroke: BoardColor }
 }
 
-/** Outlines each run of a set's members. The label is on the first run, and stays within the table. */
+/** Outlines a set's members. The label stays within the table. */
 function setMarks(table: BallotTable, { members, label }: AcceptorSet, style: SetStyle, layout: Layout): BoardMark[] {
-  const { name, top, bottom, labelY, paint } = style
+  const { name, top, bottom, side, paint } = style
   const { left, right, pitch, isCompact, labelPx } = layout
-  const runs = runsOf(table, members)
-  const outline = (count: number): Shape =>
-    rect([0, 0], pitch * count, bottom - top, { strokeWidth: isCompact ? 2.5 : 4, ...paint }, isCompact ? 10 : 26)
-  const [labelled = { first: 0, count: 0 }] = runs
+  const spans = runsOf(table, members).map(({ first, count }) => ({ x: pitch * first, width: pitch * count }))
+  const form = { height: bottom - top, radius: isCompact ? 10 : 26, neckPx: isCompact ? 9 : 17, side }
+  const outline = outlineOfSpans(spans, form, { strokeWidth: isCompact ? 2.5 : 4, ...paint })
+  const [first = { x: 0, width: 0 }] = spans
+  const last = spans.at(-1) ?? first
   const halfLabel = estimateTextWidth(label, labelPx) / 2 + 6
-  const labelX = clamp(left + pitch * (labelled.first + labelled.count / 2), left + halfLabel, right - halfLabel)
+  const labelX = clamp(left + (first.x + last.x + last.width) / 2, left + halfLabel, right - halfLabel)
   return [
-    ...runs.map(({ first, count }, run) => mark(`${name} set ${run}`, [left + pitch * first, top], [outline(count)])),
-    mark(`${name} label`, [labelX, labelY], tag(label, strong(labelPx, paint.stroke))),
+    ...(outline.length === 0 ? [] : [mark(`${name} set`, [left, top], outline)]),
+    mark(`${name} label`, [labelX, side === 'top' ? top : bottom], tag(label, strong(labelPx, paint.stroke))),
   ]
 }
 
@@ -227,7 +230,7 @@ function ownSetMarks(table: BallotTable, layout: Layout): BoardMark[] {
   if (table.ownSet === undefined) return []
   const top = layout.top - (layout.isCompact ? 13 : 22)
   const paint = { stroke: 'accent-ink' } as const
-  return setMarks(table, table.ownSet, { name: 'own', top, bottom: layout.setBottom, labelY: top, paint }, layout)
+  return setMarks(table, table.ownSet, { name: 'own', top, bottom: layout.setBottom, side: 'top', paint }, layout)
 }
 
 function otherSetMarks(table: BallotTable, layout: Layout): BoardMark[] {
@@ -236,7 +239,7 @@ function otherSetMarks(table: BallotTable, layout: Layout): BoardMark[] {
   const top = belowBallot === undefined ? layout.top - 3 : layout.floorY(belowBallot) + 6
   const bottom = layout.setBottom + (layout.isCompact ? 26 : 28)
   const paint = { stroke: color, dash: 'dotted' } as const
-  return setMarks(table, table.otherSet, { name: 'other', top, bottom, labelY: bottom, paint }, layout)
+  return setMarks(table, table.otherSet, { name: 'other', top, bottom, side: 'bottom', paint }, layout)
 }
 
 function dividerMarks({ majority, columns, cutOff }: BallotTable, layout: Layout, t: PlayText): BoardMark[] {

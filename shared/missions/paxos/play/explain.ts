@@ -165,6 +165,15 @@ function truthPanel({ self, truth }: Decision, flight: number, t: PlayText): Pan
   }
 }
 
+/** Returns whether an unsafe reply happened to name the chosen value, or an unsafe proposal had no other to miss. */
+function wasLucky({ self, action, mistake, truth }: Decision, flight: number): boolean {
+  if (action === 'nothing' || mistake?.severity !== 'unsafe') return false
+  const chosen = provablyChosen(truth, flight)
+  if (action.kind === 'reply') return chosen !== null && chosen === replyValue(self, flight)
+  if (action.kind !== 'propose' || reportsOf(self, flight).length >= majority(self)) return false
+  return chosen === action.value || truth.nodes.every(node => acceptorState(node.self.disk, flight).accepted === null)
+}
+
 function acceptorAdvice(self: Self, request: ProposerRequest, t: PlayText): Panel {
   const { flight, ballot } = request
   const { advice } = t.debrief
@@ -249,6 +258,7 @@ export function explainDecision(decision: Decision, context: PictureContext, t: 
     ifSound: soundConsequence(decision, subject, t),
     saw: describeSeen(self, subject, t),
     truth: draw(truthPanel(decision, flight, t)),
+    isTruthMisleading: wasLucky(decision, flight),
     advice: draw(request === undefined ? proposerAdvice(decision, subject, t) : acceptorAdvice(self, request, t)),
   }
 }

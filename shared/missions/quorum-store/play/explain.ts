@@ -24,7 +24,7 @@ import { comparisonOf, isNewerThanLocal, localValue } from '../replica.ts'
 import type { StoreMessage } from '../replica.ts'
 import { hasManualReplicas, isNewerVersion, quorumSizes, UNWRITTEN } from '../state.ts'
 import type { ActiveRequest, Key, QuorumSizes, QuorumStoreTypes, Self, VersionedValue } from '../state.ts'
-import { keyInFocus, knownReplicas, outlineAround, requestInFocus, sizesInFocus } from './board.ts'
+import { keyInFocus, outlineAround, requestInFocus, sizesInFocus } from './board.ts'
 import { columnIds, drawQuorums } from './quorum-picture.ts'
 import type { Quorum, QuorumPicture, Replica } from './quorum-picture.ts'
 
@@ -120,6 +120,13 @@ function missedWritePanel({ self, actual, sizes, newest }: Review, t: PlayText):
   }
 }
 
+const EARLY_STEPS = new Set<Mistake['code'] | undefined>(['earlyRead', 'earlyVersion', 'earlyAck', 'noWriteBack'])
+
+/** Returns whether a request that advanced too early happened to have a value that no read could miss. */
+const wasLucky = ({ mistake, actual, sizes, followed }: Review): boolean =>
+  EARLY_STEPS.has(mistake?.code) &&
+  !isNewerVersion(followed.version, newestOf(oldestOf(actual.replicas, sizes.readQuorum)).version)
+
 function truthPanel(review: Review, t: PlayText): Panel {
   if (review.mistake?.code === 'noOverlap') return missedWritePanel(review, t)
   const { self, mistake, actual, sizes, followed } = review
@@ -191,13 +198,15 @@ function advicePanel(review: Review, t: PlayText): Panel {
     }
   }
   const stored = completedValueOf(review)
-  const replicas = knownReplicas(self, active).map(({ id }, column) => ({
-    id,
-    copy: column < safe.writeQuorum ? stored : null,
-  }))
+  // The replicas that the student saw with the value keep it, and the next columns complete the quorum.
+  const known = active === undefined ? [] : knownHolders(active.coordination)
+  const ids = columnIds(self)
+  const holders = [...new Set([...known, ...ids])].slice(0, Math.max(known.length, safe.writeQuorum))
+  const replicas = ids.map(id => ({ id, copy: holders.includes(id) ? stored : null }))
+  const writeQuorum = { ...writeQuorumOf(safe.writeQuorum, t), ...outlineAround(self, holders) }
   return {
     replicas,
-    quorums: [writeQuorumOf(safe.writeQuorum, t), nextReadOf(self, replicas.slice(-safe.readQuorum), 'ink', t)],
+    quorums: [writeQuorum, nextReadOf(self, oldestOf(replicas, safe.readQuorum), 'ink', t)],
     caption,
   }
 }
@@ -244,6 +253,7 @@ export function explainDecision(decision: Decision, context: PictureContext, t: 
     ifSound: justify(review, t.debrief),
     saw: describeKnowledge(review, t.debrief),
     truth: draw(truthPanel(review, t)),
+    isTruthMisleading: wasLucky(review),
     advice: draw(advicePanel(review, t)),
   }
 }

@@ -10,6 +10,7 @@ import {
   ellipse,
   mark,
   nodeMark,
+  outlineOfSpans,
   polygon,
   polyline,
   rect,
@@ -19,6 +20,7 @@ import {
   textMark,
   partitionMarks,
 } from '../../../sim/model/view/shapes.ts'
+import type { Span } from '../../../sim/model/view/shapes.ts'
 import { clamp } from '../../../util/arithmetic.ts'
 import type { PictureContext } from '../../kit/play.ts'
 import { isNewerVersion, tieLetter } from '../state.ts'
@@ -36,7 +38,7 @@ export interface Replica {
 export interface Quorum {
   first: number
   count: number
-  /** The columns in that range that are not members. The outline is interrupted there. */
+  /** The columns in that range that are not members. The outline narrows to pass them. */
   gaps?: readonly number[]
   label: string
   color: 'accent' | 'ink' | 'fault'
@@ -196,7 +198,7 @@ const columnsOf = ({ first, count, gaps = [] }: Quorum): number[] =>
   Array.from({ length: count }, (_, offset) => first + offset).filter(column => !gaps.includes(column))
 
 /** Returns the left edge and the width of each run of neighbours among `columns`, relative to the first column. */
-function runsOf(columns: readonly number[], { pitch }: Layout): { x: number; width: number }[] {
+function runsOf(columns: readonly number[], { pitch }: Layout): Span[] {
   const starts = columns.filter(column => !columns.includes(column - 1))
   const ends = columns.filter(column => !columns.includes(column + 1))
   return starts.map((start, index) => ({
@@ -210,17 +212,15 @@ function outlineMark(quorum: Quorum, index: number, layout: Layout): BoardMark {
   const [top, bottom] = edges
   const stroke = { stroke: textColorOf(quorum), strokeWidth: size.isCompact ? 3 : 4 }
   const style = quorum.isHypothetical ? { ...stroke, dash: 'dotted' as const } : stroke
-  const outlines = runsOf(columnsOf(quorum), layout).map(({ x, width }) =>
-    rect([x, 0], width, bottom - top, style, cornerOf(layout)),
-  )
+  const side = index === 0 ? 'top' : 'bottom'
+  const form = { height: bottom - top, radius: cornerOf(layout), neckPx: 0.7 * shift, side } as const
+  const outlines = outlineOfSpans(runsOf(columnsOf(quorum), layout), form, style)
   return mark(`quorum ${index}`, [xOf(quorum.first) - pitch / 2, top + index * shift], outlines)
 }
 
 function labelMark(quorum: Quorum, index: number, layout: Layout): BoardMark {
   const { size, pitch, xOf, shift, edges, fontPx } = layout
-  const { first, gaps = [], label, handle } = quorum
-  // The label of an interrupted outline stands on its first part.
-  const count = Math.min(quorum.count, ...gaps.map(column => column - first))
+  const { first, count, label, handle } = quorum
   const [top, bottom] = edges
   const halfWidth = (estimateTextWidth(label, fontPx) + 12) / 2
   // A label that is wider than its outline stands above it, so that it does not hide the corners.

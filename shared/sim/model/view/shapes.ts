@@ -121,6 +121,42 @@ export function arcPoints([x, y]: Point, from: number, to: number, radiusX: numb
 export const wedge = (from: number, to: number, innerRadius: number, outerRadius: number, paint: Paint): Shape =>
   polygon([...arcPoints(ORIGIN, from, to, outerRadius), ...arcPoints(ORIGIN, to, from, innerRadius)], paint)
 
+/** A part of a row. */
+export interface Span {
+  x: number
+  width: number
+}
+
+/**
+ * Returns one outline around spans that are ordered from left to right, and reach from y = 0 down to `height`. Between
+ * two spans it narrows to a strip of `neckPx` along the edge `side`, so that a set with gaps still looks like one set.
+ */
+export function outlineOfSpans(
+  spans: readonly Span[],
+  { height, radius, neckPx, side }: { height: number; radius: number; neckPx: number; side: 'top' | 'bottom' },
+  paint: Paint,
+): Shape[] {
+  const [first] = spans
+  const last = spans.at(-1)
+  if (first === undefined || last === undefined) return []
+  const r = Math.min(radius, ...spans.map(({ width }) => width / 2))
+  const corner = (x: number, y: number, from: number): Point[] => arcPoints([x, y], from, from + 0.25, r)
+  const neckAt = (x: number, isInner: boolean): Point[] => (isInner ? [[x, neckPx]] : [])
+  const points = [
+    ...corner(first.x + r, r, 0.75),
+    ...corner(last.x + last.width - r, r, 0),
+    ...spans
+      .toReversed()
+      .flatMap(span => [
+        ...neckAt(span.x + span.width, span !== last),
+        ...corner(span.x + span.width - r, height - r, 0.25),
+        ...corner(span.x + r, height - r, 0.5),
+        ...neckAt(span.x, span !== first),
+      ]),
+  ]
+  return [polygon(side === 'top' ? points : points.map(([x, y]) => [x, height - y]), paint)]
+}
+
 export function arrow([x0, y0]: Point, [x1, y1]: Point, paint: Paint & { stroke: BoardColor }, headPx = 10): Shape[] {
   // oxlint-disable-next-line no-restricted-properties -- No fact depends on a board, so the last bit may differ.
   const scale = headPx / Math.max(1, Math.hypot(x1 - x0, y1 - y0))

@@ -120,5 +120,18 @@ test.each([
 
 test('the truth counts the replicas with a value apart from those with a higher version', () => {
   const { truth } = review(WRITE, storing({ A: OLD }, ['A']), 'reply-ok', { A: NEW, B: NEWEST, C: NEWEST, D: NEWEST })
-  expect(truth.caption).toBe('**1 of 5** replicas held 407, and **3** held a higher version.')
+  expect(truth.caption).toBe('**1 of 5** replicas held 407, and **3** held a higher version. You could not know that.')
+})
+
+test('the truth says that the student could not know it only if it seems to justify their mistake', () => {
+  const captionWith = (held: Coordination['responses']) =>
+    review(WRITE, storing({ A: OLD }, ['A']), 'reply-ok', held).truth.caption
+  expect(captionWith({ A: NEW, D: NEW })).toMatch(/You could not know that\.$/)
+  expect(captionWith({ A: NEW })).not.toContain('could not know')
+})
+
+test('the advice keeps the holders that the student saw, in one outline', () => {
+  const { board } = review(WRITE, storing({ A: OLD }, ['A', 'D']), 'wait', { A: NEW, D: NEW }).advice
+  expect(board.summary).toContain('Write quorum, W = 2: A, D.')
+  expect(board.marks.find(({ key }) => key === 'quorum 0')?.shapes).toHaveLength(1)
 })
