@@ -189,7 +189,7 @@ describe('the picture of an attack', () => {
       const needsTimer = timerUntil(25_000)
       const conditions = staleRead.puzzle.setup.conditions.map(condition => ({ ...condition, needsTimer }))
       const { ticks } = drawAttack(gameWith('stale-read', { timers: [needsTimer], conditions }), [])
-      expect(ticks[1]?.miss).toBe('“timeout” does not expire (20 of 25 s)')
+      expect(ticks[1]?.miss).toBe('the timer “timeout” reaches only 20 s, and needs 25 s')
     })
   })
 })
