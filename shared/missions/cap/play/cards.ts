@@ -29,7 +29,7 @@ import {
   unconfirmedPeers,
 } from '../protocol.ts'
 import type { RequestStep } from '../protocol.ts'
-import { localShare, markingAdvantage, pricesFromParameters, shareOf } from '../state.ts'
+import { localShare, markingAdvantage, shareOf } from '../state.ts'
 import type { CapTypes, Operation, Request, Self } from '../state.ts'
 
 type Card = Pick<Situation<CapTypes>, 'revision' | 'facts' | 'subject' | 'rule' | 'options'>
@@ -87,13 +87,14 @@ function balanceCard(self: Self, request: Request, t: CardText): Card {
   const isComplete = confirmedCount === self.peers.length
   const hasTimedOut = !isComplete && !isWaiting(self, request)
   const hasSilentPeer = unansweredPeers(self, request).some(peer => isSilent(self, peer))
+  const isRefusalCheaper = markingAdvantage(self.timings) < 0
   const describe = hasTimedOut ? t.balanceTimedOut : hasSilentPeer ? t.balanceWithSilence : t.balance
   return {
     // Neither one confirmation nor another attempt is a revision: a student who waits would only have to wait again.
     revision: `${isComplete} ${hasTimedOut} ${hasSilentPeer}`,
     facts: describe({ count: confirmedCount, peers: self.peers.length }),
-    subject: t.subject.balance(pricesFromParameters(self.timings)),
-    rule: markingAdvantage(self.timings) >= 0 ? t.balanceRule : t.balanceRuleWithRefusal,
+    subject: isRefusalCheaper ? t.subject.costlyBalance : t.subject.balance,
+    rule: isRefusalCheaper ? t.balanceRuleWithRefusal : t.balanceRule,
     options: [
       {
         ...requestOption(t.confirmed({ amount: balance }), 'reply-consistent', request),

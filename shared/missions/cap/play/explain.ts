@@ -176,6 +176,8 @@ function describeTruth(decision: Decision, t: DebriefText['truth']): string {
   const network = far.length > 0 ? t.partition({ peers: far }) : withoutPartition
   const loan = shareOf(trueLedgers(truth), self.id) - shareOf(self.disk.ledgers, self.id)
   if (request?.operation.kind === 'withdraw' && loan > 0) return `${t.loanUnderway({ amount: loan })} ${network}`
+  if (decision.mistake?.code === 'overspending')
+    return t.othersShares({ amount: trueBalance(truth), share: localShare(self) })
   if (request?.operation.kind !== 'read') return `${t.balance({ amount: trueBalance(truth) })} ${network}`
   const missing = currentThread(self).find(({ post }) => post === null)
   const origin = truth.nodes.flatMap(node => node.self.disk.posts).find(({ id }) => id === missing?.id)?.node
@@ -287,6 +289,8 @@ export function explainDecision(
     ifSound: describeBenefit(decision, t.debrief.benefit),
     saw: describeKnowledge(decision, t.debrief.saw),
     truth: { board: draw(truePicture(decision, known, t)), caption: describeTruth(decision, t.debrief.truth) },
+    isTruthMisleading:
+      reviewed.mistake?.code === 'unconfirmedBalance' && trueBalance(reviewed.truth) === reportedBalance(decision),
     advice: {
       board: draw(advicePicture(advice, decision, known, t)),
       caption: describeAdvice(advice, decision, t.debrief),

@@ -188,7 +188,7 @@ function ledgerMarks(
         [x - ledger.iconPx / 2, ledger.top + ledger.iconPx],
         [...client(ledger.iconPx, 'ink-2'), text([ledger.iconPx * 1.3, 0], String(clientNumber), strong(titlePx))],
       ),
-      ...(head?.client === clientNumber
+      ...(head?.client === clientNumber && options.note === undefined
         ? [
             mark(
               'column',
@@ -229,7 +229,8 @@ function captionMarks(self: Self, frame: PictureContext, options: BankOptions, t
     const at: Point = isCompact ? [256, ledger.titleY] : [ledger.left + ledger.width - 220, ledger.titleY]
     marks.push(mark('note', at, tag(note, font)))
   }
-  if (charge === undefined) return marks
+  // A picture with a note of its own is about the charge in that note, and not about the next one.
+  if (charge === undefined || options.note !== undefined) return marks
   const x = columnX(charge.client, frame)
   const link: Point[] = [
     [head.x, queue.y + head.height / 2 + (isCompact ? 2 : 6)],

@@ -14,6 +14,7 @@ import type { Mistake } from '../protocol.ts'
 import { BACKOFF_MULTIPLIER, QUEUE_CAPACITY } from '../state.ts'
 import type { Action, Charge, ExactlyOnceTypes, Message, Operation, Self } from '../state.ts'
 import { drawOutcome, drawQueueAndLedger } from './bank-board.ts'
+import { timerOf } from './cards.ts'
 import { drawStories } from './stories.ts'
 import type { Entry, Story, StoryPicture } from './stories.ts'
 import { afterCharge, castOf, drawPayment, drawPurchase, withDoubleChargeMarked } from './till-board.ts'
@@ -21,7 +22,7 @@ import { afterCharge, castOf, drawPayment, drawPurchase, withDoubleChargeMarked 
 type Decision = ReviewedDecision<ExactlyOnceTypes, Mistake>
 type Global = GlobalState<ExactlyOnceTypes>
 type Request = PendingRequest<Operation>
-type Panels = Pick<DecisionPictures, 'saw' | 'truth' | 'advice'>
+type Panels = Pick<DecisionPictures, 'saw' | 'truth' | 'isTruthMisleading' | 'advice'>
 type Consequence = keyof PlayText['debrief']['consequences']
 
 /** Returns the bank's true state. */
@@ -109,7 +110,7 @@ function describeKnowledge(self: Self, { n }: Request, { saw }: PlayText['debrie
   const attempts = self.memory.attempts[n]
   if (attempts === undefined) return saw.unsent
   if (attempts.confirmedKey !== null) return saw.booked({ key: attempts.confirmedKey })
-  const elapsedMs = self.clockMs - attempts.timerStartedAtMs
+  const { elapsedMs } = timerOf(self, attempts)
   return attempts.isRejected ? saw.busy({ elapsedMs }) : saw.silence({ elapsedMs })
 }
 
@@ -131,6 +132,9 @@ function paymentPanels(decision: Decision, request: Request, frame: PictureConte
       board: drawPurchase(self, request, { headline, stories: [story], faults }, frame, t),
       caption: isPaidTwice ? `${status} ${t.debrief.secondBooking}` : status,
     },
+    isTruthMisleading:
+      (mistake?.code === 'assumedSuccess' && isBooked(truth, purchase)) ||
+      (mistake?.code === 'assumedFailure' && story.kind === 'absent'),
     advice: {
       board:
         step === 'retry'

@@ -50,6 +50,7 @@ interface Review {
   saw: string
   /** Default: who led. */
   truth?: string | undefined
+  isTruthMisleading?: boolean
   /** The index that the decision was about. */
   index?: number
   advice: keyof PlayText['debrief']['advice']
@@ -165,7 +166,8 @@ function reviewCommit({ self, action, truth }: Decision, { debrief: t }: PlayTex
   return {
     decision: chosen === null ? undefined : t.committed(entry),
     saw: entry.term === disk.term ? known : `${known} ${t.saw.olderTerm({ term: entry.term, leaderTerm: disk.term })}`,
-    truth: t.truth.replicas({ index, count: replicas, nodes: truth.nodes.length }),
+    truth: t.truth.replicas({ ...entry, count: replicas, nodes: truth.nodes.length }),
+    isTruthMisleading: replicas >= majority(self) !== replicaCount(self, index) >= majority(self),
     index,
     advice: mayCommit(self, index) ? 'commit' : reasonToWait,
     after: afterCommitting(self, mayCommit(self, index) || entry.term === disk.term ? index : disk.log.length),
@@ -263,6 +265,7 @@ export function explainDecision(decision: Decision, context: PictureContext, t: 
     ifSound: t.debrief.sound,
     saw: review.saw,
     truth: { board: draw(actual), caption: review.truth ?? leadership },
+    isTruthMisleading: review.isTruthMisleading ?? false,
     advice: {
       board: draw({ ...advised, title: decision.mistake?.code === 'notPersisted' ? t.pictures.persist : advice.title }),
       caption: `**${advice.title}.** ${advice.text}`,

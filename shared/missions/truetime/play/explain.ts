@@ -122,6 +122,15 @@ function truthPanel(review: Review, t: PlayText): DebriefPanel {
       t,
     )
   }
+  // True time has no bearing on a read of a committed version.
+  if (task?.step === 'answer' && target?.isCommitted === true) {
+    const caption = t.debrief.truth.version({
+      readAt: task.timestamp,
+      value: target.value,
+      timestamp: target.timestamp,
+    })
+    return panelOf(timelineOf(self, task, t.board), caption, t)
+  }
   const trueTime = trueTimeOf(truth)
   const isInCommitWait = task?.step !== 'assign' && target?.isCommitted === false
   const lowest = findLowestLatest(review)
@@ -129,7 +138,7 @@ function truthPanel(review: Review, t: PlayText): DebriefPanel {
     isInCommitWait && lowest !== undefined && lowest.latest <= target.timestamp
       ? t.debrief.truth.lowerElsewhere({ trueTime, node: lowest.id, latest: lowest.latest })
       : t.debrief.truth.unknown({ trueTime })
-  const timestamp = task?.step === 'answer' && !isInCommitWait ? task.timestamp : target?.timestamp
+  const timestamp = target?.timestamp ?? (task?.step === 'answer' ? task.timestamp : undefined)
   return intervalsPanel(review, timestamp, caption, t)
 }
 

@@ -170,7 +170,7 @@ describe('the debrief of a decision', () => {
     expect(explanation).toMatchObject({
       decision: texts.play.debrief.committed({ index: 2, term: 2 }),
       consequence: texts.mistakes.oldTermCommit.consequence,
-      truth: { caption: texts.play.debrief.truth.replicas({ index: 2, count: 3, nodes: 5 }) },
+      truth: { caption: texts.play.debrief.truth.replicas({ index: 2, term: 2, count: 3, nodes: 5 }) },
       advice: { caption: texts.mistakes.oldTermCommit.advice },
     })
   })
