@@ -33,7 +33,7 @@ const onlyOwnReplica = (self: Self, key: Key): Replica[] =>
   columnIds(self).map(id => ({ id, copy: id === self.id ? localValue(self, key) : null }))
 
 /** Returns what the node knows of each replica. Without a request, it knows only its own. */
-export function knownReplicas(self: Self, active: ActiveRequest | undefined): Replica[] {
+function knownReplicas(self: Self, active: ActiveRequest | undefined): Replica[] {
   const key = keyInFocus(self, active)
   if (active === undefined) return onlyOwnReplica(self, key)
   const local = localValue(self, key)
