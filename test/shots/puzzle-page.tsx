@@ -1,7 +1,6 @@
 // The script of the page on which `puzzles.ts` draws. Its exports become the global `puzzlePage`.
 
 import '#client/style/index.css'
-import '#client/pages/puzzles/puzzles.css'
 import { render } from 'preact'
 import { PuzzlesPage } from '#client/pages/puzzles/puzzles-page.tsx'
 
