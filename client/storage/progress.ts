@@ -1,7 +1,9 @@
 // Stores how far this browser has come in the course.
 //
-// Every change reads the entry first, so that it keeps what another tab has stored. The three entries of versions 1.0
-// and 1.1 are merged into every read, and are deleted once a write has succeeded.
+// Every change reads the entry first, so that it keeps what another tab has stored. Browsers do not lock the entry, so
+// of two simultaneous writes only one survives. The tab that lost hears of the other write, and repeats its own.
+//
+// The three entries of versions 1.0 and 1.1 are merged into every read, and are deleted once a write has succeeded.
 
 import { STAGES } from '#shared/sim/model/types.ts'
 import { loadItem, tryOr } from './safe-storage.ts'
@@ -131,14 +133,33 @@ export function loadProgress(): Progress {
   return unstored === null ? cached.progress : merge(cached.progress, unstored)
 }
 
-/** Adds to the stored progress. Stars replace only a lower number. */
-export function addProgress(addition: Partial<Progress>): void {
-  unstored = merge(loadProgress(), addition)
+function storeProgress(progress: Progress): void {
+  unstored = progress
   tryOr(() => {
-    localStorage.setItem(PROGRESS_KEY, JSON.stringify(unstored))
+    localStorage.setItem(PROGRESS_KEY, JSON.stringify(progress))
     unstored = null
     for (const key of LEGACY_KEYS) localStorage.removeItem(key)
   }, undefined)
+}
+
+/** Everything that this tab has added. */
+let added = parseProgress(null)
+
+/** Stores again whatever another tab's write has erased of `added`. Progress that was deleted stays deleted. */
+function restoreAdded({ key, newValue }: StorageEvent): void {
+  if (key !== PROGRESS_KEY && key !== null) return
+  if (newValue === null) added = parseProgress(null)
+  const stored = loadProgress()
+  // The outer merge keeps the order of `stored`, so that equal progress has equal JSON and the tabs stop writing.
+  const restored = merge(stored, merge(added, stored))
+  if (JSON.stringify(restored) !== JSON.stringify(stored)) storeProgress(restored)
+}
+
+/** Adds to the stored progress. Stars replace only a lower number. */
+export function addProgress(addition: Partial<Progress>): void {
+  added = merge(added, addition)
+  storeProgress(merge(loadProgress(), addition))
+  tryOr(() => addEventListener('storage', restoreAdded), undefined)
 }
 
 /** Returns the progress of one puzzle, which is empty if it has not been played. */

@@ -3,10 +3,13 @@ import { beforeEach, describe, expect, test, vi } from 'vitest'
 const WON = { attempt: ['drop b'], win: ['drop a'], stars: 2, wasHelped: true }
 
 const stored = new Map<string, string>()
+const listeners = new Set<(event: Partial<StorageEvent>) => void>()
 let isFull = false
 beforeEach(() => {
   stored.clear()
+  listeners.clear()
   isFull = false
+  vi.stubGlobal('addEventListener', (_: string, listener: () => void) => listeners.add(listener))
   vi.stubGlobal('localStorage', {
     getItem: (key: string) => stored.get(key) ?? null,
     removeItem: (key: string) => stored.delete(key),
@@ -21,6 +24,12 @@ beforeEach(() => {
 function openTab() {
   vi.resetModules()
   return import('#client/storage/progress.ts')
+}
+
+/** Lets every tab hear that the entry has changed. */
+function notifyTabs(): void {
+  for (const listener of listeners)
+    listener({ key: 'netsplit-progress', newValue: stored.get('netsplit-progress') ?? null })
 }
 
 describe('the stored progress', () => {
@@ -54,6 +63,27 @@ describe('the stored progress', () => {
     second.addProgress({ rounds: { a: 3, b: 0 } })
     first.addProgress({ rounds: { a: 2 } })
     expect(second.loadProgress().rounds).toEqual({ a: 3, b: 0 })
+  })
+
+  test('keeps the wins of two tabs that write at the same time, and then stops changing', async () => {
+    const [first, second] = [await openTab(), await openTab()]
+    first.updatePuzzleProgress('stale-read', WON)
+    // The second tab has not yet seen the first write.
+    stored.clear()
+    second.updatePuzzleProgress('gc-pause', WON)
+    notifyTabs()
+    expect((await openTab()).loadProgress().puzzles).toEqual({ 'stale-read': WON, 'gc-pause': WON })
+    const write = vi.spyOn(localStorage, 'setItem')
+    notifyTabs()
+    expect(write).not.toHaveBeenCalled()
+  })
+
+  test('stays deleted although a tab that added to it is open', async () => {
+    const tab = await openTab()
+    tab.updatePuzzleProgress('stale-read', WON)
+    stored.clear()
+    notifyTabs()
+    expect(stored.size).toBe(0)
   })
 
   test('lasts in the page, and leaves the old entries alone, if the browser refuses it', async () => {
