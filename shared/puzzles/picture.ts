@@ -37,7 +37,7 @@ import type { AttackRun } from './run.ts'
 export interface Tick {
   text: string
   isMet: boolean
-  /** What is missing, if there is more to say than that the condition is not met. */
+  /** A sentence on what is missing, if there is more to say than that the condition is not met. */
   miss: string | null
 }
 
@@ -225,11 +225,12 @@ function describeMiss(
 ): string | null {
   const laneOf = (node: NodeId | undefined) => diagram.lanes.find(lane => lane.node === node)
   const { needsTimer } = condition
-  const runs = laneOf(needsTimer?.node)?.timers?.find(({ label }) => label === needsTimer?.label)?.runs ?? []
+  const runs =
+    laneOf(needsTimer?.timer.node)?.timers?.find(({ label }) => label === needsTimer?.timer.label)?.runs ?? []
   const leftMs = ({ limitMs, elapsedMs }: TimerRun): number => limitMs - elapsedMs[1]
   const [closest] = runs.toSorted((a, b) => leftMs(a) - leftMs(b))
   if (needsTimer !== undefined && closest !== undefined && !runs.some(hasExpired))
-    return texts.miss.timer({ ...needsTimer, elapsedMs: closest.elapsedMs[1], limitMs: closest.limitMs })
+    return needsTimer.miss({ node: needsTimer.timer.node, elapsedMs: closest.elapsedMs[1], limitMs: closest.limitMs })
   if ('client' in condition) return describeReplyMiss(setup, condition, run, diagram)
   const states = laneOf(condition.node)?.states ?? []
   const reached = states.find(({ label }) => label.includes(condition.label))

@@ -105,7 +105,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
     const page = await visit(
       `${(await startHost()).url}/puzzles.html?lang=es#puzzle=stale-read&move=drop+A%3EC+store+A1+%231`,
     )
-    await page.getByRole('heading', { name: '¡Roto en 1 jugada!' }).waitFor()
+    await page.getByRole('heading', { name: '¡Roto con 1 fallo!' }).waitFor()
   })
 
   test("omits the server's gzipped copies", async () => {
@@ -409,7 +409,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       await page.getByRole('link', { name: 'Learn on your own' }).click()
       await messageButton(page, 'A>C store A1 #1').click()
       await page.reload()
-      await page.getByRole('heading', { name: 'Broken in 1 move!' }).waitFor()
+      await page.getByRole('heading', { name: 'Broken with 1 fault!' }).waitFor()
 
       await page.goto(`${site}solo.html?lang=en`, { waitUntil: 'commit' })
       await page.getByRole('link', { name: 'Paxos' }).click()

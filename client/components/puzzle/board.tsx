@@ -14,7 +14,6 @@ import { wholeOf } from '#shared/sim/model/view/sequence.ts'
 import { texts } from '#text/puzzles/page'
 import { loadPuzzleProgress } from '../../storage/progress.ts'
 import type { Attempt } from '../../model/puzzle/attempt.ts'
-import { OVERVIEW_MESSAGES_MAX } from '../../model/sequence/layout.ts'
 import { Announcer } from '../announcer.tsx'
 import { Button, SegmentedControl } from '../controls.tsx'
 import { useMediaQuery } from '../hooks/use-media-query.ts'
@@ -94,7 +93,7 @@ function Conditions({ ticks }: { ticks: readonly Tick[] }) {
             {isMet && <Icon name="check" />}
           </span>
           <span>
-            {text} {miss !== null && <small>{texts.now({ miss })}</small>}
+            {text} {miss !== null && <small>{miss}</small>}
           </span>
         </li>
       ))}
@@ -120,25 +119,19 @@ const findNewTool = (tools: readonly Tool[], previous: Puzzle | undefined): Tool
   tools.find(tool => !puzzles.some(({ id, setup }) => tool in setup.tools && loadPuzzleProgress(id).stars > 0)) ??
   (previous && tools.find(tool => !(tool in previous.setup.tools)))
 
-/** Returns the text of the yellow banner on the diagram, or null. */
-function calloutOf(attempt: Attempt, newTool: Tool | undefined, howTo: (tool: Tool) => string): string | null {
+/** Returns what the player is told about the last edit, or about the attack with which the puzzle opened. */
+function noticeOf(attempt: Attempt): string | null {
   const { attack, isWon } = attempt.picture.value.run
   const origin = attempt.origin.value
-  if (attempt.isOutOfMoves.value) return texts.outOfMoves
+  if (attempt.notice.value !== null) return texts.notices[attempt.notice.value]
   if (attempt.addressError !== null && (origin === 'saved' || origin === 'old'))
     return texts.addressErrors[attempt.addressError]
   if (isWon) return null
   if (origin === 'hint') return texts.hintPlaced
-  const unmet = attempt.picture.value.ticks.find(({ isMet }) => !isMet)
-  if (attempt.game.puzzle.isFixed) return unmet && attack.length > 0 ? texts.fixStops(unmet) : null
-  if (origin === 'old' && attack.length > 0)
-    return newTool === undefined ? texts.oldAttackFails : texts.oldAttackAndNewTool({ howTo: howTo(newTool) })
+  if (attempt.game.puzzle.isFixed) return null
+  if (origin === 'old' && attack.length > 0) return texts.oldAttackFails
   const nearMiss = attempt.nearMiss.value
-  if (nearMiss !== null)
-    return texts.nearMiss[nearMiss.timing]({ ...nearMiss.move, tool: texts.tools[nearMiss.move.tool].name })
-  if (newTool === undefined || attack.some(({ tool }) => tool === newTool)) return null
-  const isFirst = puzzles.every(({ id }) => loadPuzzleProgress(id).stars === 0)
-  return (isFirst ? texts.introduction : texts.newTool)({ howTo: howTo(newTool) })
+  return nearMiss && texts.nearMiss[nearMiss.timing]({ ...nearMiss.move, tool: texts.tools[nearMiss.move.tool].name })
 }
 
 interface PuzzleBoardProps {
@@ -215,18 +208,20 @@ export function PuzzleBoard({ attempt, previous, change, outcome, children }: Pu
   const messageCount = useMemo(() => runAttack(attempt.game, []).messages.length, [attempt.game])
   const [hasMissed, setMissed] = useUntilNextMove(attempt)
   const [showsPanels, setShowsPanels] = useUntilNextMove(attempt)
-  // A phone fits the diagram if it is sparse or there is nothing left to find. A drag must not change its scale.
-  const [isOverview, setOverview] = useState(puzzle.isFixed || messageCount <= OVERVIEW_MESSAGES_MAX)
+  // A phone shows the whole diagram at the start, because the goal may name any part of it, and again after a win.
+  const [isOverview, setOverview] = useState(true)
   useLayoutEffect(() => {
     if (run.isWon) setOverview(true)
   }, [attempt.attack])
-  const calloutText = hasMissed && selected !== null ? howTo(selected) : calloutOf(attempt, newTool, howTo)
-  const callout = (
-    <p class="puzzle-callout" role="status">
-      {calloutText}
-      {isPhone && calloutText === texts.oldAttackFails && ` ${activeTools.map(briefly).join(' ')}`}
+  const [isFirstPuzzle] = useState(() => puzzles.every(({ id }) => loadPuzzleProgress(id).stars === 0))
+  const needsIntroduction = isFirstPuzzle && run.attack.length === 0
+  const notice = (
+    <p class="puzzle-notice" role="status">
+      {noticeOf(attempt) ?? (needsIntroduction && texts.introduction)}
     </p>
   )
+  const isUntried = (tool: Tool): boolean => tool === newTool && !run.attack.some(move => move.tool === tool)
+  const howToClassOf = (isMarked: boolean): string => (isMarked ? 'puzzle-how-to is-marked' : 'puzzle-how-to')
 
   const onFigureClick = ({ target }: MouseEvent): void =>
     setMissed(target instanceof Element && target.closest('.seq-drawing') !== null)
@@ -257,7 +252,7 @@ export function PuzzleBoard({ attempt, previous, change, outcome, children }: Pu
             />
           )}
         />
-        {!isPhone && callout}
+        {!isPhone && notice}
       </div>
       {(!isPhone || showsPanels) && (
         <div class="puzzle-panels">
@@ -274,7 +269,7 @@ export function PuzzleBoard({ attempt, previous, change, outcome, children }: Pu
               <h3>{texts.toolsHeading}</h3>
               {!isPhone && toolChoice}
               {activeTools.map(tool => (
-                <p>{howTo(tool)}</p>
+                <p class={howToClassOf(hasMissed || isUntried(tool))}>{howTo(tool)}</p>
               ))}
               {!isPhone && <Hint attempt={attempt} />}
             </section>
@@ -285,17 +280,14 @@ export function PuzzleBoard({ attempt, previous, change, outcome, children }: Pu
       {isPhone && (
         <div class="puzzle-footer">
           {!run.isWon && <Conditions ticks={unmet.slice(0, 1)} />}
-          {outcome !== null && (run.isWon || attempt.isOutOfMoves.value) && callout}
+          {notice}
           {outcome ?? (
             <div class="puzzle-next">
               {toolChoice}
-              {callout}
-              {calloutText === null && (
-                <p>
-                  {run.attack.length === 0 && !showsPanels && texts.readRules} {activeTools.map(briefly).join(' ')}{' '}
-                  {!isOverview && texts.swipe}
-                </p>
-              )}
+              <p class={howToClassOf(hasMissed || activeTools.some(isUntried))}>
+                {run.attack.length === 0 && !showsPanels && texts.readRules} {activeTools.map(briefly).join(' ')}{' '}
+                {!isOverview && texts.swipe}
+              </p>
             </div>
           )}
           <div class="puzzle-actions">

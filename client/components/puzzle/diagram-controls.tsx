@@ -11,7 +11,7 @@ import type { Bounds } from '#shared/sim/model/view/board.ts'
 import { texts } from '#text/puzzles/page'
 import type { Attempt } from '../../model/puzzle/attempt.ts'
 import { arrowDirectionOf, readKey } from '../../model/read-key.ts'
-import { boxAround, grow, pointAlong } from '../../model/sequence/geometry.ts'
+import { BAR_HEIGHT, boxAround, grow, pointAlong } from '../../model/sequence/geometry.ts'
 import type { PlacedLane, SequenceLayout } from '../../model/sequence/layout.ts'
 import { timeAt, xAt } from '../../model/sequence/time-axis.ts'
 import { describeMove } from './describe-move.ts'
@@ -50,6 +50,10 @@ const nearestStart = ({ game }: Attempt, atMs: SimMs): SimMs =>
     Math.abs(other - atMs) < Math.abs(best - atMs) ? other : best,
   )
 
+/** Returns the start of a fault that covers the point under the pointer. */
+const pointedStart = (event: MouseEvent, { attempt, layout }: ControlProps): SimMs =>
+  nearestStart(attempt, pointedTime(event, layout) - attempt.game.puzzle.setup.stepMs / 2)
+
 function faultBoxOf({ attempt, layout }: ControlProps, lane: Bounds, { tool, atMs }: Omit<NodeMove, 'node'>): Bounds {
   const left = xAt(layout.axis, atMs)
   const right = xAt(layout.axis, atMs + durationOf(tool, attempt.game.puzzle.setup.tools))
@@ -64,7 +68,8 @@ function MessageButtons({ attempt, layout, tool }: ControlProps & { tool: Messag
     const placed = layout.broadcasts.find(({ message }) => message.id === id)
     const line = placed?.arrows[0]?.line
     if (placed === undefined || line === undefined || !isAttackable(attempt.game.puzzle.setup, sent)) return []
-    const box = placed.label === null ? boxAround(pointAlong(line, 0.5), 0) : grow(placed.label.box, 1)
+    // The middle of an arrow can be on a lane that it passes.
+    const box = placed.label === null ? boxAround(pointAlong(line, 0.3), 0) : grow(placed.label.box, 1)
     return { ...placed.message, line, box, onClick: () => attempt.toggle({ tool, message: id }) }
   })
   return (
@@ -100,16 +105,16 @@ function LaneButton({
   const { attempt, layout } = props
   const [hoverMs, setHoverMs] = useState<SimMs | null>(null)
   const { setup } = attempt.game.puzzle
-  // The fault then covers the point that was clicked.
-  const startBefore = (event: MouseEvent): SimMs => nearestStart(attempt, pointedTime(event, layout) - setup.stepMs / 2)
   const offsetPx = (atMs: SimMs): string => `${(xAt(layout.axis, atMs) - box.left) * layout.scale}px`
   function place(event: MouseEvent): void {
     const isKey = event.detail === 0
     const isFree = (atMs: SimMs): boolean =>
-      !attempt.attack.some(move => isNodeMove(move) && move.node === lane.node && move.atMs === atMs)
-    const atMs = isKey ? startTimesOf(setup).find(isFree) : startBefore(event)
-    if (atMs !== undefined) attempt.add({ tool, node: lane.node, atMs })
-    if (isKey && !attempt.isOutOfMoves.value) onKeyPlace()
+      !attempt.attack.some(
+        move => isNodeMove(move) && move.tool === tool && move.node === lane.node && move.atMs === atMs,
+      )
+    const atMs = isKey ? startTimesOf(setup).find(isFree) : pointedStart(event, props)
+    const isAdded = atMs !== undefined && attempt.add({ tool, node: lane.node, atMs })
+    if (isKey && isAdded) onKeyPlace()
     setHoverMs(null)
   }
   return (
@@ -124,7 +129,7 @@ function LaneButton({
           '--step': offsetPx(setup.stepMs),
         }}
         aria-label={texts.laneButton({ tool: texts.tools[tool].name, node: lane.node })}
-        onPointerMove={event => setHoverMs(startBefore(event))}
+        onPointerMove={event => setHoverMs(pointedStart(event, props))}
         onPointerLeave={() => setHoverMs(null)}
         onClick={place}
       />
@@ -135,12 +140,16 @@ function LaneButton({
   )
 }
 
-/** Dragging and the arrow keys move a fault. A click, Enter or Delete takes it back. */
+/**
+ * Dragging and the arrow keys move a fault, and Delete takes it back. So do a click and Enter, unless the selected
+ * `tool` is another one. Then they add that tool's fault, as on the bar beneath.
+ */
 function FaultSlider({
   move,
+  tool,
   takesFocus,
   ...props
-}: ControlProps & { move: NodeMove; takesFocus: { current: boolean } }) {
+}: ControlProps & { move: NodeMove; tool: NodeTool; takesFocus: { current: boolean } }) {
   const { attempt, layout } = props
   const grip = useRef<{ move: NodeMove; clientX: number; msPerPx: number; isDrag: boolean } | null>(null)
   const lane = layout.lanes.find(placed => placed.lane.node === move.node)
@@ -157,16 +166,18 @@ function FaultSlider({
     if (held.isDrag)
       attempt.drag(held.move, nearestStart(attempt, held.move.atMs + (event.clientX - held.clientX) * held.msPerPx))
   }
-  function release(isClick: boolean): void {
-    if (isClick) attempt.remove(move)
-    else attempt.endDrag()
+  function release(click: PointerEvent | null): void {
+    if (click === null) attempt.endDrag()
+    else if (tool === move.tool) attempt.remove(move)
+    else attempt.add({ ...move, tool, atMs: pointedStart(click, props) })
     grip.current = null
   }
   function onKeyDown(event: KeyboardEvent & { currentTarget: HTMLElement }): void {
     const key = readKey(event)
     const steppedMs = clamp(move.atMs + arrowDirectionOf(event) * setup.stepMs, firstMs, lastMs)
     const atMs = key === 'Home' ? firstMs : key === 'End' ? lastMs : steppedMs
-    if (['Delete', 'Backspace', 'Enter'].includes(key)) {
+    if (key === 'Enter' && tool !== move.tool) takesFocus.current = attempt.add({ ...move, tool })
+    else if (['Delete', 'Backspace', 'Enter'].includes(key)) {
       event.currentTarget.parentElement?.querySelector<HTMLElement>(`[data-node="${move.node}"]`)?.focus()
       attempt.remove(move)
     } else if (atMs !== move.atMs) {
@@ -177,7 +188,7 @@ function FaultSlider({
   }
   return (
     <div
-      class="puzzle-fault"
+      class={tool === move.tool ? 'puzzle-fault is-selected' : 'puzzle-fault'}
       role="slider"
       tabIndex={0}
       ref={element => {
@@ -185,7 +196,7 @@ function FaultSlider({
         takesFocus.current = false
         element.focus()
       }}
-      style={styleOf(faultBoxOf(props, lane.box, move), layout)}
+      style={{ ...styleOf(faultBoxOf(props, lane.box, move), layout), '--bar': `${BAR_HEIGHT * layout.scale}px` }}
       aria-label={texts.slider}
       aria-valuemin={firstMs}
       aria-valuemax={lastMs}
@@ -198,8 +209,8 @@ function FaultSlider({
         grip.current = { move, clientX: event.clientX, msPerPx, isDrag: false }
       }}
       onPointerMove={onPointerMove}
-      onPointerUp={() => release(grip.current?.isDrag === false)}
-      onPointerCancel={() => release(false)}
+      onPointerUp={event => release(grip.current?.isDrag === false ? event : null)}
+      onPointerCancel={() => release(null)}
       onKeyDown={onKeyDown}
     />
   )
@@ -227,7 +238,7 @@ export function DiagramControls({ messageTool, nodeTool, ...props }: DiagramCont
           />
         ))}
       {props.attempt.picture.value.run.attack.filter(isNodeMove).map((move, index) => (
-        <FaultSlider key={index} {...props} move={move} takesFocus={takesFocus} />
+        <FaultSlider key={index} {...props} move={move} tool={nodeTool ?? move.tool} takesFocus={takesFocus} />
       ))}
     </>
   )

@@ -138,12 +138,14 @@ function FaultArea({ fault, box, hatch }: { fault: PlacedFault['fault']; box: Bo
   return <path class="seq-line" d={pathOf(corners)} />
 }
 
-/** A wedge that grows as the time runs out, and ends in a flag if it does. */
-function TimerWedge({ corners, box, hasExpired }: PlacedTimerRun) {
+/** A timer's run is a line with a gap for its text. It ends in a triangle if the time runs out, and else in a tick. */
+function TimerLine({ box: { left, top, right, bottom }, label, hasExpired }: PlacedTimerRun) {
+  const y = (top + bottom) / 2
+  const gap = label === null ? '' : `H${label.box.left - 2}M${label.box.right + 2} ${y}`
   return (
     <g class="seq-timer">
-      <path class="seq-wedge" d={`${pathOf(corners)}z`} />
-      {hasExpired && <path class="seq-solid" d={`M${box.right} ${box.top}l6 ${box.bottom - box.top}h-12z`} />}
+      <path class="seq-line" d={`M${left} ${y - 4}v8M${left} ${y}${gap}H${right}m0-4v8`} />
+      {hasExpired && <path class="seq-solid" d={`M${right} ${top}l6 ${bottom - top - 2}h-12z`} />}
     </g>
   )
 }
@@ -324,7 +326,7 @@ export function SequenceDrawing({ layout, view, ownNode }: SequenceDrawingProps)
       </g>
       <g>
         {timerRuns.map(run => (
-          <TimerWedge {...run} />
+          <TimerLine {...run} />
         ))}
       </g>
       <g>

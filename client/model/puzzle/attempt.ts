@@ -30,14 +30,19 @@ export const starsFor = ({ isShortest, isUnaided }: Merits): number => 1 + Numbe
 
 const isSame = (a: Move, b: Move): boolean => encodeMove(a) === encodeMove(b)
 
+/**
+ * What the player must be told about the last edit. `outOfMoves`, `sameMessage` and `secondTraitor` say why it was
+ * refused. `removed` says that it made an earlier move pointless, which is therefore gone.
+ */
+type EditNotice = 'outOfMoves' | 'sameMessage' | 'secondTraitor' | 'removed'
+
 export class Attempt {
   readonly game: Game
   /** Why the attack in the address was not opened, or null. */
   readonly addressError: AttackError | null = null
   /** Where the attack came from. Null once the player has edited it. */
   readonly origin = signal<Opening['from'] | 'hint' | null>(null)
-  /** Whether the last move was refused, because the budget is spent. */
-  readonly isOutOfMoves = signal(false)
+  readonly notice = signal<EditNotice | null>(null)
   /** How many hints were taken. The first is a sentence, and each further one places a move. */
   readonly hintCount = signal(0)
   readonly #history = signal<readonly Attack[]>([])
@@ -100,14 +105,19 @@ export class Attempt {
     return { isShortest: attack.length <= shortest.length, isUnaided: !loadPuzzleProgress(id).wasHelped }
   }
 
-  /** Takes the move back if it has been made. Otherwise makes it, in place of another move on the same message. */
+  /** Takes the move back if it has been made, and otherwise adds it. */
   toggle(move: MessageMove): void {
-    const others = this.attack.filter(other => isNodeMove(other) || other.message !== move.message)
-    this.#edit(this.attack.some(other => isSame(other, move)) ? others : [...others, move])
+    if (this.attack.some(other => isSame(other, move))) this.remove(move)
+    else this.add(move)
   }
 
-  add(move: NodeMove): void {
-    if (!this.attack.some(other => isSame(other, move))) this.#edit([...this.attack, move])
+  /** Adds a move, or else sets `notice` to the reason. It never replaces a move. Returns whether it was added. */
+  add(move: Move): boolean {
+    if (this.attack.some(other => isSame(other, move))) return false
+    const refusal = this.#findRefusal(move)
+    if (refusal === null) this.#edit([...this.attack, move])
+    else this.notice.value = refusal
+    return refusal === null
   }
 
   remove(move: Move): void {
@@ -159,18 +169,21 @@ export class Attempt {
     if (hasOthers) this.origin.value = 'hint'
   }
 
-  /** Applies an edit as one step of the undo history. If the old attack left no move free, the new move replaces it. */
-  #edit(moves: Attack): void {
+  #findRefusal(move: Move): EditNotice | null {
     const { budget, setup } = this.game.puzzle
-    // The newest move chooses the traitor.
-    const edited = moves.filter(move => !needsSecondTraitor(setup.tools, moves.slice(-1), move))
-    const attack = this.origin.value === 'old' && edited.length > budget ? edited.slice(-1) : edited
-    this.isOutOfMoves.value = attack.length > budget
-    if (this.isOutOfMoves.value) return
+    if (!isNodeMove(move) && this.attack.some(other => !isNodeMove(other) && other.message === move.message))
+      return 'sameMessage'
+    if (needsSecondTraitor(setup.tools, this.attack, move)) return 'secondTraitor'
+    return this.attack.length < budget ? null : 'outOfMoves'
+  }
+
+  /** Applies an edit as one step of the undo history. */
+  #edit(attack: Attack): void {
     this.#history.value = [...this.#history.value, this.attack]
     this.#set(attack)
     // Inherited moves must cost no star.
     if (this.picture.value.run.isWon) this.#set(withoutNeedlessMoves(this.game, this.attack, this.#inherited))
+    if (this.attack.length < attack.length) this.notice.value = 'removed'
     this.#save()
   }
 
@@ -178,8 +191,8 @@ export class Attempt {
   #set(attack: Attack): void {
     this.#attack.value = attack
     this.#preview.value = null
-    this.isOutOfMoves.value = false
     this.origin.value = null
+    this.notice.value = null
     const applied = this.picture.value.run.attack
     if (applied.length < attack.length) this.#attack.value = applied
   }

@@ -150,8 +150,8 @@ const MESSAGE_WIDTH_MIN = 48
 /** The largest scale of an overview, and the highest cost at which it labels a message that is not essential. */
 const OVERVIEW_SCALE = 0.72
 const MINOR_COST_MAX = 20
-/** An overview has room for the labels of about this many messages. */
-export const OVERVIEW_MESSAGES_MAX = 12
+/** An overview has room for the labels of about this many messages, or for one in each row if it has more rows. */
+const OVERVIEW_MESSAGES_MAX = 12
 const TICK_INTERVAL_MS = 5_000
 const FAULT_SHARES = [0, 0.1, 0.2, 0.35, 0.5, 0.65, 0.8, 1]
 
@@ -167,6 +167,19 @@ function placeArrow(diagram: SequenceDiagram, message: MessageArrow, rows: Rows,
     ],
     receiverBox: endsOnZigzag ? boxAround(beyond, SMALL_FONT) : null,
   }
+}
+
+/** Moves the name of a receiver to the right until it covers no earlier one. */
+function withNamesApart(arrows: readonly PlacedArrow[]): PlacedArrow[] {
+  const names: Bounds[] = []
+  return arrows.map(arrow => {
+    if (arrow.receiverBox === null) return arrow
+    let box = arrow.receiverBox
+    for (const other of names.toSorted((a, b) => a.left - b.left))
+      if (overlaps(other, box)) box = { ...box, left: other.right, right: other.right + SMALL_FONT }
+    names.push(box)
+    return { ...arrow, receiverBox: box }
+  })
 }
 
 function faultBoxesOf({ lanes }: SequenceDiagram, fault: FaultSpan, rows: Rows, axis: TimeAxis): Bounds[] {
@@ -313,7 +326,7 @@ function placeItems(
   const { isToScale } = diagram
   const extentOf = (fromMs: SimMs, toMs: SimMs) => ({ left: xAt(axis, fromMs), right: xAt(axis, toMs) })
   const extent = extentOf(-Infinity, Infinity)
-  const arrows = diagram.messages.map(message => placeArrow(diagram, message, rows, axis))
+  const arrows = withNamesApart(diagram.messages.map(message => placeArrow(diagram, message, rows, axis)))
   const icons = placeMarkIcons(diagram.marks, rows, axis)
   const areas = diagram.faults.map(fault => ({
     fault: isToScale ? fault : withSides(fault, rows),
@@ -334,6 +347,9 @@ function placeItems(
       ...requests.flatMap(({ arrivals }) => arrivals.map(point => boxAround(point, 4, 12))),
     ],
   }
+  const requestLines = requests.flatMap(({ arrivals, departure }) =>
+    [...arrivals, ...(departure ? [departure] : [])].map((end): Segment => [[end[0], 0], end]),
+  )
   const lanes = diagram.lanes.map(lane => ({
     lane,
     box: { ...rows.laneOf(lane.node), ...extent },
@@ -350,7 +366,7 @@ function placeItems(
       const label = isToScale ? truncateText(state.label, room) : state.label
       return { ...state, label, box, labelBox: placeInBar(space, textWidth(label), box) }
     }),
-    timerRuns: placeTimers(lane, rows, axis),
+    timerRuns: placeTimers(lane, rows, axis, [...space.lines, ...requestLines]),
   }))
   const isSaidInBar = ({ kind, node, atMs, label }: LaneMark): boolean => {
     const state = lanes.find(({ lane }) => lane.node === node)?.states.findLast(({ fromMs }) => fromMs <= atMs)
@@ -375,16 +391,14 @@ function placeItems(
   )
   const isMinor = (group: readonly PlacedArrow[]): boolean =>
     isOverview && !group.some(({ message }) => isEssential(diagram, message))
+  const isDense = diagram.messages.length > Math.max(OVERVIEW_MESSAGES_MAX, rows.gaps.flatMap(splitGap).length)
   const broadcasts = [...groups.values()]
     .sort((a, b) => Number(isMinor(a)) - Number(isMinor(b)) || heightOf(a) - heightOf(b))
     .flatMap(group => {
       const message = group[0]?.message
       if (message === undefined) return []
       const lines = group.map(({ line }) => line)
-      const room =
-        isMinor(group) && diagram.messages.length > OVERVIEW_MESSAGES_MAX
-          ? { ...space, costMax: MINOR_COST_MAX }
-          : space
+      const room = isMinor(group) && isDense ? { ...space, costMax: MINOR_COST_MAX } : space
       return { message, arrows: group, label: placeMessageLabel(room, message, lines, sharesFor(diagram, message)) }
     })
   return {
@@ -485,14 +499,14 @@ function layoutToScale(diagram: SequenceDiagram, size: Size): SequenceLayout {
   const scaleForHeight = size.height / (HEADROOM * layoutRows(diagram, 0).height)
   const scale = Math.max(SCALE_MIN, Math.min(scaleForWidth, scaleForHeight))
   const axis = linearAxis(diagram, Math.max(widthMin, size.width / scale - RIGHT_MARGIN))
-  return placeToScale(diagram, layoutRows(diagram, size.height / scale), axis, scale, false)
+  return placeToScale(diagram, layoutRows(diagram, size.height / scale, isPhone), axis, scale, false)
 }
 
 /** Fits all of a diagram to scale into a small space. A message that is not essential may lose its label. */
 export function layoutOverview(diagram: SequenceDiagram, { width, height }: Size): SequenceLayout {
   const scale = Math.min(OVERVIEW_SCALE, height / layoutRows(diagram, 0).height)
   const axis = linearAxis(diagram, width / scale - RIGHT_MARGIN)
-  return placeToScale(diagram, layoutRows(diagram, height / scale), axis, scale, true)
+  return placeToScale(diagram, layoutRows(diagram, height / scale, true), axis, scale, true)
 }
 
 /** Lays out a diagram for a space in CSS pixels. The result is larger than that only if it would be unreadable. */

@@ -23,17 +23,22 @@ export interface PlacedRequest {
 /** The least distance between the lines of a request and of its reply. */
 const LINES_APART = 9
 
-/** Prefers the place after the reply, then one inside the bar, and then one before it. */
-function placeWanted(request: RequestBar, bar: Bounds, axisRight: number): TextBox | null {
+/** Prefers the place after the reply, then one inside the bar, and then one before it. Without any, says only "goal". */
+function placeWanted(request: RequestBar, bar: Bounds, axis: TimeAxis): TextBox | null {
   if (request.wanted === undefined) return null
-  const text = request.wanted.isMet ? texts.wantedMet : texts.wanted(request.wanted)
-  const width = paddedWidth(text)
   const { client, label, reply } = requestWidths(request)
-  const inside = bar.right - reply - PADDING - width
-  const fitsInside = inside >= bar.left + client + label
-  const fitsAfter = bar.right + PADDING + width <= axisRight
-  const left = fitsAfter ? bar.right + PADDING : fitsInside ? inside : bar.left - PADDING - width
-  return { text, box: { left, right: left + width, top: bar.top + 2, bottom: bar.bottom - 2 } }
+  for (const text of request.wanted.isMet ? [texts.wantedMet] : [texts.wanted(request.wanted), texts.wantedBriefly]) {
+    const width = paddedWidth(text)
+    const from = (left: number): TextBox => ({
+      text,
+      box: { left, right: left + width, top: bar.top + 2, bottom: bar.bottom - 2 },
+    })
+    const inside = bar.right - reply - PADDING - width
+    if (bar.right + PADDING + width <= xAt(axis, Infinity)) return from(bar.right + PADDING)
+    if (inside >= bar.left + client + label) return from(inside)
+    if (bar.left - PADDING - width >= xAt(axis, -Infinity)) return from(bar.left - PADDING - width)
+  }
+  return null
 }
 
 /** On an axis to scale, a bar can be wider than its request lasts. Its lines are always at the true instants. */
@@ -53,6 +58,6 @@ export function placeRequest(request: RequestBar, rows: Rows, axis: TimeAxis): P
       ...(request.redirects ?? []).map(({ node, atMs }): Point => [xAt(axis, atMs), rows.laneOf(node).top]),
     ],
     departure: request.isUnanswered ? null : [endX, rows.laneOf(request.node).top],
-    wanted: placeWanted(request, box, axisRight),
+    wanted: placeWanted(request, box, axis),
   }
 }

@@ -49,8 +49,11 @@ function packRequests(requests: readonly RequestBar[]): RequestBar[][] {
   return rows
 }
 
-/** Lays out the rows in `height`, or in more if they need it. A gap grows with the messages that cross it. */
-export function layoutRows(diagram: SequenceDiagram, height: number): Rows {
+/**
+ * Lays out the rows in `height`, or in more if they need it. A gap grows with the messages that cross it. Only a
+ * narrow figure, whose labels must lie above each other, takes all of a great height.
+ */
+export function layoutRows(diagram: SequenceDiagram, height: number, isNarrow = false): Rows {
   const { lanes, requests, messages, faults, marks, isToScale } = diagram
   const indexOf = (node: NodeId): number => lanes.findIndex(lane => lane.node === node)
   /** In the order in which a message passes them. */
@@ -107,7 +110,7 @@ export function layoutRows(diagram: SequenceDiagram, height: number): Rows {
   let bottom = requestsHeight
   const gaps = needs.map(({ min, weight }, gap) => {
     const top = bottom + (laneHeights[gap - 1] ?? 0)
-    bottom = top + min + Math.min(GAP_GROWTH_MAX, growth * weight)
+    bottom = top + min + Math.min(isNarrow ? Infinity : GAP_GROWTH_MAX, growth * weight)
     return { top, bottom }
   })
 

@@ -36,7 +36,7 @@ const leadsFirstTerm = (node: NodeId): StateCondition<ElectionTypes> => ({
   node,
   label: texts.labels.roles.leader({ term: 1 }),
   isReached: ({ disk, memory }) => memory.role === 'leader' && disk.term === 1,
-  needsTimer: electionTimer(node),
+  needsTimer: { timer: electionTimer(node), miss: texts.noElection },
 })
 
 /** Returns the two votes that first made a node the leader. It cast its own when it asked for the other. */

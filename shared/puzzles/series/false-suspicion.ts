@@ -43,7 +43,13 @@ export const falseSuspicion = defineSeries<HeartbeatTypes>({
     tools: { drop: 0 },
     conditions: [
       { ...running, text: t.conditions.first, node: 'A' },
-      { ...running, text: t.conditions.second, question: t.question, node: 'C', needsTimer: silenceTimer('A') },
+      {
+        ...running,
+        text: t.conditions.second,
+        question: t.question,
+        node: 'C',
+        needsTimer: { timer: silenceTimer('A'), miss: t.noSuspicion },
+      },
     ],
     rules: [texts.rules.heartbeat, texts.rules.job, texts.rules.suspect, texts.rules.trust],
     legend: t.legend,

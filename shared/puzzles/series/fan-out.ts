@@ -84,7 +84,7 @@ export const fanOut = defineSeries<LatencyBudgetTypes>({
         node: FRONT_END,
         isReached: isLate,
         label: t.states.late,
-        needsTimer: deadline,
+        needsTimer: { timer: deadline, miss: t.inTime },
       },
     ],
     rules: [t.rules.fanOut, t.rules.serve, t.rules.waitForAll],

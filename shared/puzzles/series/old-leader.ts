@@ -89,7 +89,13 @@ export const oldLeader = defineSeries<ElectionTypes>({
     tools: { partition: 14_000 },
     stepMs: 2_000,
     conditions: [
-      { ...answeredBy('B'), text: t.conditions.first, client: 0, before: 1, needsTimer: electionTimer('B') },
+      {
+        ...answeredBy('B'),
+        text: t.conditions.first,
+        client: 0,
+        before: 1,
+        needsTimer: { timer: electionTimer('B'), miss: texts.noElection },
+      },
       { ...answeredBy('A'), text: t.conditions.second, question: t.question, client: 1 },
     ],
     invariant: 'no-stale-serve',

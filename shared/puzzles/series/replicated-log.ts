@@ -82,7 +82,7 @@ export const confirmedThenDeleted: readonly Condition<ReplicatedLogTypes>[] = [
     node: 'A',
     isReached: hasDeletedWrite,
     label: t.labels.deleted,
-    needsTimer: electionTimer,
+    needsTimer: { timer: electionTimer, miss: t.noElection },
   },
 ]
 

@@ -32,24 +32,30 @@ describe('an attempt', () => {
     expect(attempt.attack).toEqual([])
   })
 
-  test('takes back the old traitor’s moves when another node lies', () => {
+  test('refuses a second traitor, and says so', () => {
     const attempt = new Attempt(gameWith('late-order'), { from: 'saved' })
-    for (const message of ['B>A order 1 #1', 'D>A relay 1 #1', 'D>C relay 1 #1'])
-      attempt.toggle({ tool: 'lie', message })
-    expect(attempt.attack).toEqual(attackOf('lie D>A relay 1 #1', 'lie D>C relay 1 #1'))
+    attempt.toggle({ tool: 'lie', message: 'B>A order 1 #1' })
+    attempt.toggle({ tool: 'delay', message: 'D>A relay 1 #1' })
+    expect([attempt.attack, attempt.notice.value]).toEqual([attackOf('lie B>A order 1 #1'), 'secondTraitor'])
+  })
+
+  test('refuses a second tool on one message, and says so', () => {
+    const attempt = new Attempt(gameWith('stale-read', { tools: { drop: 0, delay: 2_000 } }), { from: 'saved' })
+    for (const tool of ['drop', 'delay'] as const) attempt.toggle({ ...toB, tool })
+    expect([attempt.attack, attempt.notice.value]).toEqual([[toB], 'sameMessage'])
   })
 
   test('refuses a move beyond the budget, and says so', () => {
     const attempt = open()
     attempt.add(partition)
     for (const move of [toB, toC]) attempt.toggle(move)
-    expect([attempt.attack, attempt.isOutOfMoves.value]).toEqual([[partition, toB], true])
+    expect([attempt.attack, attempt.notice.value]).toEqual([[partition, toB], 'outOfMoves'])
   })
 
-  test('gives back a move whose message is no longer sent, and Undo restores it', () => {
+  test('gives back a move whose message is no longer sent, says so, and Undo restores it', () => {
     const attempt = open()
     for (const move of [ackOfB, toB]) attempt.toggle(move)
-    expect(attempt.attack).toEqual([toB])
+    expect([attempt.attack, attempt.notice.value]).toEqual([[toB], 'removed'])
     attempt.undo()
     expect(attempt.attack).toEqual([ackOfB])
   })
@@ -65,10 +71,10 @@ describe('an attempt', () => {
     expect(attempt.attack).toEqual([ackOfB, { ...partition, atMs: 7_400 }])
   })
 
-  test('lets a new move replace an old attack that has used up the budget', () => {
+  test('keeps an old attack that has used up the budget', () => {
     const attempt = open({ from: 'old', codes: [toB, partition].map(encodeMove), isBorrowed: false })
     attempt.toggle(toC)
-    expect(attempt.attack).toEqual([toC])
+    expect([attempt.attack, attempt.notice.value]).toEqual([[toB, partition], 'outOfMoves'])
   })
 
   test('keeps the useful moves when a hint places one, and removes the others', () => {

@@ -24,13 +24,13 @@ async function continueTo(page: Page, note: string): Promise<void> {
 async function breakSeries(page: Page, firstId: string): Promise<void> {
   const { puzzles, fixed } = findSeries(firstId)!
   for (const [index, puzzle] of puzzles.entries()) {
-    if (index > 0) await continueTo(page, 'See the patch')
+    if (index > 0) await continueTo(page, 'Break the next version')
     await page.getByRole('heading', { name: puzzle.text.title, exact: true }).waitFor()
     await page.getByRole('button', { name: 'Hint' }).click()
     const place = page.getByRole('button', { name: /^Place/ })
     while (await place.isVisible()) await place.click()
   }
-  if (fixed.length > 0) await continueTo(page, 'Apply the real fix')
+  if (fixed.length > 0) await continueTo(page, 'See the fix')
   await continueTo(page, 'What is this called?')
 }
 

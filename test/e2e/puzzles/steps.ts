@@ -9,7 +9,7 @@ import { texts } from '#text/puzzles/page'
 
 export const messageButton = (page: Page, id: string): Locator => page.locator(`.puzzle-message[data-message="${id}"]`)
 const laneButton = (page: Page, node: string): Locator => page.locator(`.puzzle-lane[data-node="${node}"]`)
-export const winHeading = (page: Page): Locator => page.getByRole('heading', { name: /^Broken in/ })
+export const winHeading = (page: Page): Locator => page.getByRole('heading', { name: /^Broken with/ })
 export const movesOn = (page: Page): Promise<string[]> => page.locator('.puzzle-move').allInnerTexts()
 
 /** Presses the button that leads to the sequel, the fix or the ending. */
@@ -40,12 +40,15 @@ export async function dragFault(page: Page, puzzle: Puzzle, byMs: number): Promi
   await page.mouse.up()
 }
 
-/** Where an earlier fault covers the place of a new one, starts it at the end of the bar and drags it there. */
+/** Where an earlier fault of the same tool covers the place of a new one, starts it at the end of the bar and drags it there. */
 export async function makeMoveByMouse(page: Page, puzzle: Puzzle, move: Move): Promise<void> {
   if (needsChoice(puzzle)) await toolButton(page, move).click()
   if (!isNodeMove(move)) return messageButton(page, move.message).click()
   const point = await pointOf(page, puzzle, move)
-  const isFree = await page.evaluate(([x, y]) => document.elementFromPoint(x, y)?.matches('.puzzle-lane'), point)
+  const isFree = await page.evaluate(
+    ([x, y]) => document.elementFromPoint(x, y)?.matches('.puzzle-lane, .puzzle-fault:not(.is-selected)'),
+    point,
+  )
   if (isFree) return page.mouse.click(...point)
   const lastMs = startTimesOf(puzzle.setup).at(-1)!
   await page.mouse.click(...(await pointOf(page, puzzle, { ...move, atMs: lastMs })))

@@ -1,23 +1,29 @@
 // What holds for every puzzle, without a search. search.soak.ts has the rest.
 
 import { describe, expect, test } from 'vitest'
-import { OVERVIEW_MESSAGES_MAX, findUnlabelled, layoutOverview, layoutSequence } from '#client/model/sequence/layout.ts'
+import { findUnlabelled, layoutOverview, layoutSequence } from '#client/model/sequence/layout.ts'
 import type { Game } from '#shared/puzzles/game.ts'
 import { encodeMove } from '#shared/puzzles/moves.ts'
 import { drawAttack } from '#shared/puzzles/picture.ts'
 import { formatPuzzleText } from '#shared/puzzles/puzzle.ts'
 import { puzzles } from '#shared/puzzles/registry.ts'
 import { checkAttack, isOffered, replyTo, runAttack } from '#shared/puzzles/run.ts'
+import { findOverlaps, listLabels } from '../../client/model/sequence/examples.ts'
 import { tierOf } from '../../helpers/missions.ts'
 import { sampleSize } from '../../helpers/sample-sizes.ts'
 import { findDisagreements } from './disagreements.ts'
 import { puzzleCases } from './games.ts'
 import { playAtRandom, randomWinShare } from './solver.ts'
 
-/** The figure's size on a screen of 1366x768. */
-const LAPTOP = { width: 1360, height: 440 }
+/** The figure's least size on a screen of 1366x768. */
+const LAPTOP = { width: 1360, height: 380 }
 /** The same on a screen of 375x553. */
 const PHONE = { width: 375, height: 310 }
+/** The same on screens of 390x844 and 320x568. */
+const TALL_PHONE = { width: 390, height: 560 }
+const NARROW_PHONE = { width: 320, height: 280 }
+/** A short phone labels every arrow of a diagram with at most this many. */
+const SPARSE_MESSAGES_MAX = 12
 const RANDOM_WINS_MAX = 0.2
 /** The first puzzles teach the page, so a guess may win them. */
 const EASY_COUNT = 3
@@ -83,7 +89,25 @@ describe.each(puzzleCases)('the puzzle $id', ({ id, series, game, fixed, previou
       expect(findUnlabelled(layoutSequence(drawAttack(game, puzzle.attack.slice(0, count)).diagram, size))).toEqual([])
   })
 
-  if (runAttack(game, []).messages.length <= OVERVIEW_MESSAGES_MAX)
+  test('opens on a tall phone with a label on every arrow, and takes its whole height', () => {
+    const layout = layoutOverview(drawAttack(game, []).diagram, TALL_PHONE)
+    expect(findUnlabelled(layout)).toEqual([])
+    expect(layout.height * layout.scale).toBeCloseTo(TALL_PHONE.height)
+  })
+
+  test('has no text that covers another or leaves the figure, before and after the attack', () => {
+    for (const attack of [[], puzzle.attack]) {
+      const { diagram } = drawAttack(game, attack)
+      const overviews = [TALL_PHONE, NARROW_PHONE].map(size => layoutOverview(diagram, size))
+      for (const layout of [layoutSequence(diagram, LAPTOP), ...overviews]) {
+        expect(findOverlaps(layout)).toEqual([])
+        const labels = listLabels({ ...layout, ticks: [] })
+        expect(labels.filter(({ box }) => box.left < layout.left - 4 || box.right > layout.width)).toEqual([])
+      }
+    }
+  })
+
+  if (runAttack(game, []).messages.length <= SPARSE_MESSAGES_MAX)
     test('has a label on every arrow when it opens fitted to a phone', () =>
       expect(findUnlabelled(layoutOverview(drawAttack(game, []).diagram, PHONE))).toEqual([]))
 

@@ -35,7 +35,7 @@ describe('a traitor', () => {
 
   test('meets no condition with its own reply', () =>
     expect(drawAttack(falseRelay, attackOf('lie A>C relay 1 #1')).ticks).toMatchObject([
-      { isMet: false, miss: 'node A is the traitor' },
+      { isMet: false, miss: 'Node A is the traitor, so it does not count.' },
       { isMet: true },
     ]))
 
@@ -87,7 +87,7 @@ describe('the end of the diagram', () => {
 
   test('stays if the attack fails anyway, and the later reply is named', () => {
     const { diagram, ticks } = drawAttack(short, [])
-    expect([diagram.toMs, ticks[1]?.miss]).toEqual([12_000, 'it waits, and gets “200” later'])
+    expect([diagram.toMs, ticks[1]?.miss]).toEqual([12_000, 'The client has to wait, and then gets “200”.'])
   })
 
   test('gives no win for a state that must last and does not', () => {
@@ -137,17 +137,17 @@ describe('an untrusted attack', () => {
 
 describe('the picture of an attack', () => {
   test('says which reply a client got instead', () =>
-    expect(drawAttack(staleRead, []).ticks.map(({ miss }) => miss)).toEqual([null, 'the reply is “200”']))
+    expect(drawAttack(staleRead, []).ticks.map(({ miss }) => miss)).toEqual([null, 'Right now, the reply is “200”.']))
 
   test('says that a reply came too late', () => {
     const { ticks } = drawAttack(gameWith('stale-read', { tools: { pause: 12_000 } }), attackOf('pause A 400'))
-    expect(ticks[0]).toMatchObject({ isMet: false, miss: '“OK” comes 1.4 s too late: “read x” has already begun' })
+    expect(ticks[0]).toMatchObject({ isMet: false, miss: '“OK” comes 1.4 s too late, after “read x” has begun.' })
   })
 
   test('says that a state came too late', () => {
     const { ticks } = drawAttack(gameWith('no-forgiveness'), attackOf('partition B 24400'))
     expect(ticks).toMatchObject([
-      { isMet: false, miss: '“ignores A, C” comes 5.5 s too late: “send invoice” has already begun' },
+      { isMet: false, miss: '“ignores A, C” comes 5.5 s too late, after “send invoice” has begun.' },
     ])
   })
 
@@ -185,12 +185,10 @@ describe('the picture of an attack', () => {
         { toMs: 11_500, elapsedMs: [2_400, 8_500] },
       ]))
 
-    test('says how close it came to expiring', () => {
-      const needsTimer = timerUntil(25_000)
-      const conditions = staleRead.puzzle.setup.conditions.map(condition => ({ ...condition, needsTimer }))
-      const { ticks } = drawAttack(gameWith('stale-read', { timers: [needsTimer], conditions }), [])
-      expect(ticks[1]?.miss).toBe('the timer “timeout” reaches only 20 s, and needs 25 s')
-    })
+    test('says how close it came to expiring', () =>
+      expect(drawAttack(gameWith('false-suspicion'), []).ticks[1]?.miss).toBe(
+        'Node A is silent for only 6 s. B suspects it after 15 s.',
+      ))
   })
 })
 

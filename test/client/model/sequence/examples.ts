@@ -1,4 +1,4 @@
-import { requestWidths } from '#client/model/sequence/geometry.ts'
+import { PADDING, requestWidths } from '#client/model/sequence/geometry.ts'
 import { overlaps } from '#shared/sim/model/view/board.ts'
 import type { SequenceLayout } from '#client/model/sequence/layout.ts'
 import type { TextBox } from '#client/model/sequence/geometry.ts'
@@ -86,11 +86,13 @@ export function listLabels({ ticks, breaks, lanes, requests, broadcasts, faults,
   return [
     ...[...ticks, ...breaks].flatMap(({ text, box }) => entry(text, box)),
     ...lanes.flatMap(({ states }) => states.flatMap(({ label, labelBox }) => entry(label, labelBox))),
-    ...requests.flatMap(({ request, box }) => {
+    ...lanes.flatMap(({ timerRuns }) => timerRuns.flatMap(({ label }) => label ?? [])),
+    ...requests.flatMap(({ request, box, wanted }) => {
       const { client, label, reply } = requestWidths(request)
       return [
-        ...entry(request.label, { ...box, right: box.left + client + label }),
+        ...entry(request.label, { ...box, right: box.left + client + label - PADDING }),
         ...entry(request.reply, { ...box, left: box.right - reply }),
+        ...(wanted ? [wanted] : []),
       ]
     }),
     ...broadcasts.flatMap(({ message, label }) => entry(message.label, label?.box)),
