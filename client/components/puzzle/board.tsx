@@ -24,6 +24,7 @@ import { DiagramControls } from './diagram-controls.tsx'
 import './puzzle.css'
 
 const PHONE = '(max-width: 45em)'
+const SHORT_PHONE = `${PHONE} and (max-height: 40em)`
 
 function Undo({ attempt }: { attempt: Attempt }) {
   return (
@@ -214,7 +215,9 @@ export function PuzzleBoard({ attempt, previous, change, outcome, children }: Pu
     if (run.isWon) setOverview(true)
   }, [attempt.attack])
   const [isFirstPuzzle] = useState(() => puzzles.every(({ id }) => loadPuzzleProgress(id).stars === 0))
-  const needsIntroduction = isFirstPuzzle && run.attack.length === 0
+  // On a short phone, only the very first diagram is simple enough to leave room for the introduction.
+  const hasRoom = !useMediaQuery(SHORT_PHONE) || puzzle.id === puzzles[0]?.id
+  const needsIntroduction = isFirstPuzzle && hasRoom && run.attack.length === 0
   const notice = (
     <p class="puzzle-notice" role="status">
       {noticeOf(attempt) ?? (needsIntroduction && texts.introduction)}
@@ -297,6 +300,7 @@ export function PuzzleBoard({ attempt, previous, change, outcome, children }: Pu
                 <Hint attempt={attempt} />
               </>
             )}
+            {run.isWon && attempt.merits === null && <Button onClick={() => attempt.clear()}>{texts.clear}</Button>}
             <Button pressed={showsPanels} onClick={() => setShowsPanels(!showsPanels)}>
               {texts.showRules}
             </Button>

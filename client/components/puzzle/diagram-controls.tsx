@@ -11,7 +11,7 @@ import type { Bounds } from '#shared/sim/model/view/board.ts'
 import { texts } from '#text/puzzles/page'
 import type { Attempt } from '../../model/puzzle/attempt.ts'
 import { arrowDirectionOf, readKey } from '../../model/read-key.ts'
-import { BAR_HEIGHT, boxAround, grow, pointAlong } from '../../model/sequence/geometry.ts'
+import { BAR_HEIGHT, LABEL_HEIGHT, boxAround, grow, pointAlong } from '../../model/sequence/geometry.ts'
 import type { PlacedLane, SequenceLayout } from '../../model/sequence/layout.ts'
 import { timeAt, xAt } from '../../model/sequence/time-axis.ts'
 import { describeMove } from './describe-move.ts'
@@ -85,7 +85,7 @@ function MessageButtons({ attempt, layout, tool }: ControlProps & { tool: Messag
           type="button"
           class="puzzle-message"
           data-message={target.id}
-          style={styleOf(target.box, layout)}
+          style={{ ...styleOf(target.box, layout), '--label': `${LABEL_HEIGHT * layout.scale}px` }}
           aria-label={texts.messageButton({ ...target, tool: texts.tools[tool].name })}
           aria-pressed={attack.some(move => !isNodeMove(move) && move.message === target.id)}
           onClick={target.onClick}

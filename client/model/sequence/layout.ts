@@ -366,7 +366,7 @@ function placeItems(
       const label = isToScale ? truncateText(state.label, room) : state.label
       return { ...state, label, box, labelBox: placeInBar(space, textWidth(label), box) }
     }),
-    timerRuns: placeTimers(lane, rows, axis, [...space.lines, ...requestLines]),
+    timerRuns: placeTimers(lane, rows, axis, { ...space, lines: [...space.lines, ...requestLines] }),
   }))
   const isSaidInBar = ({ kind, node, atMs, label }: LaneMark): boolean => {
     const state = lanes.find(({ lane }) => lane.node === node)?.states.findLast(({ fromMs }) => fromMs <= atMs)

@@ -2,12 +2,14 @@
 // text interrupts.
 
 import { formatSecondsWithUnit } from '#shared/i18n/format.ts'
+import { overlaps } from '#shared/sim/model/view/board.ts'
 import type { Bounds } from '#shared/sim/model/view/board.ts'
 import { hasExpired } from '#shared/sim/model/view/sequence.ts'
 import type { Lane, TimerRun } from '#shared/sim/model/view/sequence.ts'
 import { texts } from '#text/sequence'
 import { PADDING, SMALL_FONT, TIMER_HEIGHT, crosses, textWidth } from './geometry.ts'
-import type { Segment, TextBox } from './geometry.ts'
+import type { TextBox } from './geometry.ts'
+import type { LabelSpace } from './labels.ts'
 import type { Rows } from './rows.ts'
 import { xAt } from './time-axis.ts'
 import type { TimeAxis } from './time-axis.ts'
@@ -18,8 +20,10 @@ export interface PlacedTimerRun {
   label: TextBox | null
 }
 
+type Obstacles = Pick<LabelSpace, 'taken' | 'lines'>
+
 /** Returns the longest description that fits, as near to the end of the run as it can be without hiding a line. */
-function placeText(label: string, run: TimerRun, box: Bounds, lines: readonly Segment[]): TextBox | null {
+function placeText(label: string, run: TimerRun, box: Bounds, space: Obstacles): TextBox | null {
   const values = { label, elapsedMs: run.elapsedMs[1], limitMs: run.limitMs }
   const candidates = hasExpired(run)
     ? [texts.timer.expired(values), label, formatSecondsWithUnit(run.limitMs, 'whole')]
@@ -29,7 +33,8 @@ function placeText(label: string, run: TimerRun, box: Bounds, lines: readonly Se
     const places: Bounds[] = []
     for (let right = box.right - PADDING - 2; right - width >= box.left + 2; right -= PADDING)
       places.push({ ...box, left: right - width, right })
-    const place = places.find(other => !lines.some(line => crosses(line, other))) ?? places[0]
+    const free = places.filter(other => !space.taken.some(taken => overlaps(taken, other)))
+    const place = free.find(other => !space.lines.some(line => crosses(line, other))) ?? free[0]
     if (place !== undefined) return { text, box: place }
   }
   return null
@@ -40,13 +45,13 @@ export const placeTimers = (
   { node, timers = [] }: Lane,
   rows: Rows,
   axis: TimeAxis,
-  lines: readonly Segment[],
+  space: Obstacles,
 ): PlacedTimerRun[] =>
   timers.flatMap(({ label, runs }, row) =>
     runs.map((run, index) => {
       const top = rows.laneOf(node).bottom + row * TIMER_HEIGHT + 1
       const box = { left: xAt(axis, run.fromMs), right: xAt(axis, run.toMs), top, bottom: top + TIMER_HEIGHT - 1 }
       const isRepeat = !hasExpired(run) && run.elapsedMs.join() === runs[index - 1]?.elapsedMs.join()
-      return { box, hasExpired: hasExpired(run), label: isRepeat ? null : placeText(label, run, box, lines) }
+      return { box, hasExpired: hasExpired(run), label: isRepeat ? null : placeText(label, run, box, space) }
     }),
   )

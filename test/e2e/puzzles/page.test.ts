@@ -124,6 +124,12 @@ describe.skipIf(isMissing('chromium'))('the page of a puzzle', () => {
       expect(await isOnScreen(page.locator('.puzzle-outcome .button-primary'))).toBe(true)
     })
 
+    test('says why an attack from a link earns no stars, beside the button that it names', async () => {
+      const page = await openOnPhone(formatAddress(gcPause, gcPause.attack))
+      await page.getByText(texts.borrowed).waitFor()
+      expect(await isOnScreen(page.getByRole('button', { name: texts.clear }))).toBe(true)
+    })
+
     test('keeps the value of a bar in view while the diagram scrolls', async () => {
       const page = await openOnPhone(formatAddress(gcPause))
       await page.getByRole('button', { name: 'Zoom' }).tap()
