@@ -27,7 +27,7 @@ async function breakSeries(page: Page, firstId: string): Promise<void> {
     if (index > 0) await continueTo(page, 'Break the next version')
     await page.getByRole('heading', { name: puzzle.text.title, exact: true }).waitFor()
     await page.getByRole('button', { name: 'Hint' }).click()
-    const place = page.getByRole('button', { name: /^Place/ })
+    const place = page.getByRole('button', { name: /^Add (a|the next) fault/ })
     while (await place.isVisible()) await place.click()
   }
   if (fixed.length > 0) await continueTo(page, 'See the fix')
