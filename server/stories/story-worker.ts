@@ -20,7 +20,9 @@ const pendingCatalogues = new Map(Object.entries(CATALOGUE_LOADERS))
 async function switchToPseudoLanguage(name: string): Promise<void> {
   const catalogue = await pendingCatalogues.get(name)?.()
   if (catalogue === undefined) return
-  Object.assign(catalogue.texts, toPseudoLanguage(name, Object.keys(LANGUAGES).map(catalogue.textsIn)))
+  const pseudoTexts = toPseudoLanguage(name, Object.keys(LANGUAGES).map(catalogue.textsIn))
+  // A message that selects on `player` is a getter, to which nothing can be assigned.
+  Object.defineProperties(catalogue.texts, Object.getOwnPropertyDescriptors(pseudoTexts))
   pendingCatalogues.delete(name)
 }
 
