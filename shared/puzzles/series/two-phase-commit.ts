@@ -134,8 +134,8 @@ export const halfTransfer = defineSeries<CommitTypes>({
   fix: withRequests(t.rules.allOnDisk, []),
   ending: t.atomicityEnding,
   source: {
-    title: 'Red Hat JBoss: Non-Atomic Transactions and Heuristic Outcomes',
-    url: 'https://docs.redhat.com/en/documentation/JBoss_Enterprise_Application_Platform_Common_Criteria_Certification/5/html/Transactions_Development_Guide/ch17s08.html',
+    title: 'Red Hat JBoss EAP: Transaction Outcomes',
+    url: 'https://docs.redhat.com/en/documentation/red_hat_jboss_enterprise_application_platform/6.4/html/development_guide/sect-transaction_outcomes',
   },
 })
 
