@@ -13,7 +13,6 @@ import { language } from '#language'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { Button, LinkButton, NewTabLink, ShortcutButton } from '../../controls.tsx'
 import { Dialog, DialogButton } from '../../dialog.tsx'
-import { ExampleBadge } from '../parts/origin.tsx'
 import { Rubric, RubricChecklist, ConflictNotice, OwnGrade } from './assessment.tsx'
 import { SheetForm, FilledSheet } from '../views.tsx'
 import { isGradeCurrent } from '../../../model/sheets/own-work.ts'
@@ -120,11 +119,7 @@ export function SheetEditor({ store, initialWork, children }: SheetEditorProps) 
         <div class="ws-head">
           <h1>{sheetTitle(work.sheet)}</h1>
           <p class="quiet">{sheetOf(work.sheet).text.task}</p>
-          {work.from === null && (
-            <small>
-              <ExampleBadge /> {sheetOf(work.sheet).text.prefillDescription} {texts.noneFound}
-            </small>
-          )}
+          {work.from === null && <small>{texts.isExample}</small>}
         </div>
         {children}
         <div role="status">{head !== null && <OwnGrade head={head} />}</div>
