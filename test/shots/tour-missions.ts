@@ -138,7 +138,7 @@ export async function tourSolo({ url, visit, capture, captureLight }: TourContex
     await page.locator(selector).first().waitFor()
     await capture(`solo-${name}`, page, true, screens)
   }
-  await page.locator('.course-thumbnail .board-picture').waitFor()
+  await page.getByText(missions['quorum-store']!.play.goal.slice(0, -1)).waitFor()
   await capture('course', page)
   await captureLight('course', page)
   await page.goto(`${url}/solo?mission=quorum-store`)
@@ -162,6 +162,6 @@ export async function tourSolo({ url, visit, capture, captureLight }: TourContex
   await stop('closing', '.exam-reason:not(:empty)')
 
   await page.goto(`${url}/course?lang=es#replicated-log`)
-  await page.locator('.course-thumbnail .board-picture').waitFor()
+  await page.locator('a[href$="figure-7"]').waitFor()
   await capture('course-played-es', page)
 }

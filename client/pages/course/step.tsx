@@ -3,8 +3,8 @@ import type { Mission } from '#shared/sim/model/mission.ts'
 import { findStartPosition } from '#shared/sim/model/start-position.ts'
 import { texts } from '#text/course'
 import { nameOfItem } from '../../components/course/continue.tsx'
-import { ErrorBoundary } from '../../components/error-boundary.tsx'
 import { useLoaded } from '../../components/hooks/use-loaded.ts'
+import { Icon } from '../../components/icon.tsx'
 import { Stars } from '../../components/stars.tsx'
 import { pathTo } from '../../navigation/paths.ts'
 import { roundId } from '../../storage/progress.ts'
@@ -14,6 +14,8 @@ import { listOptionalRounds, pathOf, starsOf } from '../../model/course/items.ts
 import type { CourseItem } from '../../model/course/items.ts'
 import { isPostponed } from '../../model/course/outline.ts'
 import type { Step } from '../../model/course/outline.ts'
+
+const STEP_ICONS = { break: 'power', play: 'eye', challenge: 'flag' } as const
 
 interface RowProps {
   path: string
@@ -51,19 +53,14 @@ interface StepSectionProps {
   progress: Progress
 }
 
-/** One step of a topic: its picture, its name, and a link to each of its items. */
+/** One step of a topic: its icon, its name, and a link to each of its items. */
 export function StepSection({ topicId, step: { kind, items }, next, progress }: StepSectionProps) {
   const mission = getMissionIfLoaded(topicId)
   const challenge = useLoaded(() => (kind === 'challenge' ? loadChallenge(topicId) : undefined), [topicId, kind])
-  const thumbnails = useLoaded(() => import('./thumbnail.tsx'), [])
   return (
     <section class="course-step">
-      <div class="course-thumbnail" inert>
-        <ErrorBoundary>
-          {thumbnails && items[0] && <thumbnails.Thumbnail item={items[0]} challenge={challenge} />}
-        </ErrorBoundary>
-      </div>
       <header>
+        <Icon name={STEP_ICONS[kind]} sizePx={48} />
         <h2>{texts.steps[kind].name}</h2>
         <p>{texts.steps[kind].note}</p>
       </header>

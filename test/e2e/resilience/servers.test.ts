@@ -68,11 +68,11 @@ describe.skipIf(isMissing('chromium'))('server updates and misconfigured proxies
 
   test('reloads once when an asset is missing', async () => {
     const page = await newIsolatedPage(app.browser)
-    allowProblems(/does not have .*thumbnail/)
+    allowProblems(/does not have .*paxos/)
     let loads = 0
     page.on('request', request => void (loads += Number(request.isNavigationRequest())))
-    await page.route('**/assets/thumbnail-*', route => route.fulfill({ status: 404 }))
-    await page.goto(`${app.served.url}/course`, { waitUntil: 'commit' })
+    await page.route('**/assets/*paxos*', route => route.fulfill({ status: 404 }))
+    await page.goto(`${app.served.url}/course#paxos`, { waitUntil: 'commit' })
     await until('the reload', () => loads > 1)
     await page.getByRole('alert').getByRole('button', { name: 'Reload' }).waitFor()
     expect(loads).toBe(2)

@@ -57,7 +57,7 @@ describe('the course page', () => {
 
   test('offers what is unfinished once another tab has reached the end', async () => {
     const tab = await site.visit('/course')
-    await tab.find('.course-goals')
+    await tab.find('.continue[href$="stale-read"]')
     const lastPlayed = 'byzantine:challenge'
     tab.window.localStorage.setItem(PROGRESS_KEY, JSON.stringify({ lastPlayed, rounds: { [lastPlayed]: 1 } }))
     tab.window.dispatchEvent(new tab.window.Event('storage'))
