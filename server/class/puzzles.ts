@@ -27,7 +27,12 @@ const loadPuzzles = () => import('#shared/lesson/plans/puzzle-rematch.ts')
 export async function hasAllPuzzles({ steps }: LessonPlan): Promise<boolean> {
   const ids = steps
     .flatMap(({ cues }) => cues.flatMap(cue => (cue.kind === 'puzzle' ? cue.puzzle : [])))
-    .filter(id => !topics.some(topic => topic.lessonPuzzle === id || topic.laterLessonPuzzles?.includes(id)))
+    .filter(
+      id =>
+        !topics.some(topic =>
+          [topic.lessonPuzzle, topic.secondLessonPuzzle, ...(topic.laterLessonPuzzles ?? [])].includes(id),
+        ),
+    )
   if (ids.length === 0) return true
   return ids.every((await loadPuzzles()).hasPuzzle)
 }

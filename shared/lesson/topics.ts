@@ -25,6 +25,8 @@ export interface Topic {
   sheet?: SheetId
   /** The id of the puzzle with which its ready lesson begins. */
   lessonPuzzle: string
+  /** A puzzle that follows it at once, because the rounds score the rule that it shows. */
+  secondLessonPuzzle?: string
   /** The later puzzles of that lesson, if the topic has neither a challenge nor a final position. */
   laterLessonPuzzles?: readonly string[]
 }
@@ -39,6 +41,7 @@ export const topics: readonly Topic[] = [
     cards: ['definition', 'illusions', 'silence', 'quorum'],
     sheet: 'partition-table',
     lessonPuzzle: 'stale-read',
+    secondLessonPuzzle: 'no-write-back',
   },
   {
     id: 'heartbeat',

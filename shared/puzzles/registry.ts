@@ -26,7 +26,7 @@ import { halfTransfer, inDoubt } from './series/two-phase-commit.ts'
 
 /** The series of each topic of `lesson/topics.ts`. That table is in a higher layer, so a test compares the orders. */
 export const seriesByTopic: { readonly [topicId: string]: readonly Series[] } = {
-  'quorum-store': [staleRead, noFsync, noWriteBack],
+  'quorum-store': [staleRead, noWriteBack, noFsync],
   heartbeat: [falseSuspicion, noForgiveness],
   'logical-clocks': [lastWriteWins, causalOrder],
   cap: [overdraft],
@@ -45,7 +45,7 @@ export const seriesByTopic: { readonly [topicId: string]: readonly Series[] } = 
 
 /** The series that are too hard for their topic's place in the course, and the topic after which they are offered. */
 export const harder: { series: readonly Series[]; afterTopic: string } = {
-  series: [noFsync, noWriteBack],
+  series: [noFsync],
   afterTopic: 'latency-budget',
 }
 

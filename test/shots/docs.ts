@@ -220,7 +220,7 @@ async function breakPuzzle(): Promise<void> {
   for (const move of puzzle.attack) await makeMoveByMouse(page, puzzle, move)
   await capture('puzzle', page)
   await page.goto(`${server.url}/course`)
-  await page.getByText(missions['lease']!.play.goal.slice(0, -1)).waitFor()
+  await page.getByText('Never lose an update').waitFor()
   await capture('course', page)
 }
 

@@ -31,7 +31,8 @@ const sheet = (id: SheetId, minutes: number, question?: number): Cue => ({
 })
 const result = (part: ResultPart): Cue => ({ kind: 'result', part })
 const home = (...sheets: SheetId[]): Cue => ({ kind: 'home', sheets })
-const puzzleStep = (puzzle: string): LessonStep => step('puzzle', PUZZLE_MINUTES, { kind: 'puzzle', puzzle })
+const puzzleCue = (puzzle: string): Cue => ({ kind: 'puzzle', puzzle })
+const puzzleStep = (puzzle: string): LessonStep => step('puzzle', PUZZLE_MINUTES, puzzleCue(puzzle))
 
 /** The step Compare screens, which belongs straight after a round. */
 export const screensStep = step('screens', 1.5, ...SCREENS_PARTS.map((part): Cue => ({ kind: 'screens', part })))
@@ -48,8 +49,9 @@ const MINUTES_DEFAULT: LessonMinutes = {
   compare: 4,
 }
 // Shorter rounds leave more time for choosing tables, for the debrief, and for the briefing that ends the concepts.
-const FOUR_MINUTE_ROUNDS: LessonMinutes = { ...MINUTES_DEFAULT, round: 4, orient: 3, concepts: 4 }
-const THREE_MINUTE_ROUNDS: LessonMinutes = { ...FOUR_MINUTE_ROUNDS, round: 3, debrief: 8 }
+const THREE_MINUTE_ROUNDS: LessonMinutes = { ...MINUTES_DEFAULT, round: 3, orient: 3, concepts: 4, debrief: 8 }
+// Quorums needs that time for its second puzzle.
+const QUORUMS_MINUTES: LessonMinutes = { ...MINUTES_DEFAULT, round: 4, debrief: 5 }
 
 /** Takes the time for Compare screens from the two discussions of results. */
 const withScreens = (minutes: LessonMinutes): LessonMinutes => ({
@@ -58,13 +60,17 @@ const withScreens = (minutes: LessonMinutes): LessonMinutes => ({
   compare: minutes.compare - 1,
 })
 
+const TWO_PUZZLES_MINUTES = 8
+
 /** Returns the steps up to the first debrief. The step of round 1 has an extra minute, for its paused vote. */
 const untilFirstDebrief = (
-  { id, lessonPuzzle }: Topic,
+  { id, lessonPuzzle, secondLessonPuzzle }: Topic,
   minutes: Omit<LessonMinutes, 'concepts' | 'compare'>,
 ): LessonStep[] => [
   step('orient', minutes.orient, { kind: 'code' }),
-  puzzleStep(lessonPuzzle),
+  secondLessonPuzzle === undefined
+    ? puzzleStep(lessonPuzzle)
+    : step('puzzle', TWO_PUZZLES_MINUTES, puzzleCue(lessonPuzzle), puzzleCue(secondLessonPuzzle)),
   step('brief', 1, { kind: 'rules' }),
   step('practice', minutes.practice, { kind: 'round', minutes: minutes.practice, isPractice: true }),
   step('play', minutes.round + 1, { kind: 'round', minutes: minutes.round, isVoted: true }),
@@ -93,9 +99,9 @@ export const firstLesson: LessonPlan = {
   mission: { missionId: 'quorum-store', faults: 'mission' },
   steps: [
     ...untilFirstDebrief(topicOf('quorum-store'), { orient: 4, practice: 3, round: 4, debrief: 7.5 }),
-    step('concepts', 8, optionalCard('silence'), card('quorum'), { kind: 'rules' }),
+    step('concepts', 6, optionalCard('silence'), card('quorum'), { kind: 'rules' }),
     unguidedStep(4),
-    step('compare', 5, result('chart'), card('cap')),
+    step('compare', 4, result('chart'), card('cap')),
     step('worksheet', 6, whenLate('skip', sheet('partition-table', 6))),
     finalStep('quorum-store'),
     step('slack', 3, { kind: 'mistakes' }, home('reflection')),
@@ -112,7 +118,7 @@ interface LessonContents {
 }
 
 const CONTENTS: { readonly [missionId: string]: LessonContents } = {
-  'quorum-store': { cards: ['quorum', 'replication-sharding'], minutes: withScreens(FOUR_MINUTE_ROUNDS) },
+  'quorum-store': { cards: ['quorum', 'replication-sharding'], minutes: withScreens(QUORUMS_MINUTES) },
   heartbeat: { cards: ['slow-or-dead', 'measure-first'], minutes: withScreens(THREE_MINUTE_ROUNDS) },
   'logical-clocks': { cards: ['vectors', 'dynamo'], minutes: THREE_MINUTE_ROUNDS },
   cap: { cards: ['cap', 'ladder'], question: 3 },

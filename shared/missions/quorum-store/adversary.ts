@@ -199,22 +199,6 @@ function stalestNode(context: Context, kind: RequestKind, key: Key, isPreferred:
   return leastBusyOf(context, [stalest.filter(isPreferred), stalest].find(({ length }) => length > 0) ?? nodes)
 }
 
-/**
- * In the second stage, some keys trade one replica between R and W. The sum, and so the overlap, stays the same. The
- * cooperative setup does not, so that no quorum needs more students than a majority.
- */
-function sizesOfKey({ stage, timings, nodes, client, sharedRng, previous }: Context, key: Key): QuorumSizes {
-  const sizes = quorumSizes(timings)
-  if (stage !== 'unguided' || hasManualReplicas(timings)) return sizes
-  // A fork can change the seed, and a new draw need not overlap with the key's earlier quorums.
-  if (previous?.operation.key === key)
-    return { readQuorum: previous.operation.readQuorum, writeQuorum: previous.operation.writeQuorum }
-  const shift = client === 0 ? 0 : ((client + sharedRng.between('quorum shift', '', 0, 2)) % 3) - 1
-  const shifted = { readQuorum: sizes.readQuorum + shift, writeQuorum: sizes.writeQuorum - shift }
-  const toleratesCrash = Object.values(shifted).every(size => size >= 1 && size < nodes.length)
-  return toleratesCrash ? shifted : sizes
-}
-
 /** Returns the student who has had no client for longest, if that is at least `idleMs`. Only in a class. */
 const idleStudent = (context: Context, idleMs: number): NodeId | undefined =>
   context.level === 'L3' || studentNodes(context.cluster).length < 2 ? undefined : idleStudentNodes(context, idleMs)[0]
@@ -254,7 +238,7 @@ function hasPartialView({ nodes, reachableFrom }: Context, node: NodeId, { readQ
 function nextWrite(context: Context): Operation {
   const { client, n, timings, nodes } = context
   const key = keyInEpoch(currentEpoch(timings), hasManualReplicas(timings) ? client % majorityOf(nodes.length) : client)
-  return { kind: 'write', key, value: valueOfWrite(client, n), ...sizesOfKey(context, key) }
+  return { kind: 'write', key, value: valueOfWrite(client, n), ...quorumSizes(timings) }
 }
 
 /** A writer writes its own key, reads it twice, and rests. For an idle student it skips one read and the rest. */
@@ -265,7 +249,7 @@ function writer(context: Context): NextStep {
   if (previous === null) {
     // In the cooperative setup a write has no card at first, so one client opens with a read.
     const isRead = client === 1 && hasManualReplicas(context.timings)
-    const first: Operation = isRead ? { kind: 'read', key, ...sizesOfKey(context, key) } : operation
+    const first: Operation = isRead ? { kind: 'read', key, ...quorumSizes(context.timings) } : operation
     return { atMs: FIRST_REQUEST_MS, node: nodes[client] ?? 'A', operation: first }
   }
   // The writer's next request would repair what the watcher is about to find.

@@ -69,7 +69,10 @@ export const noWriteBack = defineSeries<QuorumStoreTypes>({
     requests,
     tools: { partition: 3_000 },
     stepMs: 2_000,
-    conditions: [{ ...returns(1, '200', t.conditions.first), before: 2 }, returns(2, '100', t.conditions.second)],
+    conditions: [
+      { ...returns(1, '200', t.conditions.first), before: 2, question: t.questions.first },
+      { ...returns(2, '100', t.conditions.second), question: t.questions.second },
+    ],
     invariant: 'linearizable',
     rules: [texts.rules.write, texts.rules.read],
     legend: texts.legend,

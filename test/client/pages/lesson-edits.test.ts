@@ -22,7 +22,7 @@ describe('the draft of a lesson', () => {
       firstLesson.steps[2],
       { minutes: 4, cues: [slide, { kind: 'round' }] },
     ])
-    expect(originsOf(draft).slice(0, 5)).toEqual([0, 1, 2, null, 3])
+    expect(originsOf(draft).slice(0, 6)).toEqual([0, 1, 2, 3, null, 4])
   })
 
   test.each([0, 2, 5])('is unchanged by adding a slide at step %i and removing it', step =>

@@ -20,7 +20,7 @@ const scriptIdsOf = (plan: LessonPlan): string =>
 describe('the script of a cue', () => {
   test('depends on the rounds before it', () => {
     expect(scriptIdsOf(firstLesson)).toBe(
-      'code puzzle rules practice round screens-question screens-answer chart cause answer story card card agree unguided compare-stages card sheet challenge mistakes home',
+      'code puzzle puzzle rules practice round screens-question screens-answer chart cause answer story card card agree unguided compare-stages card sheet challenge mistakes home',
     )
     const round = { kind: 'round', minutes: 5 } as const
     const cues = [

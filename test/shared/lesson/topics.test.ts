@@ -44,6 +44,6 @@ describe('the series of puzzles', () => {
     const offered = allSeries
       .slice(allSeries.indexOf(harder.series[0]!))
       .map(({ puzzles }) => topicIdOfPuzzle(puzzles[0]!.id))
-    expect(offered.slice(0, 3)).toEqual(['quorum-store', 'quorum-store', 'replicated-log'])
+    expect(offered.slice(0, 2)).toEqual(['quorum-store', 'replicated-log'])
   })
 })

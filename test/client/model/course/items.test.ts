@@ -66,7 +66,10 @@ describe('findNext', () => {
     expect(pathOf(next({ lastPlayed: 'second-opinion', puzzles: { 'second-opinion': WON } })!)).toContain('fixed=yes'))
 
   test('passes over the fix of a series that was broken earlier', () =>
-    expect(next({ puzzles: { 'stale-read': WON, 'second-opinion': WON } })?.id).toBe('quorum-store:unguided'))
+    expect(next({ puzzles: { 'stale-read': WON, 'second-opinion': WON } })?.id).toBe('no-write-back'))
+
+  test('leads through the fix with a write-back into the round of quorums, which scores it', () =>
+    expect(next({}, 'unfinished-write:ending')?.id).toBe('quorum-store:unguided'))
 
   test('offers the harder puzzles of quorums after tail latency', () =>
     expect(next({}, 'latency-budget:challenge')?.id).toBe('no-fsync'))
@@ -133,7 +136,7 @@ test('a selected topic keeps the place of a student who is in it', () =>
 test.each([
   { when: 'a missed goal', won: puzzles, stars: 2, sentence: null },
   { when: 'an unbroken puzzle', won: puzzles.slice(1), stars: 3, sentence: null },
-  { when: 'only harder puzzles', won: puzzles.slice(0, 2), stars: 3, sentence: texts.end.topicButHarder },
+  { when: 'only harder puzzles', won: puzzles.slice(0, 4), stars: 3, sentence: texts.end.topicButHarder },
   { when: 'nothing', won: puzzles, stars: 3, sentence: texts.end.topic },
 ])('describeTopicEnd returns $sentence with $when left', ({ won, stars, sentence }) => {
   const rounds = { 'quorum-store:unguided': 2, 'quorum-store:challenge': stars }

@@ -61,8 +61,12 @@ test('the next cue removes a prediction', () => {
 describe.each(topics)('the lesson of $id', topic => {
   const plan = topicLesson(topic)
 
-  test('begins with five minutes for a puzzle', () =>
-    expect(plan.steps[1]).toMatchObject({ minutes: 5, cues: [{ kind: 'puzzle' }] }))
+  test('begins with five minutes for a puzzle, or in Quorums with eight for two', () =>
+    expect(plan.steps[1]).toMatchObject(
+      topic.id === 'quorum-store'
+        ? { minutes: 8, cues: [{ puzzle: 'stale-read' }, { puzzle: 'no-write-back' }] }
+        : { minutes: 5, cues: [{ kind: 'puzzle' }] },
+    ))
 
   test('has only puzzles of its topic', () => {
     const cues = plan.steps.flatMap(step => step.cues).filter(cue => cue.kind === 'puzzle')

@@ -327,7 +327,7 @@ describe('the first lesson', () => {
 
   test('starts its steps at the planned minutes', () =>
     expect(firstLesson.steps.map((_, end) => plannedMinutes({ steps: firstLesson.steps.slice(0, end) }))).toEqual([
-      0, 4, 9, 10, 13, 18, 19.5, 27, 35, 39, 44, 50, 57,
+      0, 4, 12, 13, 16, 21, 22.5, 30, 36, 40, 44, 50, 57,
     ]))
 
   test.each([3, 4, 5, 6, 7])('repeats preset faults on other nodes in round 2, with %i nodes', clusterSize => {
