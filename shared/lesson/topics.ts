@@ -90,7 +90,6 @@ export const topics: readonly Topic[] = [
       solid: 'M-6 -7h12L0 0zM-9 15L0 7l9 8z',
     },
     hasMission: true,
-    hasTwoRounds: true,
     hasChallenge: true,
     cards: ['lease', 'fencing'],
     lessonPuzzle: 'gc-pause',

@@ -84,7 +84,7 @@ export const isFinished = (item: CourseItem, progress: Progress): boolean =>
 
 /** Returns the index of an item, or -1. A challenge that no longer exists has the place of its topic's last round. */
 function placeOf(items: readonly CourseItem[], id: string): number {
-  const index = items.findIndex(item => item.id === id)
+  const index = items.findIndex(item => storedIdsOf(item).includes(id))
   if (index >= 0) return index
   return items.findLastIndex(({ kind, topicId }) => kind === 'round' && id === challengeOf(topicId).id)
 }

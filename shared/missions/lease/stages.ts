@@ -1,5 +1,4 @@
-// The stages of `lease`. A lone student is first a worker, who is paused, and then the lock service, which sees the
-// same pauses as silence.
+// The stages of `lease`. A lone student is a worker, who is paused. The lock service sees the same pauses as silence.
 
 import { LAP_MS } from '../../sim/model/plan.ts'
 import type { MissionStep } from '../../sim/model/plan.ts'
@@ -47,7 +46,8 @@ export const stages: StagesDefinition<LeaseTypes> = {
   },
   unguided: {
     clients,
-    role: 'lock',
+    role: 'worker',
+    classOnlyRoles: ['lock'],
     homeworkMinutes: role => (role === 'file' ? 5 : undefined),
     plans: [
       withPauses(partitionLockAt(10_000), { 35: 38, 85: 8, 161: 30, 200: 30, 240: 30 }),

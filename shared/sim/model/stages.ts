@@ -53,6 +53,8 @@ interface StageSetup<S extends MissionTypes = MissionTypes> extends StageModel<S
   homeworkMinutes?(this: void, role: string | undefined): number | undefined
   /** The role of a student who plays alone, in a mission with roles. */
   role?: string
+  /** The roles that have too little to decide among bots, and so are not offered as homework. */
+  classOnlyRoles?: readonly string[]
   /** The seat of a student who plays alone. Default: 0. */
   seat?: number
   /** Set if `MissionSetup.giveHeadStart` should favour a peer of a student who plays alone, and not the student. */

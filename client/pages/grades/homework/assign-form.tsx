@@ -55,13 +55,15 @@ function defaultChoice(
 function RoleField({ choice: { mission, role }, onChange }: { choice: Choice; onChange(role: string): void }) {
   const { roles } = mission.lesson
   if (roles === undefined || role === undefined) return null
+  const { classOnlyRoles = [] } = mission.stages[HOMEWORK_STAGE]
+  const offered = Object.entries(roles).filter(([id]) => !classOnlyRoles.includes(id))
   return (
     <SegmentedField
       class="homework-field"
       label={texts.role}
       value={role}
       onChange={onChange}
-      options={Object.entries(roles).map(([value, { name }]) => ({ value, label: name }))}
+      options={offered.map(([value, { name }]) => ({ value, label: name }))}
     >
       <small>{roles[role]?.description}</small>
     </SegmentedField>

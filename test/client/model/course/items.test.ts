@@ -57,10 +57,12 @@ describe('findNext', () => {
     expect(next({ lastPlayed: 'cap:unguided', rounds: { 'cap:unguided': 1 } })?.id).toBe('cap:challenge'))
 
   test('passes over a round with two stars, but not over a challenge whose goal was missed', () =>
-    expect(next({ rounds: { 'lease:unguided': 2, 'lease:challenge': 2 } }, 'lease:guided')?.id).toBe('lease:challenge'))
+    expect(
+      next({ rounds: { 'exactly-once:unguided': 2, 'exactly-once:challenge': 2 } }, 'exactly-once:guided')?.id,
+    ).toBe('exactly-once:challenge'))
 
   test('does not count the stars of one role for the other', () =>
-    expect(next({ rounds: { 'lease:guided': 3 } }, 'lease:guided')?.id).toBe('lease:unguided'))
+    expect(next({ rounds: { 'exactly-once:guided': 3 } }, 'exactly-once:guided')?.id).toBe('exactly-once:unguided'))
 
   test('leads to the fix after the last win of a series', () =>
     expect(pathOf(next({ lastPlayed: 'second-opinion', puzzles: { 'second-opinion': WON } })!)).toContain('fixed=yes'))
@@ -84,6 +86,12 @@ describe('progress of version 2.0', () => {
   test('gives a final round the stars of the challenge that it replaced', () => {
     const rounds = { 'crdt:challenge': 2 }
     expect(listRounds('crdt', ['unguided']).map(item => starsOf(item, { ...NEW, rounds }))).toEqual([0, 2])
+  })
+
+  test.each(['lease:guided', 'lease:unguided'])('gives the only round of leases the stars and the place of %s', id => {
+    const progress = { ...NEW, lastPlayed: id, rounds: { [id]: 3 } }
+    expect(stepsOf('lease')[1]?.items.map(item => starsOf(item, progress))).toEqual([3])
+    expect(next(progress)?.id).toBe('lease:challenge')
   })
 
   test('returns to a final round whose challenge was left midway', () =>
