@@ -148,7 +148,7 @@ function useClassCoach(game: StudentSession): CoachControl {
     mission,
     { node: place?.node, role: place?.own.role },
     isWaitingToPlay(game) ? 'on-request' : 'never',
-    isCooperative,
+    { isCooperative },
   )
 }
 

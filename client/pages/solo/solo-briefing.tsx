@@ -46,7 +46,7 @@ export function SoloBriefing({ choice, onGo, back }: SoloBriefingProps) {
   const { title, brief } = briefingOf(mission, choice)
   const goButton = useRef<HTMLButtonElement>(null)
   const [isReady, setReady] = useState(false)
-  const coach = useCoach(mission, { node, role }, isReady ? 'first-time' : 'on-request')
+  const coach = useCoach(mission, { node, role }, isReady ? 'first-time' : 'on-request', choice)
   const isCoaching = coach.screen !== null
   useEffect(() => {
     if (isCoaching) return

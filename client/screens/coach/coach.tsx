@@ -116,18 +116,28 @@ export interface CoachProps extends CoachedSeat {
   hasBasicLessons: boolean
   /** Adds the lessons of `MissionPlay.cooperativeCoach`. */
   hasCooperativeLessons: boolean
+  /** Leaves out the lessons that only a class needs. */
+  isSelfPaced: boolean
   /** Called when the student finishes or skips the coach. */
   onDone(): void
 }
 
 /** Shows the lessons of a mission and role, one after another. */
-export function Coach({ mission, ownNode, role, hasBasicLessons, hasCooperativeLessons, onDone }: CoachProps) {
+export function Coach({
+  mission,
+  ownNode,
+  role,
+  hasBasicLessons,
+  hasCooperativeLessons,
+  isSelfPaced,
+  onDone,
+}: CoachProps) {
   const lessons = useMemo(
     () => [
-      ...(hasBasicLessons ? mission.play.coach(role) : []),
+      ...(hasBasicLessons ? mission.play.coach(role).filter(({ isClassOnly }) => !(isClassOnly && isSelfPaced)) : []),
       ...(hasCooperativeLessons ? (mission.play.cooperativeCoach?.() ?? []) : []),
     ],
-    [mission, role, hasBasicLessons, hasCooperativeLessons],
+    [mission, role, hasBasicLessons, hasCooperativeLessons, isSelfPaced],
   )
   const [index, setIndex] = useState(0)
   const [drafts, setDrafts] = useState<readonly PartialAction[]>([])

@@ -32,7 +32,7 @@ export function useCoach(
   mission: Mission | null,
   seat: { node: NodeId | undefined; role: string | undefined },
   mode: CoachMode,
-  isCooperative = false,
+  { isCooperative = false, isSelfPaced = false } = {},
 ): CoachControl {
   const role = seat.role ?? Object.keys(mission?.lesson.roles ?? {})[0]
   const basicId = mission === null ? null : coachId(mission.id, role)
@@ -70,7 +70,7 @@ export function useCoach(
           </p>
         </div>
       )
-    const parts = { hasBasicLessons: isRepeat || !wasClosed(basicId), hasCooperativeLessons }
+    const parts = { hasBasicLessons: isRepeat || !wasClosed(basicId), hasCooperativeLessons, isSelfPaced }
     return <module.Coach key={id} mission={mission} ownNode={seat.node ?? 'A'} role={role} {...parts} onDone={close} />
   }
   return {

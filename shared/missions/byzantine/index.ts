@@ -29,29 +29,27 @@ import { commanderIn, SCHEDULE, timings, TRAITOR } from './state.ts'
 import type { ByzantineTypes } from './state.ts'
 import { workload } from './workload.ts'
 
-/** In this many battles, a student who plays only with bots is loyal as a lieutenant, to practise counting votes. */
-const PRACTICE_BATTLES = 4
-
-/** In this many of them the commander is the traitor, if the stage is unguided. The student commands the last. */
-const LYING_COMMANDER_BATTLES = 3
+/** In the first battles of a student who plays only with bots: whether the commander lies, or else a lieutenant. */
+const COMMANDER_LIES_IN_PRACTICE = [true, false, false, true]
 
 const secretRoles: SecretRoles = {
   periodMs: SCHEDULE.battleMs,
   adversaries: [TRAITOR],
   assign(draw) {
-    const { nodes, students, period, stage, isHomework, pick } = draw
+    const { nodes, students, period, stage, isSelfPaced, pick } = draw
     const commander = commanderIn(nodes, period)
     // The commander weighs as much as all lieutenants together, so it is the traitor in about half of the battles.
     // The guided stage raises that, because only under a lying commander can the votes overrule an order.
     const commanderWeight = (nodes.length - 1) * (stage === 'guided' ? 3 : 1)
     const weightOf = (node: string): number => (node === commander ? commanderWeight : 1)
-    const isPractice = students.length === 1 && period <= PRACTICE_BATTLES
+    const commanderLies = students.length === 1 ? COMMANDER_LIES_IN_PRACTICE[period - 1] : undefined
+    // In a class, such a student is loyal as a lieutenant of those battles, to practise counting votes.
     const staysLoyal = (node: string): boolean =>
-      students.includes(node) && (isHomework || (isPractice && node !== commander))
+      students.includes(node) && (isSelfPaced || (commanderLies !== undefined && node !== commander))
     const candidates = nodes.filter(node => !staysLoyal(node))
-    const commanderLies =
-      isPractice && stage === 'unguided' && period <= LYING_COMMANDER_BATTLES && !staysLoyal(commander)
-    const traitors = drawTraitorsInPosition(draw, commander) ?? [commanderLies ? commander : pick(candidates, weightOf)]
+    const isScripted = commanderLies !== undefined && stage === 'unguided' && !students.includes(commander)
+    const planned = isScripted ? candidates.filter(node => (node === commander) === commanderLies) : candidates
+    const traitors = drawTraitorsInPosition(draw, commander) ?? [pick(planned, weightOf)]
     return Object.fromEntries(traitors.map(node => [node, TRAITOR]))
   },
 }

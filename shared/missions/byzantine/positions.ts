@@ -42,28 +42,26 @@ export const SETUPS = {
 
 export type PositionId = keyof typeof SETUPS
 
-/** In this battle of `signed`, a student among bots meets a lying lieutenant, and so a relay without a signature. */
-const LYING_LIEUTENANT_BATTLE = 3
-
 /** Returns the traitors of a battle, or null if the round draws them as usual. */
 export function drawTraitorsInPosition(
-  { position, nodes, students, period, pick }: SecretRoleDraw,
+  { position, nodes, students, isSelfPaced, pick }: SecretRoleDraw,
   commander: NodeId,
 ): NodeId[] | null {
   const lieutenants = nodes.filter(node => node !== commander)
   switch (position) {
+    // Here a lie defeats even bots, so a student alone may be the traitor too.
     case 'three-generals':
       return [pick(lieutenants)]
     // Two lieutenants cannot outvote the four others, so one of the traitors must command.
-    case 'two-traitors':
-      return [commander, pick(lieutenants)]
+    // A student alone is loyal, and so commands a battle that two lying lieutenants lose.
+    case 'two-traitors': {
+      const candidates = nodes.filter(node => !isSelfPaced || !students.includes(node))
+      const first = candidates.includes(commander) ? commander : pick(candidates)
+      return [first, pick(candidates.filter(node => node !== first))]
+    }
     // A traitor at either end of the link would be the only faulty general, which OM(1) tolerates.
     case 'slow-link':
       return [pick(lieutenants.filter(node => !Object.values(SLOW_LINK).includes(node)))]
-    case 'signed':
-      return students.length === 1 && period === LYING_LIEUTENANT_BATTLE
-        ? [pick(lieutenants.filter(node => !students.includes(node)))]
-        : null
     default:
       return null
   }

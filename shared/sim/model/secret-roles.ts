@@ -21,8 +21,8 @@ export interface SecretRoleDraw {
   /** The id of the round's start position, if it has one. */
   position: string | undefined
   stage: Stage | undefined
-  /** Whether the round is homework, whose student should not be an adversary, since those moves are not scored. */
-  isHomework: boolean
+  /** Whether the round is solo play or homework. An adversary has no scored move there, and only bots to deceive. */
+  isSelfPaced: boolean
   /**
    * Draws one of the candidates, with a probability in proportion to its weight. The weight is multiplied for a student
    * who has not had a secret role yet, by more in each period. `weightOf` returns a positive integer, by default 1.

@@ -29,8 +29,8 @@ export function drawSecretRoles(run: Run, period: number): void {
   const students = played.map(({ self }) => self.id)
   const waiting = played.filter(({ hadSecretRole }) => hadSecretRole !== true).map(({ self }) => self.id)
   const pick = createPick(createRng(world.seed, 'secret roles'), period, waiting)
-  const { position, stage, isHomework = false } = world.settings
-  const roles = secretRoles.assign({ period, nodes: ids, students, position, stage, isHomework, pick })
+  const { position, stage, isSelfPaced = false } = world.settings
+  const roles = secretRoles.assign({ period, nodes: ids, students, position, stage, isSelfPaced, pick })
   for (const node of world.nodes) {
     const role = roles[node.self.id]
     if (role === undefined) delete node.self.secretRole

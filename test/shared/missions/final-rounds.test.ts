@@ -60,7 +60,7 @@ test('a student alone in `signed` meets a lying commander and a lying lieutenant
     students: ['A'],
     stage: 'unguided',
     position: 'signed',
-    isHomework: false,
+    isSelfPaced: true,
   } as const
   const traitorsIn = (period: number) => secretRoles?.assign({ ...draw, period, pick: nodes => nodes.at(-1) ?? '' })
   // B commands the first battle, and C the third.

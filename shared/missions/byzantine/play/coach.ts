@@ -1,5 +1,5 @@
 // The coach of `byzantine`: relay faithfully, follow the majority against your order, and wait for a deciding vote.
-// Then the student tries out lies as the traitor, without a deadline.
+// In a class, the student then tries out lies as the traitor, without a deadline.
 
 import type { PlayText } from '#text/missions/byzantine'
 import { CLOCK_START_MS } from '../../../sim/model/limits.ts'
@@ -85,6 +85,7 @@ export function createCoachLessons({ board, coach: t }: PlayText): Lesson[] {
     },
     {
       script: [commandsAsTraitor],
+      isClassOnly: true,
       draftKind: 'draft',
       rightOption: 'betray',
       sequel: [PAUSE],

@@ -120,6 +120,8 @@ export interface CoachLesson<S extends MissionTypes = MissionTypes> {
   introduction?: Explanation
   /** The kind of an action that only prepares the decision. The student may repeat it, and gets no explanation. */
   draftKind?: S['action']['kind']
+  /** Set if only a class meets this situation. Solo play and homework leave the lesson out. */
+  isClassOnly?: true
   /** The id of the right option. */
   rightOption: string
   /** What happens after the right option, until its effect shows. */

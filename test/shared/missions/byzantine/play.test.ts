@@ -4,7 +4,9 @@ import { actionsOf, situationsOf } from '#shared/analysis/decisions/situations.t
 import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import { groundTruthOf } from '#shared/review/moments/truth.ts'
 import { draftOf, isHonest, planOf, withNextLie } from '#shared/missions/byzantine/lies.ts'
-import { battleOf, isCommander, isTraitor, notesOf } from '#shared/missions/byzantine/state.ts'
+import { canAccuse } from '#shared/missions/byzantine/protocol.ts'
+import { commanderOf, isCommander, isTraitor, notesOf } from '#shared/missions/byzantine/state.ts'
+import { provenTraitorOf } from '#shared/missions/byzantine/votes.ts'
 import type { Self } from '#shared/missions/byzantine/state.ts'
 import { missions } from '#shared/missions/index.ts'
 import { withStartPosition } from '#shared/recording/play-headless.ts'
@@ -48,17 +50,18 @@ describe('the traitor', tierOf(mission), () => {
 
   const SELF_PACED = { stage: 'unguided', isSolo: true, isSelfPaced: true } as const
 
-  test('gives a lone student two orders that the votes overrule, and is then that student', () => {
+  test('is never a student alone, who gets orders that the votes overrule, and meets both kinds of traitor', () => {
     for (const seed of seedsUpTo(3)) {
       const met = new Set<string>()
       const strategy: Strategy = turn => {
         const self = turn.self as Self
-        if (isCentralDecision(self, turn.situation as never)) met.add(`overruled ${battleOf(self)}`)
-        if (isTraitor(self)) met.add(`traitor ${battleOf(self)}`)
+        if (isCentralDecision(self, turn.situation as never)) met.add('overruled')
+        if (isTraitor(self)) met.add('traitor')
+        if (canAccuse(self)) met.add(provenTraitorOf(self) === commanderOf(self) ? 'commander' : 'other answer')
         return answerCorrectly(turn)
       }
-      runDecisionCards(mission, { ...SELF_PACED, seed, untilMs: 90_000, strategy })
-      expect([...met]).toEqual(['overruled 1', 'overruled 2', 'traitor 3'])
+      runDecisionCards(mission, { ...SELF_PACED, seed, strategy })
+      expect([...met].toSorted()).toEqual(['commander', 'other answer', 'overruled'])
     }
   })
 
