@@ -23,7 +23,7 @@ export const isOptionalRound = ({ mission, position }: Pick<SoloChoice, 'mission
 /** Returns the settings with which a stage is meant to be played, from a start position if one is given. */
 export function presetOfStage(mission: Mission, stage: RoundStage, position?: string): Omit<SoloChoice, 'seed'> {
   const { seat: _seat, ...options } = soloOptionsOfStage(mission, stage, position)
-  const isSelfPaced = selfPacedStagesOf(mission).includes(stage) && !isOptionalRound({ mission, position })
+  const isSelfPaced = position !== undefined || selfPacedStagesOf(mission).includes(stage)
   return { ...options, mission, isSelfPaced }
 }
 

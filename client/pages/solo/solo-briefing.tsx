@@ -67,6 +67,11 @@ export function SoloBriefing({ choice, onGo, back }: SoloBriefingProps) {
           <StageNews mission={mission} round={choice} />
           <p id="solo-briefing-text">{brief}</p>
           <StageBriefing mission={mission} round={choice} />
+          {choice.isSelfPaced !== true && (
+            <p class="stage-note">
+              <b>{texts.briefing.runningClock}</b>
+            </p>
+          )}
           {/* The sample would contradict a start position, which has other logs, lists or generals. */}
           {position === undefined && (
             <div class="solo-briefing-board" aria-hidden="true">
