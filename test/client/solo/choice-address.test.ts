@@ -40,11 +40,11 @@ test('ignores invalid parameters', () => {
   expect(seed).toBeGreaterThan(0)
 })
 
-test('the optional rounds are the other start positions, each with its size and length', () => {
+test('the optional rounds are the other start positions, each with its size and length, and self-paced', () => {
   expect(
     listOptionalRounds(replicatedLog).map(({ position }) => parseSoloChoice(`?position=${position}`, replicatedLog)),
   ).toMatchObject([
-    { position: 'figure-7', nodes: 7, minutes: 3 },
-    { position: 'figure-8e', nodes: 5 },
+    { position: 'figure-7', nodes: 7, minutes: 3, isSelfPaced: true },
+    { position: 'figure-8e', nodes: 5, isSelfPaced: true },
   ])
 })

@@ -74,6 +74,8 @@ describe.skipIf(isMissing('headless'))('somebody who learns alone', () => {
     await page.goto(app.served.url)
     await page.getByRole('link', { name: joinText.solo }).click()
     await breakSeries(page, 'stale-read')
+    await continueTo(page, titleOf('no-write-back'))
+    await breakSeries(page, 'no-write-back')
     await giveUpRound(page)
     await winChallenge(page, 'quorum-store')
     await continueTo(page, `Failure detection: ${titleOf('false-suspicion')}`)
@@ -108,6 +110,17 @@ describe.skipIf(isMissing('headless'))('somebody who learns alone', () => {
     }
   })
 
+  test('sees the last step of the two longest topics on a laptop without scrolling', async () => {
+    const context = await newContext(app.browser, { viewport: { width: 1366, height: 768 } })
+    onTestFinished(() => context.close())
+    const page = await context.newPage()
+    for (const [topicId, lastItem] of Object.entries({ 'quorum-store': '/challenge', 'replicated-log': 'figure-8e' })) {
+      await page.goto(`${app.served.url}/course?lang=es#${topicId}`)
+      const { y, height } = (await page.locator(`.course-step a[href*="${lastItem}"]`).boundingBox())!
+      expect(y + height).toBeLessThan(768)
+    }
+  })
+
   test('finds the progress that version 1.1 saved, and continues by keyboard', async () => {
     const page = await app.visit('/')
     await page.evaluate(() => {
@@ -118,7 +131,7 @@ describe.skipIf(isMissing('headless'))('somebody who learns alone', () => {
       localStorage['netsplit-played'] = 'quorum-store:2:1:3'
     })
     await page.goto(`${app.served.url}/solo`, { waitUntil: 'commit' })
-    await page.getByRole('link', { name: /Quorums.*3 of 4/ }).waitFor()
+    await page.getByRole('link', { name: /Quorums.*3 of 6/ }).waitFor()
     for (const key of ['Tab', 'Enter']) await page.keyboard.press(key)
     await page.waitForURL(/puzzle=second-opinion/)
   })

@@ -69,6 +69,17 @@ describe('the puzzle step of a lesson', () => {
       for (const page of [projector, instructor]) await page.getByText(heading).waitFor()
     }
 
+    await press(instructor, 'Skip the vote')
+    await projector.getByText('New, then old').waitFor()
+    await projector.getByText('0 of 2 have broken it').waitFor()
+    await checkScreens('second attack')
+    await pressSpaceFor(instructor, 'Show an attack')
+    await pressSpaceFor(instructor, 'Ask for a prediction')
+    await projector.getByText(/What does the \w+ read return now/).waitFor()
+    await pressSpaceFor(instructor, 'Uncover the future')
+    await projector.locator('.vote .is-right').waitFor()
+    await checkScreens('second answer')
+
     await press(instructor, 'Skip this step')
     await projector.getByText('Your mission').waitFor()
     await ada.locator('.puzzle-screen').waitFor({ state: 'detached' })

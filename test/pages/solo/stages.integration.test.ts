@@ -1,5 +1,6 @@
 import { describe, test } from 'vitest'
 import { texts as crdtText } from '#text/missions/crdt'
+import { texts as soloText } from '#text/solo'
 import { texts as stageText } from '#text/stages'
 import { setUpSite } from '../harness/site.ts'
 
@@ -12,6 +13,11 @@ describe('the stages of a mission', () => {
     await tab.goto('/solo?mission=crdt')
     await tab.find('h1', crdtText.positions.fiveLists.title)
     await tab.waitForText(stageText.selfPaced.briefing)
+  })
+
+  test('say beforehand that time runs in a stage that only a link opens', async () => {
+    const tab = await site.visit('/solo?mission=quorum-store&stage=guided')
+    await tab.waitForText(soloText.briefing.runningClock)
   })
 
   test('lead from a link of version 2.0 to the page of the challenge', async () => {
