@@ -13,6 +13,7 @@ import { texts as addressText } from '#text/address'
 import { texts as homeText } from '#text/class-home'
 import { texts as gradeText } from '#text/grades'
 import { texts } from '#text/homework-tab'
+import { texts as leaseText } from '#text/missions/lease'
 import { texts as slideText } from '#text/slides'
 import { temporaryFolder } from '../../helpers/cleanup.ts'
 import { createClassWithHomework } from '../../e2e/homework/steps.ts'
@@ -104,11 +105,11 @@ test("a round's cell in the term table opens its replay on the student's node, o
 })
 
 describe("a lesson's homework slide", () => {
-  async function openForm(sheets: string[]) {
+  async function openForm(sheets: string[], missionId = 'election') {
     const opened = await openClass(site)
     const student = await opened.join()
     const steps = [{ kind: 'close', minutes: 1, cues: [{ kind: 'home', sheets }] }] as const
-    await opened.command({ kind: 'session', plan: { ...missionLesson('election'), steps } })
+    await opened.command({ kind: 'session', plan: { ...missionLesson(missionId), steps } })
     const view = await opened.openView()
     await view.click('link', homeText.setHomework)
     const form = view.profile.tabs[1]!
@@ -120,6 +121,13 @@ describe("a lesson's homework slide", () => {
     const { form } = await openForm(['stamps', 'time-budget'])
     await form.findByRole('checkbox', { name: sheetTitle('time-budget'), checked: true })
     await form.waitForText(texts.form.leftOut({ sheets: [sheetTitle('stamps')] }))
+  })
+
+  test('offers no role that only a class plays', async () => {
+    const { form } = await openForm(['reflection'], 'lease')
+    const { worker, lock } = leaseText.lesson.roles
+    const { textContent } = await form.findByRole('radiogroup', { name: texts.form.role })
+    expect([worker, lock].map(({ name }) => textContent.includes(name))).toEqual([true, false])
   })
 
   test('says that students cannot reach a laptop from home, and presumes no way around that', async () => {
