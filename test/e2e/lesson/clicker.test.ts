@@ -62,7 +62,8 @@ describe.skipIf(isMissing('chromium'))('a clicker', () => {
       for (let ms = 0; ms < durationMs && instructor.lobby.phase === 'round'; ms += STEP_MS) await clock.tick(STEP_MS)
     }
 
-    await pressFor(next.puzzle, next.attack, next.predict, next.uncover, next.brief, next.practice)
+    const puzzle = [next.puzzle, next.attack, next.predict, next.uncover]
+    await pressFor(...puzzle, ...puzzle, next.brief, next.practice)
     await play()
     await pressFor(next.start)
     // The question about the partition is due by then.

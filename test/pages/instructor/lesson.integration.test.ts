@@ -57,7 +57,8 @@ describe('a lesson', () => {
       await view.find('.frame-step b', name)
     }
 
-    await pressSpaceFor(view, next.puzzle, next.attack, next.predict, next.uncover, next.brief)
+    const puzzle = [next.puzzle, next.attack, next.predict, next.uncover]
+    await pressSpaceFor(view, ...puzzle, ...puzzle, next.brief)
     await view.find('.frame-prompt', script.rules)
     await start(projectorText.practice, next.practice)
     await view.find('.frame-prompt', script.practice)

@@ -20,6 +20,12 @@ describe('the stages of a mission', () => {
     await tab.waitForText(soloText.briefing.runningClock)
   })
 
+  test('have no example as the traitor', async () => {
+    const tab = await site.visit('/solo?mission=byzantine')
+    await tab.click('button', soloText.briefing.go)
+    await tab.waitForText('Example 1 of 3')
+  })
+
   test('lead from a link of version 2.0 to the page of the challenge', async () => {
     const tab = await site.visit('/solo?mission=quorum-store&stage=challenge&seed=3')
     await tab.find('.challenge-run')

@@ -3,6 +3,7 @@ import { mission } from '#shared/missions/quorum-store/index.ts'
 import type { Operation, QuorumStoreTypes, Reply, Version } from '#shared/missions/quorum-store/state.ts'
 import type { FinishedRequest } from '#shared/sim/model/clients.ts'
 import { tierOf } from '../../../helpers/missions.ts'
+import { runDecisionCards } from '../card-students.ts'
 import { measureConsequences } from '../consequences.ts'
 import { createInvariantHarness } from '../invariant-harness.ts'
 
@@ -28,6 +29,21 @@ function complaintAbout(...history: FinishedRequest<QuorumStoreTypes>[]): string
 }
 
 describe('a client', () => {
+  test('of a student alone always uses the same R and W', () => {
+    const used = new Set<string>()
+    runDecisionCards(mission, {
+      seed: 1,
+      stage: 'unguided',
+      isSolo: true,
+      isSelfPaced: true,
+      untilMs: 60_000,
+      onFact(fact) {
+        if (fact.kind === 'requested') used.add(`${fact.operation['readQuorum']} ${fact.operation['writeQuorum']}`)
+      },
+    })
+    expect([...used]).toEqual(['3 3'])
+  })
+
   test('complains if a read misses its confirmed write', () => {
     expect(complaintAbout(wrote('A', '7', [2, 'A1']), read('D', '5', [1, 'B1']))).toBe(
       'Node A confirmed x = 7, then node D gave me 5.',
