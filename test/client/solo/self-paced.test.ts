@@ -103,7 +103,8 @@ describe('a self-paced round', () => {
   })
 
   test('starts a kind over after a mistake', async () => {
-    expect((await play({ errsOn: 2 })).help).toEqual(['rule', 'no rule', 'rule', 'no rule'])
+    const { help } = await play({ errsOn: 2 }, parseSoloChoice('?seed=4', quorumStore))
+    expect(help).toEqual(['rule', 'no rule', 'rule', 'no rule'])
   })
 
   test('still makes spot checks in its last minute', async () => {

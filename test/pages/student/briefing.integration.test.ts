@@ -6,7 +6,7 @@ import { setUpStories } from './story.ts'
 
 const { briefStory } = setUpStories()
 const missionId = 'quorum-store'
-const { unguidedNote, cooperativeNote } = missions[missionId]!.lesson
+const { unguidedNote, cooperativeNote } = missions['heartbeat']!.lesson
 
 /** Briefs a cluster of five. Returns the story, and the briefings of its first student and of the projector view. */
 async function brief(options: Parameters<typeof briefStory>[0]) {
@@ -38,7 +38,7 @@ describe('a briefing', () => {
     { who: 'a student among bots', names: ['Ada'], note: unguidedNote },
     { who: 'classmates', names: ['Ada', 'Bo'], note: cooperativeNote },
   ])('tells $who what is new in Unguided', async ({ names, note }) => {
-    const { pages } = await brief({ missionId, stage: 'unguided', names })
+    const { pages } = await brief({ missionId: 'heartbeat', stage: 'unguided', names })
     for (const page of pages) expect(page.texts('.stage-news p')).toEqual([`${note} ${stageText.unguided}`])
   })
 

@@ -38,7 +38,9 @@ describe('a client', () => {
       isSelfPaced: true,
       untilMs: 60_000,
       onFact(fact) {
-        if (fact.kind === 'requested') used.add(`${fact.operation['readQuorum']} ${fact.operation['writeQuorum']}`)
+        if (fact.kind !== 'requested') return
+        const { readQuorum, writeQuorum } = fact.operation as Operation
+        used.add(`${readQuorum} ${writeQuorum}`)
       },
     })
     expect([...used]).toEqual(['3 3'])
