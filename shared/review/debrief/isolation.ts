@@ -105,7 +105,7 @@ export function findIsolations(
 export const isolationsAt = (isolations: readonly Isolation[], atMs: SimMs | undefined): readonly Isolation[] =>
   atMs === undefined ? isolations : isolations.filter(({ fromMs, toMs }) => fromMs <= atMs && atMs < toMs)
 
-/** Describes one isolation: if possible one that hid an election, then the widest and the longest. Null if there is none. */
+/** Describes one isolation, if there is any: first one that hid an election, then the widest and the longest. */
 export function describeIsolation(mission: Mission, isolations: readonly Isolation[]): string | null {
   const rankOf = ({ leader }: Isolation): number => Number(leader !== null)
   const [isolation] = isolations.toSorted(

@@ -82,7 +82,7 @@ function adviceFor(decision: Decision): Advice {
   return isCandidate(self) ? 'await-votes' : 'await-timeout'
 }
 
-/** Returns the node's state with the advised vote or term. Other advice rests on facts that following it would change. */
+/** Returns the node's state with the advised vote or term. Other advice needs the state before the move. */
 function stateAfter(advice: Advice, before: Self, message: Received | undefined): Self {
   const self = cloneJson(before)
   if (message !== undefined && (advice === 'grant' || advice === 'adopt-term'))

@@ -82,7 +82,7 @@ function drawOuterTrack({ durationMs, elapsedMs, driftMarginMs, marginMs }: Ring
 /** Returns the time left on the lease, which is negative after its expiry, and its caption. */
 export function countdownOf({ durationMs, elapsedMs, driftMarginMs }: Ring, t: BoardText): [string, string] {
   const remainingS = (durationMs - elapsedMs) / 1_000
-  // A worker's number is negative as soon as its lease has expired. The lock service's reaches the margin only at its end.
+  // A worker's number is negative from the expiry on. The lock service's must not reach the margin before its end.
   const seconds = remainingS < 0 && driftMarginMs === 0 ? Math.floor(remainingS) : Math.ceil(remainingS)
   const time = t.countdown({ isNegative: seconds < 0, seconds: Math.abs(seconds) })
   return [time, driftMarginMs > 0 ? t.leftWithMargin({ driftMarginMs }) : t.leaseLeft]
