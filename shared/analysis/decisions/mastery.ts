@@ -12,13 +12,15 @@ import type { Situation } from '../../sim/model/view/play.ts'
 /** A right action, together with the serious mistakes that its card offers: the unsafe and the central ones. */
 export interface DecisionKind {
   id: string
+  /** The card's rule, which several kinds may share. */
+  rule: string
   /** `serious`: the card offers a serious mistake. `minor`: only others. `none`: every option is right. */
   risk: 'serious' | 'minor' | 'none'
   /** Set for a guess, or a move against the protocol such as a traitor's. The node never takes it over. */
   isFreeChoice?: true
 }
 
-const FREE_CHOICE: DecisionKind = { id: 'free choice', risk: 'none', isFreeChoice: true }
+const FREE_CHOICE: DecisionKind = { id: 'free choice', rule: '', risk: 'none', isFreeChoice: true }
 
 /** How many right answers in a row master a kind. Only the first card prints its rule. */
 const MASTERY_STREAK_MIN = 2
@@ -40,19 +42,29 @@ export function kindOfDecision(
     .filter(({ severity, code }) => severity === 'unsafe' || mission.scoring.centralMistakes.includes(code))
     .map(({ code }) => code)
   const risk = codes.length > 0 ? 'serious' : mistakes.length > 0 ? 'minor' : 'none'
-  return { id: [answer.kind, ...(risk === 'serious' ? new Set(codes.toSorted()) : [risk])].join(' '), risk }
+  return {
+    id: [answer.kind, ...(risk === 'serious' ? new Set(codes.toSorted()) : [risk])].join(' '),
+    rule: situation.rule,
+    risk,
+  }
 }
 
 /** One student's right answers in a row, for each kind of decision. */
 export class Mastery {
   readonly #streaks = new Map<string, number>()
+  /** The rules whose latest card was answered correctly. */
+  readonly #appliedRules = new Set<string>()
 
-  #streakOf({ id }: DecisionKind): number {
-    return this.#streaks.get(id) ?? 0
+  /** A minor kind skips the card with the rule if the student has applied that rule in another kind. */
+  #streakOf({ id, rule, risk }: DecisionKind): number {
+    return this.#streaks.get(id) ?? (risk === 'minor' && this.#appliedRules.has(rule) ? 1 : 0)
   }
 
   record(kind: DecisionKind, isRight: boolean): void {
-    if (!kind.isFreeChoice) this.#streaks.set(kind.id, isRight ? this.#streakOf(kind) + 1 : 0)
+    if (kind.isFreeChoice) return
+    this.#streaks.set(kind.id, isRight ? this.#streakOf(kind) + 1 : 0)
+    if (isRight) this.#appliedRules.add(kind.rule)
+    else this.#appliedRules.delete(kind.rule)
   }
 
   /** Returns whether the kind is new, or the last answer to it was wrong. */

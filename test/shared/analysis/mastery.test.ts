@@ -11,7 +11,7 @@ function helpAfter(kind: DecisionKind, answers: readonly boolean[]): string[] {
 
 describe('Mastery', () => {
   test.each(['serious', 'minor'] as const)('needs a right answer without the rule if the risk is %s', risk => {
-    expect(helpAfter({ id: 'grant', risk }, [true, false, true, true])).toEqual([
+    expect(helpAfter({ id: 'grant', rule: 'Vote once.', risk }, [true, false, true, true])).toEqual([
       'rule',
       'no rule',
       'rule',
@@ -20,7 +20,16 @@ describe('Mastery', () => {
     ])
   })
 
+  test('prints a rule that the student has applied only for a new kind with a serious risk', () => {
+    const mastery = new Mastery()
+    const rule = 'Vote once.'
+    mastery.record({ id: 'deny', rule, risk: 'serious' }, true)
+    expect(mastery.needsRule({ id: 'grant', rule, risk: 'serious' })).toBe(true)
+    expect(mastery.needsRule({ id: 'grant', rule, risk: 'minor' })).toBe(false)
+    expect(mastery.isAutomated({ id: 'grant', rule, risk: 'minor' })).toBe(false)
+  })
+
   test('hands a card without a wrong option to the node after one answer', () => {
-    expect(helpAfter({ id: 'book', risk: 'none' }, [true])).toEqual(['rule', 'automated'])
+    expect(helpAfter({ id: 'book', rule: 'Book it.', risk: 'none' }, [true])).toEqual(['rule', 'automated'])
   })
 })
