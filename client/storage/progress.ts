@@ -36,8 +36,6 @@ export interface Progress {
   rounds: { readonly [id: string]: number }
   /** The `coachId` of each coach that was finished or skipped. */
   coached: readonly string[]
-  /** The topics whose terms a debrief has shown. */
-  termsSeen: readonly string[]
   /** The id of the course item that was played last. */
   lastPlayed: string | null
 }
@@ -73,13 +71,12 @@ function parseChallenge(value: unknown): ChallengeProgress {
 
 /** Treats whatever is missing or damaged as not played. */
 function parseProgress(value: unknown): Progress {
-  const { puzzles, challenges, rounds, coached, termsSeen, lastPlayed }: Record<string, unknown> = Object(value)
+  const { puzzles, challenges, rounds, coached, lastPlayed }: Record<string, unknown> = Object(value)
   return {
     puzzles: parseRecord(puzzles, parsePuzzle),
     challenges: parseRecord(challenges, parseChallenge),
     rounds: parseRecord(rounds, parseStars),
     coached: parseStrings(coached),
-    termsSeen: parseStrings(termsSeen),
     lastPlayed: typeof lastPlayed === 'string' ? lastPlayed : null,
   }
 }
@@ -113,9 +110,8 @@ function merge(older: Progress, newer: Partial<Progress>): Progress {
   const rounds = { ...older.rounds }
   for (const [id, stars] of Object.entries(newer.rounds ?? {})) rounds[id] = Math.max(stars, rounds[id] ?? 0)
   const coached = [...new Set([...older.coached, ...(newer.coached ?? [])])]
-  const termsSeen = [...new Set([...older.termsSeen, ...(newer.termsSeen ?? [])])]
   const challenges = { ...older.challenges, ...newer.challenges }
-  return { puzzles, challenges, rounds, coached, termsSeen, lastPlayed: newer.lastPlayed ?? older.lastPlayed }
+  return { puzzles, challenges, rounds, coached, lastPlayed: newer.lastPlayed ?? older.lastPlayed }
 }
 
 /** What the browser refused to store, which is then remembered until the page closes. */

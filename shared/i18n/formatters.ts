@@ -78,7 +78,8 @@ export const formattersFor = /* @__PURE__ */ memoize((language: string): Formatt
   const node: Formatters['node'] = (id, noun, startsSentence) => {
     const name = nameOfNode(id)
     if (name === undefined) return noun === '' ? String(id) : `${noun} ${id}`
-    return startsSentence ? capitalize(name) : name
+    // A message that begins with a lower-case noun continues another sentence.
+    return (noun === '' ? startsSentence : noun === capitalize(noun)) ? capitalize(name) : name
   }
   return {
     plural: count => pluralRules(locale).select(count),

@@ -12,7 +12,6 @@ interface BriefedRound {
   stage?: Stage | undefined
   position?: string | undefined
   isSelfPaced?: boolean
-  isHomework?: boolean
 }
 
 /** Returns the title and the brief of a round: those of its start position or else its mission. */
@@ -59,8 +58,7 @@ export function StageBriefing({ mission, round }: StageProps) {
   if (isSelfPaced)
     return (
       <p class="stage-note">
-        <b>{texts.selfPaced[round.isHomework ? 'homeworkBriefing' : 'briefing']}</b>{' '}
-        {stage === 'unguided' && mission.lesson.unguidedNote}
+        {texts.selfPaced.briefing} {stage === 'unguided' && mission.lesson.unguidedNote}
       </p>
     )
   const steps = findStartPosition(mission, position)?.faultPlan ?? mission.stages[stage]?.plans.flat() ?? []

@@ -4,6 +4,7 @@ import { subjectOf } from '#shared/analysis/incidents/involvement.ts'
 import { untracedIncidents } from '#shared/analysis/incidents/untraced.ts'
 import { describeFault } from '#shared/describe/faults.ts'
 import { incidentTitle } from '#shared/describe/incident.ts'
+import { withOwnNode } from '#shared/describe/own-node.ts'
 import type { MarkedOption } from '#shared/review/moments/marked-options.ts'
 import type { DecisionMoment, NodeScreen } from '#shared/review/moments/moments.ts'
 import type { Story } from '#shared/review/story/story.ts'
@@ -41,8 +42,10 @@ interface Source {
 }
 
 /** Returns an incident's title. The mission may no longer know the mistake of the story that was stored. */
-export const titleOf = ({ round, featured }: Source, outline: IncidentOutline): string =>
-  outline === featured?.incident ? featured.title : incidentTitle(outline, round.mission)
+export const titleOf = ({ round, lists, featured }: Source, outline: IncidentOutline): string =>
+  outline === featured?.incident
+    ? featured.title
+    : withOwnNode(lists.ownNode, () => incidentTitle(outline, round.mission))
 
 function completeIncident({ round, featured }: Source, outline: IncidentOutline): Incident | null {
   if (outline === featured?.incident) return featured.incident

@@ -1,7 +1,7 @@
 // How a student's page names classmates on cards, in waiting lines and in complaints.
 
+import { withOwnNode } from '#shared/describe/own-node.ts'
 import { isolateDirection } from '#shared/i18n/direction.ts'
-import { withNodeNames } from '#shared/i18n/node-names.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
 import type { BoardContext, IdleStatus, Situation } from '#shared/sim/model/view/play.ts'
 import { nameLengthMax, shortenName } from '#shared/sim/model/view/shapes.ts'
@@ -40,10 +40,7 @@ export const formatPlayer = (name: string, node: NodeId): string =>
 
 /** Calls `format`, whose text then has "Ana (B)" for a classmate's node and "your node (A)" for `ownNode`. */
 export const withPlayerNames = <T>(names: PlayerNames, ownNode: NodeId, format: () => T): T =>
-  withNodeNames(
-    mapValues(names, (name, node) => (node === ownNode ? texts.card.ownNode({ node }) : formatPlayer(name, node))),
-    format,
-  )
+  withOwnNode(ownNode, format, mapValues(names, formatPlayer))
 
 /**
  * Returns what a node waits for, with a sentence about the peers whose answers are missing, if any are. Only a student

@@ -204,13 +204,31 @@ function Prices({ mission, lobby: { level, clusterSize, chosen } }: { mission: M
   return <p class="quiet">{Object.entries(parameters).map(([name, { label }]) => `${label} ${round[name]}. `)}</p>
 }
 
+/** The rules of the protocol and of the score, for a student who wants to read more while the class waits. */
+function FoldedRules({ mission, lobby }: { mission: Mission; lobby: LobbyView }) {
+  return (
+    <details class="briefing-rules">
+      <summary>{texts.rules}</summary>
+      <ErrorBoundary>
+        <GlossaryRegion label={mission.lesson.ruleCard.title}>
+          <RuleList mission={mission} level={lobby.level} />
+        </GlossaryRegion>
+        <ScreenGuide level={lobby.level} />
+        {!lobby.isPractice && <StageBriefing mission={mission} round={lobby} />}
+        <p class="quiet">{scoreText.rule}</p>
+        <Prices mission={mission} lobby={lobby} />
+      </ErrorBoundary>
+    </details>
+  )
+}
+
 /** Returns who would play each seat if the round started now. */
 export const playersAtStart = (seats: readonly { here: boolean }[]): PlayedBy[] =>
   seats.map(({ here }) => (here ? 'student' : 'bot'))
 
 /**
- * The screen before a round: what is new, the mission's summary, who is in the cluster, the rules and how to use the
- * controls. A student who is new to the mission and role gets the goal first, and the rules after the coach.
+ * The screen before a round: the goal, what is new, the mission's brief and who is in the cluster. A student who is new
+ * to the mission and role is offered the coach, and the rules only after it.
  */
 export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: LobbyView; coach: CoachControl }) {
   usePreloadStage()
@@ -227,14 +245,14 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
         <b>{topicHeading(lobby.missionId).name}</b>
         <span>{lobby.isPractice ? texts.practiceRound : texts.round({ n: lobby.roundNumber + 1 })}</span>
       </PlayTopBar>
-      <main class={isCoachDue ? 'briefing is-before-coach' : 'briefing'}>
+      <main class="briefing">
         <section class="briefing-mission">
           <p class="quiet">
             {texts.briefing}
             {lobby.stage !== undefined && ` · ${stageTexts.names[lobby.stage]}`}
           </p>
           <h1>{briefing?.title}</h1>
-          {isCoachDue && <p class="briefing-goal">{mission?.play.goal}</p>}
+          {mission && lobby.position === undefined && <p class="briefing-goal">{mission.play.goal}</p>}
           {mission && <StageNews mission={mission} round={lobby} clusters={clusters} />}
           {mission && briefing && (
             <GlossaryRegion label={texts.briefing}>
@@ -243,13 +261,6 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
               </p>
             </GlossaryRegion>
           )}
-          {mission && !lobby.isPractice && (
-            <ErrorBoundary>
-              <StageBriefing mission={mission} round={lobby} />
-            </ErrorBoundary>
-          )}
-          {!isCoachDue && <p class="quiet">{scoreText.rule}</p>}
-          {mission && !isCoachDue && <Prices mission={mission} lobby={lobby} />}
           {place !== null && (
             <section class="briefing-cluster" aria-label={texts.yourCluster}>
               <div class="briefing-you">
@@ -267,24 +278,9 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
               <SilenceRequest clusters={clusters} />
             </section>
           )}
-          {isCoachDue && <CoachButton coach={coach} canSkip />}
+          <CoachButton coach={coach} canSkip={isCoachDue} />
+          {mission && !isCoachDue && <FoldedRules mission={mission} lobby={lobby} />}
         </section>
-        {!isCoachDue && (
-          <section class="briefing-rules">
-            <CoachButton coach={coach} />
-            <h2>{mission?.lesson.ruleCard.title}</h2>
-            {mission && (
-              <>
-                <GlossaryRegion label={mission.lesson.ruleCard.title}>
-                  <ErrorBoundary>
-                    <RuleList mission={mission} level={lobby.level} />
-                  </ErrorBoundary>
-                </GlossaryRegion>
-                <ScreenGuide level={lobby.level} />
-              </>
-            )}
-          </section>
-        )}
       </main>
       <WaitingFooter game={game} note={texts.instructorStarts}>
         {place !== null && !isTrialPage() && <TableLink game={game} />}

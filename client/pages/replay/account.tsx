@@ -7,6 +7,7 @@ import { describeFault } from '#shared/describe/faults.ts'
 import { describeContributingMistake, describeHarmElsewhere, describeIncident } from '#shared/describe/incident.ts'
 import type { IncidentAccount } from '#shared/describe/incident.ts'
 import { invariantName } from '#shared/describe/invariant-name.ts'
+import { withOwnNode } from '#shared/describe/own-node.ts'
 import { kindOfMistake } from '#shared/lesson/mistakes/kinds.ts'
 import type { StoredAnswer } from '#shared/analysis/stored-answers.ts'
 import type { DecisionMoment } from '#shared/review/moments/moments.ts'
@@ -44,11 +45,13 @@ function accountOf({ round, featured }: ReplayNavigator, incident: Incident): Om
 }
 
 function IncidentSentences({ navigator, incident }: { navigator: ReplayNavigator; incident: Incident }) {
-  const { decision, harm, invariant } = accountOf(navigator, incident) ?? {}
+  const { ownNode } = navigator.lists
+  const { decision, harm, invariant } = withOwnNode(ownNode, () => accountOf(navigator, incident)) ?? {}
   // The sentence of a violation that the decision itself commits would only repeat the decision's.
   const isImmediate = incident.node !== null && incident.complaint === null && harm?.atMs === decision?.atMs
   const { mission, replayed } = navigator.round
-  const related = replayed.version === 'same' ? describeContributingMistake(incident, mission) : null
+  const related =
+    replayed.version === 'same' ? withOwnNode(ownNode, () => describeContributingMistake(incident, mission)) : null
   const noHarm = incident.mistake?.severity === 'wasteful' ? texts.onlyWasteful : texts.noHarm
   return (
     <>
@@ -132,11 +135,11 @@ function OtherFaults({ navigator: { round, position }, headline }: { navigator: 
 }
 
 /** Says whom the node could not reach at the cursor, also if the adversary made the split, which has no row. */
-function IsolationNote({ navigator: { round, position } }: { navigator: ReplayNavigator }) {
+function IsolationNote({ navigator: { round, position, lists } }: { navigator: ReplayNavigator }) {
   const { mission, evaluation } = round
   const { node, atMs } = position
   const isolations = useMemo(() => (evaluation ? findIsolations(mission, evaluation.trace, node) : []), [round, node])
-  const text = describeIsolation(mission, isolationsAt(isolations, atMs))
+  const text = withOwnNode(lists.ownNode, () => describeIsolation(mission, isolationsAt(isolations, atMs)))
   return text === null ? null : <p data-part="isolation">{text}</p>
 }
 

@@ -2,14 +2,13 @@ import type { ComponentChildren } from 'preact'
 import { useEffect, useRef, useState } from 'preact/hooks'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { clusterInfoOf } from '#shared/sim/create-world.ts'
-import { Button, LinkButton } from '../../components/controls.tsx'
+import { LinkButton } from '../../components/controls.tsx'
 import { Icon } from '../../components/icon.tsx'
 import { SampleBoard } from '../../components/mission-stage/sample-board.tsx'
 import { FogPanel } from '../../components/stage/fog-panel.tsx'
 import { NodeGlyph } from '../../components/stage/glyphs.tsx'
 import { createPracticeRound } from '../../solo/solo-game.ts'
 import type { SoloChoice } from '../../solo/solo-game.ts'
-import { soundOn, toggleSound } from '../../sound/index.ts'
 import { texts as coachTexts } from '#text/coach'
 import { texts as playTexts } from '#text/play'
 import { texts } from '#text/solo'
@@ -37,7 +36,7 @@ interface SoloBriefingProps {
 }
 
 /**
- * The screen before a solo or homework round: the goal, the brief, the student's role and an offer of sound. Before a
+ * The screen before a solo or homework round: the goal, the brief and the student's node. Before a
  * student's first round in a mission and role, Go leads through the coach.
  */
 export function SoloBriefing({ choice, onGo, back }: SoloBriefingProps) {
@@ -86,21 +85,16 @@ export function SoloBriefing({ choice, onGo, back }: SoloBriefingProps) {
               {level !== 'L2' && playTexts.levels[level]}
             </p>
           </div>
-          <div class="solo-briefing-buttons">
-            <Button icon={soundOn.value ? 'sound' : 'mute'} onClick={toggleSound}>
-              {soundOn.value ? playTexts.soundOff : playTexts.soundOn}
-            </Button>
-            <button
-              type="button"
-              class="button button-primary"
-              ref={goButton}
-              aria-describedby="solo-briefing-text"
-              onClick={() => setReady(true)}
-            >
-              <Icon name="play" />
-              <span>{texts.briefing.go}</span>
-            </button>
-          </div>
+          <button
+            type="button"
+            class="button button-primary"
+            ref={goButton}
+            aria-describedby="solo-briefing-text"
+            onClick={() => setReady(true)}
+          >
+            <Icon name="play" />
+            <span>{texts.briefing.go}</span>
+          </button>
           {coach.isRepeat && coach.open !== null && (
             <LinkButton onClick={coach.open}>{coachTexts.openAgain}</LinkButton>
           )}

@@ -1,4 +1,4 @@
-import { useEffect, useLayoutEffect, useMemo, useState } from 'preact/hooks'
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks'
 import { selfPacedStagesOf } from '#shared/recording/solo-round.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { texts } from '#text/solo'
@@ -41,7 +41,6 @@ export function SoloPage({ mission }: { mission: Mission }) {
   // The outline holds all puzzles, so it loads during the debrief. Until then, Continue leads to the course page.
   const [items, setItems] = useState<readonly CourseItem[]>([])
   const [topicEnd, setTopicEnd] = useState<string | null>(null)
-  const hasSeenTerms = useMemo(() => loadProgress().termsSeen.includes(mission.id), [solo])
   const finished = solo?.isOver.value === true ? solo : null
   useEffect(() => {
     if (finished === null) return
@@ -82,7 +81,7 @@ export function SoloPage({ mission }: { mission: Mission }) {
           {texts.sameRound}
         </Button>
       }
-      course={{ topicEnd, hasSeenTerms, onTermsSeen: () => addProgress({ termsSeen: [mission.id] }) }}
+      course={{ topicEnd }}
     />
   )
 }

@@ -2,7 +2,7 @@ import type { VNode } from 'preact'
 import { useEffect, useState } from 'preact/hooks'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeId } from '#shared/sim/model/types.ts'
-import { Button } from '../../components/controls.tsx'
+import { Button, LinkButton } from '../../components/controls.tsx'
 import { addProgress, coachId, loadProgress } from '../../storage/progress.ts'
 import { texts } from '#text/coach'
 import type * as CoachModule from './coach.tsx'
@@ -98,7 +98,7 @@ export function CoachButton({ coach, canSkip = false, isSecondary = false }: Coa
       <Button kind={isRepeat || isSecondary ? 'plain' : 'primary'} icon="play" onClick={open}>
         {isRepeat ? texts.openAgain : texts.open}
       </Button>
-      {canSkip && <Button onClick={skip}>{texts.skip}</Button>}
+      {canSkip && <LinkButton onClick={skip}>{texts.skip}</LinkButton>}
       <p role="status" class={hasFailed ? undefined : 'practise-note'}>
         {hasFailed ? texts.notLoaded : texts.note}
       </p>

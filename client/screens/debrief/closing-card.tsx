@@ -1,5 +1,4 @@
 import type { ComponentChildren } from 'preact'
-import { useLayoutEffect } from 'preact/hooks'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { findTopic } from '#shared/lesson/topics.ts'
 import { examOfRound } from '#shared/review/debrief/exam.ts'
@@ -16,8 +15,6 @@ import { DescriptionList } from '../../components/index.ts'
 export interface CourseStanding {
   /** The sentence that the topic is finished, if it is. */
   topicEnd: string | null
-  hasSeenTerms: boolean
-  onTermsSeen: () => void
 }
 
 interface ClosingCardProps {
@@ -36,36 +33,45 @@ export function examsInCourse({ id, play }: Mission, position: string | undefine
   return position === finalPosition ? exams.slice(-1) : exams.slice(0, -1)
 }
 
-/** The last screen of a mission: its source, five terms and an exam question. The course repeats only the last. */
+type Term = Mission['play']['closing']['terms'][number]
+
+/** Returns the names in a term such as "Shard (partition)", in lower case. */
+const termNames = (term: string): string[] =>
+  term
+    .toLowerCase()
+    .replace(')', '')
+    .split(/ \(|, /)
+
+function Terms({ terms }: { terms: readonly Term[] }) {
+  if (terms.length === 0) return null
+  const items = terms.map(({ term, definition }) => [term, <Emphasis text={definition} />] as const)
+  return <DescriptionList class="debrief-terms" items={items} />
+}
+
+/** The last screen of a mission: an exam question and the terms that it uses. The source and other terms are folded. */
 export function ClosingCard({ mission, round, course, extras }: ClosingCardProps) {
   const { algorithm, origin, terms, exams } = mission.play.closing
-  useLayoutEffect(() => course?.onTermsSeen(), [])
-  const isShort = course?.hasSeenTerms === true
   const offered = course === undefined ? exams : examsInCourse(mission, round.settings.position)
+  const exam = examOfRound(offered, round.seed, round.settings.stage)
+  const examText = [exam.question, ...exam.answers].join(' ').toLowerCase()
+  const isInExam = ({ term }: Term): boolean => termNames(term).some(name => examText.includes(name))
   return (
-    <div class={isShort ? 'debrief-closing is-short' : 'debrief-closing'}>
-      <section>
-        <h2>
-          <em>{topicHeading(mission.id).name}</em>
-        </h2>
-        {course?.topicEnd && (
-          <p class="debrief-topic-end">
-            <Icon name="check" /> {course.topicEnd}
-          </p>
-        )}
-        {!isShort && (
-          <>
-            <p class="debrief-origin">
-              {texts.closing.inTextbooks({ algorithm })} <Emphasis text={origin} />
-            </p>
-            <DescriptionList
-              class="debrief-terms"
-              items={terms.map(({ term, definition }) => [term, <Emphasis text={definition} />])}
-            />
-          </>
-        )}
-      </section>
-      <ExamQuestion exam={examOfRound(offered, round.seed, round.settings.stage)} />
+    <div class="debrief-closing">
+      <h2 class="sr-only">{topicHeading(mission.id).name}</h2>
+      {course?.topicEnd && (
+        <p class="debrief-topic-end">
+          <Icon name="check" /> {course.topicEnd}
+        </p>
+      )}
+      <ExamQuestion exam={exam} />
+      <Terms terms={terms.filter(isInExam)} />
+      <details>
+        <summary>{texts.closing.inTextbooks({ algorithm })}</summary>
+        <p>
+          <Emphasis text={origin} />
+        </p>
+        <Terms terms={terms.filter(term => !isInExam(term))} />
+      </details>
       <div class="debrief-extras">{extras}</div>
     </div>
   )

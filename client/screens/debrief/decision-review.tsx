@@ -6,8 +6,10 @@ import type { SecondTry } from '#shared/review/debrief/second-try.ts'
 import { drawScreen, explainDecision } from '#shared/review/moments/pictures.ts'
 import type { Viewer } from '#shared/review/moments/pictures.ts'
 import { describeHarmElsewhere, describeIncident, describeContributingMistake } from '#shared/describe/incident.ts'
+import { withOwnNode } from '#shared/describe/own-node.ts'
 import { formatClock, uncapitalize } from '#shared/i18n/format.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import type { NodeId } from '#shared/sim/model/types.ts'
 import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
 import type { DecisionExplanation } from '#shared/sim/model/view/play.ts'
 import { Emphasis } from '../../components/emphasis.tsx'
@@ -53,7 +55,7 @@ export function DecisionReview({ mission, debrief, review, viewer, secondTry }: 
     () => explainDecision(mission, reviewed, viewer),
     [mission, reviewed, JSON.stringify(viewer)],
   )
-  const { decision, outcome, isHarm } = describeDecision(mission, review, explanation)
+  const { decision, outcome, isHarm } = withOwnNode(debrief.node, () => describeDecision(mission, review, explanation))
   const board = shown === 'saw' ? drawScreen(mission, screen, COMPACT_BOARD, viewer) : explanation[shown].board
   return (
     <>
@@ -127,9 +129,9 @@ export function MetricsReview({ mission, debrief, viewer }: { mission: Mission; 
 }
 
 /** Says what else led up to a harm: the fault, and the nearest related mistake unless it repeats the student's own. */
-function IncidentNote({ mission, incident }: { mission: Mission; incident: Incident }) {
-  const { fault } = describeIncident(incident, mission)
-  const related = describeContributingMistake(incident, mission)
+function IncidentNote({ mission, incident, ownNode }: { mission: Mission; incident: Incident; ownNode: NodeId }) {
+  const { fault } = withOwnNode(ownNode, () => describeIncident(incident, mission))
+  const related = withOwnNode(ownNode, () => describeContributingMistake(incident, mission))
   return (
     <p>
       {fault && (
@@ -154,20 +156,20 @@ interface ReviewNotesProps {
 
 /** The lines below a review: first what belongs to its incident, and then what else the student could not see. */
 function ReviewNotes({ mission, debrief, review }: ReviewNotesProps) {
-  const { incidentOfOthers: other, brokenAssumption } = debrief
+  const { node, incidentOfOthers: other, brokenAssumption } = debrief
   const incident = review?.getMoment().incident
-  const excused = brokenAssumption && describeIncident(brokenAssumption, mission)
+  const excused = brokenAssumption && withOwnNode(node, () => describeIncident(brokenAssumption, mission))
   // What concerns the whole round is said once, below the review on which the debrief opens.
   const asides =
     review !== debrief.firstReview
       ? []
       : [
-          describeIsolation(mission, isolationsAt(debrief.isolations, review?.atMs)),
+          withOwnNode(node, () => describeIsolation(mission, isolationsAt(debrief.isolations, review?.atMs))),
           other?.violation && texts.otherViolation[other.node === null ? 'unknown' : 'blamed'](other.violation),
         ].filter(Boolean)
   return (
     <div class="debrief-note debrief-notes">
-      {incident && <IncidentNote mission={mission} incident={incident} />}
+      {incident && <IncidentNote mission={mission} incident={incident} ownNode={node} />}
       {excused && (
         <p class="debrief-assumption">
           {review?.kind !== 'broken-assumption' && excused.harm?.sentence} <b>{excused.decision?.sentence}</b>

@@ -6,6 +6,7 @@ import type { DecisionCardView } from '../../model/student/card-controller.ts'
 import type { ActionForm } from '../../model/student/card-state.ts'
 import { Form } from '../../components/index.ts'
 import { Icon } from '../../components/icon.tsx'
+import { withOwnNode } from '#shared/describe/own-node.ts'
 import type { PacingView, AnswerVerdict } from '#shared/analysis/decisions/self-pacing.ts'
 import { formatFieldValue } from '#shared/describe/field-value.ts'
 import { NODE_IDS } from '#shared/sim/model/types.ts'
@@ -203,7 +204,7 @@ interface Moment {
 
 function describeVerdict({ mission, self }: SeatState, verdict: AnswerVerdict): Content {
   const { mistake, isJudged, isNewlyAutomated } = verdict
-  const explanation = mistake && mission.view.describeMistake(self.id, mistake)
+  const explanation = mistake && withOwnNode(self.id, () => mission.view.describeMistake(self.id, mistake))
   if (explanation !== null)
     return {
       cardKey: 'verdict',

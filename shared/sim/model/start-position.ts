@@ -69,7 +69,7 @@ export interface PositionModel<S extends MissionTypes = MissionTypes> {
 /** A start position with what people see of it. */
 export interface StartPosition<S extends MissionTypes = MissionTypes> extends PositionModel<S> {
   title: string
-  /** The student's briefing, at most 60 words. Replaces the mission's. */
+  /** The student's briefing, at most 32 words. Replaces the mission's. */
   brief: string
   /** The instructor's cues: `opening`, and those that `faultPlan` names. They replace the mission's. */
   cues: { readonly [id: string]: Cue }

@@ -45,7 +45,6 @@ describe('the stored progress', () => {
       challenges: {},
       rounds: { 'heartbeat:guided': 0, 'election:guided': 3, 'election:challenge': 1 },
       coached: ['election', 'lease:worker'],
-      termsSeen: [],
       lastPlayed: 'gc-pause',
     })
   })
@@ -102,7 +101,6 @@ describe('the stored progress', () => {
       challenges: {},
       rounds: {},
       coached: [],
-      termsSeen: [],
       lastPlayed: null,
     })
   })

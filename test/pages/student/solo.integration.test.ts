@@ -188,16 +188,6 @@ describe('the debrief', () => {
     await tab.waitForText(`Before: ${stars}.`)
   })
 
-  test('shows the terms of a topic only once', async () => {
-    const tab = await openDebrief('heartbeat', 4)
-    await continueToClosing(tab)
-    await tab.find('.debrief-terms')
-    await tab.click('button', soloText.playAgain)
-    await chooseMenuItem(tab, soloText.end)
-    await continueToClosing(tab)
-    expect(tab.all('.debrief-terms')).toEqual([])
-  })
-
   test('offers a wrong answer’s card again without its answer, and ignores the keys of the round', async () => {
     const tab = await openDebrief('quorum-store', 10)
     await tab.find('.debrief-offer .decision-card[data-ready]')

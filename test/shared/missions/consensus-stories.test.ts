@@ -65,7 +65,7 @@ describe('election', () => {
         "Node A voted for E in term 2, although it had already voted for B.",
         "Node B became the leader of term 2 with the votes of A, B and D.",
         "Node E became the leader of term 2 with the votes of A, C and E, but node A had voted twice.",
-        "Nodes B and E both acted as the leader of term 2.",
+        "Node B and node E both acted as the leader of term 2.",
         "Client 1 complained: “Node B and node E both served me as the leader of term 2.”",
         "Had node A denied the second vote, client 1 would have been served by node B, the leader of term 2.",
       ]
@@ -135,7 +135,7 @@ describe('replicated-log', () => {
         "Node E committed without a majority.",
         "Node C’s message included entries 5 to 7. Node A already had entries at those indices, from another term.",
         "Node A acknowledged the leader’s entry 5, but kept its own from another term.",
-        "Nodes E and A had different entries at index 7, although their next entries had the same term.",
+        "Node E and node A had different entries at index 7, although their next entries had the same term.",
         "**Delete and accept.** At a conflict, the leader’s log wins.",
       ]
     `)

@@ -54,7 +54,7 @@ export interface Cue {
 }
 
 export interface Lesson<Timings = never> {
-  /** The student's briefing, at most 60 words. */
+  /** The student's briefing, at most 32 words. */
   brief: string
   /** One sentence for the briefing of the second stage, if that stage changes something that the first has taught. */
   unguidedNote?: string

@@ -15,7 +15,7 @@ import { puzzles } from '#shared/puzzles/registry.ts'
 import { selfPacedStagesOf } from '#shared/recording/solo-round.ts'
 import { texts } from '#text/course'
 
-const NEW: Progress = { puzzles: {}, challenges: {}, rounds: {}, coached: [], termsSeen: [], lastPlayed: null }
+const NEW: Progress = { puzzles: {}, challenges: {}, rounds: {}, coached: [], lastPlayed: null }
 const WON = { attempt: [], win: [], stars: 1, wasHelped: true }
 
 const next = (progress: Partial<Progress>, afterId?: string) => findNext(courseItems, { ...NEW, ...progress }, afterId)

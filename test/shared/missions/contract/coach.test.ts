@@ -61,6 +61,18 @@ const cases = Object.keys(missions).flatMap(id =>
 )
 
 describe.each(cases)('%s in %s', (_id, language, mission, play) => {
+  test('every briefing is short', () => {
+    const { brief, roles = {} } = mission.lesson
+    const longerThan = (wordsMax: number) => (words: string) => words.split(' ').length > wordsMax
+    const briefs = [brief, ...Object.values(mission.setup.positions ?? {}).map(position => position.brief)]
+    expect(briefs.filter(longerThan(32))).toEqual([])
+    expect(
+      Object.values(roles)
+        .map(({ description }) => description)
+        .filter(longerThan(20)),
+    ).toEqual([])
+  })
+
   test('the closing card has five terms and three exam questions', () => {
     const { terms, exams } = play.closing
     expect(terms).toHaveLength(5)

@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from 'vitest'
 import { answersTo, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { describeViolation } from '#shared/describe/facts.ts'
 import { withNodeNames } from '#shared/i18n/node-names.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { Mistake } from '#shared/sim/model/mistake.ts'
@@ -75,6 +76,23 @@ export function namesContract(mission: Mission, rounds: RoundSet): void {
         ...screens.flatMap(round => round.moments.flatMap(moment => textsOfMoment(translated, moment))),
         ...screens.flatMap(round => round.mistakes.map(mistake => textOfMistake(translated, mistake))),
         ...complaints.map(complaint => translated.view.describeComplaint(complaint)),
+      ])
+      const errors = [...new Set(texts)].filter((text = '') => BARE_NODE.test(text) || NOUN_BEFORE_NAME.test(text))
+      expect(errors.slice(0, 10)).toEqual([])
+    })
+
+    test('every violation and mistake names the nodes that it mentions, so that a debrief can say "your node"', () => {
+      const translated = missions[mission.id]!
+      const violations = [...rounds.carelessClasses(), ...misconceptionPlans(mission).map(plan => rounds.bots(plan))]
+        .flatMap(({ facts }) => facts)
+        .filter(fact => fact.kind === 'violated')
+      const mistakes = rounds.screens().flatMap(round => round.mistakes)
+      const texts = withNodeNames(NAMES, () => [
+        ...violations.map(violation => describeViolation(violation, translated)),
+        ...mistakes.flatMap(mistake => {
+          const { headline, sentence } = translated.view.describeMistake('B', mistake)
+          return [headline, sentence]
+        }),
       ])
       const errors = [...new Set(texts)].filter((text = '') => BARE_NODE.test(text) || NOUN_BEFORE_NAME.test(text))
       expect(errors.slice(0, 10)).toEqual([])

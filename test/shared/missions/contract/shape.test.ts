@@ -37,10 +37,9 @@ describe.each(Object.entries(missions))('%s', (id, mission) => {
     for (const type of suggested) expect(disallowedReason(labelledFaults[type]!, mission), type).toBeNull()
   })
 
-  test('has a brief of at most 60 words, a rule card, three questions and a glossary', () => {
+  test('has a brief, a rule card, three questions and a glossary', () => {
     const { brief, ruleCard, cues, questions, glossary } = mission.lesson
     expect(countTokens(brief)).toBeGreaterThan(15)
-    expect(countTokens(brief)).toBeLessThanOrEqual(60)
     expect(ruleCard.rules.length).toBeGreaterThanOrEqual(3)
     // The rule card must fit on one screen and be readable at a glance.
     expect(ruleCard.rules.length).toBeLessThanOrEqual(9)

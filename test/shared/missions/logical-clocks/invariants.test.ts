@@ -51,7 +51,7 @@ describe('clock-condition', () => {
         },
         // The mission words the events' names.
         sentence:
-          "Clock inversion: A's creation of A1 happened before B's application of A1, but their Lamport clocks are 5 and 5.",
+          'Clock inversion: the creation of A1 at A happened before the application of A1 at B, but their Lamport clocks are 5 and 5.',
       },
     ])
   })
@@ -96,7 +96,7 @@ describe('vector-exactness', () => {
         },
         // The mission words the events' names.
         sentence:
-          "Missed causality: A's creation of A1 happened before B's application of A1, but [1, 0, 0] is not below [0, 1, 0].",
+          'Missed causality: the creation of A1 at A happened before the application of A1 at B, but [1, 0, 0] is not below [0, 1, 0].',
       },
     ])
   })

@@ -14,8 +14,7 @@ const { verdicts } = texts.positions.outcome
 const SEEDS = seedsUpTo(sampleSize({ test: 2, soak: 60 }))
 
 describe.each(Object.entries(mission.setup.positions!))('%s', (id, position) => {
-  test('has a short briefing and a valid fault plan', () => {
-    expect(position.brief.split(' ').length).toBeLessThanOrEqual(60)
+  test('has a valid fault plan', () => {
     const plan = {
       format: PLAN_FORMAT,
       title: id,

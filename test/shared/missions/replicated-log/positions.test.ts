@@ -51,9 +51,8 @@ const playStudents = (variant: Mission, setup: StudentSetup): Outcome =>
   outcomeOf('figure-8', onFact => playWithStudents(variant, { ...setup, position: 'figure-8', onFact }))
 
 describe.each(Object.entries(positions))('%s', (id, position) => {
-  test('has a short briefing, a Spanish translation, valid seats and a valid fault plan', () => {
+  test('has a Spanish translation, valid seats and a valid fault plan', () => {
     const spanish = spanishMissions[mission.id]!.setup.positions![id]!
-    expect(position.brief.split(' ').length).toBeLessThanOrEqual(60)
     expect(spanish.closing.answer).not.toBe(position.closing.answer)
     expect(Object.keys(position.closing.picture.rows)).toEqual(expect.arrayContaining([...position.seats]))
     const plan = {

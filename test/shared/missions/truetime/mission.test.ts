@@ -166,8 +166,7 @@ describe('a crash', () => {
 })
 
 describe.each(Object.entries(mission.setup.positions!))('the position %s', (id, position) => {
-  test('has a short briefing and a valid fault plan', () => {
-    expect(position.brief.split(' ').length).toBeLessThanOrEqual(60)
+  test('has a valid fault plan', () => {
     expect(validatePlan(missions, planOf(...position.faultPlan), { mission, nodes: position.nodes })).toBeNull()
   })
 
