@@ -23,7 +23,7 @@ export interface PlacedRequest {
 /** The least distance between the lines of a request and of its reply. */
 const LINES_APART = 9
 
-/** Prefers the place after the reply, then one inside the bar, and then one before it. Without any, says only "goal". */
+/** Prefers the place after the reply, then one inside the bar, then one before it, and last a shorter text. */
 function placeWanted(request: RequestBar, bar: Bounds, axis: TimeAxis): TextBox | null {
   if (request.wanted === undefined) return null
   const { client, label, reply } = requestWidths(request)
