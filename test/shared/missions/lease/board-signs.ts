@@ -20,7 +20,7 @@ function secondsLeft(text: string): number {
 }
 
 const timesLeft = (board: Board): number[] => [textOf(board, 'countdown'), board.summary].map(secondsLeft)
-const hasHolder = ({ summary }: Board): boolean => /^[A-Z] token/.test(summary)
+const hasHolder = ({ summary }: Board): boolean => /^[A-Z], token/.test(summary)
 const hasTimeLeft = (board: Board): boolean => timesLeft(board).some(seconds => seconds > 0)
 const hasNoTimeLeft = (board: Board): boolean => timesLeft(board).some(seconds => seconds <= 0)
 const countFilled = (board: Board, key: string, fill: string): number =>
