@@ -40,7 +40,7 @@ export async function dragFault(page: Page, puzzle: Puzzle, byMs: number): Promi
   await page.mouse.up()
 }
 
-/** Where an earlier fault of the same tool covers the place of a new one, starts it at the end of the bar and drags it there. */
+/** Where a fault of the same tool covers the place, starts the new one at the end of the bar and drags it there. */
 export async function makeMoveByMouse(page: Page, puzzle: Puzzle, move: Move): Promise<void> {
   if (needsChoice(puzzle)) await toolButton(page, move).click()
   if (!isNodeMove(move)) return messageButton(page, move.message).click()
