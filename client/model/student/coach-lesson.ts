@@ -1,6 +1,7 @@
 // One lesson of the coach, without its screen: the situation, the student's attempts, and what the board shows.
 
-import { actionsOf, completeAction, agreesWith, situationsOf } from '#shared/analysis/decisions/situations.ts'
+import { correctAnswerTo } from '#shared/analysis/decisions/correct-answer.ts'
+import { actionsOf, agreesWith, situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { COACH_LEVEL, createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
 import type { ScriptedNode } from '#shared/analysis/scripted-node.ts'
 import { renameBoard, renameNodes } from '#shared/describe/rename-nodes.ts'
@@ -38,6 +39,8 @@ export interface PreparedLesson {
   lesson: CoachLesson
   node: ScriptedNode
   situation: Situation
+  /** What the right option does. Null if it is to wait. */
+  rightAction: PartialAction | null
   /** The node after the right option, and after each step of the sequel. */
   frames: readonly { node: ScriptedNode; durationMs: number }[]
 }
@@ -51,13 +54,18 @@ export interface LessonProgress {
 
 export const NO_PROGRESS: LessonProgress = { wrongPickIds: [], frameIndex: null }
 
-/** Returns the step that performs an option, or none for waiting. Of nested options it prefers an allowed one. */
-function stepsOf(mission: Mission, { self }: ScriptedNode, { event, options }: Situation, id: string): ScriptStep[] {
-  const actions = actionsOf(options.filter(option => option.id === id))
-  const act =
-    actions.find(action => mission.protocol.judge(self, event, completeAction(mission, self, action)) === null) ??
-    actions[0]
-  return act === undefined ? [] : [{ act }]
+/** Returns the action of the right option, or null for waiting. Of nested options it takes the one that a bot would. */
+function rightActionOf(
+  mission: Mission,
+  { self }: ScriptedNode,
+  situation: Situation,
+  id: string,
+): PartialAction | null {
+  const options = situation.options.filter(option => option.id === id)
+  const actions = actionsOf(options)
+  return (
+    (actions.length > 1 ? correctAnswerTo(mission, COACH_LEVEL, self, { ...situation, options }) : actions[0]) ?? null
+  )
 }
 
 function renameLesson(lesson: CoachLesson, ownNode: NodeId): CoachLesson {
@@ -97,19 +105,20 @@ export function prepareCoachLesson(
     ...drafts.map(act => ({ act })),
   ])
   const situation = situationsOf(mission, COACH_LEVEL, node.self)[0] ?? fail('a lesson leads to a situation')
+  const rightAction = rightActionOf(mission, node, situation, lesson.rightOption)
+  const rightSteps: ScriptStep[] = rightAction === null ? [] : [{ act: rightAction }]
   let latest = node
-  const frames = [stepsOf(mission, node, situation, lesson.rightOption), ...lesson.sequel.map(step => [step])].map(
-    steps => {
-      latest = runScript(mission, latest, steps)
-      return { node: latest, durationMs: latest.events.length > 0 ? MESSAGE_STEP_MS : QUIET_STEP_MS }
-    },
-  )
+  const frames = [rightSteps, ...lesson.sequel.map(step => [step])].map(steps => {
+    latest = runScript(mission, latest, steps)
+    return { node: latest, durationMs: latest.events.length > 0 ? MESSAGE_STEP_MS : QUIET_STEP_MS }
+  })
   return {
     mission,
     ownNode,
     lesson: renameLesson(lesson, ownNode),
     node,
     situation: renameSituation(situation, ownNode),
+    rightAction,
     frames,
   }
 }
@@ -173,6 +182,9 @@ export function drawLesson(
   const isOffered = (action: PartialAction): boolean => {
     if (action.kind === prepared.lesson.draftKind) return progress.frameIndex === null
     const option = optionOf(prepared.situation, action)
+    // The lesson's text and sequel are about one target of the right option.
+    const { lesson, rightAction } = prepared
+    if (option?.id === lesson.rightOption && rightAction !== null && !agreesWith(action, rightAction)) return false
     return option !== undefined && pickOption(prepared, progress, option.id) !== progress
   }
   const marks = board.marks.map(({ handle, ...mark }): BoardMark => {

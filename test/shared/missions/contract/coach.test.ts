@@ -129,6 +129,15 @@ describe.each(cases)('%s in %s', (_id, language, mission, play) => {
         expect(textsAt('E')).toEqual(original.map(one => renameNodes(one, 'E')))
       })
 
+      test('names, after the right option, each peer that its action chose', () => {
+        for (const { lesson, node } of lessons) {
+          const { rightAction } = prepareCoachLesson(mission, { ownNode: 'A', role }, lesson)
+          const chosen = node.self.peers.filter(peer => Object.values(rightAction ?? {}).includes(peer))
+          const { title, text: body } = lesson.success
+          for (const peer of chosen) expect(`${title} ${body}`).toMatch(new RegExp(`\\b${peer}\\d?\\b`))
+        }
+      })
+
       test('draws each risk, and shows an effect of the right option', () => {
         for (const { lesson, node, situation } of lessons) {
           const contextOf = (size = WIDE_BOARD) => ({ size, situation, explored: {}, names: {} })
@@ -138,8 +147,7 @@ describe.each(cases)('%s in %s', (_id, language, mission, play) => {
               SIZES.flatMap(size => findBoardErrors(lesson.drawRisk(node.self, contextOf(size), id), size)),
             ),
           ).toEqual([])
-          const acts = actionsOf(situation.options.filter(({ id }) => id === lesson.rightOption)).slice(0, 1)
-          const after = runScript(mission, node, [...acts.map(act => ({ act })), ...lesson.sequel])
+          const after = prepareCoachLesson(mission, { ownNode: 'A', role }, lesson).frames.at(-1)!.node
           expect(play.board(after.self, { ...contextOf(), situation: null })).not.toEqual(
             play.board(node.self, contextOf()),
           )
