@@ -141,7 +141,12 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
     <DebriefFrame topBar={props.topBar}>
       <div class="debrief-screen" key={stepIndex} data-step={step} ref={screenRef} tabIndex={-1}>
         {step === 'review' && (
-          <ResultBand score={debrief.score} previousStars={props.previousStars} grade={props.grade}>
+          <ResultBand
+            score={debrief.score}
+            goalResult={debrief.goalResult}
+            previousStars={props.previousStars}
+            grade={props.grade}
+          >
             {debrief.reviews.length > 0 && (
               <AnswerStrip reviews={debrief.reviews} selected={review} onSelect={setReview} />
             )}

@@ -2,10 +2,17 @@
 
 import type { ClosingQuestion, PositionModel, StartPosition } from '../../sim/model/start-position.ts'
 import type { ClockMs, InboxMessage, MissionTypes, NodeId, PendingRequest, Self } from '../../sim/model/types.ts'
-import type { BoardContext, MissingAnswers, ReviewedDecision, Situation } from '../../sim/model/view/play.ts'
+import type {
+  BoardContext,
+  GoalResult,
+  MissingAnswers,
+  ReviewedDecision,
+  Situation,
+} from '../../sim/model/view/play.ts'
 import type { GlobalNodeState, GlobalState } from '../../sim/model/view/screen.ts'
 import type { LaneState } from '../../sim/model/view/sequence.ts'
 import type { Safeguard } from '../../sim/model/view/story.ts'
+import type { Fraction } from './checks.ts'
 import { majority } from './protocol.ts'
 
 /** The part of a board's context that a picture needs if it does not depend on the decision card. */
@@ -143,3 +150,12 @@ export const withClosing = <S extends MissionTypes>(
   rows: ClosingQuestion['picture']['rows'],
   watch: ClosingQuestion['watch'],
 ): StartPosition<S> => ({ ...model, ...intro, closing: { ...closing, picture: { lost: '', ...picture, rows }, watch } })
+
+/** Compares the share of a node's clients that it served in time with the goal. Returns null if it had none. */
+export function describeGoalResult(
+  { numerator: count, denominator: total }: Fraction,
+  percentMin: number,
+  describe: (counts: { count: number; total: number }) => string,
+): GoalResult | null {
+  return total === 0 ? null : { isReached: 100 * count >= percentMin * total, sentence: describe({ count, total }) }
+}

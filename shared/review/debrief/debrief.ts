@@ -15,6 +15,7 @@ import { brokenAssumptionOf } from '../../sim/model/results.ts'
 import type { Mission } from '../../sim/model/mission.ts'
 import type { RoundResult, StudentScore } from '../../sim/model/results.ts'
 import type { NodeId, RoundStart, Self } from '../../sim/model/types.ts'
+import type { GoalResult } from '../../sim/model/view/play.ts'
 import type { Simulation } from '../../sim/simulation.ts'
 import { RoundMoments } from '../moments/moments.ts'
 import { findIsolations } from './isolation.ts'
@@ -34,6 +35,8 @@ export interface Debrief extends Reviews {
   result: RoundResult
   /** The student's own result. Null if only a bot played the seat. */
   score: StudentScore | null
+  /** Null in a mission whose goal is not a number. */
+  goalResult: GoalResult | null
   /** The best incident that violated safety, if none of the student's own did. */
   incidentOfOthers: Incident | null
   /** The best incident that followed from a broken assumption. */
@@ -123,6 +126,7 @@ export function* buildDebriefInSteps(
     node,
     result: results.result(),
     score: results.studentScore(seat),
+    goalResult: mission.play.goalResult?.(results.trace.facts, node) ?? null,
     incidentOfOthers: isBlamed ? null : incidents.best(violatesSafety),
     brokenAssumption,
     isolations,

@@ -133,6 +133,12 @@ export interface CoachLesson<S extends MissionTypes = MissionTypes> {
   drawRisk(self: Self<S>, context: BoardContext<S>, option: string): Board
 }
 
+/** Whether a student reached the goal of their round, and the count that shows it. */
+export interface GoalResult {
+  isReached: boolean
+  sentence: string
+}
+
 /** The decision that a debrief is about. All states are those just before it. */
 export interface ReviewedDecision<S extends MissionTypes = MissionTypes, M extends Mistake = Mistake> {
   self: Self<S>
@@ -228,6 +234,8 @@ export interface MissionPlay<S extends MissionTypes = MissionTypes> {
    * and groups of a report, by their keys in `report-metrics.json`.
    */
   resultLabels?: { served: string; report: { readonly [key: string]: string } }
+  /** For a mission whose goal is a number: says whether one node reached it. Null if the node had no client. */
+  goalResult?(facts: readonly Fact<S>[], node: NodeId): GoalResult | null
   /** Three lessons. In a mission with roles, three for each role. A fourth may practise an adversary's role. */
   coach(role: string | undefined): readonly CoachLesson<S>[]
   /** The lessons for cards that only a cooperative round has. Their scripts set that round's timings. */
