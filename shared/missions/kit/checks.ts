@@ -128,27 +128,20 @@ export const servedShare = <S extends MissionTypes>(isServed: (reply: S['reply']
     ),
   })
 
-/** Returns a metric for a percentile of latencies. `latencyMsOf` returns null for a fact that does not count. */
-export const latencyPercentile = (percent: number, objectiveMs: number, latencyMsOf: (fact: Fact) => number | null) =>
+/** Returns a metric for the median latency of the requests that got a reply of the given kind. */
+export const medianLatency = (replyKind: string, objectiveMs: number): MetricDefinition =>
   defineMetric<Histogram>({
     unit: 'ms',
     init: createHistogram,
     fold(histogram, fact) {
-      const latencyMs = latencyMsOf(fact)
-      if (latencyMs !== null) recordDuration(histogram, latencyMs)
+      if (fact.kind === 'replied' && fact.reply.kind === replyKind) recordDuration(histogram, fact.tookMs)
     },
     ...metricMembersFromTotals(
       ({ count, buckets }: Histogram) => ({ ...buckets, count }),
-      ({ count, ...buckets }) => percentileMs({ count, buckets }, percent),
+      ({ count, ...buckets }) => percentileMs({ count, buckets }, 50),
     ),
     objective: { atMost: objectiveMs },
   })
-
-/** Returns a metric for the median latency of the requests that got a reply of the given kind. */
-export const medianLatency = (replyKind: string, objectiveMs: number): MetricDefinition =>
-  latencyPercentile(50, objectiveMs, fact =>
-    fact.kind === 'replied' && fact.reply.kind === replyKind ? fact.tookMs : null,
-  )
 
 export interface RecoveryState {
   activeFaults: string[]

@@ -7,6 +7,7 @@ import type { LatencyBudgetText } from '#text/missions/latency-budget'
 import type { Mission } from '../../sim/model/mission.ts'
 import { DEFAULT_FAULT_LIMITS } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { describeGoalResult } from '../kit/play.ts'
 import { adversary } from './adversary.ts'
 import {
   causedComplaint,
@@ -17,7 +18,7 @@ import {
   subjectOf,
 } from './blame.ts'
 import { invariants } from './invariants.ts'
-import { metrics } from './metrics.ts'
+import { countPagesInBudget, metrics } from './metrics.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
@@ -27,7 +28,7 @@ import { createStory } from './play/story.ts'
 import { protocol } from './protocol.ts'
 import type { Mistake } from './protocol.ts'
 import { stages } from './stages.ts'
-import { timings } from './state.ts'
+import { IN_BUDGET_PERCENT_MIN, LATENCY, timings } from './state.ts'
 import type { LatencyBudgetTypes } from './state.ts'
 import { workload } from './workload.ts'
 
@@ -36,18 +37,18 @@ import { workload } from './workload.ts'
  * limit, the p99 (s), GETs per page and complete pages per minute. A test checks them against the simulation.
  */
 export const POLICY_RESULTS: readonly (readonly string[])[] = [
-  ['40', '12', '60', '3', '22'],
-  ['20', '12', '31', '3.4', '24'],
-  ['8', '6', '23', '4.4', '29'],
-  ['8', '1', '60', '5.3', '21'],
-  ['2', '6', '60', '11.9', '23'],
+  ['40', '12', '44', '3', '26'],
+  ['20', '12', '28', '3.3', '28'],
+  ['8', '6', '23', '3.5', '36'],
+  ['8', '1', '60', '5', '24'],
+  ['2', '6', '33', '6.8', '35'],
 ]
 
 export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<LatencyBudgetTypes> =>
   defineMission<LatencyBudgetTypes, Mistake>(t, kit, {
     id: 'latency-budget',
     version: 5,
-    setup: { timings },
+    setup: { timings, latency: LATENCY },
     protocol,
     workload,
     stages,
@@ -80,6 +81,8 @@ export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<Laten
       situations: self => listSituations(self, t.play),
       idleStatus: (self, situation) => describeIdle(self, situation ?? null, t.play),
       coach: () => createCoachLessons(t.play),
+      goalResult: (facts, node) =>
+        describeGoalResult(countPagesInBudget(facts, node), IN_BUDGET_PERCENT_MIN, t.play.goalResult),
       explain: (decision, context) => explainDecision(decision, context, t.play),
     },
     story: createStory(t),

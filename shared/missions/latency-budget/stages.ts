@@ -2,6 +2,7 @@
 
 import type { MissionStep } from '../../sim/model/plan.ts'
 import type { StagesDefinition } from '../../sim/model/stages.ts'
+import { DEFAULT_LATENCY } from '../kit/defaults.ts'
 import { adversaryAround, cued, faultBetween, partitionBetween } from '../kit/stages.ts'
 import { homeClients as clients } from './adversary.ts'
 import type { LatencyBudgetTypes } from './state.ts'
@@ -38,12 +39,12 @@ export const stages: StagesDefinition<LatencyBudgetTypes> = {
     clients,
     plans: [
       [
-        ...adversaryAround(cued(partitionBetween(65_000, 95_000, 'students-peer'), { start: 'partition' })),
+        ...adversaryAround(cued(partitionBetween(65_000, 85_000, 'students-peer'), { start: 'partition' })),
         slowPeer(10_000),
         ...networkFaults,
       ],
       [
-        ...adversaryAround(cued(partitionBetween(130_000, 160_000, 'students-majority'), { start: 'partition' })),
+        ...adversaryAround(cued(partitionBetween(130_000, 150_000, 'students-majority'), { start: 'partition' })),
         slowPeer(40_000),
         ...networkFaults,
       ],
@@ -54,16 +55,15 @@ export const stages: StagesDefinition<LatencyBudgetTypes> = {
     seat: 3,
     plans: [
       [
-        ...adversaryAround(cued(partitionBetween(125_000, 175_000, 'student'), { start: 'partition' })),
+        ...adversaryAround(cued(partitionBetween(125_000, 150_000, 'student'), { start: 'partition' })),
         slowPeer(20_000),
       ],
-      adversaryAround(cued(partitionBetween(70_000, 100_000, 'students-minority'), { start: 'partition' })),
-      [
-        ...adversaryAround(),
-        cued(faultBetween(125_000, 165_000, 'one-way', { from: ['students-peer'], to: ['all'] }), { start: 'loss' }),
-      ],
+      adversaryAround(cued(partitionBetween(70_000, 95_000, 'students-minority'), { start: 'partition' })),
+      adversaryAround(
+        cued(faultBetween(125_000, 155_000, 'one-way', { from: ['students-peer'], to: ['all'] }), { start: 'loss' }),
+      ),
     ],
   },
-  // The periodic stalls alone make the tail: it needs no fault.
-  challenge: { plans: [[]] },
+  // The periodic stalls alone make the tail: it needs no fault. No person has to keep up, so messages take longer.
+  challenge: { plans: [[]], settings: { latency: DEFAULT_LATENCY } },
 }

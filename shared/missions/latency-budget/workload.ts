@@ -9,7 +9,7 @@ import type { ClusterPolicy, LatencyBudgetTypes } from './state.ts'
 
 /** Returns the range of a client's rest between two pages. */
 export const thinkTimeMs = (level: Level): [min: number, max: number] =>
-  level === 'L3' ? [6_000, 12_000] : handlesMessagesManually(level) ? [12_000, 18_000] : [8_000, 14_000]
+  level === 'L3' ? [6_000, 12_000] : handlesMessagesManually(level) ? [12_000, 18_000] : [5_000, 9_000]
 
 /** Returns a client's `n`-th request. */
 export const drawPage = (client: number, n: number, rng: Rng, { hedgeDelayMs, giveUpDelayMs }: ClusterPolicy) =>

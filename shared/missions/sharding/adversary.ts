@@ -1,14 +1,23 @@
 // The network and the clients that look for mistakes in `sharding`. Left alone, the shards soon settle, and a move is
-// over before anyone touches its data. Here crowds wander from node to node, so shards keep moving. A MOVE is slow
-// enough to be retransmitted, and the duplicate comes much later. Each shard has a client that writes to it after
+// over before anyone touches its data. Here a crowd overloads one node at a time, and one move relieves it. A MOVE is
+// slow enough to be retransmitted, and the duplicate comes much later. Each shard has a client that writes to it after
 // every move, and reads from any copy that lacks the write. A student whom the moves pass by gets a spike of load.
 
 import type { AdversaryContext, AdversaryVerdict, ObservedCluster } from '../../sim/model/adversary.ts'
 import type { StageClients } from '../../sim/model/stages.ts'
 import type { NodeId } from '../../sim/model/types.ts'
 import type { ScriptContext } from '../../sim/model/workload.ts'
-import { delayBy, idleStudentNodes, observeNode, runningNodes } from '../kit/stages.ts'
-import { hasNewEpoch, hotShardId, isPendingMove, storesShard, unackedShardId } from './protocol.ts'
+import { delayBy, idleStudentNodes, observeNode, runningNodes, studentNodes } from '../kit/stages.ts'
+import {
+  canDivideQueue,
+  hasNewEpoch,
+  hasSpareCapacity,
+  isOverloaded,
+  isPendingMove,
+  rankMoveRecipients,
+  storesShard,
+  unackedShardId,
+} from './protocol.ts'
 import { SHARD_IDS, heldShard, ownerOnMap, servedShard, shardIdOf } from './state.ts'
 import type { Self, Shard, ShardId, ShardingTypes } from './state.ts'
 import { valueOfWrite, valueSeen } from './workload.ts'
@@ -104,12 +113,12 @@ function nextForChecker({ client, n, nowMs, previous, cluster, rng }: Client, sh
     : { decideAtMs: nowMs + LOOK_INTERVAL_MS }
 }
 
-/** The clients of a spike send one request each, which one node can just serve before they time out. */
-const SPIKE_SIZE = 6
+/** The clients of a spike send one request each, and all want one shard. No move helps, so the student should wait. */
+const SPIKE_SIZE = 5
 const SPIKE_COUNT = 3
 const FIRST_CROWD_CLIENT = SHARD_IDS.length + SPIKE_COUNT * SPIKE_SIZE
 /** A spike comes to a student who has had no part in a move for this long, and no other spike for nearly as long. */
-const SPIKE_AFTER_QUIET_MS = 33_000
+const SPIKE_AFTER_QUIET_MS = 30_000
 
 /** Returns whether a node is not overloaded, and has had no part in a move lately. */
 function isQuiet(self: Self): boolean {
@@ -121,6 +130,14 @@ function isQuiet(self: Self): boolean {
   )
   return memory.overloadedAtMs === null && !hasSent && !hasReceived
 }
+
+/** Returns the nodes to which a shard has just been sent, or is about to be. Further load should spare them. */
+const nextRecipients = (context: Client): NodeId[] =>
+  runningNodes(context).flatMap(self => {
+    const { disk, memory } = self
+    if (disk.outgoingMove !== null) return memory.moveSendCount > 1 ? [] : [disk.outgoingMove.to]
+    return canDivideQueue(self) ? rankMoveRecipients(self).slice(0, 1) : []
+  })
 
 const readOf = (shardId: ShardId) => ({ kind: 'read', key: `${shardId}4` }) as const
 
@@ -139,66 +156,129 @@ function nextForSpike(context: Client, index: number) {
   const rested = idleStudentNodes({ cluster: { nodes: cluster.nodes, clients }, nowMs }, timings.idleAfterMs)
   const target = runningNodes(context)
     .filter(isQuiet)
-    .find(({ id, disk }) => rested.includes(id) && disk.shards.length > 0)
-  // A third of the clients want another shard, so that a move would shorten the queue.
-  const shard = target?.disk.shards.at(index % 3 === 2 ? -1 : 0)
+    .find(({ id, disk }) => rested.includes(id) && disk.shards.length > 0 && !nextRecipients(context).includes(id))
+  const shard = target?.disk.shards[0]
   return target && shard ? { atMs: nowMs, node: target.id, operation: readOf(shard.shardId) } : later
 }
 
-/** A node can just serve all but the last client of a crowd, which wants another shard. Moving that one helps. */
-const CROWD_SIZE = 4
-/** How long a crowd stays with its shards. */
-const VISIT_MS = 25_000
+/**
+ * Which of a node's two shards each client of a crowd wants. A node can serve the clients of the hot shard, but not the
+ * others too. The first client chooses the node, and the last two come only if it keeps both shards.
+ */
+const CROWD = ['hot', 'hot', 'hot', 'hot', 'hot', 'cold', 'cold', 'hot', 'cold'] as const
+const EARLY_CLIENT_COUNT = 7
+const STUDENTS_PER_CROWD = 3
+/** By this time, a node has heard from most of its peers. */
+const FIRST_VISIT_MS = 3_000
+/** The time from one visit of a crowd to its next. It waits up to `PATIENCE_MS` more for a move that has a student. */
+const VISIT_INTERVAL_MS = 36_000
+const PATIENCE_MS = 24_000
+/** A crowd leaves after this long, unless its node could move a shard and does not. */
+const STAY_MS = 26_000
+/** Until then, a client rests after a reply for as long as a node takes to serve this many requests. */
+const REST_IN_REQUESTS = 5
 
-/** Returns until when a client of a crowd rests after a reply: a little longer than a request occupies a node. */
-const restEndMs = ({ previous, timings }: Client): number =>
-  previous === null ? 0 : previous.endedMs + timings.serviceTimeMs + 500
-
-/** Returns the shard of a client's latest request, unless that began before `sinceMs`. */
-function shardWanted({ pending, history }: Cluster['clients'][number], sinceMs: number): ShardId[] {
-  const request = pending ?? history.at(-1)
-  return request !== undefined && request.startedMs > sinceMs ? [shardIdOf(request.operation)] : []
+/** A crowd's latest visit to a node. `cold` is undefined until a client has asked for that shard. */
+interface Visit {
+  sinceMs: number
+  hot: ShardId
+  cold: ShardId | undefined
 }
 
-/** One visit in this many goes to a node whatever it owns, so that it may have nothing to move. */
-const VISITS_PER_BLIND_VISIT = 5
-
-/** Returns a shard of a node without a crowd. Students come first, and then nodes with many shards. */
-function chooseHotShard({ cluster, sharedRng, nowMs }: Client, visit: string, taken: readonly ShardId[]): ShardId {
-  const isBlind = nowMs >= VISIT_MS && sharedRng.between('blind', visit, 1, VISITS_PER_BLIND_VISIT) === 1
-  const appealOf = ({ self: { id, disk }, playedBy }: Cluster['nodes'][number]): number => {
-    const spareCount = isBlind ? 1 : disk.shards.length - 1
-    return (playedBy === 'student' && spareCount > 0 ? 100 : 0) + 10 * spareCount + sharedRng.between(id, visit, 0, 9)
+/** Reads a crowd's latest visit from the requests of its clients. Each visit has another hot shard than the last. */
+function visitOf({ clients }: Cluster, crowd: number): Visit | undefined {
+  const requestsOf = (rank: number) => {
+    const { history = [], pending } = clients[FIRST_CROWD_CLIENT + crowd * CROWD.length + rank] ?? {}
+    return pending ? [...history, pending] : history
   }
-  const [target] = cluster.nodes
-    .filter(({ self, isUp }) => isUp && self.disk.shards.length > 0 && !taken.some(id => heldShard(self, id)))
-    .toSorted((a, b) => appealOf(b) - appealOf(a))
-  if (target === undefined) return sharedRng.between('shard', visit, 0, SHARD_IDS.length - 1)
-  const { shards } = target.self.disk
-  return hotShardId(target.self) ?? shards[sharedRng.between('shard', visit, 0, shards.length - 1)]?.shardId ?? 0
+  const requests = requestsOf(0)
+  const latest = requests.at(-1)
+  if (latest === undefined) return undefined
+  const first =
+    requests[requests.findLastIndex(({ operation }) => operation.key !== latest.operation.key) + 1] ?? latest
+  const cold = requestsOf(CROWD.indexOf('cold')).findLast(({ startedMs }) => startedMs >= first.startedMs)
+  return { sinceMs: first.startedMs, hot: shardIdOf(latest.operation), cold: cold && shardIdOf(cold.operation) }
+}
+
+const hasRecipient = (self: Self): boolean => self.peers.some(peer => hasSpareCapacity(self, peer))
+
+/** Returns whether a node still has both shards of a visit, although a peer could take one. */
+const isUnrelieved = (context: Client, { hot, cold }: Visit): boolean =>
+  cold !== undefined &&
+  runningNodes(context).some(self => heldShard(self, hot) && heldShard(self, cold) && hasRecipient(self))
+
+/** Returns when a node last sent or received a shard. */
+const lastMoveMs = ({ memory, inbox }: Self): number =>
+  Math.max(memory.moveAckedAtMs ?? 0, inbox.findLast(({ body }) => body.kind === 'move')?.atMs ?? 0)
+
+/**
+ * Returns the hot shard of a crowd's next visit, at a node that can move a shard and has no part in a move yet. A
+ * student comes first, and then a bot that would send its shard to a student.
+ */
+function chooseHotShard(context: Client, last: Visit | undefined): ShardId | undefined {
+  const { cluster, nowMs, sharedRng } = context
+  const students = studentNodes(cluster)
+  const recipients = [
+    ...nextRecipients(context),
+    ...cluster.nodes.flatMap(({ self }) => self.disk.outgoingMove?.to ?? []),
+  ]
+  const recipientOf = (self: Self): NodeId => rankMoveRecipients(self)[0] ?? self.id
+  const appealOf = (self: Self): number =>
+    students.includes(self.id) ? 2 : Number(students.includes(recipientOf(self)))
+  const isPatient = students.length > 0 && nowMs < (last ? last.sinceMs + VISIT_INTERVAL_MS : 0) + PATIENCE_MS
+  const [host] = runningNodes(context)
+    .filter(
+      ({ disk, memory }) => disk.shards.length > 1 && disk.outgoingMove === null && memory.overloadedAtMs === null,
+    )
+    .filter(self => !recipients.includes(self.id) && hasRecipient(self) && (appealOf(self) > 0 || !isPatient))
+    // Gossip about an overload takes a while, or may be lost.
+    .filter(self => !isOverloaded(observeNode(cluster, recipientOf(self)).self))
+    .toSorted(
+      (a, b) =>
+        appealOf(b) - appealOf(a) || b.disk.shards.length - a.disk.shards.length || lastMoveMs(a) - lastMoveMs(b),
+    )
+  const shards = host?.disk.shards.filter(({ shardId }) => shardId !== last?.hot) ?? []
+  return shards[sharedRng.between('hot', String(nowMs), 0, Math.max(0, shards.length - 1))]?.shardId
+}
+
+/** Returns the shard that a client of a crowd asks for now, if any. */
+function shardForCrowd(context: Client, crowd: number, rank: number): ShardId | undefined {
+  const { nowMs, cluster, previous, timings } = context
+  const visit = visitOf(cluster, crowd)
+  const ageMs = nowMs - (visit?.sinceMs ?? -Infinity)
+  if (visit !== undefined && ageMs >= STAY_MS && isUnrelieved(context, visit)) return visit[CROWD[rank] ?? 'hot']
+  if (visit !== undefined && ageMs < STAY_MS) {
+    const isResting =
+      previous !== null &&
+      previous.startedMs >= visit.sinceMs &&
+      nowMs < previous.endedMs + REST_IN_REQUESTS * timings.serviceTimeMs
+    if (isResting || rank >= EARLY_CLIENT_COUNT) return undefined
+    if (CROWD[rank] === 'hot') return visit.hot
+    return (
+      visit.cold ?? holderOf(cluster, visit.hot)?.disk.shards.findLast(({ shardId }) => shardId !== visit.hot)?.shardId
+    )
+  }
+  const crowdCount = Math.max(1, Math.ceil(studentNodes(cluster).length / STUDENTS_PER_CROWD))
+  if (rank > 0 || nowMs < FIRST_VISIT_MS || crowd >= crowdCount || ageMs < VISIT_INTERVAL_MS) return undefined
+  // The crowds take turns, so that few nodes are overloaded at once.
+  const startsMs = Array.from({ length: crowdCount }, (_, other) => visitOf(cluster, other)?.sinceMs ?? -Infinity)
+  return (nowMs - Math.max(...startsMs)) * crowdCount >= VISIT_INTERVAL_MS ? chooseHotShard(context, visit) : undefined
 }
 
 function nextForCrowd(context: Client, index: number) {
   const { nowMs, cluster } = context
-  // The clients start one by one, so that each sees where the earlier ones went.
-  const decideAtMs = Math.max(restEndMs(context), 10 * index)
-  if (nowMs < decideAtMs) return { decideAtMs }
-  const sinceMs = nowMs - (nowMs % VISIT_MS)
-  const wanted = cluster.clients.slice(FIRST_CROWD_CLIENT).map(client => shardWanted(client, sinceMs))
-  const first = index - (index % CROWD_SIZE)
-  const last = first + CROWD_SIZE - 1
-  const [hot = chooseHotShard(context, `${first} ${sinceMs}`, wanted.toSpliced(first, CROWD_SIZE).flat())] = wanted
-    .slice(first, last)
-    .flat()
-  const cold =
-    wanted[last]?.[0] ?? holderOf(cluster, hot)?.disk.shards.findLast(({ shardId }) => shardId !== hot)?.shardId
-  const shardId = index === last ? (cold ?? hot) : hot
-  return { atMs: nowMs, node: contactFor(cluster, shardId), operation: readOf(shardId) }
+  // The clients look one by one, so that each sees where the earlier ones went.
+  const phaseMs = (nowMs + LOOK_INTERVAL_MS - 10 * index) % LOOK_INTERVAL_MS
+  const shardId =
+    phaseMs === 0 ? shardForCrowd(context, Math.floor(index / CROWD.length), index % CROWD.length) : undefined
+  return shardId === undefined
+    ? { decideAtMs: nowMs - phaseMs + LOOK_INTERVAL_MS }
+    : { atMs: nowMs, node: contactFor(cluster, shardId), operation: readOf(shardId) }
 }
 
 /** One checker for each shard, followed by the spikes and the crowds. */
 export const probingClients: StageClients<ShardingTypes> = {
-  clientCount: (nodes, level) => FIRST_CROWD_CLIENT + CROWD_SIZE * (level === 'L0' ? 1 : Math.ceil(nodes / 2)),
+  clientCount: nodes => FIRST_CROWD_CLIENT + CROWD.length * Math.ceil(nodes / STUDENTS_PER_CROWD),
   script(context) {
     const { client } = context
     if (client < SHARD_IDS.length) return nextForChecker(context, client)

@@ -7,10 +7,11 @@ import type { ShardingText } from '#text/missions/sharding'
 import type { Mission } from '../../sim/model/mission.ts'
 import { DEFAULT_FAULT_LIMITS, lastsUpTo } from '../kit/defaults.ts'
 import { defineMission } from '../kit/define-mission.ts'
+import { describeGoalResult } from '../kit/play.ts'
 import { adversary } from './adversary.ts'
 import { involvedFacts, missedMessages, subjectOf } from './incident.ts'
 import { couldCause, invariants } from './invariants.ts'
-import { metrics } from './metrics.ts'
+import { IN_TIME_PERCENT_MIN, countClientsInTime, metrics } from './metrics.ts'
 import { drawBoard } from './play/board.ts'
 import { createButtons, describeIdle, listSituations } from './play/cards.ts'
 import { createCoachLessons } from './play/coach.ts'
@@ -57,6 +58,8 @@ export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTy
       idleStatus: self => describeIdle(self, t.play),
       coach: () => createCoachLessons(t.play),
       explain: (decision, context) => explainDecision(decision, context, t.play),
+      goalResult: (facts, node) =>
+        describeGoalResult(countClientsInTime(facts, node), IN_TIME_PERCENT_MIN, t.play.goalResult),
       counterfactual: {
         question: t.counterfactual.question,
         answer: (round, fork) => t.counterfactual.answer({ ...round, forkRight: fork.right, forkWrong: fork.wrong }),

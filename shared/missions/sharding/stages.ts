@@ -1,4 +1,4 @@
-// The stages of `sharding`. A lone student begins as B, which has the most shards, and then as C, which receives some.
+// The stages of `sharding`. A lone student plays C, which has two shards, and so sends and receives one in turn.
 
 import type { StagesDefinition } from '../../sim/model/stages.ts'
 import { adversaryAround, cued, cuedPartition, faultBetween } from '../kit/stages.ts'
@@ -12,7 +12,7 @@ const lossAt = (atMs: number) => faultBetween(atMs, atMs + 30_000, 'loss', { fro
 export const stages: StagesDefinition<ShardingTypes> = {
   guided: {
     clients,
-    seat: 1,
+    seat: 2,
     plans: [
       [...adversaryAround(cuedPartition(200_000, 225_000, 'students-minority')), peerCrashesAt(140_000)],
       [...adversaryAround(cuedPartition(90_000, 105_000, 'students-majority')), peerCrashesAt(140_000)],

@@ -79,7 +79,8 @@ export const workload: MissionWorkload<ShardingTypes> = {
   // L0 has about half the clients, to match its doubled service time. With less load, no queue would call for a move.
   clientCount: (nodes, level) => (level === 'L0' ? nodes : Math.min(2 * nodes, nodes + 5)),
   thinkTimeMs: () => [4_000, 8_000],
-  deadlineMs: 20_000,
+  // The clients of a moving shard wait for two people: its sender and its recipient.
+  deadlineMs: 40_000,
   operation(client, n, rng, _session, _timings, _roles, sharedRng) {
     const drawKey = String(n)
     const lastShardId = SHARD_IDS.length - 1

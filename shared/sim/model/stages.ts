@@ -35,7 +35,7 @@ interface StageModel<S extends MissionTypes = MissionTypes> {
   /** Timings that differ from the mission's. Rules and briefings do not know them, and must not print them. */
   timings?: Timings
   /** Settings that new rounds of the stage record. They change its behaviour without a new version of the mission. */
-  settings?: Pick<Settings, 'refreshesFirstRequests'>
+  settings?: Partial<Pick<Settings, 'refreshesFirstRequests' | 'latency'>>
   /** Applies to a round with `Settings.isCooperative`. */
   cooperative?: CooperativeSetup<S>
 }

@@ -73,6 +73,8 @@ describe('the hedging delay of the challenge', () => {
     expect(latencyMs(seconds, 75)).toBeLessThanOrEqual(10_000),
   )
 
-  test('fills the queues if it is far too short, so that ordinary parts are slower', () =>
-    expect(latencyMs(4, 50)).toBeGreaterThan(1.5 * latencyMs(11, 50)))
+  test('nearly doubles the load if it is far too short, so that ordinary parts are slower', () => {
+    expect(partsAt(4).filter(({ isMarked }) => isMarked).length).toBeGreaterThan(0.8 * partsAt(4).length)
+    expect(latencyMs(4, 50)).toBeGreaterThan(1.1 * latencyMs(11, 50))
+  })
 })

@@ -28,13 +28,16 @@ type Card = Situation<LatencyBudgetTypes>
 type CardText = PlayText['cards']
 
 /** The age of a page at which a card first asks whether to hedge. */
-const FIRST_ASK_MS = 4_000
+const FIRST_ASK_MS = 3_000
+/** The age at which a card first asks whether to give up, if no replica is left to ask. */
+const GIVE_UP_ASK_MS = 20_000
 
 /** Returns whether there is a choice to make about a page. Just after a GET, a card would ask nothing but to wait. */
 function needsDecision(self: Self, request: PageRequest): boolean {
   const missing = missingParts(self, request)
   const isOverBudget = requestAgeMs(self, request) >= LATENCY_BUDGET_MS
   if (missing.length === 0 || isOverBudget || shouldDegrade(self, request) || needsFanOut(self, request)) return true
+  if (possibleHedges(self, request).length === 0) return requestAgeMs(self, request) >= GIVE_UP_ASK_MS
   const isUnhedged = missing.every(part => fanOutOf(self, request)?.[part].attempts.length === 1)
   return (isUnhedged && requestAgeMs(self, request) >= FIRST_ASK_MS) || dueHedges(self, request).length > 0
 }
@@ -51,6 +54,7 @@ function pageCard(self: Self, request: PageRequest, t: CardText): Card {
       options: [requestOption(t.askBoth, 'fan-out-to-both', request), requestOption(t.askOne, 'fan-out', request)],
     }
   const missing = missingParts(self, request)
+  const hasAskedAll = missing.length > 0 && possibleHedges(self, request).length === 0
   return {
     ...common,
     revision: `${missing.length > 0} ${dueHedges(self, request)
@@ -63,7 +67,7 @@ function pageCard(self: Self, request: PageRequest, t: CardText): Card {
     }),
     rule: t.pageRule({ hedgeDelayMs, giveUpDelayMs }),
     options: [
-      requestOption(t.hedge, 'hedge', request),
+      ...(hasAskedAll ? [] : [requestOption(t.hedge, 'hedge', request)]),
       requestOption(t.replyComplete, 'reply-complete', request),
       requestOption(t.replyPartial, 'reply-partial', request),
       waitOption(t.wait),

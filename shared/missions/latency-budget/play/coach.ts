@@ -17,7 +17,7 @@ type Lesson = CoachLesson<LatencyBudgetTypes>
 /** The first replicas of this page's parts are B, C and D, and the second ones are C, D and E. */
 const PAGE = 40
 /** How long a part takes if its GET arrives as a stall begins. */
-const STALLED_PART_MS = STALL_MS + 8_000
+const STALLED_PART_MS = STALL_MS + 4_000
 const { hedgeDelayMs, giveUpDelayMs } = timings('L2')
 
 const seconds = (count: number): Step => ({ afterMs: count * 1_000 })
@@ -26,13 +26,9 @@ const receive = (from: NodeId, kind: 'get' | 'part', part: PagePart): Step => ({
   message: { kind, request: 1, page: PAGE, part },
 })
 
-const twoPartsAfterSevenSeconds: Step[] = [
-  {
-    set: ({ memory }) =>
-      void (memory.recentLatenciesMs = { picture: [7_000, 9_500], text: [8_000, 11_000], prices: [9_000, 10_000] }),
-  },
+const twoPartsAfterFiveSeconds: Step[] = [
   { request: { kind: 'page', page: PAGE, hedgeDelayMs, giveUpDelayMs } },
-  seconds(6),
+  seconds(4),
   receive('B', 'part', 'picture'),
   seconds(1),
   receive('C', 'part', 'text'),
@@ -64,23 +60,23 @@ const pageRisk =
 
 export const createCoachLessons = (t: PlayText): Lesson[] => [
   {
-    script: [...twoPartsAfterSevenSeconds, seconds(6)],
+    script: [...twoPartsAfterFiveSeconds, seconds(4)],
     rightOption: 'hedge',
-    sequel: [seconds(2), seconds(2), seconds(2), receive('E', 'part', 'prices'), ...replyComplete],
+    sequel: [seconds(2), seconds(2), receive('E', 'part', 'prices'), ...replyComplete],
     ...t.coach.hedge,
     drawRisk: pageRisk(t),
   },
   {
-    script: twoPartsAfterSevenSeconds,
+    script: twoPartsAfterFiveSeconds,
     rightOption: 'wait',
-    sequel: [seconds(1), seconds(1), receive('D', 'part', 'prices'), ...replyComplete],
+    sequel: [seconds(1), receive('D', 'part', 'prices'), ...replyComplete],
     ...t.coach.wait,
     drawRisk: pageRisk(t),
   },
   {
     script: ['B', 'C', 'D', 'E'].map(from => receive(from, 'get', 'text')),
     rightOption: 'shed-load',
-    sequel: [seconds(4), seconds(4)],
+    sequel: [seconds(2), seconds(2)],
     ...t.coach.shedLoad,
     drawRisk: queuesRisk(t, seat =>
       seat === 0 ? ['other', 'other', 'other', 'excess', 'excess'] : Array<QueuedGet>(seat % 2).fill('other'),

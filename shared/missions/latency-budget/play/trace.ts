@@ -9,15 +9,16 @@ import type {
   BoardColor,
   BoardMark,
   BoardSize,
+  Font,
   Handle,
   Paint,
   Point,
   Shape,
 } from '../../../sim/model/view/board.ts'
 import { centredRect, circle, line, mark, polygon, rect, strong, text } from '../../../sim/model/view/shapes.ts'
-import { dueHedges, issuedAtMs, possibleHedges, replicasOf, requestAgeMs } from '../protocol.ts'
+import { dueHedges, issuedAtMs, needsFanOut, possibleHedges, replicasOf, requestAgeMs } from '../protocol.ts'
 import { PAGE_PARTS, fanOutOf } from '../state.ts'
-import type { PagePart, PageRequest, PartFetch, Reply, Self } from '../state.ts'
+import type { FinishedPage, PagePart, PageRequest, PartFetch, Reply, Self } from '../state.ts'
 import { drawAxis, labelWithin, xOf } from './axis.ts'
 import type { Plot } from './axis.ts'
 
@@ -41,8 +42,8 @@ export interface Trace {
   nowMs?: number
   /** A time to point out, such as the end of the hedging delay. */
   marker: { atMs: number; label: string } | null
-  /** The latencies of the node's latest parts. */
-  earlierMs: readonly number[]
+  /** The node's latest pages, and how many of all its finished pages met the budget. */
+  earlier: { pages: readonly FinishedPage[]; inBudgetCount: number; count: number }
   /** Marks the missing parts as a fault. */
   isFaulty?: boolean
   /** The request for which a touch on an unasked replica sends a hedge. */
@@ -97,13 +98,14 @@ function spanOf(
 
 /** Returns the trace of a pending request or, without one, of the node's latest reply. */
 export function traceOf(self: Self, request: PageRequest | undefined, t: PlayText): Trace {
-  const { lastReply, recentLatenciesMs } = self.memory
+  const { lastReply, recentPages, pageCounts } = self.memory
+  const pendingCount = self.requests.filter(pending => !needsFanOut(self, pending)).length
   const empty: Trace = {
     page: null,
     spans: mapParts(() => []),
     reply: null,
     marker: null,
-    earlierMs: Object.values(recentLatenciesMs).flat(),
+    earlier: { pages: recentPages, inBudgetCount: pageCounts.inBudget, count: pageCounts.begun - pendingCount },
   }
   if (request === undefined) {
     if (lastReply === null) return empty
@@ -267,12 +269,18 @@ function drawRow(trace: Trace, part: PagePart, layout: Layout, size: BoardSize, 
   })
 }
 
-/** Draws a dot below the axis for each of the latest parts, which shows what latency is usual. */
-function drawEarlierParts({ earlierMs }: Trace, { plot, page, earlierY }: Layout, size: BoardSize, t: PlayText) {
-  if (earlierMs.length === 0) return []
-  const dots = earlierMs.map(ms => circle([xOf(plot, ms), 0], size.isCompact ? 4 : 7, { fill: 'answer', opacity: 0.6 }))
-  const label = text([page.left + page.width / 2, 0], t.board.earlierParts, { sizePx: size.fontPxMin })
-  return [mark('earlier parts', [0, earlierY], [label, ...dots])]
+/** Draws a dot below the axis for each of the latest pages, which shows the tail. A page with a gap is a ring. */
+function drawEarlierPages({ earlier }: Trace, { plot, page, earlierY }: Layout, size: BoardSize, t: PlayText) {
+  if (earlier.count === 0) return []
+  const dots = earlier.pages.map(({ latencyMs, isComplete }) =>
+    circle(
+      [xOf(plot, latencyMs), 0],
+      size.isCompact ? 4 : 7,
+      isComplete ? { fill: 'answer', opacity: 0.6 } : { stroke: 'fault', strokeWidth: 2 },
+    ),
+  )
+  const font: Font = { ...strong(size.fontPxMin), anchor: 'start' }
+  return [mark('earlier pages', [0, earlierY], [text([page.left, 0], t.board.inTime(earlier), font), ...dots])]
 }
 
 /** Draws a pointer on the axis at the page's age. */
@@ -297,7 +305,7 @@ function drawNow({ nowMs }: Trace, plot: Plot, { isCompact }: BoardSize): BoardM
   ]
 }
 
-function describeTrace({ page, spans, reply, marker, nowMs }: Trace, { board: t }: PlayText): string {
+function describeTrace({ page, spans, reply, marker, nowMs, earlier }: Trace, { board: t }: PlayText): string {
   if (page === null) return `${t.noPage}.`
   const parts = PAGE_PARTS.map(part => {
     const awaited = spans[part].filter(({ state }) => state === 'pending').map(({ replica }) => replica)
@@ -313,7 +321,13 @@ function describeTrace({ page, spans, reply, marker, nowMs }: Trace, { board: t 
     marker === null
       ? []
       : [t.times({ ageMs: floorToSecond(ageMs), label: marker.label, atMs: floorToSecond(marker.atMs) })]
-  return [`${t.page({ page })}.`, ...(reply === null ? [] : [`${t.sent[reply]}.`]), ...parts, ...times].join(' ')
+  return [
+    `${t.page({ page })}.`,
+    ...(reply === null ? [] : [`${t.sent[reply]}.`]),
+    ...parts,
+    ...times,
+    ...(earlier.count === 0 ? [] : [`${t.inTime(earlier)}.`]),
+  ].join(' ')
 }
 
 export function drawTrace(trace: Trace, size: BoardSize, t: PlayText): Board {
@@ -345,7 +359,7 @@ export function drawTrace(trace: Trace, size: BoardSize, t: PlayText): Board {
       ...markers,
       ...drawNow(trace, plot, size),
       ...PAGE_PARTS.flatMap(part => drawRow(trace, part, layout, size, t)),
-      ...drawEarlierParts(trace, layout, size, t),
+      ...drawEarlierPages(trace, layout, size, t),
     ],
   }
 }

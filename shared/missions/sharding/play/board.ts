@@ -1,6 +1,6 @@
 // The board of `sharding`. The key space runs across it as ten slots, of which the student's shards are filled, with
 // their load stacked on top. The peers hold the other shards above, and the queue of clients is below. A shard keeps
-// its mark wherever it is, so it travels between a slot and a peer.
+// its mark wherever it is, so it travels between a slot and a peer. A MOVE is an envelope, and not a second tile.
 
 import type { PlayText } from '#text/missions/sharding'
 import type { NodeId } from '../../../sim/model/types.ts'
@@ -127,6 +127,7 @@ function statusShapes({ fontPx, t }: Scene, { status, queueLength }: PeerPicture
 const BOX_OUTLINES: { readonly [Status in NonNullable<PeerPicture['status']>]: Paint } = {
   acked: { stroke: 'ink', strokeWidth: 3 },
   unacked: { stroke: 'ink', dash: 'dashed', strokeWidth: 3 },
+  busy: { stroke: 'order', strokeWidth: 3 },
   idle: { stroke: 'answer', strokeWidth: 3 },
   offered: { stroke: 'accent-ink', dash: 'dashed', strokeWidth: 3 },
   unanswered: { stroke: 'ink-3', dash: 'dashed' },
@@ -274,11 +275,16 @@ function transferMarks(scene: Scene, { shardId, content, transfer }: Slot): Boar
   const { y, height } = layout.transfer
   const { epoch, message } = transfer
   const paint: Paint = message === undefined ? { fill: 'stage', stroke: 'ink', dash: 'dashed' } : { fill: 'ink' }
-  const epochCaption = isCompact ? t.shortEpoch({ epoch }) : t.epoch({ epoch })
-  const caption = transfer.direction === 'in' ? epochCaption : ''
+  const { width } = layout.slots
+  const ink = message === undefined ? 'ink' : 'ground'
+  const flap: Paint = { stroke: ink, strokeWidth: 2 }
+  const tip: Point = [0, -height / 8]
+  const caption = isCompact ? t.shortEpoch({ epoch }) : t.epoch({ epoch })
   const shapes = [
-    centredRect(layout.slots.width, height, paint, height / 8),
-    ...tileText(scene, shardId, caption, message === undefined ? 'ink' : 'ground', height),
+    centredRect(width, height, paint, 2),
+    line([-width / 2, -height / 2], tip, flap),
+    line(tip, [width / 2, -height / 2], flap),
+    ...(transfer.direction === 'in' ? [text([0, height / 5], caption, { sizePx: scene.fontPx, color: ink })] : []),
   ]
   const slotKey = `${content === 'owned' ? 'shard' : 'slot'} ${shardId}`
   const handle: Handle | undefined =
@@ -393,7 +399,7 @@ function labelMarks({
   return [mark('legend', [0, 0], labels)]
 }
 
-/** A shard can be in several places, such as when a duplicate arrives. The first of them keeps the shard's key. */
+/** A duplicate MOVE has the key of a shard that is drawn elsewhere. The first of them keeps the key. */
 function withUniqueKeys(marks: readonly BoardMark[]): BoardMark[] {
   const counts = new Map<string, number>()
   return marks.map(item => {

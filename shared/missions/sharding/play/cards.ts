@@ -8,9 +8,10 @@ import { aboutMessage, aboutTimer, actionOption, awaitAll, waitOption } from '..
 import { setterButton } from '../../kit/view.ts'
 import type { ActionButtons } from '../../kit/view.ts'
 import {
+  canDivideQueue,
+  coldShardToMove,
   hasOpenOffer,
-  hasSingleShard,
-  isOverloaded,
+  isReportedOverloaded,
   isSuspected,
   mustMoveShard,
   newerMapEntries,
@@ -87,6 +88,7 @@ function outgoingCards(self: Self, t: CardText): Card[] {
 
 function describeRecipient(self: Self, peer: NodeId, t: CardText): string {
   if (isSuspected(self, peer)) return t.silent
+  if (isReportedOverloaded(self, peer)) return t.busy
   return hasOpenOffer(self, peer) ? t.idle : t.shardCount({ shards: shardsOnMap(self, peer).length })
 }
 
@@ -94,12 +96,6 @@ function describeRecipient(self: Self, peer: NodeId, t: CardText): string {
 function loadPercent(self: Self, shardId: ShardId): number {
   const total = sumBy(self.disk.shards, shard => shardLoad(self, shard.shardId))
   return total === 0 ? 0 : Math.round((100 * shardLoad(self, shardId)) / total)
-}
-
-/** Returns the alternative to the hottest shard: the coldest one whose move sheds any load, or else the coldest. */
-export function coldShardToMove(self: Self): ShardId | undefined {
-  const others = shardsHottestFirst(self).slice(1)
-  return others.findLast(shardId => shardLoad(self, shardId) > 0) ?? others.at(-1)
 }
 
 const moveOption = (self: Self, id: string, shardId: ShardId, t: CardText): Option => ({
@@ -116,28 +112,16 @@ const moveOption = (self: Self, id: string, shardId: ShardId, t: CardText): Opti
   },
 })
 
-/** Returns why the node is asked about a move, which is its queue or a peer's request for a shard, and the rule. */
-function describeImbalance(self: Self, t: CardText): Pick<Card, 'facts' | 'rule'> {
-  const { shards, overloadThreshold } = self.disk
-  const queue = t.queue({ count: queueOf(self).length })
-  if (hasSingleShard(self)) return { facts: queue, rule: t.onlyShardRule }
-  if (!shouldMoveShard(self)) return { facts: queue, rule: t.noCapacityRule }
-  const countOf = (peer: NodeId): number => shardsOnMap(self, peer).length
-  const [volunteer] = self.peers.filter(peer => hasOpenOffer(self, peer)).toSorted((a, b) => countOf(a) - countOf(b))
-  return volunteer === undefined || isOverloaded(self)
-    ? { facts: queue, rule: t.rebalanceRule({ limit: overloadThreshold }) }
-    : {
-        facts: t.asksForShard({ peer: volunteer, theirs: countOf(volunteer), own: shards.length }),
-        rule: t.evenOutRule,
-      }
+function rebalanceRule(self: Self, t: CardText): string {
+  if (!canDivideQueue(self)) return t.divideRule
+  return shouldMoveShard(self) ? t.rebalanceRule({ limit: self.disk.overloadThreshold }) : t.noCapacityRule
 }
 
-/** Asks after an overload, whether or not a move would do any good, and when a much emptier peer asks for a shard. */
+/** Asks during an overload, whether or not a move would do any good. */
 function rebalanceCards(self: Self, t: CardText): Card[] {
   const { disk, memory, clockMs } = self
   const [hottest] = shardsHottestFirst(self)
-  if (hottest === undefined || disk.outgoingMove !== null) return []
-  if (!shouldMoveShard(self) && memory.overloadedAtMs === null) return []
+  if (hottest === undefined || disk.outgoingMove !== null || memory.overloadedAtMs === null) return []
   const cold = coldShardToMove(self)
   const moves =
     cold === undefined
@@ -149,9 +133,10 @@ function rebalanceCards(self: Self, t: CardText): Card[] {
   return [
     {
       key: 'rebalance',
-      revision: `${memory.overloadedAtMs !== null} ${mustMoveShard(self)} ${disk.shards.length} ${reviewCount}`,
+      revision: `${mustMoveShard(self)} ${disk.shards.length} ${reviewCount}`,
       ...aboutTimer('rebalance', memory.rebalanceTriggeredAtMs),
-      ...describeImbalance(self, t),
+      facts: t.queue({ count: queueOf(self).length }),
+      rule: rebalanceRule(self, t),
       subject: t.rebalanceSubject,
       options: [...moves, { ...waitOption(t.wait), note: t.shedsNothing }],
     },

@@ -35,7 +35,7 @@ const reads = (...shardIds: ShardId[]): Step[] => shardIds.map(id => ({ request:
 
 const overload: Step[] = [
   startWith([HOT_SHARD, HOT_SHARD, HOT_SHARD, 0, 0, 2]),
-  ...reads(2, HOT_SHARD, HOT_SHARD, HOT_SHARD, COLD_SHARD, HOT_SHARD),
+  ...reads(2, HOT_SHARD, HOT_SHARD, COLD_SHARD, HOT_SHARD, COLD_SHARD),
   ONE_REQUEST,
   { from: 'E', message: { kind: 'offer' } },
 ]

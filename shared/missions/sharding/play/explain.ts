@@ -25,7 +25,6 @@ import type { Mistake } from '../protocol.ts'
 import { highestEpochOwned } from '../state.ts'
 import type { Message, Self, ShardId, ShardingTypes } from '../state.ts'
 import { drawPicture } from './board.ts'
-import { coldShardToMove } from './cards.ts'
 import { knownPicture, truePicture, withOwner, withPeer, withSlot } from './picture.ts'
 import type { ShardPicture } from './picture.ts'
 
@@ -123,8 +122,8 @@ function adviseOnLoad({ self, action, mistake }: Decision, t: DebriefText): Pick
   const kept = highlighted(known, { label: t.labels.kept })
   if (hasSingleShard(self)) return { advice: t.advice.keepOnlyShard, advised: kept }
   const isMove = action !== 'nothing' && action.kind === 'move-shard'
-  const move = isMove && mistake === null ? action : { ...plannedMove(self), shardId: String(coldShardToMove(self)) }
-  const isDue = self.disk.shards.length > 0 && (isMove || shouldMoveShard(self) || isOverloaded(self))
+  const move = isMove && mistake === null ? action : plannedMove(self)
+  const isDue = self.disk.shards.length > 0 && (isMove || shouldMoveShard(self))
   if (!isDue || self.disk.outgoingMove !== null || judgeMove(self, move) !== null || (mistake === null && !isMove))
     return { advice: t.advice.keepShards, advised: kept }
   const shardId = Number(move.shardId)

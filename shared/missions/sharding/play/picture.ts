@@ -11,6 +11,7 @@ import {
   hasOpenOffer,
   hotShardId,
   isPendingMove,
+  isReportedOverloaded,
   isSuspected,
   pendingRequestCount,
   queueOf,
@@ -45,10 +46,11 @@ export interface PeerPicture {
   id: NodeId
   shardIds: readonly ShardId[]
   /**
-   * `idle` means that the peer has offered help, `offered` that the student has offered help to it, and `unanswered`
-   * that no shard has come of that offer. `acked` and `unacked` mark the recipient of the outgoing shard.
+   * `busy` means that the peer has reported an overload, `idle` that it has offered help, `offered` that the student
+   * has offered help to it, and `unanswered` that no shard has come of that offer. `acked` and `unacked` mark the
+   * recipient of the outgoing shard.
    */
-  status: 'acked' | 'unacked' | 'idle' | 'offered' | 'unanswered' | 'silent' | 'crashed' | 'paused' | null
+  status: 'acked' | 'unacked' | 'busy' | 'idle' | 'offered' | 'unanswered' | 'silent' | 'crashed' | 'paused' | null
   /** Only the coach and the debrief know this. */
   queueLength?: number
 }
@@ -107,10 +109,13 @@ function knownStatus(self: Self, peer: NodeId): PeerPicture['status'] {
   const { lastHeard, lastOfferSent } = self.memory
   if (self.disk.outgoingMove?.to === peer) return unackedShardId(self) === null ? 'acked' : 'unacked'
   if (lastHeard[peer] !== undefined && isSuspected(self, peer)) return 'silent'
-  if (hasOpenOffer(self, peer)) return 'idle'
+  const isBusy = isReportedOverloaded(self, peer)
+  // An idle node cares about its own offer, and an overloaded one about who can take a shard.
+  if (isBusy && self.memory.overloadedAtMs !== null) return 'busy'
+  if (!isBusy && hasOpenOffer(self, peer)) return 'idle'
   if (lastOfferSent?.to === peer && self.clockMs - lastOfferSent.atMs < self.timings.idleAfterMs)
     return self.clockMs - lastOfferSent.atMs < OFFER_PATIENCE_MS ? 'offered' : 'unanswered'
-  return null
+  return isBusy ? 'busy' : null
 }
 
 /**

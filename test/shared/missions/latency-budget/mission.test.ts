@@ -85,7 +85,7 @@ describe('a queue', () => {
       self.clockMs = STALL_PERIOD_MS + ms
       return act({ kind: 'serve' })
     }
-    expect([2_999, 3_000, STALL_MS + 3_999, STALL_MS + 4_000, 99_000].map(servedAfter)).toEqual([
+    expect([999, 1_000, STALL_MS + 1_999, STALL_MS + 2_000, 99_000].map(servedAfter)).toEqual([
       'nothing-ready',
       ['part text B'],
       'nothing-ready',
@@ -122,15 +122,25 @@ describe('a fan-out', () => {
     expect(act({ kind: 'hedge', request: 1 })).toEqual(['get prices E'])
   })
 
-  test('limits the attempts for each part', () => {
-    const { act } = nodeAt(0)
+  test('has no hedge on its card once both replicas have been asked', () => {
+    const { self, act } = nodeAt(0)
     act({ kind: 'fan-out', request: 1 })
-    expect(seedsUpTo(ATTEMPTS_MAX).map(() => act({ kind: 'hedge', request: 1 }))).toEqual([
-      ['get picture C', 'get text D', 'get prices E'],
-      ['get picture B', 'get text C', 'get prices D'],
-      ['get picture C', 'get text D', 'get prices E'],
-      'no-replica-left',
-    ])
+    expect(act({ kind: 'hedge', request: 1 })).toEqual(['get picture C', 'get text D', 'get prices E'])
+    self.clockMs = 30_000
+    expect(act({ kind: 'hedge', request: 1 })).toBe('no-replica-left')
+    expect(situationsOf(mission, 'L2', self)[0]?.options.map(({ id }) => id)).not.toContain('hedge')
+  })
+
+  test('asks a replica again after BUSY, up to the limit on attempts', () => {
+    const { act, deliver } = nodeAt(0)
+    act({ kind: 'fan-out', request: 1 })
+    deliver('B', 'part', 'picture')
+    deliver('C', 'part', 'text')
+    const hedges = seedsUpTo(ATTEMPTS_MAX).map(() => {
+      deliver('E', 'busy', 'prices')
+      return act({ kind: 'hedge', request: 1 })
+    })
+    expect(hedges).toEqual([['get prices E'], ['get prices E'], ['get prices E'], 'no-replica-left'])
   })
 
   test('names the missing parts in a partial page', () => {
@@ -181,7 +191,7 @@ describe('the screen', () => {
     const { self, act, deliver } = nodeAt(0)
     const at = (clockMs: number): Self => ({ ...self, clockMs })
     act({ kind: 'fan-out', request: 1 })
-    expect([3_000, 5_000].map(ms => rightOptionsOf(at(ms)))).toEqual([[], [['wait']]])
+    expect([2_000, 3_000].map(ms => rightOptionsOf(at(ms)))).toEqual([[], [['wait']]])
     deliver('B', 'part', 'picture')
     deliver('C', 'part', 'text')
     expect([7_000, 12_000].flatMap(ms => rightOptionsOf(at(ms)))).toEqual([['wait'], ['hedge']])
@@ -200,6 +210,22 @@ describe('the screen', () => {
     expect(mission.play.board({ ...self, requests: [] }, context).summary).toContain(
       'Page 40. Partial. Missing: picture. Arrived: text. Missing: prices.',
     )
+  })
+
+  test('counts the finished pages that were complete within the budget', () => {
+    const summaryAfter = (ms: number): string => {
+      const { self, act, deliver } = nodeAt(0)
+      act({ kind: 'fan-out', request: 1 })
+      for (const part of PAGE_PARTS) deliver(replicasOf(self, 40, part)[0], 'part', part)
+      self.clockMs = ms
+      act({ kind: 'reply-complete', request: 1 })
+      return mission.play.board(
+        { ...self, requests: [] },
+        { size: WIDE_BOARD, situation: null, explored: {}, names: {} },
+      ).summary
+    }
+    expect(summaryAfter(30_000)).toContain('1 of 1 in time')
+    expect(summaryAfter(30_001)).toContain('0 of 1 in time')
   })
 
   test('shows in the debrief the stalled queue that held a late part', () => {

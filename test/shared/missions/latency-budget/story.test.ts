@@ -10,11 +10,11 @@ const mission = missions['latency-budget']!
 
 describe('the story', tierOf(mission), () => {
   test('says where the missing part of a page was', () => {
-    const recording = sampleRound(mission, 4, 'violation')
+    const recording = sampleRound(mission, 5, 'violation')
     const sentences = sentencesOf(mission, recording, 'whole-means-whole')
-    expect(sentences['context']).toBe('The GET for the picture had to wait in the queue of node E.')
+    expect(sentences['context']).toBe('The GET for the picture had to wait in the queue of node A.')
     expect(sentences['what-if']).toBe(
-      'Had node A kept fetching, client 1 would have got all 3 parts, 26 s after asking.',
+      'Had node C kept fetching, client 3 would have got all 3 parts, 16 s after asking.',
     )
   })
 
@@ -22,24 +22,24 @@ describe('the story', tierOf(mission), () => {
     const recording = sampleRound(mission, 1, 'violation')
     const sentences = sentencesOf(mission, recording, 'short-line')
     expect(sentences['what-if']).toBe(
-      'Had node A shed the load, node C would have got BUSY and asked the other replica, node B.',
+      'Had node B shed the load, node A would have got BUSY and asked the other replica, node C.',
     )
   })
 
   test('lets the hedge save the page, while the late part stays late', () => {
-    const round = playRepeatedMistake(mission, 'missedHedge', 70_000)
+    const round = playRepeatedMistake(mission, 'missedHedge', 140_000)
     const { steps } = storyWhere(mission, round, ({ complaint }) => complaint !== null)
     const [real, fork] = [steps[0]!.diagram, steps.at(-1)!.diagram]
-    const arrivalsOf = ({ messages }: typeof real) =>
-      messages.filter(({ isDelayed }) => isDelayed).map(({ endMs }) => endMs)
+    const isLatePartMissing = ({ messages, requests: [page] }: typeof real) =>
+      messages.filter(({ isDelayed }) => isDelayed).map(({ endMs }) => endMs > (page?.toMs ?? Infinity))
     expect(fork.requests[0]?.reply).toBe('complete')
-    expect(arrivalsOf(fork)).toEqual(arrivalsOf(real))
+    expect([real, fork].map(isLatePartMissing)).toEqual([[true], [true]])
   })
 
   test('tells an unanswered card as it was when it became overdue', () => {
     const round = playCardClass(mission, { ...classRound(mission, 'guided', 1), untilMs: 65_000, strategy: () => null })
     const { steps, sentences } = storyWhere(mission, round, ({ mistake }) => mistake?.code === 'missedHedge')
-    expect(steps[0]?.diagram.marks[0]).toMatchObject({ kind: 'mistake', atMs: 23_000 })
-    expect(sentences['knowledge']).toMatch(/^After 2[23] s, node . had . of the 3 parts/)
+    expect(steps[0]?.diagram.marks[0]).toMatchObject({ kind: 'mistake', atMs: 19_000 })
+    expect(sentences['knowledge']).toMatch(/^After 1[89] s, node . had . of the 3 parts/)
   })
 })

@@ -23,6 +23,9 @@ const hasStatus = (board: Board, status: string, peer = '.'): boolean =>
   textsAt(board, `status of ${peer}`).includes(status)
 const ownShardCount = ({ summary }: Board): number => summary.match(/shard \d with/g)?.length ?? 0
 const reachesLimit = (board: Board): boolean => marksAt(board, 'client .*').length >= marksAt(board, 'place .*').length
+/** Returns for how many shards at least two clients are queued. */
+const queuedShardCount = (board: Board): number =>
+  new Set(textsAt(board, 'client .*').filter((id, index, ids) => ids.indexOf(id) < index)).size
 const loadOf = (board: Board, shardId: string): number => parseInt(textsAt(board, `load ${shardId}`).join())
 const highestLoad = ({ summary }: Board): number => Math.max(...(summary.match(/\d+(?= request)/g) ?? []).map(Number))
 
@@ -72,11 +75,11 @@ export const signs: BoardSign<ShardingTypes>[] = [
     isShown: (board, _answer, { situation }) => situation.key === 'rebalance' && !reachesLimit(board),
   },
   {
-    name: 'the queue reaches the limit, with a shard to spare and an idle peer',
+    name: 'the queue reaches the limit, with several clients for each of two shards, and an idle peer',
     about: ['wait'],
     suggests: 'wrong',
     isShown: (board, _answer, { situation }) =>
-      situation.key === 'rebalance' && reachesLimit(board) && ownShardCount(board) > 1 && hasStatus(board, 'idle'),
+      situation.key === 'rebalance' && reachesLimit(board) && queuedShardCount(board) > 1 && hasStatus(board, 'idle'),
   },
 ]
 

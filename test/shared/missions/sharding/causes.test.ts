@@ -71,7 +71,7 @@ test('a lost write is traced to the missing forwarding for the shard of its key'
 })
 
 test('a write that an old owner took is not blamed on a duplicate at the new one', tierOf('sharding'), () => {
-  const outlines = playMessyRound(sharding, 1).results.incidents.outlines()
-  const incident = outlines.find(({ complaint }) => complaint?.complaint.values['newer'] === 204)
-  expect(incident).toMatchObject({ node: 'B', mistake: { code: 'servedAfterMove' } })
+  const outlines = playMessyRound(sharding, 5).results.incidents.outlines()
+  const incident = outlines.find(({ complaint }) => complaint?.complaint.values['newer'] === 305)
+  expect(incident).toMatchObject({ node: 'D', mistake: { code: 'servedAfterMove' } })
 })

@@ -41,7 +41,7 @@ function balanced(): Self {
   return self
 }
 
-const overloaded = node('B', ['10', '11', '12', '13'])
+const overloaded = node('B', ['10', '11', '12', '13', '30', '31'])
 const move = (shardId: string, to: string): Action => ({ kind: 'move-shard', shardId, to })
 const offer = (to: string): Action => ({ kind: 'send-offer', to })
 const judgeAt = (self: Self, action: Action | 'nothing', name = 'rebalance') =>

@@ -1,16 +1,20 @@
 import { describe, expect, test } from 'vitest'
-import { createPracticeRound } from '#client/solo/solo-game.ts'
 import { situationsOf } from '#shared/analysis/decisions/situations.ts'
 import { createScriptedNode, runScript } from '#shared/analysis/scripted-node.ts'
-import { optionOf } from '#client/model/student/coach-lesson.ts'
+import { drawLesson, NO_PROGRESS, optionOf, prepareCoachLesson } from '#client/model/student/coach-lesson.ts'
 import { groundTruthOf } from '#shared/review/moments/truth.ts'
-import { queueOf } from '#shared/missions/sharding/protocol.ts'
+import { pendingRequestCount, plannedMove, queueOf } from '#shared/missions/sharding/protocol.ts'
+import type { Self as ShardingSelf } from '#shared/missions/sharding/state.ts'
 import { addToTally, EMPTY_TALLY } from '#shared/seat/client-tally.ts'
+import { NODE_IDS } from '#shared/sim/model/types.ts'
 import type { Self } from '#shared/sim/model/types.ts'
 import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import { texts } from '#text/missions/sharding'
 import { tierOf } from '../../../helpers/missions.ts'
+import { seedsUpTo } from '../../../helpers/sample-sizes.ts'
+import { textsOf } from '../board-errors.ts'
+import { runDecisionCards } from '../card-students.ts'
 import { measurePace } from '../pace.ts'
 import { A, B, E, sharding, startCluster } from './students.ts'
 import { isOptionAllowed } from '../../analysis/decisions.ts'
@@ -53,6 +57,13 @@ describe('the board', () => {
     expect(heightOf('shard 3')).toBe(heightOf('shards of E'))
   })
 
+  test('draws a duplicate as a message, and not as a second tile of its shard', () => {
+    const { self } = runScript(sharding, createScriptedNode(sharding), play.coach(undefined)[2]!.script)
+    const board = boardOf(self)
+    const marks = board.marks.filter(({ key }) => key.startsWith('shard 6'))
+    expect(textsOf({ ...board, marks })).toEqual(['6', 'epoch 2', 'epoch 2'])
+  })
+
   test('shows an offer of help at both ends', () => {
     const { self, act, wait } = startCluster()
     act(E, { kind: 'send-offer', to: 'B' })
@@ -83,17 +94,35 @@ describe('a hot shard', () => {
   test('may move only to a peer that owns nothing', () => {
     const node = overloaded()
     const map = { owners: [...'AAAABBBCDD'], epochs: [1, 1, 1, 1, 1, 1, 1, 1, 1, 2] }
-    const message = { kind: 'shard-map', map }
+    const message = { kind: 'shard-map', map, isOverloaded: false }
     const withEmptyPeer = runScript(sharding, node, [{ from: 'D', message }])
     expect(allowedOptions(node.self, 'rebalance')).toEqual(['move-coldest'])
     expect(allowedOptions(withEmptyPeer.self, 'rebalance')).toEqual(['move-hottest', 'move-coldest'])
   })
 
+  test('sheds no load to a peer that has reported an overload', () => {
+    const node = overloaded()
+    const { map } = (node.self as ShardingSelf).disk
+    const message = { kind: 'shard-map', map, isOverloaded: true }
+    const { self } = runScript(sharding, node, [{ from: 'E', message }])
+    const move = plannedMove(node.self as ShardingSelf)
+    expect(move.to).toBe('E')
+    expect(plannedMove(self as ShardingSelf).to).not.toBe('E')
+    expect(sharding.protocol.judge(self, cardOf(self, 'rebalance').event, move)?.code).toBe('moveToBusyPeer')
+    expect(boardOf(self).summary).toContain('E (busy)')
+  })
+
+  test('lets the student drag the cold shard only to the peer that the example is about', () => {
+    const prepared = prepareCoachLesson(sharding, { ownNode: 'A', role: undefined }, play.coach(undefined)[0]!)
+    const { marks } = drawLesson(prepared, NO_PROGRESS, { size: WIDE_BOARD, explored: {} })
+    expect(marks.find(({ key }) => key === 'shard 3')?.handle).toMatchObject({ targets: [{ key: 'shards of E' }] })
+  })
+
   test('shows its share of the load on the card', () => {
     const { self } = overloaded()
     expect(cardOf(self, 'rebalance').options.map(({ note }) => note)).toEqual([
-      '58% less load',
-      '8% less load',
+      '50% less load',
+      '17% less load',
       'same load',
     ])
   })
@@ -135,18 +164,27 @@ describe('the debrief', () => {
   })
 })
 
-test('the student in solo practice starts with the most shards, in a cluster of any size', () => {
-  for (let nodes = sharding.setup.nodes.min; nodes <= sharding.setup.nodes.max; nodes++) {
-    const { settings } = createPracticeRound({
-      mission: sharding,
-      level: 'L2',
-      nodes,
-      minutes: 2,
-      seed: 1,
+test('a solo round has few moves, and each shortens a queue and goes to a node without one', tierOf(sharding), () => {
+  for (const seed of seedsUpTo(3)) {
+    const moves: { leavingCount: number; recipientQueueLength: number }[] = []
+    runDecisionCards(sharding, {
+      seed,
+      stage: 'unguided',
+      isSolo: true,
+      isSelfPaced: true,
+      onFact(fact, sim) {
+        if (fact.kind !== 'acted' || fact.action.kind !== 'move-shard') return
+        const selfOf = (id: string) => sim.self(NODE_IDS.indexOf(id)) as ShardingSelf
+        const { shardId, to } = fact.action as ReturnType<typeof plannedMove>
+        moves.push({
+          leavingCount: pendingRequestCount(selfOf(fact.node), Number(shardId)),
+          recipientQueueLength: queueOf(selfOf(to)).length,
+        })
+      },
     })
-    const { self } = startCluster(nodes)
-    const counts = settings.playedBy.map((_, seat) => self(seat).disk.shards.length)
-    expect(counts[settings.playedBy.indexOf('student')]).toBe(Math.max(...counts))
+    expect(moves.length).toBeGreaterThanOrEqual(3)
+    expect(moves.length).toBeLessThanOrEqual(7)
+    expect(moves.filter(move => move.leavingCount < 2 || move.recipientQueueLength > 1)).toEqual([])
   }
 })
 
