@@ -110,7 +110,9 @@ describe('the traitor', tierOf(mission), () => {
     sim.runUntil(1_000)
     const press = (action: unknown) => sim.submit({ kind: 'act', atMs: 1_000, seat: 1, action: action as never })
     const board = mission.play.board(sim.self(1), { size: WIDE_BOARD, situation: null, explored: {}, names: {} })
-    expect(board.summary).toContain('B sends attack to A. B sends attack to C. B sends retreat to D.')
+    expect(board.summary).toContain(
+      'General B sends attack to A. General B sends attack to C. General B sends retreat to D.',
+    )
     const { handle } = board.marks.find(({ key }) => key === 'change C')!
     press(handle?.kind === 'act' && handle.action)
     press(situationsOf(mission, 'L2', sim.self(1))[0]!.options[0]!.choice)
