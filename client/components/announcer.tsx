@@ -16,7 +16,7 @@ export function Announcer({ text, changeKey = announcementKey(text ?? ''), subje
   const key = `${subject}\n${changeKey}`
   if (text !== null && key !== announced.current.key) announced.current = { text, key }
   return (
-    <span class="sr-only" role="status">
+    <span class="sr-only" role="status" data-unspoken>
       <span key={subject}>{announced.current.text.replaceAll('**', '')}</span>
     </span>
   )

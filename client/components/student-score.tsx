@@ -12,7 +12,7 @@ import './student-score.css'
 function StarList({ stars, isEarlier }: { stars: number; isEarlier: boolean }) {
   const needs = [texts.firstStar, ...[STAR_SCORES.second, STAR_SCORES.third].map(score => texts.laterStar({ score }))]
   return (
-    <ul class="score-stars" aria-label={resultText.stars({ stars })} data-stars={stars}>
+    <ul class="score-stars" aria-label={resultText.stars({ stars })} data-stars={stars} data-unspoken>
       {needs.map((need, index) => (
         <li key={need} class={index < stars ? 'is-earned' : undefined}>
           <svg viewBox="0 0 20 20" role="img" aria-label={texts[index < stars ? 'earned' : 'missed']}>
@@ -70,7 +70,7 @@ export function ScoreSummary({ score: { percent, moves, stars, shortfall }, grad
       {isEarlier ? (
         <p class="score-rule">{texts.earlierRule}</p>
       ) : (
-        <details class="score-rule">
+        <details class="score-rule" data-unspoken>
           <summary>{texts.showRule}</summary>
           <p>{texts.rule}</p>
         </details>

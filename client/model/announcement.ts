@@ -6,3 +6,9 @@ const DURATION = /(?:\d+ \p{L}+ )?\d+(?:[.,]\d+)?\ss(?!\p{L})/gu
 /** Returns a key that stays the same while only the durations in a text change. A new `revision` changes it too. */
 export const announcementKey = (text: string, revision = ''): string =>
   `${revision}\n${text.replaceAll('**', '').replaceAll(DURATION, '')}`
+
+/** Ends a text with a full stop if it has no mark, so that a screen reader pauses after it. */
+export const asSentence = (text: string): string => (/[.?!:…]["”»*)]*$/.test(text) ? text : `${text}.`)
+
+/** Splits a text into sentences, without the marks for bold text. */
+export const sentencesOf = (text: string): string[] => text.replaceAll('**', '').split(/(?<=[.?!]) +/)

@@ -25,7 +25,7 @@ export function renameNodes(text: string, ownNode: NodeId): string {
 }
 
 /** Applies `renameNodes` to all text of a board. Its keys, actions and `node`s stay as they are. */
-export function renameBoard({ summary, marks }: Board, ownNode: NodeId): Board {
+export function renameBoard({ summary, decidingFacts, marks }: Board, ownNode: NodeId): Board {
   const rename = (text: string): string => renameNodes(text, ownNode)
   const renameHandle = (handle: Handle): Handle => ({
     ...handle,
@@ -35,6 +35,7 @@ export function renameBoard({ summary, marks }: Board, ownNode: NodeId): Board {
   })
   return {
     summary: rename(summary),
+    ...(decidingFacts !== undefined && { decidingFacts: rename(decidingFacts) }),
     marks: marks.map(mark => ({
       ...mark,
       shapes: mark.shapes.map(shape => (shape.kind === 'text' ? { ...shape, text: rename(shape.text) } : shape)),

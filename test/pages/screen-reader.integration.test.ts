@@ -17,6 +17,7 @@ async function listen(tab: Tab, selector: string, count: number, tick: () => Pro
   async function countTexts(): Promise<number> {
     await tick()
     for (const text of tab.texts('[role="status"], [role="alert"], [aria-live="polite"]')) heard.add(text)
+    for (const text of tab.readings()) heard.add(text)
     return seen.add(tab.texts(selector)[0]).size
   }
   await expect.poll(countTexts, { interval: 1 }).toBe(count)
@@ -48,7 +49,7 @@ describe('a screen reader', () => {
       return tab.all('[data-option^="suspect"]').length
     }
     await expect.poll(skipAhead, { interval: 1 }).toBeGreaterThan(0)
-    const heard = await listen(tab, '.decision-head h2', 9, () => tab.advance(250))
+    const heard = await listen(tab, '.decision-head h2', 10, () => tab.advance(250))
     expect(heard.filter(text => text.includes('has been silent'))).toEqual([
       expect.stringMatching(/for 1\d s/),
       expect.stringMatching(/for 2\d s/),

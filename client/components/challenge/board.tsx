@@ -22,6 +22,8 @@ import { Stars } from '../stars.tsx'
 import { ChallengePlot } from './plot.tsx'
 import type { PlotPoint } from './plot.tsx'
 import { EvidenceSlider } from './slider.tsx'
+import { Reader } from '../reader.tsx'
+import { spokenLinesOf } from '../spoken-text.ts'
 import './board.css'
 
 /** The player's place in a challenge. Runs are numbered from 1, and 0 is that of the starting setting. */
@@ -159,6 +161,7 @@ export function ChallengeBoard(props: ChallengeBoardProps) {
   const { challenge, attempts, selection, onSelect, showsHarderGoal = false, children } = props
   const start = useLoaded(() => runChallenge(challenge, challenge.start), [challenge])
   const run = useSelectedRun(challenge, attempts, selection.number)
+  const objectives = useRef<HTMLUListElement>(null)
   const rowsOf = (id: string | undefined) => run?.evidence.filter(({ slider }) => slider === id) ?? []
 
   function toPoint(attempt: ChallengeAttempt, number: number): PlotPoint {
@@ -179,7 +182,13 @@ export function ChallengeBoard(props: ChallengeBoardProps) {
   return (
     <div class={run?.attempt.isWon ? 'challenge is-won' : 'challenge'}>
       <Verdict challenge={challenge} run={run} runCount={attempts.length} />
-      <ul class="challenge-objectives">{run && <Objectives challenge={challenge} attempt={run.attempt} />}</ul>
+      <ul class="challenge-objectives" ref={objectives} aria-busy={run === null}>
+        {run && <Objectives challenge={challenge} attempt={run.attempt} />}
+      </ul>
+      <Reader
+        subject={run?.number ? String(run.number) : null}
+        getLines={() => objectives.current && spokenLinesOf(objectives.current)}
+      />
       <div class="challenge-sliders" role="group" aria-label={texts.sliders}>
         {Object.entries(challenge.sliders).map(([id, slider], index, all) => (
           <EvidenceSlider

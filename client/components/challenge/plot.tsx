@@ -132,7 +132,7 @@ export function ChallengePlot({ challenge, points, hasLeaders = false, showsHard
   const showsName = nameBox !== null && !(boxes[0] && overlaps(boxes[0], nameBox))
 
   return (
-    <figure class="challenge-plot">
+    <figure class="challenge-plot" data-unspoken>
       <b class="challenge-plot-y" aria-hidden="true">
         {yMetric.title}
       </b>

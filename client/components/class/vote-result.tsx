@@ -90,7 +90,7 @@ function Bar({ name, tally, option, isOwn, withConfidence }: BarProps) {
       <span class="vote-bar" aria-hidden="true">
         <i style={{ width: `${percent}%` }} />
       </span>
-      <b>{count}</b>
+      <b data-unspoken>{count}</b>
       <small>
         {[
           texts.percent({ percent }),

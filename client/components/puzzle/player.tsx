@@ -18,6 +18,7 @@ import { Stars } from '../stars.tsx'
 import { PuzzleBoard } from './board.tsx'
 import { useGame } from './use-game.ts'
 import { ErrorBoundary } from '../error-boundary.tsx'
+import { StepReader } from '../reader.tsx'
 
 function Win({ attempt, children }: { attempt: Attempt; children: ComponentChildren }) {
   const { puzzle } = attempt.game
@@ -176,16 +177,25 @@ export function PuzzlePlayer({ puzzleId, isFixed = false, codes = [], ...props }
     puzzle: [...(isFixed ? series.fixed : []), ...series.puzzles].find(hasId) ?? fail('the series lacks its puzzle'),
     opening: codes.length === 0 ? { from: 'saved' } : { from: 'address', codes },
   }))
+  // The button that leads to a sequel disappears, and the focus with it.
+  const [hasMoved, setMoved] = useState(false)
   const game = useGame(puzzle)
   if (game === null) return <div class="puzzle" aria-busy="true" />
   return (
-    <StepView
-      key={puzzle.isFixed || puzzle.id}
-      {...props}
-      series={series}
-      game={game}
-      opening={opening}
-      onStep={setStep}
-    />
+    <>
+      {' '}
+      <StepView
+        key={puzzle.isFixed || puzzle.id}
+        {...props}
+        series={series}
+        game={game}
+        opening={opening}
+        onStep={step => {
+          setStep(step)
+          setMoved(true)
+        }}
+      />
+      {hasMoved && <StepReader step={puzzle.isFixed ? 'fix' : puzzle.id} within="dialog, main" />}
+    </>
   )
 }

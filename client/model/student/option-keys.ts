@@ -6,6 +6,8 @@ import type { DecisionOption } from '#shared/sim/model/view/play.ts'
 export const WAIT_KEY = '0'
 /** Skipping ahead is not on the card and has no digit, so that one press too many never answers the next card. */
 export const SKIP_KEY = 's'
+/** Makes a screen reader say the card again. */
+export const REPEAT_KEY = 'r'
 const NUMBER_KEYS_MAX = 9
 
 /**

@@ -31,6 +31,7 @@ import type { LobbyView } from '../../room/lobby-view.ts'
 import { GlossaryRegion, GlossaryText, GlossaryTooltip } from '../../screens/round/glossary-text.tsx'
 import { ScreenGuide, RuleList } from '../../screens/round/drawers.tsx'
 import { briefingOf, SilenceRequest, StageBriefing, StageNews } from '../../components/mission-stage/stage-briefing.tsx'
+import { StepReader } from '../../components/reader.tsx'
 
 const STAGE_PRELOAD_DELAY_MS = 1_500
 
@@ -141,12 +142,13 @@ export function Lobby({ game, lobby, coach, work }: LobbyProps) {
       <main class="lobby">
         <section class="meet">
           <FogPanel clearings={ownNodeClearings}>
-            <div class="meet-head">
+            <div class="meet-head" role="group" aria-label={lobby.title}>
               <h1>
-                <span>{texts[lobby.isBetweenLessons ? 'betweenLessons' : 'meet']({ name: game.name.value })}</span>
+                <span>{texts[lobby.isBetweenLessons ? 'betweenLessons' : 'meet']({ name: game.name.value })} </span>
                 {place === null ? texts.noSeat : texts.youAre({ node: place.node })}
               </h1>
               {!isTrialPage() && <TableForm game={game} isDue={isTableDue} />}
+              <StepReader />
             </div>
             <div class="meet-node">
               <NodeGlyph
@@ -281,6 +283,7 @@ export function Briefing({ game, lobby, coach }: { game: StudentSession; lobby: 
           <CoachButton coach={coach} canSkip={isCoachDue} />
           {mission && !isCoachDue && <FoldedRules mission={mission} lobby={lobby} />}
         </section>
+        <StepReader />
       </main>
       <WaitingFooter game={game} note={texts.instructorStarts}>
         {place !== null && !isTrialPage() && <TableLink game={game} />}

@@ -6,6 +6,7 @@ import { actionsOf } from '#shared/analysis/decisions/situations.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { fail } from '#shared/sim/model/assert.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
+import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { PartialAction } from '#shared/sim/model/view/board.ts'
 import type { Explanation } from '#shared/sim/model/view/play.ts'
 import { Emphasis } from '../../components/emphasis.tsx'
@@ -21,6 +22,8 @@ import { texts } from '#text/coach'
 import { DecisionCard, EventGlyph } from '../round/decision-card.tsx'
 import type { DecisionButton } from '../round/decision-card.tsx'
 import { PlayLayout } from '../round/play-layout.tsx'
+import { Reader } from '../../components/reader.tsx'
+import { asSentence, sentencesOf } from '../../model/announcement.ts'
 import './coach.css'
 
 /** What the coach says: an explanation, and what the student should do now. */
@@ -62,7 +65,7 @@ function optionsOf(
 
 function RemarkBox({ remark: { title, text, icon, prompt, isRisk } }: { remark: Remark }) {
   return (
-    <div class="coach-remark" role="status">
+    <div class="coach-remark">
       <div>
         <h2>{title}</h2>
         <p>
@@ -74,6 +77,7 @@ function RemarkBox({ remark: { title, text, icon, prompt, isRisk } }: { remark: 
         <Icon name={icon} />
         {prompt}
       </p>
+      <Reader subject={title + text} getLines={() => [asSentence(title), ...sentencesOf(text), prompt]} />
     </div>
   )
 }
@@ -212,6 +216,11 @@ export function Coach({
           cardKey={`lesson ${index + 1}`}
           glyph={<EventGlyph mission={mission} event={situation.event} />}
           facts={progress.frameIndex === null ? situation.facts : texts.chosen({ option: rightLabel })}
+          getBoard={
+            progress.frameIndex === null
+              ? () => drawLesson(prepared, NO_PROGRESS, { size: WIDE_BOARD, explored: {} })
+              : undefined
+          }
           rule={hasPicked ? situation.rule : undefined}
           options={
             isSolved ? [{ id: 'next', label: isLast ? texts.finish : texts.next }] : optionsOf(prepared, progress)

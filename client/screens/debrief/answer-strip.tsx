@@ -38,7 +38,7 @@ export function AnswerStrip({ reviews, selected, onSelect }: AnswerStripProps) {
       list.current.scrollTop = top - (clientHeight - height) / 2
   }, [selected])
   return (
-    <div class="answer-strip" role="radiogroup" aria-labelledby={name}>
+    <div class="answer-strip" role="radiogroup" aria-labelledby={name} data-unspoken>
       <p id={name}>{texts.strip.title}</p>
       <div class="answer-tiles" ref={list} data-dense={reviews.length > LARGE_TILES_MAX || undefined}>
         {reviews.map(review => {

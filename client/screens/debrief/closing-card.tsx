@@ -72,7 +72,9 @@ export function ClosingCard({ mission, round, course, extras }: ClosingCardProps
         </p>
         <Terms terms={terms.filter(term => !isInExam(term))} />
       </details>
-      <div class="debrief-extras">{extras}</div>
+      <div class="debrief-extras" data-unspoken>
+        {extras}
+      </div>
     </div>
   )
 }

@@ -16,6 +16,7 @@ import { useMediaQuery } from '../../components/hooks/use-media-query.ts'
 import { NodeBoard, Pane } from '../../components/moment/panes.tsx'
 import { CardText } from '../../components/moment/past-card.tsx'
 import { replayFragment } from '../../model/replay/address.ts'
+import { StepReader } from '../../components/reader.tsx'
 import './compare-screens.css'
 
 /** Matches the screens on which a wide board's text would be too small. */
@@ -127,8 +128,8 @@ export function CompareScreens(props: CompareScreensProps) {
   const { split, node, part } = props
   const isQuestion = part === 'question'
   return (
-    <div class="compare-screens" data-part={part}>
-      <header aria-live="polite">
+    <div class="compare-screens" data-part={part} role="group" aria-label={texts.title}>
+      <header>
         <h2>
           {isQuestion ? texts.title : texts.questionAt(split)}{' '}
           <em>{isQuestion ? texts.question : describeSides(split, node)}</em>
@@ -136,6 +137,7 @@ export function CompareScreens(props: CompareScreensProps) {
         {isQuestion && <p>{texts.sameInstant(split)}</p>}
       </header>
       {isQuestion ? <Question {...props} /> : <Answer {...props} />}
+      <StepReader step={part} />
     </div>
   )
 }

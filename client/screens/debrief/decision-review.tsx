@@ -75,7 +75,7 @@ export function DecisionReview({ mission, debrief, review, viewer, secondTry }: 
         {screen.situation !== null && <CardText mission={mission} screen={screen} />}
         <PastOptions options={options} isOwn secondTry={secondTry} />
       </div>
-      <div class="debrief-figure" data-panel={shown}>
+      <div class="debrief-figure" data-panel={shown} data-unspoken>
         <StillBoard board={board} />
       </div>
       <div class="debrief-panels">

@@ -72,6 +72,8 @@ export function SecondTryOffer({ mission, review, card, viewer, onAnswer }: Seco
         feedback={refusal === null ? prompt : { kind: 'alert', text: refusal }}
         options={detour === null ? options : [...options, { id: BACK_OPTION, label: playTexts.card.back }]}
         hasKeys={false}
+        // The debrief reads the card as part of its screen.
+        isSilent={detour === null && refusal === null}
         onPress={press}
       >
         {detour !== null && form !== null && (

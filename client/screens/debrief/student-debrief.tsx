@@ -4,7 +4,7 @@
 // the closing card. No key of the round is a shortcut, because a student may still be pressing it.
 
 import type { ComponentChildren } from 'preact'
-import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
 import { buildDebriefInSteps } from '#shared/review/debrief/debrief.ts'
 import type { Debrief, RoundEvaluation } from '#shared/review/debrief/debrief.ts'
 import type { Review } from '#shared/review/debrief/reviews.ts'
@@ -34,6 +34,7 @@ import { SecondTryOffer } from './second-try.tsx'
 import { inputsOf } from '#shared/recording/format.ts'
 import type { BoardSize } from '#shared/sim/model/view/board.ts'
 import { ErrorBoundary } from '../../components/error-boundary.tsx'
+import { StepReader } from '../../components/reader.tsx'
 
 // Remembers that a student has seen the first answer in their latest debrief. The debrief starts anew after a reload
 // and after each question of the instructor, and must not hide the answer again.
@@ -117,11 +118,8 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   const illustration = step === 'illustration' ? illustrations[stepIndex - steps.indexOf(step)] : undefined
   const viewer = { isOwn: true, names }
   const openCard = step === 'review' && review !== null && !revealed.has(review) ? cardToRepeat(review) : null
-  // The focus starts on no button, so that a key that was meant for the round presses none.
-  const screenRef = useRef<HTMLDivElement>(null)
   useLayoutEffect(() => {
     scrollTo(0, 0)
-    screenRef.current?.focus({ preventScroll: true })
   }, [stepIndex, revealed])
 
   function showAnswer(secondTry: SecondTry | null): void {
@@ -139,7 +137,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
   const replayHash = replayFragment({ node: debrief.node, decision: review?.id })
   return (
     <DebriefFrame topBar={props.topBar}>
-      <div class="debrief-screen" key={stepIndex} data-step={step} ref={screenRef} tabIndex={-1}>
+      <div class="debrief-screen" key={stepIndex} data-step={step} role="group" aria-label={texts.title}>
         {step === 'review' && (
           <ResultBand
             score={debrief.score}
@@ -192,6 +190,7 @@ function DebriefScreens({ debrief, ...props }: StudentDebriefProps & { debrief: 
             )}
           </div>
         </footer>
+        <StepReader step={revealed.size} revision={review?.id} />
       </div>
     </DebriefFrame>
   )

@@ -1,15 +1,21 @@
 import type { ComponentChildren } from 'preact'
-import { useLayoutEffect, useMemo, useState } from 'preact/hooks'
+import { useLayoutEffect, useMemo, useRef, useState } from 'preact/hooks'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import type { NodeEvent } from '#shared/sim/model/types.ts'
+import type { Board } from '#shared/sim/model/view/board.ts'
 import { Announcer } from '../../components/announcer.tsx'
 import { Emphasis } from '../../components/emphasis.tsx'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
 import { Icon } from '../../components/icon.tsx'
+import { KeyedOptions } from '../../components/keyed-options.tsx'
+import { Reader } from '../../components/reader.tsx'
 import { ClientGlyph, PacketGlyph } from '../../components/stage/glyphs.tsx'
-import { announcementKey } from '../../model/announcement.ts'
+import { announcementKey, sentencesOf } from '../../model/announcement.ts'
 import { shortcutOf } from '../../model/read-key.ts'
+import { REPEAT_KEY } from '../../model/student/option-keys.ts'
 import { createPressGuard, PRESS_GUARD_MS } from '../../model/student/press-guard.ts'
+import { describeCard, revisionOfCard } from '../../model/student/spoken-card.ts'
+import type { SpokenCard } from '../../model/student/spoken-card.ts'
 import { texts as common } from '#text/common'
 import { texts } from '#text/play'
 
@@ -42,8 +48,10 @@ export interface DecisionCardProps {
   /** A small picture before the facts, such as an `EventGlyph`. */
   glyph?: ComponentChildren
   facts: string
-  /** The situation's revision. Screen readers hear a changed duration in the facts only when this changes. */
+  /** The situation's revision. Screen readers hear changes of the board and of durations only when this changes. */
   revision?: string | undefined
+  /** Returns the board that belongs to the card, whose deciding facts screen readers hear. */
+  getBoard?: (() => Board) | undefined
   rule?: string | undefined
   /** Shows a button that reveals the rule, in place of the rule. */
   isRuleFolded?: boolean
@@ -105,10 +113,47 @@ function usePressGuard(buttons: string) {
   return { guard, isReady: readyButtons === buttons }
 }
 
+/** Returns the card's board, unless drawing it fails. The board's own panel reports that, and the card goes on. */
+function tryGetBoard({ getBoard }: DecisionCardProps): Board | undefined {
+  try {
+    return getBoard?.()
+  } catch {
+    return undefined
+  }
+}
+
+/** Reads a card to screen readers when it comes, again on request, and its news in between. */
+function CardReader({ spoken, note, ...props }: DecisionCardProps & { spoken: SpokenCard; note: string }) {
+  const { cardKey, deadline, hasKeys = true } = props
+  const [repeatCount, setRepeatCount] = useState(0)
+  /** The sentences that are read once in a round, and not with every card. */
+  const known = useMemo(() => new Set<string>(), [])
+  useShortcutKeys(event => {
+    if (hasKeys && shortcutOf(event) === REPEAT_KEY) setRepeatCount(count => count + 1)
+  })
+  // An answered card stays for a moment, while its board moves on.
+  const isAnswered = props.options.some(({ state }) => state === 'spent')
+  const board = props.isSilent || isAnswered ? undefined : tryGetBoard(props)
+  const subject = `${cardKey} ${repeatCount}`
+  const readSubject = useRef('')
+  function getLines(): string[] {
+    const hints =
+      hasKeys && spoken.options.length > 0 ? [texts.keysHint, texts.repeatHint({ key: REPEAT_KEY.toUpperCase() })] : []
+    const once = [...sentencesOf(note), ...hints].filter(sentence => sentence !== '' && !known.has(sentence))
+    for (const sentence of once) known.add(sentence)
+    const due = deadline && readSubject.current !== subject ? [texts.dueIn({ ms: deadline.leftMs })] : []
+    readSubject.current = subject
+    return [...describeCard(spoken, board), ...due, ...once]
+  }
+  const revision = revisionOfCard(spoken, board) + announcementKey(note)
+  return <Reader subject={props.isSilent ? null : subject} revision={revision} getLines={getLines} />
+}
+
 /** Shows one decision: its deadline, the facts, one rule, and options that look alike. */
 export function DecisionCard(props: DecisionCardProps) {
   const { cardKey, facts, rule, feedback = null, deadline = null, options, onPress, hasKeys = true } = props
-  const { guard, isReady } = usePressGuard(JSON.stringify([cardKey, hasKeys, ...options.map(({ id }) => id)]))
+  const buttons = JSON.stringify([cardKey, hasKeys, ...options.map(({ id }) => id)])
+  const { guard, isReady } = usePressGuard(buttons)
   const press = (option: DecisionButton, input: 'key' | 'touch'): void => {
     if (guard.accepts(input, performance.now()) && isPressable(option)) onPress(option.id)
   }
@@ -123,8 +168,15 @@ export function DecisionCard(props: DecisionCardProps) {
   const hasOptions = options.length > 0
   const notice =
     feedback ?? (hasOptions && missingAnswers !== null ? ({ kind: 'waiting', text: missingAnswers } as const) : null)
-  const isFolded = props.isRuleFolded === true && notice === null && unfoldedKey !== cardKey
-  const visibleRule = isFolded ? '' : (rule ?? '')
+  const isRuleHidden = props.isRuleFolded === true && unfoldedKey !== cardKey
+  const isFolded = isRuleHidden && notice === null
+  const spoken: SpokenCard = {
+    facts,
+    revision: props.revision,
+    rule: isRuleHidden ? '' : (rule ?? ''),
+    options: options.map((option, index) => ({ label: option.label, shortcut: hasKeys ? keyOf(option, index) : null })),
+  }
+  const idleNote = cardKey === 'idle' && feedback?.kind === 'remark' ? feedback.text : ''
   const line = notice?.text ?? rule ?? ''
   return (
     <section class="decision-card" aria-label={texts.decision} data-card={cardKey} data-ready={isReady || undefined}>
@@ -158,7 +210,12 @@ export function DecisionCard(props: DecisionCardProps) {
         )}
       </p>
       {props.children || (
-        <div class="decision-options" data-count={options.length}>
+        <KeyedOptions
+          class="decision-options"
+          label={texts.answers}
+          subject={hasKeys ? buttons : null}
+          data-count={options.length}
+        >
           {!hasOptions && missingAnswers !== null && (
             <p class="decision-awaits">
               <Icon name="people" sizePx={24} />
@@ -188,15 +245,10 @@ export function DecisionCard(props: DecisionCardProps) {
               </button>
             )
           })}
-        </div>
+        </KeyedOptions>
       )}
-      <Announcer
-        subject={cardKey}
-        text={props.isSilent ? null : facts}
-        changeKey={announcementKey(facts, props.revision)}
-      />
-      <Announcer text={notice === null ? visibleRule : null} changeKey={visibleRule} />
-      <Announcer text={props.isSilent ? null : (feedback?.text ?? '')} />
+      <CardReader {...props} spoken={spoken} note={idleNote} />
+      <Announcer text={props.isSilent ? null : idleNote === '' ? (feedback?.text ?? '') : ''} />
       <Announcer subject={cardKey} text={missingAnswers ?? ''} />
     </section>
   )

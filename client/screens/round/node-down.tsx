@@ -18,6 +18,8 @@ import { formatDuration } from '#shared/i18n/format.ts'
 import { Icon } from '../../components/icon.tsx'
 import { DecisionCard } from './decision-card.tsx'
 import { useTick } from '../../components/hooks/use-tick.ts'
+import { Reader } from '../../components/reader.tsx'
+import { spokenLinesOf } from '../../components/spoken-text.ts'
 
 /** Pauses shorter than this, in simulated ms, only freeze the screen and show no overlay. */
 export const PAUSE_OVERLAY_DELAY_MS = 2_000
@@ -66,6 +68,7 @@ export function PausedOverlay({
     setTabItem('guess', option)
     setGuess(option)
   }
+  const guesses = useRef<HTMLFieldSetElement>(null)
   useShortcutKeys(event => {
     const option = GUESSES[GUESS_SHORTCUTS.indexOf(readKey(event).toUpperCase())]
     if (!isSelfPaced && option !== undefined) choose(option)
@@ -92,7 +95,7 @@ export function PausedOverlay({
         <p>{pendingLabels.size === 0 ? reassurance : t.pressed({ keys: [...pendingLabels].join(', '), node: id })}</p>
       </div>
       {!isSelfPaced && (
-        <fieldset class="asleep-question">
+        <fieldset class="asleep-question" ref={guesses}>
           <legend>{t.question({ node: id })}</legend>
           {GUESSES.map((option, index) => (
             <ShortcutButton
@@ -104,6 +107,7 @@ export function PausedOverlay({
               onPress={() => choose(option)}
             />
           ))}
+          <Reader subject="" getLines={() => guesses.current && spokenLinesOf(guesses.current)} />
         </fieldset>
       )}
     </section>
@@ -136,14 +140,14 @@ export function CrashedOverlay({ game, speed }: { game: StudentSession; speed: n
 }
 
 /** Takes the place of the decision card while the node is down. */
-export function CrashedCard() {
+export function CrashedCard({ hasKeys }: { hasKeys: boolean }) {
   return (
     <DecisionCard
       cardKey="crashed"
       glyph={<Icon name="disk" sizePx={24} />}
       facts={texts.clientsDown}
       options={[]}
-      hasKeys={false}
+      hasKeys={hasKeys}
       onPress={() => undefined}
     />
   )

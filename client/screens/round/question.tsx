@@ -9,6 +9,8 @@ import { shortcutOf } from '../../model/read-key.ts'
 import { optionOfKey, voteKeysOf } from '../../model/vote-keys.ts'
 import { InstructorText } from '../../components/slides/instructor-text.tsx'
 import { SegmentedField } from '../../components/index.ts'
+import { KeyedOptions } from '../../components/keyed-options.tsx'
+import { StepReader } from '../../components/reader.tsx'
 
 /** The three selectable confidence levels, in percent. */
 const confidences = [50, 75, 95] as const
@@ -25,7 +27,7 @@ interface OptionButtonsProps {
 function OptionButtons({ options, chosen, onChoose }: OptionButtonsProps) {
   const keys = voteKeysOf(options)
   return (
-    <div class="question-options">
+    <KeyedOptions class="question-options" label={texts.answers} subject={options.join()}>
       {options.map((option, index) => (
         <button
           type="button"
@@ -46,7 +48,7 @@ function OptionButtons({ options, chosen, onChoose }: OptionButtonsProps) {
           </span>
         </button>
       ))}
-    </div>
+    </KeyedOptions>
   )
 }
 
@@ -79,16 +81,14 @@ export function QuestionSheet({
   answerHandler = option => answer(option, selectedConfidence)
   return (
     <section class="question" aria-label={texts.questionTitle}>
-      <p class="question-kicker" aria-live="polite">
-        {open && firstVote !== null ? <b>{texts.questionAgain}</b> : texts.questionTitle}
-      </p>
+      <p class="question-kicker">{open && firstVote !== null ? <b>{texts.questionAgain}</b> : texts.questionTitle}</p>
       <h2>
         <InstructorText text={question.text} />
       </h2>
       {question.tally !== null ? (
         <VoteResult question={question} />
       ) : !open ? (
-        <p role="status">{texts.questionOver}</p>
+        <p>{texts.questionOver}</p>
       ) : (
         <>
           <OptionButtons
@@ -106,9 +106,18 @@ export function QuestionSheet({
               if (ownAnswer !== null) answer(ownAnswer.option, next)
             }}
           />
-          <p role="status">{refusal ?? (ownAnswer === null ? texts.questionOpen : texts.questionAnswered)}</p>
+          <p role="status" data-unspoken>
+            {refusal ?? (ownAnswer === null ? texts.questionOpen : texts.questionAnswered)}
+          </p>
+          <p class="sr-only">{texts.keysHint}</p>
         </>
       )}
+      <StepReader
+        step={question.n}
+        revision={`${open} ${question.disclosure}`}
+        within=".question-page"
+        lead={question.text}
+      />
     </section>
   )
 }

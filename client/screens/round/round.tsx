@@ -5,6 +5,7 @@ import { missionForRole } from '#shared/describe/resolve-text.ts'
 import { topicHeading } from '#shared/lesson/topic-heading.ts'
 import { showsRules } from '#shared/sim/model/stages.ts'
 import type { Self, NodeId, Roles } from '#shared/sim/model/types.ts'
+import { WIDE_BOARD } from '#shared/sim/model/view/board.ts'
 import type { Board, BoardSize } from '#shared/sim/model/view/board.ts'
 import type { BoardContext, Situation } from '#shared/sim/model/view/play.ts'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
@@ -246,7 +247,7 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
 
   function renderCard() {
     if (failure !== undefined) return <Rethrow error={failure.error} />
-    if (isCrashed) return <CrashedCard />
+    if (isCrashed) return <CrashedCard hasKeys={hasKeys} />
     return (
       <SituationCard
         game={game}
@@ -257,6 +258,8 @@ function RoundPanels({ game, lobby, seat: lastStep, solo, isReadOnly = false }: 
         pacing={pacing}
         onContinue={solo?.dismissVerdict}
         hasKeys={hasKeys}
+        isSilent={isReadOnly || question !== null}
+        getBoard={() => draw(WIDE_BOARD, {})}
       />
     )
   }

@@ -15,6 +15,7 @@ import { texts } from '#text/play'
 import type { IdleStatus, Situation } from '#shared/sim/model/view/play.ts'
 import { describeWait, withPlayerNames } from '../../model/student/player-names.ts'
 import type { PlayerNames } from '../../model/student/player-names.ts'
+import { revisionOfSituation } from '../../model/student/spoken-card.ts'
 import type { StudentSession } from '../../model/student/student-session.ts'
 import type { SeatState } from '../../model/student/student-round.ts'
 import { DecisionCard, EventGlyph } from './decision-card.tsx'
@@ -32,10 +33,13 @@ interface SituationCardProps {
   /** Dismisses the verdict on a mistake. */
   onContinue: (() => void) | undefined
   hasKeys: boolean
+  isSilent: boolean
+  getBoard: DecisionCardProps['getBoard']
 }
 
 /** Fills the decision card with the current situation, or else with what the node waits for. */
-export function SituationCard({ game, seat, names, card, showsRule, pacing, onContinue, hasKeys }: SituationCardProps) {
+export function SituationCard(props: SituationCardProps) {
+  const { game, seat, names, card, showsRule, pacing, onContinue, hasKeys, isSilent } = props
   const { cards } = game
   const { situation, prompt, form, feedback } = card
   if (pacing?.question === null && prompt === null)
@@ -56,6 +60,8 @@ export function SituationCard({ game, seat, names, card, showsRule, pacing, onCo
         feedback={feedback ?? { kind: 'remark', text: status.note }}
         missingAnswers={status.missingAnswers}
         options={[]}
+        hasKeys={hasKeys}
+        isSilent={isSilent}
         onPress={cards.press}
       />
     )
@@ -73,7 +79,7 @@ export function SituationCard({ game, seat, names, card, showsRule, pacing, onCo
       cardKey={situation?.key ?? 'shortcut'}
       glyph={situation && <EventGlyph mission={seat.mission} event={situation.event} />}
       facts={subject ?? situation?.facts ?? prompt ?? ''}
-      revision={situation?.revision}
+      revision={situation === null ? undefined : revisionOfSituation(situation)}
       rule={showsRule ? situation?.rule : undefined}
       isRuleFolded={card.isRuleFolded}
       feedback={feedback ?? (isPromptBelowFacts ? { kind: 'remark', text: `**${prompt}**` } : null)}
@@ -81,6 +87,8 @@ export function SituationCard({ game, seat, names, card, showsRule, pacing, onCo
       deadline={deadline}
       options={card.options}
       hasKeys={hasKeys}
+      isSilent={isSilent}
+      getBoard={situation === null ? undefined : props.getBoard}
       onPress={id => withPlayerNames(names, seat.self.id, () => cards.press(id))}
     >
       {form !== null && (

@@ -219,6 +219,13 @@ export class Tab extends WithQueries {
     return this.all(selector).map(element => element.textContent)
   }
 
+  /** Returns what the page's `Reader`s have said in the last ten seconds. */
+  readings(): string[] {
+    return this.all('.sr-only').flatMap(host =>
+      [...(host.shadowRoot?.querySelectorAll('p') ?? [])].map(p => p.textContent),
+    )
+  }
+
   /** Returns the text of the whole page. */
   text(): string {
     return this.#current?.window.document.body.textContent ?? ''

@@ -56,6 +56,12 @@ const FRAME_MS = 100
 const FROM_NODE = ['AbortController', 'AbortSignal', 'Blob', 'DOMException', 'File', 'Headers', 'Response', 'URL']
 const LANGUAGE_GLOBALS: string[] = runInNewContext('Object.getOwnPropertyNames(globalThis)')
 
+// Tests read what a `Reader` says, which is in a closed shadow root.
+const { attachShadow } = HappyElement.prototype
+HappyElement.prototype.attachShadow = function () {
+  return attachShadow.call(this, { mode: 'open' })
+}
+
 // There is no layout, but boards and diagrams render nothing into a box without a size.
 Object.defineProperties(HappyElement.prototype, { clientWidth: { value: 900 }, clientHeight: { value: 500 } })
 

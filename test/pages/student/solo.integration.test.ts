@@ -40,7 +40,8 @@ describe('a self-paced round', () => {
     const tab = await start()
     expect(await chooseOption(tab, 'store')).toEqual({ wasWarned: false })
     await tab.find('.decision-head', playText.pacing.unsafe({ label: 'Store as v1' }))
-    await tab.find('.decision-card [role="status"]', 'A read quorum must overlap')
+    await tab.advance(500)
+    expect(tab.readings().join()).toContain('A read quorum must overlap')
   })
 
   test('stays at the moment of a mistake until the student goes on', async () => {

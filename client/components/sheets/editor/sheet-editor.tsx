@@ -24,6 +24,7 @@ import './printed-sheet.css'
 import { Wordmark } from '../../stage/brand.tsx'
 import { RuledLines } from '../parts/fields.tsx'
 import { classAndDate } from '../../../storage/document-name.ts'
+import { StepReader } from '../../reader.tsx'
 
 const t = texts.handIn
 
@@ -116,10 +117,11 @@ export function SheetEditor({ store, initialWork, children }: SheetEditorProps) 
   return (
     <div class="ws-desk">
       <div class="ws-page">
-        <div class="ws-head">
-          <h1>{sheetTitle(work.sheet)}</h1>
+        <div class="ws-head" role="group" aria-labelledby="ws-title">
+          <h1 id="ws-title">{sheetTitle(work.sheet)}</h1>
           <p class="quiet">{sheetOf(work.sheet).text.task}</p>
           {work.from === null && <small>{texts.isExample}</small>}
+          <StepReader />
         </div>
         {children}
         <div role="status">{head !== null && <OwnGrade head={head} />}</div>

@@ -27,7 +27,7 @@ import { readKey } from '../../../model/read-key.ts'
 import { LinkButton } from '../../controls.tsx'
 
 /** One state of the partition table: its time, the replicas on each side of the partition, and what had happened. */
-function PartitionStatePicture({ state, t }: { state: ReplicaState; t: PartitionTableText }) {
+function PartitionStatePicture({ id, state, t }: { id?: string; state: ReplicaState; t: PartitionTableText }) {
   const node = useOwnNode()
   const ownNode = state.isExample ? null : node
   const isNewest = (value: string | null): boolean => value !== null && value === state.newest
@@ -47,7 +47,7 @@ function PartitionStatePicture({ state, t }: { state: ReplicaState; t: Partition
       </span>
     ))
   return (
-    <div class="pt-state">
+    <div class="pt-state" id={id}>
       <div class="pt-picture">
         <p class="pt-when">
           <small class="mono">{formatClock(state.atMs, 'm:ss')}</small>
@@ -96,6 +96,8 @@ function findInterruptedRow(rows: readonly Row[]): number | null {
 
 interface AnswerProps {
   row: Row
+  /** The id of the row's picture, which names the buttons. They are in a toolbar for the reason in `KeyedOptions`. */
+  stateId: string | undefined
   isActive: boolean
   t: PartitionTableText
   onChoose: (mark: Row['verdict']) => void
@@ -104,7 +106,7 @@ interface AnswerProps {
 }
 
 /** The right half of a row. A finished, inactive row is shown as plain text. */
-function Answer({ row, isActive, t, onChoose, onExplain, onOpen }: AnswerProps) {
+function Answer({ row, stateId, isActive, t, onChoose, onExplain, onOpen }: AnswerProps) {
   if (!isActive && row.verdict !== null && isDone(row))
     return (
       <div class="pt-answer is-done">
@@ -119,7 +121,7 @@ function Answer({ row, isActive, t, onChoose, onExplain, onOpen }: AnswerProps) 
     )
   return (
     <div class="pt-answer">
-      <div class="pt-marks">
+      <div class="pt-marks" role="toolbar" aria-labelledby={stateId}>
         {VERDICTS.map((verdict, index) => (
           <button
             key={verdict}
@@ -223,9 +225,10 @@ function Form({ problem, answers: { rows }, text, onChange }: SheetFormProps<Pre
                 </LinkButton>
               </div>
             ) : (
-              <PartitionStatePicture state={state} t={text} />
+              <PartitionStatePicture id={`pt-state-${index}`} state={state} t={text} />
             )}
             <Answer
+              stateId={state && `pt-state-${index}`}
               row={row}
               isActive={index === activeRow}
               t={text}

@@ -10,6 +10,7 @@ import './slide-overlay.css'
 import { createClassPublisher } from '../../../navigation/class-tab.ts'
 import type { ClassStatus } from '../../../navigation/class-tab.ts'
 import { guardedEffect } from '../../../boot/report-errors.ts'
+import { StepReader } from '../../../components/reader.tsx'
 
 interface SlideOverlayProps {
   game: StudentSession
@@ -32,7 +33,10 @@ export function SlideOverlay(props: SlideOverlayProps) {
       </Button>
     </aside>
   ) : (
-    <FullScreenDialog onClose={() => setDismissedSlideMs(sinceMs)}>{content}</FullScreenDialog>
+    <FullScreenDialog onClose={() => setDismissedSlideMs(sinceMs)}>
+      {content}
+      <StepReader step={`${sinceMs} ${JSON.stringify(activeSlide.slide)}`} />
+    </FullScreenDialog>
   )
 }
 

@@ -297,10 +297,18 @@ const NODE_STATE: { readonly [State in Share['state']]: NodeStyle['state'] } = {
   down: 'faulty',
 }
 
-function summaryOf({ shares, balance, thread, note }: Picture, t: PlayText['board']): string {
-  const posts = thread.map(({ post }) =>
+const describePosts = ({ thread }: Picture, t: PlayText['board']): string[] =>
+  thread.map(({ post }) =>
     post === null ? t.missingSummary : t.postSummary({ post: t.topics[post.topic]?.[post.depth] ?? '' }),
   )
+
+/** A read depends only on the chat, and the other cards only on the account. */
+const decidingFactsOf = (picture: Picture, t: PlayText['board']): string =>
+  picture.subject === 'read' ? describePosts(picture, t).join(' ') : summaryOf({ ...picture, thread: [] }, t)
+
+function summaryOf(picture: Picture, t: PlayText['board']): string {
+  const { shares, balance, note } = picture
+  const posts = describePosts(picture, t)
   const stacks = shares.map(({ id, amount, state }) =>
     (state === 'silent' ? t.silentSummary : t.shareSummary)({ node: id, amount }),
   )
@@ -335,6 +343,7 @@ export function drawPicture(picture: Picture, context: PictureContext, { board: 
   const noteFont = { ...strong(size.fontPxMin + 2, 'accent-ink'), anchor: 'start' } as const
   return {
     summary: summaryOf(picture, t),
+    decidingFacts: decidingFactsOf(picture, t),
     marks: [
       ...partitionMarks(picture.cutOff, {
         kind: 'columns',

@@ -233,6 +233,7 @@ export function drawList(self: Self, focus: Focus | undefined, context: Context,
       ]
   return {
     summary: items.map(item => t.summary.own(summaryOf(item, stateOf(self.disk, item), t))).join(' '),
+    decidingFacts: focus?.item && t.summary.own(summaryOf(focus.item, stateOf(self.disk, focus.item), t)),
     marks: [
       ...pictures,
       ...drawLegend(size, cover !== undefined && !context.isUnguided, t),

@@ -66,6 +66,7 @@ export function drawBoard(actual: Self, context: Context, t: PlayText): Board {
   }
   return {
     summary: strips.summary,
+    decidingFacts: strips.decidingFacts,
     marks: [...drawCaptions(self, layout, size, t), ...strips.marks.map(withHandle)],
   }
 }

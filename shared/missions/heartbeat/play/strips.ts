@@ -251,7 +251,7 @@ export function drawStrips(
   timeoutMarks: readonly BoardMark[],
   t: PlayText,
 ): Board {
-  const { size, causes, presentLabels } = options
+  const { size, causes, presentLabels, focus } = options
   const { now, top, bottom, labelPx } = layout
   const describe = (peer: NodeId): string =>
     t.board.describePeer({
@@ -260,12 +260,14 @@ export function drawStrips(
       silenceS: wholeSeconds(silenceMs(self, peer)),
       timeoutS: wholeSeconds(timeoutMsFor(self, peer)),
     }) + (causes?.[peer] === undefined ? '' : ` ${peer}: ${presentLabels?.[peer] ?? t.causes[causes[peer]]}.`)
+  const numbers = focus === null ? null : heartbeatNumbersOf(self, focus)
   return {
     summary: [
       ...self.peers.map(describe),
       ...self.peers.flatMap(peer => describeOpinions(self, peer, t)),
       ...self.peers.flatMap(peer => heartbeatNumbersOf(self, peer) ?? []).map(t.cards.heardAgain),
     ].join(' '),
+    decidingFacts: focus === null ? '' : numbers === null ? describe(focus) : t.cards.heardAgain(numbers),
     marks: [
       ...self.peers.flatMap(peer => drawBackground(self, peer, layout, options)),
       mark(

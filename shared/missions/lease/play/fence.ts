@@ -217,6 +217,7 @@ export function drawFence(picture: FencePicture, context: PictureContext, t: Boa
   }
   return {
     summary: `${[heading, ...accesses, t.fileSummary({ count })].join('. ')}.`,
+    decidingFacts: `${[heading, ...accesses].join('. ')}.`,
     marks: [
       mark('title', title, pill(heading, fontPx, 'accent'), setTolerance),
       mark('file', sheet.at, file(sheet.widthPx, String(count), true)),

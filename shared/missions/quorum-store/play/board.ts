@@ -12,6 +12,7 @@ import { activeRequests, knownHolders, responseCount } from '../protocol.ts'
 import { localValue, needsDecision } from '../replica.ts'
 import { currentEpoch, isNewerVersion, keysInEpoch, quorumSizes } from '../state.ts'
 import type { ActiveRequest, Coordination, Key, QuorumSizes, QuorumStoreTypes, Self } from '../state.ts'
+import { describeRequest } from './deciding-facts.ts'
 import { columnIds, drawQuorums, stackSizeOf } from './quorum-picture.ts'
 import type { Quorum, Replica } from './quorum-picture.ts'
 import { drawStore } from './replica-picture.ts'
@@ -144,5 +145,6 @@ export function drawBoard(self: Self, context: Context, t: PlayText): Board {
   const handle: Handle = { kind: 'act', label: t.board.setQuorums, size: [0, 0], action: { kind: 'set-quorum-sizes' } }
   const quorums = [{ ...own, handle }, ...worstQuorums(self, tallyOf(active), t)]
   const newestHandle = writeBackHandle(active, replicas, context.size, t)
-  return drawQuorums({ ownId: self.id, replicas, quorums, ...(newestHandle && { newestHandle }) }, context, t)
+  const board = drawQuorums({ ownId: self.id, replicas, quorums, ...(newestHandle && { newestHandle }) }, context, t)
+  return { ...board, decidingFacts: describeRequest(active, replicas, t) }
 }

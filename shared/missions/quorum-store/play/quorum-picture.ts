@@ -118,7 +118,7 @@ const unknownStackShapes = (layout: Layout): Shape[] => [
 ]
 
 /** Concurrent writes can have the same counter. They are lettered in the order of their versions: 2a, 2b. */
-function versionName({ version }: VersionedValue, replicas: readonly Replica[]): string {
+export function versionName({ version }: VersionedValue, replicas: readonly Replica[]): string {
   const versions = replicas.flatMap(({ copy }) => (copy === null ? [] : [copy.version]))
   return `${version[0]}${tieLetter(version, versions)}`
 }

@@ -228,15 +228,16 @@ export function drawBoard(self: Self, context: BoardContext<ReplicatedLogTypes>,
   // gets a count, because no number of replicas commits it.
   const footerAt = (index: number): string | null =>
     isUnguided || termAt(self.disk.log, index) !== self.disk.term ? null : (logs.footerAt?.(index) ?? null)
-  const { summary, marks } = drawGrid({ ...logs, footerAt }, context, t)
+  const { summary, decidingFacts, marks } = drawGrid({ ...logs, footerAt }, context, t)
   const showsTimer = isUnguided && !isLeader(self) && situation?.event.on === 'timer'
   const note = leadershipNote(self, t)
+  const notes = [
+    ...(note === null ? [] : [`${note}.`]),
+    ...(showsTimer ? [t.cards.timer(electionTimerSeconds(self))] : []),
+  ]
   return {
-    summary: [
-      summary,
-      ...(note === null ? [] : [`${note}.`]),
-      ...(showsTimer ? [t.cards.timer(electionTimerSeconds(self))] : []),
-    ].join(' '),
+    summary: [summary, ...notes].join(' '),
+    decidingFacts: [decidingFacts, ...notes].join(' '),
     marks: [...marks, ...captionMarks(self, note, size, t), timerMark(self, size, showsTimer, t)],
   }
 }

@@ -284,6 +284,22 @@ function describeRow({ id, cellAt, note }: Row, indexes: readonly number[], t: P
   return `${id}: ${note ?? (indexes.some(index => cellAt(index) === 'unknown') ? t.summary.unknown : t.summary.empty)}.`
 }
 
+/** Describes a row by its runs of entries with the same term. Returns nothing if it has neither entries nor a note. */
+function describeRuns({ id, cellAt, note }: Row, indexes: readonly number[], t: PlayText): string[] {
+  const runs: { from: number; to: number; term: number }[] = []
+  for (const index of indexes) {
+    const cell = cellAt(index)
+    if (cell === null || cell === 'unknown') continue
+    const run = runs.at(-1)
+    if (run?.term === cell.term) run.to = index
+    else runs.push({ from: index, to: index, term: cell.term })
+  }
+  const parts = runs.map(run =>
+    run.from === run.to ? t.summary.entry({ ...run, index: run.to }) : t.summary.entries(run),
+  )
+  return parts.length > 0 || note !== undefined ? [`${id}: ${parts.join(', ') || note}.`] : []
+}
+
 /** Draws a grid. The top right corner stays free. */
 export function drawGrid(grid: LogGrid, context: PictureContext, t: PlayText): Board {
   const { size } = context
@@ -303,6 +319,14 @@ export function drawGrid(grid: LogGrid, context: PictureContext, t: PlayText): B
     summary: [
       `${grid.title}.`,
       ...grid.rows.map(row => describeRow(row, layout.indexes, t)),
+      ...grid.rows.filter(row => row.hasOwnVote).map(({ id }) => t.summary.votedFor({ node: id })),
+      t.summary.commitIndex({ index: grid.commitIndex }),
+    ].join(' '),
+    decidingFacts: [
+      `${grid.title}.`,
+      ...grid.rows.flatMap((row, position) =>
+        describeRuns(position === 0 ? { ...row, note: t.summary.empty } : row, layout.indexes, t),
+      ),
       ...grid.rows.filter(row => row.hasOwnVote).map(({ id }) => t.summary.votedFor({ node: id })),
       t.summary.commitIndex({ index: grid.commitIndex }),
     ].join(' '),

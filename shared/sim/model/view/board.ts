@@ -137,6 +137,11 @@ export interface BoardMark {
 export interface Board {
   /** Everything that the picture shows, in a few sentences, for screen readers. */
   summary: string
+  /**
+   * What a screen reader says about the board when a card comes: the facts that decide the card, but no conclusion.
+   * It also says each change, except that of a duration. Default: `summary`, whose changes wait for a new `revision`.
+   */
+  decidingFacts?: string | undefined
   /** In painting order: later marks cover earlier ones. */
   marks: readonly BoardMark[]
 }
