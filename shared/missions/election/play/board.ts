@@ -257,6 +257,7 @@ export function drawBoard(self: Self, context: Context, { board: t }: PlayText):
     summary: [
       t.role[self.memory.role]({ term: self.disk.term }),
       ...(isLeading && candidate !== null && !isLeader(self) ? [t.leaderIs({ node: candidate })] : []),
+      ...(isLeading || isCandidate(self) ? [] : [t.noLeader]),
       `${captionOf(self, context, t)}.`,
       timeline.summary,
     ].join(' '),

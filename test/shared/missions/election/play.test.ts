@@ -61,6 +61,12 @@ test('the board names the leaders that the node heard, and none for a term that 
   expect(terms).toEqual([['1', 'B'], ['2'], ['Term 3', 'D']])
 })
 
+test('the board tells a listener when a follower has no leader to redirect to', () => {
+  const { noLeader } = texts.play.board
+  expect(boardOf(after()).summary).toContain(noLeader)
+  expect(boardOf(after(heartbeat('B', 1))).summary).not.toContain(noLeader)
+})
+
 test('the board shows no refusal in the seat of a leader that has stepped down', () => {
   const self = nodeA(5, { disk: { term: 1, votedFor: 'A' }, memory: { role: 'follower' } })
   expect(textsOf(boardOf(self))).not.toContain(texts.play.board.refused({ node: 'A' }))
