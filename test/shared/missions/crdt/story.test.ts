@@ -11,9 +11,9 @@ describe('the story of a round', tierOf(mission), () => {
     expect(botSentences(mission, { rules: 'last-writer-wins', seed: 855, nodes: 3, chaos: 'random' })).toEqual([
       'Client 2 added milk at node C, which gave that add the tag C2.',
       'Client 16 removed milk at node A, which had not seen the add with tag C2.',
-      'Node C held C2. Node A’s gossip lacked that tag, and its version vector showed that node A had not yet seen it.',
-      'Node C dropped C2, although node A had not seen it when it sent its gossip.',
-      'Node C kept the deleted tag C2.',
+      'Node C had C2. Node A’s message lacked C2, and showed that A had not yet seen it.',
+      'Node C dropped C2, although node A had not seen it when it sent its message.',
+      'Node C kept the removed tag C2.',
       'Lost update: node C showed a client a list without C2, although it had received no remove of that add.',
       'Had node C kept C2, client 15 would have found milk on the list.',
     ])
@@ -22,7 +22,7 @@ describe('the story of a round', tierOf(mission), () => {
   test('shows that a client finds its own add if the node waits', () => {
     expect(botSentences(mission, { rules: 'answers-at-once', seed: 5, nodes: 3, chaos: 'random' })).toEqual([
       'Client 1 added eggs at node C, which gave that add the tag C2.',
-      'The client presented its own add C2, which node A had not yet merged.',
+      'The client had added C2, which node A had not yet seen.',
       'Node A answered the client that had added C2, without having seen C2.',
       'Client 1 complained: “Node C accepted my eggs, then node A showed me none.”',
       'Had node A waited for C2, client 1 would have found eggs on the list.',
