@@ -86,7 +86,7 @@ describe('the debrief of truetime', () => {
 
   test.each([
     ['its latest', [], /^True time was only .* at B could get \*\*118,/],
-    ['a supposed one', [{ afterMs: 20_000 }], /^Latest at B was 14\d, .* Had it been 117,/],
+    ['a supposed one', [{ afterMs: 20_000 }], /^At B, “latest” was 14\d, but it could have been 117\./],
   ])('shows a lower timestamp at another node after an unnoticed early commit: %s', (_name, otherSteps, caption) => {
     const assign = { act: { kind: 'assign', request: 1, source: 'after-last' } }
     const self = selfAfter(...lastUsed!.script, assign, { afterMs: 4_000 })
