@@ -143,7 +143,7 @@ describe('byzantine', () => {
     await chooseOption(tab, 'draft')
     await waitForBoard(tab, 'A sends attack to B.')
     await chooseOption(tab, 'betray')
-    await tab.waitForText('You win only if someone miscounts.')
+    await tab.waitForText('You win only if someone counts wrong.')
     await chooseOption(tab, 'next')
     await tab.waitForText('battles decided')
   })

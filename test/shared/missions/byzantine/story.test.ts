@@ -34,7 +34,7 @@ describe('the story', tierOf(mission), () => {
       [
         "Node B, a traitor, sent “attack” to A, C and D; “retreat” to E.",
         "Of 4 votes, including its own, node E had 3 for attack and 1 for retreat.",
-        "Node E retreated, although 3 of 4 votes said attack. An attack needs 3.",
+        "Node E retreated with 3 of 4 votes for attack. An attack needs 3.",
         "Disagreement: node A attacked and node E retreated, although both were loyal.",
         "Had node E followed the votes, nodes A and E would both have attacked.",
       ]
