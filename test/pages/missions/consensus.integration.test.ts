@@ -121,7 +121,7 @@ describe('byzantine', () => {
 
     expect(await reviewKind(loyal)).toBe('safety-violation')
     expect(loyal.texts('.debrief-panel[data-panel="truth"] span').join()).toBe(
-      'In battle 1, the commander B (Bo) was the traitor. The picture assumes correct play from then on.',
+      'In battle 1, the commander B (Bo) was the traitor. The picture assumes no further mistakes.',
     )
     expect(await reviewKind(traitor)).toBeNull()
     await loyal.click('button', debriefText.continue)
