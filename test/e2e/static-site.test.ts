@@ -429,7 +429,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       await followTour(page, 'Open a class')
       await page.getByRole('heading', { name: 'A live class needs a server.' }).waitFor()
 
-      for (const name of ['Laboratorio', 'Tarjetas de conceptos', 'Hojas de trabajo', 'Abrir una grabación']) {
+      for (const name of ['Laboratorio', 'Tarjetas de conceptos', 'Fichas de trabajo', 'Abrir una grabación']) {
         await page.goto(`${site}?lang=es`)
         await page.getByRole('link', { name }).click()
         await page.locator('#app:not(:has(.site)) h1').first().waitFor()

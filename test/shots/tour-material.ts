@@ -124,7 +124,7 @@ export async function tourGrading({ url, capture, visit }: TourContext): Promise
   await page.evaluate(() => localStorage.setItem('netsplit-theme', 'light'))
   await page.goto(`${url}/grades?class=${code}&lang=es#${secret}`)
   await page.getByRole('button', { name: 'Atrás' }).click()
-  await page.getByText('Según la hoja:').waitFor()
+  await page.getByText('Según la ficha:').waitFor()
   await capture('grades-sheet-light-es', page, true)
   await page.goto(`${url}/instructor?lang=es#${code}.${secret}`)
   await page.getByRole('button', { name: 'Inicio de la clase' }).click()

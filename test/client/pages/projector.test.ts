@@ -23,7 +23,7 @@ test('names a broken assumption on the projector, and does not call its cluster 
     'An assumption broke in 1 of 2 clusters in round 2',
   )
   expect(describeBrokenAssumption([result, broken], missions['lease'])).toBe(
-    'Nobody is at fault. Broken assumption: bounded clock drift.',
+    'No node is to blame. Broken assumption: bounded clock drift.',
   )
   expect(describeBrokenAssumption([result], missions['lease'])).toBeUndefined()
 })

@@ -177,7 +177,7 @@ describe('homework', () => {
     await vi.advanceTimersByTimeAsync(60_000)
     expect(await link.request('act', { round: 1, action: { kind: 'retransmit' } })).toEqual({
       ok: false,
-      reason: 'In homework, you can only answer the card.',
+      reason: 'In homework, you can only answer the questions.',
     })
   })
 

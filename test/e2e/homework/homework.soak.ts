@@ -78,9 +78,9 @@ describe.skipIf(isMissing('chromium'))('homework', () => {
     for (const name of ['Adelante', 'Saltar ejemplos']) await press(ana, name)
     await finishRound(ana)
     const percent = Number(await ana.locator('.score-number b').first().innerText())
-    await press(ana, 'Seguir con las hojas')
+    await press(ana, 'Seguir con las fichas')
     for (const index of sheets.keys()) {
-      await ana.getByRole('radio', { name: `Hoja ${index + 1}` }).click()
+      await ana.getByRole('radio', { name: `Ficha ${index + 1}` }).click()
       await ana.locator('.ws-form').waitFor()
     }
     await press(ana, '¿Sin red? Obtén un código')

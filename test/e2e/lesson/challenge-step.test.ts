@@ -55,7 +55,7 @@ describe('the challenge step of a lesson', () => {
     await propose(ada, 3, 2)
     await propose(ben, 5, 1)
     await proposalsOf(cy).nth(1).waitFor()
-    expect(await proposalsOf(cy).first().innerText()).toMatch(/1 of 2 votes\s+Proposed by Ada\. Backed by Ada\./)
+    expect(await proposalsOf(cy).first().innerText()).toMatch(/1 of 2 votes\s+Proposed by Ada\. Votes: Ada\./)
     await ada.getByText('No vote yet: Cy.').waitFor()
     expect(await Promise.all(students.map(sliderValues))).toEqual([
       [3, 2],
@@ -68,7 +68,7 @@ describe('the challenge step of a lesson', () => {
 
     // A reload loses no vote, which then makes a majority.
     await ada.reload()
-    await proposalsOf(ada).first().getByText('Backed by Ada (you).').waitFor()
+    await proposalsOf(ada).first().getByText('Votes: Ada (you).').waitFor()
     await cy.getByRole('button', { name: `${classText.back}: ${nameOf(3, 2)}` }).press('Enter')
     for (const page of students) await page.getByRole('heading', { name: 'Run 1 is unsafe.' }).waitFor()
     expect(await sliderValues(ben)).toEqual([3, 2])

@@ -28,12 +28,12 @@ describe('the puzzle step of a lesson', () => {
     const sentences = projector.locator('.sequence-figure ol')
 
     await pressSpaceFor(instructor, 'Start the puzzle')
-    await projector.getByText('0 of 2 have broken it').waitFor()
+    await projector.getByText('0 of 2 have solved it').waitFor()
     for (const node of ['B', 'C']) await press(ada, `Drop “store 200” from A to ${node}`)
-    await ada.getByText('The class has counted your attack').waitFor()
-    await projector.getByText('1 of 2 has broken it').waitFor()
+    await ada.getByText('Your attack was counted').waitFor()
+    await projector.getByText('1 of 2 has solved it').waitFor()
     await ada.reload()
-    await ada.getByText('The class has counted your attack').waitFor()
+    await ada.getByText('Your attack was counted').waitFor()
     await checkScreens('attack')
 
     await press(instructor, 'See a solution')
@@ -71,7 +71,7 @@ describe('the puzzle step of a lesson', () => {
 
     await press(instructor, 'Skip the vote')
     await projector.getByText('New, then old').waitFor()
-    await projector.getByText('0 of 2 have broken it').waitFor()
+    await projector.getByText('0 of 2 have solved it').waitFor()
     await checkScreens('second attack')
     await pressSpaceFor(instructor, 'Show an attack')
     await pressSpaceFor(instructor, 'Ask for a prediction')

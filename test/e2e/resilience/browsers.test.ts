@@ -132,7 +132,7 @@ describe.skipIf(isMissing('chromium'))('old, broken and auto-translating browser
     const keyboard = await page.context().newCDPSession(page)
     const fullWidthCode = code.toLowerCase().replace(/./g, item => String.fromCharCode(item.charCodeAt(0) + 0xfee0))
     await field.pressSequentially('ж')
-    await page.getByText('Your keyboard writes another script (ж).').waitFor()
+    await page.getByText('Your keyboard is typing another alphabet (ж).').waitFor()
     for (let n = 1; n <= fullWidthCode.length; n++)
       await keyboard.send('Input.imeSetComposition', {
         text: fullWidthCode.slice(0, n),

@@ -18,7 +18,7 @@ describe('the debrief in a class', () => {
     await a.user.click(await a.find('[data-ready] [data-option="suspect"]'))
     await story.runToFact('acted', ({ node, rule }) => node === 'A' && rule === null)
     await story.end()
-    await a.find('.debrief-headline', /you pressed “Suspect .”, and stopped at its warning/)
+    await a.find('.debrief-headline', /you chose “Suspect .”, and stopped after the warning/)
     expect(a.texts('.debrief-headline em')).toEqual([texts.warnedCounts])
   })
 

@@ -65,7 +65,7 @@ describe('a student in a round', () => {
     for (const text of [
       'Only the leader may serve',
       'Vote once per term,',
-      'You take the decisions.',
+      'You make the decisions.',
       playText.leftToYou,
       'Otherwise deny the vote, and include your current term.',
       playText.byItself,

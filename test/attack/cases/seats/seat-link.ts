@@ -20,7 +20,7 @@ export const seatLink: Attack = {
       await page.getByText('meet your node').waitFor()
       const tab = await page.context().newPage()
       await tab.goto(`${address}&seat=${token}`)
-      await tab.getByText(/holds another seat|meet your node/).waitFor()
+      await tab.getByText(/has already joined as|meet your node/).waitFor()
       assertBlocked(
         !(await tab.evaluate(() => JSON.stringify(localStorage))).includes(token),
         'the browser forgot its seat',

@@ -150,8 +150,8 @@ describe('InstructorModel', () => {
     }
     expect(actual([])).toMatchObject({
       invariantStatuses: {
-        'one-vote': 'not exercised',
-        'quorum-to-lead': 'not exercised',
+        'one-vote': 'not tested',
+        'quorum-to-lead': 'not tested',
         'leader-returns': 'due in 3:00',
       },
     })

@@ -72,9 +72,9 @@ test('reports where and how often an invariant was violated, or that it held', (
 
 test('counts an invariant as held only where it was exercised', () => {
   expect(evidenceFor('quorum-to-lead', clustersOf(['good', 'asleep', 'good']))).toBe(
-    'Majority to lead held in 2 of 3 clusters. Elsewhere it was not exercised.',
+    'Majority to lead held in 2 of 3 clusters. Elsewhere it was not tested.',
   )
-  expect(evidenceFor('quorum-to-lead', clustersOf(['asleep']))).toBe('Majority to lead was not exercised.')
+  expect(evidenceFor('quorum-to-lead', clustersOf(['asleep']))).toBe('Majority to lead was not tested.')
 })
 
 test("lists a metric's values, highest first, for a limited number of clusters", () => {

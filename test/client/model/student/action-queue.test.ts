@@ -62,5 +62,5 @@ test("shows the server's refusal, and forgets the action", async () => {
 test('warns and sends nothing when offline', () => {
   const { act, vote, queued, warnings } = setUp({ isLive: false })
   vote(4)
-  expect([act.mock.calls, queued(), warnings]).toEqual([[], [], ['Your network is gone.']])
+  expect([act.mock.calls, queued(), warnings]).toEqual([[], [], ['You are not connected.']])
 })

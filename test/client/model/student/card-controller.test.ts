@@ -91,7 +91,7 @@ describe('the situation on the card', () => {
     student.run({ act: student.sent[0]! })
     expect(student.card().feedback?.text).toMatch(/^You chose/)
     student.page.nowMs += LINGER_MS
-    expect(student.card().feedback?.text).toMatch(/^Your last move/)
+    expect(student.card().feedback?.text).toMatch(/^Your last choice/)
   })
 
   test('is a routine step only at a level that does not automate it', () => {
@@ -164,7 +164,7 @@ describe('waiting', () => {
     const student = seat()
     student.run(clientRequest(1), clientRequest(2))
     student.press('wait')
-    expect(student.settle().feedback?.text).toMatch(/^Your last move/)
+    expect(student.settle().feedback?.text).toMatch(/^Your last choice/)
   })
 
   test('does not count if the page is offline', () => {
@@ -305,7 +305,7 @@ describe('a wasteful move', () => {
     const student = pressFirst()
     const { situation, feedback } = student.settle(WRONG_REDIRECT)
     expect([situation?.key, feedback?.kind]).toEqual(['vote C 2', 'mistake'])
-    expect(feedback?.text).toMatch(/^\*\*Your last move was wasteful\.\*\* .* sent a client to B/)
+    expect(feedback?.text).toMatch(/^\*\*Your last choice was wrong\.\*\* .* sent a client to B/)
     student.page.nowMs = READING_MS_PER_WORD * feedback!.text.split(' ').length - 1
     expect(student.card().feedback).toEqual(feedback)
     student.page.nowMs += 1

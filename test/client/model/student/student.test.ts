@@ -216,7 +216,7 @@ describe('StudentModel', () => {
     ]
     student.handlers.self(snapshot({ visibleFacts: facts }))
     expect(student.round.outcomes.value.map(item => [item.kind, item.command, item.text])).toEqual([
-      ['redirected', 'request 1001', 'sent on to C'],
+      ['redirected', 'request 1001', 'redirected to C'],
     ])
     // Facts in a snapshot are history and produce no notices.
     expect(student.round.notice.value).toBeNull()

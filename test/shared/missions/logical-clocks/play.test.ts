@@ -197,7 +197,7 @@ describe('the debrief', () => {
     const inbox = [operationMessage(1, 'C', effect)]
     expect([headline(node({ inbox }), 'nothing'), headline(node({ inbox, log: [cause] }), 'nothing')]).toEqual([
       'You held back C1. That helps to keep cause before effect.',
-      'You held back C1. That was safe, but it can cost time or service.',
+      'You held back C1. That was safe, but it can delay or fail requests.',
     ])
   })
 
