@@ -158,8 +158,8 @@ describe('replicated-log', () => {
     expect(sentencesOf(replicatedLog, 'counts-old-terms', { position: 'figure-8', durationMs: 40_000 }))
       .toMatchInlineSnapshot(`
         [
-          "Node A led term 4, and nodes B and C had acknowledged its entry 2: 3 of 5 logs.",
-          "Node A, the leader of term 4, committed entry 2 of term 2 by counting its replicas.",
+          "Node A led term 4, and nodes B and C had acknowledged its entry 2. Counting the leader, that is 3 of 5 nodes.",
+          "Node A, in term 4, committed entry 2 of term 2 just because a majority had it.",
           "Node E became the leader of term 5 without A’s entry 2.",
           "Unsafe commit: node A committed entry 2 of term 2, but at least B, D and E lacked it on disk.",
           "Had node A first replicated an entry of its own term, entry 2 would have stayed uncommitted for now, so losing it would harm no client.",
@@ -186,7 +186,7 @@ describe('replicated-log', () => {
   test('a complaint about a missing write reaches its commit, even without a violation', () => {
     expect(messySentences(replicatedLog, 10, ({ complaint }) => complaint !== null)).toMatchInlineSnapshot(`
       [
-        "Node B led term 1, and no follower had acknowledged its entry 3: 1 of 5 logs.",
+        "Node B led term 1, and no follower had acknowledged its entry 3. Counting the leader, that is 1 of 5 nodes.",
         "Node B committed entry 3, although it knew of only 1 of the 3 replicas that it needed.",
         "Client 7 complained: “Node B confirmed v = 62, but a majority (3 nodes) lacks it.”",
         "Had node B waited for a majority, entry 3 would have been committed later, on the disks of B, C and D.",
@@ -199,7 +199,7 @@ describe('replicated-log', () => {
       [
         "The partition dropped the “AppendEntries” message from node A to node B.",
         "Node D became the leader of term 2 without A’s entry 8.",
-        "Node A led term 1, and node E had acknowledged its entry 8: 2 of 5 logs.",
+        "Node A led term 1, and node E had acknowledged its entry 8. Counting the leader, that is 2 of 5 nodes.",
         "Node A left entry 8 uncommitted and its client unanswered, because no majority had acknowledged the entry.",
         "Any later leader may overwrite an entry that only a minority has, so no client may rely on it.",
       ]
@@ -228,8 +228,8 @@ describe('paxos', () => {
     expect(sentencesOf(paxos, 'my-value')).toMatchInlineSnapshot(`
       [
         "Nodes A, B and D, a majority, accepted north with ballot 14, so north was chosen.",
-        "Node E had promises from C, D and E for ballot 45. The highest report was node E’s: north #33.",
-        "Node E proposed south, although the highest report was north, with ballot 33.",
+        "Node E had promises from C, D and E for ballot 45. Node E reported the highest ballot: north #33.",
+        "Node E proposed south, although a promise reported north with the highest ballot, 33.",
         "Two chosen values: for flight 1, A, B and D accepted north #14, and then C, D and E accepted south #45.",
         "Had node E adopted the reported value, it would have proposed north instead of south.",
       ]
@@ -241,7 +241,7 @@ describe('paxos', () => {
       [
         "Nodes A, B and D, a majority, accepted north with ballot 14, so north was chosen.",
         "The network delayed the “promise” message from node B to node C.",
-        "Node C had promises from A, C and D for ballot 33. The highest report was node D’s: north #21.",
+        "Node C had promises from A, C and D for ballot 33. Node D reported the highest ballot: north #21.",
         "Node C proposed north, although its client wanted south, because a proposer must adopt the reported value with the highest ballot.",
         "Any two majorities share an acceptor, so once a value is chosen, every higher ballot finds it and proposes it again.",
       ]

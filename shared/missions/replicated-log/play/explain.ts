@@ -138,9 +138,7 @@ function reviewVote(decision: Decision, message: InboxMessage<RequestVote>, { de
   return {
     ...common,
     saw: t.saw.lastEntries({ node: from, ...body.lastLog, ownIndex: own.index, ownTerm: own.term }),
-    truth: hasCommitted
-      ? t.truth.hadCommitted({ node: from })
-      : t.truth.lackedCommitted({ node: from, index: committed.index }),
+    truth: hasCommitted ? t.truth.hadCommitted({ node: from }) : t.truth.lackedCommitted({ node: from, ...committed }),
     index: committed.index,
     advice: isUpToDate(body.lastLog, self.disk.log) ? 'grant-vote' : 'deny-vote',
   }

@@ -174,4 +174,18 @@ describe('the debrief of a decision', () => {
       advice: { caption: texts.mistakes.oldTermCommit.advice },
     })
   })
+
+  test('names the term of a committed entry that the candidate lacks, whose own entry has the same index', () => {
+    const a = createNode([1, 1])
+    a.deliver('B', { kind: 'request-vote', term: 3, lastLog: { index: 2, term: 2 } })
+    const self = { ...a.self, memory: { ...a.self.memory, commitIndex: 2 } }
+    const others = self.peers.map(id => ({ ...createNode([1, 2]).self, id }))
+    const truth = {
+      nodes: [self, ...others].map(node => ({ self: node, state: 'ok' as const })),
+      link: () => 'open' as const,
+    }
+    const situation = cardsOf(self)[0]!
+    const decision = { self, situation, action: 'nothing', mistake: null, violation: null, truth } as const
+    expect(mission.play.explain(decision, {}).truth.caption).toContain('entry 2 of term 1')
+  })
 })

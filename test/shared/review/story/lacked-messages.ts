@@ -88,7 +88,7 @@ const LACK_STATEMENTS: { readonly [missionId: string]: readonly Statement[] } = 
       ({ label, from }, acceptors) => label.startsWith('promise') && !isAmong(from, acceptors),
     ],
     [
-      /with ballot (\d+), and knew of (.*)\./,
+      /with ballot (\d+), and knew (.*)\./,
       ({ label, from }, ballot, acceptors) => label === `accepted ${ballot}` && !isAmong(from, acceptors),
     ],
   ],
