@@ -85,7 +85,7 @@ describe('election', () => {
         "Node C served a client although it was not the leader.",
         "Node C answered client 10 as the leader of term 3, which it had not won.",
         "Client 10 complained: “Node C and node A both served me as the leader of term 3.”",
-        "**Only the leader serves.** Redirect the client, or keep it until there is a leader.",
+        "**Only the leader serves.** Redirect the client, or let it wait until there is a leader.",
       ]
     `)
   })
@@ -96,7 +96,7 @@ describe('election', () => {
         "Node A became the leader of term 2 with the votes of A, B and D.",
         "The partition dropped the “heartbeat” message from node A to node E.",
         "Node E served a client without a lease.",
-        "Node E still led term 1, but its lease had expired 49 s earlier: no majority had acknowledged a recent heartbeat.",
+        "Node E still led term 1, but its lease had expired 49 s earlier: no majority had answered a recent heartbeat.",
         "Node E served a client although no majority had answered its recent heartbeats.",
         "Node E served a client in term 1, after node A had served one in term 2.",
         "**Wait** until a majority renews your lease, or you hear a new leader.",
@@ -109,7 +109,7 @@ describe('election', () => {
       [
         "The partition dropped the “heartbeat” message from node E to node A.",
         "Node A became the leader of term 2 with the votes of A, B and D.",
-        "Node E still led term 1, but its lease had expired 64 s earlier: no majority had acknowledged a recent heartbeat.",
+        "Node E still led term 1, but its lease had expired 64 s earlier: no majority had answered a recent heartbeat.",
         "Node E kept its client waiting, because a leader serves only while it holds a lease.",
         "Every lease expires before another leader can be elected, so two leaders never serve at the same time.",
       ]

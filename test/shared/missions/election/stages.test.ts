@@ -91,7 +91,7 @@ describe('in a stage, three waiting clients', () => {
 
   test('share one card', () => {
     expect(election.play.situations(withClients({ role: 'leader' }), 'L2')).toMatchObject([
-      { subject: '3 clients want the leader.' },
+      { subject: '3 clients have requests for the leader.' },
     ])
   })
 
