@@ -88,7 +88,7 @@ describe('a till', () => {
       const self = run('till', steps)
       return mission.protocol.judge(self, { on: 'request', request: self.requests[0]! }, retry.act) === null
     }
-    expect(situationsOf(mission, 'L2', run('till', leaving))[0]?.facts).toContain('leaves soon')
+    expect(situationsOf(mission, 'L2', run('till', leaving))[0]?.facts).toContain('about to leave')
     expect([leaving, [...leaving, retry, { afterMs: 8_000 }]].map(mayRetry)).toEqual([true, false])
   })
 

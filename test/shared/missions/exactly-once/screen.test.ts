@@ -53,7 +53,7 @@ function till() {
 test('shows a till that has sent two keys both stories, and then the double charge', () => {
   const { press, at } = till()
   press(2_000, 'charge-with-new-key')
-  expect(at(9_000).summary).toMatch(/^Two stories fit.*pays \$\d+.*pays \$\d+/)
+  expect(at(9_000).summary).toMatch(/^Two possible cases.*pays \$\d+.*pays \$\d+/)
   expect(at(12_000).summary).toContain(texts.play.board.paidTwice)
 })
 

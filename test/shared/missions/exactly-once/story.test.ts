@@ -21,7 +21,7 @@ describe('the story', tierOf(mission), () => {
     const recording = sampleRound(mission, 1, 'violation')
     const sentences = sentencesOf(mission, recording, 'no-double-charge')
     expect(sentences['what-if']).toBe(
-      'Had node A kept to the key c1-1, purchase c1-1 would have been charged exactly once, before client 1 was told “paid”.',
+      'Had node A kept the key c1-1, purchase c1-1 would have been charged exactly once, before client 1 was told “paid”.',
     )
   })
 
