@@ -64,7 +64,7 @@ const COST_BY_TRAITORS = [
 export const createMission = (t: ByzantineText, kit: KitText): Mission<ByzantineTypes> =>
   defineMission<ByzantineTypes, Mistake>(t, kit, {
     id: 'byzantine',
-    version: 4,
+    version: 5,
     setup: {
       nodes: { min: 4, defaultCount: 5, max: 7 },
       timings,

@@ -47,7 +47,7 @@ export const POLICY_RESULTS: readonly (readonly string[])[] = [
 export const createMission = (t: LatencyBudgetText, kit: KitText): Mission<LatencyBudgetTypes> =>
   defineMission<LatencyBudgetTypes, Mistake>(t, kit, {
     id: 'latency-budget',
-    version: 5,
+    version: 6,
     setup: { timings, latency: LATENCY },
     protocol,
     workload,

@@ -87,7 +87,7 @@ const lockTracker: LockTracker = {
 export const createMission = (t: LeaseText, kit: KitText): Mission<LeaseTypes> =>
   defineMission<LeaseTypes, Mistake>(t, kit, {
     id: 'lease',
-    version: 8,
+    version: 9,
     setup: {
       nodes: { min: 4, defaultCount: 5, max: 7 },
       timings,

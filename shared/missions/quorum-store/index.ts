@@ -45,7 +45,7 @@ const LATENCY_BY_QUORUM_SIZES: readonly (readonly [quorums: string, ...seconds: 
 export const createMission = (t: QuorumStoreText, kit: KitText): Mission<QuorumStoreTypes> =>
   defineMission<QuorumStoreTypes, Mistake>(t, kit, {
     id: 'quorum-store',
-    version: 12,
+    version: 13,
     setup: {
       timings,
       parameters: {

@@ -28,7 +28,7 @@ import { workload } from './workload.ts'
 export function createMission(t: ShardingText, kit: KitText): Mission<ShardingTypes> {
   const mission: Mission<ShardingTypes> = defineMission<ShardingTypes, Mistake>(t, kit, {
     id: 'sharding',
-    version: 9,
+    version: 10,
     setup: { timings },
     protocol,
     workload,
