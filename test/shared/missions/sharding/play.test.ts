@@ -71,7 +71,7 @@ describe('the board', () => {
     expect(boardOf(self(E)).summary).toContain('B (asked)')
     expect(boardOf(self(B)).summary).toContain('E (idle)')
     wait(7_000)
-    expect(boardOf(self(E)).summary).toContain('B (sent none)')
+    expect(boardOf(self(E)).summary).toContain('B (no reply)')
   })
 })
 

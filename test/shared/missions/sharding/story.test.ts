@@ -9,7 +9,7 @@ describe('the story of a round', tierOf(mission), () => {
       'Node B sent shard 4 to node E with epoch 2, and later retransmitted it.',
       'Client 5 wrote 105 to key 41 at node E, in epoch 2.',
       'Shard 4 had arrived with epoch 2. Node E had already taken it over in epoch 2.',
-      'Node E took over shard 4 again, although epoch 2 was not higher than 2.',
+      'Node E took over shard 4 with epoch 2, although it already had epoch 2.',
       'Client 5 complained: “Node E confirmed key 41 = 105, then node E gave me 0.”',
       'Had node E only acknowledged the duplicate, key 41 would have kept its value 105.',
     ])
