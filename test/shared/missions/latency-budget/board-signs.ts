@@ -19,7 +19,7 @@ const hasFreeSlot = ({ marks }: Board): boolean =>
   marks.some(({ key, shapes }) => key === 'queue' && shapes.some(shape => shape.kind === 'rect' && !shape.fill))
 
 const numberIn = ({ summary }: Board, pattern: RegExp): number => Number(pattern.exec(summary)?.[1])
-const secondsPassed = (board: Board): number => numberIn(board, /(\d+)\ss have passed/)
+const secondsPassed = (board: Board): number => numberIn(board, /Time so far: (\d+)/)
 
 export const signs: BoardSign<LatencyBudgetTypes>[] = [
   { name: 'the page is filled', about: ['reply-complete'], suggests: 'right', isShown: board => !hasEmptyPart(board) },
