@@ -77,7 +77,7 @@ test('most central mistakes harm a client', tierOf(mission), () => {
   expect(trials.filter(({ isHarmful }) => isHarmful).length).toBeGreaterThan(6)
 })
 
-test('"Quorum before acknowledging" does not count newer writes on replicas that the write never reached', () => {
+test('"Quorum before confirming" does not count newer writes on replicas that the write never reached', () => {
   const harness = createInvariantHarness(mission, 'quorum-before-ack')
   const causes = { before: [], because: [] }
   const { operation, reply } = wrote('A', '7', [1, 'A1'])

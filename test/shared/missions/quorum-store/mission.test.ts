@@ -79,7 +79,7 @@ describe('quorums', () => {
     })
     const violation = found.find(({ invariant }) => invariant === 'quorum-before-ack')
     expect(store.scoring.invariants['quorum-before-ack']?.sentence(violation?.values ?? {})).toMatch(
-      /^Node [A-E] acknowledged version \d+ of [xy] to a client when [012] of 5 replicas had persisted it\. W was 3\.$/,
+      /^Node [A-E] confirmed version \d+ of [xy] to a client when [012] of 5 replicas had persisted it\. W was 3\.$/,
     )
   })
 })

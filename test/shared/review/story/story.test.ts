@@ -85,7 +85,7 @@ describe('the story of a stale read', () => {
     expect(story.steps.map(({ sentence }) => sentence)).toMatchInlineSnapshot(`
       [
         "The partition dropped the “store” message from node C to node A.",
-        "Client 1 wrote x = 507, and node C acknowledged it.",
+        "Client 1 wrote x = 507, and node C confirmed it.",
         "For this request, node A had heard from no other replica. It knew only its own x = 100.",
         "Node A read x from only 1 of the required 3 replicas.",
         "Client 1 complained: “Node C confirmed x = 507, then node A gave me 100.”",
