@@ -63,7 +63,7 @@ describe('a student in a round', () => {
     await tab.waitForText(playText.joinedLate)
     await tab.press('?')
     for (const text of [
-      'Only the leader may serve',
+      'A majority of votes elects one leader',
       'Vote once per term,',
       'You make the decisions.',
       playText.leftToYou,
