@@ -123,7 +123,7 @@ describe('the idle status', () => {
   const onlyB = [...silenceOfB(10), { afterMs: 10_000 }, ...PEERS.slice(1).map(peer => from(peer, 10))]
 
   test.each([
-    ['Node B answered after 20 s, so it is alive.', [setTimeouts(24), ...onlyB, from('B', 6)]],
+    ['Node B sent a heartbeat after 20 s of silence.', [setTimeouts(24), ...onlyB, from('B', 6)]],
     ['Node B is back after 20 s: it had not crashed.', [setTimeouts(12), ...onlyB, from('B', 6)]],
     ['Node B is back after 20 s: it had crashed.', [...onlyB, from('B', 1, 50_000)]],
     ['You suspect B.', [...onlyB, suspect('B'), from('B', 4)]],
@@ -200,7 +200,7 @@ test(
     const { kind, getMoment } = runToCompletion(buildDebriefInSteps(mission, recording, 2)).firstReview!
     expect([kind, mission.play.explain(getMoment().decision, {}).consequence]).toEqual([
       'sound',
-      expect.stringMatching(/^Your timeout allowed that/),
+      expect.stringMatching(/^Your timeout had expired/),
     ])
   },
 )

@@ -96,7 +96,7 @@ describe('the screen', () => {
   })
 
   test('says that a suspect has kept its jobs, once it is trusted again', () => {
-    expect(play.idleStatus(after(...suspectAndTrustB)).note).toBe('No second opinion came, so it kept its jobs.')
+    expect(play.idleStatus(after(...suspectAndTrustB)).note).toBe('No other node agreed, so it kept its jobs.')
   })
 
   test('lists who suspects each peer', () => {
