@@ -183,7 +183,7 @@ describe('logical-clocks', () => {
     await story.play(story.a, 'concurrent')
     await story.runToElement(story.a, '.decision-awaits', 'No answer yet from Bo (B) or C.')
     await story.play(story.b, 'concurrent')
-    await story.runToElement(story.a, '.decision-head', 'Bo (B) answered, which created B2.')
+    await story.runToElement(story.a, '.decision-head', 'Bo (B) answered and created B2.')
     await story.end()
   })
 })

@@ -34,7 +34,7 @@ const cooperativeNode = (overrides: Parameters<typeof node>[0]): Self => {
 describe('a comparison card', () => {
   test.each<[Entry, Entry, string]>([
     [B1, A1, 'Bo (B) created B1. Which came first: A1 or B1?'],
-    [B2, C1, 'Bo (B) answered, which created B2. Which came first: B2 or C1?'],
+    [B2, C1, 'Bo (B) answered and created B2. Which came first: B2 or C1?'],
   ])('names the classmate whose operation it is about (%#)', (news, other, question) => {
     const operation = { kind: 'compare', pair: [news.id, other.id], receipts: [news, other] } as const
     const self = cooperativeNode({ log: [A1, B1, C1, A2, B2], requests: [{ ...compare(1), operation }] })

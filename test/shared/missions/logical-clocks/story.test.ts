@@ -16,8 +16,8 @@ describe('the story of a round', tierOf(mission), () => {
     expect(botSentences(mission, { rules: 'arrival-order', seed: 290, nodes: 3 })).toEqual([
       'Node B created operation B1, and node C created C1 after delivering B1.',
       'Node A had received C1, but had not delivered B1, on which C1 depends.',
-      'Node A delivered C1, although it lacked 1 of the operations on which C1 depends.',
-      'The log of node A had the effect C1 without its cause B1.',
+      'Node A delivered C1, although it was missing 1 of the operations that C1 needed.',
+      'The log of node A had C1 without its cause, B1.',
       'Had node A held C1 back, node A would have delivered B1 first, and then C1.',
     ])
   })
