@@ -81,7 +81,8 @@ const withShares = (lending: PuzzleText, shareOf: (self: Self) => number) => ({
   timers: [loanTimeoutOf('A'), loanTimeoutOf('B')],
   labels: labelsWith(self => {
     const share = shareOf(self)
-    return { label: t.states.share({ share }), tone: share === INITIAL_SHARE ? 'idle' : 'active' }
+    const label = share < 0 ? t.states.negativeShare({ debt: -share }) : t.states.share({ share })
+    return { label, tone: share === INITIAL_SHARE ? 'idle' : 'active' }
   }),
 })
 

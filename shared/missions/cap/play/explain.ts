@@ -166,22 +166,28 @@ function truePicture(decision: Decision, known: Picture, t: PlayText): Picture {
   return known.subject === 'read' ? withReadersView(picture, decision, t) : picture
 }
 
+/** Names the partition or the crash that affected the node, if there was one. */
+function describeFault({ self, truth }: Decision, t: DebriefText['truth']): string | null {
+  const far = cutOffFrom(truth, self.id)
+  if (far.length > 0) return t.partition({ peers: far })
+  const down = truth.nodes.flatMap(({ self: { id }, state }) => (state === 'ok' || id === self.id ? [] : id))
+  return down.length > 0 ? t.down({ peers: down }) : null
+}
+
 function describeTruth(decision: Decision, t: DebriefText['truth']): string {
   const { self, truth, request } = decision
   const earlier = earlierTrueBalance(decision)
   if (earlier !== null) return t.changedBalance({ earlier, amount: trueBalance(truth) })
-  const far = cutOffFrom(truth, self.id)
-  const down = truth.nodes.flatMap(({ self: { id }, state }) => (state === 'ok' || id === self.id ? [] : id))
-  const withoutPartition = down.length > 0 ? t.down({ peers: down }) : t.noPartition
-  const network = far.length > 0 ? t.partition({ peers: far }) : withoutPartition
+  const fault = describeFault(decision, t)
+  const afterFault = (sentence: string): string => (fault === null ? sentence : `${fault} ${sentence}`)
   const loan = shareOf(trueLedgers(truth), self.id) - shareOf(self.disk.ledgers, self.id)
-  if (request?.operation.kind === 'withdraw' && loan > 0) return `${t.loanUnderway({ amount: loan })} ${network}`
+  if (request?.operation.kind === 'withdraw' && loan > 0) return afterFault(t.loanUnderway({ amount: loan }))
   if (decision.mistake?.code === 'overspending')
     return t.othersShares({ amount: trueBalance(truth), share: localShare(self) })
-  if (request?.operation.kind !== 'read') return `${t.balance({ amount: trueBalance(truth) })} ${network}`
+  if (request?.operation.kind !== 'read') return afterFault(t.balance({ amount: trueBalance(truth) }))
   const missing = currentThread(self).find(({ post }) => post === null)
   const origin = truth.nodes.flatMap(node => node.self.disk.posts).find(({ id }) => id === missing?.id)?.node
-  return `${origin === undefined ? t.inOrder : t.missingPostAt({ node: origin })} ${network}`
+  return afterFault(origin === undefined ? t.inOrder : t.missingPostAt({ node: origin }))
 }
 
 function adviceFor({ self, request, action, situation }: Decision): Advice {

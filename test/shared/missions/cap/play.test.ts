@@ -98,7 +98,7 @@ describe('the debrief', () => {
     const { decision, truth, advice } = explain(nodes, { kind: 'reply-consistent', request })
     expect(decision).toBe(texts.play.debrief.decision.confirmed({ amount: 70 }))
     expect(truth.caption).toBe(
-      `${texts.play.debrief.truth.balance({ amount: 45 })} ${texts.play.debrief.truth.partition({ peers: ['C'] })}`,
+      `${texts.play.debrief.truth.partition({ peers: ['C'] })} ${texts.play.debrief.truth.balance({ amount: 45 })}`,
     )
     expect(advice.caption).toBe(texts.mistakes.unconfirmedBalance.advice({ nextStep: 'reply-marked' }))
   })
