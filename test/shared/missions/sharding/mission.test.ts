@@ -1,11 +1,13 @@
 import { describe, expect, test } from 'vitest'
 import { playHeadlessRound } from '#shared/recording/play-headless.ts'
+import { metrics } from '#shared/missions/sharding/metrics.ts'
 import { queueOf } from '#shared/missions/sharding/protocol.ts'
 import { shardIdOf } from '#shared/missions/sharding/state.ts'
 import type { Reply, Self } from '#shared/missions/sharding/state.ts'
 import type { Fact } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { tierOf } from '../../../helpers/missions.ts'
+import { partial } from '../../../helpers/partial.ts'
 import { B, E, sharding, startCluster } from './students.ts'
 import { spanishMissions } from '../spanish-missions.ts'
 import { withOverrides } from '../../sim/probe.ts'
@@ -114,4 +116,12 @@ describe('the service time', () => {
     const unlimited = withOverrides(impatient, { protocol: { actions: { ...sharding.protocol.actions, serve } } })
     expect(shortestGapMs(unlimited)).toBeLessThan(3_000)
   })
+})
+
+test('the time in queue includes a client that times out', () => {
+  const { p95 } = metrics
+  const state = p95.init(partial({}))
+  p95.fold(state, partial<Fact>({ kind: 'requested', client: 0, atMs: 1_000 }))
+  p95.fold(state, partial<Fact>({ kind: 'expired', client: 0, atMs: 41_000 }))
+  expect(p95.value(state, 60_000)).toBeGreaterThan(35_000)
 })
