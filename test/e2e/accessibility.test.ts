@@ -64,6 +64,7 @@ describe.skipIf(isMissing('chromium'))('accessibility', () => {
     await expectOk(instructor.command({ kind: 'brief' }))
     // Touch comes first: a mouse pointer resting elsewhere would close the tooltip.
     await skipCoachButton(page).tap()
+    await page.locator('.briefing-rules summary').tap()
     await page.locator('.rules-list [data-term="term"]').first().tap()
     await tooltip.getByText('A numbered period').waitFor()
     await page.locator('h1').tap()

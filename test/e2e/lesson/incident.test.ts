@@ -37,6 +37,10 @@ async function readStory(screen: Page, control = screen): Promise<(string | unde
   return PARTS.map(part => sentences.get(part))
 }
 
+/** Returns a sentence as the student of `node` reads it in the debrief. */
+const asOwnNode = (sentence: string | undefined, node: string): string | undefined =>
+  sentence?.replaceAll(`Node ${node}`, `Your node (${node})`).replaceAll(`node ${node}`, `your node (${node})`)
+
 /** Opens each wrong answer of a debrief, and checks that its card, choice, right answer and reason are in view. */
 async function expectEveryMistakeInTwoClicks(student: Page): Promise<void> {
   const tiles = (marks: string) => student.locator(`.answer-tile[data-scored=true]:is(${marks}) input`)
@@ -108,8 +112,9 @@ describe.skipIf(isMissing('headless'))('one mistake of a messy class', () => {
     await student.goto(`${app.served.url}/play?code=${opened.code}`)
     const ownReplay = await openReplay(student)
     expect(await readStory(await openStory(ownReplay)), "the student's replay").toEqual(account)
-    expect(await student.locator('.debrief-headline [data-part=harm]').innerText()).toBe(account[2])
-    expect(await student.locator('.debrief-notes [data-part=fault]').innerText()).toContain(account[1])
+    const [, fault = '', harm = ''] = account.map(sentence => asOwnNode(sentence, culprit))
+    expect(await student.locator('.debrief-headline [data-part=harm]').innerText()).toBe(harm)
+    expect(await student.locator('.debrief-notes [data-part=fault]').innerText()).toContain(fault)
     await expectEveryMistakeInTwoClicks(student)
 
     await expectOk(instructor.command({ kind: 'brief' }))

@@ -345,7 +345,9 @@ describe('a lesson', () => {
     for (const tab of [projector, student]) await tab.waitForText(why)
     await pressSpaceFor(view, next.puzzle)
     await view.find('.frame-next', next.attack)
-    expect(view.all('button', next.skipVote)).toEqual([])
+    // At the step's second puzzle, that button would do the same as skipping the step.
+    await view.click('button', next.skipVote)
+    await expect.poll(() => view.all('button', next.skipVote)).toEqual([])
     await view.click('button', next.skipStep)
     await pressSpaceFor(view, next.practice)
     await view.find('.stage')
