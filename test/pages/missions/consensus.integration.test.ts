@@ -1,7 +1,7 @@
 // Two students play a scene of each mission on their pages, and read its debrief.
 
 import { describe, expect, test } from 'vitest'
-import { texts as soloText } from '#text/solo'
+import { texts as coachText } from '#text/coach'
 import { texts as debriefText } from '#text/student-debrief'
 import { openClass, setAdvanced } from '../instructor/steps.ts'
 import { BOARD_SUMMARY, chooseOption, expectBriefedAs, reviewKind, skipCoach, waitForBoard } from '../student/steps.ts'
@@ -103,7 +103,7 @@ describe('byzantine', () => {
     const story = await briefStory({ missionId: 'byzantine', seed: 2, clusterSize: 5 })
     const { a: loyal, b: traitor, runUntil } = story
     await story.start()
-    await waitForBoard(traitor, 'You are the traitor. B commands. B sends attack to A.')
+    await waitForBoard(traitor, 'You are the traitor. General B commands. General B sends attack to A.')
     expect(loyal.texts(BOARD_SUMMARY).join()).not.toContain('traitor')
 
     // The suggested lies are three attacks and one retreat. Bo makes it a tie.
@@ -133,9 +133,10 @@ describe('byzantine', () => {
     await loyal.waitForText('In textbooks: Byzantine agreement')
   })
 
-  test('lets a student try out lies in the coach, and then counts battles', async () => {
-    const tab = await site.visit('/solo?mission=byzantine&seed=1')
-    await tab.click('button', soloText.briefing.go)
+  test('lets a student of a class try out lies in the coach, and then counts battles', async () => {
+    const story = await briefStory({ missionId: 'byzantine', clusterSize: 5, names: ['Ada'] })
+    const tab = story.a
+    await tab.click('button', coachText.open)
     for (const id of ['attack', 'next', 'retreat', 'next', 'wait', 'next']) await chooseOption(tab, id)
     await waitForBoard(tab, /You are the traitor\..* A sends attack to B\./)
     await tab.click('button', 'Change what you send to B')
@@ -145,6 +146,7 @@ describe('byzantine', () => {
     await chooseOption(tab, 'betray')
     await tab.waitForText('You win only if someone counts wrong.')
     await chooseOption(tab, 'next')
+    await story.start()
     await tab.waitForText('battles decided')
   })
 })
