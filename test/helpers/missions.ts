@@ -64,7 +64,7 @@ export const thresholds = {
     default: 0.4,
     exceptions: {
       lease: { value: 0.35, reason: 'One more grant changes the fencing token in every later message.' },
-      'latency-budget': { value: 0.25, reason: 'All requests share queues, so one more message delays many others.' },
+      'latency-budget': { value: 0.15, reason: 'All requests share queues, so one more message delays many others.' },
       'replicated-log': { value: 0.2, reason: 'One more entry changes the index in every later message.' },
     },
   }),
