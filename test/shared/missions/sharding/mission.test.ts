@@ -4,7 +4,7 @@ import { metrics } from '#shared/missions/sharding/metrics.ts'
 import { queueOf } from '#shared/missions/sharding/protocol.ts'
 import { shardIdOf } from '#shared/missions/sharding/state.ts'
 import type { Reply, Self } from '#shared/missions/sharding/state.ts'
-import type { Fact } from '#shared/sim/model/facts.ts'
+import type { Fact, FactOf } from '#shared/sim/model/facts.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { tierOf } from '../../../helpers/missions.ts'
 import { partial } from '../../../helpers/partial.ts'
@@ -121,7 +121,7 @@ describe('the service time', () => {
 test('the time in queue includes a client that times out', () => {
   const { p95 } = metrics
   const state = p95.init(partial({}))
-  p95.fold(state, partial<Fact>({ kind: 'requested', client: 0, atMs: 1_000 }))
-  p95.fold(state, partial<Fact>({ kind: 'expired', client: 0, atMs: 41_000 }))
+  p95.fold(state, partial<FactOf<'requested'>>({ kind: 'requested', client: 0, atMs: 1_000 }))
+  p95.fold(state, partial<FactOf<'expired'>>({ kind: 'expired', client: 0, atMs: 41_000 }))
   expect(p95.value(state, 60_000)).toBeGreaterThan(35_000)
 })
