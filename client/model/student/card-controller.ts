@@ -292,7 +292,7 @@ export function createDecisionCardController({
     if (warningOf(state, action) === null) return send(move)
     if (alert?.kind === 'warning' && JSON.stringify(alert.action) === JSON.stringify(action))
       return now() - alert.atMs >= CONFIRM_MS_MIN ? send(move) : undefined
-    dispatch({ kind: 'alerted', alert: { kind: 'warning', action } })
+    dispatch({ kind: 'alerted', alert: { kind: 'warning', action, clockMs: state.seat?.self.clockMs } })
     const index = situation === null ? -1 : answersTo(situation).findIndex(answer => includesFields(action, answer))
     if (situation === null || index < 0) return onActivity()
     perform(warnedActionFor(situation, index), situation)
@@ -347,9 +347,11 @@ export function createDecisionCardController({
       shown: { alert },
       lastPress,
     } = state
+    // While the round's time stands still, a warning can be read for any length of time.
     const hasLapsed =
       alert?.kind === 'warning' &&
-      (nowMs - alert.atMs > CONFIRM_MS_MAX || warningOf({ ...state, seat, isSelfPaced }, alert.action) === null)
+      ((nowMs - alert.atMs > CONFIRM_MS_MAX && seat.self.clockMs !== alert.clockMs) ||
+        warningOf({ ...state, seat, isSelfPaced }, alert.action) === null)
     if (hasLapsed) dispatch({ kind: 'warning-lapsed' })
     const isPressQueued = lastPress !== null && !isWait(lastPress.action) && isQueued(lastPress.action)
     dispatch({ kind: 'updated', seat, isSelfPaced, situations, isPressQueued }, nowMs)

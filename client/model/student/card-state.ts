@@ -53,8 +53,8 @@ interface Press extends Omit<Move, 'rootId'> {
   wrong?: { mistake: Mistake; atMs: number }
 }
 
-/** Why a move was not sent: it needs a second press, or the node would refuse it. */
-type Alert = { kind: 'warning'; action: PartialAction } | { kind: 'refusal'; text: string }
+/** Why a move was not sent: it needs a second press, or the node would refuse it. `clockMs` is on the node's clock. */
+type Alert = { kind: 'warning'; action: PartialAction; clockMs: number | undefined } | { kind: 'refusal'; text: string }
 
 /** What is remembered about a situation for as long as it is pending, also while it is in the queue. */
 interface SituationRecord {

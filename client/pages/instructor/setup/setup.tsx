@@ -204,7 +204,7 @@ export function describeFaultPlan(session: InstructorSession, lobby: LobbyView):
     case 'none':
       return t.ofNobody
     case 'mission':
-      return t.ofMission({ faults: faultsText })
+      return t.ofMission
     case 'random':
       return t.ofRandom({ faults: faultsText, plan: title })
     case 'file':

@@ -206,10 +206,19 @@ describe('a press', () => {
     student.run(clientRequest(1))
     expect(student.press('serve').feedback?.kind).toBe('alert')
     student.press('serve', CONFIRM_MS_MIN - 1)
+    student.run({ afterMs: 1 })
     student.press('serve', CONFIRM_MS_MAX)
     expect(student.sent).toMatchObject([{ kind: 'warned' }, { kind: 'warned' }])
     student.press('serve', CONFIRM_MS_MIN)
     expect(student.sent.slice(2)).toEqual([{ kind: 'serve', request: 1 }])
+  })
+
+  test('confirms a warning after any delay while the round stands still', () => {
+    const student = seat()
+    student.run(clientRequest(1))
+    student.press('serve')
+    student.press('serve', 10 * CONFIRM_MS_MAX)
+    expect(student.sent).toMatchObject([{ kind: 'warned' }, { kind: 'serve' }])
   })
 
   test('does not confirm the warning about another client', () => {
