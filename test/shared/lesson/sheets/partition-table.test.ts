@@ -96,15 +96,15 @@ function isRowAccurate(state: ReplicaState, facts: readonly Fact[], nodes: reado
       (who, value, rest) => holdersOf(value) === nodeIdsIn(who) && nodeIdsIn(who + rest).length === nodes.length,
     ],
     [/^([A-G ,and]+) had (\d+)$/, (who, value) => holdersOf(value) === nodeIdsIn(who)],
-    [/^Node (.) told the client: (\w+)$/, (who, what) => outcomeOf(about) === `${who} ${what}`],
+    [/^(.) told the client: (\w+)$/, (who, what) => outcomeOf(about) === `${who} ${what}`],
     [/^The client got no answer$/, () => outcomeOf(about) === 'expired'],
     [/^The client was still waiting$/, () => outcomeOf(about) === undefined],
     [
-      /^Node (.) had to write (\d+), but no replica stored it$/,
+      /^(.) had to write (\d+), but no replica stored it$/,
       (who, value) => requestOf(value)?.node === who && !stored.map(valueIn).includes(value),
     ],
     [
-      /^Node (.) wrote (\d+), (.) wrote (\d+)$/,
+      /^(.) wrote (\d+), (.) wrote (\d+)$/,
       (a, x, b, y) =>
         requestOf(x)?.node === a && requestOf(y)?.node === b && holdersOf(x) !== '' && holdersOf(y) !== '',
     ],
