@@ -11,7 +11,7 @@ import { delayBy, idleStudentNodes, observeNode, runningNodes, studentNodes } fr
 import {
   canDivideQueue,
   hasNewEpoch,
-  hasSpareCapacity,
+  hasRecipient,
   isOverloaded,
   isPendingMove,
   rankMoveRecipients,
@@ -170,7 +170,7 @@ const EARLY_CLIENT_COUNT = 7
 const STUDENTS_PER_CROWD = 3
 /** By this time, a node has heard from most of its peers. */
 const FIRST_VISIT_MS = 3_000
-/** The time from one visit of a crowd to its next. It waits up to `PATIENCE_MS` more for a move that has a student. */
+/** The time between a crowd's visits. It waits up to `PATIENCE_MS` more for a node whose move involves a student. */
 const VISIT_INTERVAL_MS = 36_000
 const PATIENCE_MS = 24_000
 /** A crowd leaves after this long, unless its node could move a shard and does not. */
@@ -199,8 +199,6 @@ function visitOf({ clients }: Cluster, crowd: number): Visit | undefined {
   const cold = requestsOf(CROWD.indexOf('cold')).findLast(({ startedMs }) => startedMs >= first.startedMs)
   return { sinceMs: first.startedMs, hot: shardIdOf(latest.operation), cold: cold && shardIdOf(cold.operation) }
 }
-
-const hasRecipient = (self: Self): boolean => self.peers.some(peer => hasSpareCapacity(self, peer))
 
 /** Returns whether a node still has both shards of a visit, although a peer could take one. */
 const isUnrelieved = (context: Client, { hot, cold }: Visit): boolean =>
