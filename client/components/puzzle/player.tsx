@@ -183,7 +183,6 @@ export function PuzzlePlayer({ puzzleId, isFixed = false, codes = [], ...props }
   if (game === null) return <div class="puzzle" aria-busy="true" />
   return (
     <>
-      {' '}
       <StepView
         key={puzzle.isFixed || puzzle.id}
         {...props}

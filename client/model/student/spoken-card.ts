@@ -23,10 +23,10 @@ export function describeCard({ facts, rule, options }: SpokenCard, board: Board 
   return labels.length === 0 ? [...sentences] : [...sentences, labels.map(asSentence).join(' ')]
 }
 
-/** Returns what changes with a situation's news. Another message under the same key may need another answer. */
+/** Returns a situation's revision, with its message's number: a later message under one key may need another answer. */
 export const revisionOfSituation = ({ revision, event }: Situation): string =>
   event.on === 'message' ? `${revision} ${event.message.n}` : revision
 
-/** Returns a key that changes when a card has news. A board's summary changes too often to be part of it. */
+/** Returns a key that changes when a card must be read again. A board's summary changes too often to be part of it. */
 export const revisionOfCard = ({ facts, revision, rule, options }: SpokenCard, board: Board | undefined): string =>
   announcementKey([facts, board?.decidingFacts, rule, ...options.map(({ label }) => label)].join('\n'), revision)

@@ -122,7 +122,7 @@ function tryGetBoard({ getBoard }: DecisionCardProps): Board | undefined {
   }
 }
 
-/** Reads a card to screen readers when it comes, again on request, and its news in between. */
+/** Reads a card to screen readers when it appears or the repeat key is pressed. Otherwise it reads only changes. */
 function CardReader({ spoken, note, ...props }: DecisionCardProps & { spoken: SpokenCard; note: string }) {
   const { cardKey, deadline, hasKeys = true } = props
   const [repeatCount, setRepeatCount] = useState(0)

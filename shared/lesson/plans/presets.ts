@@ -50,7 +50,7 @@ const MINUTES_DEFAULT: LessonMinutes = {
 }
 // Shorter rounds leave more time for choosing tables, for the debrief, and for the briefing that ends the concepts.
 const THREE_MINUTE_ROUNDS: LessonMinutes = { ...MINUTES_DEFAULT, round: 3, orient: 3, concepts: 4, debrief: 8 }
-// Quorums needs that time for its second puzzle.
+// Quorums has a shorter debrief, which leaves time for its second puzzle.
 const QUORUMS_MINUTES: LessonMinutes = { ...MINUTES_DEFAULT, round: 4, debrief: 5 }
 
 /** Takes the time for Compare screens from the two discussions of results. */

@@ -43,7 +43,7 @@ const secretRoles: SecretRoles = {
     const commanderWeight = (nodes.length - 1) * (stage === 'guided' ? 3 : 1)
     const weightOf = (node: string): number => (node === commander ? commanderWeight : 1)
     const commanderLies = students.length === 1 ? COMMANDER_LIES_IN_PRACTICE[period - 1] : undefined
-    // In a class, such a student is loyal as a lieutenant of those battles, to practise counting votes.
+    // A self-paced student is always loyal. A lone student in a class is a loyal lieutenant in the first battles.
     const staysLoyal = (node: string): boolean =>
       students.includes(node) && (isSelfPaced || (commanderLies !== undefined && node !== commander))
     const candidates = nodes.filter(node => !staysLoyal(node))
