@@ -75,11 +75,21 @@ type Options = Partial<
 >
 
 /** Runs a program, by default as one node without faults. `read` returns a file of the run. */
-export async function runBriefly(id: WorkloadId, command: string[], options: Options = {}) {
+export async function runOnce(id: WorkloadId, command: string[], options: Options = {}) {
   const folder = temporaryFolder('run')
   const timing = { ...SHORT_PHASES, ...options }
   const workload = { ...workloads[id], timeoutMs: timing.requestTimeoutMs }
   const defaults = { nodeCount: 1, faults: [], requestsPerSecond: 100, latencyMs: DEFAULT_LATENCY_MS, seed: 1 }
   const result = await runProgram({ ...defaults, workload, command, folder, timing, ...options })
   return { ...result, folder, read: (file: string) => readFileSync(join(folder, file), 'utf8') }
+}
+
+const ATTEMPTS_MAX = 6
+
+/** Like `runOnce`, but follows the advice of a run that found the machine too busy for a verdict, and runs again. */
+export async function runBriefly(...args: Parameters<typeof runOnce>): ReturnType<typeof runOnce> {
+  for (let attempt = 1; ; attempt++) {
+    const result = await runOnce(...args)
+    if (result.code !== 'overloaded' || attempt === ATTEMPTS_MAX) return result
+  }
 }

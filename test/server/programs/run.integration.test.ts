@@ -6,7 +6,7 @@ import { describe, expect, test } from 'vitest'
 import { LOG_CHARS_MAX } from '#server/programs/limits.ts'
 import { temporaryFolder } from '../../helpers/cleanup.ts'
 import { isMissing } from '../../helpers/needs.ts'
-import { programAt, runBriefly, solutionOf, starterWith } from './programs.ts'
+import { programAt, runBriefly, runOnce, solutionOf, starterWith } from './programs.ts'
 import { FAULTY_SAMPLES } from './samples.ts'
 
 const shell = (script: string): string[] => ['sh', '-c', script]
@@ -131,13 +131,14 @@ test('the final reads of lin-kv find a write that is lost after the load', async
 })
 
 test.each([
-  ['the first final read, that read is repeated', 'rmSync(flag);', { verdict: 'fine' }],
+  ['the first final read, that read is repeated', runBriefly, 'rmSync(flag);', { verdict: 'fine' }],
   [
     'every final read, the verdict is unknown',
+    runOnce,
     '',
     { code: 'overloaded', sentence: expect.stringContaining('was wrong') },
   ],
-])('if the runner stalls during %s', async (_, afterStall, expected) => {
+])('if the runner stalls during %s', async (_, run, afterStall, expected) => {
   const flag = join(temporaryFolder(), 'flag')
   // The counter forgets its peers' totals, and stops the runner for longer than it waits for them.
   const stall = `
@@ -153,7 +154,7 @@ test.each([
     ['  await Promise.all', `${stall}\n  await Promise.all`],
   )
   const onPhase = (phase: string): void => void (phase.includes('final') && writeFileSync(flag, ''))
-  const result = await runBriefly('g-counter', program, { nodeCount: 2, onPhase })
+  const result = await run('g-counter', program, { nodeCount: 2, onPhase })
   expect(result).toMatchObject({ ...expected, stallMsMax: expect.toSatisfy((ms: number) => ms > 1_000) })
 })
 
@@ -305,7 +306,7 @@ describe('a bad program', () => {
   })
 
   test('is not blamed for a timeout while the machine stalls', async () => {
-    const result = runBriefly('echo', ['sleep', '60'], { setupTimeoutMs: 200 })
+    const result = runOnce('echo', ['sleep', '60'], { setupTimeoutMs: 200 })
     Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 300)
     expect(await result).toMatchObject({ verdict: 'unknown', code: 'overloaded' })
   })
