@@ -10,6 +10,7 @@ import { formatVerdict } from '#shared/describe/results.ts'
 import { percentServed } from '#shared/sim/model/availability.ts'
 import { isSafe, verdictOf } from '#shared/sim/model/results.ts'
 import type { Verdict } from '#shared/sim/model/results.ts'
+import { crosses } from '../../model/sequence/geometry.ts'
 import type { Point } from '../../phaser/scene.ts'
 import { isLargeClass } from './layout.ts'
 
@@ -35,8 +36,6 @@ const THIN_LANE = 0.5
 const ROW_PADDING = 0.15
 /** An arrow that would be shorter is left out, because its head would not fit. */
 const ARROW_LENGTH_MIN = 18
-/** The points along an arrow at which it is tested against a label, as shares of its length. */
-const ARROW_SHARES = Array.from({ length: 41 }, (_, index) => index / 40)
 /** A histogram's height relative to a lane, the width of its bins, and the space for the count above a bar. */
 const HISTOGRAM = { lanes: 1.4, binPercent: TICK_PERCENT, countHeight: 34 }
 const BAR_HEIGHT_MIN = 4
@@ -231,8 +230,18 @@ function arrowBetween(from: Point, to: Point, radius: number): ChartMark['arrow'
 }
 
 function isCrossed([left, right]: Span, y: number, height: number, arrows: readonly ChartMark['arrow'][]): boolean {
-  const isInside = (point: Point): boolean => point.x > left && point.x < right && Math.abs(point.y - y) < height / 2
-  return arrows.some(arrow => arrow && ARROW_SHARES.some(share => isInside(between(arrow.from, arrow.to, share))))
+  const box = { left, right, top: y - height / 2, bottom: y + height / 2 }
+  return arrows.some(arrow => {
+    if (arrow === null) return false
+    const [start, end] = arrow.from.x <= arrow.to.x ? [arrow.from, arrow.to] : [arrow.to, arrow.from]
+    return crosses(
+      [
+        [start.x, start.y],
+        [end.x, end.y],
+      ],
+      box,
+    )
+  })
 }
 
 function swapLanes(lanes: Lane[], upper: number, lower: number): void {

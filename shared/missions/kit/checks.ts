@@ -128,6 +128,13 @@ export const servedShare = <S extends MissionTypes>(isServed: (reply: S['reply']
     ),
   })
 
+/** Returns the members of a metric whose value is a percentile of a histogram in its state. */
+export const percentileMembers = <T>(histogramOf: (state: T) => Histogram, percent: number) =>
+  metricMembersFromTotals(
+    (state: T) => ({ ...histogramOf(state).buckets, count: histogramOf(state).count }),
+    ({ count, ...buckets }) => percentileMs({ count, buckets }, percent),
+  )
+
 /** Returns a metric for the median latency of the requests that got a reply of the given kind. */
 export const medianLatency = (replyKind: string, objectiveMs: number): MetricDefinition =>
   defineMetric<Histogram>({
@@ -136,10 +143,7 @@ export const medianLatency = (replyKind: string, objectiveMs: number): MetricDef
     fold(histogram, fact) {
       if (fact.kind === 'replied' && fact.reply.kind === replyKind) recordDuration(histogram, fact.tookMs)
     },
-    ...metricMembersFromTotals(
-      ({ count, buckets }: Histogram) => ({ ...buckets, count }),
-      ({ count, ...buckets }) => percentileMs({ count, buckets }, 50),
-    ),
+    ...percentileMembers((histogram: Histogram) => histogram, 50),
     objective: { atMost: objectiveMs },
   })
 

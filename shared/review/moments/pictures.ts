@@ -15,9 +15,6 @@ export interface Viewer {
   names: BoardContext['names']
 }
 
-/** Somebody who did not play the node, and sees no names. */
-export const ONLOOKER: Viewer = { isOwn: false, names: {} }
-
 const drawFor = <T>({ isOwn }: Viewer, node: NodeId, draw: () => T): T => (isOwn ? draw() : asOnlookerOf(node, draw))
 
 /** Returns the board of a running node's screen. */

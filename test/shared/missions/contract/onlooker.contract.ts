@@ -1,7 +1,7 @@
 // A node's board and its picture of what was true do not address somebody who did not play that node.
 
 import { describe, expect, test } from 'vitest'
-import { drawScreen, ONLOOKER } from '#shared/review/moments/pictures.ts'
+import { drawScreen } from '#shared/review/moments/pictures.ts'
 import type { Viewer } from '#shared/review/moments/pictures.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { COMPACT_BOARD, WIDE_BOARD } from '#shared/sim/model/view/board.ts'
@@ -28,6 +28,7 @@ const SECOND_PERSON = {
 }
 
 /** An instructor, who sees every name, also that of the node's own player. */
+const ONLOOKER: Viewer = { isOwn: false, names: {} }
 const INSTRUCTOR: Viewer = { isOwn: false, names: { ...PLAYER_NAMES, A: 'Aartholomew Jones' } }
 
 interface Picture {

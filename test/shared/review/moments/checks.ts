@@ -8,7 +8,7 @@ import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { ReplaySeeker } from '#shared/recording/seek.ts'
 import { RoundMoments } from '#shared/review/moments/moments.ts'
 import type { DecisionMoment, NodeScreen } from '#shared/review/moments/moments.ts'
-import { explainDecision, ONLOOKER } from '#shared/review/moments/pictures.ts'
+import { explainDecision } from '#shared/review/moments/pictures.ts'
 import type { Mission } from '#shared/sim/model/mission.ts'
 import { sameJson } from '#shared/util/json.ts'
 import { describeBoard, describeCard, describeState } from './witnessed-round.ts'
@@ -116,7 +116,7 @@ export function checkMoments(mission: Mission, round: WitnessedRound): { errors:
 
   function checkDecision(decision: NodeDecision): string[] {
     const moment = moments.momentOf(decision)
-    explainDecision(mission, moment.decision, ONLOOKER)
+    explainDecision(mission, moment.decision, { isOwn: false, names: {} })
     const press = decision.kind === 'late' ? undefined : round.presses.get(decision.fact)
     counts.otherMoments += Number(!decision.isCounted)
     return [...(decision.isCounted ? checkAnswer(moment, press) : []), ...findMarkErrors(moment, press)]
