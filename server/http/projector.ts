@@ -5,6 +5,7 @@ import type { ProjectorCluster, ProjectorView } from '#shared/wire/messages.ts'
 import { itemKey, formatOccasion } from '#shared/wire/work.ts'
 import { admissionOf } from '#shared/classroom/admission.ts'
 import type { ClassRecord } from '#shared/classroom/class-record.ts'
+import { isTrialRound } from '#shared/classroom/counted-rounds.ts'
 import { exercisesDue } from '#shared/classroom/exercises.ts'
 import { roundNumberOf } from '#shared/classroom/practice.ts'
 import { previousResults } from '#shared/classroom/round-results.ts'
@@ -76,6 +77,7 @@ export function buildProjectorView(session: ClassSession, submitted: number | nu
     round: roundNumber,
     ...(isPractice ? { isPractice } : {}),
     ...(isUncounted ? { isUncounted } : {}),
+    ...(isTrialRound(record, roundNumber) && { isTrial: true }),
     ...(lacksMission(record.session?.plan.mission.missionId ?? '') && { isShortLesson: true }),
     mission,
     ...(position === undefined ? {} : { position }),

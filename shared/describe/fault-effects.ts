@@ -45,8 +45,7 @@ export function describeFaultEffect(counts: FaultCounts, circumstances: Circumst
   // A paused node's messages count only once it has handled them.
   if (messages.length === 0 && !circumstances.actsOnNodes) messages.push(texts.noMessages)
   const all = requestCountOf(counts.requests)
-  const unserved = all - counts.requests.served
-  const requests = all === 0 ? [] : [unserved === 0 ? texts.served({ all }) : texts.unserved({ unserved, all })]
+  const requests = all === 0 ? [] : [texts.served({ served: counts.requests.served, all })]
   if (counts.waiting > 0)
     requests.push(texts.waiting({ count: counts.waiting, isRunning: circumstances.phase === 'running' }))
   return { counts: [...messages, ...requests].join(' '), outcome: describeOutcome(counts, circumstances) }

@@ -6,13 +6,10 @@ import type { Availability } from '../sim/model/availability.ts'
 import { verdictOf, VERDICTS } from '../sim/model/results.ts'
 import type { JudgedResult, MoveCounts, RoundResult } from '../sim/model/results.ts'
 
-/** Formats a cluster's verdict for every screen, e.g. `Safe`, `2 causes of violations` or `Not tested`. */
-export function formatVerdict(result: JudgedResult): string {
-  const verdict = verdictOf(result)
-  return verdict === 'violated' ? texts.causes({ causes: result.safety.causes }) : texts.verdicts[verdict]
-}
+/** Formats a cluster's verdict for every screen, e.g. `Safe`, `Not safe` or `Not tested`. */
+export const formatVerdict = (result: JudgedResult): string => texts.verdicts[verdictOf(result)]
 
-/** Formats the verdicts of clusters, e.g. `5 safe, 2 with violations, 1 not tested`, or that of the only one. */
+/** Formats the verdicts of clusters, e.g. `5 safe, 2 not safe, 1 not tested`, or that of the only one. */
 export function formatVerdicts(results: readonly JudgedResult[]): string {
   if (results.length <= 1) return results.map(formatVerdict).join('')
   return VERDICTS.flatMap(verdict => {

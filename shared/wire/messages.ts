@@ -340,6 +340,8 @@ export interface ProjectorView {
   isPractice?: true
   /** Whether an instructor has left the latest round out of the results. */
   isUncounted?: true
+  /** Set if the round does not count because only the trial student played in it. */
+  isTrial?: true
   mission: string
   /** The start position. Absent for the mission's initial state. */
   position?: string

@@ -88,6 +88,7 @@ export function ProjectorDebrief({ view, slide: selected, stories }: ProjectorDe
         current={{ round: view.round, stage: view.stage, clusters }}
         previous={view.previous}
         isUncounted={view.isUncounted}
+        isTrial={view.isTrial}
         mission={mission}
       />
     )

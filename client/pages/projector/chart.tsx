@@ -240,10 +240,11 @@ interface ResultChartProps {
   previous: RoundResults | null
   mission: Mission | undefined
   isUncounted?: boolean | undefined
+  isTrial?: boolean | undefined
 }
 
 /** Shows every cluster's safety against its availability, with an arrow from its result in an earlier round. */
-export function ResultChart({ current, previous, mission, isUncounted }: ResultChartProps) {
+export function ResultChart({ current, previous, mission, isUncounted, isTrial }: ResultChartProps) {
   const { clusters, round } = current
   const layout = layOutChart(clusters, previous?.clusters ?? [])
   const { bars, marks, radius, fontSize } = layout
@@ -259,7 +260,7 @@ export function ResultChart({ current, previous, mission, isUncounted }: ResultC
       subtitle={
         <>
           {isUncounted
-            ? texts.uncounted
+            ? texts[isTrial ? 'trialRound' : 'uncounted']
             : (describeBrokenAssumption(clusters, mission) ?? describeResults(current, previous))}
           {isLargeClass(clusters) && <b class="result-summary">{describeLargeClass(clusters)}</b>}
         </>

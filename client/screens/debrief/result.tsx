@@ -62,7 +62,7 @@ export function ClusterResult({ mission, result, reviewed }: ClusterResultProps)
         {mission.play.resultLabels?.served ?? texts.result.served} <b>{formatServedCounts(result.availability)}</b>
       </p>
       <p>
-        {resultText.safetyLabel} <b>{describeSafety(result.safety, reviewed)}</b>
+        <b>{describeSafety(result.safety, reviewed)}</b>
       </p>
     </div>
   )

@@ -115,7 +115,7 @@ test('says in which round every cluster got extra faults', () => {
     round,
     clusters: counts.map(addedFaultCount => ({ ...result, addedFaultCount })),
   })
-  expect(describeSharedFaults(roundWith(2, 0, 0), roundWith(1, 1, 1))).toBe('Every cluster got extra faults in round 1')
-  expect(describeSharedFaults(roundWith(2, 1, 1), roundWith(1, 1, 1))).toContain('both rounds')
+  expect(describeSharedFaults(roundWith(2, 0, 0), roundWith(1, 1, 1))).toBe('Round 1 had extra faults')
+  expect(describeSharedFaults(roundWith(2, 1, 1), roundWith(1, 1, 1))).toContain('Both rounds')
   expect(describeSharedFaults(roundWith(2, 1, 0), null)).toBeNull()
 })

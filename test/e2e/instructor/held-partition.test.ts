@@ -62,13 +62,14 @@ function countInRecording(recording: Recording) {
 async function readCounts(items: Locator) {
   return (await items.allInnerTexts()).map(text => {
     const read = (pattern: RegExp): number => Number(pattern.exec(text)?.[1] ?? 0)
+    const requests = read(/(\d+) requests? served/)
     return {
       dropped: read(/(\d+) messages? dropped/),
       delayed: read(/(\d+) messages? delayed/),
-      unserved: read(/(\d+) of \d+ requests? unserved/),
-      requests: read(/(\d+) requests? (?:un)?served/),
+      unserved: requests - read(/(\d+) of \d+ requests? served/),
+      requests,
       waiting: read(/(\d+) clients? left waiting/),
-      exposed: read(/exposed (\d+) incident/),
+      exposed: text.includes('It led to harm.') ? 1 : read(/led to harm (\d+) times/),
     }
   })
 }

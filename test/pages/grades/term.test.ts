@@ -161,7 +161,7 @@ test("a worksheet is graded beside its round's result, its author's answers and 
   await unwrap(createPieceWriter({ code, key: tokens[1]! }, ITEM, 0).submit(work))
   const tab = await site.visit(`/grades?class=${code}#${secret}`)
   const summary = await tab.find('.marking-round', 'B: no answers')
-  expect(summary.textContent).toMatch(/cause of violations.*Node A/i)
+  expect(summary.textContent).toMatch(/Not safe.*Node A/i)
   await tab.find(`.marking-round a[href="/replay/${recordings[0]}#node=B"]`)
 })
 

@@ -50,7 +50,7 @@ describe('the instructor view after a round', () => {
     await view.click('button', frameText.home)
     await view.find('.past-round', common.rounds.uncounted)
     await view.click('button', frameText.countAgain)
-    await view.find('.past-round', /1 cause of violations|1 with violations/)
+    await view.find('.past-round', /Not safe|1 not safe/)
   })
 
   test('says why a round could not be left out', async () => {

@@ -199,7 +199,7 @@ describe('the instructor view during a round', () => {
     await view.user.click(await view.find('.cluster-row', 'Plover'))
     await view.find('.live-incident', sentence({ node: 'C', term: 1, count: 1, nodes: 5, voters: [], majority: 3 }))
     await view.find('[data-invariant="quorum-to-lead"] .invariant-status-broken')
-    await view.findControl('button', new RegExp(`^Plover.*${resultText.causes({ causes: 1 })}`))
+    await view.findControl('button', new RegExp(`^Plover.*${resultText.verdicts.violated}`))
   })
 
   test('offers a newer incident, and shows it only when asked', async () => {

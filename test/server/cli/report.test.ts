@@ -40,7 +40,7 @@ describe('netsplit report', () => {
     expect(out).toMatch(/Without a leader +\d\d% +met +\(at most 80%\)\n/)
     expect(out).toContain('- (no student played)')
     expect(out).toMatch(new RegExp(`Messages received +${seats.map(({ messages }) => messages.received).join(' +')}\n`))
-    expect(out).toMatch(/\n\d+ causes? of violations, \d+% served\n/)
+    expect(out).toMatch(/\nNot safe, \d+% served\n/)
     const { id, decision, harm } = incidents[0]!
     for (const text of [`#decision=${id}`, decision!.sentence, harm!.sentence]) expect(out).toContain(text)
     expect(out).toContain(`${violations.length} violations:`)

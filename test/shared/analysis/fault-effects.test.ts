@@ -164,7 +164,7 @@ describe('describeFaultEffect', () => {
 
   test('gives the counts, and says that the protocol withstood a fault that no harm followed', () => {
     expect(describeWith({})).toEqual({
-      counts: '7 messages dropped. 1 of 4 requests unserved meanwhile. 2 clients left waiting.',
+      counts: '7 messages dropped. 3 of 4 requests served during the fault. 2 clients left waiting.',
       outcome: { kind: 'withstood', text: 'The protocol withstood it: no violation.' },
     })
   })
@@ -175,7 +175,7 @@ describe('describeFaultEffect', () => {
 
   test('does not blame a fault for violations that merely happened meanwhile', () => {
     expect(describeWith({ violations: 2 }).outcome?.kind).toBe('meanwhile')
-    expect(describeWith({ violations: 2 }, 1).outcome?.text).toBe('It exposed 1 incident.')
+    expect(describeWith({ violations: 2 }, 1).outcome?.text).toBe('It led to harm.')
   })
 
   test('does not clear a fault that a violation soon followed', () => {
@@ -189,10 +189,10 @@ describe('describeFaultEffect', () => {
 
   test('does not say that the protocol withstood a fault if clients complained', () => {
     const { outcome } = describeWith({ complaints: 2 })
-    expect(outcome?.text).toBe('No violation meanwhile, but 2 complaints.')
+    expect(outcome?.text).toBe('No violation during the fault, but 2 complaints.')
   })
 
   test('does not say that a protocol withstood a fault if it served no more than half', () => {
-    expect(describeWith({ requests: { served: 2, ended: 4 } }).outcome?.text).toBe('No violation meanwhile.')
+    expect(describeWith({ requests: { served: 2, ended: 4 } }).outcome?.text).toBe('No violation during the fault.')
   })
 })

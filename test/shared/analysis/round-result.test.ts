@@ -57,10 +57,10 @@ describe("a cluster's verdict", () => {
     ['an unsafe move of students who then left', { ...away, decisions: [WRONG] }, 'Safe by luck'],
     ['a violation after a broken assumption', { ...drift, decisions: [WRONG] }, 'Broken assumption'],
     ['a broken assumption while the students were away', { ...drift, ...away }, 'Broken assumption'],
-    ['a minor violation', { causes: [causeOf({ severity: 'minor' })] }, '1 cause of violations'],
-    ['three violations from two causes', { causes: [causeOf({}, {}), causeOf({})] }, '2 causes of violations'],
-    ['a violation of students who then left', { ...away, causes: [causeOf({})] }, '1 cause of violations'],
-    ['a violation in a short round', { endedEarlyAtMs: 20_000, causes: [causeOf({})] }, '1 cause of violations'],
+    ['a minor violation', { causes: [causeOf({ severity: 'minor' })] }, 'Not safe'],
+    ['three violations from two causes', { causes: [causeOf({}, {}), causeOf({})] }, 'Not safe'],
+    ['a violation of students who then left', { ...away, causes: [causeOf({})] }, 'Not safe'],
+    ['a violation in a short round', { endedEarlyAtMs: 20_000, causes: [causeOf({})] }, 'Not safe'],
   ])('for %s', (_title, inputs, verdict) => expect(formatVerdict(resultWith(inputs))).toBe(verdict))
 
   test.each([

@@ -81,8 +81,8 @@ describe.each(catalogues)('the Spanish catalogue $name', ({ name, english, trans
 
 /** Second names for things that have one in "Names on screens" of docs/contributors/glossary.md. */
 const RETIRED_NAMES = {
-  en: /(?<!in )\bfacts?\b|(session|lesson) plan|\b(the|a|this|your|next) session\b(?! guarantee)|not tested yet|numbers of the round|nobody there|five sentences|(vote|read) request|wasteful|spot check|\bexercised\b|\bstages?\b|\bfog\b/i,
-  es: /\b(los|un|este) hechos?\b|plan(es)? de (la )?(sesión|lección)|sin poner a prueba|números de la ronda|nadie allí|cinco frases|ineficiente|\betapas?\b|\bniebla\b|\bhojas?\b(?! de cálculo)/i,
+  en: /(?<!in )\bfacts?\b|(session|lesson) plan|\b(the|a|this|your|next) session\b(?! guarantee)|not tested yet|numbers of the round|nobody there|five sentences|(vote|read) request|wasteful|spot check|\bexercised\b|\bstages?\b|\bfog\b|\bincidents?\b|causes? of (safety )?violations/i,
+  es: /\b(los|un|este) hechos?\b|plan(es)? de (la )?(sesión|lección)|sin poner a prueba|números de la ronda|nadie allí|cinco frases|ineficiente|\betapas?\b|\bniebla\b|\bincidentes?\b|causas? de violaciones|\bhojas?\b(?! de cálculo)/i,
 }
 
 test.each(Object.entries(RETIRED_NAMES))('no message in %s uses a retired name', (language, retired) => {

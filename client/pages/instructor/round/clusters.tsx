@@ -93,7 +93,7 @@ function MissingStudents({ lobby: { clusters, waiting = [] } }: Pick<SessionProp
   )
 }
 
-/** Shows the causes of violations or, in a safe cluster, what it needs. */
+/** Shows the verdict or, in a safe cluster, what it needs. */
 function ClusterStatus({ cluster, need }: { cluster: ObservedCluster; need: string | null }) {
   const { safety } = cluster.result
   const verdict = formatVerdict(cluster.result)

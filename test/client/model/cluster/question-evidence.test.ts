@@ -67,7 +67,7 @@ test('reports where and how often an invariant was violated, or that it held', (
   expect(evidenceFor('quorum-to-lead', clustersOf(['good', 'eager']))).toMatch(
     /^Majority to lead was violated (once|\d times) in Cluster 1\.$/,
   )
-  expect(evidenceFor('quorum-to-lead', clustersOf(['good']))).toBe('Majority to lead held in every cluster.')
+  expect(evidenceFor('quorum-to-lead', clustersOf(['good']))).toBe('Majority to lead held.')
 })
 
 test('counts an invariant as held only where it was exercised', () => {

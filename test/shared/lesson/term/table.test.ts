@@ -337,7 +337,7 @@ describe('termTables', () => {
       '3-4,0,,0,0,20,,,,,,unverified,',
     ])
     expect([1, 5].map(index => lines('rounds')[index])).toEqual([
-      `José Ñúñez,1,Leader election,attended,Heron,A,Guided,50,1,1,,0,${EARLIER},1 cause of violations,26,31,verified,007`,
+      `José Ñúñez,1,Leader election,attended,Heron,A,Guided,50,1,1,,0,${EARLIER},Not safe,26,31,verified,007`,
       'Jan 2,1,Leader election,absent,,,,,,,,,,,,,unverified,',
     ])
     expect(lines('work').slice(2, 5)).toEqual([
