@@ -35,6 +35,8 @@ const STREAMED_CLUSTERS_MAX = 12
  */
 export const BACKGROUND_BATCH_MS = 2_000
 const URGENT_KINDS: ReadonlySet<Fact['kind']> = new Set(['violated', 'fault-started', 'fault-extended', 'fault-ended'])
+/** A page counts a fault's requests from these facts, so the total beside them must not wait for the next tick. */
+const REQUEST_END_KINDS: ReadonlySet<Fact['kind']> = new Set(['replied', 'expired', 'unreachable', 'complained'])
 /** The send buffer above which background clusters wait. The history of a large round would overflow it. */
 const BACKGROUND_UNREAD_BYTES_MAX = 512 * 1024
 const UNREAD_RETRY_MS = 50
@@ -80,8 +82,8 @@ export class InstructorFeed {
   readonly #due = new Set<Cluster>()
   /** The timer for the next update of each background cluster that has one. */
   readonly #timers = new Map<Cluster, CancelTimer>()
-  /** The result of each running cluster, which is reused until the next tick to bound its cost. */
-  readonly #results = new Map<Cluster, RoundResult>()
+  /** The result of each running cluster, which is reused until a tick or the end of a request, to bound its cost. */
+  readonly #results = new Map<Cluster, { result: RoundResult; factCount: number }>()
   /** By cluster index. */
   readonly #incidents: LiveIncidents[] = []
 
@@ -176,10 +178,12 @@ export class InstructorFeed {
   }
 
   #summaryOf(cluster: Cluster): ClusterSummary {
+    const { facts, pace, ended } = cluster
     // No tick follows while the cluster is paused or after it has ended.
-    const isReusable = cluster.pace.running && !cluster.ended
-    const result = (isReusable ? this.#results.get(cluster) : undefined) ?? cluster.result()
-    this.#results.set(cluster, result)
+    const cached = pace.running && !ended ? this.#results.get(cluster) : undefined
+    const isCurrent = cached && !facts.slice(cached.factCount).some(({ kind }) => REQUEST_END_KINDS.has(kind))
+    const result = isCurrent ? cached.result : cluster.result()
+    this.#results.set(cluster, { result, factCount: facts.length })
     return { result, incidents: [], exposed: {}, ...this.#incidents[cluster.index]?.current }
   }
 

@@ -253,6 +253,19 @@ describe('an instructor view', () => {
     expect(instructor.received.clusterResult).toEqual([{ cluster: 0, result: INITIAL_RESULT }])
   })
 
+  test('gets the share served together with the reply that changes it', async () => {
+    const { session, clock } = await openSmallClass('round', { setup: { missionId: 'quorum-store' } })
+    const page = spyPage()
+    session.round!.subscribeInstructor(page)
+    const served = () => session.round!.clusters[0]!.result().availability.served
+    const sent = () => page.sent('clusterResult').at(-1)?.result.availability.served ?? 0
+    while (served() < 3) {
+      await clock.advance(100)
+      await clock.settle()
+      expect(sent()).toBe(served())
+    }
+  })
+
   test('gets the times twice a second', async () => {
     const { clock, instructor } = await setUp()
     await clock.advance(1_000)
