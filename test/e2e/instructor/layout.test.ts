@@ -165,6 +165,10 @@ describe.skipIf(isMissing('chromium'))('the layout of the instructor view', () =
     const footer = await boxOf('.safety-footer')
     expect(incident.y + incident.height).toBeLessThanOrEqual(footer.y)
     expect(footer.y + footer.height).toBeLessThanOrEqual((await boxOf('.frame-bottom')).y)
+    const more = page.locator('.safety-more')
+    await more.click()
+    await page.locator('.safety-panel').evaluate(panel => panel.scrollTo(0, panel.scrollHeight))
+    await more.waitFor({ state: 'detached' })
   })
 
   test("keeps every node's log in view on a small screen with Advanced on", async () => {

@@ -1,4 +1,5 @@
-import { useRef } from 'preact/hooks'
+import type { RefObject } from 'preact'
+import { useEffect, useRef, useState } from 'preact/hooks'
 import { findNewest } from '#shared/analysis/incidents/ranking.ts'
 import { isUnsafe } from '#shared/analysis/root-cause.ts'
 import { describeIncident, incidentTitle } from '#shared/describe/incident.ts'
@@ -9,7 +10,7 @@ import { verdictOf } from '#shared/sim/model/results.ts'
 import type { JudgedResult, RoundResult } from '#shared/sim/model/results.ts'
 import type { SimMs } from '#shared/sim/model/types.ts'
 import { IncidentSummary } from '../../../components/incident.tsx'
-import { InvariantStatus, InvariantStatusIcon } from '../../../components/index.ts'
+import { Icon, InvariantStatus, InvariantStatusIcon } from '../../../components/index.ts'
 import { formatInvariantStatus } from '../../../model/cluster/format-metric.ts'
 import type { InvariantStatusView } from '../../../model/cluster/instructor-model.ts'
 import { texts as all } from '#text/instructor-view'
@@ -40,7 +41,15 @@ export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPane
   const newest = findNewest(mission, incidents)
   const faults = listFaults(cluster, nowMs)
   const panel = useRef<HTMLElement>(null)
-  const statuses = cluster.invariantStatuses(nowMs)
+  const hasMoreBelow = useHasMoreBelow(panel)
+  const scrollDown = (): void => {
+    // The button may be about to disappear.
+    panel.current?.focus({ preventScroll: true })
+    panel.current?.scrollBy(0, panel.current.clientHeight / 2)
+  }
+  const statuses = cluster
+    .invariantStatuses(nowMs)
+    .toSorted((a, b) => Number(b.status.state === 'broken') - Number(a.status.state === 'broken'))
   const isLiveness = ({ invariant }: InvariantStatusView): boolean =>
     mission.scoring.invariants[invariant]?.severity === 'liveness'
   /** Returns an invariant's status or, if its best incident is not the one on show, the way there. */
@@ -109,11 +118,33 @@ export function SafetyPanel({ session, cluster, mission, isCovered }: SafetyPane
       {list(texts.liveness, statuses.filter(isLiveness))}
       <FaultEffectList title={texts.earlierFaults} faults={faults.earlier} cluster={cluster} nowMs={nowMs} />
       <div class="safety-footer">
+        {hasMoreBelow && (
+          <button type="button" class="safety-more" onClick={scrollDown}>
+            {texts.moreBelow} <Icon name="down" sizePx={14} />
+          </button>
+        )}
         <h3 class="frame-label">{texts.availability({ cluster: cluster.name })}</h3>
         <Availability result={cluster.result} />
       </div>
     </section>
   )
+}
+
+/** Returns whether the footer hides a part of the panel. Many systems show no scroll bar that would say so. */
+function useHasMoreBelow(panel: RefObject<HTMLElement | null>): boolean {
+  const [hasMore, setHasMore] = useState(false)
+  // Any render may have changed the height of the contents.
+  useEffect(() => {
+    const element = panel.current
+    if (element === null) return undefined
+    const measure = (): void => setHasMore(element.scrollHeight - element.scrollTop - element.clientHeight > 2)
+    const listeners = new AbortController()
+    element.addEventListener('scroll', measure, { signal: listeners.signal })
+    addEventListener('resize', measure, { signal: listeners.signal })
+    measure()
+    return () => listeners.abort()
+  })
+  return hasMore
 }
 
 const VERDICT_ICONS = {
