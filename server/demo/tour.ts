@@ -358,7 +358,7 @@ export class Tour {
     const { steps } = story.content
     this.#status = { ...this.#status, story: { frame: 0, lastFrame: steps.length - 1 } }
     if (session.record.isProjectorBlank === true) await this.demo.command({ kind: 'blank', on: false })
-    await this.#projectFrame(steps.findLastIndex(({ kind }) => kind === 'harm'))
+    await this.#projectFrame(0)
   }
 
   async #projectFrame(frame: number): Promise<void> {

@@ -139,9 +139,8 @@ describe.skipIf(isMissing('chromium'))('a language that is added as one director
     await page.goto(`${app.served.url}/demo?lang=${PSEUDO_LANGUAGE}`)
     await waitForDemoViews(page)
     for (const frame of page.frames()) expect(await frame.getAttribute('html', 'lang')).toBe(PSEUDO_LANGUAGE)
-    const { card, violation, story } = demoText
-    for (const name of ['Partition', 'Play node', card.skip, violation.next, story.next])
-      await followTour(page, accent(name))
+    const { skip, violation } = demoText
+    for (const name of ['Partition', 'Play node', skip, violation.next, skip]) await followTour(page, accent(name))
     await viewOf(page, 'projector').locator('[data-kind=what-if]').waitFor()
     expect(await findEnglish(page)).toEqual([])
     expect([...downloaded]).toEqual([PSEUDO_LANGUAGE])

@@ -422,7 +422,7 @@ describe.skipIf(isMissing('chromium'))('the static site', () => {
       await page.goto(site)
       await page.getByRole('link', { name: 'Try the demo' }).click()
       await viewOf(page, 'instructor').locator('.stage-container canvas').waitFor()
-      for (const name of ['Partition', 'Play node', 'Skip', 'Tell the story', 'What if?']) await followTour(page, name)
+      for (const name of ['Partition', 'Play node', 'Skip', 'Tell the story', 'Skip']) await followTour(page, name)
       await viewOf(page, 'projector').locator('[data-kind=what-if]').waitFor()
       await followTour(page, 'Play the replay')
       await waitForPlayback(page)

@@ -19,9 +19,9 @@ export interface Scene {
   title: string
   text?: string
   /** The main button. Absent while the card is to be answered, and while the class moves on by itself. */
-  next?: { label: string; to: Moment | 'whatIf' | 'restart' | 'return' | 'own-class' }
+  next?: { label: string; to: Moment | 'next-frame' | 'restart' | 'return' | 'own-class' }
   /** Where Back leads. */
-  back?: Moment
+  back?: Moment | 'previous-frame'
   /** The cluster that the instructor view shows. */
   cluster?: string
   /** Selects the part of the instructor view that the text talks about. */
@@ -89,7 +89,7 @@ export function sceneOf(status: TourStatus): Scene {
       next: { label: replay.next, to: 'own-class' },
       back: 'story',
     }
-  const scene = { step: 4, view: 'projector', back: 'violation' } as const
+  const scene = { step: 4, view: 'projector', back: story.frame > 0 ? 'previous-frame' : 'violation' } as const
   if (story.frame === story.lastFrame)
     return {
       ...scene,
@@ -101,6 +101,6 @@ export function sceneOf(status: TourStatus): Scene {
     ...scene,
     title: texts.story.title(incident),
     text: texts.story.text,
-    next: { label: texts.story.next, to: 'whatIf' },
+    next: { label: texts.story.next, to: 'next-frame' },
   }
 }

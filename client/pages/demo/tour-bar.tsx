@@ -1,8 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks'
-import type { TourStatus } from '#shared/wire/demo.ts'
 import { Button } from '../../components/controls.tsx'
 import { useShortcutKeys } from '../../components/hooks/use-keys.ts'
-import { Icon } from '../../components/icon.tsx'
 import { readKey } from '../../model/read-key.ts'
 import { createPressGuard } from '../../model/student/press-guard.ts'
 import { pathTo } from '../../navigation/paths.ts'
@@ -10,33 +8,6 @@ import { texts } from '#text/demo'
 import type { DemoConnection } from './demo-connection.ts'
 import { STEP_COUNT } from './scene.ts'
 import type { Scene } from './scene.ts'
-
-/** Steps through the story. */
-function StoryButtons({ demo, story }: { demo: DemoConnection; story: NonNullable<TourStatus['story']> }) {
-  const { frame, lastFrame } = story
-  const show = (other: number): void => demo.post({ kind: 'show-frame', frame: other })
-  const { previous, following, atFirst, atLast } = texts.story
-  return (
-    <div class="demo-sentences">
-      <Button
-        label={previous}
-        title={previous}
-        disabledReason={frame > 0 ? null : atFirst}
-        onClick={() => show(frame - 1)}
-      >
-        <Icon name="left" />
-      </Button>
-      <Button
-        label={following}
-        title={following}
-        disabledReason={frame < lastFrame ? null : atLast}
-        onClick={() => show(frame + 1)}
-      >
-        <Icon name="right" />
-      </Button>
-    </div>
-  )
-}
 
 interface TourBarProps {
   demo: DemoConnection
@@ -51,12 +22,14 @@ export function TourBar({ demo, scene }: TourBarProps) {
   // The second click of a double click would otherwise skip a step.
   const [guard] = useState(createPressGuard)
   guard.show(next?.to ?? '', performance.now())
+  const { frame = 0, lastFrame = 0 } = status?.story ?? {}
+  const showFrame = (other: number): void => demo.post({ kind: 'show-frame', frame: other })
   const goOn = (): void => {
     if (next === undefined || !guard.accepts('key', performance.now())) return
     if (next.to === 'own-class') location.assign(pathTo('/instructor'))
     else if (next.to === 'restart') demo.restartAt('healthy')
     else if (next.to === 'return') demo.restartAt(status?.moment ?? 'healthy')
-    else if (next.to === 'whatIf') demo.post({ kind: 'show-frame', frame: status?.story?.lastFrame ?? 0 })
+    else if (next.to === 'next-frame') showFrame(frame + 1)
     else demo.post({ kind: 'go', to: next.to })
   }
   const isInTour = status?.isOnScript === true
@@ -88,14 +61,17 @@ export function TourBar({ demo, scene }: TourBarProps) {
       </div>
       <div class="demo-actions">
         {back !== undefined && (
-          <Button kind="quiet" onClick={() => demo.restartAt(back)}>
+          <Button
+            kind="quiet"
+            onClick={() => (back === 'previous-frame' ? showFrame(frame - 1) : demo.restartAt(back))}
+          >
             {texts.back}
           </Button>
         )}
         {isInTour && status.moment === 'card' && (
-          <Button onClick={() => demo.post({ kind: 'go', to: 'violation' })}>{texts.card.skip}</Button>
+          <Button onClick={() => demo.post({ kind: 'go', to: 'violation' })}>{texts.skip}</Button>
         )}
-        {isInTour && status.moment === 'story' && status.story && <StoryButtons demo={demo} story={status.story} />}
+        {next?.to === 'next-frame' && <Button onClick={() => showFrame(lastFrame)}>{texts.skip}</Button>}
         {next !== undefined && (
           <button
             ref={nextButton}

@@ -62,8 +62,11 @@ describe.skipIf(isMissing('chromium'))('the demo class', () => {
     await page.getByRole('heading', { name: expected.verdict }).waitFor()
     await instructor.locator('.live-incident').getByText(`Node ${expected.node} read`).waitFor()
     await pressAndCount(tourButton(page, 'Tell the story'))
-    await projector.getByText('complained').first().waitFor()
-    await pressAndCount(tourButton(page, 'What if?'))
+    await projector
+      .getByText(/^The partition/)
+      .first()
+      .waitFor()
+    await pressAndCount(tourButton(page, 'Skip'))
     await projector.getByText(`Had node ${expected.node} waited`).first().waitFor()
     await pressAndCount(tourButton(page, 'Play the replay'))
     await waitForPlayback(page)

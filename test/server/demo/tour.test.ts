@@ -197,7 +197,7 @@ describe.each(VISITS)('the tour with the answer $kind and the partition $partiti
     const { incident, steps } = seen.story
     expect(incident).toMatchObject({ id: seen.harms[0]!.id, node: expected.node, fault: { isPartition: true } })
     expect(steps.find(({ kind }) => kind === 'fault')?.sentence).toMatch(/^The partition/)
-    expect(steps[seen.openingFrame!]?.kind).toBe('harm')
+    expect(seen.openingFrame).toBe(0)
     expect(steps[seen.status.story!.lastFrame]?.sentence).toMatch(`Had node ${expected.node} waited`)
     expect(seen.scenes.story).toContain(expected.node === 'A' ? 'of your mistake' : 'of your classmate’s mistake')
   })
