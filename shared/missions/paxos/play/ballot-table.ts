@@ -214,7 +214,7 @@ function setMarks(table: BallotTable, { members, label }: AcceptorSet, style: Se
   const { name, top, bottom, side, paint } = style
   const { left, right, pitch, isCompact, labelPx } = layout
   const spans = runsOf(table, members).map(({ first, count }) => ({ x: pitch * first, width: pitch * count }))
-  const form = { height: bottom - top, radius: isCompact ? 10 : 26, neckPx: isCompact ? 9 : 17, side }
+  const form = { height: bottom - top, radius: isCompact ? 10 : 26, side }
   const outline = outlineOfSpans(spans, form, { strokeWidth: isCompact ? 2.5 : 4, ...paint })
   const [first = { x: 0, width: 0 }] = spans
   const last = spans.at(-1) ?? first

@@ -38,7 +38,7 @@ export interface Replica {
 export interface Quorum {
   first: number
   count: number
-  /** The columns in that range that are not members. The outline narrows to pass them. */
+  /** The columns in that range that are not members. Only a line passes them. */
   gaps?: readonly number[]
   label: string
   color: 'accent' | 'ink' | 'fault'
@@ -191,19 +191,23 @@ function replicaMarks(picture: QuorumPicture, layout: Layout, context: PictureCo
   })
 }
 
-const cornerOf = ({ size }: Layout): number => (size.isCompact ? 26 : 70)
+const cornerOf = ({ size }: Layout): number => (size.isCompact ? 14 : 32)
 const textColorOf = ({ color }: Quorum): BoardColor => (color === 'accent' ? 'accent-ink' : color)
 
 const columnsOf = ({ first, count, gaps = [] }: Quorum): number[] =>
   Array.from({ length: count }, (_, offset) => first + offset).filter(column => !gaps.includes(column))
 
-/** Returns the left edge and the width of each run of neighbours among `columns`, relative to the first column. */
-function runsOf(columns: readonly number[], { pitch }: Layout): Span[] {
+/**
+ * Returns the left edge and the width of each run of neighbours among `columns`, relative to the first column. The runs
+ * of the second quorum are narrower, so that no two edges touch.
+ */
+function runsOf(columns: readonly number[], index: number, { pitch, radius }: Layout): Span[] {
+  const inset = (pitch / 2 - radius) * (index === 0 ? 0.15 : 0.65)
   const starts = columns.filter(column => !columns.includes(column - 1))
   const ends = columns.filter(column => !columns.includes(column + 1))
-  return starts.map((start, index) => ({
-    x: (start - Math.min(...columns)) * pitch + 2,
-    width: ((ends[index] ?? start) - start + 1) * pitch - 4,
+  return starts.map((start, run) => ({
+    x: (start - Math.min(...columns)) * pitch + inset,
+    width: ((ends[run] ?? start) - start + 1) * pitch - 2 * inset,
   }))
 }
 
@@ -213,8 +217,8 @@ function outlineMark(quorum: Quorum, index: number, layout: Layout): BoardMark {
   const stroke = { stroke: textColorOf(quorum), strokeWidth: size.isCompact ? 3 : 4 }
   const style = quorum.isHypothetical ? { ...stroke, dash: 'dotted' as const } : stroke
   const side = index === 0 ? 'top' : 'bottom'
-  const form = { height: bottom - top, radius: cornerOf(layout), neckPx: 0.7 * shift, side } as const
-  const outlines = outlineOfSpans(runsOf(columnsOf(quorum), layout), form, style)
+  const form = { height: bottom - top, radius: cornerOf(layout), side } as const
+  const outlines = outlineOfSpans(runsOf(columnsOf(quorum), index, layout), form, style)
   return mark(`quorum ${index}`, [xOf(quorum.first) - pitch / 2, top + index * shift], outlines)
 }
 
@@ -242,7 +246,7 @@ function overlapMarks([a, b]: readonly Quorum[], layout: Layout, t: PlayText): B
   const shared = columnsOf(a).filter(column => columnsOf(b).includes(column))
   const [first] = shared
   if (first === undefined) return []
-  const shapes = runsOf(shared, layout).flatMap(({ x, width }) => [
+  const shapes = runsOf(shared, 1, layout).flatMap(({ x, width }) => [
     rect([x, 0], width, bottom - top - shift, { fill: 'beat', opacity: 0.16 }, cornerOf(layout)),
     ...(size.isCompact ? [] : [text([x + width / 2, 22], t.board.overlap, strong(18, 'ink-2'))]),
   ])

@@ -128,33 +128,21 @@ export interface Span {
 }
 
 /**
- * Returns one outline around spans that are ordered from left to right, and reach from y = 0 down to `height`. Between
- * two spans it narrows to a strip of `neckPx` along the edge `side`, so that a set with gaps still looks like one set.
+ * Returns a box around each of the spans, which are ordered from left to right and reach from y = 0 down to `height`.
+ * A line along the edge `side` joins the boxes, so that a set with gaps still looks like one set.
  */
 export function outlineOfSpans(
   spans: readonly Span[],
-  { height, radius, neckPx, side }: { height: number; radius: number; neckPx: number; side: 'top' | 'bottom' },
-  paint: Paint,
+  { height, radius, side }: { height: number; radius: number; side: 'top' | 'bottom' },
+  paint: Paint & { stroke: BoardColor },
 ): Shape[] {
-  const [first] = spans
-  const last = spans.at(-1)
-  if (first === undefined || last === undefined) return []
   const r = Math.min(radius, ...spans.map(({ width }) => width / 2))
-  const corner = (x: number, y: number, from: number): Point[] => arcPoints([x, y], from, from + 0.25, r)
-  const neckAt = (x: number, isInner: boolean): Point[] => (isInner ? [[x, neckPx]] : [])
-  const points = [
-    ...corner(first.x + r, r, 0.75),
-    ...corner(last.x + last.width - r, r, 0),
-    ...spans
-      .toReversed()
-      .flatMap(span => [
-        ...neckAt(span.x + span.width, span !== last),
-        ...corner(span.x + span.width - r, height - r, 0.25),
-        ...corner(span.x + r, height - r, 0.5),
-        ...neckAt(span.x, span !== first),
-      ]),
-  ]
-  return [polygon(side === 'top' ? points : points.map(([x, y]) => [x, height - y]), paint)]
+  const y = side === 'top' ? 0 : height
+  return spans.flatMap(({ x, width }, index) => {
+    const box = rect([x, 0], width, height, paint, r)
+    const next = spans[index + 1]
+    return next === undefined ? [box] : [box, line([x + width - r, y], [next.x + r, y], paint)]
+  })
 }
 
 export function arrow([x0, y0]: Point, [x1, y1]: Point, paint: Paint & { stroke: BoardColor }, headPx = 10): Shape[] {

@@ -130,8 +130,12 @@ test('the truth says that the student could not know it only if it seems to just
   expect(captionWith({ A: NEW })).not.toContain('could not know')
 })
 
-test('the advice keeps the holders that the student saw, in one outline', () => {
+test('the advice keeps the holders that the student saw, in boxes that a line joins', () => {
   const { board } = review(WRITE, storing({ A: OLD }, ['A', 'D']), 'wait', { A: NEW, D: NEW }).advice
   expect(board.summary).toContain('Write quorum, W = 2: A, D.')
-  expect(board.marks.find(({ key }) => key === 'quorum 0')?.shapes).toHaveLength(1)
+  expect(board.marks.find(({ key }) => key === 'quorum 0')?.shapes.map(({ kind }) => kind)).toEqual([
+    'rect',
+    'path',
+    'rect',
+  ])
 })
