@@ -10,15 +10,31 @@ export interface TimeBand {
 /** Width of a violation marker. */
 const MARKER_PX = 25
 
-/** Assigns each band to the first row in which it overlaps no earlier band. */
-export function assignBandRows(bands: readonly Pick<TimeBand, 'fromMs' | 'toMs'>[]): number[] {
-  const ends: number[] = []
-  return bands.map(band => {
-    const free = ends.findIndex(endMs => endMs <= band.fromMs)
-    const row = free === -1 ? ends.length : free
-    ends[row] = band.toMs
-    return row
-  })
+/** The least width of a band, with the gap to the next. */
+const BAND_PX_MIN = 8
+
+/**
+ * Puts each band in the first row in which it touches no earlier band. If there is none, an earlier band of the last
+ * row grows to include it, and counts it in `more`. A band that can be edited is never included: it overlaps instead.
+ */
+export function placeBands<B extends Pick<TimeBand, 'fromMs' | 'toMs'> & { edit?: unknown }>(
+  bands: readonly B[],
+  msPerPx: number,
+  rowsMax: number,
+): { band: B; row: number; toMs: number; more: number }[] {
+  const placed: { band: B; row: number; toMs: number; more: number }[] = []
+  const lastInRow: typeof placed = []
+  for (const band of bands.toSorted((a, b) => a.fromMs - b.fromMs)) {
+    const free = lastInRow.findIndex(
+      last => Math.max(last.toMs, last.band.fromMs + BAND_PX_MIN * msPerPx) <= band.fromMs,
+    )
+    const row = free === -1 ? Math.min(lastInRow.length, rowsMax - 1) : free
+    const touched = free === -1 ? lastInRow[row] : undefined
+    if (touched === undefined || touched.band.edit !== undefined || band.edit !== undefined)
+      placed.push((lastInRow[row] = { band, row, toMs: band.toMs, more: 0 }))
+    else Object.assign(touched, { toMs: Math.max(touched.toMs, band.toMs), more: touched.more + 1 })
+  }
+  return placed
 }
 
 /** Groups markers that would overlap. Nothing is grouped while `widthPx` is 0 (not measured yet). */

@@ -3,7 +3,7 @@ import type { TimeBand } from '../../model/timeline-layout.ts'
 import type { ComponentChildren } from 'preact'
 import { toRem } from '../../style/rem.ts'
 import { useRef, useState } from 'preact/hooks'
-import { assignBandRows, groupViolationMarkers } from '../../model/timeline-layout.ts'
+import { groupViolationMarkers, placeBands } from '../../model/timeline-layout.ts'
 import { texts } from '#text/common'
 import { Icon } from '../icon.tsx'
 import type { IconName } from '../icon.tsx'
@@ -27,7 +27,7 @@ export interface TimelineProps {
   /** Makes the cursor a slider. The arrow keys move it by 1 s, Page Up and Page Down by 10 s. */
   onSeek?: (atMs: number) => void
   label?: string
-  /** The maximum number of rows of bands. Further overlapping bands share the last row. */
+  /** The maximum number of rows of bands. Further overlapping bands are joined in the last row. */
   rowsMax?: number
 }
 
@@ -62,8 +62,8 @@ export function Timeline({
   const violations = allViolations.filter(isVisible)
   const ticks = thinTicks(allTicks, durationMs / Math.max(1, width)).filter(isVisible)
   const percent = (atMs: number) => `${Math.max(0, Math.min(1, atMs / Math.max(1, durationMs))) * 100}%`
-  const rows = assignBandRows(bands).map(row => Math.min(row, rowsMax - 1))
-  const rowCount = Math.max(1, ...rows.map(row => row + 1))
+  const placed = placeBands(bands, width > 0 ? durationMs / width : 0, rowsMax)
+  const rowCount = Math.max(1, ...placed.map(({ row }) => row + 1))
   const seek = (event: PointerEvent) => {
     if (!onSeek || !(event.currentTarget instanceof HTMLElement)) return
     const box = event.currentTarget.getBoundingClientRect()
@@ -93,15 +93,15 @@ export function Timeline({
         if (event.currentTarget.hasPointerCapture(event.pointerId)) seek(event)
       }}
     >
-      {bands.map((band, index) => (
+      {placed.map(({ band, row, toMs, more }) => (
         <FaultBand
           key={band.key}
-          band={band}
+          band={more === 0 ? band : { ...band, label: texts.andMore({ label: band.label, more }) }}
           msPerPx={() => durationMs / Math.max(1, container.current?.clientWidth ?? 1)}
           style={{
             left: percent(band.fromMs),
-            width: `calc(${percent(band.toMs)} - ${percent(band.fromMs)})`,
-            top: toRem((rows[index] ?? 0) * 18),
+            width: `calc(${percent(toMs)} - ${percent(band.fromMs)})`,
+            top: toRem(row * 18),
           }}
         />
       ))}
