@@ -11,6 +11,8 @@ import type {
 
 /** The smallest half-width of the ellipse that may remain between labels at its sides. */
 const LABELLED_REACH_PX_MIN = 170
+/** The height of a label of two lines. */
+const LABEL_HEIGHT_PX = 36
 
 interface LaidOutScene {
   nodes: readonly Pick<StageNode, 'id'>[]
@@ -74,6 +76,14 @@ function layOutConnected(nodes: LaidOutScene['nodes'], width: number, height: nu
       return [id, { x, y, r, ...(hasSideLabels && isAtSide && { labelSide: x < center.x ? 'left' : 'right' }) }]
     }),
   )
+}
+
+/** Returns how wide the label below a node may be without touching that of a node at about the same height. */
+export function labelWidthPxOf(own: NodePosition, positions: NodePositions): number {
+  const beside = Object.values(positions).filter(
+    other => other !== own && other.labelSide === undefined && Math.abs(other.y - own.y) < LABEL_HEIGHT_PX,
+  )
+  return Math.min(...beside.map(other => Math.abs(other.x - own.x)))
 }
 
 /** Splits the nodes by an infinite line through two points. Returns null if they are all on one side. */

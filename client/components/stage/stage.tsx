@@ -17,7 +17,7 @@ import { formatDuration } from '#shared/i18n/format.ts'
 import { texts as faultLabelsTexts } from '#text/fault-labels'
 import { placeFaultLabels } from '../../phaser/fault-label-layout.ts'
 import type { LabelSpace } from '../../phaser/fault-label-layout.ts'
-import { isSliding, layoutNodes } from '../../phaser/layout.ts'
+import { isSliding, labelWidthPxOf, layoutNodes } from '../../phaser/layout.ts'
 import type { Box } from '../../phaser/packet-labels.ts'
 import './fault-labels.css'
 import type { GroupQuorum } from '../../phaser/groups.ts'
@@ -115,7 +115,7 @@ export function Stage(props: StageProps) {
         <div class="stage-labels">
           {scene.nodes.map(node => {
             const position = positions[node.id]
-            return position && <NodeLabel key={node.id} node={node} position={position} />
+            return position && <NodeLabel key={node.id} node={node} position={position} positions={positions} />
           })}
           {partitionLines.length > 0 && quorums.map(quorum => <GroupCaption key={quorum.ids.join()} {...quorum} />)}
         </div>
@@ -150,12 +150,25 @@ export function Stage(props: StageProps) {
 
 // The text on top of the stage's canvas: each node's label and each group's quorum.
 
+interface NodeLabelProps {
+  node: StageNode
+  position: NodePosition
+  positions: NodePositions
+}
+
 /** Shows a node's player and state, below the node or beside it. */
-function NodeLabel({ node, position: { x, y, r, labelSide } }: { node: StageNode; position: NodePosition }) {
+function NodeLabel({ node, position, positions }: NodeLabelProps) {
+  const { x, y, r, labelSide } = position
+  const roomPx = labelWidthPxOf(position, positions)
   const ringPx = node.ring ? Math.max(7, r * 0.24) : 0
   const style =
     labelSide === undefined
-      ? { '--x': `${x}px`, left: `${x}px`, top: `${y + r + ringPx + (node.badge ? 12 : 6)}px` }
+      ? {
+          '--x': `${x}px`,
+          maxWidth: Number.isFinite(roomPx) ? `${roomPx}px` : 'none',
+          left: `${x}px`,
+          top: `${y + r + ringPx + (node.badge ? 12 : 6)}px`,
+        }
       : { left: `${x + (r * 1.3 + 6) * (labelSide === 'left' ? -1 : 1)}px`, top: `${y}px`, width: `${SIDE_LABEL_PX}px` }
   return (
     <div class={`stage-label is-${node.state} is-${labelSide ?? 'below'}`} style={style}>

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest'
-import { layoutNodes, sidesOfLine } from '#client/phaser/layout.ts'
+import { labelWidthPxOf, layoutNodes, sidesOfLine } from '#client/phaser/layout.ts'
 import { paintFaultPreview } from '#client/phaser/layers/faults.ts'
 import type { Palette } from '#client/phaser/palette.ts'
 import { previewPartition } from '#client/model/faults/form.ts'
@@ -218,4 +218,10 @@ test('a packet lost to a partition ends at its line, only if it crosses it', () 
   expect(lossX(a, b)).toBeCloseTo(280)
   expect(lossX(b, a)).toBeCloseTo(320)
   expect(lossX(a, { x: 250, y: 400, r: 30 })).toBeNull()
+})
+
+test('a label is no wider than the distance to a node at the same height', () => {
+  const at = (x: number, y: number) => ({ x, y, r: 20 })
+  const positions = { A: at(100, 50), B: at(190, 55), C: at(110, 150) }
+  expect([positions.A, positions.C].map(own => labelWidthPxOf(own, positions))).toEqual([90, Infinity])
 })
