@@ -212,14 +212,14 @@ export class ReplayDiagrams {
   }
 
   /**
-   * Returns the diagram of an interval, with as much of the one before as fits. Its lanes are about the card of `next`,
-   * or else about the first of its events that has a subject.
+   * Returns the diagram of an interval, with as much of the one before as fits. `#contextOfInterval` chooses what its
+   * lanes are about.
    */
   drawInterval(interval: Interval, next: NodeDecision | null, size: PaneSize): SequenceDiagram {
     const trace = this.#trace
     const { node, fromMs, toMs, events, earlier } = interval
     const { mission, evaluation } = this.#round
-    const about = next ? this.#contextOfCard(next) : evaluation && this.#contextOfEvents(interval)
+    const about = evaluation && this.#contextOfInterval(interval, next)
     const scene: Scene = {
       ...itemsOf(trace, events),
       labels: about ? mission.story.labels(about, { clocks: 'lanes' }) : PLAIN_LABELS,
@@ -299,6 +299,20 @@ export class ReplayDiagrams {
       ...subjectsOf(itemsOf(trace, prompt).messages.map(({ sent }) => sent)),
     ]
     return { ...contextAt(mission, trace, decision), node, request, subject, violation: null, witness: [] }
+  }
+
+  /**
+   * Returns the context of the card of `next`, or else of the first event that has a subject. If the lanes show one key
+   * of several, they must be about a request that is drawn above them, unless the card opens within the interval.
+   */
+  #contextOfInterval(interval: Interval, next: NodeDecision | null): IncidentContext | null {
+    const { mission } = this.#round
+    const context = next ? this.#contextOfCard(next) : this.#contextOfEvents(interval)
+    const hasCard = next !== null && next.atMs - openMsOf(next) < interval.toMs
+    if (hasCard || mission.view.badgeOfSubject === undefined) return context
+    const { requests } = itemsOf(this.#trace, interval.events)
+    const ofRequests = requests.map(({ start }) => contextAt(mission, this.#trace, start))
+    return ofRequests.some(({ subject }) => subject === context?.subject) ? context : (ofRequests[0] ?? context)
   }
 
   /** Returns the context of an interval without a card. Null if nothing at all happened in the round. */

@@ -7,9 +7,11 @@ import { incidentTitle } from '#shared/describe/incident.ts'
 import { withOwnNode } from '#shared/describe/own-node.ts'
 import type { MarkedOption } from '#shared/review/moments/marked-options.ts'
 import type { DecisionMoment, NodeScreen } from '#shared/review/moments/moments.ts'
+import { drawScreen } from '#shared/review/moments/pictures.ts'
 import type { Story } from '#shared/review/story/story.ts'
 import type { Incident, IncidentOutline } from '#shared/sim/model/incident.ts'
 import type { NodeId, SimMs } from '#shared/sim/model/types.ts'
+import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
 import { texts as all } from '#text/replay'
 import type { Position } from './navigator.ts'
 import type { Period } from './periods.ts'
@@ -66,19 +68,10 @@ function subjectOfCard({ mission, evaluation, moments }: ReplayRound, screen: No
   return fact === undefined ? null : subjectOf(mission, evaluation.trace, fact, null, answer?.request)
 }
 
-/** Returns the subject of the newest message in the inbox of a screen without a card, which is what its board shows. */
-function subjectOfInbox({ mission, evaluation }: ReplayRound, screen: NodeScreen | null): string | null {
-  const message = screen?.situation === null ? screen.self.inbox.at(-1) : undefined
-  if (screen === null || message === undefined || evaluation === null) return null
-  const { trace } = evaluation
-  const delivery = trace.facts.findLast(
-    fact =>
-      fact.kind === 'delivered' &&
-      fact.atMs <= screen.atMs &&
-      fact.node === screen.self.id &&
-      fact.inboxNumber === message.n,
-  )
-  return delivery === undefined ? null : subjectOf(mission, trace, delivery)
+/** Returns the subject that a screen's board shows, if it names one. */
+function subjectOfBoard({ mission }: ReplayRound, screen: NodeScreen | null): string | undefined {
+  if (screen?.state !== 'ok' || mission.view.badgeOfSubject === undefined) return undefined
+  return drawScreen(mission, screen, COMPACT_BOARD, { isOwn: false, names: {} }).subject
 }
 
 function atInstant({ round, lists }: Source, node: NodeId, atMs: SimMs): ShownMoment {
@@ -93,7 +86,7 @@ function atInstant({ round, lists }: Source, node: NodeId, atMs: SimMs): ShownMo
     decision: null,
     options: null,
     incident: null,
-    subject: subjectOfCard(round, screen) ?? subjectOfInbox(round, screen),
+    subject: subjectOfBoard(round, screen) ?? subjectOfCard(round, screen),
   }
 }
 

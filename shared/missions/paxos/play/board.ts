@@ -237,6 +237,7 @@ export function drawBoard(self: Self, context: Context, t: PlayText): Board {
   const { size } = context
   const stalled = attemptInBackoff(self, table.flight)
   return {
+    subject: String(table.flight),
     summary: stalled ? `${summary} ${t.cards.backoffLeft({ seconds: backoffSecondsLeft(self, stalled) })}` : summary,
     marks: [
       ...marks,

@@ -131,7 +131,8 @@ function worstQuorums(self: Self, { kind, members, size, otherSize }: Tally, t: 
 function drawWaiting(self: Self, context: Context, t: PlayText): Board {
   const key = self.inbox.findLast(({ body }) => body.kind !== 'query')?.body.key ?? keyInFocus(self, undefined)
   const title = t.board.ownReplica({ key })
-  return drawQuorums({ ownId: self.id, replicas: onlyOwnReplica(self, key), quorums: [], title }, context, t)
+  const board = drawQuorums({ ownId: self.id, replicas: onlyOwnReplica(self, key), quorums: [], title }, context, t)
+  return { ...board, subject: key }
 }
 
 /** Draws the card's store, or else a request. */
@@ -146,5 +147,5 @@ export function drawBoard(self: Self, context: Context, t: PlayText): Board {
   const quorums = [{ ...own, handle }, ...worstQuorums(self, tallyOf(active), t)]
   const newestHandle = writeBackHandle(active, replicas, context.size, t)
   const board = drawQuorums({ ownId: self.id, replicas, quorums, ...(newestHandle && { newestHandle }) }, context, t)
-  return { ...board, decidingFacts: describeRequest(active, replicas, t) }
+  return { ...board, subject: keyInFocus(self, active), decidingFacts: describeRequest(active, replicas, t) }
 }

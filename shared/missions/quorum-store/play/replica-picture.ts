@@ -72,6 +72,7 @@ export function drawStore(self: Self, store: StoreMessage, context: PictureConte
       ? ({ state: 'own', label: t.board.you } as const)
       : ({ state: id === peer ? 'known' : 'unknown' } as const)
   return {
+    subject: key,
     summary: [t.board.comparison(comparison), ...(isTie ? [t.board.tie] : [])].join(' '),
     marks: [
       mark('own value', [xOf(0), baseY], stackShapes(layout, own, ownVersion, true)),

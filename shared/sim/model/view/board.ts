@@ -142,6 +142,8 @@ export interface Board {
    * It also says each change, except that of a duration. Default: `summary`, whose changes wait for a new `revision`.
    */
   decidingFacts?: string | undefined
+  /** The key or instance that it shows, in a mission with `badgeOfSubject`. The replay shows the truth of the same. */
+  subject?: string
   /** In painting order: later marks cover earlier ones. */
   marks: readonly BoardMark[]
 }

@@ -3,6 +3,7 @@ import { ReplayDiagrams, intervalAt } from '#client/model/replay/diagram.ts'
 import { buildReplayRound } from '#client/model/replay/replay.ts'
 import { layoutSequence } from '#client/model/sequence/layout.ts'
 import type { NodeDecision } from '#shared/analysis/decisions/decision.ts'
+import { itemsOf } from '#shared/analysis/incidents/involvement.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
 import { RoundMoments } from '#shared/review/moments/moments.ts'
@@ -34,7 +35,7 @@ const drawIntervals = memoize((id: string, fromCache: boolean) => {
   const diagrams = new ReplayDiagrams(roundOf(id, fromCache))
   return diagrams.divide('B', PANE).map(interval => {
     const next = diagrams.nextDecision(interval, interval.fromMs)
-    return { next, diagram: diagrams.drawInterval(interval, next, PANE) }
+    return { next, interval, diagram: diagrams.drawInterval(interval, next, PANE) }
   })
 })
 
@@ -123,8 +124,25 @@ describe('the diagram at the cursor', { tags: 'slow' }, () => {
     expect(round.endMs / intervals.length).toBeGreaterThan(2_000)
   })
 
-  test("shows the key on the node's next card", () => {
-    const withCard = drawIntervals('quorum-store', false).filter(({ next }) => next !== null)
+  const hasCard = ({ next, interval }: ReturnType<typeof drawIntervals>[number]): boolean =>
+    next !== null && next.atMs - (next.judged!.self.clockMs - next.judged!.situation!.sinceMs) < interval.toMs
+
+  test('shows the key of a request that it draws, while the node has no card', () => {
+    const { trace } = roundOf('quorum-store', false).evaluation!
+    const diagrams = new ReplayDiagrams(roundOf('quorum-store', false))
+    const withRequest = trace.nodes
+      .flatMap(node => diagrams.divide(node, PANE))
+      .filter(({ events }) => itemsOf(trace, events).requests.length > 0)
+    expect(withRequest).not.toEqual([])
+    for (const interval of withRequest) {
+      const operations = itemsOf(trace, interval.events).requests.map(({ start }) => start.operation)
+      const [key] = keysOf(diagrams.drawInterval(interval, null, PANE))
+      expect(operations).toContainEqual(expect.objectContaining({ key }))
+    }
+  })
+
+  test("shows the key on the node's card", () => {
+    const withCard = drawIntervals('quorum-store', false).filter(hasCard)
     expect(withCard).not.toEqual([])
     expect(withCard.map(({ diagram }) => keysOf(diagram).join())).toEqual(withCard.map(({ next }) => keyOn(next!)))
   })

@@ -7,6 +7,8 @@ import type { ReplayRound } from '#client/model/replay/replay.ts'
 import { isProblem, ReplayLists } from '#client/model/replay/rows.ts'
 import { missions } from '#shared/missions/index.ts'
 import { runToCompletion } from '#shared/recording/run-to-completion.ts'
+import { drawScreen } from '#shared/review/moments/pictures.ts'
+import { COMPACT_BOARD } from '#shared/sim/model/view/board.ts'
 import type { RecordingInfo } from '#shared/wire/recording-info.ts'
 import { replay } from '../../../helpers/recordings.ts'
 import { answerCarelessly, playDecisionCards } from '../../../shared/missions/card-students.ts'
@@ -249,4 +251,15 @@ describe('ReplayNavigator', () => {
     navigator.chooseAdjacent(1)
     expect(navigator.position.isRevealed).toBe(false)
   })
+})
+
+test('the truth beside a waiting node is about the key on its board', () => {
+  const { navigator } = open()
+  const keys = Array.from({ length: 70 }, (_, second) => {
+    const { screen, subject } = momentAt(navigator, { row: null, node: 'B', atMs: second * 1_000 })
+    const { summary } = drawScreen(round.mission, screen!, COMPACT_BOARD, { isOwn: true, names: {} })
+    return { subject, onBoard: /(?:replica of | )([a-z])[.:] /.exec(summary)?.[1] }
+  }).filter(({ onBoard }) => onBoard !== undefined)
+  expect(new Set(keys.map(({ onBoard }) => onBoard)).size).toBeGreaterThan(1)
+  expect(keys.filter(({ subject, onBoard }) => subject !== onBoard)).toEqual([])
 })
