@@ -50,7 +50,7 @@ export function ProjectorLayout({ navigator, moment, story, children }: Projecto
           <h1>
             <time class="mono">{formatClock(atMs, 'm:ss')}</time> {isCovered ? texts.question({ node }) : headline}
           </h1>
-          <p>{texts.origin({ mission: topicHeading(navigator.round.mission.id).name })}</p>
+          <p>{topicHeading(navigator.round.mission.id).name}</p>
         </header>
         {step === null ? (
           <MomentView navigator={navigator} moment={moment} ownNode={null} isProjected isCovered={isCovered} />
