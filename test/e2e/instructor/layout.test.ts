@@ -166,6 +166,8 @@ describe.skipIf(isMissing('chromium'))('the layout of the instructor view', () =
     expect(incident.y + incident.height).toBeLessThanOrEqual(footer.y)
     expect(footer.y + footer.height).toBeLessThanOrEqual((await boxOf('.frame-bottom')).y)
     const more = page.locator('.safety-more')
+    expect(await more.count()).toBe(0)
+    await page.setViewportSize({ ...SMALL_VIEWPORT, height: SMALL_VIEWPORT.height - 50 })
     await more.click()
     await page.locator('.safety-panel').evaluate(panel => panel.scrollTo(0, panel.scrollHeight))
     await more.waitFor({ state: 'detached' })
